@@ -110,6 +110,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
       case CREATE_USER -> createUser(timeMs, command.getCreateUser());
       case CREATE_GUEST -> contacts.createGuest(timeMs, command.getCreateGuest());
       case CREATE_RECIPIENT -> contacts.createRecipient(timeMs, command.getCreateRecipient());
+      case CREATE_RECIPIENTS -> contacts.createRecipients(timeMs, command.getCreateRecipients());
       case SET_CONTACT -> contacts.setContact(command.getSetContact());
       case SET_BOOKING_ADDRESS -> contacts.setBookingAddress(command.getSetBookingAddress());
       case SET_RECEIPT_BUYER -> receiptBuyers.set(command.getSetReceiptBuyer());

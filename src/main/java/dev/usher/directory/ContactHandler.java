@@ -4,6 +4,7 @@ import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.directory.proto.ConfirmEmail;
 import dev.usher.directory.proto.CreateGuest;
 import dev.usher.directory.proto.CreateRecipient;
+import dev.usher.directory.proto.CreateRecipients;
 import dev.usher.directory.proto.DirectoryResult;
 import dev.usher.directory.proto.EraseUser;
 import dev.usher.directory.proto.ReviewGuests;
@@ -266,5 +267,15 @@ final class ContactHandler {
     guests.remove(guest.userId());
     receiptBuyers.erase(guest.userId());
     sessions.endAll(guest.userId(), "");
+  }
+
+  DirectoryResult createRecipients(long timeMs, CreateRecipients command) {
+    for (var recipient : command.getRecipientsList()) {
+      var result = createRecipient(timeMs, recipient);
+      if (result.hasRefusal()) {
+        return result;
+      }
+    }
+    return DirectoryResults.done();
   }
 }

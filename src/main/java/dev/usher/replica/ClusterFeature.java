@@ -63,6 +63,8 @@ public enum ClusterFeature {
   TERMS_OF_RETURNS(ClusterVersion.V6),
   /** Edits of codes, blocks, roles and webhooks can name what they replace. */
   CONTENT_ETAGS(ClusterVersion.V6),
+  /** Tickets that another system has sold, and money that moves there. */
+  IMPORTED_TICKETS(ClusterVersion.V6),
   /** Any booking can have several payments, not only one of the counter. */
   PAYMENT_ROWS(ClusterVersion.V6);
 

@@ -210,6 +210,8 @@ public interface SeatGroupView {
 
   ScanView scans();
 
+  ImportView imports();
+
   MailView mail();
 
   List<WebhookCursor> webhookCursors();

@@ -104,6 +104,16 @@ public final class RandomDirectoryCommands {
       case CREATE_RECIPIENT ->
           command(
               c -> c.getCreateRecipientBuilder().setUserId(newId).setEmail("friend@example.org"));
+      case CREATE_RECIPIENTS ->
+          command(
+              c ->
+                  List.of(newId, newId + "b")
+                      .forEach(
+                          id ->
+                              c.getCreateRecipientsBuilder()
+                                  .addRecipientsBuilder()
+                                  .setUserId(id)
+                                  .setDisplayName("Ann")));
       case SET_CONTACT ->
           command(
               c ->

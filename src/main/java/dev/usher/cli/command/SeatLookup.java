@@ -12,6 +12,7 @@ import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Table;
 import dev.usher.text.Characters;
 import dev.usher.text.Names;
+import dev.usher.text.SeatWords;
 import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

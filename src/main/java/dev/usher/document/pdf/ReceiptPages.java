@@ -136,7 +136,7 @@ final class ReceiptPages {
             case METHOD_TERMINAL -> "paid.terminal";
             case METHOD_CASH -> "paid.cash";
             case METHOD_EXCHANGE -> "paid.exchange";
-            case METHOD_OTHER, METHOD_UNSPECIFIED, UNRECOGNIZED -> "paid";
+            case METHOD_OTHER, METHOD_ELSEWHERE, METHOD_UNSPECIFIED, UNRECOGNIZED -> "paid";
           };
       boolean hasSlip = payment.getMethod() == MoneyMovement.Method.METHOD_TERMINAL;
       var text = hasSlip ? words.say(method, payment.getReference()) : words.say(method);

@@ -210,7 +210,7 @@ public final class BookingGrpcService {
       }
       call.check();
       return ticketCodes
-          .read(in, call.timeout())
+          .read(in.getCode(), admittedEvent, call.timeout())
           .thenCompose(
               code ->
                   redeem(

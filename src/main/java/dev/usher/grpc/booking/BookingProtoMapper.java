@@ -312,7 +312,10 @@ public final class BookingProtoMapper {
 
   private static CounterDetails counter(BookingRecord record) {
     var currency = record.getCurrency();
-    var details = CounterDetails.newBuilder().setLapsed(record.getCounter().getLapsed());
+    var details =
+        CounterDetails.newBuilder()
+            .setLapsed(record.getCounter().getLapsed())
+            .setImported(record.getCounter().getImported());
     for (var payment : BookingPayments.of(record)) {
       details
           .addPaymentsBuilder()

@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.ListTicketKeysResponse;
-import dev.usher.api.booking.v1.RedeemTicketRequest;
 import dev.usher.api.booking.v1.RotateTicketKeyRequest;
 import dev.usher.api.booking.v1.TicketKey;
 import dev.usher.directory.AccountDirectoryClient;
@@ -253,7 +252,25 @@ public final class TicketCodeService {
             latest -> latest.isEmpty() ? 0L : latest.getFirst() + MAX_EVENT_DURATION.toMillis());
   }
 
-  public CompletionStage<TicketCode.Verification> verify(String code, Duration timeout) {
+  /**
+   * Verifies a code of this cluster, or looks the barcode of an imported ticket up.
+   *
+   * @param eventId decides among the events of a season ticket; may be empty
+   */
+  public CompletionStage<TicketCode.Verification> verify(
+      String code, String eventId, Duration timeout) {
+    return verifySignature(code, timeout)
+        .thenCompose(
+            signed ->
+                signed instanceof TicketCode.Genuine
+                    ? CompletableFuture.completedStage(signed)
+                    : new OldCodeLookup(seats)
+                        .find(code, eventId, timeout)
+                        .thenApply(
+                            old -> old.isPresent() ? new TicketCode.Genuine(old.get()) : signed));
+  }
+
+  private CompletionStage<TicketCode.Verification> verifySignature(String code, Duration timeout) {
     return keys(timeout)
         .thenApply(keys -> verify(code, keys))
         .thenCompose(
@@ -265,8 +282,8 @@ public final class TicketCodeService {
   }
 
   /** The ticket whose code is redeemed; fails if the code is not genuine. */
-  CompletionStage<TicketCode> read(RedeemTicketRequest in, Duration timeout) {
-    return verify(in.getCode(), timeout)
+  CompletionStage<TicketCode> read(String code, String eventId, Duration timeout) {
+    return verify(code, eventId, timeout)
         .thenApply(
             verification ->
                 switch (verification) {

@@ -8,17 +8,21 @@ import dev.usher.api.counter.v1.ListReservationsRequest;
 import dev.usher.api.counter.v1.ListReservationsResponse;
 import dev.usher.api.counter.v1.PayBookingRequest;
 import dev.usher.api.counter.v1.RecordPayoutRequest;
+import dev.usher.api.counter.v1.Tender;
 import dev.usher.booking.ResourceIds;
 import dev.usher.directory.AccountDirectoryView;
+import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.Paginator;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.booking.BookingProtoMapper;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.CounterView;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.counter.CounterItems;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.PayBooking;
 import dev.usher.seats.proto.RecordPayout;
 import dev.usher.seats.proto.SeatCommand;
@@ -55,7 +59,6 @@ record OpenBookingRpcHandler(CounterLog log) {
 
   CompletionStage<Booking> payOut(RecordPayoutRequest in, CallContext call) {
     var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", call.fields());
-    var payment = TillPayment.parse(in.getTender(), call.fields());
     var command = SeatCommand.newBuilder();
     RecordPayout.Builder payout =
         command
@@ -64,8 +67,15 @@ record OpenBookingRpcHandler(CounterLog log) {
             .setBookingId(name.id())
             .setStaffUserId(call.userId())
             .setRequestId(requestId(in.getRequestId(), call))
-            .setMoney(payment.money())
             .setExpected(TillPayment.expected(in.getExpectedTotal(), call.fields()));
+    if (in.getTender().getMethod() == Tender.Method.METHOD_ELSEWHERE) {
+      ApiErrors.requireSupported(
+          ClusterFeature.IMPORTED_TICKETS.isOn(call.seats().groupOf(name.eventId())));
+      payout.getMoneyBuilder().setMethod(MoneyMovement.Method.METHOD_ELSEWHERE);
+      return log.change(command, call);
+    }
+    var payment = TillPayment.parse(in.getTender(), call.fields());
+    payout.setMoney(payment.money());
     call.check();
     return payment
         .findShift(call)

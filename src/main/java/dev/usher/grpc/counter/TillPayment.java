@@ -39,7 +39,7 @@ public record TillPayment(MoneyMovement money, ShiftName shift) {
               ViolationCode.REQUIRED);
         }
       }
-      case METHOD_UNSPECIFIED, UNRECOGNIZED ->
+      case METHOD_ELSEWHERE, METHOD_UNSPECIFIED, UNRECOGNIZED ->
           violations.add("tender.method", "must be METHOD_CASH or METHOD_TERMINAL");
     }
     return new TillPayment(

@@ -20,7 +20,6 @@ import dev.usher.seats.proto.PlanStandingArea;
 import dev.usher.seats.proto.ScanEnd;
 import dev.usher.seats.proto.ScanEntry;
 import dev.usher.seats.proto.ScannedTicket;
-import dev.usher.seats.proto.TicketLine;
 import dev.usher.ticket.BookingNumber;
 import java.util.Optional;
 
@@ -37,15 +36,14 @@ record GateMapper(String eventId, SeatPlan plan) {
             .setName(ResourceNames.booking(eventId, booking.getBookingId()))
             .setNumber(BookingNumber.of(eventId, booking.getBookingId()))
             .setLastIssue(booking.getIssuesCount());
-    booking.getLinesList().stream()
-        .map(TicketLine::getSeatId)
-        .distinct()
-        .forEach(
-            seatId ->
-                message.addTickets(
-                    ticket(ScannedTickets.of(booking, seatId))
-                        .setIssue(TicketHolders.issueOf(booking, seatId))
-                        .setInvalidReason(invalidity(booking, seatId).map(Enum::name).orElse(""))));
+    for (var line : booking.getLinesList()) {
+      var seatId = line.getSeatId();
+      message.addTickets(
+          ticket(ScannedTickets.of(booking, seatId))
+              .setIssue(TicketHolders.issueOf(booking, seatId))
+              .setOldCodeDigest(line.getOldCodeDigest())
+              .setInvalidReason(invalidity(booking, seatId).map(Enum::name).orElse("")));
+    }
     return message.build();
   }
 

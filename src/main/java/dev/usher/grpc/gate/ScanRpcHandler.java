@@ -96,7 +96,7 @@ final class ScanRpcHandler {
     var verified =
         scan.hasTicket()
             ? CompletableFuture.completedStage(named(scan.getTicket()))
-            : codes.verify(scan.getCode(), call.timeout());
+            : codes.verify(scan.getCode(), eventId, call.timeout());
     return verified.thenApply(verification -> read(eventId, scan, isOffline, verification));
   }
 

@@ -14,6 +14,7 @@ import dev.usher.api.exchange.v1.ExchangeService;
 import dev.usher.api.gate.v1.GateService;
 import dev.usher.api.health.v1.Health;
 import dev.usher.api.house.v1.HouseService;
+import dev.usher.api.imports.v1.ImportService;
 import dev.usher.api.ledger.v1.LedgerService;
 import dev.usher.api.mail.v1.MailService;
 import dev.usher.api.payment.v1.PaymentService;
@@ -59,6 +60,7 @@ public record MethodPolicy(
           PaymentService.description,
           RoomService.description,
           CustomerService.description,
+          ImportService.description,
           MailService.description,
           WaitlistService.description,
           ChatbotService.description,

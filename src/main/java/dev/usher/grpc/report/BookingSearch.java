@@ -14,6 +14,7 @@ import dev.usher.error.ViolationCode;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.booking.BookingProtoMapper;
+import dev.usher.grpc.booking.OldCodeLookup;
 import dev.usher.grpc.booking.TicketCodeService;
 import dev.usher.grpc.ledger.ScanPool;
 import dev.usher.grpc.report.NameQuery.Fit;
@@ -97,6 +98,10 @@ public final class BookingSearch {
     call.check();
     var hits = new ArrayList<Hit>();
     hits.addAll(byCode(query, call));
+    for (var old :
+        ScanPool.await(new OldCodeLookup(sources.seats()).findAll(query, call.timeout()))) {
+      hits.addAll(byId(old.eventId(), old.bookingId(), Match.MATCH_TICKET_CODE, call));
+    }
     hits.addAll(byName(query, call));
     hits.addAll(byReceipt(query, call));
     var names = new NameQuery(query);

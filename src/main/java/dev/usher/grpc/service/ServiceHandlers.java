@@ -35,6 +35,7 @@ import dev.usher.grpc.cluster.SnapshotExportRpcHandler;
 import dev.usher.grpc.counter.CounterGrpcService;
 import dev.usher.grpc.exchange.ExchangeRpcHandler;
 import dev.usher.grpc.gate.GateGrpcService;
+import dev.usher.grpc.imports.ImportGrpcService;
 import dev.usher.grpc.integration.ApiKeyGrpcService;
 import dev.usher.grpc.integration.WebhookGrpcService;
 import dev.usher.grpc.ledger.LedgerGrpcService;
@@ -130,6 +131,7 @@ final class ServiceHandlers {
             clock.getZone(), uploads, new TranslationRpcHandler(deps.seats(), directory, clock))
         .register(rpcs);
     registerBookings(rpcs, watchSettings);
+    new ImportGrpcService(scans, uploads, clock).register(rpcs);
     CounterGrpcService.register(rpcs, links::isUnproved, ticketCodes);
     new ExchangeRpcHandler(deps.bookings(), ticketCodes, environment).register(rpcs);
     new GateGrpcService(deps.seats(), ticketCodes, environment).register(rpcs);

@@ -162,7 +162,10 @@ public final class Bookkeeper {
       long index, long timeMs, BookingRecord booking, LedgerRecord.Builder cause) {
     var payments = BookingPayments.of(booking);
     var paid = PaymentRules.take(booking.toBuilder(), CounterMoney.sum(payments));
-    cause.setType(Type.TYPE_SALE).addAllLines(saleLines(booking)).addAllMoney(payments);
+    cause
+        .setType(booking.getCounter().getImported() ? Type.TYPE_IMPORT : Type.TYPE_SALE)
+        .addAllLines(saleLines(booking))
+        .addAllMoney(payments);
     if (booking.getCounter().hasOrigin()) {
       cause.setExchangeBooking(Exchanges.name(Exchanges.oldBooking(booking)));
     }
@@ -225,7 +228,10 @@ public final class Bookkeeper {
                         .setEventId(booking.getEventId())
                         .setCurrency(booking.getCurrency())
                         .build());
-    record.setEvent(event).setBookingId(booking.getBookingId());
+    record
+        .setEvent(event)
+        .setBookingId(booking.getBookingId())
+        .setImported(booking.getCounter().getImported());
     if (record.getLinesCount() > 0 && record.getType() != Type.TYPE_REDEMPTION) {
       record.setPriceList(booking.getPriceList());
     }
@@ -236,7 +242,7 @@ public final class Bookkeeper {
     }
     booking.setInLedger(true);
     long gross = TicketLines.gross(record.getLinesList());
-    if (gross == 0 || record.getType() == Type.TYPE_OPENING) {
+    if (gross == 0 || record.getType() == Type.TYPE_OPENING || record.getImported()) {
       ledger.append(index, timeMs, record);
       return;
     }

@@ -350,6 +350,16 @@ final class CounterHandler implements CounterView {
       var message = name + " is owed nothing at the counter; pay nothing out.";
       return Optional.of(SeatResults.refusal(ErrorReason.NO_PAYOUT_DUE, message, "name", name));
     }
+    if (command.getMoney().getMethod() == MoneyMovement.Method.METHOD_ELSEWHERE) {
+      return booking.getCounter().getImported()
+          ? checkExpected(command.getExpected(), dueMinor, booking.getCurrency())
+          : Optional.of(
+              SeatResults.refusal(
+                  ErrorReason.FIELD_INVALID,
+                  name + " was not imported, so no other system can pay it back.",
+                  "field",
+                  "tender.method"));
+    }
     if (!CounterMoney.isAtTill(command.getMoney().getMethod())) {
       return SeatCommandChecks.malformed("money", "cash or terminal");
     }

@@ -29,6 +29,8 @@ public final class MailRules {
     }
     return switch (record.getType()) {
       case TYPE_SALE -> Optional.of(job(Kind.KIND_TICKETS, record));
+      case TYPE_IMPORT ->
+          Optional.of(job(Kind.KIND_TICKETS, record)).filter(any -> record.getMailsTickets());
       case TYPE_SEAT_MOVE -> Optional.of(job(Kind.KIND_SEAT_MOVE, record));
       case TYPE_OFFER ->
           Optional.of(

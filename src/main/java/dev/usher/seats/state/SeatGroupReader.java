@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.usher.seats.CounterView;
 import dev.usher.seats.EventSeatList;
 import dev.usher.seats.ExchangeView;
+import dev.usher.seats.ImportView;
 import dev.usher.seats.MailView;
 import dev.usher.seats.ScanView;
 import dev.usher.seats.SeatGroupView;
@@ -298,6 +299,11 @@ final class SeatGroupReader implements SeatGroupView {
   @Override
   public WaitlistView waitlist() {
     return modules.waitlist.offers().wishes();
+  }
+
+  @Override
+  public ImportView imports() {
+    return modules.imports.view();
   }
 
   @Override

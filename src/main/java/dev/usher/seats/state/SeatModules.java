@@ -10,6 +10,7 @@ import dev.usher.seats.counter.CounterModule;
 import dev.usher.seats.exchange.ExchangeModule;
 import dev.usher.seats.gate.GateModule;
 import dev.usher.seats.hold.HoldModule;
+import dev.usher.seats.imports.ImportModule;
 import dev.usher.seats.outbox.OutboxModule;
 import dev.usher.seats.promo.PromoModule;
 import dev.usher.seats.refund.RefundModule;
@@ -32,6 +33,7 @@ final class SeatModules {
   final ExchangeModule exchange;
   final CounterModule counter;
   final WaitlistModule waitlist;
+  final ImportModule imports;
   private final int maxSettledBookings;
 
   SeatModules(SeatCore core, int maxSettledBookings) {
@@ -51,6 +53,7 @@ final class SeatModules {
     exchange = ExchangeModule.declare(core, handlers, refund, ticket.transfers());
     counter = CounterModule.declare(core, handlers, holds, sale.rejections(), catalog.updates());
     waitlist = WaitlistModule.declare(core, handlers, hold, sale.unfinished(), outbox.mail());
+    imports = ImportModule.declare(core, handlers);
     handlers.step(EntryHandlers.Stage.ARCHIVE, this::archive);
     handlers.requireComplete();
   }
@@ -77,6 +80,7 @@ final class SeatModules {
     hold.blocks().removeAll(index, event);
     waitlist.offers().removeAll(event.id());
     promo.codes().removeAll(event.id());
+    imports.tickets().removeAll(event.id());
     core.bookings().archivePast(event, timeMs);
     catalog.pictures().removeIfArchived(index, event);
   }

@@ -9,6 +9,7 @@ import dev.usher.replica.Replica;
 import dev.usher.seats.CounterView;
 import dev.usher.seats.EventSeatList;
 import dev.usher.seats.ExchangeView;
+import dev.usher.seats.ImportView;
 import dev.usher.seats.MailView;
 import dev.usher.seats.ScanView;
 import dev.usher.seats.SeatGroupView;
@@ -149,6 +150,11 @@ record LaggingReplica(Replica<SeatGroupView> origin, long knownFrom)
     @Override
     public WaitlistView waitlist() {
       return now.waitlist();
+    }
+
+    @Override
+    public ImportView imports() {
+      return now.imports();
     }
 
     @Override

@@ -4,6 +4,7 @@ import static dev.usher.seats.state.RandomChoices.USERS;
 import static dev.usher.seats.state.SeatGroupStateFixture.EVENT;
 import static dev.usher.seats.state.SeatGroupStateFixture.STALLS_PRICE;
 
+import com.google.common.collect.Lists;
 import dev.usher.booking.exchange.TestExchanges;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.BookingMoney;
@@ -179,6 +180,7 @@ final class RandomCommands {
                   });
 
       case COMMIT_BOOKING -> order();
+      case IMPORT_BOOKINGS -> choose.freeSeats().map(this::importBookings);
       case RECORD_ATTEMPT ->
           order()
               .map(
@@ -368,6 +370,25 @@ final class RandomCommands {
     return TestSeats.until(
         TestSeats.block("block-" + random.nextInt(3), TestSeats.named(seats[0])),
         choose.oneIn(3) ? 0 : minutesFromNow(30));
+  }
+
+  /** Few barcodes, so that some are known or have changed. */
+  private SeatCommand.Builder importBookings(String[] seats) {
+    var command = ImportHandlerTest.importing();
+    for (var some : Lists.partition(List.of(seats), 2)) {
+      var booking =
+          command
+              .getImportBookingsBuilder()
+              .addBookingsBuilder()
+              .setBookingId(choose.newBookingId())
+              .setUserId(choose.any(USERS));
+      some.forEach(
+          seat ->
+              booking.addTickets(
+                  ImportHandlerTest.ticket(
+                      "code-" + random.nextInt(20), seat, 700L * random.nextInt(3))));
+    }
+    return command;
   }
 
   private SeatCommand.Builder setPromoCode() {

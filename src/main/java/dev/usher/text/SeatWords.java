@@ -1,11 +1,9 @@
-package dev.usher.cli.command;
+package dev.usher.text;
 
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 
 import dev.usher.api.booking.v1.Seat;
-import dev.usher.cli.term.ShortNames;
-import dev.usher.text.Names;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +14,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** An index of seats by the ways to write them. Each way is indexed when it is first needed. */
-final class SeatWords {
+public final class SeatWords {
   private static final String ROW = "(?:row|reihe)";
   private static final String SEAT = "(?:seats?|platz|pl[aä]tze|sitz|sitzplatz)";
   private static final Pattern FILLER = Pattern.compile(ROW + "|" + SEAT + "|nr|number|nummer");
@@ -36,7 +34,7 @@ final class SeatWords {
       List.of(
           seat -> seat.getSection() + " " + seat.getRow() + " " + seat.getNumber(),
           seat -> seat.getSection() + " " + labels(seat),
-          seat -> ShortNames.id(seat.getName()),
+          SeatWords::idOf,
           seat -> seat.getRow() + " " + seat.getNumber(),
           SeatWords::labels);
 
@@ -47,35 +45,35 @@ final class SeatWords {
   private final Map<List<String>, List<Seat>> rows;
   private final Map<List<?>, Map<String, List<Seat>>> indexes = new HashMap<>();
 
-  SeatWords(List<Seat> seats) {
+  public SeatWords(List<Seat> seats) {
     this.seats = seats;
     this.rows = seats.stream().collect(groupingBy(SeatWords::rowKey));
     for (var seat : seats) {
       byName.put(seat.getName(), seat);
-      byName.put(ShortNames.id(seat.getName()), seat);
+      byName.put(idOf(seat), seat);
     }
   }
 
-  List<Seat> seats() {
+  public List<Seat> seats() {
     return seats;
   }
 
-  Optional<Seat> withId(String idOrName) {
+  public Optional<Seat> withId(String idOrName) {
     return Optional.ofNullable(byName.get(idOrName));
   }
 
-  List<Seat> rowOf(Seat seat) {
+  public List<Seat> rowOf(Seat seat) {
     return rows.getOrDefault(rowKey(seat), List.of());
   }
 
   /** The seats of that row whose number is the whole text. */
-  List<Seat> inRowOf(Seat seat, String text) {
+  public List<Seat> inRowOf(Seat seat, String text) {
     return index(rowKey(seat), rowOf(seat), each -> Names.key(each.getNumber()))
         .getOrDefault(words(Names.key(text)), List.of());
   }
 
   /** Several seats if the text fits them equally well. */
-  List<Seat> find(String text) {
+  public List<Seat> find(String text) {
     for (var key : KEYS) {
       var wanted = words(inOrder(key.apply(text)));
       for (var spelling : SPELLINGS) {
@@ -94,7 +92,7 @@ final class SeatWords {
   }
 
   /** The letters and numbers of a key, without "row" and "seat": {@code stalls a 5}. */
-  static String words(String key) {
+  public static String words(String key) {
     return WORD.matcher(key)
         .results()
         .map(MatchResult::group)
@@ -124,5 +122,9 @@ final class SeatWords {
 
   private static List<String> rowKey(Seat seat) {
     return List.of(seat.getSection(), seat.getRow());
+  }
+
+  public static String idOf(Seat seat) {
+    return seat.getName().substring(seat.getName().lastIndexOf('/') + 1);
   }
 }

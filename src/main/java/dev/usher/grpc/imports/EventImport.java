@@ -1,0 +1,213 @@
+package dev.usher.grpc.imports;
+
+import static dev.usher.grpc.ledger.ScanPool.await;
+
+import com.google.common.collect.Lists;
+import dev.usher.api.imports.v1.ImportTicketsRequest;
+import dev.usher.api.imports.v1.ImportTicketsResponse;
+import dev.usher.api.imports.v1.LineProblem;
+import dev.usher.api.imports.v1.SoldTicket;
+import dev.usher.booking.ResourceIds;
+import dev.usher.directory.proto.CreateRecipient;
+import dev.usher.directory.proto.CreateRecipients;
+import dev.usher.directory.proto.DirectoryCommand;
+import dev.usher.error.ErrorReason;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.MoneyCodec;
+import dev.usher.raft.Bytes;
+import dev.usher.replica.Proposal;
+import dev.usher.seats.ImportView;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.SeatLimits;
+import dev.usher.seats.proto.ImportBookings;
+import dev.usher.seats.proto.OldBooking;
+import dev.usher.seats.proto.OldTicket.Fate;
+import dev.usher.seats.proto.Plan;
+import dev.usher.seats.proto.SeatCommand;
+import dev.usher.ticket.OldCode;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * One call of ImportTickets: reads the lines, asks the seat group what it would do with them, makes
+ * a guest for each new booking, and books. Guests whose booking does not come are erased after a
+ * day. Blocks.
+ */
+final class EventImport {
+  private static final int GUESTS_PER_ENTRY = 500;
+
+  private record EventAndPlan(SeatGroupView.Event event, Plan plan) {}
+
+  private final String eventId;
+  private final ImportTicketsRequest in;
+  private final CallContext call;
+  private final List<LineProblem> problems = new ArrayList<>();
+  private final ImportTicketsResponse.Builder response = ImportTicketsResponse.newBuilder();
+
+  EventImport(String eventId, ImportTicketsRequest in, CallContext call) {
+    this.eventId = eventId;
+    this.in = in;
+    this.call = call;
+  }
+
+  ImportTicketsResponse run(long nowMs) {
+    var found =
+        await(call.read(eventId, this::findEvent))
+            .orElseThrow(() -> ApiErrors.notFound(in.getParent()));
+    var reader = new SoldLineReader(found.event(), found.plan(), problems::add);
+    var lines =
+        in.getTicketsList().stream()
+            .filter(each -> !each.getCancelled())
+            .flatMap(each -> reader.read(each).stream())
+            .toList();
+    var bookings = asBookings(lines);
+    bookings = keepNew(bookings, preview(command(bookings), nowMs));
+    checkCancelled(lines);
+    response.setFaultyCount((int) problems.stream().filter(each -> !each.getWarning()).count());
+    response.setImported(
+        !in.getValidateOnly() && (response.getFaultyCount() == 0 || in.getSkipFaulty()));
+    if (response.getImported() && !bookings.isEmpty()) {
+      bookings = keepNew(bookings, book(bookings));
+    }
+    return summary(bookings, found.event().currency());
+  }
+
+  private Optional<EventAndPlan> findEvent(SeatGroupView view) {
+    return view.event(eventId)
+        .map(
+            event -> new EventAndPlan(event, view.planOfEvent(eventId).orElseThrow().definition()));
+  }
+
+  private static List<List<SoldLine>> asBookings(List<SoldLine> lines) {
+    return lines.stream()
+        .collect(Collectors.groupingBy(SoldLine::booking, LinkedHashMap::new, Collectors.toList()))
+        .values()
+        .stream()
+        .flatMap(order -> Lists.partition(order, SeatLimits.MAX_SEATS_PER_BOOKING).stream())
+        .toList();
+  }
+
+  private SeatCommand command(List<List<SoldLine>> bookings) {
+    var all =
+        ImportBookings.newBuilder()
+            .setEventId(eventId)
+            .setStaffUserId(call.userId())
+            .setMailsTickets(in.getSendMail());
+    for (var lines : bookings) {
+      var id =
+          ResourceIds.counterBookingId(
+              call.userId(), eventId, call.requestId() + "/" + all.getBookingsCount());
+      all.addBookings(
+          OldBooking.newBuilder()
+              .setBookingId(id)
+              .setUserId(ResourceIds.recipientId(call.userId(), id, "import"))
+              .setNoCustomer(!lines.getFirst().hasBuyer())
+              .setReference(lines.getFirst().order())
+              .addAllTickets(lines.stream().map(SoldLine::ticket).toList()));
+    }
+    var command = SeatCommand.newBuilder().setImportBookings(all).build();
+    if (command.getSerializedSize() > Proposal.MAX_COMMAND_BYTES) {
+      throw ApiErrors.invalidField(
+          ErrorReason.FIELD_INVALID,
+          "tickets",
+          "are too many for one step; import the event in two files");
+    }
+    return command;
+  }
+
+  private List<Fate> preview(SeatCommand command, long nowMs) {
+    var result =
+        await(
+            call.read(eventId, view -> view.imports().preview(command.getImportBookings(), nowMs)));
+    if (result.hasRefusal()) {
+      throw ApiErrors.refusal(result.getRefusal());
+    }
+    return result.getDone().getFatesList();
+  }
+
+  /** Counts or reports the other lines. */
+  private List<List<SoldLine>> keepNew(List<List<SoldLine>> bookings, List<Fate> fates) {
+    var fresh = new ArrayList<SoldLine>();
+    var next = fates.iterator();
+    for (var line : bookings.stream().flatMap(List::stream).toList()) {
+      var ticket = line.source();
+      var place = ticket.getPlace();
+      switch (next.next()) {
+        case FATE_NEW -> fresh.add(line);
+        case FATE_KNOWN -> response.setKnownCount(response.getKnownCount() + 1);
+        case FATE_CHANGED -> problems.add(LineFault.CHANGED.at(ticket, place));
+        case FATE_KEY_TWICE ->
+            problems.add(LineFault.BARCODE_TWICE.at(ticket, ticket.getBarcode()));
+        case FATE_SEAT_TWICE -> problems.add(LineFault.SEAT_TWICE.at(ticket, place));
+        case FATE_SEAT_TAKEN -> problems.add(LineFault.SEAT_TAKEN.at(ticket, place));
+        case FATE_AREA_FULL -> problems.add(LineFault.AREA_FULL.at(ticket, place));
+        case FATE_SEAT_UNKNOWN, FATE_UNSPECIFIED, UNRECOGNIZED ->
+            problems.add(LineFault.SEAT_UNKNOWN.at(ticket, place));
+      }
+    }
+    return asBookings(fresh);
+  }
+
+  private void checkCancelled(List<SoldLine> valid) {
+    var cancelled = in.getTicketsList().stream().filter(SoldTicket::getCancelled).toList();
+    response.setCancelledCount(cancelled.size());
+    var byKey = new HashMap<String, SoldTicket>();
+    cancelled.forEach(
+        each -> OldCode.digest(each.getBarcode()).ifPresent(key -> byKey.put(key, each)));
+    valid.forEach(line -> byKey.remove(line.ticket().getKey()));
+    byKey
+        .keySet()
+        .retainAll(await(call.read(eventId, view -> stillValid(view.imports(), byKey.keySet()))));
+    byKey
+        .values()
+        .forEach(each -> problems.add(LineFault.CANCELLED_SINCE.at(each, each.getBarcode())));
+  }
+
+  private Set<String> stillValid(ImportView imports, Set<String> keys) {
+    return keys.stream()
+        .filter(key -> imports.find(eventId, key).filter(found -> !found.isReturned()).isPresent())
+        .collect(Collectors.toSet());
+  }
+
+  private List<Fate> book(List<List<SoldLine>> bookings) {
+    var command = command(bookings);
+    var guests = new ArrayList<CreateRecipient>();
+    for (int i = 0; i < bookings.size(); i++) {
+      var booking = command.getImportBookings().getBookings(i);
+      if (!booking.getNoCustomer()) {
+        guests.add(
+            bookings.get(i).getFirst().buyer().toBuilder().setUserId(booking.getUserId()).build());
+      }
+    }
+    for (var some : Lists.partition(guests, GUESTS_PER_ENTRY)) {
+      var create =
+          DirectoryCommand.newBuilder()
+              .setCreateRecipients(CreateRecipients.newBuilder().addAllRecipients(some));
+      await(call.propose("", Bytes.EMPTY, create.build()));
+    }
+    return await(call.propose("", command)).getFatesList();
+  }
+
+  private ImportTicketsResponse summary(List<List<SoldLine>> bookings, String currency) {
+    var lines = bookings.stream().flatMap(List::stream).toList();
+    problems.sort(Comparator.comparingInt(LineProblem::getLine));
+    return response
+        .setNewCount(lines.size())
+        .setBookingCount(bookings.size())
+        .setPaid(
+            MoneyCodec.toProto(
+                lines.stream().mapToLong(line -> line.ticket().getPriceMinor()).sum(), currency))
+        .setNoBarcodeCount((int) lines.stream().filter(line -> !line.ticket().getCoded()).count())
+        .setNoEmailCount(
+            (int) lines.stream().filter(line -> line.buyer().getEmail().isEmpty()).count())
+        .addAllProblems(problems)
+        .build();
+  }
+}

@@ -1,0 +1,54 @@
+package dev.usher.grpc.imports;
+
+import dev.usher.api.imports.v1.LineProblem;
+import dev.usher.api.imports.v1.SoldTicket;
+import dev.usher.ticket.OldCode;
+
+/** What can be wrong with the line of a sold ticket. The names are the codes of the API. */
+enum LineFault {
+  SEAT_UNKNOWN("the plan has no such seat; write it as the plan does, or correct the plan"),
+  SEAT_AMBIGUOUS("several seats have this name; add the section"),
+  SEAT_TAKEN("the seat is sold, reserved or held in Usher; give one of the two buyers another"),
+  SEAT_TWICE("another line has the same seat"),
+  AREA_FULL("the standing area has no free place left"),
+  PRICE_INVALID(
+      "the price is no clear amount in the event's currency; write it like 45.50, and 0 for a free"
+          + " ticket"),
+  BARCODE_INVALID(
+      "a barcode has Latin letters or digits, and at most " + OldCode.MAX_LENGTH + " characters"),
+  BARCODE_ROUNDED("a spreadsheet has rounded the barcode; use the export as it came"),
+  BARCODE_TWICE("another line has the same barcode, and a barcode admits once"),
+  QUANTITY("the quantity is not 1; export one line for each ticket"),
+  TEXT_INVALID("the text is too long, or has a broken character"),
+  CHANGED(
+      "the ticket was imported with another seat or price; return it in Usher, then import it"
+          + " again"),
+  CANCELLED_SINCE(
+      "the ticket is cancelled in the file, but was imported earlier and still admits; return it in"
+          + " Usher"),
+  EMAIL_INVALID("this is no email address, so the buyer gets no mail");
+
+  private static final int MAX_VALUE_LENGTH = 60;
+
+  private final String description;
+
+  LineFault(String description) {
+    this.description = description;
+  }
+
+  LineProblem at(SoldTicket ticket, String value) {
+    return LineProblem.newBuilder()
+        .setLine(ticket.getLine())
+        .setCode(name())
+        .setDescription(description)
+        .setValue(beginning(value, MAX_VALUE_LENGTH))
+        .setWarning(this == EMAIL_INVALID || this == CANCELLED_SINCE)
+        .build();
+  }
+
+  static String beginning(String text, int length) {
+    return text.length() <= length
+        ? text
+        : text.substring(0, Character.isLowSurrogate(text.charAt(length)) ? length - 1 : length);
+  }
+}

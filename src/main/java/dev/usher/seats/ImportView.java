@@ -1,0 +1,20 @@
+package dev.usher.seats;
+
+import dev.usher.seats.proto.ImportBookings;
+import dev.usher.seats.proto.SeatResult;
+import java.util.List;
+import java.util.Optional;
+
+/** Read access to imported tickets. Use it only inside a query of a {@code Replica}. */
+public interface ImportView {
+  /** A ticket with its current seat. */
+  record Found(String eventId, String bookingId, String seatId, boolean isReturned) {}
+
+  /** The fate of each ticket, or why the event takes none. Changes nothing. */
+  SeatResult preview(ImportBookings command, long nowMs);
+
+  Optional<Found> find(String eventId, String key);
+
+  /** At all events of the group: a season ticket has one barcode for many. */
+  List<Found> find(String key);
+}
