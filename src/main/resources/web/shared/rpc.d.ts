@@ -9,6 +9,7 @@ import type { CounterService } from '@api/counter/v1/counter_service_pb.js';
 import type { ExchangeService } from '@api/exchange/v1/exchange_service_pb.js';
 import type { GateService } from '@api/gate/v1/gate_service_pb.js';
 import type { HouseService } from '@api/house/v1/house_service_pb.js';
+import type { ImportService } from '@api/imports/v1/import_service_pb.js';
 import type { LedgerService } from '@api/ledger/v1/ledger_service_pb.js';
 import type { MailService } from '@api/mail/v1/mail_service_pb.js';
 import type { PaymentService } from '@api/payment/v1/payment_service_pb.js';
@@ -29,6 +30,7 @@ interface Services {
   'gate.GateService': typeof GateService;
   'house.HouseService': typeof HouseService;
   'counter.CounterService': typeof CounterService;
+  'imports.ImportService': typeof ImportService;
   'ledger.LedgerService': typeof LedgerService;
   'mail.MailService': typeof MailService;
   'payment.PaymentService': typeof PaymentService;

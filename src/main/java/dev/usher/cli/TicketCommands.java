@@ -31,6 +31,7 @@ import dev.usher.cli.command.RequestIdOption;
 import dev.usher.cli.command.SeatLookup;
 import dev.usher.cli.counter.MoveTicketCommand;
 import dev.usher.cli.event.EventClock;
+import dev.usher.cli.imports.ImportTicketsCommand;
 import dev.usher.cli.term.ProtoJson;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Times;
@@ -60,7 +61,8 @@ final class TicketCommands {
   static CommandGroup group(CliContext cli) {
     return CommandGroup.of(
         "ticket",
-        "Move or reissue tickets, verify them without a connection, and replace their key.",
+        "Import, move or reissue tickets, verify them without a connection, and replace their key.",
+        new ImportTicketsCommand(),
         new MoveTicketCommand(),
         new TransferCommands.Reissue(),
         new SaveKeys(),

@@ -11,7 +11,7 @@ public interface ImportView {
   record Found(String eventId, String bookingId, String seatId, boolean isReturned) {}
 
   /** The fate of each ticket, or why the event takes none. Changes nothing. */
-  SeatResult preview(ImportBookings command, long nowMs);
+  SeatResult preview(ImportBookings command, long timeMs);
 
   Optional<Found> find(String eventId, String key);
 

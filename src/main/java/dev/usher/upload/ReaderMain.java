@@ -6,6 +6,7 @@ import dev.usher.upload.picture.PictureUse;
 import dev.usher.upload.planfile.PlanImport;
 import dev.usher.upload.proto.UploadJob;
 import dev.usher.upload.proto.UploadResult;
+import dev.usher.upload.tickets.TicketFile;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -53,6 +54,11 @@ final class ReaderMain {
     try {
       if (job.hasPlan()) {
         return toProto(PlanImport.read(job.getFile().toByteArray(), job.getPlan()));
+      }
+      if (job.hasTickets()) {
+        return UploadResult.newBuilder()
+            .setTickets(TicketFile.read(job.getFile().toByteArray(), job.getTickets()))
+            .build();
       }
       var picture =
           PictureConverter.convert(job.getFile(), PictureUse.valueOf(job.getPictureUse()));

@@ -41,11 +41,11 @@ final class ReaderProcesses {
         new Budget(384, 512, Duration.ofSeconds(20), Duration.ofMinutes(3));
   }
 
-  /** Each holds a file of up to 4 MiB. */
+  /** Each holds a file of up to 8 MiB. */
   static final int MAX_WAITING = 16;
 
-  /** Twice the largest plan. */
-  private static final int MAX_RESULT_BYTES = 8 << 20;
+  /** 50,000 sold tickets of 300 bytes. */
+  private static final int MAX_RESULT_BYTES = 15 << 20;
 
   /** The dates of a run get the same picture, and a plan is previewed before it is stored. */
   private static final int MAX_REMEMBERED = 2;

@@ -2,11 +2,14 @@ package dev.usher.upload;
 
 import com.google.protobuf.ByteString;
 import dev.usher.api.catalog.v1.PlanOptions;
+import dev.usher.api.imports.v1.ReadSoldTicketsResponse;
 import dev.usher.text.InvalidTextException;
 import dev.usher.upload.picture.PictureUse;
 import dev.usher.upload.planfile.PlanImport;
+import dev.usher.upload.proto.TicketsJob;
 import dev.usher.upload.proto.UploadJob;
 import dev.usher.upload.proto.UploadResult;
+import dev.usher.upload.tickets.TicketFile;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -71,12 +74,20 @@ public final class Uploads {
   public CompletionStage<ByteString> picture(ByteString file, PictureUse use) {
     return reader
         .apply(UploadJob.newBuilder().setFile(file).setPictureUse(use.name()).build())
-        .thenApply(
-            result -> {
-              if (result.getFaultsCount() > 0) {
-                throw new InvalidTextException(result.getFaults(0).getProblem());
-              }
-              return result.getPicture();
-            });
+        .thenApply(result -> withoutFault(result).getPicture());
+  }
+
+  /** See {@link TicketFile#read}. */
+  public CompletionStage<ReadSoldTicketsResponse> tickets(ByteString file, TicketsJob job) {
+    return reader
+        .apply(UploadJob.newBuilder().setFile(file).setTickets(job).build())
+        .thenApply(result -> withoutFault(result).getTickets());
+  }
+
+  private static UploadResult withoutFault(UploadResult result) {
+    if (result.getFaultsCount() > 0) {
+      throw new InvalidTextException(result.getFaults(0).getProblem());
+    }
+    return result;
   }
 }

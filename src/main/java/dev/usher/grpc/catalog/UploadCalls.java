@@ -2,6 +2,7 @@ package dev.usher.grpc.catalog;
 
 import com.google.protobuf.ByteString;
 import dev.usher.api.catalog.v1.PlanOptions;
+import dev.usher.api.imports.v1.ReadSoldTicketsResponse;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.Violations;
@@ -11,6 +12,7 @@ import dev.usher.upload.Uploads;
 import dev.usher.upload.picture.PictureFormat;
 import dev.usher.upload.picture.PictureUse;
 import dev.usher.upload.planfile.PlanImport;
+import dev.usher.upload.proto.TicketsJob;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.concurrent.CompletableFuture;
@@ -34,6 +36,10 @@ public record UploadCalls(Uploads uploads) {
             .picture(file, use)
             .thenApply(UploadCalls::withId)
             .exceptionally(failure -> fail(field, failure));
+  }
+
+  public CompletionStage<ReadSoldTicketsResponse> tickets(ByteString file, TicketsJob job) {
+    return uploads.tickets(file, job).exceptionally(failure -> fail("file", failure));
   }
 
   /** Finds the faults that need no reader. */

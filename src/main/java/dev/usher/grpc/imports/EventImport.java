@@ -57,7 +57,7 @@ final class EventImport {
     this.call = call;
   }
 
-  ImportTicketsResponse run(long nowMs) {
+  ImportTicketsResponse run() {
     var found =
         await(call.read(eventId, this::findEvent))
             .orElseThrow(() -> ApiErrors.notFound(in.getParent()));
@@ -68,7 +68,7 @@ final class EventImport {
             .flatMap(each -> reader.read(each).stream())
             .toList();
     var bookings = asBookings(lines);
-    bookings = keepNew(bookings, preview(command(bookings), nowMs));
+    bookings = keepNew(bookings, preview(command(bookings)));
     checkCancelled(lines);
     response.setFaultyCount((int) problems.stream().filter(each -> !each.getWarning()).count());
     response.setImported(
@@ -122,10 +122,12 @@ final class EventImport {
     return command;
   }
 
-  private List<Fate> preview(SeatCommand command, long nowMs) {
+  private List<Fate> preview(SeatCommand command) {
     var result =
         await(
-            call.read(eventId, view -> view.imports().preview(command.getImportBookings(), nowMs)));
+            call.read(
+                eventId,
+                view -> view.imports().preview(command.getImportBookings(), view.timeMs())));
     if (result.hasRefusal()) {
       throw ApiErrors.refusal(result.getRefusal());
     }
@@ -199,6 +201,7 @@ final class EventImport {
     var lines = bookings.stream().flatMap(List::stream).toList();
     problems.sort(Comparator.comparingInt(LineProblem::getLine));
     return response
+        .setEvent(in.getParent())
         .setNewCount(lines.size())
         .setBookingCount(bookings.size())
         .setPaid(

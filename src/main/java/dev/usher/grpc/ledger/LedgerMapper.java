@@ -18,6 +18,7 @@ import dev.usher.document.receipt.VatTotal;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.replica.statemachine.ContentEtag;
+import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.ledger.ReceiptNumbers;
 import dev.usher.seats.price.TicketPrice;
 import dev.usher.seats.proto.LedgerEvent;
@@ -163,6 +164,17 @@ public final class LedgerMapper {
         .setTelephone(seller.getTelephone())
         .setWebsiteUri(seller.getWebsiteUri())
         .build();
+  }
+
+  /** As it is now. */
+  public static RecordedEvent event(SeatGroupView.Event event, ZoneId clusterZone) {
+    var label =
+        LedgerEvent.newBuilder()
+            .setEventId(event.eventId())
+            .setDisplayName(event.displayName())
+            .setVenueDisplayName(event.venueDisplayName())
+            .setStartTimeMillis(event.startTimeMs());
+    return event(label.build(), event.zone(clusterZone));
   }
 
   public static RecordedEvent event(LedgerEvent event, ZoneId clusterZone) {

@@ -61,13 +61,7 @@ public record ReportSources(
   }
 
   private RecordedEvent event(SeatGroupView.Event event) {
-    var label =
-        LedgerEvent.newBuilder()
-            .setEventId(event.eventId())
-            .setDisplayName(event.displayName())
-            .setVenueDisplayName(event.venueDisplayName())
-            .setStartTimeMillis(event.startTimeMs());
-    return LedgerMapper.event(label.build(), event.zone(clusterZone));
+    return LedgerMapper.event(event, clusterZone);
   }
 
   /** Empty for a customer of the counter who stayed unknown. */

@@ -131,7 +131,7 @@ final class ServiceHandlers {
             clock.getZone(), uploads, new TranslationRpcHandler(deps.seats(), directory, clock))
         .register(rpcs);
     registerBookings(rpcs, watchSettings);
-    new ImportGrpcService(scans, uploads, clock).register(rpcs);
+    new ImportGrpcService(scans, uploads, clock.getZone()).register(rpcs);
     CounterGrpcService.register(rpcs, links::isUnproved, ticketCodes);
     new ExchangeRpcHandler(deps.bookings(), ticketCodes, environment).register(rpcs);
     new GateGrpcService(deps.seats(), ticketCodes, environment).register(rpcs);

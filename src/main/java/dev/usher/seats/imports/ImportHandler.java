@@ -77,8 +77,8 @@ record ImportHandler(SeatCore core, ImportedTicketTable tickets) implements Impo
   }
 
   @Override
-  public SeatResult preview(ImportBookings command, long nowMs) {
-    return decide(command, nowMs, (fates, seating) -> done(fates));
+  public SeatResult preview(ImportBookings command, long timeMs) {
+    return decide(command, timeMs, (fates, seating) -> done(fates));
   }
 
   private static SeatResult done(List<Fate> fates) {

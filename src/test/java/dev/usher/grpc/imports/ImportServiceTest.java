@@ -109,6 +109,7 @@ class ImportServiceTest {
     assertThat(dry)
         .isEqualTo(
             ImportTicketsResponse.newBuilder()
+                .setEvent(request.getParent())
                 .setNewCount(3)
                 .setBookingCount(2)
                 .setPaid(eur(2950))
@@ -118,6 +119,7 @@ class ImportServiceTest {
     assertThat(send())
         .isEqualTo(
             ImportTicketsResponse.newBuilder()
+                .setEvent(request.getParent())
                 .setImported(true)
                 .setKnownCount(3)
                 .setPaid(eur(0))

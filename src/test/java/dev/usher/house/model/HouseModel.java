@@ -15,6 +15,7 @@ import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * All shows and bookings of a simulation. People enter what they asked for and what they were told.
@@ -285,12 +286,16 @@ public final class HouseModel {
 
   /** Prices less credits, of all shows. */
   public long sales() {
-    return bookings().stream().mapToLong(HouseModel::valueOf).sum();
+    return ownBookings().mapToLong(HouseModel::valueOf).sum();
+  }
+
+  private Stream<ModelBooking> ownBookings() {
+    return bookings().stream().filter(booking -> !booking.isImported());
   }
 
   public long vat() {
     long sum = 0;
-    for (var booking : bookings()) {
+    for (var booking : ownBookings().toList()) {
       for (var ticket : booking.tickets) {
         long fee = Math.min(ticket.fee, booking.valueOf(ticket));
         sum +=
@@ -303,10 +308,7 @@ public final class HouseModel {
 
   /** Returned ones included. */
   public long ticketsPaid() {
-    return bookings().stream()
-        .filter(ModelBooking::isPaid)
-        .mapToLong(each -> each.tickets.size())
-        .sum();
+    return ownBookings().filter(ModelBooking::isPaid).mapToLong(each -> each.tickets.size()).sum();
   }
 
   private List<ModelBooking> bookingsOf(ModelShow show) {

@@ -143,9 +143,22 @@ public final class ModelBooking {
   }
 
   public void paid() {
+    handOut();
+    mail.expect("tickets", mail.buyer());
+  }
+
+  public void paidElsewhere() {
+    paidAtCounter += total();
+    handOut();
+  }
+
+  public boolean isImported() {
+    return purchase.channel == ModelPurchase.Channel.IMPORT;
+  }
+
+  private void handOut() {
     isPaid = true;
     tickets.forEach(ticket -> ticket.heldSince = moments.getAsLong());
-    mail.expect("tickets", mail.buyer());
   }
 
   public void reserved(long untilMs) {

@@ -16,7 +16,9 @@ public final class ModelPurchase {
     OFFER,
     COUNTER,
     FREE,
-    EXCHANGE
+    EXCHANGE,
+    /** By another system, at its own prices, and no sale of the house's books. */
+    IMPORT
   }
 
   /** A ticket as the buyer was told it. */
@@ -90,6 +92,9 @@ public final class ModelPurchase {
 
   void check(String booking, List<Told> tickets) {
     gotSeats();
+    if (channel == Channel.IMPORT) {
+      return;
+    }
     for (var ticket : tickets) {
       Expect.equal(
           ticket.vat(),

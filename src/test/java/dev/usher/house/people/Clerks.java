@@ -222,7 +222,12 @@ final class Clerks {
     for (var owed : due.getBookingsList()) {
       var booking = house.model.booking(owed.getBooking().getName());
       var amount = owed.getBooking().getCounter().getPayoutDue();
-      var tender = anyTender();
+      boolean isElsewhere =
+          booking.filter(ModelBooking::isImported).isPresent() && house.chance(50);
+      var tender =
+          isElsewhere
+              ? Tender.newBuilder().setMethod(Tender.Method.METHOD_ELSEWHERE).build()
+              : anyTender();
       if (booking.isPresent()
           && clerk
               .attempt(
@@ -231,7 +236,9 @@ final class Clerks {
                       .setTender(tender)
                       .setExpectedTotal(amount))
               .isPresent()) {
-        booking.get().paidBackOtherwise(-take(tender, -cents(amount)));
+        booking
+            .get()
+            .paidBackOtherwise(isElsewhere ? cents(amount) : -take(tender, -cents(amount)));
       }
     }
     return due.getBookingsCount() > 0;

@@ -122,6 +122,7 @@ public final class Season {
         new Errand(treasurers::decideDisputes, 0, 1, 1),
         new Errand(treasurers::report, 1, 1, 1),
         new Errand(treasurers::chargeACard, 1, 0, 0),
+        new Errand(new OldSystem(house, patrons, operators.caller(), boxOffice)::handOver, 4, 2, 1),
         new Errand(operators::hireAndDismiss, 1, 1, 0),
         new Errand(operators::lendAKey, 0, 1, 1),
         new Errand(operators::tendIntegrations, 1, 1, 0),

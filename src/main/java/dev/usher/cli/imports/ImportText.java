@@ -1,0 +1,101 @@
+package dev.usher.cli.imports;
+
+import dev.usher.api.imports.v1.ImportTicketsResponse;
+import dev.usher.api.imports.v1.LineProblem;
+import dev.usher.api.imports.v1.ReadSoldTicketsResponse;
+import dev.usher.cli.term.Amounts;
+import dev.usher.cli.term.ShortNames;
+import dev.usher.cli.term.Table;
+import dev.usher.text.Characters;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
+
+/** What an import of tickets has understood and done. */
+final class ImportText {
+  private ImportText() {}
+
+  static String of(
+      ReadSoldTicketsResponse read, List<ImportTicketsResponse> results, boolean isDryRun) {
+    var columns =
+        read.getColumnsMap().entrySet().stream()
+            .map(each -> each.getKey() + " = " + Characters.quote(each.getValue()));
+    var text = new ArrayList<String>();
+    text.add(columns.collect(Collectors.joining(", ", "Columns: ", "\n")));
+    var problems =
+        results.stream()
+            .flatMap(each -> each.getProblemsList().stream())
+            .sorted(Comparator.comparingInt(LineProblem::getLine))
+            .toList();
+    for (var problem : problems) {
+      text.add(
+          "line %s%s, %s: %s"
+              .formatted(
+                  problem.getLine(),
+                  problem.getWarning() ? " (warning)" : "",
+                  Characters.quote(problem.getValue()),
+                  problem.getDescription()));
+    }
+    text.add((problems.isEmpty() ? "" : "\n") + table(results, isDryRun).stripTrailing() + "\n");
+    text.add(
+        sums(results.stream().filter(each -> isDryRun || each.getImported()).toList(), isDryRun));
+    if (read.getSkippedCount() > 0) {
+      text.add("Lines with totals, or skipped by an answer: " + read.getSkippedCount() + ".");
+    }
+    if (results.stream().anyMatch(each -> each.getFaultyCount() > 0 && !each.getImported())) {
+      text.add(
+          "→ Correct the faulty lines, or leave them out with --skip-faulty. Then repeat the"
+              + " command.");
+    }
+    return String.join("\n", text);
+  }
+
+  private static String table(List<ImportTicketsResponse> results, boolean isDryRun) {
+    var table = Table.of("EVENT", "NEW", "PAID", "KNOWN", "CANCELLED", "FAULTY", "RESULT");
+    for (var each : results) {
+      var outcome = isDryRun ? "checked" : each.getImported() ? "imported" : "not imported";
+      table.row(
+          ShortNames.id(each.getEvent()),
+          each.getNewCount(),
+          Amounts.text(each.getPaid()),
+          each.getKnownCount(),
+          each.getCancelledCount(),
+          each.getFaultyCount(),
+          outcome);
+    }
+    return table.render();
+  }
+
+  private static String sums(List<ImportTicketsResponse> results, boolean isDryRun) {
+    int count = sum(results, ImportTicketsResponse::getNewCount);
+    if (count == 0) {
+      return isDryRun ? "No ticket would be imported." : "No ticket was added.";
+    }
+    var paid = new TreeMap<String, BigDecimal>();
+    results.forEach(
+        each ->
+            paid.merge(
+                each.getPaid().getCurrencyCode(),
+                Amounts.decimal(each.getPaid()),
+                BigDecimal::add));
+    return "%s: %s, paid elsewhere: %s. Bookings: %s. Without a barcode: %s. Without an address: %s."
+        .formatted(
+            isDryRun ? "Nothing was changed. New tickets" : "Imported tickets",
+            count,
+            paid.entrySet().stream()
+                .map(each -> each.getValue().toPlainString() + " " + each.getKey())
+                .collect(Collectors.joining(" and ")),
+            sum(results, ImportTicketsResponse::getBookingCount),
+            sum(results, ImportTicketsResponse::getNoBarcodeCount),
+            sum(results, ImportTicketsResponse::getNoEmailCount));
+  }
+
+  private static int sum(
+      List<ImportTicketsResponse> results, ToIntFunction<ImportTicketsResponse> count) {
+    return results.stream().mapToInt(count).sum();
+  }
+}

@@ -1,0 +1,159 @@
+package dev.usher.cli.imports;
+
+import com.google.protobuf.ByteString;
+import dev.usher.api.imports.v1.EventTickets;
+import dev.usher.api.imports.v1.ImportServiceGrpc;
+import dev.usher.api.imports.v1.ImportTicketsRequest;
+import dev.usher.api.imports.v1.ImportTicketsResponse;
+import dev.usher.api.imports.v1.ReadSoldTicketsRequest;
+import dev.usher.cli.client.CallFailedException;
+import dev.usher.cli.client.UsherClient;
+import dev.usher.cli.command.AnswerOption;
+import dev.usher.cli.command.ApiCommand;
+import dev.usher.cli.command.CliException;
+import dev.usher.cli.command.ExitCode;
+import dev.usher.cli.term.ProgressDisplay;
+import dev.usher.cli.term.ShortNames;
+import dev.usher.cli.term.Table;
+import dev.usher.text.InvalidTextException;
+import dev.usher.text.TextFiles;
+import dev.usher.upload.table.TableFiles;
+import io.grpc.Status;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Optional;
+import java.util.Set;
+import java.util.zip.GZIPOutputStream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code usher ticket import}. */
+@Command(
+    name = "import",
+    header = "Take over the tickets that an earlier system has sold.",
+    description = {
+      "",
+      "Reads a CSV or xlsx file with one line for each ticket: event, seat, buyer, price paid and"
+          + " barcode. The exports of pretix and Eventbrite work as they are. Each event is"
+          + " imported whole or not at all, and repeating the command adds nothing. Requires the"
+          + " role operator."
+    },
+    footer = {
+      "",
+      "Examples:",
+      "  usher ticket import sold.csv --dry-run",
+      "  usher ticket import sold.xlsx --answer status.pending=skip"
+    })
+public final class ImportTicketsCommand extends ApiCommand {
+  private static final int MAX_UPLOAD_BYTES = 8_000 << 10;
+  private static final int BAR_WIDTH = 30;
+  private static final Set<Status.Code> OF_ONE_EVENT =
+      Set.of(
+          Status.Code.FAILED_PRECONDITION,
+          Status.Code.INVALID_ARGUMENT,
+          Status.Code.ABORTED,
+          Status.Code.NOT_FOUND);
+
+  @Parameters(paramLabel = "FILE", description = "With up to 50,000 lines.")
+  Path file = Path.of("");
+
+  @Option(names = "--dry-run", description = "Show what would be imported, and change nothing.")
+  boolean dryRun;
+
+  @Option(names = "--send-mail", description = "Mail new tickets to their buyers.")
+  boolean sendMail;
+
+  @Option(
+      names = "--skip-faulty",
+      description =
+          "Import an event without the lines that cannot be taken. Their seats stay on sale.")
+  boolean skipFaulty;
+
+  @Mixin final AnswerOption answers = new AnswerOption();
+
+  public ImportTicketsCommand() {
+    timeoutSeconds = 60;
+  }
+
+  @Override
+  protected int run(UsherClient client) {
+    var request =
+        ReadSoldTicketsRequest.newBuilder().setFile(packed()).putAllAnswers(answers.toMap());
+    var read =
+        client.forUploads().call(ImportServiceGrpc.getReadSoldTicketsMethod(), request.build());
+    if (read.getQuestionsCount() > 0) {
+      throw AnswerOption.asking(file, read.getQuestionsList());
+    }
+    var results = new ArrayList<ImportTicketsResponse>();
+    var display = new ProgressDisplay(cli.terminal(), cli.terminal().err());
+    display.begin(dryRun ? "Checking" : "Importing");
+    try {
+      int total = read.getEventsList().stream().mapToInt(EventTickets::getTicketsCount).sum();
+      int done = 0;
+      for (var event : read.getEventsList()) {
+        int width = BAR_WIDTH * done / total;
+        display.update(
+            "█".repeat(width) + "░".repeat(BAR_WIDTH - width) + " " + done + " of " + total);
+        send(client.forUploads(), event, display).ifPresent(results::add);
+        done += event.getTicketsCount();
+      }
+    } finally {
+      // Also after an error: it says which events are in.
+      display.clear();
+      print(results, () -> ImportText.of(read, results, dryRun));
+    }
+    boolean isWhole =
+        results.size() == read.getEventsCount()
+            && (skipFaulty || results.stream().allMatch(each -> each.getFaultyCount() == 0));
+    return isWhole ? ExitCode.OK : ExitCode.REFUSED;
+  }
+
+  private Optional<ImportTicketsResponse> send(
+      UsherClient client, EventTickets event, ProgressDisplay display) {
+    var request =
+        ImportTicketsRequest.newBuilder()
+            .setParent(event.getEvent().getName())
+            .addAllTickets(event.getTicketsList())
+            .setValidateOnly(dryRun)
+            .setSendMail(sendMail)
+            .setSkipFaulty(skipFaulty);
+    try {
+      return Optional.of(client.call(ImportServiceGrpc.getImportTicketsMethod(), request.build()));
+    } catch (CallFailedException e) {
+      if (!OF_ONE_EVENT.contains(e.code())) {
+        throw e;
+      }
+      display.failed(
+          ShortNames.id(request.getParent())
+              + ": "
+              + Table.oneLine(String.valueOf(e.getMessage())));
+      return Optional.empty();
+    }
+  }
+
+  private ByteString packed() {
+    var packed = ByteString.newOutput();
+    try (var out = new GZIPOutputStream(packed)) {
+      out.write(
+          TableFiles.unpacked(
+              TextFiles.readBytes(file, TableFiles.MAX_FILE_BYTES), TableFiles.MAX_FILE_BYTES));
+    } catch (InvalidTextException e) {
+      throw CliException.usage(file + " " + e.getMessage());
+    } catch (IOException e) {
+      throw CliException.usage(
+          "cannot read "
+              + file
+              + ": "
+              + (e instanceof NoSuchFileException ? "no such file" : e.getMessage()));
+    }
+    if (packed.size() > MAX_UPLOAD_BYTES) {
+      throw CliException.usage(
+          file + " has more than 8 MB when it is compressed; export it as CSV, or in parts");
+    }
+    return packed.toByteString();
+  }
+}

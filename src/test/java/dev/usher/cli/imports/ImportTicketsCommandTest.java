@@ -1,0 +1,68 @@
+package dev.usher.cli.imports;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.cli.TestCli;
+import dev.usher.cli.command.ExitCode;
+import dev.usher.grpc.testing.EdgeFixture;
+import dev.usher.grpc.testing.TestAccounts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ImportTicketsCommandTest {
+  @AutoClose private final EdgeFixture edge = EdgeFixture.withEvent("one");
+  @TempDir Path home;
+
+  private TestCli.Result run(String content, String... options) throws IOException {
+    var file = Files.writeString(home.resolve("sold.csv"), content);
+    Files.writeString(
+        home.resolve("session.json"), "{\"token\": \"" + TestAccounts.OPERATOR + "\"}");
+    var arguments = Stream.concat(Stream.of("ticket", "import", "" + file), Stream.of(options));
+    return new TestCli(home)
+        .withEnvironment("USHER_NODES", "127.0.0.1:" + edge.server.address().getPort())
+        .run("", arguments.toArray(String[]::new));
+  }
+
+  @Test
+  void aFaultyLineStopsOnlyItsEventAndTheCorrectedFileAddsTheRest() throws IOException {
+    edge.draft("two");
+    var file =
+        """
+        Event;Seat;Buyer;Price paid;Barcode
+        one;A1;ann@example.org;12,50;1001
+        two;A1;ann@example.org;10;1002
+        two;A7;Bo;5;
+        """;
+    assertThat(run(file, "--dry-run").out())
+        .contains(
+            "line 4, 'A7': the plan has no such seat", "New tickets: 2, paid elsewhere: 22.50 EUR");
+
+    var first = run(file);
+    var second = run(file.replace("A7", "A2"));
+
+    assertThat(first.code()).isEqualTo(ExitCode.REFUSED);
+    assertThat(first.out())
+        .containsPattern("two .* not imported")
+        .contains("Imported tickets: 1, paid elsewhere: 12.50 EUR");
+    assertThat(second.code()).isZero();
+    assertThat(second.out())
+        .contains(
+            "tickets: 2, paid elsewhere: 15.00 EUR. Bookings: 2. Without a barcode: 1. Without an"
+                + " address: 1.");
+  }
+
+  @Test
+  void aQuestionNamesTheOptionThatAnswersIt() throws IOException {
+    var asked = run("Seat,Price\nA1,5");
+
+    assertThat(asked.code()).isEqualTo(ExitCode.USAGE);
+    assertThat(asked.err()).contains("--answer event=one");
+    assertThat(run("Seat,Price\nA1,5", "--answer", "event=one").out())
+        .contains("Imported tickets: 1");
+  }
+}

@@ -1,0 +1,228 @@
+package dev.usher.upload.tickets;
+
+import static dev.usher.upload.table.TestWorkbooks.row;
+import static dev.usher.upload.table.TestWorkbooks.rows;
+import static dev.usher.upload.table.TestWorkbooks.text;
+import static dev.usher.upload.table.TestWorkbooks.workbook;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.util.Timestamps;
+import dev.usher.api.imports.v1.ReadSoldTicketsResponse;
+import dev.usher.api.ledger.v1.RecordedEvent;
+import dev.usher.api.table.v1.ImportQuestion;
+import dev.usher.upload.proto.KnownEvent;
+import dev.usher.upload.proto.TicketsJob;
+import dev.usher.upload.table.TestAnswers;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class TicketFileTest {
+  private static final List<KnownEvent> EVENTS =
+      List.of(
+          event("lear-1", "King Lear", "2030-03-04T14:00:00Z")
+              .addSections("Stalls")
+              .addAreas("Yard")
+              .build(),
+          event("lear-2", "King Lear", "2030-03-04T18:30:00Z")
+              .addSections("Stalls")
+              .addAreas("Yard")
+              .build(),
+          event("lear-3", "King Lear", "2030-04-03T17:30:00Z")
+              .addSections("Stalls")
+              .addAreas("Yard")
+              .build(),
+          event("gig", "Brass Night", "2030-05-01T19:00:00Z").addAreas("Floor").build());
+
+  private static KnownEvent.Builder event(String id, String name, String start) {
+    return KnownEvent.newBuilder()
+        .setEventId(id)
+        .setLabel(
+            RecordedEvent.newBuilder()
+                .setName("events/" + id)
+                .setDisplayName(name)
+                .setStartTime(Timestamps.parseUnchecked(start))
+                .setTimeZone("Europe/Berlin"));
+  }
+
+  private static ReadSoldTicketsResponse response(byte[] file, String... answers) {
+    return TicketFile.read(
+        file,
+        TicketsJob.newBuilder()
+            .addAllEvents(EVENTS)
+            .putAllAnswers(TestAnswers.of(answers))
+            .build());
+  }
+
+  private static List<String> read(String file, String... answers) {
+    return read(file.getBytes(UTF_8), answers);
+  }
+
+  /** The questions, or else the filled fields of each ticket. */
+  private static List<String> read(byte[] file, String... answers) {
+    var response = response(file, answers);
+    var lines = new ArrayList<>(TestAnswers.offered(response.getQuestionsList()));
+    for (var event : response.getEventsList()) {
+      event
+          .getTicketsList()
+          .forEach(
+              ticket ->
+                  lines.add(
+                      event.getEvent().getName().substring(7)
+                          + " "
+                          + ticket.getAllFields().values()));
+    }
+    return lines;
+  }
+
+  @Test
+  void theOrderPositionsOfPretix() {
+    var file =
+        """
+        Event slug,Order code,Position ID,Status,Email,Phone number,Order date,Order time,Date,Start date,End date,\
+        Product,Variation,Price,Tax rate,Attendee name,Attendee name: Given name,Attendee email,Voucher,Ticket secret,Blocked,\
+        Seat ID,Seat name,Seat zone,Seat row,Seat number,How did you hear of us?,Invoice address name,Order locale
+        king-lear,K7M3Q,1,paid,ann@example.org,,2029-11-02,09:15:00,Premiere,2030-03-04 19:30:00,,\
+        Reduced,,24.50,7.00,Bo Lee,Bo,bo@example.org,,k2v8w3,,4f1c,"Stalls, Row B, Seat 7",Stalls,B,7,Radio,Ann Lee,de-informal
+        king-lear,P9X2A,1,canceled,cy@example.org,,2029-11-02,09:16:00,Premiere,2030-03-04 19:30:00,,\
+        Reduced,,24.50,7.00,,,,,m4n5p6,,,,,,,,,en
+        king-lear,T3T3T,1,pending,di@example.org,,2029-11-03,10:00:00,Matinee,2030-03-04 15:00:00,,\
+        Yard,,8.00,7.00,Di Roe,Di,,,q7r8s9,,,,,,,,,en
+        """;
+
+    assertThat(read(file)).containsExactly("status.pending=take|skip");
+    assertThat(read(file, "status.pending=take"))
+        .containsExactly(
+            "lear-1 [4, Yard, 8.00, q7r8s9, T3T3T, di@example.org, Di Roe, en, Yard]",
+            "lear-2 [2, Stalls B 7, 24.50, k2v8w3, K7M3Q, ann@example.org, Ann Lee, de-informal,"
+                + " Reduced]",
+            "lear-2 [3, m4n5p6, true]");
+  }
+
+  @Test
+  void theAttendeeReportsOfEventbrite() {
+    var current =
+        """
+        Order ID,Order date,Attendee first name,Attendee last name,Attendee email,Phone number,Purchaser city,\
+        Event name,Event ID,Event start date,Event start time,Event timezone,Event location,Ticket quantity,Ticket tier,\
+        Ticket type,Currency,Ticket price,Buyer first name,Buyer last name,Buyer email,\
+        Seating location 1,Seating location 2,Seating location 3,Barcode number,Scanned in,Guest
+        1100,2029-12-01 10:00:00,Bo,Roe,Info Requested,,Bonn,King Lear,77,2030-04-03,19:30:00,Europe/Berlin,Globe,1,,\
+        Adult,EUR,30.00,Ann,Lee,ann@example.org,Section Stalls,Row C,Seat 2,1100223344556677889900001,No,No
+        TOTALS,,,,,,,,,,,,,1,,,,30.00
+        """;
+    var earlier =
+        """
+        Order #,Order Date,First Name,Last Name,Email,Quantity,Ticket Type,Attendee #,Barcode #,Total Paid,Eventbrite Fees,Attendee Status
+        1101,2029-12-01,Ann,Lee,ann@example.org,1,General,55,110155001,16.22,1.22,Attending
+        """;
+
+    assertThat(read(current))
+        .containsExactly(
+            "lear-3 [2, Stalls Row C Seat 2, 30.00 EUR, 1100223344556677889900001, 1100,"
+                + " ann@example.org, Ann Lee, Adult, 1]");
+    assertThat(read(earlier, "event=gig"))
+        .containsExactly(
+            "gig [2, Floor, 16.22, 110155001, 1101, ann@example.org, Ann Lee, General, 1]");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          KING LEAR ; 3.4.2030 ; lear-3 [2, A1, 5]
+          lear-2 ; '' ; lear-2 [2, A1, 5]
+          '' ; Mo, 4. März 2030, 15 Uhr ; lear-1 [2, A1, 5]
+          King Lear ; 2030-03-04 ; event.king_lear_2030-03-04=lear-1|lear-2|lear-3|skip
+          King Lear ; 03/04/2030 19:30 ; event.king_lear_03/04/2030_19:30=lear-1|lear-2|lear-3|skip
+          Brass Night ; 2030-05-02 ; event.brass_night_2030-05-02=gig|skip
+          Lear ; 3.4.2030 ; show.lear=King Lear|Brass Night|skip
+          """)
+  void anEventIsTakenOnlyIfNameAndDateLeaveOne(String name, String date, String expected) {
+    assertThat(read("Event;Date;Seat;Price\n" + name + ";" + date + ";A1;5"))
+        .containsExactly(expected);
+  }
+
+  @Test
+  void oneAnswerNamesAShowForAllItsDates() {
+    var file =
+        "Event,Date,Seat,Price\nKL,3.4.2030,A1,5\nKL,4.3.2030 15:00,A1,5\nPast,1.1.2020,A1,5";
+
+    assertThat(read(file, "show.kl=king lear", "show.past=skip"))
+        .containsExactly("lear-1 [3, A1, 5]", "lear-3 [2, A1, 5]");
+  }
+
+  @Test
+  void anUnknownColumnIsAQuestionWhileItCouldDecide() {
+    var file = "Event,Seat,Price,Tila,Viivakoodi\nlear-1,A1,5,peruttu,77";
+
+    assertThat(read(file))
+        .map(question -> question.substring(0, 5))
+        .containsExactly("use.d", "use.e");
+    assertThat(read(file, "use.d=status", "use.e=barcode"))
+        .containsExactly("status.peruttu=take|skip");
+  }
+
+  @Test
+  void aMarkInAColumnOfItsOwnIsAQuestion() {
+    var file =
+        "Event,Seat,Price paid,Refunded on,Paid\n"
+            + "lear-1,A1,5,,yes\n"
+            + "lear-1,A2,5,2029-12-24,yes\n"
+            + "lear-1,A3,5,,no";
+
+    assertThat(read(file)).containsExactly("marked.refunded_on=take|skip", "marked.paid=take|skip");
+    assertThat(read(file, "marked.refunded_on=skip", "marked.paid=skip"))
+        .containsExactly("lear-1 [2, A1, 5]", "lear-1 [3, true]", "lear-1 [4, true]");
+  }
+
+  @Test
+  void anUnknownSectionAndAProductWithoutASeatAreQuestions() {
+    var file =
+        "Event,Section,Seat,Product,Price\n"
+            + "lear-1,Parkett,A1,Entry,5\n"
+            + "gig,,,Entry,5\n"
+            + "gig,,,Parking,3";
+    var keys =
+        response(file.getBytes(UTF_8)).getQuestionsList().stream()
+            .map(ImportQuestion::getKey)
+            .toList();
+
+    assertThat(read(file, keys.get(0) + "=Stalls", keys.get(1) + "=Floor", keys.get(2) + "=skip"))
+        .containsExactly("lear-1 [2, Stalls A1, 5, Entry]", "gig [3, Floor, 5, Entry]");
+  }
+
+  @Test
+  void aBuyerIsANameAnAddressOrBoth() {
+    assertThat(
+            read(
+                "Event;Price;Buyer\n"
+                    + "gig;5;Ann Lee\n"
+                    + "gig;5;bo@example.org\n"
+                    + "gig;5;Cy <cy@example.org>"))
+        .containsExactly(
+            "gig [2, Floor, 5, Ann Lee]",
+            "gig [3, Floor, 5, bo@example.org]",
+            "gig [4, Floor, 5, Cy <cy@example.org>, Cy]");
+    assertThat(read("Veranstaltung;Preis;Name;Vorname\ngig;5;Öz;Can"))
+        .containsExactly("gig [2, Floor, 5, Can Öz]");
+  }
+
+  @Test
+  void whatASpreadsheetHasSpoiltIsNotPassedOnAsAValue() {
+    var header = rows("Event,Price,Barcode");
+
+    assertThat(
+            read(
+                workbook(
+                    header + row(text("gig"), text("5"), "<c><v>1.10022334455667E+24</v></c>"))))
+        .containsExactly("gig [2, Floor, 5, 1.10022334455667E+24]");
+    assertThatThrownBy(() -> read(workbook(header + row(text("gig"), "<c s='1'><v>46024</v></c>"))))
+        .hasMessageContaining("line 2, column B");
+  }
+}
