@@ -128,6 +128,8 @@ export class Entrance {
   /** @type {(scanned: Scanned) => Promise<Verdict>} */
   async #decideAlone(scanned) {
     if ('ticket' in scanned) return this.judge(scanned);
+    const imported = await this.list.findOldCode(scanned.code);
+    if (imported) return this.judge(imported);
     if (!this.canDecideAlone) return { reason: 'CANNOT_DECIDE' };
     const shown = await readCode(scanned.code, this.#keys);
     return typeof shown === 'string' ? { reason: shown } : this.judge(shown);

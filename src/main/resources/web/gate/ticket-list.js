@@ -1,4 +1,5 @@
 /** The tickets of an event, kept up to date by their changes. */
+import { oldCodeDigest } from './old-code.js';
 
 /** @import { GateBookingJson, GateTicketJson, ListGateTicketsResponseJson } from '@api/gate/v1/gate_service_pb.js' */
 /** @import { call } from '../shared/rpc.js' */
@@ -57,6 +58,23 @@ export class TicketList {
     return [...this.bookings.values()].flatMap(({ number, tickets = [] }) =>
       tickets.filter((ticket) => ticket.admission || !ticket.invalidReason).map((ticket) => ({ ...ticket, number })),
     );
+  }
+
+  get hasOldCodes() {
+    return [...this.bookings.values()].some(({ tickets }) => tickets?.some((ticket) => ticket.oldCodeDigest));
+  }
+
+  /**
+   * The imported ticket with this barcode. One that was returned may have been imported again.
+   *
+   * @param {string} text
+   * @returns {Promise<Shown | undefined>}
+   */
+  async findOldCode(text) {
+    const digest = await oldCodeDigest(text);
+    const found = [...this.bookings.values()].flatMap(({ tickets = [] }) => tickets.filter((ticket) => digest && ticket.oldCodeDigest === digest));
+    const ticket = (found.find(({ invalidReason }) => !invalidReason) ?? found[0])?.name;
+    return ticket ? { ticket, issue: 0 } : undefined;
   }
 
   /** @param {string} typed a booking number, whose letters O, I and L stand for digits */

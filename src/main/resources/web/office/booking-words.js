@@ -84,6 +84,7 @@ export const b = ownWords({
     history: 'History',
     noHistory: 'The ledger has no record of this booking: it is not paid, or older than the ledger.',
     types: {
+      import: 'Imported',
       opening: 'Taken into the ledger',
       sale: 'Sold',
       return: 'Returned',
@@ -236,6 +237,7 @@ export const b = ownWords({
     history: 'Verlauf',
     noHistory: 'Das Journal hat keinen Eintrag zu dieser Buchung: Sie ist nicht bezahlt oder älter als das Journal.',
     types: {
+      import: 'Importiert',
       opening: 'Ins Journal übernommen',
       sale: 'Verkauft',
       return: 'Zurückgegeben',

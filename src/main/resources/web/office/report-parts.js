@@ -98,6 +98,8 @@ export function SalesTable({ title, report, rows, extra }) {
     { title, cell: rowName, total: rows ? undefined : t.total },
     column(t.paid, ({ paidCount = '0' }) => number(paidCount)),
     column(t.free, ({ freeCount = '0' }) => number(freeCount)),
+    some((all) => all.imported) &&
+      column(t.imported, (all) => (all.imported ? `${number(all.importedCount ?? 0)} · ${exactMoney(all.imported)}` : ''), true),
     column(t.returned, (all) => number(Number(all.returnedCount ?? 0) - Number(all.exchangedOutCount ?? 0)), true),
     some((all) => all.exchangedInCount || all.exchangedOutCount) &&
       column(
@@ -117,5 +119,6 @@ export function SalesTable({ title, report, rows, extra }) {
   const href = ({ run, event }) => (run ? `/office/runs/${run}` : `/office/${event?.name}/sales`);
   return html`
     <${Table} label="${t.sales}: ${title}, ${report.currencyCode}" rows=${shown} columns=${columns} href=${shown[0]?.event && href} />
+    ${some((all) => all.imported) && html`<p class="hint">${t.importedHint}</p>`}
     ${some((all) => all.returnedCount) && html`<p class="hint">${t.isNet}</p>`}`;
 }

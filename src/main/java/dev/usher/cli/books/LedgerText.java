@@ -82,6 +82,11 @@ final class LedgerText {
             "Received less paid back, %s: %s\n"
                 .formatted(money.getMethod(), Amounts.text(money.getAmount())));
       }
+      if (totals.hasImported()) {
+        text.append(
+            "Not included: imported tickets (%s), paid elsewhere with %s.\n"
+                .formatted(totals.getImportedCount(), Amounts.text(totals.getImported())));
+      }
       if (totals.hasOpening()) {
         text.append(
             "Not included: opening records of %s, for tickets sold before the ledger began.\n"

@@ -1,6 +1,8 @@
 package dev.usher.cli.counter;
 
 import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.booking.v1.BookingServiceGrpc;
+import dev.usher.api.booking.v1.GetBookingRequest;
 import dev.usher.api.counter.v1.CounterBooking;
 import dev.usher.api.counter.v1.CounterServiceGrpc;
 import dev.usher.api.counter.v1.ListPayoutsDueRequest;
@@ -232,16 +234,35 @@ public final class CounterCommands {
         description = "What you pay. It must be what `usher counter owed` shows.")
     String amount = "";
 
+    @Option(
+        names = "--elsewhere",
+        description = "For an imported booking: it was paid back outside Usher.")
+    boolean elsewhere;
+
     @Mixin final RequestIdOption requestId = new RequestIdOption();
 
     @Override
     protected int run(UsherClient client) {
       var name = booking.validated();
-      var currency = payment.till.shift(client).getOpeningFloat().getCurrencyCode();
+      if (elsewhere && (payment.cash || payment.slip.isPresent())) {
+        throw CliException.usage("--elsewhere takes nothing from the till; give only one method");
+      }
+      var currency =
+          elsewhere
+              ? client
+                  .call(
+                      BookingServiceGrpc.getGetBookingMethod(),
+                      GetBookingRequest.newBuilder().setName(name).build())
+                  .getTotal()
+                  .getCurrencyCode()
+              : payment.till.shift(client).getOpeningFloat().getCurrencyCode();
       var request =
           RecordPayoutRequest.newBuilder()
               .setName(name)
-              .setTender(payment.tender(client))
+              .setTender(
+                  elsewhere
+                      ? Tender.newBuilder().setMethod(Tender.Method.METHOD_ELSEWHERE).build()
+                      : payment.tender(client))
               .setExpectedTotal(ShiftCommands.amount("--amount", amount, currency))
               .setRequestId(requestId.id())
               .build();

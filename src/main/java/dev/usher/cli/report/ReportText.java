@@ -75,6 +75,11 @@ final class ReportText {
                     range.getReceiptCount(),
                     range.getCreditNoteCount()));
       }
+      if (totals.hasImported()) {
+        text.append(
+            "Not included: imported tickets (%s), paid elsewhere with %s.\n"
+                .formatted(totals.getImportedCount(), Amounts.text(totals.getImported())));
+      }
       if (totals.hasOpening()) {
         text.append(
             "Not included: %s for tickets sold before the ledger began.\n"

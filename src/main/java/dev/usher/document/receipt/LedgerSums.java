@@ -14,7 +14,8 @@ import java.util.TreeMap;
 
 /**
  * Adds up records of one currency, in minor units. Opening records count only in {@link
- * #openingMinor}, since their tickets were sold and paid at an earlier time. For one thread.
+ * #openingMinor}, since their tickets were sold and paid at an earlier time. So do imported tickets
+ * in {@link #importedMinor}, and money that moves elsewhere not at all. For one thread.
  */
 public final class LedgerSums {
   /**
@@ -79,6 +80,8 @@ public final class LedgerSums {
   private long discountsMinor;
   private long netDiscountsMinor;
   private long openingMinor;
+  private long importedCount;
+  private long importedMinor;
 
   /** Whether a record has a price or money, unlike a redemption or a change of an event. */
   public static boolean counts(LedgerRecord record) {
@@ -95,8 +98,10 @@ public final class LedgerSums {
     }
     lines.forEach(line -> add(record, line));
     for (var money : record.getMoneyList()) {
-      var sums = MethodSums.of(record.getType(), money.getAmountMinor());
-      byMethod.merge(money.getMethod(), sums, MethodSums::plus);
+      if (money.getMethod() != Method.METHOD_ELSEWHERE) {
+        var sums = MethodSums.of(record.getType(), money.getAmountMinor());
+        byMethod.merge(money.getMethod(), sums, MethodSums::plus);
+      }
     }
     if (record.hasReceipt()) {
       var number = record.getReceipt();
@@ -108,6 +113,11 @@ public final class LedgerSums {
 
   /** Adds a line of a record that is no opening. A ticket that leaves its seat is not returned. */
   public void add(LedgerRecord record, LedgerLine line) {
+    if (record.getImported()) {
+      importedCount += line.getCount();
+      importedMinor += line.getTicket().getGrossMinor();
+      return;
+    }
     add(line.getTicket());
     add(line.getFee());
     int count = line.getCount();
@@ -193,5 +203,13 @@ public final class LedgerSums {
 
   public long openingMinor() {
     return openingMinor;
+  }
+
+  public long importedCount() {
+    return importedCount;
+  }
+
+  public long importedMinor() {
+    return importedMinor;
   }
 }

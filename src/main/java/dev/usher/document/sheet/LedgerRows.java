@@ -19,7 +19,8 @@ public final class LedgerRows {
           group record time type receipt event event_name event_start booking_number \
           seat category kind tickets currency \
           ticket_gross ticket_vat_percent ticket_vat fee_gross fee_vat_percent fee_vat \
-          method money reference actor staff_user reason booking promo_code discount\
+          method money reference actor staff_user reason booking promo_code discount \
+          imported_tickets imported_gross money_elsewhere\
           """);
 
   private final ZoneId zone;
@@ -33,31 +34,35 @@ public final class LedgerRows {
   }
 
   public void write(LedgerRecord record) {
-    record.getLinesList().forEach(line -> write(record, cells(line)));
+    record.getLinesList().forEach(line -> write(record, cells(line, record.getImported())));
     for (var money : record.getMoneyList()) {
       write(
           record,
           Map.of(
-              "currency", money.getAmount().getCurrencyCode(),
-              "method", money.getMethod(),
-              "money", money.getAmount(),
-              "reference", money.getReference()));
+              "currency",
+              money.getAmount().getCurrencyCode(),
+              "method",
+              money.getMethod(),
+              money.getMethod().equals("elsewhere") ? "money_elsewhere" : "money",
+              money.getAmount(),
+              "reference",
+              money.getReference()));
     }
     if (record.getLinesCount() + record.getMoneyCount() == 0) {
       write(record, Map.of());
     }
   }
 
-  private static Map<String, Object> cells(LedgerLine line) {
+  private static Map<String, Object> cells(LedgerLine line, boolean isImported) {
     var cells = new HashMap<String, Object>();
     cells.put("seat", Cells.id(line.getSeat()));
     cells.put("category", line.getCategory());
     cells.put("kind", line.getKindId());
-    cells.put("tickets", line.getCount());
+    cells.put(isImported ? "imported_tickets" : "tickets", line.getCount());
     cells.put("promo_code", line.getPromoCode());
     cells.put("discount", line.hasDiscount() ? line.getDiscount() : "");
     cells.put("currency", line.getTicket().getGross().getCurrencyCode());
-    Map.of("ticket", line.getTicket(), "fee", line.getFee())
+    Map.of(isImported ? "imported" : "ticket", line.getTicket(), "fee", line.getFee())
         .forEach(
             (part, amount) -> {
               cells.put(part + "_gross", amount.getGross());

@@ -40,12 +40,20 @@ public final class SalesRows {
     }
     methods.forEach(method -> columns.add("money_" + method));
     columns.addAll(Cells.columns("paid free exchanged_in exchanged_out net_discounts"));
+    boolean hasImports =
+        report.getCurrenciesList().stream()
+            .flatMap(each -> rows(each, grouping).stream())
+            .anyMatch(row -> row.getTotals().hasImported());
+    columns.addAll(hasImports ? List.of("imported", "imported_gross") : List.of());
     columns.add(ENDS_COLUMN);
     sheet.row(columns);
     for (var currency : report.getCurrenciesList()) {
       for (var row : rows(currency, grouping)) {
         var cells = new ArrayList<Object>(keyCells(row, grouping));
         cells.addAll(figures(row.getTotals(), rates, methods));
+        if (hasImports) {
+          cells.addAll(List.of(row.getTotals().getImportedCount(), row.getTotals().getImported()));
+        }
         cells.add(Cells.ends(report.getEndsList()));
         sheet.row(cells);
       }

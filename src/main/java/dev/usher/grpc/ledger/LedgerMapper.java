@@ -49,6 +49,7 @@ public final class LedgerMapper {
             .setEvent(event(event, clusterZone))
             .setActor(label(record.getActor()))
             .setReason(record.getReason())
+            .setImported(record.getImported())
             .setExchangeBooking(record.getExchangeBooking())
             .addAllLines(lines(record))
             .addAllMoney(money(record))
@@ -135,6 +136,11 @@ public final class LedgerMapper {
           .setLastNumber(ReceiptNumbers.format(series.last()))
           .setReceiptCount(series.receiptCount())
           .setCreditNoteCount(series.creditNoteCount());
+    }
+    if (sums.importedCount() != 0 || sums.importedMinor() != 0) {
+      message
+          .setImportedCount(sums.importedCount())
+          .setImported(MoneyCodec.toProto(sums.importedMinor(), currency));
     }
     if (sums.openingMinor() != 0) {
       message.setOpening(MoneyCodec.toProto(sums.openingMinor(), currency));

@@ -120,7 +120,7 @@ final class SalesTable {
   private void addLine(OfCurrency currency, LedgerRecord record, LedgerLine line) {
     var row = row(currency, new Kind(line.getCategory(), line.getKindId()));
     row.sums.add(record, line);
-    row.kindDisplayName = line.getKindDisplayName();
+    row.kindDisplayName = line.getKindId().isEmpty() ? "" : line.getKindDisplayName();
   }
 
   private Row row(OfCurrency currency, Object key) {

@@ -6,6 +6,7 @@ import dev.usher.cli.TestCli;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.TestAccounts;
+import dev.usher.seats.state.SeatGroupStateFixture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,12 +21,15 @@ class ImportTicketsCommandTest {
 
   private TestCli.Result run(String content, String... options) throws IOException {
     var file = Files.writeString(home.resolve("sold.csv"), content);
-    Files.writeString(
-        home.resolve("session.json"), "{\"token\": \"" + TestAccounts.OPERATOR + "\"}");
     var arguments = Stream.concat(Stream.of("ticket", "import", "" + file), Stream.of(options));
+    return as(TestAccounts.OPERATOR, arguments.toArray(String[]::new));
+  }
+
+  private TestCli.Result as(String token, String... arguments) throws IOException {
+    Files.writeString(home.resolve("session.json"), "{\"token\": \"" + token + "\"}");
     return new TestCli(home)
         .withEnvironment("USHER_NODES", "127.0.0.1:" + edge.server.address().getPort())
-        .run("", arguments.toArray(String[]::new));
+        .run("", arguments);
   }
 
   @Test
@@ -64,5 +68,27 @@ class ImportTicketsCommandTest {
     assertThat(asked.err()).contains("--answer event=one");
     assertThat(run("Seat,Price\nA1,5", "--answer", "event=one").out())
         .contains("Imported tickets: 1");
+  }
+
+  @Test
+  void whatTheOldSystemHasPaidBackNeedsNoTill() throws IOException {
+    run("Event,Seat,Price,Barcode\none,A1,5,77");
+    edge.propose(SeatGroupStateFixture.cancelEvent("one").build());
+    var booking =
+        as(TestAccounts.BOX_OFFICE, "search", "77", "--output", "json")
+            .out()
+            .replaceAll("(?s).*?\"(events/one/bookings/\\w+).*", "$1");
+
+    assertThat(
+            as(
+                    TestAccounts.BOX_OFFICE,
+                    "counter",
+                    "payout",
+                    booking,
+                    "--amount",
+                    "5",
+                    "--elsewhere")
+                .out())
+        .startsWith("Paid out 5.00 EUR");
   }
 }

@@ -8,6 +8,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import com.google.protobuf.Empty;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
 import dev.usher.api.booking.v1.Booking;
@@ -18,7 +19,9 @@ import dev.usher.api.gate.v1.ListGateTicketsResponse;
 import dev.usher.api.gate.v1.Scan;
 import dev.usher.api.gate.v1.ScanResult;
 import dev.usher.api.gate.v1.ScanTicketRequest;
+import dev.usher.api.imports.v1.ImportTicketsRequest;
 import dev.usher.grpc.testing.BooksFixture;
+import dev.usher.grpc.testing.TestAccounts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,7 +44,7 @@ class OfflineRulesTest {
       list.apply(await list.fetch(async () => JSON.parse(response)));
       const keys = await importKeys(list.head.ticketKeys.map(({ publicKey }) => publicKey));
       for (const code of codes) {
-        const shown = await readCode(code, keys);
+        const shown = (await list.findOldCode(code)) ?? (await readCode(code, keys));
         console.log(typeof shown === 'string' ? shown : (list.judge(shown).reason ?? ''));
       }
       """;
@@ -58,12 +61,7 @@ class OfflineRulesTest {
     books.giveBack(ALICE, party, "");
     online(code(party, 1));
     var reissued = reissue(party);
-    var request = ListGateTicketsRequest.newBuilder().setParent(EVENT).build();
-    var list =
-        call(
-            "gate.v1.GateService/ListGateTickets",
-            request,
-            ListGateTicketsResponse.getDefaultInstance());
+    var list = list();
     var known =
         List.of(
             code(party, 0),
@@ -92,6 +90,53 @@ class OfflineRulesTest {
         .isEqualTo(known.stream().map(this::online).toList());
     assertThat(alone(list, stale)).containsExactly("", "");
     assertThat(stale).map(this::online).containsExactly("TICKET_CANCELLED", "TICKET_REPLACED");
+  }
+
+  @Test
+  void aDeviceReadsTheBarcodesOfImportedTicketsAsTheClusterDoes() throws Exception {
+    books.open(FIRST_EVENT);
+    var request = ImportTicketsRequest.newBuilder().setParent(EVENT);
+    for (var barcode : List.of("returned", "used", "0004711", "ab-12/c", "*X 9*", "reissued")) {
+      request
+          .addTicketsBuilder()
+          .setPlace("A" + request.getTicketsCount())
+          .setPrice("5")
+          .setOrder("1")
+          .setBarcode(barcode);
+    }
+    books.edge.client.call(
+        "usher.imports.v1.ImportService/ImportTickets",
+        request.build(),
+        Empty.getDefaultInstance(),
+        TestAccounts.OPERATOR);
+    var booking =
+        call(
+            "booking.v1.BookingService/GetBooking",
+            GetBookingRequest.newBuilder().setName(list().getBookings(0).getName()).build(),
+            Booking.getDefaultInstance());
+    books.giveBack(TestAccounts.BOX_OFFICE, booking, "ill");
+    reissue(booking);
+    online("used");
+    var codes = List.of("returned", "used", "4711", "AB_12-C", "x9", "reissued", "4712");
+
+    assertThat(alone(list(), codes))
+        .containsExactly(
+            "TICKET_CANCELLED",
+            "TICKET_ALREADY_REDEEMED",
+            "",
+            "",
+            "",
+            "TICKET_REPLACED",
+            "CODE_UNREADABLE")
+        .isEqualTo(codes.stream().map(this::online).toList());
+  }
+
+  private ListGateTicketsResponse list() {
+    var request = ListGateTicketsRequest.newBuilder().setParent(EVENT).build();
+    return call(
+        "gate.v1.GateService/ListGateTickets",
+        request,
+        ListGateTicketsResponse.getDefaultInstance());
   }
 
   private static String code(Booking booking, int ticket) {
@@ -124,7 +169,7 @@ class OfflineRulesTest {
   }
 
   private List<String> alone(ListGateTicketsResponse list, List<String> codes) throws Exception {
-    for (var module : List.of("ticket-code.js", "ticket-list.js")) {
+    for (var module : List.of("ticket-code.js", "ticket-list.js", "old-code.js")) {
       Files.writeString(
           directory.resolve(module),
           Files.readString(Path.of("src/main/resources/web/gate", module)));

@@ -20,6 +20,7 @@ import dev.usher.api.booking.v1.CreditTicketsRequest;
 import dev.usher.api.catalog.v1.Event;
 import dev.usher.api.exchange.v1.ExchangeService;
 import dev.usher.api.exchange.v1.ExchangeTicketsRequest;
+import dev.usher.api.imports.v1.ImportTicketsRequest;
 import dev.usher.api.ledger.v1.LedgerTotals;
 import dev.usher.api.report.v1.CurrencyReport;
 import dev.usher.api.report.v1.ExportReportRequest;
@@ -27,8 +28,11 @@ import dev.usher.api.report.v1.GetSalesReportRequest;
 import dev.usher.api.report.v1.GetSalesReportRequest.Grouping;
 import dev.usher.api.report.v1.SalesReport;
 import dev.usher.api.report.v1.SalesRow;
+import dev.usher.api.report.v1.SearchBookingsRequest;
+import dev.usher.api.report.v1.SearchBookingsResponse;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.ReportsFixture;
+import dev.usher.grpc.testing.TestAccounts;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -125,5 +129,38 @@ class NetFiguresTest {
             "hamlet,Hamlet,",
             ",2,EUR,4,1,3,33.00,",
             ",3,0,1,1,0.00,");
+  }
+
+  @Test
+  void importedTicketsAreNoSalesButTheirPayoutLeavesTheTill() {
+    var request = ImportTicketsRequest.newBuilder().setParent("events/" + FIRST_EVENT);
+    request.addTicketsBuilder().setPlace("A1").setPrice("7").setBarcode("old-1").setKind("Child");
+    request.addTicketsBuilder().setPlace("A2").setPrice("9");
+    house.sellForCash("", FIRST_EVENT, 3);
+    call("usher.imports.v1.ImportService/ImportTickets", request, TestAccounts.OPERATOR);
+    var search = SearchBookingsRequest.newBuilder().setQuery("old-1");
+    var imported =
+        house
+            .call("SearchBookings", search, SearchBookingsResponse.getDefaultInstance(), FINANCE)
+            .getBookings(0)
+            .getBooking();
+    house.books.giveBack(BOX_OFFICE, imported, "ill");
+    house.payOut(imported);
+
+    var report = report(Grouping.GROUPING_CATEGORY);
+    assertThat(report.getRowsList()).map(SalesRow::getKindDisplayName).containsExactly("");
+    assertThat(report.getTotals())
+        .extracting(
+            LedgerTotals::getSales,
+            LedgerTotals::getTicketCount,
+            LedgerTotals::getCreditNoteCount,
+            LedgerTotals::getImportedCount,
+            LedgerTotals::getImported,
+            LedgerTotals::getKept)
+        .containsExactly(eur(1100), 1L, 0L, 1L, eur(900), eur(400));
+    var export = ExportReportRequest.newBuilder();
+    export.getLedgerBuilder();
+    assertThat(house.export(export, FINANCE).getContent().toStringUtf8())
+        .containsSubsequence(",1,7.00,", ",,,7.00", ",-1,-7.00,", ",cash,-7.00,");
   }
 }

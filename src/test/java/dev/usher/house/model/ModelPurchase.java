@@ -152,7 +152,8 @@ public final class ModelPurchase {
     return listed >= 0
         && switch (channel) {
           case ONLINE, OFFER -> ticket.price() == listed - discount && ticket.fee() == tariff.fee();
-          case COUNTER, EXCHANGE -> ticket.price() == listed - tariff.fee() && ticket.fee() == 0;
+          case IMPORT, COUNTER, EXCHANGE ->
+              ticket.price() == listed - tariff.fee() && ticket.fee() == 0;
           case FREE -> ticket.price() == 0 && ticket.fee() == 0;
         };
   }
