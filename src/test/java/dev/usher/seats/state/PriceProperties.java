@@ -104,9 +104,8 @@ class PriceProperties {
       group.advanceTime(step.delay());
       promised.keySet().removeIf(id -> group.view().hold(EVENT, id).isEmpty());
       promisedCodes.keySet().retainAll(promised.keySet());
-      RandomChoices.holds(group.view()).stream()
-          .filter(hold -> !hold.getAtCounter())
-          .forEach(this::check);
+      // The waiting list may have made an offer, at the prices before this command.
+      checkHolds();
       var command = step.command(group);
       var toPay = group.view().hold(EVENT, command.getCommitBooking().getHoldId());
       boolean isNew =
@@ -120,14 +119,18 @@ class PriceProperties {
       if (step.delay().toSeconds() % 8 == 1) {
         group.restart();
       }
-      RandomChoices.holds(group.view()).stream()
-          .filter(hold -> !hold.getAtCounter())
-          .forEach(this::check);
+      checkHolds();
       RandomChoices.bookings(group.view()).forEach(booking -> checkBooking(booking.getBookingId()));
       group
           .view()
           .promoCodes(EVENT)
           .forEach(status -> checkUses(status.getCode(), status.getHeldCount()));
+    }
+
+    private void checkHolds() {
+      RandomChoices.holds(group.view()).stream()
+          .filter(hold -> !hold.getAtCounter())
+          .forEach(this::check);
     }
 
     private void checkUses(PromoCodeRecord code, int heldCount) {
