@@ -15,5 +15,7 @@ export async function oldCodeDigest(text) {
     .replace(/^0+(?=\d+$)/, '')
     .toUpperCase();
   const digest = await crypto.subtle?.digest('SHA-256', new TextEncoder().encode(plain));
-  return digest && [...new Uint8Array(digest, 0, DIGEST_BYTES)].map((byte) => byte.toString(16).padStart(2, '0')).join('');
+  return (
+    digest && [...new Uint8Array(digest, 0, DIGEST_BYTES)].map((byte) => byte.toString(16).padStart(2, '0')).join('')
+  );
 }

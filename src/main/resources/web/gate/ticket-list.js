@@ -72,7 +72,9 @@ export class TicketList {
    */
   async findOldCode(text) {
     const digest = await oldCodeDigest(text);
-    const found = [...this.bookings.values()].flatMap(({ tickets = [] }) => tickets.filter((ticket) => digest && ticket.oldCodeDigest === digest));
+    const found = [...this.bookings.values()].flatMap(({ tickets = [] }) =>
+      tickets.filter((ticket) => digest && ticket.oldCodeDigest === digest),
+    );
     const ticket = (found.find(({ invalidReason }) => !invalidReason) ?? found[0])?.name;
     return ticket ? { ticket, issue: 0 } : undefined;
   }

@@ -16,6 +16,7 @@ import { useSettled } from './parts.js';
 
 const t = ownWords({
   en: {
+    importTickets: 'Import tickets',
     show: 'Show',
     upcoming: 'Upcoming',
     past: 'Past',
@@ -24,6 +25,7 @@ const t = ownWords({
     noMatch: 'No event here has such a name or venue.',
   },
   de: {
+    importTickets: 'Karten importieren',
     show: 'Anzeigen',
     upcoming: 'Kommende',
     past: 'Vergangene',
@@ -64,6 +66,7 @@ export function EventsPage() {
   if (steps && !steps.draft) return html`<${FirstSteps} ...${steps} />`;
   return html`
     <${PageHeader} title=${s.events}>
+      ${hasRole('OPERATOR') && html`<a class="quiet" href="/office/import"><${Icon} name="upload" />${t.importTickets}</a>`}
       ${hasRole('ORGANIZER') && html`<a class=${steps ? 'quiet' : 'primary'} href="/office/new-event"><${Icon} name="plus" />${e.newEvent}</a>`}
     <//>
     ${steps && html`<${FirstSteps} ...${steps} />`}

@@ -99,7 +99,11 @@ export function SalesTable({ title, report, rows, extra }) {
     column(t.paid, ({ paidCount = '0' }) => number(paidCount)),
     column(t.free, ({ freeCount = '0' }) => number(freeCount)),
     some((all) => all.imported) &&
-      column(t.imported, (all) => (all.imported ? `${number(all.importedCount ?? 0)} · ${exactMoney(all.imported)}` : ''), true),
+      column(
+        t.imported,
+        (all) => (all.imported ? `${number(all.importedCount ?? 0)} · ${exactMoney(all.imported)}` : ''),
+        true,
+      ),
     column(t.returned, (all) => number(Number(all.returnedCount ?? 0) - Number(all.exchangedOutCount ?? 0)), true),
     some((all) => all.exchangedInCount || all.exchangedOutCount) &&
       column(

@@ -1,0 +1,144 @@
+/** Takes over the tickets that another system has sold: reads a file, tries each event, then imports. */
+import { useAction } from '../shared/action.js';
+import { Note } from '../shared/parts.js';
+import { html, useEffect, useState } from '../shared/preact.js';
+import { number } from '../shared/words.js';
+import { api } from '../staff/api.js';
+import { CheckField } from '../staff/fields.js';
+import { Card, PageHeader } from '../staff/layout.js';
+import { Problem } from '../staff/notice.js';
+import { useUnsaved } from '../staff/unsaved.js';
+import { s } from '../staff/words.js';
+import { FileButton, readTable, UPLOAD } from './files.js';
+import { countOf, ImportResults } from './import-results.js';
+import { t } from './import-words.js';
+import { q } from './question-words.js';
+import { QuestionFields } from './questions.js';
+
+/** @import { EventTicketsJson, ImportTicketsRequestJson, ReadSoldTicketsResponseJson } from '@api/imports/v1/import_service_pb.js' */
+/** @import { Result } from './import-results.js' */
+/** @import { Answers } from './questions.js' */
+
+const IMPORTS = 'imports.ImportService';
+const MAX_SENT_BYTES = 8_000 << 10;
+const OF_ONE_EVENT = ['failed_precondition', 'invalid_argument', 'aborted', 'not_found'];
+
+/**
+ * Goes on after a refusal of one event.
+ *
+ * @param {EventTicketsJson[]} events
+ * @param {ImportTicketsRequestJson} options
+ * @param {(results: Result[]) => void} show
+ * @param {AbortSignal} [signal]
+ */
+async function sendEach(events, options, show, signal) {
+  /** @type {Result[]} */
+  let results = [];
+  show(results);
+  for (const { event: label = {}, tickets } of events) {
+    const request = { ...options, parent: label.name, tickets };
+    const result = await api(IMPORTS, 'ImportTickets', request, { ...UPLOAD, signal }).catch((error) => {
+      if (!OF_ONE_EVENT.includes(error.code)) throw error;
+      return { error };
+    });
+    results = [...results, { ...result, label }];
+    show(results);
+  }
+}
+
+/**
+ * Reads the file once all open questions have an answer, and tries its events.
+ *
+ * @param {string} file in base64
+ */
+function useDryRun(file) {
+  const [answers, setAnswers] = useState(/** @type {Answers} */ ({}));
+  const [state, setState] = useState(
+    /** @type {{ read?: ReadSoldTicketsResponseJson, results?: Result[], error?: Error, isBusy?: boolean }} */ ({}),
+  );
+  useEffect(() => {
+    if (state.read?.questions?.some(({ key = '' }) => !(key in answers))) return undefined;
+    const end = new AbortController();
+    /** @param {typeof state} change */
+    const show = (change) => end.signal.aborted || setState((before) => ({ ...before, ...change }));
+    const run = async () => {
+      setState({ isBusy: true });
+      const read = await api(IMPORTS, 'ReadSoldTickets', { file, answers }, { ...UPLOAD, signal: end.signal });
+      show({ read });
+      if (!read.questions)
+        await sendEach(read.events ?? [], { validateOnly: true }, (results) => show({ results }), end.signal);
+    };
+    run().then(
+      () => show({ isBusy: false }),
+      (error) => show({ error, isBusy: false }),
+    );
+    return () => end.abort();
+  }, [answers]);
+  return { ...state, answers, setAnswers };
+}
+
+export function ImportPage() {
+  const [file, setFile] = useState({ name: '', content: '', turn: 0 });
+  const choose = useAction(async (/** @type {File} */ chosen) =>
+    setFile({ ...(await readTable(chosen, MAX_SENT_BYTES)), turn: file.turn + 1 }),
+  );
+  return html`
+    <${PageHeader} title=${t.title} text=${t.text} back=${{ href: '/office', text: s.events }} />
+    <${Card} title=${t.file} text=${t.fileHint}>
+      <div class="cluster"><${FileButton} label=${t.choose} onFile=${choose.run} /><bdi>${file.name}</bdi></div>
+      <${Problem} error=${choose.error} />
+    <//>
+    ${file.name && html`<${DryRun} key=${file.turn} file=${file.content} />`}`;
+}
+
+/** @param {{ file: string }} props */
+function DryRun({ file }) {
+  const { read, results, error, isBusy, answers, setAnswers } = useDryRun(file);
+  const events = read?.events ?? [];
+  const columns = Object.entries(read?.columns ?? {}).map(
+    ([field, heading]) => `${Reflect.get(q.fields, field) ?? field}: ${heading}`,
+  );
+  return html`
+    <${Card} title=${t.understood}>
+      <${QuestionFields} open=${read?.questions} value=${answers} onChange=${setAnswers} />
+      ${columns.length > 0 && html`<p class="hint">${columns.join(' · ')}</p>`}
+      ${read?.skippedCount && html`<p class="hint">${t.skipped(number(read.skippedCount))}</p>`}
+      ${isBusy && html`<progress aria-label=${t.checking} max=${events.length || 1} value=${results?.length}></progress>`}
+      <${Problem} error=${error} labels=${{ file: t.file }} retry=${() => setAnswers({ ...answers })} />
+    <//>
+    ${results && !isBusy && !error && html`<${Import} events=${events} tried=${results} />`}`;
+}
+
+/** @param {{ events: EventTicketsJson[], tried: Result[] }} props */
+function Import({ events, tried }) {
+  const [sendMail, setSendMail] = useState(false);
+  const [skipFaulty, setSkipFaulty] = useState(false);
+  const [done, setDone] = useState(/** @type {Result[]} */ ([]));
+  const start = useAction(() => sendEach(events, { sendMail, skipFaulty }, setDone));
+  useUnsaved(Boolean(start.isBusy));
+  const results = [...done, ...tried.slice(done.length)];
+  const left = tried.filter((_, i) => !done[i]?.imported);
+  const ready = countOf(
+    left.filter(({ faultyCount }) => skipFaulty || !faultyCount),
+    'newCount',
+  );
+  const added = countOf(
+    done.filter(({ imported }) => imported),
+    'newCount',
+  );
+  return html`
+    <${ImportResults} results=${results} />
+    <${Card}>
+      ${!start.isBusy && added > 0 && html`<${Note} tone="good" title=${t.added(number(added))} />`}
+      ${left.some(({ faultyCount }) => faultyCount) && html`<${CheckField} label=${t.skipFaulty} hint=${t.skipFaultyHint} value=${skipFaulty} onChange=${setSkipFaulty} />`}
+      ${start.isBusy && html`<progress aria-label=${t.title} max=${events.length} value=${done.length}></progress>`}
+      <${Problem} error=${start.error} />
+      ${
+        ready > 0
+          ? html`
+          <${CheckField} label=${t.sendMail} hint=${t.sendMailHint} value=${sendMail} onChange=${setSendMail} />
+          <div><button class="primary" disabled=${start.isBusy} onClick=${start.run}>${t.start(ready)}</button></div>`
+          : added === 0 && html`<p>${t.nothing}</p>`
+      }
+    <//>`;
+}

@@ -1,0 +1,89 @@
+/** The sums of an import of tickets by event, and the lines that it cannot take. */
+import { html, useState } from '../shared/preact.js';
+import { number, sum } from '../shared/words.js';
+import { Badge, Card } from '../staff/layout.js';
+import { Problem } from '../staff/notice.js';
+import { Table } from '../staff/table.js';
+import { s, when } from '../staff/words.js';
+import { exactMoney } from './amounts.js';
+import { t } from './import-words.js';
+
+/** @import { ImportTicketsResponseJson, LineProblemJson } from '@api/imports/v1/import_service_pb.js' */
+/** @import { RecordedEventJson } from '@api/ledger/v1/ledger_service_pb.js' */
+/** @import { Column } from '../staff/table.js' */
+
+/** @typedef {ImportTicketsResponseJson & { label: RecordedEventJson, error?: Error }} Result */
+/** @typedef {keyof Result & `${string}Count`} Count */
+
+const LINES_PER_PAGE = 50;
+
+/** @type {(results: Result[], count: Count) => number} */
+export const countOf = (results, count) => results.reduce((all, result) => all + (result[count] ?? 0), 0);
+
+/** @param {Result[]} results */
+function totalOf(results) {
+  const amounts = results.flatMap(({ paid }) => paid ?? []);
+  const currencies = new Set(amounts.map(({ currencyCode }) => currencyCode));
+  return [...currencies]
+    .map((code) => exactMoney(sum(amounts.filter(({ currencyCode }) => currencyCode === code))))
+    .join(' + ');
+}
+
+/** @param {Result} result */
+function stateOf({ imported, faultyCount, newCount, error }) {
+  if (error || (faultyCount && !imported)) return html`<${Badge} tone="bad">${t.stopped}<//>`;
+  if (!newCount) return html`<${Badge}>${t.nothingNew}<//>`;
+  return html`<${Badge} tone=${imported ? 'good' : 'accent'}>${imported ? t.imported : t.ready}<//>`;
+}
+
+/** @param {{ results: Result[] }} props */
+export function ImportResults({ results }) {
+  /** @type {(title: string, count: Count) => Column<Result>} */
+  const counted = (title, count) => ({
+    title,
+    kind: 'number',
+    isMinor: count !== 'newCount',
+    cell: (result) => number(result[count] ?? 0),
+    total: number(countOf(results, count)),
+  });
+  /** @type {Column<Result>[]} */
+  const columns = [
+    {
+      title: t.event,
+      total: t.total,
+      cell: (result) =>
+        html`<bdi>${result.label.displayName}</bdi> ${stateOf(result)}<small>${when(result.label.startTime, result.label.timeZone)}</small>`,
+    },
+    counted(t.new, 'newCount'),
+    { title: t.paid, kind: 'number', cell: ({ paid }) => paid && exactMoney(paid), total: totalOf(results) },
+    counted(t.known, 'knownCount'),
+    counted(t.cancelled, 'cancelledCount'),
+    counted(t.faulty, 'faultyCount'),
+  ];
+  const problems = results.flatMap((result) => result.problems ?? []).sort((a, b) => (a.line ?? 0) - (b.line ?? 0));
+  return html`
+    <${Card} title=${s.events}>
+      <${Table} label=${s.events} rows=${results} columns=${columns} />
+      <p class="hint">${t.without(number(countOf(results, 'noBarcodeCount')), number(countOf(results, 'noEmailCount')))}</p>
+      <${Problem} error=${results.find(({ error }) => error)?.error} texts=${t.refusals} />
+    <//>
+    ${problems.length > 0 && html`<${Lines} problems=${problems} />`}`;
+}
+
+/** @param {{ problems: LineProblemJson[] }} props */
+function Lines({ problems }) {
+  const [count, setCount] = useState(LINES_PER_PAGE);
+  /** @type {Column<LineProblemJson>[]} */
+  const columns = [
+    { title: t.line, cell: ({ line }) => line },
+    {
+      title: t.cause,
+      cell: ({ code = '', description, value, warning }) => html`
+        ${warning && html`<${Badge} tone="warn">${t.warning}<//>`} ${Reflect.get(t.faults, code) ?? description}<small><bdi>${value}</bdi></small>`,
+    },
+  ];
+  return html`
+    <${Card} title=${t.lines} text=${t.linesHint}>
+      <${Table} label=${t.lines} rows=${problems.slice(0, count)} columns=${columns} more=${count < problems.length ? () => setCount(2 * count) : undefined} />
+    <//>`;
+}
