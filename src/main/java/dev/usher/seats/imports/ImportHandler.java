@@ -98,7 +98,7 @@ record ImportHandler(SeatCore core, ImportedTicketTable tickets) implements Impo
       for (var ticket : booking.getTicketsList()) {
         fates.add(
             keys.add(ticket.getKey())
-                ? fate(command.getEventId(), ticket, seating)
+                ? fate(command.getEventId(), booking.getBookingId(), ticket, seating)
                 : Fate.FATE_KEY_TWICE);
       }
     }
@@ -108,14 +108,15 @@ record ImportHandler(SeatCore core, ImportedTicketTable tickets) implements Impo
             SeatResults.groupFull("imported tickets", ImportedTicketTable.MAX_TICKETS));
   }
 
-  private Fate fate(String eventId, OldTicket ticket, ImportSeating seating) {
+  private Fate fate(String eventId, String bookingId, OldTicket ticket, ImportSeating seating) {
     var known = tickets.find(eventId, ticket.getKey()).orElse(null);
     if (known == null) {
       return seating.seat(ticket);
     }
     if (known.getPlaceId().equals(ticket.getPlaceId())
         && known.getPriceMinor() == ticket.getPriceMinor()) {
-      return Fate.FATE_KNOWN;
+      // The same command, proposed again after a change of leader, has the same result.
+      return known.getBookingId().equals(bookingId) ? Fate.FATE_NEW : Fate.FATE_KNOWN;
     }
     return found(known).isReturned() ? seating.seat(ticket) : Fate.FATE_CHANGED;
   }

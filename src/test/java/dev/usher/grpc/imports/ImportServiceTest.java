@@ -7,8 +7,10 @@ import static dev.usher.grpc.testing.TestAccounts.GATE;
 import static dev.usher.grpc.testing.TestAccounts.OPERATOR;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.Empty;
 import com.google.protobuf.Message;
 import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.booking.v1.GetBookingRequest;
 import dev.usher.api.booking.v1.RedeemTicketRequest;
 import dev.usher.api.booking.v1.ReissueTicketRequest;
 import dev.usher.api.booking.v1.Ticket;
@@ -180,8 +182,12 @@ class ImportServiceTest {
     var booking = search("47110815").getFirst().getBooking();
     var reissue =
         ReissueTicketRequest.newBuilder().setName(booking.getName()).addSeats(booking.getSeats(1));
+    call("booking.v1.BookingService/ReissueTicket", reissue, Empty.getDefaultInstance());
     var reissued =
-        call("booking.v1.BookingService/ReissueTicket", reissue, Booking.getDefaultInstance());
+        call(
+            "booking.v1.BookingService/GetBooking",
+            GetBookingRequest.newBuilder().setName(booking.getName()),
+            Booking.getDefaultInstance());
 
     assertThat(List.of("47110815", "0047110815", reissued.getTickets(0).getCode(), "ONCE-2"))
         .map(code -> scan(eventId, code))

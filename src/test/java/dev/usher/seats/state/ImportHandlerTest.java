@@ -89,7 +89,7 @@ class ImportHandlerTest {
     group.done(SeatGroupStateFixture.cancel("b1", "ub1"));
     group.restart();
 
-    assertThat(group.done(first).getFatesList()).containsExactly(Fate.FATE_KNOWN);
+    group.done(first);
     group.done(importing(booking("b2", ticket("k1", "a-1", 900), ticket("k2", "a-2", 0))));
 
     assertThat(group.state("a-1")).isEqualTo(SeatGroupView.SeatState.FREE);

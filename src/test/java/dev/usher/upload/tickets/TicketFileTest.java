@@ -15,6 +15,7 @@ import dev.usher.api.table.v1.ImportQuestion;
 import dev.usher.upload.proto.KnownEvent;
 import dev.usher.upload.proto.TicketsJob;
 import dev.usher.upload.table.TestAnswers;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -45,7 +46,7 @@ class TicketFileTest {
             RecordedEvent.newBuilder()
                 .setName("events/" + id)
                 .setDisplayName(name)
-                .setStartTime(Timestamps.parseUnchecked(start))
+                .setStartTime(Timestamps.fromMillis(Instant.parse(start).toEpochMilli()))
                 .setTimeZone("Europe/Berlin"));
   }
 
