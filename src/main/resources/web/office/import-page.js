@@ -129,7 +129,7 @@ function Import({ events, tried }) {
   return html`
     <${ImportResults} results=${results} />
     <${Card}>
-      ${!start.isBusy && added > 0 && html`<${Note} tone="good" title=${t.added(number(added))} />`}
+      ${!start.isBusy && added > 0 && html`<${Note} tone="offer" title=${t.added(number(added))} />`}
       ${left.some(({ faultyCount }) => faultyCount) && html`<${CheckField} label=${t.skipFaulty} hint=${t.skipFaultyHint} value=${skipFaulty} onChange=${setSkipFaulty} />`}
       ${start.isBusy && html`<progress aria-label=${t.title} max=${events.length} value=${done.length}></progress>`}
       <${Problem} error=${start.error} />

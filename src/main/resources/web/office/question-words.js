@@ -13,8 +13,10 @@ export const q = ownWords({
     column: 'Column',
     codes: {
       TICKET_SHOW: (name = '') => `Which show is “${name}”?`,
-      TICKET_EVENT: (name = '') =>
-        name ? `Which event is “${name}”?` : 'Which event are the lines for that name none?',
+      TICKET_EVENT: (name = '') => `Which event is “${name}”?`,
+      TICKET_BARCODE: (text = '') => `What does a scanner read for “${text}”?`,
+      DATE_ORDER: (text = '') => `What comes first in “${text}”?`,
+      TICKET_NO_EVENT: () => 'Which event are the lines for that name none?',
       TICKET_STATE: (text = '') => `Take tickets such as those with “${text}” as paid and unused?`,
       TICKET_SECTION: (name = '') => `Which section of the plan is “${name}”?`,
       TICKET_AREA: (name = '') => `Lines with “${name}” have no seat. Which standing area are they for?`,
@@ -39,6 +41,9 @@ export const q = ownWords({
       CODE_STATUS: (text = '') => `Take the codes with “${text}”?`,
     },
     choices: {
+      digits: 'Only the digits',
+      day: 'The day',
+      month: 'The month',
       take: 'Take',
       skip: 'Leave out',
       yes: 'Yes',
@@ -104,8 +109,10 @@ export const q = ownWords({
     column: 'Spalte',
     codes: {
       TICKET_SHOW: (name = '') => `Welches Stück ist „${name}“?`,
-      TICKET_EVENT: (name = '') =>
-        name ? `Welche Veranstaltung ist „${name}“?` : 'Für welche Veranstaltung sind die Zeilen, die keine nennen?',
+      TICKET_EVENT: (name = '') => `Welche Veranstaltung ist „${name}“?`,
+      TICKET_BARCODE: (text = '') => `Was liest ein Scanner bei „${text}“?`,
+      DATE_ORDER: (text = '') => `Was steht in „${text}“ vorn?`,
+      TICKET_NO_EVENT: () => 'Für welche Veranstaltung sind die Zeilen, die keine nennen?',
       TICKET_STATE: (text = '') => `Karten wie die mit „${text}“ als bezahlt und unbenutzt übernehmen?`,
       TICKET_SECTION: (name = '') => `Welcher Bereich des Saalplans ist „${name}“?`,
       TICKET_AREA: (name = '') => `Zeilen mit „${name}“ haben keinen Platz. Für welchen Stehbereich gelten sie?`,
@@ -130,6 +137,9 @@ export const q = ownWords({
       CODE_STATUS: (text = '') => `Codes mit „${text}“ übernehmen?`,
     },
     choices: {
+      digits: 'Nur die Ziffern',
+      day: 'Der Tag',
+      month: 'Der Monat',
       take: 'Übernehmen',
       skip: 'Auslassen',
       yes: 'Ja',

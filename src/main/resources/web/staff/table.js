@@ -73,7 +73,7 @@ export function Table({ label, columns: given, rows, href, empty, error, reload,
   }
   const columns = given.filter((column) => column !== false);
   /** @param {Column<Row>} column */
-  const look = ({ kind, isMinor }) => ({ 'data-kind': kind, 'data-minor': isMinor });
+  const look = ({ kind, isMinor }) => ({ 'data-kind': kind, 'data-minor': isMinor || undefined });
   /** @type {(row: Row) => (event: MouseEvent) => void} */
   const follow = (row) => (event) => {
     const isOwn = /** @type {Element} */ (event.target).closest('a, button, input, label') || String(getSelection());

@@ -10,17 +10,15 @@ import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.AnswerOption;
 import dev.usher.cli.command.ApiCommand;
-import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.term.ProgressDisplay;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Table;
 import dev.usher.text.InvalidTextException;
-import dev.usher.text.TextFiles;
 import dev.usher.upload.table.TableFiles;
 import io.grpc.Status;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Optional;
@@ -82,7 +80,10 @@ public final class ImportTicketsCommand extends ApiCommand {
   @Override
   protected int run(UsherClient client) {
     var request =
-        ReadSoldTicketsRequest.newBuilder().setFile(packed()).putAllAnswers(answers.toMap());
+        ReadSoldTicketsRequest.newBuilder()
+            .setFile(
+                answers.read(file, TableFiles.MAX_FILE_BYTES, (content, given) -> packed(content)))
+            .putAllAnswers(answers.toMap());
     var read =
         client.forUploads().call(ImportServiceGrpc.getReadSoldTicketsMethod(), request.build());
     if (read.getQuestionsCount() > 0) {
@@ -135,24 +136,16 @@ public final class ImportTicketsCommand extends ApiCommand {
     }
   }
 
-  private ByteString packed() {
+  private static ByteString packed(byte[] content) {
     var packed = ByteString.newOutput();
     try (var out = new GZIPOutputStream(packed)) {
-      out.write(
-          TableFiles.unpacked(
-              TextFiles.readBytes(file, TableFiles.MAX_FILE_BYTES), TableFiles.MAX_FILE_BYTES));
-    } catch (InvalidTextException e) {
-      throw CliException.usage(file + " " + e.getMessage());
+      out.write(TableFiles.unpacked(content, TableFiles.MAX_FILE_BYTES));
     } catch (IOException e) {
-      throw CliException.usage(
-          "cannot read "
-              + file
-              + ": "
-              + (e instanceof NoSuchFileException ? "no such file" : e.getMessage()));
+      throw new UncheckedIOException(e);
     }
     if (packed.size() > MAX_UPLOAD_BYTES) {
-      throw CliException.usage(
-          file + " has more than 8 MB when it is compressed; export it as CSV, or in parts");
+      throw new InvalidTextException(
+          "has more than 8 MB when it is compressed; export it as CSV, or in parts");
     }
     return packed.toByteString();
   }

@@ -31,6 +31,9 @@ public final class TicketFile {
   private static final int EXACT_DIGITS = 15;
   private static final WordList TOTAL =
       new WordList("total, totals, grand total, sum, summe, gesamt*");
+  private static final Pattern ZERO_DECIMAL = Pattern.compile("^(\\d+)[.,]0$");
+  private static final Pattern FORMATTED_NUMBER =
+      Pattern.compile("(\\d{1,3}(?:[.,'’\\x{202F}]\\d{3}){1,10}|\\d+)(?:[.,]00?)?");
   private static final Pattern SECTION_WORD = Pattern.compile("(?i)^section:? ");
 
   private final ImportTable table;
@@ -65,6 +68,10 @@ public final class TicketFile {
   private static ReadSoldTicketsResponse read(
       byte[] file, List<KnownEvent> events, Questions questions) {
     var table = ImportTable.read(file, TicketColumns.ALL, questions);
+    questions.requireAnswers();
+    if (table.lines().isEmpty()) {
+      throw new InvalidTextException("has no lines below its headings");
+    }
     if (events.isEmpty()) {
       throw new InvalidTextException("has no event to go to; create the events first");
     }
@@ -114,7 +121,7 @@ public final class TicketFile {
 
   private Optional<String> place(TableLine line, KnownEvent event) {
     var section = text(line, TicketColumns.SECTION);
-    var seat = joined(text(line, TicketColumns.ROW), text(line, TicketColumns.SEAT));
+    var seat = joined(whole(line, TicketColumns.ROW), whole(line, TicketColumns.SEAT));
     if (seat.isEmpty()) {
       return area(line, event, section.isEmpty() ? TicketColumns.KIND : TicketColumns.SECTION);
     }
@@ -177,14 +184,42 @@ public final class TicketFile {
   }
 
   private SoldTicket.Builder bare(TableLine line) {
-    var barcode = text(line, TicketColumns.BARCODE);
-    boolean isRounded =
-        table.cell(line, TicketColumns.BARCODE).type() == TableLine.Type.NUMBER
-            && barcode.length() > EXACT_DIGITS
-            && barcode.endsWith("0");
-    return SoldTicket.newBuilder()
-        .setLine(line.number())
-        .setBarcode(isRounded ? new BigDecimal(barcode).stripTrailingZeros().toString() : barcode);
+    return SoldTicket.newBuilder().setLine(line.number()).setBarcode(barcode(line));
+  }
+
+  /**
+   * One that a workbook has rounded is passed on as a spreadsheet shows it, which the import
+   * refuses.
+   */
+  private String barcode(TableLine line) {
+    var text = text(line, TicketColumns.BARCODE);
+    if (table.cell(line, TicketColumns.BARCODE).type() == TableLine.Type.NUMBER
+        && text.length() > EXACT_DIGITS) {
+      return new BigDecimal(text).stripTrailingZeros().toString();
+    }
+    var number = FORMATTED_NUMBER.matcher(text);
+    if (!number.matches() || text.chars().allMatch(Character::isDigit)) {
+      return text;
+    }
+    var digits = number.group(1).replaceAll("\\D", "");
+    var question =
+        Questions.of(
+                "TICKET_BARCODE",
+                "barcodes",
+                "What does a scanner read for " + Characters.quote(text) + "?")
+            .addChoices(Questions.choice("digits", digits))
+            .addChoices(Questions.choice("listed", text));
+    return questions
+            .ask(table.at(line, TicketColumns.BARCODE, question))
+            .orElse("")
+            .equals("digits")
+        ? digits
+        : text;
+  }
+
+  /** Some programs write 7 as 7.0. */
+  private String whole(TableLine line, TableColumn column) {
+    return ZERO_DECIMAL.matcher(text(line, column)).replaceFirst("$1");
   }
 
   private SoldTicket.Builder ticket(TableLine line) {
@@ -192,7 +227,7 @@ public final class TicketFile {
     boolean isBareNumber = !price.isEmpty() && Character.isDigit(price.charAt(price.length() - 1));
     return bare(line)
         .setPrice(isBareNumber ? joined(price, text(line, TicketColumns.CURRENCY)) : price)
-        .setQuantity(text(line, TicketColumns.QUANTITY))
+        .setQuantity(whole(line, TicketColumns.QUANTITY))
         .setKind(text(line, TicketColumns.KIND))
         .setOrder(text(line, TicketColumns.ORDER))
         .setLanguage(text(line, TicketColumns.LANGUAGE))

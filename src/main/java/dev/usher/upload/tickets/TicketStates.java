@@ -5,6 +5,7 @@ import dev.usher.upload.table.ImportTable;
 import dev.usher.upload.table.Questions;
 import dev.usher.upload.table.TableLine;
 import dev.usher.upload.table.WordList;
+import dev.usher.upload.table.YesNo;
 import java.util.List;
 
 /** Tells which lines are tickets that still admit. */
@@ -25,7 +26,6 @@ final class TicketStates {
               + " storn*, erstatt*, gesperrt, blockiert, eingecheckt");
 
   private static final WordList PAID = new WordList("paid, bezahlt");
-  private static final WordList NO = new WordList("no, n, false, nein, falsch, 0, 0 00");
 
   private final ImportTable table;
   private final Questions questions;
@@ -61,7 +61,7 @@ final class TicketStates {
   }
 
   private static boolean isNo(TableLine line, int index) {
-    return NO.is(WordList.plain(line.text(index)));
+    return YesNo.isNo(line.text(index)) || line.text(index).matches("0[.,]0+");
   }
 
   private boolean hasValidStatus(TableLine line) {

@@ -21,6 +21,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TicketFileTest {
   private static final List<KnownEvent> EVENTS =
@@ -140,7 +141,7 @@ class TicketFileTest {
           lear-2 ; '' ; lear-2 [2, A1, 5]
           '' ; Mo, 4. März 2030, 15 Uhr ; lear-1 [2, A1, 5]
           King Lear ; 2030-03-04 ; event.king_lear_2030-03-04=lear-1|lear-2|lear-3|skip
-          King Lear ; 03/04/2030 19:30 ; event.king_lear_03/04/2030_19:30=lear-1|lear-2|lear-3|skip
+          King Lear ; 03/04/2030 19:30 ; dates=day|month
           Brass Night ; 2030-05-02 ; event.brass_night_2030-05-02=gig|skip
           Lear ; 3.4.2030 ; show.lear=King Lear|Brass Night|skip
           """)
@@ -225,5 +226,22 @@ class TicketFileTest {
         .containsExactly("gig [2, Floor, 5, 1.10022334455667E+24]");
     assertThatThrownBy(() -> read(workbook(header + row(text("gig"), "<c s='1'><v>46024</v></c>"))))
         .hasMessageContaining("line 2, column B");
+  }
+
+  @Test
+  void oneAnswerGivesTheOrderOfAllDates() {
+    var file = "Date,Seat,Price\n03/04/2030 7:30 PM,A1,5";
+
+    assertThat(read(file, "dates=day")).containsExactly("lear-3 [2, A1, 5]");
+    assertThat(read(file, "dates=month")).containsExactly("lear-2 [2, A1, 5]");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"50,000,003", "50.000.003,00", "50000003.0"})
+  void aBarcodeThatLooksLikeAnAmountIsAQuestion(String barcode) {
+    var file = "Event;Row;Seat;Price;Barcode\nlear-1;3.0;7.0;5;" + barcode;
+
+    assertThat(read(file)).containsExactly("barcodes=digits|listed");
+    assertThat(read(file, "barcodes=digits")).containsExactly("lear-1 [2, 3 7, 5, 50000003]");
   }
 }
