@@ -33,6 +33,11 @@ enum HouseMutant {
       "getKeepFeeOnReturn() && !isReturnableAfterMove(timeMs, booking)",
       "getKeepFeeOnReturn()",
       "seats.state.CreditHandlerTest"),
+  ANY_BOOKING_IS_PAID_BACK_ELSEWHERE(
+      "seats/counter/CounterHandler",
+      "return booking.getCounter().getImported()",
+      "return booking.hasCounter()",
+      "seats.state.ImportHandlerTest#cashThatTheTillTookCannotBePaidBackElsewhere"),
   A_CREDIT_FORGETS_EARLIER_ONES(
       "seats/ledger/TicketLines",
       "line.getCreditedMinor() + amountMinor",
