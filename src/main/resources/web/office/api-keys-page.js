@@ -1,4 +1,5 @@
 /** Operators manage all keys here, the box office only gate keys; auditors look. */
+
 import { lastPart } from '../shared/ids.js';
 import { ownWords } from '../shared/own-words.js';
 import { html, useState } from '../shared/preact.js';
@@ -13,7 +14,8 @@ import { notify } from '../staff/notice.js';
 import { Table } from '../staff/table.js';
 import { houseZone, s, when } from '../staff/words.js';
 import { listEvents } from './catalog.js';
-import { ChoicesField, SecretDialog } from './integration-parts.js';
+import { SecretDialog } from './integration-parts.js';
+import { ChoicesField } from './parts.js';
 
 /** @import { ApiKeyJson } from '@api/apikey/v1/api_key_service_pb.js' */
 /** @import { RoleJson } from '@api/auth/v1/auth_service_pb.js' */

@@ -45,11 +45,15 @@ export function seatText(booking, seat = '') {
 /** @type {(booking: BookingJson, seat?: string) => NonNullable<BookingJson['tickets']>[number] | undefined} */
 export const ticketOf = ({ tickets = [] }, seat = '') => tickets.find(({ name }) => lastPart(name) === lastPart(seat));
 
+/** @param {BookingJson} booking */
+export function stateText(booking) {
+  const status = statusOf(booking);
+  return status === 'STATUS_CONFIRMED' && isFree(booking.total) ? b.given : Reflect.get(b.statuses, status);
+}
+
 /** @param {{ booking: BookingJson }} props */
 export function BookingBadge({ booking }) {
-  const status = statusOf(booking);
-  const text = status === 'STATUS_CONFIRMED' && isFree(booking.total) ? b.given : Reflect.get(b.statuses, status);
-  return html`<${Badge} tone=${isValid(booking) ? 'good' : Reflect.get(TONES, status)}>${text}<//>`;
+  return html`<${Badge} tone=${isValid(booking) ? 'good' : Reflect.get(TONES, statusOf(booking))}>${stateText(booking)}<//>`;
 }
 
 /** @returns {Record<'number' | 'seats' | 'total' | 'state', Column<{ booking?: BookingJson }>>} */

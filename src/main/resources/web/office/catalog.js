@@ -34,7 +34,7 @@ export async function allPages(load) {
 
 /** @param {ListEventsRequestJson} filter */
 export async function listEvents(filter) {
-  const request = { ...filter, orderBy: 'start_time', pageSize: PAGE_SIZE };
+  const request = { orderBy: 'start_time', ...filter, pageSize: PAGE_SIZE };
   const pages = await allPages((pageToken) => api(CATALOG, 'ListEvents', { ...request, pageToken }));
   return pages.flatMap(({ events = [] }) => events);
 }

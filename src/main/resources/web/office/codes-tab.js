@@ -1,21 +1,34 @@
 /** An event's promo codes with their uses. */
+
 import { ownWords } from '../shared/own-words.js';
 import { html, useState } from '../shared/preact.js';
 import { site } from '../shared/site.js';
 import { useLoaded } from '../shared/store.js';
-import { money, number } from '../shared/words.js';
+import { number } from '../shared/words.js';
 import { api, hasRole, useRequestId } from '../staff/api.js';
-import { Confirm } from '../staff/dialog.js';
-import { AmountField, CheckField, NumberField, SelectField, TextField, TimeField, useValues } from '../staff/fields.js';
+import { Confirm, Dialog } from '../staff/dialog.js';
+import {
+  AmountField,
+  CheckField,
+  Form,
+  NumberField,
+  SelectField,
+  TextField,
+  TimeField,
+  useValues,
+} from '../staff/fields.js';
 import { Empty } from '../staff/layout.js';
 import { notify } from '../staff/notice.js';
 import { Table, usePaged } from '../staff/table.js';
 import { houseZone, s, when } from '../staff/words.js';
-import { isToCome, listEvents, shopPathOf } from './catalog.js';
-import { forEachDate } from './each-date.js';
+import { exactMoney } from './amounts.js';
+import { shopPathOf } from './catalog.js';
+import { ignoreMissing, useDateChoice } from './date-choice.js';
+import { dateOf, forEachDate } from './each-date.js';
 import { currencyOf, PERCENT, percentOf } from './event-values.js';
 import { e } from './event-words.js';
 import { AddButton } from './parts.js';
+import { useRunEditing } from './run-editing.js';
 
 /** @import { PromoCodeJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
@@ -51,8 +64,10 @@ const t = ownWords({
     until: (time = '') => `until ${time}`,
     always: 'always',
     link: 'A link that brings the code',
-    wholeRun: 'For all dates to come of this run',
-    wholeRunHint: 'Each date counts its own tickets.',
+    eachCounts: 'Each date counts its own tickets.',
+    missing: 'These dates do not have the code yet, and get all of it:',
+    noSuchBlock: (label = '', date = '') =>
+      `There is no block “${label}” on ${date}. Block its seats first, or leave the date out.`,
     nothing: 'Choose a discount, the presale or a block.',
     deleteText: 'Bookings keep their prices, and reservations with it can still be paid.',
     deleted: 'Deleted.',
@@ -87,8 +102,10 @@ const t = ownWords({
     until: (time = '') => `bis ${time}`,
     always: 'immer',
     link: 'Ein Link, der den Code mitbringt',
-    wholeRun: 'Für alle kommenden Termine dieser Serie',
-    wholeRunHint: 'Jeder Termin zählt seine eigenen Karten.',
+    eachCounts: 'Jeder Termin zählt seine eigenen Karten.',
+    missing: 'Diese Termine haben den Code noch nicht und erhalten ihn ganz:',
+    noSuchBlock: (label = '', date = '') =>
+      `Am ${date} gibt es keine Sperre „${label}“. Sperren Sie erst die Plätze, oder lassen Sie ihn aus.`,
     nothing: 'Wählen Sie einen Rabatt, den Vorverkauf oder eine Sperre.',
     deleteText: 'Buchungen behalten ihre Preise, und Reservierungen damit können noch bezahlt werden.',
     deleted: 'Gelöscht.',
@@ -108,7 +125,7 @@ const DISCOUNTS = ['', 'percent', 'amount'];
 const effectOf = ({ discount: { percent, amount } = {}, opensPresale, block }) =>
   [
     percent && t.off(`${number(percent)} %`),
-    amount && t.off(money(amount)),
+    amount && t.off(exactMoney(amount)),
     opensPresale && t.presale,
     block && t.seatsOf(block),
   ]
@@ -148,75 +165,148 @@ export function CodesTab({ event }) {
       title: s.actions,
       kind: 'actions',
       cell: (code) => html`
-        <button class="quiet" onClick=${() => setDialog({ Component: CodeDialog, code })}>${s.edit}</button>
+        <button class="quiet" onClick=${() => setDialog({ Component: EditCodeDialog, code })}>${s.edit}</button>
         <button class="quiet danger" onClick=${() => setDialog({ Component: DeleteCodeDialog, code })}>${s.delete}…</button>`,
     },
   ];
-  const add = mayChange && html`<${AddButton} label=${t.add} onClick=${() => setDialog({ Component: CodeDialog })} />`;
+  const add =
+    mayChange && html`<${AddButton} label=${t.add} onClick=${() => setDialog({ Component: NewCodeDialog })} />`;
   return html`
     ${Boolean(codes.rows?.length) && html`<div class="list-tools"><p class="hint">${t.text}</p>${add}</div>`}
     <${Table} label=${t.codes} ...${codes} columns=${columns} empty=${html`<${Empty} title=${t.codes} text=${t.text}>${add}<//>`} />
     ${dialog && html`<${dialog.Component} event=${event} code=${dialog.code} onDone=${codes.reload} onClose=${() => setDialog(undefined)} />`}`;
 }
 
-/** @typedef {{ event: EventJson, code?: PromoCodeJson, onDone: () => Promise<void>, onClose: () => void }} DialogProps */
+/** @typedef {{ event: EventJson, code: PromoCodeJson, onDone: () => Promise<void>, onClose: () => void }} DialogProps */
 
-/** @param {DialogProps} props */
-function CodeDialog({ event, code, onDone, onClose }) {
-  const { name: parent, run, timeZone: zone = houseZone() } = event;
-  const { percent = '', amount } = code?.discount ?? {};
-  const { values, field } = useValues({
-    ...code,
-    percent,
-    amount,
-    kind: amount ? 'amount' : percent || !code ? 'percent' : '',
-    isForRun: false,
-  });
-  const { blocks = [] } = useLoaded(() => api(BOOKING, 'ListBlocks', { parent }), [parent]).value ?? {};
+/** @param {PromoCodeJson} code the discount is one value, since it is either a percentage or an amount */
+const valuesOf = ({ discount, opensPresale = false, block = '', ticketLimit, startTime, endTime }) => ({
+  discount,
+  opensPresale,
+  block,
+  ticketLimit,
+  startTime,
+  endTime,
+});
+
+/** @typedef {ReturnType<typeof valuesOf>} Terms */
+
+/** @type {(code: string | undefined, terms: Terms) => PromoCodeJson} */
+function codeOf(code, { discount, ...terms }) {
+  if (!discount && !terms.opensPresale && !terms.block) throw new Error(t.nothing);
+  return { ...terms, code, discount: discount?.percent ? { percent: percentOf(discount.percent) } : discount };
+}
+
+/** Codes that differ only in case, spaces and dashes are the same. */
+const keyOf = (code = '') =>
+  code
+    .normalize('NFKC')
+    .replace(/[\s\p{Pd}]/gu, '')
+    .toUpperCase();
+
+/** @type {(date: EventJson, code?: string) => Promise<PromoCodeJson | undefined>} */
+async function findCode({ name: parent }, code) {
+  const { promoCodes = [] } = await api(BOOKING, 'ListPromoCodes', { parent });
+  return promoCodes.find((each) => keyOf(each.code) === keyOf(code));
+}
+
+/** @type {(date: EventJson, code: PromoCodeJson) => Promise<void>} */
+async function checkBlock(date, { block }) {
+  if (!block) return;
+  const { blocks = [] } = await api(BOOKING, 'ListBlocks', { parent: date.name });
+  if (!blocks.some(({ label }) => label === block)) throw new Error(t.noSuchBlock(block, dateOf(date)));
+}
+
+/** @param {Omit<DialogProps, 'code'>} props */
+function NewCodeDialog({ event, onDone, onClose }) {
+  const form = useValues({ code: '', ...valuesOf({ discount: { percent: '' } }) });
+  const dates = useDateChoice(event);
   const save = async () => {
-    const { kind, opensPresale, block, ticketLimit, startTime, endTime } = values;
-    if (!kind && !opensPresale && !block) throw new Error(t.nothing);
-    const discount = { percent: { percent: percentOf(values.percent) }, amount: { amount: values.amount } }[kind];
-    const promoCode = { code: values.code, discount, opensPresale, block, ticketLimit, startTime, endTime };
-    const dates = values.isForRun ? (await listEvents({ run })).filter(isToCome) : [event];
-    await forEachDate(dates, ({ name }) =>
-      api(BOOKING, code ? 'UpdatePromoCode' : 'CreatePromoCode', { parent: name, promoCode }),
-    ).finally(onDone);
+    const promoCode = codeOf(form.values.code, form.values);
+    await forEachDate(dates.chosen, ({ name }) => api(BOOKING, 'CreatePromoCode', { parent: name, promoCode }), {
+      check: (date) => checkBlock(date, promoCode),
+    }).finally(onDone);
     notify(s.saved);
   };
-  /** @param {keyof typeof t.labels & keyof typeof values} name */
-  const labelled = (name) => ({ label: t.labels[name], ...field(name) });
-  const labels = [...new Set([...blocks.map(({ label }) => label), code?.block])].filter(Boolean);
   return html`
-    <${Confirm} title=${code?.code ?? t.add} label=${s.save} action=${save} labels=${t.labels} texts=${t.problems} onClose=${onClose} isWide>
-      ${
-        code
-          ? html`<${TextField} label=${t.link} readonly value="${site.house.shopUri || location.origin}${shopPathOf(event)}?code=${encodeURIComponent(code.code ?? '')}" />`
-          : html`<${TextField} ...${labelled('code')} hint=${t.codeHint} required minlength="3" maxlength="40" />`
-      }
-      <div class="pairs">
-        <${SelectField} label=${t.labels.discount} options=${DISCOUNTS.map((kind, i) => [kind, t.kinds[i]])} ...${field('kind')} />
-        <div>
-          ${values.kind === 'percent' && html`<${TextField} label=${t.percent} required inputmode="decimal" pattern=${PERCENT} title=${e.percent} ...${field('percent')} />`}
-          ${values.kind === 'amount' && html`<${AmountField} label=${t.amount} required currency=${currencyOf(event)} ...${field('amount')} />`}
-        </div>
-        <${NumberField} ...${labelled('ticketLimit')} min="1" />
-        <${SelectField} ...${labelled('block')} options=${[['', t.noBlock], ...labels.map((label) => [label, label])]} />
-        <${TimeField} ...${labelled('startTime')} zone=${zone} />
-        <${TimeField} ...${labelled('endTime')} zone=${zone} />
-      </div>
-      <${CheckField} ...${labelled('opensPresale')} />
-      ${run && html`<${CheckField} label=${t.wholeRun} hint=${t.wholeRunHint} ...${field('isForRun')} />`}
+    <${Confirm} title=${t.add} label=${s.save} action=${save} disabled=${dates.chosen.length === 0} labels=${t.labels} texts=${t.problems} onClose=${onClose} isWide>
+      <${TextField} label=${t.labels.code} hint=${t.codeHint} required minlength="3" maxlength="40" ...${form.field('code')} />
+      <${TermsFields} event=${event} form=${form} />
+      ${dates.field}
     <//>`;
 }
 
 /** @param {DialogProps} props */
-function DeleteCodeDialog({ event, code: { code: promoCode } = {}, onDone, onClose }) {
+function EditCodeDialog({ event, code: resource, onDone, onClose }) {
+  const { code = '' } = resource;
   const once = useRequestId();
-  const remove = async () => {
-    await once({ parent: event.name, promoCode }, (request) => api(BOOKING, 'DeletePromoCode', request));
-    notify(t.deleted);
-    await onDone();
+  const form = useRunEditing({
+    ...{ event, resource, valuesOf },
+    missing: t.missing,
+    labelOf: (key) => Reflect.get(t.labels, key),
+    textOf: (key, { discount }) => key === 'discount' && effectOf({ discount }),
+    read: (date) => findCode(date, code),
+    check: ({ date, values }) => checkBlock(date, codeOf(code, values)),
+    write: ({ date, before, values }) =>
+      once({ parent: date.name, promoCode: codeOf(before?.code ?? code, values), etag: before?.etag }, (request) =>
+        api(BOOKING, before ? 'UpdatePromoCode' : 'CreatePromoCode', request),
+      ),
+    onSaved: () => onDone().then(onClose),
+  });
+  return html`
+    <${Dialog} title=${code} onClose=${onClose} isWide>
+      <${Form} ...${form.button} labels=${t.labels} texts=${t.problems} onCancel=${onClose}>
+        <${TextField} label=${t.link} readonly value="${site.house.shopUri || location.origin}${shopPathOf(event)}?code=${encodeURIComponent(code)}" />
+        <${TermsFields} event=${event} form=${form} />
+        ${form.dates}
+        ${form.conflict}
+      <//>
+    <//>`;
+}
+
+/** @param {{ event: EventJson, form: ReturnType<typeof useValues<Terms>> }} props */
+function TermsFields({ event, form: { values, field, change } }) {
+  const { name: parent, timeZone: zone = houseZone() } = event;
+  const { blocks = [] } = useLoaded(() => api(BOOKING, 'ListBlocks', { parent }), [parent]).value ?? {};
+  const [[kind, value] = ['']] = Object.entries(values.discount ?? {});
+  const size = {
+    name: kind,
+    value,
+    required: true,
+    onChange: (/** @type {unknown} */ next) => change({ discount: { [kind]: next } }),
   };
-  return html`<${Confirm} title="${s.delete}: ${promoCode}" text=${t.deleteText} label=${s.delete} isDanger action=${remove} onClose=${onClose} />`;
+  /** @param {keyof Terms} name */
+  const labelled = (name) => ({ label: t.labels[name], ...field(name) });
+  const labels = [...new Set([...blocks.map(({ label }) => label), values.block])].filter(Boolean);
+  return html`
+    <div class="pairs">
+      <${SelectField} label=${t.labels.discount} options=${DISCOUNTS.map((each, i) => [each, t.kinds[i]])} value=${kind}
+        onChange=${(/** @type {string} */ next) => change({ discount: next ? { [next]: undefined } : undefined })} />
+      <div>
+        ${kind === 'percent' && html`<${TextField} label=${t.percent} inputmode="decimal" pattern=${PERCENT} title=${e.percent} ...${size} />`}
+        ${kind === 'amount' && html`<${AmountField} label=${t.amount} currency=${currencyOf(event)} ...${size} />`}
+      </div>
+      <${NumberField} ...${labelled('ticketLimit')} min="1" hint=${event.run && t.eachCounts} />
+      <${SelectField} ...${labelled('block')} options=${[['', t.noBlock], ...labels.map((label) => [label, label])]} />
+      <${TimeField} ...${labelled('startTime')} zone=${zone} />
+      <${TimeField} ...${labelled('endTime')} zone=${zone} />
+    </div>
+    <${CheckField} ...${labelled('opensPresale')} />`;
+}
+
+/** @param {DialogProps} props */
+function DeleteCodeDialog({ event, code: { code: promoCode }, onDone, onClose }) {
+  const dates = useDateChoice(event);
+  const remove = async () => {
+    await dates
+      .applyToEach(promoCode, ({ name }) =>
+        api(BOOKING, 'DeletePromoCode', { parent: name, promoCode }).catch(ignoreMissing),
+      )
+      .finally(onDone);
+    notify(t.deleted);
+  };
+  return html`
+    <${Confirm} title="${s.delete}: ${promoCode}" text=${t.deleteText} label=${s.delete} isDanger action=${remove} disabled=${dates.chosen.length === 0} onClose=${onClose}>
+      ${dates.field}
+    <//>`;
 }

@@ -14,19 +14,19 @@ const t = ownWords({
     done: 'Changed',
     unknown: 'Not known',
     left: 'Not changed',
-    repeat: 'Press the button again to do the rest.',
+    repeat: 'Once the cause is gone, press the button again to do the rest.',
   },
   de: {
     none: 'Kein Termin wurde geändert.',
     done: 'Geändert',
     unknown: 'Nicht bekannt',
     left: 'Nicht geändert',
-    repeat: 'Drücken Sie die Schaltfläche noch einmal, um den Rest zu erledigen.',
+    repeat: 'Ist die Ursache behoben, erledigt dieselbe Schaltfläche den Rest.',
   },
 });
 
 /** @param {EventJson} event */
-const dateOf = ({ startTime, timeZone }) => when(startTime, timeZone);
+export const dateOf = ({ startTime, timeZone }) => when(startTime, timeZone);
 
 /**
  * Acts on one date after the other, and stops at the first failure. That error's `subject` is the date, and its `dates` say
@@ -51,8 +51,8 @@ export async function forEachDate(events, action, { check, done = new Set() } = 
   }
 }
 
-/** @param {() => Promise<unknown>} call */
-async function withinRate(call) {
+/** @type {<Result>(call: () => Promise<Result>) => Promise<Result>} */
+export async function withinRate(call) {
   for (;;) {
     try {
       return await call();

@@ -1,15 +1,21 @@
-/** An event's bookings in the order of their sale, and its door list by name. */
-import { html, useState } from '../shared/preact.js';
+/** An event's bookings with filters and orders, and its door list by surname. */
+
+import { lastPart } from '../shared/ids.js';
+import { ownWords } from '../shared/own-words.js';
+import { html, useMemo } from '../shared/preact.js';
+import { Sale } from '../shared/sale.js';
 import { useLoaded } from '../shared/store.js';
-import { number } from '../shared/words.js';
+import { describeSeats, language, nanos, number } from '../shared/words.js';
 import { api } from '../staff/api.js';
-import { Switch, TextField } from '../staff/fields.js';
+import { SelectField, Switch, TextField } from '../staff/fields.js';
 import { Badge, Loaded } from '../staff/layout.js';
-import { Table, usePaged } from '../staff/table.js';
+import { Table } from '../staff/table.js';
 import { when } from '../staff/words.js';
-import { bookingColumns, bookingPath, PersonName } from './booking-parts.js';
+import { bookingColumns, bookingPath, PersonName, stateText } from './booking-parts.js';
 import { b } from './booking-words.js';
+import { allPages } from './catalog.js';
 import { Downloads } from './downloads.js';
+import { usePageState } from './parts.js';
 import { REPORTS, SCAN } from './report-parts.js';
 
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
@@ -17,30 +23,134 @@ import { REPORTS, SCAN } from './report-parts.js';
 /** @import { DoorListJson, DoorPartyJson } from '@api/report/v1/report_service_pb.js' */
 /** @import { Column } from '../staff/table.js' */
 
+/** @typedef {{ event: EventJson, describe: (seatIds: (string | undefined)[]) => string }} ListProps */
+
+const t = ownWords({
+  en: {
+    anyState: 'All states',
+    order: 'Order',
+    orders: { oldest: 'Oldest first', newest: 'Newest first', surname: 'By surname', total: 'Highest total first' },
+    count: (shown = '', all = '') => `${shown} of ${all}`,
+  },
+  de: {
+    anyState: 'Jeder Status',
+    order: 'Reihenfolge',
+    orders: {
+      oldest: 'Älteste zuerst',
+      newest: 'Neueste zuerst',
+      surname: 'Nach Nachname',
+      total: 'Höchste Summe zuerst',
+    },
+    count: (shown = '', all = '') => `${shown} von ${all}`,
+  },
+});
+
+const PAGE_SIZE = 1_000;
+const ROWS_AT_ONCE = 100;
+
+/** @type {(event: string) => Promise<Map<string | undefined, object>>} */
+async function loadPlaces(event) {
+  const sale = new Sale(event);
+  const { plan } = await sale.ready.finally(() => sale.close());
+  return new Map(plan.seats.map((/** @type {{ seatId: string }} */ seat) => [seat.seatId, seat]));
+}
+
 /** @param {{ event: EventJson }} props */
 export function EventBookings({ event }) {
-  const [list, setList] = useState('bookings');
+  const [list, setList] = usePageState('list', 'bookings');
+  const places = useLoaded(() => loadPlaces(event.name ?? ''), [event.name]);
+  /** @type {ListProps['describe']} */
+  const describe = useMemo(
+    () => (ids) =>
+      places.error ? ids.join(', ') : describeSeats(ids.flatMap((id) => places.value?.get(id) ?? [])).join('; '),
+    [places.value, places.error, language.value],
+  );
   const isDoor = list === 'door';
   return html`
     <div class="card-header screen-only">
       <${Switch} label=${b.showAs} value=${list} onChange=${setList} options=${Object.entries({ bookings: b.bookings, door: b.doorList })} />
       <div class="cluster">
         ${isDoor && html`<button class="quiet" onClick=${() => print()}>${b.print}</button>`}
-        <${Downloads} what=${isDoor ? b.doorList : b.bookings} request=${isDoor ? { doorList: { name: event.name } } : { bookings: event.name }} />
+        <${Downloads} what=${isDoor ? b.doorList : b.bookings} request=${isDoor ? { doorList: { name: event.name, bySurname: true } } : { bookings: event.name }} />
       </div>
     </div>
-    <${isDoor ? DoorList : Bookings} event=${event} />`;
+    <${isDoor ? DoorList : Bookings} event=${event} describe=${describe} />`;
 }
 
-/** @param {{ event: EventJson }} props */
-function Bookings({ event }) {
-  const bookings = usePaged(
-    async (pageToken) => {
-      const page = await api('ledger.LedgerService', 'ListEventBookings', { parent: event.name, pageToken }, SCAN);
-      return { rows: page.bookings, nextPageToken: page.nextPageToken };
-    },
-    [event.name],
+const PLAIN_LETTERS = { ß: 'ss', æ: 'ae', œ: 'oe', ø: 'o', đ: 'd', ł: 'l', ı: 'i' };
+
+/** @param {string} text as in the search, Mueller and Muller both find Müller */
+function spellings(text) {
+  const parts = text.normalize('NFKD').toLowerCase();
+  return [parts, parts.replace(/[aou]\u0308|ø/g, '$&e')].map((each) =>
+    each.replace(/[\p{M}\p{P}]/gu, '').replace(/\P{ASCII}/gu, (letter) => Reflect.get(PLAIN_LETTERS, letter) ?? letter),
   );
+}
+
+/**
+ * The rows that have all typed words, and the field for these.
+ *
+ * @template Row
+ * @param {Row[] | undefined} rows
+ * @param {(row: Row) => unknown[]} textsOf
+ * @param {unknown[]} inputs of `textsOf`
+ */
+function useFilter(rows, textsOf, inputs) {
+  const [filter, setFilter] = usePageState('filter', '');
+  const texts = useMemo(
+    () => (rows ?? []).map((row) => ` ${spellings(textsOf(row).join(' ')).join(' ')} `),
+    [rows, ...inputs],
+  );
+  // A single letter after a word, and a short number, are those of a row or seat.
+  const words = filter
+    .trim()
+    .split(/\s+/)
+    .map((word, i) => spellings(/^\d{1,3}$/.test(word) || (i > 0 && word.length === 1) ? ` ${word} ` : word));
+  return {
+    found: rows?.filter((_, i) => words.every((word) => word.some((spelling) => texts[i].includes(spelling)))),
+    field: html`<${TextField} type="search" isLabelHidden label=${b.filter} placeholder=${b.filter} value=${filter} onChange=${setFilter} />`,
+  };
+}
+
+/** @param {EventBookingJson} row those without a name come last */
+const surnameOf = ({ buyerDisplayName, buyerEmail }) =>
+  (buyerDisplayName || buyerEmail || '\uffff').replace(/^([^,]*) ([^ ,]+)$/, '$2, $1');
+
+/** @type {Record<string, (inOrderOfSale: EventBookingJson[]) => EventBookingJson[]>} */
+const ORDERS = {
+  oldest: (rows) => rows,
+  newest: (rows) => [...rows].reverse(),
+  surname: (rows) => rows.toSorted((one, other) => surnameOf(one).localeCompare(surnameOf(other))),
+  total: (rows) => rows.toSorted((one, other) => nanos(other.booking?.total) - nanos(one.booking?.total)),
+};
+
+/** @param {ListProps} props */
+function Bookings({ event, describe }) {
+  const {
+    value: all,
+    error,
+    reload,
+  } = useLoaded(async () => {
+    const request = { parent: event.name, pageSize: PAGE_SIZE };
+    const pages = await allPages((pageToken) =>
+      api('ledger.LedgerService', 'ListEventBookings', { ...request, pageToken }, SCAN),
+    );
+    return pages.flatMap(({ bookings = [] }) => bookings);
+  }, [event.name]);
+  const [order, setOrder] = usePageState('order', 'oldest');
+  const [wanted, setWanted] = usePageState('state', '');
+  const [count, setCount] = usePageState('count', ROWS_AT_ONCE);
+  /** @param {EventBookingJson} row */
+  const seatsOf = ({ booking }) => describe((booking?.seats ?? []).map(lastPart));
+  const sorted = useMemo(() => all && ORDERS[order](all), [all, order]);
+  const { found, field } = useFilter(
+    sorted,
+    (row) => [row.buyerDisplayName, row.buyerEmail, row.booking?.number, seatsOf(row)],
+    [describe],
+  );
+  const states = [...new Set(all?.map(({ booking = {} }) => stateText(booking)))].sort();
+  const shownState = states.includes(wanted) ? wanted : '';
+  const rows = found?.filter(({ booking = {} }) => !shownState || stateText(booking) === shownState);
   const { number: first, seats, total, state } = bookingColumns();
   /** @type {Column<EventBookingJson>[]} */
   const columns = [
@@ -50,31 +160,38 @@ function Bookings({ event }) {
       cell: (row) => html`<${PersonName} person=${{ displayName: row.buyerDisplayName, email: row.buyerEmail }} />`,
     },
     { title: b.booked, isMinor: true, cell: ({ booking }) => when(booking?.createTime, event.timeZone) },
-    seats,
+    { ...seats, cell: seatsOf },
     total,
     state,
   ];
-  return html`<${Table} label=${b.bookings} ...${bookings} columns=${columns} href=${bookingPath} empty=${b.noBookings} />`;
+  return html`
+    <div class="list-tools screen-only">
+      <div class="cluster">
+        <${SelectField} label=${b.state} isLabelHidden value=${shownState} onChange=${setWanted} options=${[['', t.anyState], ...states.map((text) => [text, text])]} />
+        <${SelectField} label=${t.order} isLabelHidden value=${order} onChange=${setOrder} options=${Object.entries(t.orders)} />
+        <span class="hint" role="status">${all && rows && t.count(number(rows.length), number(all.length))}</span>
+      </div>
+      ${field}
+    </div>
+    <${Table} label=${b.bookings} ...${{ error, reload, columns }} rows=${rows?.slice(0, count)} href=${bookingPath}
+      more=${rows && rows.length > count && (() => setCount(count + ROWS_AT_ONCE))} empty=${all?.length ? b.nobodyMatches : b.noBookings} />`;
 }
 
-/** @param {string} text */
-const folded = (text) => text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
-
-/** @type {(party: DoorPartyJson, words: string[]) => boolean} */
-function matches({ holder, bookingNumber, tickets = [] }, words) {
-  const text = folded(
-    [holder?.displayName, holder?.email, bookingNumber, ...tickets.map(({ seatId }) => seatId)].join(' '),
+/** @param {ListProps} props */
+function DoorList({ event, describe }) {
+  const state = useLoaded(() => api(REPORTS, 'GetDoorList', { name: event.name, bySurname: true }, SCAN), [event.name]);
+  /** @param {DoorPartyJson} party a line for each kind of ticket */
+  const seatsOf = ({ tickets = [] }) =>
+    [...new Set(tickets.map(({ kindDisplayName }) => kindDisplayName))].map((kind) => {
+      const own = tickets.filter(({ kindDisplayName }) => kindDisplayName === kind);
+      const seats = describe(own.map(({ seatId }) => seatId));
+      return kind ? `${seats} (${kind}${own[0].needsProof ? `, ${b.needsProof}` : ''})` : seats;
+    });
+  const { found = [], field } = useFilter(
+    state.value?.parties,
+    (party) => [party.holder?.displayName, party.holder?.email, party.bookingNumber, ...seatsOf(party)],
+    [describe],
   );
-  return words.every((word) => text.includes(word));
-}
-
-/** @param {{ event: EventJson }} props */
-function DoorList({ event }) {
-  const state = useLoaded(() => api(REPORTS, 'GetDoorList', { name: event.name }, SCAN), [event.name]);
-  const [filter, setFilter] = useState('');
-  /** @param {NonNullable<DoorPartyJson['tickets']>[number]} ticket */
-  const seat = ({ seatId, kindDisplayName, needsProof }) =>
-    kindDisplayName ? `${seatId} (${kindDisplayName}${needsProof ? `, ${b.needsProof}` : ''})` : seatId;
   /** @param {DoorPartyJson} party */
   const admitted = ({ tickets = [], unpaid }) => {
     const count = tickets.filter(({ redeemTime }) => redeemTime).length;
@@ -89,19 +206,17 @@ function DoorList({ event }) {
       isMinor: true,
       cell: ({ bookingNumber }) => html`<span class="booking-number">${bookingNumber}</span>`,
     },
-    { title: b.seats, cell: ({ tickets = [] }) => tickets.map(seat).join(', ') },
+    { title: b.seats, cell: (party) => seatsOf(party).map((line) => html`<div>${line}</div>`) },
     { title: b.letIn, kind: 'number', cell: admitted },
   ];
-  const words = folded(filter).split(/\s+/);
+
   /** @param {DoorListJson} list */
   const show = ({ parties = [], ticketCount = 0, admittedCount = 0 }) => html`
     <div class="card-header">
       <p>${b.doorCounts(number(ticketCount), number(admittedCount))}</p>
-      <div class="door-filter screen-only">
-        <${TextField} type="search" isLabelHidden label=${b.filter} placeholder=${b.filter} value=${filter} onChange=${setFilter} />
-      </div>
+      <div class="door-filter screen-only">${field}</div>
     </div>
-    <${Table} label=${b.doorList} rows=${parties.filter((party) => matches(party, words))} columns=${columns}
+    <${Table} label=${b.doorList} rows=${found} columns=${columns}
       href=${(/** @type {DoorPartyJson} */ party) => `/office/${party.booking}`} empty=${parties.length ? b.nobodyMatches : b.noBookings} />`;
   return html`<${Loaded} state=${state}>${show}<//>`;
 }

@@ -1,17 +1,21 @@
 /** What cannot be taken back: a move, a message to the holders, a cancellation, a deletion. */
+
 import { ownWords } from '../shared/own-words.js';
 import { Note } from '../shared/parts.js';
 import { html } from '../shared/preact.js';
 import { navigate } from '../shared/router.js';
+import { serverNow } from '../shared/rpc.js';
 import { useLoaded } from '../shared/store.js';
-import { isFree, money, number } from '../shared/words.js';
+import { isFree, number } from '../shared/words.js';
 import { api, hasRole, useRequestId } from '../staff/api.js';
 import { Confirm } from '../staff/dialog.js';
 import { TextField, TimeField, useValues } from '../staff/fields.js';
 import { notify, Problem } from '../staff/notice.js';
 import { houseZone, s, when } from '../staff/words.js';
+import { exactMoney } from './amounts.js';
 import { CATALOG } from './catalog.js';
 import { labels } from './event-words.js';
+import { useOverlaps } from './overlaps.js';
 
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
 
@@ -24,8 +28,9 @@ export const t = ownWords({
     was: 'Start so far',
     moveText:
       'Tickets stay valid, and those sold can be returned with their fees for 14 days. Everybody who has seats or waits for some gets an email.',
-    times:
-      'Doors, the end of sale and returns, and the usual deadline of reservations move along. The start of the sale and the times of promo codes stay.',
+    times: 'Doors, the end of sale and returns, and the usual deadline of reservations move along.',
+    saleStart: 'Start of the sale stays',
+    codeTimes: (code = '', more = 0) => `Times of the code ${code}${more ? ` and ${more} more` : ''} stay`,
     fixedDeadlines: 'Reservations whose own deadline stays',
     release: (label = '') => `Release of “${label}” stays`,
     tellYourself: 'Tell these customers yourself:',
@@ -65,8 +70,9 @@ export const t = ownWords({
     was: 'Bisheriger Beginn',
     moveText:
       'Karten bleiben gültig; verkaufte können 14 Tage lang samt Gebühr zurückgegeben werden. Wer Plätze hat oder auf welche wartet, erhält eine E-Mail.',
-    times:
-      'Einlass, Ende von Verkauf und Rückgabe und die übliche Frist von Reservierungen wandern mit. Verkaufsbeginn und Zeiten von Aktionscodes bleiben.',
+    times: 'Einlass, Ende von Verkauf und Rückgabe und die übliche Frist von Reservierungen wandern mit.',
+    saleStart: 'Verkaufsbeginn bleibt',
+    codeTimes: (code = '', more = 0) => `Zeiten des Codes ${code}${more ? ` und ${more} weiterer` : ''} bleiben`,
     fixedDeadlines: 'Reservierungen, deren eigene Frist bleibt',
     release: (label = '') => `Freigabe von „${label}“ bleibt`,
     tellYourself: 'Bitte selbst benachrichtigen:',
@@ -139,6 +145,25 @@ function Unreachable({ audience: { value, error } }) {
     <//>`;
 }
 
+/** @param {EventJson} event its times to come that a move does not take along, as rows of sums */
+async function timesThatStay({ name: parent, saleStartTime, timeZone }) {
+  const [{ blocks = [] }, { promoCodes = [] }] = await Promise.all([
+    api('booking.BookingService', 'ListBlocks', { parent }),
+    api('booking.BookingService', 'ListPromoCodes', { parent }),
+  ]);
+  const ahead = (time = '') => (Date.parse(time) > serverNow() ? when(time, timeZone) : '');
+  const codes = promoCodes.filter(({ startTime, endTime }) => ahead(startTime) || ahead(endTime));
+  const spans = codes.map(({ startTime, endTime }) => `${ahead(startTime) || '…'} – ${ahead(endTime) || '…'}`);
+  return [
+    [t.saleStart, ahead(saleStartTime)],
+    ...blocks.map(({ label, releaseTime }) => [t.release(label), ahead(releaseTime)]),
+    ...[...new Set(spans)].map((span) => {
+      const [first, ...more] = codes.filter((_, i) => spans[i] === span);
+      return [t.codeTimes(first.code, more.length), span];
+    }),
+  ];
+}
+
 /** @param {Props} props */
 export function MoveDialog(props) {
   const { event, onChange, onClose } = props;
@@ -146,11 +171,12 @@ export function MoveDialog(props) {
   const { values, field } = useValues({ startTime: event.startTime });
   const once = useRequestId();
   const audience = useAudience(event);
-  const { blocks = [] } =
-    useLoaded(() => api('booking.BookingService', 'ListBlocks', { parent: name }), [name]).value ?? {};
+  const staying = useLoaded(() => timesThatStay(event), [etag]);
+  const overlaps = useOverlaps(values.startTime === event.startTime ? [] : [{ ...event, ...values }]);
+  const isLoading = overlaps.isLoading || [audience, staying].some(({ value, error }) => !value && !error);
   const sums = [
     [t.fixedDeadlines, audience.value?.fixedDeadlineCount],
-    ...blocks.map(({ label, releaseTime }) => releaseTime && [t.release(label), when(releaseTime, zone)]),
+    ...(staying.value ?? []),
     [t.was, when(event.startTime, zone)],
   ];
   const move = () =>
@@ -160,8 +186,10 @@ export function MoveDialog(props) {
     });
   return html`
     <${Confirm} title=${t.move} text=${t.moveText} label=${t.move} labels=${labels} action=${() => orRefresh(props, move())} onClose=${onClose}
-      sums=${sums}>
+      sums=${sums} disabled=${isLoading}>
+      <${Problem} error=${staying.error} retry=${staying.reload} />
       <${TimeField} label=${t.newStart} zone=${zone} hint=${t.zone(zone)} required ...${field('startTime')} />
+      ${overlaps.question}
       <p class="hint">${t.times}</p>
       <${Unreachable} audience=${audience} />
     <//>`;
@@ -205,9 +233,9 @@ export function CancelDialog(props) {
 const sumsOf = ({ bookingCount = 0, ticketCount = 0, refund, voided, payout }) => [
   [t.bookings, number(bookingCount)],
   [t.tickets, number(ticketCount)],
-  !isFree(voided) && [t.voided, money(voided)],
-  !isFree(payout) && [t.payout, money(payout)],
-  [t.refund, refund && money(refund)],
+  !isFree(voided) && [t.voided, exactMoney(voided)],
+  !isFree(payout) && [t.payout, exactMoney(payout)],
+  [t.refund, refund && exactMoney(refund)],
 ];
 
 /**

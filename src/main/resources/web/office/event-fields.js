@@ -1,12 +1,14 @@
 /** The parts of the form that creates or changes an event. */
+
 import { ownWords } from '../shared/own-words.js';
 import { html, useState } from '../shared/preact.js';
 import { w } from '../shared/words.js';
 import { AmountField, CheckField, NumberField, SelectField, TextField, TimeField } from '../staff/fields.js';
 import { when } from '../staff/words.js';
-import { PERCENT, priceKey, timeBefore } from './event-values.js';
+import { PART } from './editing.js';
+import { kindsOf, kindValues, PERCENT, priceKey, timeBefore } from './event-values.js';
 import { e, labels } from './event-words.js';
-import { AddButton, editRows, FormSection, RemoveButton } from './parts.js';
+import { AddButton, FormSection, RemoveButton } from './parts.js';
 
 /** @import { useValues } from '../staff/fields.js' */
 /** @import { Content } from '../staff/layout.js' */
@@ -68,6 +70,16 @@ const UNITS = [1, 60, 1440, -1];
 /** @type {(form: EventForm, name: keyof EventValues & keyof typeof labels) => object} */
 const labelled = (form, name) => ({ label: labels[name], ...form.field(name) });
 
+/** @type {(key: string, ...versions: EventValues[]) => string} names a value; one of the versions has its kind of ticket */
+export function labelOf(key, ...versions) {
+  const [row, part] = key.split(PART);
+  const kind = versions.map((values) => Reflect.get(values, `${row}${PART}displayName`)).find(Boolean);
+  const [, category] = /^price:(.*)/s.exec(part ?? row) ?? [];
+  if (category) return `${kind ?? w.fullPrice}, ${category}`;
+  if (!kind) return Reflect.get(labels, key) ?? t.kindName;
+  return part ? `${kind}, ${Reflect.get(t, part) ?? labels.displayName}` : `${t.kindName}: ${kind}`;
+}
+
 /** @param {{ form: EventForm, children?: Content }} props */
 export const AboutFields = ({ form, children }) => html`
   <${FormSection} title=${t.about} text=${t.aboutText}>
@@ -82,7 +94,16 @@ export const AboutFields = ({ form, children }) => html`
 
 /** @param {{ form: EventForm, categories: string[], currency: string, children?: Content }} props */
 export function PriceFields({ form, categories, currency, children }) {
-  const { ticketKinds } = form.values;
+  const ticketKinds = kindsOf(form.values).map(({ key, kind }) => ({
+    key,
+    row: kind,
+    remove: () => form.change({ [key]: undefined }),
+    /** @param {string} name */
+    field: (name) => ({
+      value: Reflect.get(kind, name),
+      onChange: (/** @type {unknown} */ value) => form.setValues((all) => ({ ...all, [key + PART + name]: value })),
+    }),
+  }));
   /** @type {(field: (name: `price:${string}`) => object, required: boolean) => Content} */
   const amounts = (field, required) => html`
     <div class="amounts">
@@ -97,9 +118,9 @@ export function PriceFields({ form, categories, currency, children }) {
     <${FormSection} title=${labels.prices} text=${t.pricesText}>
       ${children}
       <fieldset class="part"><legend>${w.fullPrice}</legend>${amounts(form.field, true)}</fieldset>
-      ${editRows(ticketKinds, (kinds) => form.change({ ticketKinds: kinds })).map(
-        ({ row, field, remove }, i) => html`
-        <fieldset class="part" aria-label=${row.displayName || t.kindName}>
+      ${ticketKinds.map(
+        ({ key, row, field, remove }, i) => html`
+        <fieldset class="part" key=${key} aria-label=${row.displayName || t.kindName}>
           <${TextField} label=${t.kindName} placeholder=${t.kindExample} required maxlength="60" hint=${t.kindHint} ...${field('displayName')} name="ticketKinds[${i}]" />
           ${amounts(field, false)}
           <div class="checks">
@@ -111,7 +132,7 @@ export function PriceFields({ form, categories, currency, children }) {
       )}
       ${
         ticketKinds.length < MAX_KINDS &&
-        html`<${AddButton} label=${t.addKind} onClick=${() => form.change({ ticketKinds: [...ticketKinds, { displayName: '' }] })} />`
+        html`<${AddButton} label=${t.addKind} onClick=${() => form.change(kindValues({}))} />`
       }
       <div class="field-row">
         <${AmountField} ...${labelled(form, 'fee')} currency=${currency} />

@@ -1,16 +1,18 @@
 /** The first tab of an event: how it stands, and what can be done with it. */
+
 import { useAction } from '../shared/action.js';
 import { lastPart } from '../shared/ids.js';
 import { ownWords } from '../shared/own-words.js';
 import { html, useEffect, useState } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
-import { money, nanos, number, price, w } from '../shared/words.js';
+import { nanos, number, w } from '../shared/words.js';
 import { api, hasRole } from '../staff/api.js';
 import { Icon } from '../staff/icons.js';
 import { Card, Facts } from '../staff/layout.js';
 import { notify, Problem } from '../staff/notice.js';
 import { Table } from '../staff/table.js';
 import { s, when } from '../staff/words.js';
+import { exactMoney } from './amounts.js';
 import { CATALOG, shopPathOf } from './catalog.js';
 import { CancelDialog, DeleteDialog, t as d, MessageDialog, MoveDialog, useCancellationSums } from './event-dialogs.js';
 import { e, labels } from './event-words.js';
@@ -43,7 +45,7 @@ const t = ownWords({
     messageText: 'One email for each booking.',
     message: 'Write…',
     copy: 'More dates',
-    copyText: 'New drafts with the same texts and prices.',
+    copyText: 'New drafts with the same texts, prices, blocks and codes.',
     add: 'Add…',
     cancelText: 'Refunds every booking. You see the sums first.',
     cancel: 'Cancel…',
@@ -74,7 +76,7 @@ const t = ownWords({
     messageText: 'Eine E-Mail je Buchung.',
     message: 'Schreiben…',
     copy: 'Weitere Termine',
-    copyText: 'Neue Entwürfe mit denselben Texten und Preisen.',
+    copyText: 'Neue Entwürfe mit denselben Texten, Preisen, Sperren und Codes.',
     add: 'Anlegen…',
     cancelText: 'Erstattet jede Buchung. Sie sehen vorher die Summen.',
     cancel: 'Absagen…',
@@ -108,7 +110,7 @@ export function EventOverview(props) {
     time('refundEndTime'),
     [t.movedFrom, when(event.movedFromTime, timeZone)],
     time('moveReturnEndTime'),
-    [labels.fee, event.fee && money(event.fee)],
+    [labels.fee, event.fee && exactMoney(event.fee)],
     [labels.vatPercent, event.vatPercent && number(event.vatPercent)],
     [labels.seatLimitPerBooking, event.seatLimitPerBooking],
     [labels.seatLimitPerUser, event.seatLimitPerUser],
@@ -151,7 +153,7 @@ function PriceTable({ event: { prices = [], ticketKinds = [] } }) {
     kind: 'number',
     cell: (/** @type {CategoryPriceJson} */ row) => {
       const own = kind.prices?.find(({ category }) => category === row.category);
-      return own ? price(own.price) : '–';
+      return own ? exactMoney(own.price) : '–';
     },
   }));
   const columns = [{ title: e.category, cell: (/** @type {CategoryPriceJson} */ row) => row.category }, ...kinds];

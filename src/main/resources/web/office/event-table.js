@@ -1,13 +1,16 @@
 import { html } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
-import { money, number } from '../shared/words.js';
-import { api, hasRole } from '../staff/api.js';
-import { EventBadge } from '../staff/event-frame.js';
+import { dateRange, number, sum } from '../shared/words.js';
+import { hasRole } from '../staff/api.js';
+import { EventBadge, stateOf } from '../staff/event-frame.js';
 import { Table } from '../staff/table.js';
 import { toLocal } from '../staff/typed.js';
 import { houseZone, s, when } from '../staff/words.js';
+import { exactMoney } from './amounts.js';
 import { pathOf } from './catalog.js';
+import { currencyOf } from './event-values.js';
 import { e, labels } from './event-words.js';
+import { getSales } from './report-parts.js';
 
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
 /** @import { Column } from '../staff/table.js' */
@@ -24,7 +27,7 @@ function useSales(events) {
   const performanceDays = { firstDay: days[0], lastDay: days.at(-1) };
   return useLoaded(async () => {
     if (days.length === 0 || !hasRole('ORGANIZER', 'BOX_OFFICE', 'FINANCE')) return undefined;
-    const { currencies = [] } = await api('report.ReportService', 'GetSalesReport', {
+    const { currencies = [] } = await getSales({
       grouping: 'GROUPING_EVENT',
       performanceDays,
     });
@@ -32,34 +35,68 @@ function useSales(events) {
   }, Object.values(performanceDays)).value;
 }
 
-/** @param {{ rows?: EventJson[], isRun?: boolean }} props the others are those of `Table` */
-export function EventTable({ isRun, ...table }) {
-  const sales = useSales(table.rows ?? []);
-  /** @param {EventJson} event */
-  const start = (event) => html`<span class="unbroken">${when(event.startTime, event.timeZone)}</span>`;
-  /** @param {EventJson} event */
-  const named = (event) => html`
-    <span class="event-name">
-      ${event.pictureUri ? html`<img src=${event.pictureUri} alt="" loading="lazy" />` : html`<i></i>`}
-      <span><bdi>${event.displayName}</bdi><small>${start(event)} · ${event.venueDisplayName}</small></span>
-    </span>`;
-  /** @param {EventJson} event */
-  const taken = ({ seatCount = 0, freeSeatCount = 0 }) => html`
+/** @type {(events: EventJson[], keyOf: (event: EventJson) => unknown) => EventJson[][]} in the order of each group's first */
+function grouped(events, keyOf) {
+  const groups = new Map();
+  for (const event of events) groups.set(keyOf(event), [...(groups.get(keyOf(event)) ?? []), event]);
+  return [...groups.values()];
+}
+
+/** @param {EventJson[]} dates */
+function timeOf(dates) {
+  const [{ startTime, timeZone }] = dates;
+  if (dates.length === 1) return html`<span class="unbroken">${when(startTime, timeZone)}</span>`;
+  const starts = dates.map((date) => Date.parse(date.startTime ?? ''));
+  return `${e.dates(dates.length)} · ${dateRange(Math.min(...starts), Math.max(...starts), timeZone)}`;
+}
+
+/** @param {EventJson[]} dates */
+const named = (dates) => html`
+  <span class="event-name">
+    ${dates[0].pictureUri ? html`<img src=${dates[0].pictureUri} alt="" loading="lazy" />` : html`<i></i>`}
+    <span><bdi>${dates[0].displayName}</bdi><small>${timeOf(dates)} · ${dates[0].venueDisplayName}</small></span>
+  </span>`;
+
+/** @param {EventJson[]} dates */
+const states = (dates) =>
+  grouped(dates, (date) => stateOf(date)[0]).map(
+    (some) =>
+      html`<div class="unbroken"><${EventBadge} event=${some[0]} />${some.length < dates.length && ` × ${some.length}`}</div>`,
+  );
+
+/** @param {EventJson[]} dates */
+function taken(dates) {
+  const played = dates.filter(({ cancellation }) => !cancellation);
+  if (played.length === 0) return '–';
+  const all = played.reduce((count, { seatCount = 0 }) => count + seatCount, 0);
+  const gone = played.reduce((count, { freeSeatCount = 0 }) => count - freeSeatCount, all);
+  return html`
     <span class="taken">
-      <span>${number(seatCount - freeSeatCount)} <span class="hint">/ ${number(seatCount)}</span></span>
-      <progress max=${seatCount} value=${seatCount - freeSeatCount} aria-hidden="true"></progress>
+      <span>${number(gone)} <span class="hint">/ ${number(all)}</span></span>
+      <progress max=${all} value=${gone} aria-hidden="true"></progress>
     </span>`;
-  /** @param {EventJson} event */
-  const sum = ({ name }) => {
-    const amount = sales?.get(name)?.sales;
-    return amount ? money(amount) : sales && '–';
+}
+
+/**
+ * @param {{ rows?: EventJson[], isRun?: boolean, isByRun?: boolean }} props `isRun` says that all rows are of one run, and
+ *   `isByRun` joins the dates of each run. The others are those of `Table`.
+ */
+export function EventTable({ rows, isRun, isByRun, ...table }) {
+  const sales = useSales(rows ?? []);
+  /** @param {EventJson[]} dates */
+  const sold = (dates) => {
+    const amounts = grouped(dates, currencyOf).map((some) => some.flatMap(({ name }) => sales?.get(name)?.sales ?? []));
+    return sales && (amounts.flatMap((some) => (some.length > 0 ? exactMoney(sum(some)) : [])).join(', ') || '–');
   };
-  /** @type {Column<EventJson>[]} */
+  const run = isRun ? rows : undefined;
+  /** @type {Column<EventJson[]>[]} */
   const columns = [
-    isRun ? { title: labels.startTime, cell: start } : { title: e.event, cell: named },
-    { title: e.state, cell: (event) => html`<${EventBadge} event=${event} />` },
-    { title: e.taken, kind: 'number', isMinor: true, cell: (event) => (event.cancellation ? '–' : taken(event)) },
-    { title: e.sales, kind: 'number', isMinor: true, cell: sum },
+    run ? { title: labels.startTime, cell: timeOf, total: e.dates(run.length) } : { title: e.event, cell: named },
+    { title: e.state, cell: states },
+    { title: e.taken, kind: 'number', isMinor: true, cell: taken, total: run && taken(run) },
+    { title: e.sales, kind: 'number', isMinor: true, cell: sold, total: run && sold(run) },
   ];
-  return html`<${Table} label=${s.events} ...${table} columns=${columns} href=${pathOf} />`;
+  /** @param {EventJson[]} dates */
+  const href = ([first, second]) => (second ? `/office/runs/${first.run}` : pathOf(first));
+  return html`<${Table} label=${s.events} ...${table} rows=${rows && grouped(rows, (event) => (isByRun && event.run) || event)} columns=${columns} href=${href} />`;
 }

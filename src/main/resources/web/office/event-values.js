@@ -1,17 +1,24 @@
 /**
  * Between an event and the values of its form. Doors and the ends of sale and returns are minutes before the start there,
- * so one form serves all dates of a run. Each full price is a value of its own, `price:CATEGORY`.
+ * so one form serves all dates of a run. Each price is a value of its own, so that an edit changes no other. `kind:ID`
+ * says that there is such a kind of ticket, and begins the keys of its values.
  */
+
+import { newRequestId } from '../shared/ids.js';
 import { idOf } from './catalog.js';
+import { PART } from './editing.js';
 
 /** @import { CategoryPriceJson, EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
 /** @import { Money } from '../shared/words.js' */
 
 /** @typedef {{ [category: `price:${string}`]: Money | undefined }} Prices */
-/** @typedef {{ kindId?: string, displayName: string, staffOnly?: boolean, needsProof?: boolean } & Prices} Kind */
+/** @typedef {{ displayName?: string, staffOnly?: boolean, needsProof?: boolean } & Prices} Kind */
 /** @typedef {ReturnType<typeof valuesOf>} EventValues */
 
 const MINUTE_MS = 60_000;
+const KIND = 'kind:';
+/** A kind gets its id when it is saved. */
+const NEW_KIND = 'kind:+';
 
 /** @type {(category?: string) => `price:${string}`} */
 export const priceKey = (category) => `price:${category}`;
@@ -21,6 +28,9 @@ export const currencyOf = ({ prices }) => prices?.[0]?.price?.currencyCode ?? 'E
 
 /** @param {EventJson} event */
 export const categoriesOf = ({ prices = [] }) => prices.map(({ category = '' }) => category);
+
+/** @param {{ duration?: number }} values */
+export const durationOf = ({ duration }) => (duration ? `${duration * 60}s` : undefined);
 
 /** "7,5 %" becomes "7.5". */
 export const percentOf = (text = '') => text.replace('%', '').replace(',', '.').trim();
@@ -60,18 +70,56 @@ export function valuesOf(event) {
     refundEndTime: before(event.refundEndTime),
     seatLimitPerBooking: event.seatLimitPerBooking,
     seatLimitPerUser: event.seatLimitPerUser,
-    /** @type {Kind[]} */
-    ticketKinds: (event.ticketKinds ?? []).map(({ prices, displayName = '', ...kind }) => ({
-      ...kind,
-      displayName,
-      ...pricesOf(prices),
-    })),
+
     fee: whole(event.fee),
     vatPercent: event.vatPercent ?? '',
     feeVatPercent: event.feeVatPercent ?? '',
     keepFeeOnReturn: event.keepFeeOnReturn ?? false,
   };
+  for (const { kindId, displayName, staffOnly = false, needsProof = false, prices } of event.ticketKinds ?? []) {
+    Object.assign(values, kindValues({ displayName, staffOnly, needsProof, ...pricesOf(prices) }, KIND + kindId));
+  }
   return Object.assign(values, pricesOf(event.prices));
+}
+
+/** @type {(kind: Kind, key?: string) => object} the values of a kind, by default of a new one */
+export const kindValues = (kind, key = NEW_KIND + newRequestId()) =>
+  Object.fromEntries([[key, true], ...Object.entries(kind).map(([name, value]) => [key + PART + name, value])]);
+
+/** @type {(values: EventValues) => { key: string, kind: Kind }[]} */
+export function kindsOf(values) {
+  const entries = Object.entries(values)
+    .filter(([, value]) => value !== undefined)
+    .map(([key, value]) => ({ path: key.split(PART), value }));
+  return entries
+    .filter(({ path: [key, name] }) => key.startsWith(KIND) && !name)
+    .map(({ path: [key] }) => ({
+      key,
+      kind: Object.fromEntries(
+        entries.flatMap(({ path: [row, name], value }) => (row === key && name ? [[name, value]] : [])),
+      ),
+    }));
+}
+
+/**
+ * A kind that is added to a run joins the one of its name that a date may have already.
+ *
+ * @param {EventValues} values
+ */
+function kindsById(values) {
+  const all = kindsOf(values);
+  const kinds = new Map(
+    all.filter(({ key }) => !key.startsWith(NEW_KIND)).map(({ key, kind }) => [key.slice(KIND.length), kind]),
+  );
+  const stored = [...kinds];
+  for (const { kind } of all.filter(({ key }) => key.startsWith(NEW_KIND))) {
+    const name = kind.displayName?.trim() ?? '';
+    let id = idOf(name, 'kind');
+    for (let n = 2; id === 'full' || kinds.has(id); n++) id = `${idOf(name, 'kind')}-${n}`;
+    const [kindId = id, namesake] = stored.find(([, { displayName }]) => displayName === name) ?? [];
+    kinds.set(kindId, { ...namesake, ...kind });
+  }
+  return kinds;
 }
 
 /**
@@ -85,14 +133,7 @@ export function eventOf(values, { startTime, categories, currencyCode }) {
     categories
       .filter((category) => prices[priceKey(category)])
       .map((category) => ({ category, price: { ...prices[priceKey(category)], currencyCode } }));
-  const taken = new Set(['full', ...values.ticketKinds.map(({ kindId }) => kindId)]);
-  /** @param {string} name */
-  const newKindId = (name) => {
-    let id = idOf(name, 'kind');
-    for (let n = 2; taken.has(id); n++) id = `${idOf(name, 'kind')}-${n}`;
-    taken.add(id);
-    return id;
-  };
+
   const {
     displayName,
     description,
@@ -113,13 +154,13 @@ export function eventOf(values, { startTime, categories, currencyCode }) {
       seatLimitPerUser,
       keepFeeOnReturn,
     },
-    duration: values.duration ? `${values.duration * 60}s` : undefined,
+    duration: durationOf(values),
     doorsOpenTime: timeBefore(startTime, values.doorsOpenTime),
     saleEndTime: timeBefore(startTime, values.saleEndTime),
     refundEndTime: timeBefore(startTime, values.refundEndTime),
     prices: list(values),
-    ticketKinds: values.ticketKinds.map((kind) => ({
-      kindId: kind.kindId ?? newKindId(kind.displayName),
+    ticketKinds: [...kindsById(values)].map(([kindId, kind]) => ({
+      kindId,
       displayName: kind.displayName,
       staffOnly: kind.staffOnly,
       needsProof: kind.needsProof,
@@ -132,4 +173,5 @@ export function eventOf(values, { startTime, categories, currencyCode }) {
 }
 
 /** @param {string[]} keys of values that have changed */
-export const maskOf = (keys) => [...new Set(keys.map((key) => key.replace(/^price:.*/s, 'prices')))].join(',');
+export const maskOf = (keys) =>
+  [...new Set(keys.map((key) => key.replace(/^price:.*/s, 'prices').replace(/^kind:.*/s, 'ticketKinds')))].join(',');

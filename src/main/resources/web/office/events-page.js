@@ -8,11 +8,11 @@ import { Icon } from '../staff/icons.js';
 import { PageHeader } from '../staff/layout.js';
 import { usePaged } from '../staff/table.js';
 import { s } from '../staff/words.js';
-import { CATALOG } from './catalog.js';
+import { CATALOG, listEvents } from './catalog.js';
 import { EventTable } from './event-table.js';
 import { e } from './event-words.js';
 import { FirstSteps, useFirstSteps } from './first-steps.js';
-import { useSettled } from './parts.js';
+import { usePageState, useSettled } from './parts.js';
 
 const t = ownWords({
   en: {
@@ -20,6 +20,9 @@ const t = ownWords({
     show: 'Show',
     upcoming: 'Upcoming',
     past: 'Past',
+    rows: 'Rows',
+    byRun: 'Productions',
+    byDate: 'Dates',
     filter: 'Filter by name or venue',
     none: { upcoming: 'No event is coming up.', past: 'No event is over yet.' },
     noMatch: 'No event here has such a name or venue.',
@@ -29,6 +32,9 @@ const t = ownWords({
     show: 'Anzeigen',
     upcoming: 'Kommende',
     past: 'Vergangene',
+    rows: 'Zeilen',
+    byRun: 'Produktionen',
+    byDate: 'Termine',
     filter: 'Nach Name oder Spielstätte filtern',
     none: { upcoming: 'Es steht keine Veranstaltung an.', past: 'Noch ist keine Veranstaltung vorbei.' },
     noMatch: 'Keine Veranstaltung hier passt dazu.',
@@ -43,7 +49,8 @@ export function EventsPage() {
   const [show, setShow] = useState(
     /** @type {'upcoming' | 'past'} */ (location.search === '?show=past' ? 'past' : 'upcoming'),
   );
-  const [typed, setTyped] = useState('');
+  const [typed, setTyped] = usePageState('query', '');
+  const [rows, setRows] = usePageState('rows', 'runs');
   const query = useSettled(typed, TYPING_MS);
   const steps = useFirstSteps();
   const events = usePaged(
@@ -53,14 +60,16 @@ export function EventsPage() {
         show === 'past'
           ? { startsBefore: now, orderBy: 'start_time desc' }
           : { startsFrom: now, orderBy: 'start_time' };
+      // The row of a production needs all of its dates.
+      if (rows === 'runs') return { rows: await listEvents({ ...part, query }) };
       const page = await api(CATALOG, 'ListEvents', { ...part, query, pageToken });
       return { rows: page.events, nextPageToken: page.nextPageToken };
     },
-    [show, query],
+    [show, query, rows],
   );
   /** @param {typeof show} next */
   const switchTo = (next) => {
-    history.replaceState(null, '', next === 'past' ? '?show=past' : location.pathname);
+    history.replaceState(history.state, '', next === 'past' ? '?show=past' : location.pathname);
     setShow(next);
   };
   if (steps && !steps.draft) return html`<${FirstSteps} ...${steps} />`;
@@ -71,8 +80,11 @@ export function EventsPage() {
     <//>
     ${steps && html`<${FirstSteps} ...${steps} />`}
     <div class="list-tools">
-      <${Switch} label=${t.show} value=${show} onChange=${switchTo} options=${[['upcoming', t.upcoming], ['past', t.past]]} />
+      <div class="cluster">
+        <${Switch} label=${t.show} value=${show} onChange=${switchTo} options=${[['upcoming', t.upcoming], ['past', t.past]]} />
+        <${Switch} label=${t.rows} value=${rows} onChange=${setRows} options=${Object.entries({ runs: t.byRun, dates: t.byDate })} />
+      </div>
       <${TextField} type="search" label=${t.filter} isLabelHidden placeholder=${t.filter} maxlength="200" value=${typed} onChange=${setTyped} />
     </div>
-    <${EventTable} ...${events} empty=${query ? t.noMatch : t.none[show]} />`;
+    <${EventTable} ...${events} isByRun=${rows === 'runs'} empty=${query ? t.noMatch : t.none[show]} />`;
 }

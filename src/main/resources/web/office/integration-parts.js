@@ -2,7 +2,6 @@
 import { ownWords } from '../shared/own-words.js';
 import { html } from '../shared/preact.js';
 import { Dialog } from '../staff/dialog.js';
-import { CheckField } from '../staff/fields.js';
 
 const t = ownWords({
   en: {
@@ -26,16 +25,3 @@ export const SecretDialog = ({ secret, onClose }) => html`
     ${secret && html`<code class="shown-once">${secret}</code>`}
     <div class="cluster"><button class="primary" onClick=${onClose}>${t.done}</button></div>
   <//>`;
-
-/** @param {{ label: string, hint?: string, options: string[][], value: string[], onChange: (value: string[]) => void }} props */
-export const ChoicesField = ({ label, hint, options, value, onChange }) => html`
-  <fieldset class="field">
-    <legend>${label}</legend>
-    <div class="choice-list">
-      ${options.map(
-        ([option, text]) => html`<${CheckField} label=${text} value=${value.includes(option)}
-          onChange=${(/** @type {boolean} */ isOn) => onChange(isOn ? [...value, option] : value.filter((other) => other !== option))} />`,
-      )}
-    </div>
-    ${hint && html`<small>${hint}</small>`}
-  </fieldset>`;

@@ -1,11 +1,13 @@
 /** Creates an event or a run as a draft. `?venue=ID` chooses the venue, and `?like=EVENT` fills the form from an event. */
+
 import { lastPart } from '../shared/ids.js';
 import { ownWords } from '../shared/own-words.js';
-import { html, useState } from '../shared/preact.js';
+import { html, useMemo, useState } from '../shared/preact.js';
 import { navigate } from '../shared/router.js';
+import { serverNow } from '../shared/rpc.js';
 import { useLoaded } from '../shared/store.js';
 import { api } from '../staff/api.js';
-import { Form, SelectField, useValues } from '../staff/fields.js';
+import { CheckField, Form, SelectField, useValues } from '../staff/fields.js';
 import { Empty, Loaded, PageHeader } from '../staff/layout.js';
 import { notify } from '../staff/notice.js';
 import { faultsOf } from '../staff/server-faults.js';
@@ -13,9 +15,11 @@ import { instantsOf } from '../staff/typed.js';
 import { useUnsaved } from '../staff/unsaved.js';
 import { houseZone, s, when } from '../staff/words.js';
 import { CATALOG, idOf, listVenues, pathOf, withFreeId } from './catalog.js';
+import { dateOf } from './each-date.js';
 import { AboutFields, PriceFields, SaleFields } from './event-fields.js';
-import { currencyOf, eventOf, valuesOf } from './event-values.js';
+import { currencyOf, durationOf, eventOf, valuesOf } from './event-values.js';
 import { e, labels } from './event-words.js';
+import { useOverlaps } from './overlaps.js';
 import { DateFields, datesOf, MAX_DATES } from './run-dates.js';
 
 /** @import { EventJson, VenueJson } from '@api/catalog/v1/catalog_service_pb.js' */
@@ -29,7 +33,10 @@ const t = ownWords({
     fixed: 'It cannot be changed later.',
     create: (n = 0) => (n > 1 ? `Create ${n} drafts` : 'Create the draft'),
     created: (n = 0) => (n > 1 ? `${n} drafts created.` : 'Draft created.'),
-    partly: (made = 0, dates = '') => `${made} dates are there. These were not created: ${dates}`,
+    partly: (made = 0, dates = '') => `${made} dates are there. These are missing or incomplete: ${dates}`,
+    copy: (date = '') => `With the picture, blocks and promo codes of ${date}`,
+    copyHint: 'Not those that would have ended, and no waiting room.',
+    noCopy: 'Only with the same venue and currency.',
   },
   de: {
     text: 'Sie beginnt als Entwurf, der im Shop nicht zu sehen ist.',
@@ -38,7 +45,10 @@ const t = ownWords({
     fixed: 'Später nicht mehr zu ändern.',
     create: (n = 0) => (n > 1 ? `${n} Entwürfe anlegen` : 'Entwurf anlegen'),
     created: (n = 0) => (n > 1 ? `${n} Entwürfe angelegt.` : 'Entwurf angelegt.'),
-    partly: (made = 0, dates = '') => `${made} Termine sind angelegt. Diese nicht: ${dates}`,
+    partly: (made = 0, dates = '') => `${made} Termine sind angelegt. Diese fehlen oder sind unvollständig: ${dates}`,
+    copy: (date = '') => `Mit Bild, Sperren und Aktionscodes von ${date}`,
+    copyHint: 'Ohne solche, die schon abgelaufen wären, und ohne Warteraum.',
+    noCopy: 'Nur bei gleicher Spielstätte und Währung.',
   },
 });
 
@@ -68,32 +78,48 @@ export function NewEventPage() {
 
 /** @param {{ venues: VenueJson[], venue: string, like?: EventJson, currency: string }} props */
 function NewEventForm({ venues, like, ...first }) {
-  const form = useValues(() => valuesOf({ ...like, saleStartTime: undefined }));
-  const fixed = useValues({ venue: first.venue, currency: first.currency });
+  const saleStartTime = Date.parse(like?.saleStartTime ?? '') > serverNow() ? like?.saleStartTime : undefined;
+  const form = useValues(() => valuesOf({ ...like, saleStartTime }));
+  const fixed = useValues({ venue: first.venue, currency: first.currency, isCopy: true });
   const [schedule, setSchedule] = useState(NO_DATES);
   useUnsaved(form.isTouched || fixed.isTouched || schedule !== NO_DATES);
   const venue = venues.find(({ name }) => name === fixed.values.venue) ?? venues[0];
   const { categories = [], timeZone: zone = houseZone() } = venue;
   const { currency } = fixed.values;
   const dates = datesOf(schedule, zone);
-  const [startTime] = instantsOf(dates[0], zone);
+  const starts = useMemo(() => dates.map((date) => instantsOf(date, zone)[0]), [schedule, zone]);
+  const [startTime] = starts;
+  const planned = {
+    displayName: form.values.displayName,
+    duration: durationOf(form.values),
+    venue: venue.name,
+    timeZone: zone,
+  };
+  const overlaps = useOverlaps(starts.map((start) => ({ ...planned, startTime: start })));
+  const mayCopy = like && like.venue === venue.name && currencyOf(like) === currency;
+  const copied = mayCopy && fixed.values.isCopy ? like.name : undefined;
 
   const create = async () => {
     const event = { ...eventOf(form.values, { startTime, categories, currencyCode: currency }), venue: venue.name };
     const run = like?.displayName === event.displayName && like?.venue === event.venue ? like?.run : undefined;
     const address =
-      dates.length > 1 || run ? await createRun(event, dates, zone, run) : await createEvent(event, dates[0]);
+      dates.length > 1 || run || copied
+        ? await createRun(event, dates, zone, { run, like: copied })
+        : await createEvent(event, dates[0]);
     notify(t.created(dates.length));
     navigate(address, { replace: true });
   };
   return html`
     <div class="long-form">
-      <${Form} action=${create} label=${t.create(dates.length)} labels=${labels} disabled=${dates.length > MAX_DATES}>
+      <${Form} action=${create} label=${t.create(dates.length)} labels=${labels} disabled=${dates.length > MAX_DATES || overlaps.isLoading}>
         <${AboutFields} form=${form}>
           <${SelectField} label=${labels.venue} hint=${t.fixed} ...${fixed.field('venue')} value=${venue.name}
             options=${venues.map(({ name, displayName, city }) => [name, [displayName, city].filter(Boolean).join(', ')])} />
         <//>
-        <${DateFields} schedule=${schedule} onChange=${setSchedule} zone=${zone} />
+        <${DateFields} schedule=${schedule} onChange=${setSchedule} zone=${zone}>
+          ${overlaps.question}
+          ${like && html`<${CheckField} label=${t.copy(dateOf(like))} hint=${mayCopy ? t.copyHint : t.noCopy} ...${fixed.field('isCopy')} value=${copied} disabled=${!mayCopy} />`}
+        <//>
         <${PriceFields} form=${form} categories=${categories} currency=${currency}>
           <div class="amounts">
             <${SelectField} label=${t.currency} hint=${t.fixed} ...${fixed.field('currency')}
@@ -115,9 +141,9 @@ async function createEvent(event, date = '') {
 /**
  * Dates of the same name at the same venue join the run that is there.
  *
- * @type {(event: EventJson, dates: string[], zone: string, run?: string) => Promise<string>}
+ * @type {(event: EventJson, dates: string[], zone: string, from: { run?: string, like?: string }) => Promise<string>}
  */
-async function createRun(event, localStartTimes, zone, run) {
+async function createRun(event, localStartTimes, zone, { run, like }) {
   const runId = await withFreeId([run ?? idOf(event.displayName ?? '', 'run')], async (id) => {
     const { events: [other] = [] } = await api(CATALOG, 'ListEvents', { run: id, pageSize: 1 });
     const isOwn =
@@ -125,7 +151,7 @@ async function createRun(event, localStartTimes, zone, run) {
     if (!isOwn) throw Object.assign(new Error(lastPart(other.name)), { code: 'already_exists' });
     return id;
   });
-  const { results = [] } = await api(CATALOG, 'CreateRun', { runId, event, localStartTimes }, RUN_LIMITS);
+  const { results = [] } = await api(CATALOG, 'CreateRun', { runId, event, localStartTimes, like }, RUN_LIMITS);
   const failed = results.filter(({ errorReason }) => errorReason);
   if (failed.length > 0) {
     const faults = faultsOf({

@@ -1,6 +1,6 @@
 /** Small parts of several pages of the office. */
 import { html, useEffect, useState } from '../shared/preact.js';
-import { SelectField } from '../staff/fields.js';
+import { CheckField, SelectField } from '../staff/fields.js';
 import { Icon } from '../staff/icons.js';
 
 /** @import { Content } from '../staff/layout.js' */
@@ -23,6 +23,19 @@ export const AddButton = ({ label, ...button }) => html`
 /** @param {{ label: string, onClick: () => void }} props */
 export const RemoveButton = ({ label, onClick }) => html`
   <button type="button" class="icon-button" aria-label=${label} title=${label} onClick=${onClick}><${Icon} name="close" /></button>`;
+
+/** @param {{ label: string, hint?: string, options: string[][], value: string[], onChange: (value: string[]) => void }} props */
+export const ChoicesField = ({ label, hint, options, value, onChange }) => html`
+  <fieldset class="field">
+    <legend>${label}</legend>
+    <div class="choice-list">
+      ${options.map(
+        ([option, text]) => html`<${CheckField} label=${text} value=${value.includes(option)}
+          onChange=${(/** @type {boolean} */ isOn) => onChange(isOn ? [...value, option] : value.filter((other) => other !== option))} />`,
+      )}
+    </div>
+    ${hint && html`<small>${hint}</small>`}
+  </fieldset>`;
 
 /** @param {{ value: string }} props as those of `SelectField` */
 export function ZoneField(props) {

@@ -1,4 +1,5 @@
 import { useAction } from '../shared/action.js';
+import { newRequestId } from '../shared/ids.js';
 import { ownWords } from '../shared/own-words.js';
 import { html } from '../shared/preact.js';
 import { api } from '../staff/api.js';
@@ -31,7 +32,9 @@ export function PictureCard({ events, onDone }) {
   const uri = events.find(({ pictureUri }) => pictureUri)?.pictureUri;
   const set = useAction(async (/** @type {File=} */ file) => {
     const content = file ? await readPicture(file, LIMITS) : '';
-    await forEachDate(events, ({ name }) => api(CATALOG, 'SetEventPicture', { name, content }, UPLOAD)).finally(onDone);
+    await forEachDate(events, ({ name, etag }) =>
+      api(CATALOG, 'SetEventPicture', { name, content, etag, requestId: newRequestId() }, UPLOAD),
+    ).finally(onDone);
     notify(s.saved);
   });
   return html`

@@ -73,8 +73,8 @@ export function datesOf({ series, skipped }, zone) {
   return [...new Set(dates)].filter((date) => !skipped.includes(date)).sort();
 }
 
-/** @param {{ schedule: Schedule, onChange: (schedule: Schedule) => void, zone: string }} props */
-export function DateFields({ schedule, onChange, zone }) {
+/** @param {{ schedule: Schedule, onChange: (schedule: Schedule) => void, zone: string, children?: unknown }} props */
+export function DateFields({ schedule, onChange, zone, children }) {
   const { series, skipped } = schedule;
   const dates = datesOf(schedule, zone);
   /** @param {string} date */
@@ -116,5 +116,6 @@ export function DateFields({ schedule, onChange, zone }) {
       ${dates.length > MAX_DATES && html`<p class="fault" role="alert">${t.tooMany(MAX_DATES)}</p>`}
       ${dates.length > 1 && dates.length <= MAX_DATES && html`<strong role="status">${e.dates(dates.length)}</strong><ul class="chips">${dates.map(chip)}</ul>`}
       ${skipped.length > 0 && html`<button type="button" class="quiet add-button" onClick=${() => onChange({ series, skipped: [] })}>${t.restore}</button>`}
+      ${children}
     <//>`;
 }

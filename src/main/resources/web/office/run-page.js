@@ -10,7 +10,7 @@ import { Card, Empty, Loaded, PageHeader } from '../staff/layout.js';
 import { notify } from '../staff/notice.js';
 import { usePaged } from '../staff/table.js';
 import { s } from '../staff/words.js';
-import { CATALOG, isToCome, listEvents } from './catalog.js';
+import { CATALOG, isToCome, listEvents, pathOf } from './catalog.js';
 import { forEachDate } from './each-date.js';
 import { t as d } from './event-dialogs.js';
 import { EventEditor } from './event-editor.js';
@@ -26,7 +26,8 @@ const t = ownWords({
     none: 'This run has no dates, or none that are still to come.',
     addDates: 'Add dates',
     together: 'All dates to come',
-    editText: (n = 0) => `What you change here changes in all ${n} dates to come. The rest of each stays as it is.`,
+    seats: ['Block seats', 'Choose them on one date, then the dates they apply to.', 'Seats'],
+    codes: ['Promo codes', 'Create, change or delete a code for chosen dates.', 'Codes'],
     publish: ['Publish the drafts', 'Buyers see them at once.', 'Publish'],
     pause: ['Pause the sale', 'Buyers who hold seats can still pay.', 'Pause'],
     resume: ['Resume the sale', 'For the dates that are paused.', 'Resume'],
@@ -39,8 +40,8 @@ const t = ownWords({
     none: 'Diese Serie hat keine Termine, oder keine kommenden.',
     addDates: 'Termine hinzufügen',
     together: 'Alle kommenden Termine',
-    editText: (n = 0) =>
-      `Was Sie hier ändern, ändert sich in allen ${n} kommenden Terminen. Alles andere bleibt, wie es ist.`,
+    seats: ['Plätze sperren', 'An einem Termin wählen, dann die Termine dazu.', 'Plätze'],
+    codes: ['Aktionscodes', 'Für gewählte Termine anlegen, ändern oder löschen.', 'Codes'],
     publish: ['Entwürfe veröffentlichen', 'Sie sind sofort im Shop zu sehen.', 'Veröffentlichen'],
     pause: ['Verkauf pausieren', 'Wer schon Plätze hält, kann noch zahlen.', 'Pausieren'],
     resume: ['Verkauf fortsetzen', 'Für die pausierten Termine.', 'Fortsetzen'],
@@ -84,6 +85,7 @@ export function RunPage({ id }) {
   const page = (events) => {
     if (events.length === 0) return html`<${PageHeader} title=${id} back=${back} /><${Empty} text=${t.none} />`;
     const [first, last] = [events[0], events[events.length - 1]];
+    const like = events.findLast(({ cancellation }) => !cancellation) ?? last;
     const coming = hasRole('ORGANIZER') ? events.filter(isToCome) : [];
     const fitting = (/** @type {keyof typeof ACTIONS} */ key) => coming.filter(ACTIONS[key].fits);
     /** @param {keyof typeof ACTIONS} key */
@@ -93,6 +95,9 @@ export function RunPage({ id }) {
       <${Task} title=${t[key][0]} text="${e.dates(fitting(key).length)}. ${t[key][1]}">
         <button class=${{ publish: 'primary', delete: 'quiet danger' }[String(key)] ?? 'quiet'} onClick=${() => setOpen(key)}>${t[key][2]}…</button>
       <//>`;
+    /** @param {'seats' | 'codes'} key */
+    const tab = (key) => html`
+      <${Task} title=${t[key][0]} text=${t[key][1]}><a class="quiet" href="${pathOf(coming[0])}/${key}">${t[key][2]}</a><//>`;
     /** @param {keyof typeof ACTIONS} key */
     const act = async (key) => {
       const chosen = fitting(key);
@@ -107,7 +112,7 @@ export function RunPage({ id }) {
     return html`
       <${PageHeader} title=${last.displayName} back=${back}
         text="${e.dates(events.length)} · ${dateRange(first.startTime ?? 0, last.startTime ?? 0, first.timeZone)} · ${first.venueDisplayName}">
-        ${hasRole('ORGANIZER') && html`<a class="quiet" href="/office/new-event?like=${lastPart(last.name)}">${t.addDates}</a>`}
+        ${hasRole('ORGANIZER') && html`<a class="quiet" href="/office/new-event?like=${lastPart(like.name)}">${t.addDates}</a>`}
         ${coming.length > 0 && html`<a class="quiet" href="/office/runs/${id}/edit">${s.edit}</a>`}
       <//>
       ${fitting('publish').length > 0 && html`<ul class="banner">${task('publish')}</ul>`}
@@ -118,7 +123,7 @@ export function RunPage({ id }) {
           html`
           <div class="stack">
             <${PictureCard} events=${coming} onDone=${dates.reload} />
-            <${Card} title=${t.together}><ul class="tasks">${task('pause')}${task('resume')}${task('delete')}</ul><//>
+            <${Card} title=${t.together}><ul class="tasks">${tab('seats')}${tab('codes')}${task('pause')}${task('resume')}${task('delete')}</ul><//>
           </div>`
         }
       </div>
@@ -139,10 +144,10 @@ export function EditRunPage({ id }) {
   const href = `/office/runs/${id}`;
   /** @param {EventJson[]} events */
   const page = (events) => {
-    const [first, ...others] = events.filter(isToCome);
+    const first = events.find(isToCome);
     return html`
-      <${PageHeader} title=${first?.displayName ?? id} back=${{ href, text: s.back }} text=${first && t.editText(others.length + 1)} />
-      ${first ? html`<${EventEditor} event=${first} others=${others} onSaved=${() => navigate(href)} />` : html`<${Empty} text=${t.none} />`}`;
+      <${PageHeader} title=${first?.displayName ?? id} back=${{ href, text: s.back }} />
+      ${first ? html`<${EventEditor} event=${first} isForRun onSaved=${() => navigate(href)} />` : html`<${Empty} text=${t.none} />`}`;
   };
   return html`<${Loaded} state=${useRun(id)}>${page}<//>`;
 }

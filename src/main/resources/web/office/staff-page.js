@@ -16,6 +16,7 @@ import { notify } from '../staff/notice.js';
 import { Table, usePaged } from '../staff/table.js';
 import { s, when } from '../staff/words.js';
 import { allPages } from './catalog.js';
+import { useEditing } from './editing.js';
 import { Task } from './parts.js';
 
 /** @import { RoleJson, UserJson } from '@api/auth/v1/auth_service_pb.js' */
@@ -147,12 +148,14 @@ async function loadStaff() {
 /**
  * Everybody keeps the role customer, so that an account always has one.
  *
- * @type {(person: UserJson, roles: (keyof typeof s.roles)[], foundByEmail?: boolean) => Promise<unknown>}
+ * @type {(person: UserJson, roles: (keyof typeof s.roles)[], foundByEmail?: boolean) => Promise<UserJson>}
  */
-const setRoles = ({ name }, roles, foundByEmail = false) =>
+const setRoles = ({ name, etag }, roles, foundByEmail = false) =>
   api(AUTH, 'UpdateUser', {
     user: { name, roles: ['ROLE_CUSTOMER', ...roles.map(inApi)] },
     updateMask: 'roles',
+    etag,
+    requestId: newRequestId(),
     foundByEmail,
   });
 
@@ -167,7 +170,7 @@ const ACTIONS = {
     fits: ({ name, totpEnabled }) => totpEnabled && name !== staff.value?.name,
     run: ({ name }) => api(AUTH, 'DisableTotp', { name }),
   },
-  remove: { fits: () => true, run: (person) => setRoles(person, []) },
+  remove: { fits: () => true, run: ({ name }) => setRoles({ name }, []) },
 };
 
 export function StaffPage() {
@@ -262,7 +265,10 @@ function AddDialog({ onDone, onClose }) {
   const account = known?.email === email ? known.account : undefined;
   const add = async () => {
     if (roles.length === 0) throw new Error(t.noRole);
-    if (account) return onDone(account, await setRoles(account, [...new Set([...rolesOf(account), ...roles])], true));
+    if (account) {
+      const latest = await api(AUTH, 'GetUser', { name: account.name });
+      return onDone(latest, await setRoles(latest, [...new Set([...rolesOf(latest), ...roles])], true));
+    }
     try {
       const user = { email, displayName, roles: [/** @type {RoleJson} */ ('ROLE_CUSTOMER'), ...roles.map(inApi)] };
       const person = await once({ user, password }, (request) => api(AUTH, 'CreateUser', request));
@@ -288,19 +294,34 @@ function AddDialog({ onDone, onClose }) {
     <//>`;
 }
 
+/** @param {string[]} roles each is a value of its own, so that the edits of two people can be joined */
+const ticksOf = (roles) => Object.fromEntries(ROLES.map((role) => [role, roles.includes(role)]));
+
 /** @param {DialogProps & { person: UserJson, onAction: (action: string) => void }} props */
 function PersonDialog({ person, onAction, onDone, onClose }) {
-  const { values, field } = useValues({ roles: rolesOf(person) });
+  const form = useEditing({
+    resource: person,
+    valuesOf: (user) => ticksOf(rolesOf(user)),
+    labels: s.roles,
+    load: () => api(AUTH, 'GetUser', { name: person.name }),
+    store: (before, ticks) =>
+      setRoles(
+        before,
+        ROLES.filter((role) => ticks[role]),
+      ),
+    onSaved: (saved) => onDone(person, saved),
+  });
+  const roles = ROLES.filter((role) => form.values[role]);
   const keys = /** @type {(keyof typeof ACTIONS)[]} */ (Object.keys(ACTIONS)).filter((key) =>
     ACTIONS[key].fits(person),
   );
-  const save = async () =>
-    values.roles.length === 0 ? onAction('remove') : onDone(person, await setRoles(person, values.roles));
+  const save = async () => (roles.length === 0 ? onAction('remove') : form.save());
   return html`
     <${Dialog} title=${nameOf(person)} onClose=${onClose}>
       <${Form} action=${save} label=${s.save} texts=${t.problems} onCancel=${onClose}>
-        <${RoleFields} ...${field('roles')} />
+        <${RoleFields} value=${roles} onChange=${(/** @type {string[]} */ next) => form.change(ticksOf(next))} />
         <p class="hint">${t.rolesHint}</p>
+        ${form.conflict}
       <//>
       <ul class="tasks apart">
         ${keys.map((key) => html`<${Task} title=${t[key][0]} text=${t[key][1]}><button class="quiet" onClick=${() => onAction(key)}>${t[key][2]}…</button><//>`)}

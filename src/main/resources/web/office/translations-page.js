@@ -1,15 +1,14 @@
 /** The house's texts beside their translations into one language. */
 import { ownWords } from '../shared/own-words.js';
-import { html, useState } from '../shared/preact.js';
+import { html, useLayoutEffect, useState } from '../shared/preact.js';
 import { site } from '../shared/site.js';
 import { useLoaded } from '../shared/store.js';
 import { LANGUAGES } from '../shared/words.js';
 import { api, useRequestId } from '../staff/api.js';
 import { Form, SelectField, TextField } from '../staff/fields.js';
 import { Loaded, PageHeader } from '../staff/layout.js';
-import { notify } from '../staff/notice.js';
-import { useUnsaved } from '../staff/unsaved.js';
 import { s } from '../staff/words.js';
+import { useEditing } from './editing.js';
 import { FormSection } from './parts.js';
 
 /** @import { TranslationJson } from '@api/house/v1/house_service_pb.js' */
@@ -56,41 +55,57 @@ const t = ownWords({
 const HOUSE = 'house.HouseService';
 const MAX_LABEL_LENGTH = 80;
 
+/** @param {string} languageCode */
+async function loadTexts(languageCode) {
+  // The etag is read first, so that it is never newer than the texts.
+  const { etag } = await api(HOUSE, 'GetHouse', { omitTexts: true });
+  const { translations = [] } = await api(HOUSE, 'ListHouseTexts', { languageCode });
+  return { etag, languageCode, translations };
+}
+
 export function TranslationsPage() {
   const [languageCode, setLanguageCode] = useState(site.house.languageCode === 'de' ? 'en' : 'de');
-  const loaded = useLoaded(() => api(HOUSE, 'ListHouseTexts', { languageCode }), [languageCode]);
-  // Only what was typed is sent, so two people can translate at the same time.
-  const [typed, setTyped] = useState(/** @type {Map<string, string>} */ (new Map()));
-  const once = useRequestId();
-  useUnsaved(typed.size > 0);
-  const save = async () => {
-    const translations = [...typed].map(([original, text]) => ({ original, text }));
-    await once({ languageCode, translations }, (request) => api(HOUSE, 'SetTranslations', request));
-    setTyped((now) => new Map([...now].filter(([original, text]) => typed.get(original) !== text)));
-    notify(s.saved);
-    loaded.reload();
-  };
-  const field = (/** @type {TranslationJson} */ { original = '', text = '' }) => html`
-    <${Translation} key=${original} original=${original} lang=${languageCode} value=${typed.get(original) ?? text}
-      onChange=${(/** @type {string} */ value) => setTyped((now) => new Map(now).set(original, value))} />`;
-  const form = (/** @type {{ translations?: TranslationJson[] }} */ { translations = [] }) => {
-    if (translations.length === 0) return html`<p>${t.none}</p>`;
-    const sections = Object.entries(t.subjects).map(([key, [title, text]]) => {
-      const own = translations.filter(({ subject = 'SUBJECT_UNSPECIFIED' }) => subject === key);
-      const layout = key === 'SUBJECT_SEATS' ? 'pairs' : 'stack';
-      return (
-        own.length > 0 &&
-        html`<${FormSection} title=${title} text=${text}><div class=${layout}>${own.map(field)}</div><//>`
-      );
-    });
-    return html`<div class="long-form"><${Form} action=${save} label=${s.save} disabled=${typed.size === 0}>${sections}<//></div>`;
-  };
+  const loaded = useLoaded(() => loadTexts(languageCode), [languageCode]);
+  const [isChanged, setChanged] = useState(false);
   return html`
     <${PageHeader} title=${t.title} text=${t.text}>
-      <${SelectField} label=${t.into} value=${languageCode} onChange=${setLanguageCode} disabled=${typed.size > 0}
+      <${SelectField} label=${t.into} value=${languageCode} onChange=${setLanguageCode} disabled=${isChanged}
         options=${Object.entries(LANGUAGES).map(([code, { languageName }]) => [code, languageName])} />
     <//>
-    <${Loaded} state=${loaded}>${form}<//>`;
+    <${Loaded} state=${loaded}>${(/** @type {object} */ texts) => html`<${TranslationsForm} texts=${texts} onChanged=${setChanged} />`}<//>`;
+}
+
+/** @param {{ texts: Awaited<ReturnType<typeof loadTexts>>, onChanged: (isChanged: boolean) => void }} props */
+function TranslationsForm({ texts, onChanged }) {
+  const { languageCode } = texts;
+  const once = useRequestId();
+  const load = () => loadTexts(languageCode);
+  const form = useEditing({
+    resource: texts,
+    load,
+    valuesOf: ({ translations }) =>
+      Object.fromEntries(translations.map(({ original = '', text = '' }) => [original, text])),
+    labelOf: (original) => original.slice(0, MAX_LABEL_LENGTH),
+    store: ({ etag }, values, changed) => {
+      const translations = changed.map((original) => ({ original, text: values[original] }));
+      return once({ languageCode, translations, etag }, (request) => api(HOUSE, 'SetTranslations', request)).then(load);
+    },
+  });
+  const isChanged = form.changed.length > 0;
+  useLayoutEffect(() => onChanged(isChanged), [isChanged]);
+  const field = (/** @type {TranslationJson} */ { original = '' }) => html`
+    <${Translation} key=${original} original=${original} lang=${languageCode} ...${form.field(original)} name=${undefined} />`;
+  const { translations } = form.base;
+  if (translations.length === 0) return html`<p>${t.none}</p>`;
+  const sections = Object.entries(t.subjects).map(([key, [title, text]]) => {
+    const own = translations.filter(({ subject = 'SUBJECT_UNSPECIFIED' }) => subject === key);
+    const layout = key === 'SUBJECT_SEATS' ? 'pairs' : 'stack';
+    return (
+      own.length > 0 &&
+      html`<${FormSection} title=${title} text=${text}><div class=${layout}>${own.map(field)}</div><//>`
+    );
+  });
+  return html`<div class="long-form"><${Form} action=${form.save} label=${s.save} disabled=${!isChanged}>${sections}${form.conflict}<//></div>`;
 }
 
 /** @param {{ original: string }} props the others go to the field */

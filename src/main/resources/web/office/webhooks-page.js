@@ -2,13 +2,15 @@ import { ownWords } from '../shared/own-words.js';
 import { html, useState } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
 import { api, useRequestId } from '../staff/api.js';
-import { Confirm } from '../staff/dialog.js';
-import { TextField, TimeField, useValues } from '../staff/fields.js';
+import { Confirm, Dialog as Sheet } from '../staff/dialog.js';
+import { Form, TextField, TimeField, useValues } from '../staff/fields.js';
 import { Icon } from '../staff/icons.js';
 import { Badge, Card, Empty, Facts, Loaded, PageHeader } from '../staff/layout.js';
 import { notify } from '../staff/notice.js';
 import { houseZone, s, when } from '../staff/words.js';
-import { ChoicesField, SecretDialog } from './integration-parts.js';
+import { useEditing } from './editing.js';
+import { SecretDialog } from './integration-parts.js';
+import { ChoicesField } from './parts.js';
 
 /** @import { WebhookEndpointJson as Endpoint } from '@api/webhook/v1/webhook_service_pb.js' */
 /** @typedef {{ endpoint: Endpoint, types: string[], onDone: (made?: Endpoint) => void, onClose: () => void }} EndpointDialogProps */
@@ -146,20 +148,33 @@ function EndpointCard({ endpoint, onOpen }) {
 }
 
 /** @param {EndpointDialogProps} props */
-function Editor({ endpoint: { name, uri = '', displayName = '', types: chosen = [] }, types, onDone, onClose }) {
+function Editor({ endpoint, types, onDone, onClose }) {
+  const { name } = endpoint;
   const once = useRequestId();
-  const { values, field } = useValues({ name, uri, displayName, types: chosen });
-  const save = () =>
-    once({ webhookEndpoint: values }, (request) =>
-      name
-        ? api(WEBHOOKS, 'UpdateWebhookEndpoint', request).then(() => onDone())
-        : api(WEBHOOKS, 'CreateWebhookEndpoint', request).then(onDone),
-    );
+  const { field, save, conflict } = useEditing({
+    resource: endpoint,
+    valuesOf: ({ uri = '', displayName = '', types: chosen = [] }) => ({ uri, displayName, types: chosen }),
+    labels: { uri: t.uri, displayName: t.name, types: t.types },
+    load: async () =>
+      (await api(WEBHOOKS, 'ListWebhookEndpoints', {})).webhookEndpoints?.find((each) => each.name === name) ??
+      endpoint,
+    store: ({ etag }, values) =>
+      once({ webhookEndpoint: { name, ...values }, etag }, (request) =>
+        api(WEBHOOKS, name ? 'UpdateWebhookEndpoint' : 'CreateWebhookEndpoint', request),
+      ),
+    onSaved: (saved) => {
+      onDone(name ? undefined : saved);
+      onClose();
+    },
+  });
   return html`
-    <${Confirm} title=${name ? s.edit : t.create} label=${s.save} action=${save} onClose=${onClose} texts=${t.problems} isWide>
-      <${TextField} label=${t.uri} type="url" required maxlength="2000" placeholder="https://" ...${field('uri')} />
-      <${TextField} label=${t.name} hint=${s.optional} maxlength="100" ...${field('displayName')} />
-      <${ChoicesField} label=${t.types} hint=${t.typesHint} options=${types.map((type) => [type, type])} ...${field('types')} />
+    <${Sheet} title=${name ? s.edit : t.create} onClose=${onClose} isWide>
+      <${Form} label=${s.save} action=${save} onCancel=${onClose} texts=${t.problems}>
+        <${TextField} label=${t.uri} type="url" required maxlength="2000" placeholder="https://" ...${field('uri')} />
+        <${TextField} label=${t.name} hint=${s.optional} maxlength="100" ...${field('displayName')} />
+        <${ChoicesField} label=${t.types} hint=${t.typesHint} options=${types.map((type) => [type, type])} ...${field('types')} />
+        ${conflict}
+      <//>
     <//>`;
 }
 

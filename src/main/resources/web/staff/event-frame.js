@@ -38,7 +38,7 @@ export function EventBadge({ event }) {
 }
 
 /** @type {(event: EventJson) => [keyof typeof s.states, string?]} */
-function stateOf({ state, saleState, freeSeatCount, availability = { seatCount: freeSeatCount } }) {
+export function stateOf({ state, saleState, freeSeatCount, availability = { seatCount: freeSeatCount } }) {
   if (state === 'STATE_DRAFT') return ['draft'];
   if (state === 'STATE_CANCELLED') return ['cancelled', 'bad'];
   if (saleState === 'SALE_STATE_ENDED') return ['ended'];

@@ -172,7 +172,16 @@ class ReportsIT {
   private static void readTheEventsLists(BrowserOffice office) {
     var page = office.page();
     page.locator("a.back").click();
-    page.getByText("Partly returned").waitFor();
+    var filter = office.field("Filter by name, number or seat");
+    filter.fill("nobody");
+    page.getByText("Nobody on the list matches").waitFor();
+    filter.fill("oeystein KUPPERS");
+    office.field("State").selectOption("Partly returned");
+    page.locator("td").getByText("Stalls, row").waitFor();
+    page.setViewportSize(390, 844);
+    assertThat(page.locator(".table").evaluate("table => table.scrollWidth - table.clientWidth"))
+        .isEqualTo(0);
+    page.setViewportSize(1366, 768);
     office.button("Door list").click();
     page.getByText("Tickets: 2 · Let in: 0").waitFor();
     office.assertAccessible();
@@ -214,6 +223,13 @@ class ReportsIT {
     }
     assertThat(report.download("Ledger", "CSV")).content().contains("'" + TITLE);
     office.assertAccessible();
+
+    office.field("Period").selectOption("All time");
+    report.by("Production");
+    office.page().getByText(TITLE).click();
+    office.page().goBack();
+    assertThat(report.row("Sales: Production", TITLE)).startsWith(TITLE, "2", "0", "1");
+    assertThat(office.field("Period").inputValue()).isEqualTo("all");
   }
 
   private static SalesReport sales(EndToEndFixture fixture, GetSalesReportRequest.Builder request) {
