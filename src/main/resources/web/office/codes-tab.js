@@ -244,7 +244,9 @@ function EditCodeDialog({ event, code: resource, onDone, onClose }) {
     ...{ event, resource, valuesOf },
     missing: t.missing,
     labelOf: (key) => Reflect.get(t.labels, key),
-    textOf: (key, { discount }) => key === 'discount' && effectOf({ discount }),
+    textOf: (key, { discount }) =>
+      key === 'discount' &&
+      (effectOf({ discount: { ...discount, percent: percentOf(discount?.percent) } }) || t.kinds[0]),
     read: (date) => findCode(date, code),
     check: ({ date, values }) => checkBlock(date, codeOf(code, values)),
     write: ({ date, before, values }) =>

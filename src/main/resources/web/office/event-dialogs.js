@@ -137,7 +137,9 @@ function Unreachable({ audience: { value, error } }) {
   if (!value?.unreachableCount) return null;
   const opens = hasRole('BOX_OFFICE') || hasRole('FINANCE');
   const bookings = value.unreachableBookings?.map((booking) =>
-    opens ? html` <a href="/office/${booking.name}" target="_blank">${booking.number}</a>` : ` ${booking.number}`,
+    opens
+      ? html` <a class="booking-number" href="/office/${booking.name}" target="_blank">${booking.number}</a>`
+      : ` ${booking.number}`,
   );
   return html`
     <${Note} tone="question" title="${t.unreachable}: ${number(value.unreachableCount)}">

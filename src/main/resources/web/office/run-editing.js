@@ -18,6 +18,7 @@ const t = ownWords({
     differ: (date = '') => `Some dates differ from ${date}`,
     keep: 'They keep their own values. Only what is ticked gets the value in this form.',
     clash: (date = '', label = '', theirs = '') => `${date}: “${label}” is now ${theirs}. Saving again replaces that.`,
+    here: (label = '', own = '') => `${label} (here: ${own})`,
     more: (n = 0) => ` and ${n} more`,
     yes: 'yes',
     no: 'no',
@@ -29,6 +30,7 @@ const t = ownWords({
     keep: 'Sie behalten ihre eigenen Werte. Nur was angekreuzt ist, erhält den Wert aus diesem Formular.',
     clash: (date = '', label = '', theirs = '') =>
       `${date}: „${label}“ ist jetzt ${theirs}. Erneutes Speichern ersetzt das.`,
+    here: (label = '', own = '') => `${label} (hier: ${own})`,
     more: (n = 0) => ` und ${n} weitere`,
     yes: 'ja',
     no: 'nein',
@@ -107,7 +109,8 @@ export function useRunEditing(editor) {
   /** @param {DateEdit<Resource, Values>} edit */
   const clashesOf = ({ date, before, values, keys }) => {
     const shown = seen.get(date.name);
-    if (date.name === event.name || !before) return [];
+    if (date.name === event.name) return [];
+    if (!before) return shown ? [`${editor.missing} ${dateOf(date)}`] : [];
     const theirs = valuesOf(before);
     return differences(theirs, shown ? valuesOf(shown) : values)
       .filter((key) => keys.includes(key))
@@ -159,8 +162,8 @@ export function useRunEditing(editor) {
     const values = resource ? valuesOf(resource) : shown;
     return outermost(differences(shown, values)).map((key) => ({
       key,
-      label: labelOf(key, shown, values),
-      text: `${dateOf(date)}: ${textOf(key, values, date)}`,
+      label: t.here(labelOf(key, shown, values), textOf(key, form.values, event)),
+      text: `${dateOf(date)} → ${textOf(key, values, date)}`,
     }));
   });
   const lacking = others.filter(({ name }) => seen.has(name) && !seen.get(name));

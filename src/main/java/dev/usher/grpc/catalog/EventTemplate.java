@@ -71,7 +71,7 @@ record EventTemplate(
   }
 
   /**
-   * Adds only what a draft lacks, so that a repeated call completes it. A published event stays as
+   * A repeated call completes a draft, and keeps its codes and picture. A published event stays as
    * it is.
    */
   CompletionStage<?> copyTo(String eventId, long nowMs, CallContext call) {
