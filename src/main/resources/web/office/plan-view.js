@@ -93,16 +93,17 @@ export function PlanView(props) {
 /**
  * A venue's plan, which has no prices yet. Standing areas are listed below it, because not all are drawn.
  *
- * @param {{ plan: SeatingPlanJson, onChoose?: (seat: number) => void }} props
+ * @param {{ plan: SeatingPlanJson, chosen?: number[], onChoose?: (seat: number) => void }} props
  */
-export function VenuePlan({ plan: json, onChoose }) {
+export function VenuePlan({ plan: json, chosen, onChoose }) {
   const { plan, legend } = useMemo(() => {
     const categories = [...new Set(json.seats?.map(({ category = '' }) => category))];
     const hasSeats = json.seats?.some(({ standingArea }) => !standingArea);
     return { plan: hasSeats && new Plan(Object(json), Object(categories.map((name) => [name]))), legend: categories };
   }, [json]);
-  const areas = (json.standingAreas ?? []).map(
+  const mark = (/** @type {HallMap} */ map) => chosen && map.select(chosen);
+const areas = (json.standingAreas ?? []).map(
     ({ displayName, capacity }) => html`<p>${w.standingPlaces(displayName, capacity)}</p>`,
   );
-  return html`<div class="stack">${plan && html`<${PlanView} plan=${plan} legend=${legend} onChoose=${onChoose} />`}${areas}</div>`;
+  return html`<div class="stack">${plan && html`<${PlanView} plan=${plan} legend=${legend} onChoose=${onChoose} onUpdate=${mark} />`}${areas}</div>`;
 }

@@ -16,6 +16,7 @@ import { useEditing } from './editing.js';
 import { e } from './event-words.js';
 import { ZoneField } from './parts.js';
 import { VenuePlan } from './plan-view.js';
+import { t } from './plan-words.js';
 import { labels, v } from './venue-words.js';
 
 /** @import { VenueJson } from '@api/catalog/v1/catalog_service_pb.js' */
@@ -101,6 +102,7 @@ function Venue({ id, first }) {
     <${PageHeader} title=${venue.displayName} back=${{ href: '/office/venues', text: e.venues }}
       text=${v.placeCount(number(venue.seatCount ?? 0))}>
       <button class="quiet danger" onClick=${() => setDeleting(true)}>${s.delete}…</button>
+      <a class="button quiet" href="/office/venues/${id}/plan">${t.title}</a>
       <a class="primary" href="/office/new-event?venue=${id}"><${Icon} name="plus" />${e.newEvent}</a>
     <//>
     <div class="columns overview">
