@@ -27,19 +27,29 @@ const correct = (request, validateOnly) => api(CATALOG, 'CorrectVenuePlan', { ..
 export function PlanPage({ id }) {
   const name = `venues/${id}`;
   // In this order, the etag is never newer than the plan.
-  const loaded = useLoaded(async () => ({ venue: await api(CATALOG, 'GetVenue', { name }), plan: await api(CATALOG, 'GetVenuePlan', { name }) }), [name]);
+  const loaded = useLoaded(
+    async () => ({
+      venue: await api(CATALOG, 'GetVenue', { name }),
+      plan: await api(CATALOG, 'GetVenuePlan', { name }),
+    }),
+    [name],
+  );
   return html`<${Loaded} state=${loaded}>${(/** @type {Hall} */ hall) => html`<${Editor} ...${hall} onDone=${loaded.reload} />`}<//>`;
 }
 
 /** @param {string} text such as `12-1` or `1, 3, 5a` */
 function readNumbers(text) {
-  return text.split(',').map((piece) => piece.trim()).filter(Boolean).flatMap((piece) => {
-    const range = /^(\d{1,4}) ?[-–] ?(\d{1,4})$/.exec(piece);
-    if (!range && /\d\D+\d/.test(piece)) throw new Error(t.badNumber(piece));
-    if (!range) return piece;
-    const span = Number(range[2]) - Number(range[1]);
-    return Array.from({ length: Math.abs(span) + 1 }, (_, i) => String(Number(range[1]) + i * Math.sign(span)));
-  });
+  return text
+    .split(',')
+    .map((piece) => piece.trim())
+    .filter(Boolean)
+    .flatMap((piece) => {
+      const range = /^(\d{1,4}) ?[-–] ?(\d{1,4})$/.exec(piece);
+      if (!range && /\d\D+\d/.test(piece)) throw new Error(t.badNumber(piece));
+      if (!range) return piece;
+      const span = Number(range[2]) - Number(range[1]);
+      return Array.from({ length: Math.abs(span) + 1 }, (_, i) => String(Number(range[1]) + i * Math.sign(span)));
+    });
 }
 
 /**
@@ -50,8 +60,10 @@ function readNumbers(text) {
 function changesOf({ action, section, row, number: typed, category, access }, seatIds) {
   if (action === 'remove') return { removedSeatIds: seatIds };
   const numbers = readNumbers(typed);
-  if (action === 'add') return { additions: numbers.map((number) => Object({ section, row, number, category, access })) };
-  if (numbers.length > 0 && numbers.length !== seatIds.length) throw new Error(t.badCount(numbers.length, seatIds.length));
+  if (action === 'add')
+    return { additions: numbers.map((number) => Object({ section, row, number, category, access })) };
+  if (numbers.length > 0 && numbers.length !== seatIds.length)
+    throw new Error(t.badCount(numbers.length, seatIds.length));
   return { changes: seatIds.map((seatId, i) => ({ seatId, section, row, number: numbers[i], category })) };
 }
 
@@ -60,16 +72,33 @@ function Editor({ venue, plan, onDone }) {
   const seats = plan.seats?.filter(({ standingArea }) => !standingArea) ?? [];
   const [chosen, setChosen] = useState(/** @type {number[]} */ ([]));
   const [preview, setPreview] = useState(/** @type {{ request: Request, result: Result } | undefined} */ (undefined));
-  const { values, field, change } = useValues({ action: 'change', section: '', row: '', number: '', category: '', access: 'ACCESS_UNSPECIFIED' });
+  const { values, field, change } = useValues({
+    action: 'change',
+    section: '',
+    row: '',
+    number: '',
+    category: '',
+    access: 'ACCESS_UNSPECIFIED',
+  });
   useUnsaved(Boolean(values.section || values.row || values.number || values.category));
   const isAdding = values.action === 'add';
   /** @param {number} seat */
   const choose = (seat) => {
     if (isAdding) change({ section: seats[seat].section, row: seats[seat].row });
-    else setChosen(chosen.includes(seat) ? chosen.filter((other) => other !== seat) : [...chosen, seat].sort((a, b) => a - b));
+    else
+      setChosen(
+        chosen.includes(seat) ? chosen.filter((other) => other !== seat) : [...chosen, seat].sort((a, b) => a - b),
+      );
   };
   const showPreview = async () => {
-    const request = { name: venue.name, etag: venue.etag, ...changesOf(values, chosen.map((seat) => seats[seat].seatId ?? '')) };
+    const request = {
+      name: venue.name,
+      etag: venue.etag,
+      ...changesOf(
+        values,
+        chosen.map((seat) => seats[seat].seatId ?? ''),
+      ),
+    };
     setPreview({ request, result: await correct(request, true) });
   };
   const placeholder = isAdding ? '' : t.unchanged;
@@ -81,7 +110,11 @@ function Editor({ venue, plan, onDone }) {
     <${TextField} label=${t.numbers} hint=${isAdding ? t.addHint : t.numbersHint} required=${isAdding} placeholder=${placeholder} ...${field('number')} />
     <${TextField} label=${t.category} placeholder=${isAdding ? t.asRow : t.unchanged} maxlength="200" list="categories" ...${field('category')} />
     <datalist id="categories">${venue.categories?.map((name) => html`<option value=${name} />`)}</datalist>`;
-  const uses = [['ACCESS_UNSPECIFIED', t.everybody], ['ACCESS_WHEELCHAIR', w.access[1]], ['ACCESS_COMPANION', w.access[2]]];
+  const uses = [
+    ['ACCESS_UNSPECIFIED', t.everybody],
+    ['ACCESS_WHEELCHAIR', w.access[1]],
+    ['ACCESS_COMPANION', w.access[2]],
+  ];
   const labels = { changes: t.seatName, additions: t.seatName, removedSeatIds: t.actions.remove, category: t.category };
   return html`
     <${PageHeader} title=${t.title} text=${t.text} back=${{ href: pathOf(venue), text: venue.displayName }} />
@@ -136,25 +169,34 @@ function Preview({ venue, plan, first, onDone, onClose }) {
     onDone();
   };
   const before = new Map(plan.seats?.map((seat) => [seat.seatId, seat]));
-  const changed = first.result.plan?.seats?.flatMap((seat, i) => (JSON.stringify(seat) === JSON.stringify(before.get(seat.seatId)) ? [] : i));
+  const changed = first.result.plan?.seats?.flatMap((seat, i) =>
+    JSON.stringify(seat) === JSON.stringify(before.get(seat.seatId)) ? [] : i,
+  );
   /** @param {NonNullable<Result['events']>[number]} event */
   const noteOf = ({ errorReason, errorMessage, errorMetadata = {}, renamedTicketCount }) => {
     if (errorReason === 'CATEGORY_NOT_PRICED') return t.needsPrice;
-    if (errorReason === 'SEAT_IN_USE') return t.inUse(describeSeats(errorMetadata.seats.split(',').flatMap((id) => before.get(id) ?? [])).join('; '));
-    return errorMessage ? html`<span lang="en">${errorMessage}</span>` : renamedTicketCount && t.mailed(renamedTicketCount);
+    if (errorReason === 'SEAT_IN_USE')
+      return t.inUse(describeSeats(errorMetadata.seats.split(',').flatMap((id) => before.get(id) ?? [])).join('; '));
+    return errorMessage
+      ? html`<span lang="en">${errorMessage}</span>`
+      : renamedTicketCount && t.mailed(renamedTicketCount);
   };
-  const counts = Object.entries(t.counts).map(([key, label]) => Object(result)[key] && [label, number(Object(result)[key])]);
+  const counts = Object.entries(t.counts).map(
+    ([key, label]) => Object(result)[key] && [label, number(Object(result)[key])],
+  );
   return html`
     <${Dialog} title=${t.title} isWide onClose=${onClose}>
       <${Form} action=${submit} label=${isRefused ? t.checkAgain : t.apply} texts=${t.problems} labels=${{ prices: t.category }} onCancel=${onClose}>
         <${VenuePlan} plan=${first.result.plan} chosen=${changed} />
         <${Facts} rows=${[...counts, [t.events, number(events.length)]]} />
         <ul class="tasks">
-          ${events.map((event) => html`
+          ${events.map(
+            (event) => html`
             <li class="task">
               <div><strong>${event.displayName}</strong> ${when(event.startTime, venue.timeZone)}<p class="hint">${noteOf(event)}</p></div>
               <${Badge} tone=${event.errorReason ? 'bad' : 'good'}>${Object(t.states)[event.state ?? '']}<//>
-            </li>`)}
+            </li>`,
+          )}
         </ul>
         ${isRefused && events.some(({ state }) => state === 'STATE_CORRECTED') && html`<${Note}><p>${t.halfway}</p><//>`}
         ${unpriced && html`<${AmountField} label=${t.price(unpriced.category)} hint=${t.priceHint} required currency=${unpriced.currency} ...${field('price')} />`}

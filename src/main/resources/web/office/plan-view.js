@@ -102,7 +102,7 @@ export function VenuePlan({ plan: json, chosen, onChoose }) {
     return { plan: hasSeats && new Plan(Object(json), Object(categories.map((name) => [name]))), legend: categories };
   }, [json]);
   const mark = (/** @type {HallMap} */ map) => chosen && map.select(chosen);
-const areas = (json.standingAreas ?? []).map(
+  const areas = (json.standingAreas ?? []).map(
     ({ displayName, capacity }) => html`<p>${w.standingPlaces(displayName, capacity)}</p>`,
   );
   return html`<div class="stack">${plan && html`<${PlanView} plan=${plan} legend=${legend} onChoose=${onChoose} onUpdate=${mark} />`}${areas}</div>`;

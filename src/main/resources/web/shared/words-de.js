@@ -193,6 +193,7 @@ export const de = {
   anotherCard: 'Andere Karte',
   removeCard: 'Entfernen',
   saveCard: 'Diese Karte für meinen nächsten Kauf speichern',
+  noNewCards: 'Wir können gerade keine neue Karte annehmen. Bitte wenden Sie sich an die Theaterkasse.',
   saveCardTerms: 'Unser Zahlungsdienst verwahrt sie. Sie wird nur belastet, wenn Sie kaufen, und lässt sich hier entfernen.',
   orWithWallet: 'oder zahlungspflichtig bestellen mit',
   getTickets: 'Karten buchen',

@@ -193,6 +193,7 @@ export const en = {
   anotherCard: 'Another card',
   removeCard: 'Remove',
   saveCard: 'Save this card for my next purchase',
+  noNewCards: 'We cannot take a new card at the moment. Please ask the box office.',
   saveCardTerms: 'Our payment provider keeps it. It is charged only when you buy, and you can remove it here.',
   orWithWallet: 'or pay with',
   getTickets: 'Get tickets',

@@ -53,6 +53,7 @@ export function PaymentForm({ event, hold, isOrdering, onPay, children }) {
   const selected = picked ?? saved[0]?.name ?? '';
   const provider = config.value?.cardForm;
   const isStripe = provider?.kind === 'stripe';
+  const takesNewCards = !isStripe || Boolean(provider.publishableKey);
   // A card that was typed before a login stays.
   const isLoaded = Boolean(cards.value || cards.error || entry);
 
@@ -79,10 +80,11 @@ export function PaymentForm({ event, hold, isOrdering, onPay, children }) {
       <input type="checkbox" checked=${isSaving} onChange=${() => setSaving(!isSaving)} /> ${w.saveCard}
     </label>
     ${isSaving && html`<p class="hint">${w.saveCardTerms}</p>`}`;
-  const newCard = html`
+  const cardForm = html`
     <${isStripe ? StripeCard : SandboxForm} ...${provider} onEntry=${setEntry}
       onEnter=${() => form.current?.requestSubmit()} />
     ${mayKeepCards && saveCard}`;
+  const newCard = takesNewCards ? cardForm : html`<${Note}><p>${w.noNewCards}</p><//>`;
   const ways = html`
     <h2>${w.payment}</h2>
     ${
@@ -116,7 +118,7 @@ export function PaymentForm({ event, hold, isOrdering, onPay, children }) {
       <button class="primary" disabled=${!canPay}>
         ${needsCard ? (isBusy ? w.paying : w.pay(money(hold.total))) : w.getTickets}
       </button>
-      ${needsCard && isStripe && wallets}
+      ${needsCard && isStripe && takesNewCards && wallets}
       <p class="hint assurance">${needsCard ? w.chargedOnce : w.noCardNeeded}</p>
     </form>`;
 }

@@ -220,7 +220,7 @@ export function TimeField({ label, hint, value, onChange, zone, name, required }
     <fieldset class="field" ...${box}>
       <legend>${label}</legend>
       <span class="day-and-clock">
-        <input type="date" name=${name} ...${own} aria-label="${label}: ${s.date}" max="2999-12-31" required=${required} value=${day}
+        <input type="date" name=${name} ...${own} aria-label="${label}: ${s.date}" max="9999-12-31" required=${required} value=${day}
           onInput=${(/** @type {Typing} */ event) => type(event.currentTarget.value, clock)} />
         <input ...${own} aria-label="${label}: ${s.time}" placeholder="hh:mm" autocomplete="off" required=${required} ref=${ref} value=${clock}
           onInput=${(/** @type {Typing} */ event) => type(day, event.currentTarget.value)} onBlur=${leave} />

@@ -116,7 +116,7 @@ public final class AuthActorMessages {
 
   /**
    * Finds the principal of a token that this node has accepted before. It reads only this node's
-   * replica, and does not count as a use of the session.
+   * replica, and counts as a use of the session.
    */
   public record Reauthenticate(Secret token, ActorRef<AuthenticateReply> replyTo)
       implements Request {}

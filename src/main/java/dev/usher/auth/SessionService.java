@@ -179,13 +179,7 @@ final class SessionService {
                             ? CompletableFuture.completedFuture(local)
                             // A new session may not have reached this replica yet.
                             : sharedRead.submit(new SessionLookup(digest, request.timeout())));
-    return found
-        .thenApply(
-            caller -> {
-              caller.flatMap(Caller::session).ifPresent(renewal::used);
-              return reply(token, caller);
-            })
-        .exceptionally(AuthErrors::of);
+    return found.thenApply(caller -> use(token, caller)).exceptionally(AuthErrors::of);
   }
 
   CompletionStage<AuthenticateReply> reauthenticate(Secret token) {
@@ -193,11 +187,12 @@ final class SessionService {
     return directory
         .replica()
         .readStale(view -> findCaller(view, digest))
-        .thenApply(caller -> reply(token, caller))
+        .thenApply(caller -> use(token, caller))
         .exceptionally(AuthErrors::of);
   }
 
-  private static AuthenticateReply reply(Secret token, Optional<Caller> caller) {
+  private AuthenticateReply use(Secret token, Optional<Caller> caller) {
+    caller.flatMap(Caller::session).ifPresent(renewal::used);
     return caller
         .<AuthenticateReply>map(Caller::authenticated)
         .orElseGet(

@@ -62,8 +62,8 @@ final class BookingCommands {
             + " you pay nothing. Free tickets need no card.",
         "",
         "If your bank asks for authentication (3-D Secure), the command prints the bank's address"
-            + " on standard error and waits for the outcome: on a terminal until the payment ends,"
-            + " otherwise for --timeout seconds.",
+            + " on standard error and waits for the outcome. Without a terminal such a card is"
+            + " declined, unless you give --attended.",
       },
       footer = {
         "",
@@ -108,9 +108,17 @@ final class BookingCommands {
 
     @Option(
         names = "--unattended",
-        description = "Nobody can open the bank's page: decline a card that needs authentication.",
+        description =
+            "Nobody can open the bank's page: decline a card that needs authentication. The default"
+                + " without a terminal.",
         order = 23)
     boolean unattended;
+
+    @Option(
+        names = "--attended",
+        description = "Wait for the bank also without a terminal, for --timeout seconds.",
+        order = 24)
+    boolean attended;
 
     @Mixin final RequestIdOption requestId = new RequestIdOption();
 
@@ -128,7 +136,7 @@ final class BookingCommands {
           CreateBookingRequest.newBuilder()
               .setParent(parent)
               .setPaymentMethod(paymentMethod(client, parent))
-              .setInteractive(!unattended)
+              .setInteractive(!unattended && (attended || cli.terminal().inputInteractive()))
               .setRequestId(requestId.id());
       if (best != null) {
         request.setHold(requirePayable(client, holdBest(client, parent, best)).getName());

@@ -6,6 +6,7 @@ import dev.usher.cli.books.ReceiptCommand;
 import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
+import dev.usher.cli.command.ArgumentFiles;
 import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommandGroup;
@@ -123,7 +124,10 @@ public final class UsherCli {
       err.println("usher: an argument is not UTF-8; switch the terminal or script to UTF-8");
       return ExitCode.USAGE;
     }
-    String[] current = OldArguments.upgrade(args, note -> err.println("usher: " + note));
+    String[] expanded =
+        ArgumentFiles.expand(
+            args, () -> commandLine(context, neededFor(args, commands(context, tools))));
+    String[] current = OldArguments.upgrade(expanded, note -> err.println("usher: " + note));
     int code =
         commandLine(context, neededFor(current, commands(context, tools)))
             .setOut(out)

@@ -5,6 +5,8 @@ import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValueType;
 import dev.usher.node.NodeSettings.ConfigurationException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -29,13 +31,32 @@ final class MisreadSettingCheck {
   private MisreadSettingCheck() {}
 
   /**
+   * Refuses mistakes, unless there is data: an earlier release may have run with this very file.
+   */
+  static Consumer<String> onMistake(Config all, Consumer<String> warnings) {
+    boolean hasRun =
+        all.hasPath("usher.node.data-dir")
+            && Files.exists(Path.of(all.getString("usher.node.data-dir"), "log"));
+    return hasRun
+        ? warnings
+        : mistake -> {
+          throw new ConfigurationException(mistake);
+        };
+  }
+
+  /**
    * Outside {@code usher}, a file may only have values that its settings refer to.
    *
    * @param file the file's own settings, unresolved
    * @param all the same resolved, over the defaults
    * @param known the names of all settings
    */
-  static void outside(Config file, Config all, Set<String> known, Consumer<String> warnings) {
+  static void outside(
+      Config file,
+      Config all,
+      Set<String> known,
+      Consumer<String> warnings,
+      Consumer<String> mistakes) {
     var source = file.root().render(ConfigRenderOptions.concise());
     for (var root : file.root().keySet()) {
       if (root.equals("usher") || source.contains("${" + root) || source.contains("${?" + root)) {
@@ -48,16 +69,17 @@ final class MisreadSettingCheck {
         var inside = "usher." + name;
         if (known.contains(name)
             && !(all.hasPath(inside) && all.getValue(inside).equals(setting.getValue()))) {
-          throw new ConfigurationException(
-              path + " is outside usher { } and would be ignored; write " + inside);
+          mistakes.accept(path + " is outside usher { } and would be ignored; write " + inside);
+        } else {
+          warnings.accept(path + " has no effect: it is outside usher { }");
         }
-        warnings.accept(path + " has no effect: it is outside usher { }");
       }
     }
   }
 
   /** A setting's default tells whether it is a duration, a size or a count. */
-  static void values(Config usher, Config defaults, Consumer<String> warnings) {
+  static void values(
+      Config usher, Config defaults, Consumer<String> warnings, Consumer<String> mistakes) {
     for (var setting : usher.entrySet()) {
       var key = setting.getKey();
       var type = setting.getValue().valueType();
@@ -66,8 +88,7 @@ final class MisreadSettingCheck {
       }
       var text = usher.getString(key).strip();
       if (QUOTED.matcher(text).matches()) {
-        throw new ConfigurationException(
-            "usher." + key + " is in typographic quotes; use straight ones: \"");
+        mistakes.accept("usher." + key + " is in typographic quotes; use straight ones: \"");
       }
       var usual = defaults.hasPath(key) ? defaults.getAnyRef(key) : "";
       boolean isDuration = DURATION.matcher(usual.toString()).matches();
@@ -75,19 +96,20 @@ final class MisreadSettingCheck {
       boolean isCount = usual instanceof Integer && !defaults.getString(key).contains(".");
       var problem = "usher." + key + " is " + text;
       if ((hasUnit || isCount) && THOUSANDS.matcher(text).matches()) {
-        throw new ConfigurationException(problem + "; write it without a thousands separator");
+        mistakes.accept(problem + "; write it without a thousands separator");
       }
       if (isCount && text.matches("[0-9]*\\.0*[1-9][0-9]*")) {
-        throw new ConfigurationException(problem + "; it must be a whole number");
+        mistakes.accept(problem + "; it must be a whole number");
       }
       if (hasUnit && BARE_NUMBER.matcher(text).matches()) {
         var message =
             "%s, which means %s; add a unit, as in the default of %s"
                 .formatted(problem, isDuration ? "milliseconds" : "bytes", usual);
         if (isDuration ? isTooShort(usher, defaults, key) : usher.getBytes(key) < MIN_BARE_BYTES) {
-          throw new ConfigurationException(message);
+          mistakes.accept(message);
+        } else {
+          warnings.accept(message);
         }
-        warnings.accept(message);
       }
     }
   }

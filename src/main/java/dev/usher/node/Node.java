@@ -128,10 +128,11 @@ public final class Node {
     var secretKey = NodeSettings.secret(settings.payment().secretKeyFile());
     settings
         .payment()
-        .requireUsable(
+        .problems(
             secretKey,
             settings.payment().webhookSecretFile().map(NodeSettings::secret),
-            settings.own().client().host());
+            settings.own().client().host())
+        .forEach(log::warn);
     var operatorPassword = new Secret(NodeSettings.secret(settings.operator().passwordFile()));
     var tls = NodeTls.load(settings.ports());
     stops.push(tls::close);

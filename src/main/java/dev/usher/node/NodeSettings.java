@@ -301,8 +301,9 @@ public record NodeSettings(
         Consumer<String> warn = warning -> log.warn("{}: {}", file, warning);
         var current = OldSettings.upgrade(all, known, warn);
         var usual = known.getConfig("usher");
-        MisreadSettingCheck.outside(own, current, UnknownSettingCheck.names(usual), warn);
-        MisreadSettingCheck.values(current.getConfig("usher"), usual, warn);
+        var mistakes = MisreadSettingCheck.onMistake(current, warn);
+        MisreadSettingCheck.outside(own, current, UnknownSettingCheck.names(usual), warn, mistakes);
+        MisreadSettingCheck.values(current.getConfig("usher"), usual, warn, mistakes);
         return new ConfigReader(file, current.getConfig("usher"));
       } catch (ConfigException | ConfigurationException e) {
         throw new ConfigurationException(file + ": " + e.getMessage());

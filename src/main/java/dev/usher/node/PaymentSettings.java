@@ -8,6 +8,8 @@ import dev.usher.payment.stripe.StripeMode;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -134,45 +136,48 @@ public record PaymentSettings(
   }
 
   /**
-   * Refuses what cannot work with Stripe. Sends no request.
+   * What cannot work with Stripe. A node starts all the same, since gates and the counter need none
+   * of it. Sends no request.
    *
    * @param ownHost where clients reach this node
-   * @throws ConfigurationException with the cause and the next step, and without any secret
+   * @return each with the cause and the next step, and without any secret
    */
-  void requireUsable(String secretKey, Optional<String> webhookSecret, String ownHost) {
+  List<String> problems(String secretKey, Optional<String> webhookSecret, String ownHost) {
+    var problems = new ArrayList<String>();
     var mode = stripeMode(secretKey).orElse(null);
     if (mode == null) {
       if (isStripe(baseUrl)) {
-        throw new ConfigurationException(
+        problems.add(
             secretKeyFile
                 + " (usher.payment.secret-key-file) must contain Stripe's secret key, sk_live_… or"
                 + " sk_test_…, or a restricted key, rk_…; "
                 + KEYS_PAGE);
       }
-      return;
+      return problems;
     }
     if (publishableKey.isEmpty() && !acceptsCardNumbers) {
-      throw new ConfigurationException(
+      problems.add(
           "usher.payment.publishable-key is not set, so buyers cannot enter a card; set it to the"
               + " account's %s… key; %s".formatted(mode.publishablePrefix(), KEYS_PAGE));
     }
     if (publishableKey.filter(key -> !key.startsWith(mode.publishablePrefix())).isPresent()) {
-      throw new ConfigurationException(
+      problems.add(
           "the secret key is for %s mode and usher.payment.publishable-key is not, so Stripe would find no card; use the account's %s… key"
               .formatted(mode, mode.publishablePrefix()));
     }
     if (webhookSecret.filter(secret -> !secret.startsWith("whsec_")).isPresent()) {
-      throw new ConfigurationException(
+      problems.add(
           webhookSecretFile.orElseThrow()
               + " (usher.payment.webhook-secret-file) must contain the signing secret of the"
               + " webhook endpoint, whsec_…; Stripe's Dashboard shows it under Webhooks");
     }
     if (mode == StripeMode.LIVE && returnUrl.isEmpty() && isPrivate(ownHost)) {
-      throw new ConfigurationException(
+      problems.add(
           "usher.payment.return-url is not set, so buyers would return from their bank to "
               + ownHost
               + ", which they cannot reach; set it to https://YOUR-SHOP/payments/returned");
     }
+    return problems;
   }
 
   /** Whether a buyer on the internet cannot reach the host. Looks no name up. */
@@ -182,6 +187,7 @@ public record PaymentSettings(
 
   WebSettings.CardForm cardForm() {
     return publishableKey
+        .or(() -> isStripe(baseUrl) ? Optional.of("") : Optional.empty())
         .<WebSettings.CardForm>map(
             key -> new WebSettings.CardForm.Stripe(key, StripeCurrency.unusualDecimals()))
         .orElseGet(() -> new WebSettings.CardForm.Sandbox(baseUrl.resolve("/card-form")));

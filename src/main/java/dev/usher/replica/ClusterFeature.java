@@ -59,6 +59,11 @@ public enum ClusterFeature {
   /** A lost dispute counts with what the bank has kept. */
   CORRECTED_LOSSES(ClusterVersion.V6),
   RECEIPT_BUYERS(ClusterVersion.V6),
+  /**
+   * Sales and returns may end any time after the start, and an event from before version 5 sells
+   * companion seats alone, as before that version.
+   */
+  EARLIER_TERMS(ClusterVersion.V6),
   /** The record of a return or a move says on which terms the ticket was sold. */
   TERMS_OF_RETURNS(ClusterVersion.V6),
   /** Edits of codes, blocks, roles and webhooks can name what they replace. */

@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
  */
 record DateText(LocalDate date, String rest) {
   private static final int MIN_YEAR = 1970;
-  private static final int MAX_YEAR = 9998;
+  static final int MAX_YEAR = 9999;
 
   private static final List<String> MONTHS =
       List.of(

@@ -4,6 +4,7 @@ import static java.util.Map.entry;
 
 import java.time.DateTimeException;
 import java.time.DayOfWeek;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
@@ -22,6 +23,9 @@ import java.util.regex.Pattern;
  */
 public final class TimeReader {
   private static final int MAX_LENGTH = 100;
+
+  /** The last one of a protobuf Timestamp. */
+  private static final Instant MAX_TIME = Instant.parse("9999-12-31T23:59:59Z");
 
   private static final Pattern CLOCK =
       Pattern.compile(
@@ -90,6 +94,8 @@ public final class TimeReader {
     return reader
         .findDate()
         .filter(found -> found.agreesWith(found.rest(), reader.quoted))
+        // The end of the day must be a time too.
+        .filter(found -> found.date().getYear() < DateText.MAX_YEAR)
         .orElseThrow(
             () ->
                 new InvalidTextException(
@@ -150,7 +156,8 @@ public final class TimeReader {
       throw invalid();
     }
     try {
-      return withZone(local(date.date(), clock), clock, zone).withZoneSameInstant(zone);
+      var time = withZone(local(date.date(), clock), clock, zone).toInstant();
+      return (time.isAfter(MAX_TIME) ? MAX_TIME : time).atZone(zone);
     } catch (DateTimeException e) {
       throw invalid();
     }

@@ -107,7 +107,7 @@ class SessionTest {
   }
 
   @Test
-  void theCheckOfAnOpenStreamIsNoUseOfItsSession() {
+  void anOpenStreamKeepsItsSessionFromEndingAsIdle() {
     var session = session();
     var half = AuthActor.AuthSettings.DEFAULT.sessionIdleLifetime().dividedBy(2);
 
@@ -115,7 +115,7 @@ class SessionTest {
     assertThat(fixture.reauthenticate(session.token())).isInstanceOf(Authenticated.class);
     fixture.replica.advanceTime(half);
 
-    assertThat(reason(fixture.reauthenticate(session.token()))).isEqualTo("SESSION_EXPIRED");
+    assertThat(fixture.reauthenticate(session.token())).isInstanceOf(Authenticated.class);
   }
 
   @Test

@@ -106,12 +106,15 @@ class BookCommandTest {
   @Test
   void anUnattendedBookingAsksForNoAuthentication() throws IOException {
     try (var node = answering(call -> CONFIRMED)) {
-      new TestCli(home, node).run("", BOOK.split(" "));
-      new TestCli(home, node).run("", (BOOK + " --unattended").split(" "));
+      var cli = new TestCli(home, node);
+      cli.run(TestTerminal.typed(""), BOOK.split(" "));
+      cli.run(TestTerminal.typed(""), (BOOK + " --unattended").split(" "));
+      cli.run("", (BOOK + " --attended").split(" "));
+      cli.run("", BOOK.split(" "));
 
       assertThat(node.received())
           .extracting(request -> ((CreateBookingRequest) request).getInteractive())
-          .containsExactly(true, false);
+          .containsExactly(true, false, true, false);
     }
   }
 }

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @OnOneNode
 class BuyerCommandsIT {
   private static final String BOOK_WITH_BANK =
-      "book cli-paid --best 2 --test-card three-d-secure --timeout 6";
+      "book cli-paid --best 2 --test-card three-d-secure --attended --timeout 6";
 
   @TempDir private Path home;
   private String nodes = "";

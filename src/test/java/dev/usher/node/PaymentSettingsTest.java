@@ -1,12 +1,10 @@
 package dev.usher.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.ConfigFactory;
 import dev.usher.grpc.web.WebSettings;
-import dev.usher.node.NodeSettings.ConfigurationException;
 import dev.usher.node.PaymentSettings.Rates;
 import dev.usher.payment.PaymentSetupCheck.Status;
 import dev.usher.payment.stripe.StripeCurrency;
@@ -67,14 +65,21 @@ class PaymentSettingsTest {
     "sk_live_SECRET,pk_live_1,whsec_SECRET,node-1,return-url is not set",
     "sk_live_SECRET,pk_live_1,whsec_SECRET,[fd00::1],return-url is not set"
   })
-  void whatCannotWorkWithStripeIsRefusedWithItsCause(
+  void whatCannotWorkWithStripeIsNamedWithItsCause(
       String key, String publishable, String webhookSecret, String host, String cause) {
     var settings = read(STRIPE, "publishable-key = \"" + publishable + "\"");
 
-    assertThatThrownBy(() -> settings.requireUsable(key, Optional.of(webhookSecret), host))
-        .isInstanceOf(ConfigurationException.class)
-        .hasMessageContaining(cause)
-        .hasMessageNotContaining("SECRET");
+    assertThat(settings.problems(key, Optional.of(webhookSecret), host))
+        .singleElement()
+        .asString()
+        .contains(cause)
+        .doesNotContain("SECRET");
+  }
+
+  @Test
+  void withoutAPublishableKeyPagesDoNotTakeStripeForTheSandbox() {
+    assertThat(read(STRIPE).cardForm())
+        .isEqualTo(new WebSettings.CardForm.Stripe("", StripeCurrency.unusualDecimals()));
   }
 
   @ParameterizedTest
@@ -84,14 +89,12 @@ class PaymentSettingsTest {
     "sk_test_1,publishable-key = pk_test_1,127.0.0.1"
   })
   void whatWorksWithoutAReturnUrlIsAccepted(String key, String setting, String host) {
-    assertThatCode(() -> read(STRIPE, setting).requireUsable(key, Optional.empty(), host))
-        .doesNotThrowAnyException();
+    assertThat(read(STRIPE, setting).problems(key, Optional.empty(), host)).isEmpty();
   }
 
   @Test
   void theSandboxTakesAnySecrets() {
-    assertThatCode(() -> read().requireUsable("key", Optional.of("secret"), "127.0.0.1"))
-        .doesNotThrowAnyException();
+    assertThat(read().problems("key", Optional.of("secret"), "127.0.0.1")).isEmpty();
   }
 
   @Test
@@ -157,7 +160,8 @@ class PaymentSettingsTest {
         NodeSettings.load(
             Files.writeString(dir.resolve("node.conf"), edited + host + secretFiles()));
 
-    node.payment().requireUsable("sk_live_1", WEBHOOK_SECRET, node.own().client().host());
+    assertThat(node.payment().problems("sk_live_1", WEBHOOK_SECRET, node.own().client().host()))
+        .isEmpty();
     assertThat(node.payment().cardForm())
         .isEqualTo(new WebSettings.CardForm.Stripe("pk_live_1", StripeCurrency.unusualDecimals()));
     assertThat(node.payment().rates("sk_live_1", node.members().size()))

@@ -1,6 +1,7 @@
 package dev.usher.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -12,6 +13,7 @@ import dev.usher.api.payment.v1.ReconcilePaymentsResponse;
 import dev.usher.cli.term.ProtoJson;
 import dev.usher.node.NodeSettings;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,6 +35,15 @@ class OldNamesTest {
 
     assertThat(settings.diskTimeout()).isEqualTo(Duration.ofSeconds(42));
     assertThat(settings.booking().settlementGrace()).isEqualTo(Duration.ofSeconds(7));
+  }
+
+  @Test
+  void aNodeThatHasRunKeepsStartingWithSettingsThatANewOneIsRefused() throws IOException {
+    var slips = "chat.zone = Asia/Tokyo\nusher.log.disk-timeout = 10.000 ms";
+    assertThatThrownBy(() -> load(slips)).hasMessageContaining("outside usher");
+
+    Files.createDirectories(directory.resolve("data/node-1/log"));
+    assertThat(load(slips).diskTimeout()).isEqualTo(Duration.ofMillis(10));
   }
 
   @Test

@@ -87,8 +87,8 @@ public final class EventMapper {
             .setCity(row.getVenue().getCity())
             .setTimeZone(event.zone(clusterZone).getId())
             .setStartTime(Timestamps.fromMillis(row.getStartTimeMillis()))
-            .setSaleEndTime(Timestamps.fromMillis(event.saleEndMs()))
-            .setRefundEndTime(Timestamps.fromMillis(event.refundEndMs()))
+            .setSaleEndTime(end(event.saleEndMs()))
+            .setRefundEndTime(end(event.refundEndMs()))
             .setState(state(row))
             .setSaleState(Event.SaleState.valueOf("SALE_STATE_" + event.saleState(nowMs).name()))
             .setPaused(row.getPaused())
@@ -190,5 +190,12 @@ public final class EventMapper {
     String optionalId(String id) {
       return id.isEmpty() ? id : ResourceNames.validateId(id, path, violations);
     }
+  }
+
+  /**
+   * An end in the year 9999 moves with its event, and may then be beyond what a Timestamp holds.
+   */
+  private static Timestamp end(long timeMs) {
+    return Timestamps.fromMillis(Math.min(timeMs, Timestamps.toMillis(Timestamps.MAX_VALUE)));
   }
 }

@@ -99,7 +99,7 @@ final class EventRpcHandler {
 
   /** The repeated create of an event that exists stays possible after its start. */
   private CompletionStage<Void> checkTimes(EventRecord row, CallContext call) {
-    var problems = EventTimes.problems(EventRecord.getDefaultInstance(), row, clock.millis());
+    var problems = EventTimes.problems(EventRecord.getDefaultInstance(), row, clock.millis(), true);
     if (problems.isEmpty()) {
       return CompletableFuture.completedStage(null);
     }

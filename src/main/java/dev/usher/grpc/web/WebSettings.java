@@ -34,6 +34,7 @@ public record WebSettings(
     /**
      * Stripe's Elements.
      *
+     * @param publishableKey empty if it is not set; pages then take saved cards only
      * @param decimals of Stripe's amounts by currency, where they are not two; wallets show the
      *     amount
      */

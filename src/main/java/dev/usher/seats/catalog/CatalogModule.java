@@ -22,7 +22,7 @@ public record CatalogModule(
       BlockHandler blocks) {
     var events = core.events();
     var venues = new VenueTable(core.plans(), core.tables());
-    var updates = new EventUpdateHandler(events, core.ledger());
+    var updates = new EventUpdateHandler(events, core.ledger(), core.version());
     var pictures = new PictureTable(core.tables(), events, updates);
     var deletions =
         new CatalogDeleteHandler(

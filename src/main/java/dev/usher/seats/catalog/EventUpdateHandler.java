@@ -1,11 +1,13 @@
 package dev.usher.seats.catalog;
 
 import dev.usher.error.ErrorReason;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroupView.EventPreview;
 import dev.usher.seats.core.Bookkeeper;
 import dev.usher.seats.core.EventTable;
 import dev.usher.seats.core.EventTable.LiveEvent;
+import dev.usher.seats.core.GroupVersion;
 import dev.usher.seats.core.SeatCommandChecks;
 import dev.usher.seats.core.SeatResourceName;
 import dev.usher.seats.core.SeatResults;
@@ -34,9 +36,11 @@ public final class EventUpdateHandler {
 
   private final EventTable events;
   private final Ledger ledger;
+  private final GroupVersion version;
   private final List<MoveObserver> observers = new ArrayList<>();
 
-  EventUpdateHandler(EventTable events, Ledger ledger) {
+  EventUpdateHandler(EventTable events, Ledger ledger, GroupVersion version) {
+    this.version = version;
     this.events = events;
     this.ledger = ledger;
   }
@@ -140,8 +144,10 @@ public final class EventUpdateHandler {
         : SeatCommandChecks.malformed("fields", "one of them cannot be changed");
   }
 
-  private static Optional<Refusal> checkTimes(EventRecord before, EventRecord row, long timeMs) {
-    return EventTimes.problems(before, row, timeMs).entrySet().stream()
+  private Optional<Refusal> checkTimes(EventRecord before, EventRecord row, long timeMs) {
+    return EventTimes.problems(before, row, timeMs, version.has(ClusterFeature.EARLIER_TERMS))
+        .entrySet()
+        .stream()
         .findFirst()
         .map(
             problem ->

@@ -18,12 +18,14 @@ public final class EventTimes {
   private final EventRecord before;
   private final EventRecord row;
   private final long nowMs;
+  private final boolean allowsFarEnds;
   private final Map<String, String> problems = new LinkedHashMap<>();
 
-  private EventTimes(EventRecord before, EventRecord row, long nowMs) {
+  private EventTimes(EventRecord before, EventRecord row, long nowMs, boolean allowsFarEnds) {
     this.before = before;
     this.row = row;
     this.nowMs = nowMs;
+    this.allowsFarEnds = allowsFarEnds;
   }
 
   /**
@@ -31,10 +33,12 @@ public final class EventTimes {
    * impossible time can still be changed.
    *
    * @param before the default instance for a new event
+   * @param allowsFarEnds of the sale and of returns, such as 2099 for "no end"
    * @return what is wrong, by path in the public Event
    */
-  public static Map<String, String> problems(EventRecord before, EventRecord row, long nowMs) {
-    var check = new EventTimes(before, row, nowMs);
+  public static Map<String, String> problems(
+      EventRecord before, EventRecord row, long nowMs, boolean allowsFarEnds) {
+    var check = new EventTimes(before, row, nowMs, allowsFarEnds);
     check.start();
     if (check.problems.isEmpty()) {
       check.doors();
@@ -70,7 +74,10 @@ public final class EventTimes {
           endMs < row.getStartTimeMillis() - YEAR_MS && !endsAboutNow,
           "sale_end_time",
           "is more than a year before the start");
-      refuseIf(isLongAfterStart(endMs), "sale_end_time", "is more than a year after the start");
+      refuseIf(
+          !allowsFarEnds && isLongAfterStart(endMs),
+          "sale_end_time",
+          "is more than a year after the start");
     }
     if (row.getSaleStartTimeMillis() != 0 && row.getSaleStartTimeMillis() >= endMs) {
       if (changed(EventRecord::getSaleStartTimeMillis)) {
@@ -83,7 +90,7 @@ public final class EventTimes {
 
   /** An end of refunds in the past is a way to offer none. */
   private void returns() {
-    if (changedWithStart(EventRecord::getRefundEndTimeMillis)) {
+    if (!allowsFarEnds && changedWithStart(EventRecord::getRefundEndTimeMillis)) {
       refuseIf(
           isLongAfterStart(row.getRefundEndTimeMillis()),
           "refund_end_time",

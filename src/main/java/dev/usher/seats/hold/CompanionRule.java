@@ -7,7 +7,6 @@ import dev.usher.seats.core.BookingTable;
 import dev.usher.seats.core.EventTable;
 import dev.usher.seats.core.GroupVersion;
 import dev.usher.seats.core.SeatResults;
-import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.MoveTickets;
@@ -32,8 +31,10 @@ public final class CompanionRule {
     this.bookings = bookings;
   }
 
-  boolean isEnabled() {
-    return version.has(ClusterFeature.COMPANION_RULE);
+  /** An event from before the rule has no revision of its creation. */
+  public boolean isEnabled(EventTable.LiveEvent event) {
+    return version.has(ClusterFeature.COMPANION_RULE)
+        && (event.row().getCreateRevision() > 0 || !version.has(ClusterFeature.EARLIER_TERMS));
   }
 
   /** Holds of staff are exempt, and so are those from before the rule: they have no lines. */
@@ -43,7 +44,7 @@ public final class CompanionRule {
 
   Optional<Refusal> checkHold(EventTable.LiveEvent event, String userId, List<String> seatIds) {
     return check(
-        event.plan(),
+        event,
         seatIds,
         space ->
             holds.hasSeat(event.id(), userId, space)
@@ -54,7 +55,7 @@ public final class CompanionRule {
   public Optional<Refusal> checkBooking(
       EventTable.LiveEvent event, String userId, List<String> seatIds) {
     return check(
-        event.plan(),
+        event,
         seatIds,
         space -> bookings.seatIdsOf(userId, event.id()).contains(space),
         "Book both, or the space first.");
@@ -75,7 +76,7 @@ public final class CompanionRule {
             .sorted()
             .toList();
     return check(
-        plan,
+        event,
         kept,
         space -> !returned.contains(space),
         "Return both, or the companion seat first.");
@@ -89,8 +90,8 @@ public final class CompanionRule {
             ? bookings.seatIdsOf(senderId, event.id())
             : TicketHolders.seatsOf(booking, senderId);
     var kept = own.stream().filter(id -> !sent.contains(id)).sorted().toList();
-    return check(event.plan(), sent, space -> false, "Send both.")
-        .or(() -> check(event.plan(), kept, space -> !sent.contains(space), "Send both."));
+    return check(event, sent, space -> false, "Send both.")
+        .or(() -> check(event, kept, space -> !sent.contains(space), "Send both."));
   }
 
   /** Only this booking counts, since one from the counter may have no buyer. */
@@ -100,19 +101,14 @@ public final class CompanionRule {
     var to = move.getNewSeatIdsList();
     var kept = booking.getSeatIdsList().stream().filter(id -> !from.contains(id)).toList();
     var advice = "Move both, or allow the companion seat alone.";
-    return check(event.plan(), to, kept::contains, advice)
-        .or(
-            () ->
-                check(
-                    event.plan(),
-                    kept,
-                    space -> to.contains(space) || !from.contains(space),
-                    advice));
+    return check(event, to, kept::contains, advice)
+        .or(() -> check(event, kept, space -> to.contains(space) || !from.contains(space), advice));
   }
 
   private Optional<Refusal> check(
-      SeatPlan plan, List<String> seatIds, Predicate<String> hasSpace, String advice) {
-    if (!version.has(ClusterFeature.COMPANION_RULE) || plan.companionSpaces().isEmpty()) {
+      EventTable.LiveEvent event, List<String> seatIds, Predicate<String> hasSpace, String advice) {
+    var plan = event.plan();
+    if (!isEnabled(event) || plan.companionSpaces().isEmpty()) {
       return Optional.empty();
     }
     for (var seatId : seatIds) {

@@ -102,7 +102,11 @@ public final class HoldHandler {
       return SeatResults.refused(problem.get());
     }
     return switch (SeatAssignment.select(
-        event.get(), command, companions.isEnabled(), promo.getBlock(), event.get().seatLimit())) {
+        event.get(),
+        command,
+        version.has(ClusterFeature.COMPANION_RULE),
+        promo.getBlock(),
+        event.get().seatLimit())) {
       case SeatAssignment.Unavailable(var refusal) -> SeatResults.refused(refusal);
       case SeatAssignment.Taken(var seatIds) ->
           SeatResults.refused(seatsUnavailable(event.get(), seatIds, index, timeMs));

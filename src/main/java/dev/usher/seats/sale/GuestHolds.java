@@ -76,9 +76,11 @@ final class GuestHolds {
   }
 
   /** Free seats for companions are no reason: each comes only with a space, which is paid for. */
-  private static boolean needsAccount(EventTable.LiveEvent event) {
+  private boolean needsAccount(EventTable.LiveEvent event) {
+    boolean needsSpaces = holds.companions().isEnabled(event);
     return event.row().getSeatLimitPerUser() > 0
-        || PriceLists.hasFreeTicket(event.priceList(), event.plan()::isSoldAlone);
+        || PriceLists.hasFreeTicket(
+            event.priceList(), category -> !needsSpaces || event.plan().isSoldAlone(category));
   }
 
   /**

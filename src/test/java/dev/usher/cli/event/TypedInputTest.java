@@ -80,6 +80,28 @@ class TypedInputTest {
   }
 
   @Test
+  void argumentsComeFromAFileWhereverNoValueIsExpected() throws IOException {
+    var options = Files.writeString(home.resolve("options"), "# A comment\n--name \"Two words\"");
+    var command = Files.writeString(home.resolve("command"), "event update flute --dry-run");
+
+    assertThat(ok("event|update|flute|--dry-run|@" + options)).contains("Two words");
+    assertThat(ok("@" + command + "|--name|@" + options)).contains("@" + options);
+    assertThat(run("venues|@" + home).code()).isEqualTo(ExitCode.USAGE);
+  }
+
+  @Test
+  void aFarEndMeansNoEndAlsoAfterAMove() {
+    ok(
+        create("open")
+            + "|--name|Open|--price|9|--sale-end|2099-01-01T00:00|--refund-end|9999-12-31T23:59Z");
+
+    assertThat(
+            ok("event|update|open|--start|2040-04-01T20:00|--sale-end|2098-01-01T00:00Z|-o|json"))
+        .contains("2098-01-01", "9999-12-31");
+    ok("event|delete|open");
+  }
+
+  @Test
   void aRunTakesDaysAndZonesInAnySpelling() {
     assertThat(
             ok(

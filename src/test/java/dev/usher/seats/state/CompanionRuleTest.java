@@ -133,4 +133,15 @@ class CompanionRuleTest {
 
     assertThat(old.state("a-2")).isEqualTo(SeatState.BOOKED);
   }
+
+  @Test
+  void anEventFromBeforeTheRuleIsExemptFromVersion6On() {
+    var old = new SeatGroupStateFixture(ClusterVersion.V4).with(TestSeats.event(accessiblePlan()));
+    old.model.clusterVersion(ClusterVersion.V5);
+    old.refused(ALONE, hold("h", "ann", "a-2"));
+
+    old.model.clusterVersion(ClusterVersion.V6);
+    old.done(hold("h", "ann", "a-2"));
+    old.done(commitHold("b", "ann", STALLS_PRICE, "h"));
+  }
 }

@@ -1,0 +1,113 @@
+package dev.usher.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The command lines and calls in a release's {@code script.txt}, which are from its manual and
+ * help. Each command gets {@code -o json}. After {@code $x = LINE}, {@code $x} is the {@code name}
+ * in that line's answer; {@code $dir} is the cluster's directory.
+ */
+final class ReleaseScript {
+  private static final Pattern WORD = Pattern.compile("'([^']*)'|(\\S+)");
+
+  private final ReleaseCluster cluster;
+  private final Function<String[], ReleaseCli.Output> cli;
+  private final Map<String, String> variables = new HashMap<>();
+
+  ReleaseScript(ReleaseCluster cluster, Function<String[], ReleaseCli.Output> cli)
+      throws IOException {
+    this.cluster = cluster;
+    this.cli = cli;
+    Files.copy(
+        Path.of("conf/venues/playhouse.json"), cluster.directory().resolve("playhouse.json"));
+    Files.writeString(cluster.directory().resolve("arguments"), "--list --free\n");
+  }
+
+  /** What {@link #play} returned with the release itself. */
+  static Path answersFile(ReleaseSample sample) {
+    return sample.reportFile().resolveSibling("answers.json");
+  }
+
+  /** By line: its exit code or HTTP status, then the path and type of each value in its JSON. */
+  Map<String, String> play(ReleaseSample sample) throws IOException, InterruptedException {
+    var answers = new LinkedHashMap<String, String>();
+    for (var line : Files.readAllLines(sample.reportFile().resolveSibling("script.txt"))) {
+      var output = run(words(line.replaceFirst("^\\$\\w+ = ", "")));
+      var text = output.out().isBlank() ? output.err() : output.out();
+      var shape = new TreeSet<String>();
+      if (text.startsWith("{") || text.startsWith("[")) {
+        var json = SampleSale.JSON.readTree(text);
+        addShape("", json, shape);
+        if (line.startsWith("$")) {
+          variables.put(line.substring(0, line.indexOf(' ')), json.path("name").asText());
+        }
+      }
+      System.out.println(line + " -> " + output.code() + " " + output.err());
+      assertThat(answers.put(line, (output.code() + " " + String.join(" ", shape)).strip()))
+          .as("lines differ")
+          .isNull();
+    }
+    return answers;
+  }
+
+  private List<String> words(String line) {
+    return WORD.matcher(line)
+        .results()
+        .map(word -> word.group(word.group(1) == null ? 2 : 1))
+        .map(
+            word ->
+                variables.getOrDefault(word, word).replace("$dir", cluster.directory().toString()))
+        .toList();
+  }
+
+  /** {@code usher ARGUMENT…} or {@code curl PATH --json BODY}, with the command line's session. */
+  private ReleaseCli.Output run(List<String> words) throws IOException, InterruptedException {
+    if (words.getFirst().equals("usher")) {
+      return cli.apply(
+          Stream.concat(words.stream().skip(1), Stream.of("-o", "json")).toArray(String[]::new));
+    }
+    var session =
+        SampleSale.JSON.readTree(cluster.directory().resolve("cli/session.json").toFile());
+    var request =
+        HttpRequest.newBuilder(
+                URI.create(
+                    "http://" + cluster.layout().clientAddresses().getFirst() + words.get(1)))
+            .header("Content-Type", "application/json")
+            .header("Authorization", "Bearer " + session.path("token").asText())
+            .POST(HttpRequest.BodyPublishers.ofString(words.getLast()));
+    try (var http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+      var response = http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+      return new ReleaseCli.Output(response.statusCode(), response.body(), "");
+    }
+  }
+
+  private static void addShape(String path, JsonNode json, Set<String> shape) {
+    if (json.isObject()) {
+      json.properties()
+          .forEach(field -> addShape(path + "." + field.getKey(), field.getValue(), shape));
+    } else if (json.isArray()) {
+      json.forEach(element -> addShape(path + "[]", element, shape));
+    } else {
+      shape.add(path + ":" + json.getNodeType().name().toLowerCase(Locale.ROOT));
+    }
+  }
+}
