@@ -16,6 +16,7 @@ export class Sale {
   states: Uint8Array;
   subscribe(listener: (changed: number[] | null, change?: SeatMapChangeJson) => void): () => void;
   open(seats: number[]): void;
+  onNewPlan: () => void;
   close(): void;
   isFree(seat: number): boolean;
   freeCount(seats?: Iterable<number>): number;

@@ -124,6 +124,11 @@ public final class OldJsonKeys {
     copy(report, "backup", "file");
     for (JsonNode group : report.path("groups")) {
       copy(group.path("contents"), "request results", "answers");
+      // The first release kept finished sagas, so its backups always had these counts.
+      if (group.path("contents") instanceof ObjectNode counts && counts.has("users")) {
+        counts.putIfAbsent("journals", counts.numberNode(0));
+        counts.putIfAbsent("journal events", counts.numberNode(0));
+      }
     }
     return report;
   }
