@@ -61,40 +61,42 @@ class OfficeIT {
     blockARow(office);
     assertThat(onlyEvent(fixture).getFreeSeatCount()).isEqualTo(36);
     correctThePlan(office, browser.open(fixture.site() + "/" + name));
-assertThat(onlyEvent(fixture)).extracting(Event::getSeatCount, Event::getFreeSeatCount).containsExactly(48, 38);
-cancel(office);
+    assertThat(onlyEvent(fixture))
+        .extracting(Event::getSeatCount, Event::getFreeSeatCount)
+        .containsExactly(48, 38);
+    cancel(office);
     assertThat(onlyEvent(fixture).getCancellation().getReason()).isEqualTo("Storm");
     editARunThatFailsHalfway(office);
     aNewColleagueSeesOnlyTheirRole(office, browser.open(address + "/staff"));
   }
 
   private static void correctThePlan(BrowserOffice office, Page shop) {
-var address = office.page().url();
-shop.locator(".legend").waitFor();
-office.link("Venues").click();
-office.link("Drawn studio").click();
-office.link("Correct the plan").click();
-office.button("Add").click();
-office.field("Section").fill("Stalls");
-office.field("Row").fill("A");
-office.field("Numbers").fill("9-10");
-office.field("Price category").fill("Sofa");
-office.button("Preview…").click();
-office.field("Full price for Sofa").fill("77");
-office.button("Check again").click();
-office.confirm("Apply");
+    var address = office.page().url();
+    shop.locator(".legend").first().waitFor();
+    office.link("Venues").click();
+    office.link("Drawn studio").click();
+    office.link("Correct the plan").click();
+    office.button("Add").click();
+    office.field("Section").fill("Stalls");
+    office.field("Row").fill("A");
+    office.field("Numbers").fill("9-10");
+    office.field("Price category").fill("Sofa");
+    office.button("Preview…").click();
+    office.field("Full price for Sofa").fill("77");
+    office.button("Check again").click();
+    office.confirm("Apply");
 
-shop.locator(".legend").getByText("€77").waitFor();
-shop.close();
-office.field("Seats").selectOption("Stalls, Row A");
-office.field("Price category").fill("Front");
-office.assertAccessible();
-office.button("Preview…").click();
-office.confirm("Apply");
-office.page().navigate(address);
-}
+    shop.locator(".legend").getByText("€77").waitFor();
+    shop.close();
+    office.field("Seats").selectOption("Stalls, Row A");
+    office.field("Price category").fill("Front");
+    office.assertAccessible();
+    office.button("Preview…").click();
+    office.confirm("Apply");
+    office.page().navigate(address);
+  }
 
-private static Event onlyEvent(EndToEndFixture fixture) {
+  private static Event onlyEvent(EndToEndFixture fixture) {
     var request = ListEventsRequest.newBuilder().setQuery(NAME).build();
     var events = fixture.sale().operator().call(CatalogServiceGrpc.getListEventsMethod(), request);
     assertThat(events.getEventsList()).hasSize(1);
