@@ -29,6 +29,14 @@ import org.slf4j.LoggerFactory;
  * threads, and its calls block.
  */
 public final class PdfPrinter {
+  public enum Paper {
+    A4,
+    /** For a ticket printer. It has no room for receipts: they come on A4, and only alone. */
+    TICKET,
+    /** For a receipt printer of 80 mm. */
+    ROLL
+  }
+
   private static final Logger log = LoggerFactory.getLogger(PdfPrinter.class);
 
   private static final String XMP =
@@ -66,17 +74,22 @@ public final class PdfPrinter {
         + ".pdf";
   }
 
+  public ByteString print(
+      BookingPapers papers, List<TicketLine> tickets, List<ReceiptDocument> receipts) {
+    return print(papers, tickets, receipts, Paper.A4);
+  }
+
   /** A page for each ticket, then the receipts. Give at least one of either. */
   public synchronized ByteString print(
-      BookingPapers papers, List<TicketLine> tickets, List<ReceiptDocument> receipts) {
+      BookingPapers papers, List<TicketLine> tickets, List<ReceiptDocument> receipts, Paper paper) {
     if (fonts == null) {
       fonts = new PdfFonts(fontPlaces);
     }
     try {
-      return print(papers, tickets, receipts, fonts);
+      return print(papers, tickets, receipts, paper, fonts);
     } catch (UncheckedIOException | IllegalArgumentException | IndexOutOfBoundsException e) {
       log.warn("printing again without other fonts: cause={}", e.getClass().getName());
-      return print(papers, tickets, receipts, new PdfFonts(List.of()));
+      return print(papers, tickets, receipts, paper, new PdfFonts(List.of()));
     }
   }
 
@@ -84,15 +97,23 @@ public final class PdfPrinter {
       BookingPapers papers,
       List<TicketLine> tickets,
       List<ReceiptDocument> receipts,
+      Paper paper,
       PdfFonts usable) {
     try (var document = new PDDocument()) {
       describe(document, papers);
       try (var sheet = new PdfSheet(document, usable, logo(document, papers.house().logo()))) {
         for (int i = 0; i < tickets.size(); i++) {
-          new TicketPage(sheet, papers, tickets.get(i)).draw(i + 1, tickets.size());
+          var ticket = tickets.get(i);
+          switch (paper) {
+            case A4 -> new TicketPage(sheet, papers, ticket).draw(i + 1, tickets.size());
+            case TICKET -> new SmallTicket(sheet, papers, ticket).drawOnCard();
+            case ROLL -> new SmallTicket(sheet, papers, ticket).drawOnRoll();
+          }
         }
-        for (var receipt : receipts) {
-          new ReceiptPages(sheet, papers, receipt).draw();
+        if (paper != Paper.TICKET || tickets.isEmpty()) {
+          for (var receipt : receipts) {
+            new ReceiptPages(sheet, papers, receipt, paper).draw();
+          }
         }
       }
       var file = ByteString.newOutput();

@@ -40,6 +40,11 @@ final class PdfSheet implements AutoCloseable {
   /** High enough for US Letter paper too. */
   static final float BOTTOM = 760;
 
+  /** 80 mm, of which receipt printers leave 4 mm blank at each side. */
+  static final float ROLL_WIDTH = 226.8f;
+
+  static final float ROLL_MARGIN = 12;
+
   static final int INK = 0x1c1a17;
   static final int MUTED = 0x5c5852;
   static final int RULE = 0xc9c4bb;
@@ -88,6 +93,13 @@ final class PdfSheet implements AutoCloseable {
     document.addPage(added);
     tags.newPage(added);
     page = new PDPageContentStream(document, added);
+  }
+
+  /** Cuts the current page down to its top left part. */
+  void cut(float width, float height) {
+    document
+        .getPage(document.getNumberOfPages() - 1)
+        .setMediaBox(new PDRectangle(0, up(height), width, height));
   }
 
   private PDPageContentStream page() {
@@ -295,11 +307,6 @@ final class PdfSheet implements AutoCloseable {
     page().addRect(box.x(), up(box.y() + height), box.width(), height);
     page().stroke();
     page().endMarkedContent();
-  }
-
-  /** A line across the page. */
-  void rule(float y) throws IOException {
-    fill(new Box(LEFT, y, RIGHT - LEFT), 0.5f, RULE);
   }
 
   void perforation(float y) throws IOException {

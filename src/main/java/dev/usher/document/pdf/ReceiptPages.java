@@ -6,10 +6,13 @@ import static dev.usher.document.pdf.PdfSheet.INK;
 import static dev.usher.document.pdf.PdfSheet.LEFT;
 import static dev.usher.document.pdf.PdfSheet.MUTED;
 import static dev.usher.document.pdf.PdfSheet.RIGHT;
+import static dev.usher.document.pdf.PdfSheet.ROLL_MARGIN;
+import static dev.usher.document.pdf.PdfSheet.ROLL_WIDTH;
 import static dev.usher.document.pdf.PdfSheet.TOP;
 
 import dev.usher.document.BookingPapers;
 import dev.usher.document.Wording;
+import dev.usher.document.pdf.PdfPrinter.Paper;
 import dev.usher.document.pdf.PdfSheet.Box;
 import dev.usher.document.pdf.PdfSheet.Style;
 import dev.usher.document.receipt.ReceiptDocument;
@@ -21,9 +24,23 @@ import org.apache.pdfbox.pdmodel.documentinterchange.logicalstructure.PDStructur
 
 /** A receipt or credit note, on as many pages as its lines need. */
 final class ReceiptPages {
-  private static final float WIDTH = RIGHT - LEFT;
-  private static final float VAT_RIGHT = RIGHT - 110;
-  private static final float TEXT_WIDTH = VAT_RIGHT - LEFT - 56;
+  /**
+   * @param amountWidth of the last column, with the gap before it; likewise {@code vatWidth}
+   * @param labelWidth of the names of the facts above the table
+   */
+  private record Layout(
+      float margin, float right, float amountWidth, float vatWidth, float labelWidth) {
+    float width() {
+      return right - margin;
+    }
+
+    Box across(float y) {
+      return new Box(margin, y, width());
+    }
+  }
+
+  private static final Layout A4 = new Layout(LEFT, RIGHT, 110, 56, 116);
+  private static final Layout ROLL = new Layout(ROLL_MARGIN, ROLL_WIDTH - ROLL_MARGIN, 62, 34, 80);
 
   private static final Style SMALL = new Style(9, false, MUTED);
   private static final Style PLAIN = new Style(10, false, INK);
@@ -34,9 +51,13 @@ final class ReceiptPages {
   private final Wording words;
   private final ReceiptDocument receipt;
   private final String title;
+  private final boolean isOnRoll;
+  private final Layout layout;
   private float y;
 
-  ReceiptPages(PdfSheet sheet, BookingPapers papers, ReceiptDocument receipt) {
+  ReceiptPages(PdfSheet sheet, BookingPapers papers, ReceiptDocument receipt, Paper paper) {
+    this.isOnRoll = paper == Paper.ROLL;
+    this.layout = isOnRoll ? ROLL : A4;
     this.sheet = sheet;
     this.papers = papers.untranslated();
     this.words = papers.words();
@@ -72,13 +93,25 @@ final class ReceiptPages {
     }
     totals();
     sheet.tags().leave();
+    endPage();
+  }
+
+  private void endPage() {
+    if (isOnRoll) {
+      sheet.cut(ROLL_WIDTH, y + ROLL_MARGIN);
+    }
   }
 
   private void head() throws IOException {
     var seller = receipt.seller();
     var name = seller.getDisplayName().isEmpty() ? seller.getLegalName() : seller.getDisplayName();
-    sheet.house(
-        papers.house(), name.isEmpty() ? papers.house().name() : name, new Box(LEFT, TOP, WIDTH));
+    var shownName = name.isEmpty() ? papers.house().name() : name;
+    if (isOnRoll) {
+      y = sheet.text(shownName, STRONG, layout.across(ROLL_MARGIN), 2);
+    } else {
+      sheet.house(papers.house(), shownName, layout.across(TOP));
+      y = TOP + 44;
+    }
     var details =
         join(
             "\n",
@@ -86,8 +119,8 @@ final class ReceiptPages {
             seller.getPostalAddress(),
             seller.getVatId().isEmpty() ? "" : words.say("receipt.vat-id", seller.getVatId()),
             join(" · ", seller.getContactEmail(), seller.getTelephone()));
-    y = sheet.text(details, SMALL, new Box(LEFT, TOP + 44, WIDTH), 12) + 28;
-    y = sheet.text(title, new Style(22, true, INK, "H1"), new Box(LEFT, y, WIDTH), 1) + 12;
+    y = sheet.text(details, SMALL, layout.across(y), 12) + 28;
+    y = sheet.text(title, new Style(22, true, INK, "H1"), layout.across(y), 1) + 12;
     fact(
         "receipt.buyer",
         join("\n", receipt.buyer().getDisplayName(), receipt.buyer().getPostalAddress()));
@@ -101,8 +134,13 @@ final class ReceiptPages {
 
   private void fact(String key, String value) throws IOException {
     if (!value.isEmpty()) {
-      sheet.text(words.say(key), new Style(10, false, MUTED), new Box(LEFT, y, 110), 1);
-      y = sheet.text(value, PLAIN, new Box(LEFT + 116, y, WIDTH - 116), 12) + 3;
+      float indent = layout.labelWidth();
+      sheet.text(
+          words.say(key), new Style(10, false, MUTED), new Box(layout.margin(), y, indent - 6), 1);
+      y =
+          sheet.text(
+                  value, PLAIN, new Box(layout.margin() + indent, y, layout.width() - indent), 12)
+              + 3;
     }
   }
 
@@ -155,29 +193,35 @@ final class ReceiptPages {
       String text, String vat, String amount, Style style, Supplier<PDStructureElement> newCell)
       throws IOException {
     if (y > BOTTOM - 2 * style.lineHeight()) {
+      endPage();
       sheet.newPage();
       y =
           sheet.text(
-                  title, new Style(12, true, INK, PdfTags.ARTIFACT), new Box(LEFT, TOP, WIDTH), 1)
+                  title,
+                  new Style(12, true, INK, PdfTags.ARTIFACT),
+                  layout.across(layout.margin()),
+                  1)
               + 16;
     }
     float top = y;
+    float vatRight = layout.right() - layout.amountWidth();
+    float textWidth = vatRight - layout.vatWidth() - layout.margin();
     var tags = sheet.tags();
     tags.enter("TR");
     tags.enter(newCell.get());
-    y = sheet.text(text, style, new Box(LEFT, top, TEXT_WIDTH), 4) + 3;
+    y = sheet.text(text, style, new Box(layout.margin(), top, textWidth), isOnRoll ? 12 : 4) + 3;
     tags.leave();
     tags.enter(newCell.get());
-    sheet.rightAligned(vat, style, VAT_RIGHT, top);
+    sheet.rightAligned(vat, style, vatRight, top);
     tags.leave();
     tags.enter(newCell.get());
-    sheet.rightAligned(amount, style, RIGHT, top);
+    sheet.rightAligned(amount, style, layout.right(), top);
     tags.leave();
     tags.leave();
   }
 
   private void rule() throws IOException {
-    sheet.rule(y + 2);
+    sheet.fill(layout.across(y + 2), 0.5f, PdfSheet.RULE);
     y += 7;
   }
 

@@ -11,6 +11,7 @@ import dev.usher.document.BookingPapers;
 import dev.usher.document.CalendarFile;
 import dev.usher.document.PapersReader;
 import dev.usher.document.pdf.PdfPrinter;
+import dev.usher.document.pdf.PdfPrinter.Paper;
 import dev.usher.document.receipt.ReceiptParties;
 import dev.usher.environment.Environment;
 import dev.usher.error.ErrorReason;
@@ -45,8 +46,18 @@ public final class PdfRpcHandler {
   private record Reader(ReceiptParties parties, String language) {}
 
   CompletionStage<BookingPdf> get(GetBookingPdfRequest in, CallContext call) {
+    var paper =
+        switch (in.getPaper()) {
+          case PAPER_UNSPECIFIED -> Paper.A4;
+          case PAPER_TICKET -> Paper.TICKET;
+          case PAPER_ROLL -> Paper.ROLL;
+          case UNRECOGNIZED -> {
+            call.fields().add("paper", "is not a known paper");
+            yield Paper.A4;
+          }
+        };
     return read(in.getName(), in.getLanguage(), call)
-        .thenCompose(found -> thread.run(() -> print(found, in.getName())));
+        .thenCompose(found -> thread.run(() -> print(found, in.getName(), paper)));
   }
 
   CompletionStage<BookingCalendar> calendar(GetBookingCalendarRequest in, CallContext call) {
@@ -105,7 +116,7 @@ public final class PdfRpcHandler {
         language.isEmpty() ? own : language);
   }
 
-  private BookingPdf print(BookingPapers booking, String name) {
+  private BookingPdf print(BookingPapers booking, String name, Paper paper) {
     var tickets = booking.tickets();
     if (tickets.isEmpty() && booking.receipts().isEmpty()) {
       throw ApiErrors.of(
@@ -117,7 +128,7 @@ public final class PdfRpcHandler {
     }
     return BookingPdf.newBuilder()
         .setFileName(PdfPrinter.fileName(booking, !tickets.isEmpty()))
-        .setContent(printer.print(booking, tickets, booking.receipts()))
+        .setContent(printer.print(booking, tickets, booking.receipts(), paper))
         .setTicketCount(tickets.size())
         .build();
   }

@@ -84,9 +84,8 @@ public final class BookingSearch {
     this.codes = codes;
   }
 
-  public SearchBookingsResponse search(SearchBookingsRequest in, CallContext call) {
-    var query =
-        Characters.singleSpaced(call.fields().limited("query", in.getQuery(), MAX_QUERY_LENGTH));
+  static String readQuery(String typed, CallContext call) {
+    var query = Characters.singleSpaced(call.fields().limited("query", typed, MAX_QUERY_LENGTH));
     if (query.length() < MIN_QUERY_LENGTH) {
       call.fields()
           .add(
@@ -95,6 +94,11 @@ public final class BookingSearch {
               ViolationCode.TOO_SHORT,
               MIN_QUERY_LENGTH);
     }
+    return query;
+  }
+
+  public SearchBookingsResponse search(SearchBookingsRequest in, CallContext call) {
+    var query = readQuery(in.getQuery(), call);
     call.check();
     var hits = new ArrayList<Hit>();
     hits.addAll(byCode(query, call));

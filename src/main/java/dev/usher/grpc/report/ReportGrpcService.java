@@ -44,6 +44,9 @@ public final class ReportGrpcService {
     rpcs.unary(
         ReportServiceGrpc.getGetDoorListMethod(),
         (in, call) -> scans.run(() -> new DoorLists(sources).list(in, call)));
+    rpcs.unary(
+        ReportServiceGrpc.getSearchVisitorsMethod(),
+        (in, call) -> lookUps.run(() -> VisitorSearch.search(sources, in, call)));
     rpcs.stream(
         ReportServiceGrpc.getExportReportMethod(),
         (in, call) ->

@@ -1,5 +1,6 @@
 package dev.usher.grpc.report;
 
+import com.google.protobuf.ByteString;
 import dev.usher.api.report.v1.GetSeatReportRequest;
 import dev.usher.api.report.v1.SeatReport;
 import dev.usher.grpc.ApiErrors;
@@ -7,10 +8,15 @@ import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.seats.CounterView;
 import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.SeatGroupView.Seat;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.counter.CounterItems;
-import dev.usher.seats.proto.BookingRecord;
+import java.util.BitSet;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Counts the seats of an event in one read, so that the counts add up during a sale. */
 final class SeatReports {
@@ -32,8 +38,11 @@ final class SeatReports {
     var page =
         new CounterView.Page(
             eventId, "", Math.min(event.seatCount(), CounterItems.MAX_RESERVATIONS));
-    int reserved =
-        view.counter().reservations(page).stream().mapToInt(BookingRecord::getSeatIdsCount).sum();
+    var reservedIds =
+        view.counter().reservations(page).stream()
+            .flatMap(booking -> booking.getSeatIdsList().stream())
+            .collect(Collectors.toSet());
+    int reserved = reservedIds.size();
     int blocked = view.blocks(eventId).stream().mapToInt(SeatGroupView.SeatBlock::blocked).sum();
     // The map shows reserved seats as booked, and blocked ones as held.
     return SeatReport.newBuilder()
@@ -44,6 +53,19 @@ final class SeatReports {
         .setBlockedCount(blocked)
         .setFreeCount(event.freeSeatCount())
         .setCancelled(event.row().hasCancellation())
+        .setReserved(
+            bits(view.seats(eventId), reserved, seat -> reservedIds.contains(seat.seatId())))
+        .setBlocked(bits(view.seats(eventId), blocked, seat -> !seat.block().isEmpty()))
         .build();
+  }
+
+  /** Looks no further once it has found {@code count} seats. */
+  private static ByteString bits(List<Seat> seats, int count, Predicate<Seat> isSet) {
+    var bits = new BitSet();
+    IntStream.range(0, seats.size())
+        .filter(i -> isSet.test(seats.get(i)))
+        .limit(count)
+        .forEach(bits::set);
+    return ByteString.copyFrom(bits.toByteArray());
   }
 }

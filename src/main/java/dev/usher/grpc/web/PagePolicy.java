@@ -36,10 +36,15 @@ final class PagePolicy {
   private String contentSecurityPolicy(List<String> nodes, String path) {
     // Nothing can be bought or changed on that page.
     boolean mayBeFramed = path.equals(WebRouter.RETURN_PATH);
+    boolean isStaff = PageSet.of(path) == PageSet.STAFF;
     // The gate reads QR codes with WebAssembly, and any staff page can turn into it.
-    var scripts = PageSet.of(path) == PageSet.STAFF ? "'self' 'wasm-unsafe-eval'" : "'self'";
+    var scripts = isStaff ? "'self' 'wasm-unsafe-eval'" : "'self'";
     var own = "'self' " + String.join(" ", nodes);
-    var frames = own + settings.returnUrl().map(url -> " " + origin(url)).orElse("");
+    // Staff print a PDF from a frame.
+    var frames =
+        own
+            + (isStaff ? " blob:" : "")
+            + settings.returnUrl().map(url -> " " + origin(url)).orElse("");
     return "default-src 'none'; style-src 'self'; font-src 'self'; manifest-src 'self';"
         + " base-uri 'none'; form-action 'self';"
         + (mayBeFramed ? "" : " frame-ancestors 'none';")

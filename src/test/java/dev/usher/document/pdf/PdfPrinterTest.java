@@ -19,9 +19,46 @@ import java.nio.charset.StandardCharsets;
 import org.apache.pdfbox.Loader;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PdfPrinterTest {
   @AutoClose private final BooksFixture books = new BooksFixture();
+
+  @ParameterizedTest
+  @CsvSource({"PAPER_UNSPECIFIED, 210, 3", "PAPER_TICKET, 140, 2", "PAPER_ROLL, 80, 3"})
+  void eachPaperHasItsWidthAndCodesThatCanBeScanned(
+      GetBookingPdfRequest.Paper paper, int widthMm, int pages) throws IOException {
+    books.open(FIRST_EVENT);
+    books.update(
+        Event.newBuilder()
+            .setName("events/" + FIRST_EVENT)
+            .setDisplayName("Hamlet, ".repeat(20) + "again"));
+    var booking = books.book(ALICE, FIRST_EVENT, 7, 8);
+    var request =
+        GetBookingPdfRequest.newBuilder().setName(booking.getName()).setPaper(paper).build();
+
+    var pdf =
+        books
+            .edge
+            .client
+            .call(
+                BookingService.name + "/GetBookingPdf",
+                request,
+                BookingPdf.getDefaultInstance(),
+                ALICE)
+            .getContent();
+
+    assertThat(TestPdfs.qrCodes(pdf))
+        .containsExactly(booking.getTickets(0).getCode(), booking.getTickets(1).getCode());
+    assertThat(TestPdfs.structure(pdf)).contains("H1[Hamlet", booking.getNumber(), "€12.50");
+    try (var document = Loader.loadPDF(pdf.toByteArray())) {
+      assertThat(document.getPages())
+          .hasSize(pages)
+          .extracting(page -> Math.round(page.getMediaBox().getWidth() / 72 * 25.4f))
+          .containsOnly(widthMm);
+    }
+  }
 
   @Test
   void aScreenReaderGetsTicketBuyerAndExemptionInOrder() throws IOException {

@@ -20,6 +20,9 @@ import dev.usher.api.report.v1.GetDoorListRequest;
 import dev.usher.api.report.v1.Person;
 import dev.usher.api.report.v1.SearchBookingsRequest;
 import dev.usher.api.report.v1.SearchBookingsResponse;
+import dev.usher.api.report.v1.SearchVisitorsRequest;
+import dev.usher.api.report.v1.SearchVisitorsResponse;
+import dev.usher.api.report.v1.Visitor;
 import dev.usher.auth.Role;
 import dev.usher.grpc.testing.ReportsFixture;
 import java.time.Duration;
@@ -143,6 +146,40 @@ class BookingSearchTest {
     assertThat(house.refused("SearchBookings", query(" a "), FINANCE).fields())
         .containsExactly("query");
     assertThat(search("<>").getBookingsList()).isEmpty();
+  }
+
+  private SearchVisitorsResponse visitors(String eventId, String text) {
+    var request = SearchVisitorsRequest.newBuilder().setParent("events/" + eventId).setQuery(text);
+    return house.call(
+        "SearchVisitors", request, SearchVisitorsResponse.getDefaultInstance(), BOX_OFFICE);
+  }
+
+  @Test
+  void aGateFindsHoldersOfItsEventByNameOrWholeAddress() {
+    var zoe =
+        Visitor.newBuilder()
+            .setBooking(alices.getName())
+            .setDisplayName("Zoë O’Neill")
+            .addSeatIds("A-1")
+            .build();
+    for (var text : List.of("o'neill zoe", "nei", "ZOE@example.ie")) {
+      assertThat(visitors(FIRST_EVENT, text).getVisitorsList()).as(text).containsExactly(zoe);
+    }
+    for (var text : List.of("mueller", "ne", "z e l", "zoe@example.i", "example")) {
+      assertThat(visitors(FIRST_EVENT, text).getVisitorsList()).as(text).isEmpty();
+    }
+  }
+
+  @Test
+  void aGateGetsOnlyAFewVisitorsAtATime() {
+    house.books.edge.publish("large", 1, VisitorSearch.MAX_RESULTS + 1);
+    for (int seat = 1; seat <= VisitorSearch.MAX_RESULTS + 1; seat++) {
+      assertThat(visitors("large", "mueller").getIncomplete()).isFalse();
+      house.sellForCash("jurgen", "large", seat);
+    }
+    assertThat(visitors("large", "mueller").getIncomplete()).isTrue();
+    assertThat(visitors("large", "mueller").getVisitorsCount())
+        .isEqualTo(VisitorSearch.MAX_RESULTS);
   }
 
   @Test

@@ -10,6 +10,7 @@ import dev.usher.api.report.v1.GetSeatReportRequest;
 import dev.usher.api.report.v1.SeatReport;
 import dev.usher.grpc.testing.ReportsFixture;
 import java.time.Duration;
+import java.util.BitSet;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -63,6 +64,9 @@ class SeatReportTest {
             SeatReport::getFreeCount,
             SeatReport::getCancelled)
         .containsExactly(4, 3, 2, 1, report.getSeatCount() - 10, false);
+    assertThat(BitSet.valueOf(report.getReserved().toByteArray()).stream())
+        .containsExactly(4, 5, 6);
+    assertThat(BitSet.valueOf(report.getBlocked().toByteArray()).stream()).containsExactly(9);
   }
 
   @Test

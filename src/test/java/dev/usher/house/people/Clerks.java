@@ -39,10 +39,13 @@ import dev.usher.api.exchange.v1.ExchangeTicketsResponse;
 import dev.usher.api.exchange.v1.MoveTicketRequest;
 import dev.usher.api.mail.v1.ResendTicketsRequest;
 import dev.usher.api.report.v1.BookingHistory;
+import dev.usher.api.report.v1.DoorList;
 import dev.usher.api.report.v1.GetBookingHistoryRequest;
 import dev.usher.api.report.v1.GetDoorListRequest;
 import dev.usher.api.report.v1.SearchBookingsRequest;
 import dev.usher.api.report.v1.SearchBookingsResponse;
+import dev.usher.api.report.v1.SearchVisitorsRequest;
+import dev.usher.api.report.v1.SearchVisitorsResponse;
 import dev.usher.api.waitlist.v1.ListWaitlistRequest;
 import dev.usher.api.waitlist.v1.ListWaitlistResponse;
 import dev.usher.api.waitlist.v1.RemoveWishRequest;
@@ -353,10 +356,27 @@ final class Clerks {
                   .anyMatch(each -> each.getBooking().getName().equals(booking.name())),
               "the search does not find %s",
               booking.name());
-          clerk.call(GetDoorListRequest.newBuilder().setName(booking.show().name()));
+          lookUpAtTheDoor(booking);
           clerk.call(ResendTicketsRequest.newBuilder().setName(booking.name()));
           booking.mail().resendTickets();
         });
+  }
+
+  private void lookUpAtTheDoor(ModelBooking booking) {
+    var event = booking.show().name();
+    DoorList list = clerk.call(GetDoorListRequest.newBuilder().setName(event));
+    for (var party : list.getPartiesList()) {
+      var email = party.getHolder().getEmail();
+      if (party.getBooking().equals(booking.name()) && !email.isEmpty()) {
+        SearchVisitorsResponse found =
+            clerk.call(SearchVisitorsRequest.newBuilder().setParent(event).setQuery(email));
+        Expect.that(
+            found.getVisitorsList().stream()
+                .allMatch(each -> each.getBooking().startsWith(event + "/")),
+            "the gate of %s finds a visitor of another event",
+            event);
+      }
+    }
   }
 
   void tidyWaitlist() {
