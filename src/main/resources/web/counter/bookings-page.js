@@ -1,16 +1,13 @@
-/** Finds a booking: among the reservations and payouts that wait, or by its number. */
+/** The reservations and payouts that wait. */
+import { exactMoney } from '../office/amounts.js';
 import { allPages, listEvents } from '../office/catalog.js';
-import { html, useState } from '../shared/preact.js';
-import { navigate } from '../shared/router.js';
+import { html } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
-import { money } from '../shared/words.js';
 import { api } from '../staff/api.js';
-import { Form, TextField } from '../staff/fields.js';
 import { Card, Loaded } from '../staff/layout.js';
 import { Table } from '../staff/table.js';
 import { when } from '../staff/words.js';
 import { CounterFrame } from './frame.js';
-import { matches, useFirstControl } from './parts.js';
 import { COUNTER, counterPath } from './till.js';
 import { t } from './words.js';
 
@@ -22,15 +19,14 @@ import { t } from './words.js';
 
 const ALL_EVENTS = 'events/-';
 const PAGE_SIZE = 1000;
-/** More are found by typing. */
+/** More are found by the search. */
 const MAX_SHOWN = 200;
-const BOOKING_NUMBER = /^\w{4}[\s-]*\w{4}$/;
 
-export const CounterBookingsPage = () => html`<${CounterFrame} tab="bookings">${() => html`<${Waiting} />`}<//>`;
+export const CounterBookingsPage = () => html`<${CounterFrame} title=${t.bookings}>${() => html`<${Waiting} />`}<//>`;
 
 function Waiting() {
   const loaded = useLoaded(loadWaiting, []);
-  return html`<${Loaded} state=${loaded}>${(/** @type {Row[][]} */ [reservations, payouts]) => html`<${Finder} ...${{ reservations, payouts }} />`}<//>`;
+  return html`<${Loaded} state=${loaded}>${(/** @type {Row[][]} */ [reservations, payouts]) => html`<${Lists} ...${{ reservations, payouts }} />`}<//>`;
 }
 
 async function loadWaiting() {
@@ -53,32 +49,8 @@ async function loadWaiting() {
   return Promise.all([list('ListReservations'), list('ListPayoutsDue')]);
 }
 
-/** @param {string} number */
-async function findByNumber(number) {
-  if (!BOOKING_NUMBER.test(number)) return undefined;
-  const pages = await allPages((pageToken) =>
-    api('ledger.LedgerService', 'ListEventBookings', { parent: ALL_EVENTS, number, pageToken }),
-  ).catch((error) => {
-    if (error.code !== 'invalid_argument') throw error;
-    return [];
-  });
-  return pages.flatMap(({ bookings = [] }) => bookings)[0]?.booking;
-}
-
 /** @param {{ reservations: Row[], payouts: Row[] }} props */
-function Finder({ reservations, payouts }) {
-  const [text, setText] = useState('');
-  const [missing, setMissing] = useState('');
-  const { ref } = useFirstControl();
-  const [reserved, owed] = [reservations, payouts].map((rows) =>
-    rows.filter((row) => matches(text, row.customer, row.email, row.number, row.event?.displayName)),
-  );
-  const search = async () => {
-    const shown = [...reserved, ...owed];
-    const found = shown.length === 1 ? shown[0] : await findByNumber(text.trim());
-    if (found) navigate(counterPath(found));
-    else if (shown.length === 0) setMissing(text);
-  };
+function Lists({ reservations, payouts }) {
   /** @type {(Column<Row>)[]} */
   const columns = [
     { title: t.booking, cell: ({ number }) => number },
@@ -89,7 +61,7 @@ function Finder({ reservations, payouts }) {
       cell: ({ event }) =>
         html`<bdi>${event?.displayName}</bdi><small>${when(event?.startTime, event?.timeZone)}</small>`,
     },
-    { title: t.amount, kind: 'number', cell: ({ counter }) => money(counter?.paymentDue ?? counter?.payoutDue) },
+    { title: t.amount, kind: 'number', cell: ({ counter }) => exactMoney(counter?.paymentDue ?? counter?.payoutDue) },
   ];
   /** @type {Column<Row>} */
   const payBy = {
@@ -98,14 +70,11 @@ function Finder({ reservations, payouts }) {
     cell: ({ counter, event }) => when(counter?.payByTime, event?.timeZone),
   };
   return html`
-    <div class="counter-find" ref=${ref}>
-      <${Form} action=${search} label=${t.search}><${TextField} label=${t.find} name="find" type="search" value=${text} onChange=${setText} /><//>
-      <p role="status">${missing && missing === text && t.notFound}</p>
-    </div>
+    ${Math.max(reservations.length, payouts.length) > MAX_SHOWN && html`<p class="hint">${t.onlyFirst(MAX_SHOWN)}</p>`}
     <${Card} title=${t.reservations}>
-      <${Table} label="${t.bookings}: ${t.reservations}" columns=${columns.toSpliced(3, 0, payBy)} rows=${reserved.slice(0, MAX_SHOWN)} href=${counterPath} empty=${t.noReservations} />
+      <${Table} label="${t.bookings}: ${t.reservations}" columns=${columns.toSpliced(3, 0, payBy)} rows=${reservations.slice(0, MAX_SHOWN)} href=${counterPath} empty=${t.noReservations} />
     <//>
     <${Card} title=${t.payouts}>
-      <${Table} label="${t.bookings}: ${t.payouts}" columns=${columns} rows=${owed.slice(0, MAX_SHOWN)} href=${counterPath} empty=${t.noPayouts} />
+      <${Table} label="${t.bookings}: ${t.payouts}" columns=${columns} rows=${payouts.slice(0, MAX_SHOWN)} href=${counterPath} empty=${t.noPayouts} />
     <//>`;
 }

@@ -1,4 +1,5 @@
 /** Chooses the event to sell. */
+
 import { listEvents } from '../office/catalog.js';
 import { html, useState } from '../shared/preact.js';
 import { navigate } from '../shared/router.js';
@@ -6,10 +7,13 @@ import { serverNow } from '../shared/rpc.js';
 import { number } from '../shared/words.js';
 import { EventBadge } from '../staff/event-frame.js';
 import { TextField } from '../staff/fields.js';
+import { useFirstControl } from '../staff/first-control.js';
+import { matches } from '../staff/matches.js';
+import { TimingBadge } from '../staff/performance.js';
 import { Table, usePaged } from '../staff/table.js';
+import { nextFirst, timingOf } from '../staff/timing.js';
 import { when } from '../staff/words.js';
 import { CounterFrame } from './frame.js';
-import { matches, useFirstControl } from './parts.js';
 import { counterPath } from './till.js';
 import { t } from './words.js';
 
@@ -20,13 +24,16 @@ import { t } from './words.js';
 const LISTED_AFTER_START_MS = 12 * 3_600_000;
 
 /** @param {EventJson} event */
-export const isSold = ({ state, startTime = '' }) =>
+const isSold = ({ state, startTime = '' }) =>
   state !== 'STATE_DRAFT' && state !== 'STATE_CANCELLED' && Date.parse(startTime) + LISTED_AFTER_START_MS > serverNow();
 
-export const CounterEventsPage = () => html`<${CounterFrame} tab="sell">${() => html`<${Events} />`}<//>`;
+/** @param {EventJson[]} events */
+export const onOffer = (events) => nextFirst(events.filter(isSold), serverNow());
+
+export const CounterEventsPage = () => html`<${CounterFrame} title=${t.sell}>${() => html`<${Events} />`}<//>`;
 
 function Events() {
-  const events = usePaged(async () => ({ rows: (await listEvents({})).filter(isSold) }), []);
+  const events = usePaged(async () => ({ rows: onOffer(await listEvents({})) }), []);
   const [text, setText] = useState('');
   const { ref } = useFirstControl();
   const rows = events.rows?.filter((event) =>
@@ -40,11 +47,17 @@ function Events() {
   /** @type {Column<EventJson>[]} */
   const columns = [
     { title: t.event, cell: (event) => html`<bdi>${event.displayName}</bdi>` },
-    { title: t.start, cell: (event) => when(event.startTime, event.timeZone) },
+    {
+      title: t.start,
+      cell: (event) =>
+        html`${when(event.startTime, event.timeZone)} ${timingOf(event, serverNow()) !== 'later' && html`<${TimingBadge} event=${event} />`}`,
+    },
     { title: t.sell, isMinor: true, cell: (event) => html`<${EventBadge} event=${event} />` },
     { title: t.free, kind: 'number', cell: (event) => number(event.freeSeatCount ?? 0) },
   ];
   return html`
-    <form class="counter-find" ref=${ref} onSubmit=${takeFirst}><${TextField} label=${t.findEvent} name="event" type="search" value=${text} onChange=${setText} /></form>
+    <form class="counter-find" ref=${ref} onSubmit=${takeFirst}>
+      <${TextField} label=${t.findEvent} name="event" type="search" value=${text} onChange=${setText} />
+    </form>
     <${Table} label=${t.event} columns=${columns} ...${events} rows=${rows} href=${counterPath} empty=${t.noEvents} />`;
 }

@@ -1,22 +1,27 @@
 /** Exchanges tickets of a booking: choose the event and the seats, see the sums, settle the difference, print. */
 
+import { exactMoney } from '../office/amounts.js';
 import { listEvents } from '../office/catalog.js';
-import { can } from '../shared/booking-status.js';
 import { bookingName, lastPart, newRequestId } from '../shared/ids.js';
 import { ownWords } from '../shared/own-words.js';
 import { html, useMemo, useState } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
-import { dateAndTime, difference, isFree, money } from '../shared/words.js';
+import { dateAndTime, difference, isFree } from '../shared/words.js';
 import { api } from '../staff/api.js';
+import { CheckList } from '../staff/check-list.js';
 import { Confirm } from '../staff/dialog.js';
-import { CheckField, SelectField, Switch, useValues } from '../staff/fields.js';
+import { SelectField, Switch, useValues } from '../staff/fields.js';
 import { Card, Facts, Loaded } from '../staff/layout.js';
 import { Problem } from '../staff/notice.js';
+import { Performance } from '../staff/performance.js';
 import { when } from '../staff/words.js';
-import { isSold } from './events-page.js';
+import { ChoiceFields, ChoiceTotal } from './choice-fields.js';
+import { ChoiceMap } from './choice-map.js';
+import { onOffer } from './events-page.js';
 import { CounterFrame } from './frame.js';
-import { CashGiven, isShort, nameOfSeat, PrintButton, ReasonField, SlipField, tenderOf } from './parts.js';
-import { ChoiceFields, ChoiceMap, useCounterSale, useSeatChoice } from './seat-choice.js';
+import { CashGiven, isShort, nameOfSeat, ReasonField, SlipField, tenderOf } from './parts.js';
+import { PrintButton } from './print.js';
+import { useCounterSale, useSeatChoice } from './seat-choice.js';
 import { COUNTER, counterPath, EXCHANGE, hasUnanswered, send } from './till.js';
 import { t } from './words.js';
 
@@ -36,8 +41,6 @@ import { t } from './words.js';
 const x = ownWords({
   en: {
     begin: 'Exchange…',
-    from: 'Earlier booking',
-    into: 'New booking',
     title: (number = '') => `Exchange tickets of ${number}`,
     nothing: 'This booking has no ticket that can be exchanged. Scanned and sent tickets cannot.',
     newEvent: 'New event',
@@ -68,8 +71,6 @@ const x = ownWords({
   },
   de: {
     begin: 'Umtauschen…',
-    from: 'Frühere Buchung',
-    into: 'Neue Buchung',
     title: (number = '') => `Karten von ${number} umtauschen`,
     nothing: 'Diese Buchung hat keine Karte zum Umtauschen. Gescannte und weitergegebene Karten sind ausgenommen.',
     newEvent: 'Neue Veranstaltung',
@@ -108,15 +109,6 @@ const x = ownWords({
 
 const problems = () => ({ ...t.problems, ...x.problems });
 
-/** The tickets that were ticked on the page before, by their booking. */
-const ticked = new Map();
-
-/** @param {{ booking: BookingJson, seats?: string[] }} props begins an exchange, and leads to the other side of earlier ones */
-export const ExchangeLinks = ({ booking, booking: { name, exchangedFrom, exchanges = [] }, seats }) => html`
-  ${can(booking, 'ACTION_EXCHANGE') && html`<a class="button quiet" href="${counterPath({ name })}/exchange" onClick=${() => ticked.set(name, seats)}>${x.begin}</a>`}
-  ${exchangedFrom && html`<a href=${counterPath({ name: exchangedFrom })}>${x.from}</a>`}
-  ${exchanges.map(({ newBooking, locked }) => !locked && html`<a href=${counterPath({ name: newBooking })}>${x.into}</a>`)}`;
-
 /** @param {{ id: string, booking: string }} props */
 export function ExchangePage({ id, booking }) {
   const loaded = useLoaded(async () => {
@@ -127,7 +119,7 @@ export function ExchangePage({ id, booking }) {
     return { old, events };
   }, [id, booking]);
   return html`
-    <${CounterFrame} tab="bookings">${(/** @type {ShiftJson} */ shift) => html`
+    <${CounterFrame} title=${t.bookings}>${(/** @type {ShiftJson} */ shift) => html`
       <${Loaded} state=${loaded}>${(/** @type {object} */ found) => html`<${Exchange} ...${found} parent="events/${id}" shift=${shift} />`}<//>`}
     <//>`;
 }
@@ -136,26 +128,19 @@ export function ExchangePage({ id, booking }) {
 function Exchange({ old, events, parent, shift }) {
   const seatOf = (/** @type {TicketJson} */ ticket) => `${parent}/seats/${lastPart(ticket.name)}`;
   const tickets = (old.tickets ?? []).filter((ticket) => !ticket.redeemTime && !ticket.transferred);
-  const [seats, setSeats] = useState(() =>
-    tickets.map(seatOf).filter((seat) => ticked.get(old.name)?.includes(seat) ?? true),
-  );
+  const [seats, setSeats] = useState(tickets.map(seatOf));
   const [newEvent, setNewEvent] = useState('');
   const [result, setResult] = useState(/** @type {Result | undefined} */ (undefined));
   if (result) return html`<${Exchanged} old=${old} ...${result} />`;
   const event = events.find(({ name }) => name === parent);
-  const options = events
-    .filter(isSold)
-    .map((each) => [each.name, `${each.displayName} · ${when(each.startTime, each.timeZone)}`]);
-  /** @type {(seat: string, isOn: boolean) => void} */
-  const tick = (seat, isOn) =>
-    setSeats(tickets.map(seatOf).filter((each) => (each === seat ? isOn : seats.includes(each))));
+  const options = onOffer(events).map((each) => [
+    each.name,
+    `${each.displayName} · ${when(each.startTime, each.timeZone)}`,
+  ]);
   const oldTickets = html`
     <${Card} title=${x.title(old.number)} text=${event && `${event.displayName} · ${dateAndTime(event.startTime ?? 0, event.timeZone)}`}
       actions=${html`<a href=${counterPath(old)}>${t.showBooking}</a>`}>
-      ${tickets.map(
-        (ticket) =>
-          html`<${CheckField} label=${nameOfSeat(ticket.seat ?? {})} value=${seats.includes(seatOf(ticket))} onChange=${(/** @type {boolean} */ isOn) => tick(seatOf(ticket), isOn)} />`,
-      )}
+      <${CheckList} label=${x.oldValue} options=${tickets.map((ticket) => [seatOf(ticket), nameOfSeat(ticket.seat ?? {})])} value=${seats} onChange=${setSeats} />
       ${tickets.length > 0 ? html`<${SelectField} label=${x.newEvent} name="newEvent" value=${newEvent} onChange=${setNewEvent} options=${[['', x.choose], ...options]} />` : html`<p>${x.nothing}</p>`}
     <//>`;
   // The first card stays in place when the event changes, so that its list keeps the keyboard.
@@ -190,33 +175,34 @@ function NewSeats({ sale, ...props }) {
   return html`
     <${Card} title=${sale.event.displayName} text=${dateAndTime(sale.event.startTime ?? 0, sale.event.timeZone)}>
       <${ChoiceFields} sale=${sale} choice=${choice} />
+      <${ChoiceTotal} choice=${choice} />
       <${Problem} error=${preview.error} retry=${preview.reload} texts=${problems()} />
       <div role="status">${sums && html`<${Facts} kind="sums" rows=${rowsOf(sums, false)} />`}</div>
       <button class="primary" name="exchange" disabled=${!sums} onClick=${() => setConfirming({ sums, choice: choice.request })}>${x.begin}</button>
     <//>
     ${sale.plan.numbered > 0 && html`<div class="stack new-seats"><${ChoiceMap} sale=${sale} choice=${choice} /></div>`}
-    ${confirming && html`<${ExchangeDialog} ...${props} ...${confirming} onClose=${() => setConfirming(undefined)} />`}`;
+    ${confirming && html`<${ExchangeDialog} ...${props} ...${confirming} event=${sale.event} onClose=${() => setConfirming(undefined)} />`}`;
 }
 
 /** @type {(sums: ExchangeSumsJson, waives: boolean) => FactRows} */
 function rowsOf({ oldValue, newTotal, payment, refund, payout }, waives) {
   const asPaid = difference(refund, payout);
   return [
-    [x.oldValue, money(oldValue)],
-    [x.newTotal, money(newTotal)],
-    !isFree(payment) && [waives ? x.waived : x.toPay, money(payment)],
-    !isFree(asPaid) && [x.refund, money(asPaid)],
-    !isFree(payout) && [t.payouts, money(payout)],
-    isFree(payment) && isFree(refund) && [x.even, money(payment)],
+    [x.oldValue, exactMoney(oldValue)],
+    [x.newTotal, exactMoney(newTotal)],
+    !isFree(payment) && [waives ? x.waived : x.toPay, exactMoney(payment)],
+    !isFree(asPaid) && [x.refund, exactMoney(asPaid)],
+    !isFree(payout) && [t.payouts, exactMoney(payout)],
+    isFree(payment) && isFree(refund) && [x.even, exactMoney(payment)],
   ];
 }
 
 /**
  * Holds the seats while it is open, since a card may be charged at the terminal meanwhile.
  *
- * @param {Props & { sums: ExchangeSumsJson, choice: SeatChoiceJson, onClose: () => void }} props
+ * @param {Props & { event: EventJson, sums: ExchangeSumsJson, choice: SeatChoiceJson, onClose: () => void }} props
  */
-function ExchangeDialog({ order, shift, sums, choice, onDone, onClose }) {
+function ExchangeDialog({ order, event, shift, sums, choice, onDone, onClose }) {
   const holding = useMemo(
     () => api(COUNTER, 'HoldSeats', { parent: order.newEvent, choice, requestId: newRequestId() }),
     [],
@@ -259,7 +245,7 @@ function ExchangeDialog({ order, shift, sums, choice, onDone, onClose }) {
   };
   return html`
     <${Confirm} title=${x.confirm} label=${x.confirm} text=${held.value && x.held} sums=${rowsOf(sums, waives)} action=${exchange} onClose=${close}
-      texts=${problems()} disabled=${!held.value || (way === 'cash' && isShort(values.given, sums.payment))}>
+      head=${html`<${Performance} event=${event} isSale />`} texts=${problems()} disabled=${!held.value || (way === 'cash' && isShort(values.given, sums.payment))}>
       <${Problem} error=${held.error} texts=${problems()} />
       ${fields[way]}
       ${way && html`<${Switch} label=${t.method} options=${[['cash', t.cash], ['terminal', t.terminal], ['waive', x.waive]]} ...${field('way')} />`}
@@ -270,9 +256,9 @@ function ExchangeDialog({ order, shift, sums, choice, onDone, onClose }) {
 const Exchanged = ({ old, sold, sums, waives, change }) => html`
   <div class="counter-booking exchanged" role="status">
     <${Card} title=${x.done(sold.number)} text=${x.doneText}>
-      <${Facts} kind="sums" rows=${[...rowsOf(sums, waives).map((row) => (row && row[0] === x.toPay ? [t.paid, row[1]] : row)), change && [t.change, money(change)]]} />
+      <${Facts} kind="sums" rows=${[...rowsOf(sums, waives).map((row) => (row && row[0] === x.toPay ? [t.paid, row[1]] : row)), change && [t.change, exactMoney(change)]]} />
       <div class="cluster">
-        ${!isFree(sums.payout) && html`<a class="button primary" href=${counterPath(old)}>${t.payOut}: ${money(sums.payout)}</a>`}
+        ${!isFree(sums.payout) && html`<a class="button primary" href=${counterPath(old)}>${t.payOut}: ${exactMoney(sums.payout)}</a>`}
         <${PrintButton} booking=${sold} />
         <a href=${counterPath(sold)}>${t.showBooking}</a>
       </div>

@@ -1,13 +1,15 @@
 /** The four ways to end a choice of seats: cash, terminal, free, and a reservation. */
+import { exactMoney } from '../office/amounts.js';
 import { newRequestId } from '../shared/ids.js';
 import { html, useMemo } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
-import { difference, language, money } from '../shared/words.js';
+import { difference, language } from '../shared/words.js';
 import { api } from '../staff/api.js';
 import { Confirm, Dialog } from '../staff/dialog.js';
 import { CheckField, TextField, TimeField, useValues } from '../staff/fields.js';
 import { Loaded } from '../staff/layout.js';
 import { Problem } from '../staff/notice.js';
+import { Performance } from '../staff/performance.js';
 import { houseZone } from '../staff/words.js';
 import { CashGiven, isShort, ReasonField, SlipField, tenderOf } from './parts.js';
 import { COUNTER, hasUnanswered, isSending, send, terminalHold } from './till.js';
@@ -36,7 +38,8 @@ function SaleDialog({ sale, quote, onClose, onDone, total, needsName, method, re
   const name = html`<${TextField} label=${t.name} required=${needsName} maxlength="100" ...${field('displayName')} />`;
   return html`
     <${Confirm} title=${dialog.title} text=${dialog.text} label=${dialog.label ?? t.confirm} action=${action} onClose=${onClose} disabled=${dialog.disabled}
-      sums=${[[t.tickets, quote.seats?.length], total && [t.total, money(total)]]} texts=${{ ...t.problems, RESOURCE_NOT_FOUND: t.noAccount }}>
+      head=${html`<${Performance} event=${sale.event} isSale />`}
+      sums=${[[t.tickets, quote.seats?.length], total && [t.total, exactMoney(total)]]} texts=${{ ...t.problems, RESOURCE_NOT_FOUND: t.noAccount }}>
       ${needsName && name}
       ${children}
       <details>
@@ -108,7 +111,7 @@ export function FreeDialog(props) {
   const { values, field } = useValues({ freeReason: '' });
   return html`
     <${SaleDialog} ...${props} title=${t.freeTitle} label=${t.freeTitle} request=${{ choice: props.choice, ...values }}>
-      <${ReasonField} ...${field('freeReason')} />
+      <${ReasonField} hint=${t.freeHint} ...${field('freeReason')} />
     <//>`;
 }
 

@@ -1,34 +1,28 @@
 /** Choosing seats at the counter: the best ones, on the map, or standing places; and the server's prices for them. */
-import { allPages } from '../office/catalog.js';
-import { HallView, Legend } from '../shared/hall-view.js';
-import { html, useEffect, useMemo, useState } from '../shared/preact.js';
+import { useEffect, useMemo, useState } from '../shared/preact.js';
 import { Sale } from '../shared/sale.js';
 import { useLoaded } from '../shared/store.js';
-import { difference, money, nanos, w } from '../shared/words.js';
-import { StandingAreas } from '../shop/standing.js';
+import { difference, nanos } from '../shared/words.js';
 import { api } from '../staff/api.js';
-import { CheckField, NumberField, SelectField } from '../staff/fields.js';
-import { Problem } from '../staff/notice.js';
-import { nameOfSeat } from './parts.js';
+import { assignKinds } from './kind-counts.js';
 import { COUNTER } from './till.js';
-import { t } from './words.js';
 
 /** @import { SeatChoiceJson } from '@api/counter/v1/counter_service_pb.js' */
 
 /**
- * Either the best `count` seats, or `seats` and `standing` places by the id of their area. `kinds` are by position.
+ * `counts` are by the id of the kind, and `standing` places by that of their area. Without places, the counts ask for the
+ * best seats.
  *
- * @typedef {{ count?: number, seats: number[], standing: Record<string, number>, kinds: string[] }} Wish
+ * @typedef {{ counts: Record<string, number | undefined>, seats: number[], standing: Record<string, number> }} Wish
  * @typedef {ReturnType<typeof useSeatChoice>} Choice
- * @typedef {{ areaId: string, seats: number[] }} Area
+ * @typedef {{ areaId: string, displayName: string, seats: number[] }} Area
  */
 
-const MAX_PLACES = 100;
-const SEATS_PER_PAGE = 5000;
-const FULL = 'full';
+export const MAX_PLACES = 100;
 /** @type {Wish} */
-const NOTHING = { seats: [], standing: {}, kinds: [] };
-const NO_OWN_SEATS = new Map();
+const NOTHING = { counts: {}, seats: [], standing: {} };
+
+const whole = (count = 0) => Math.max(0, Math.floor(count));
 
 /**
  * The live seats of an event, with prices that have no fee.
@@ -52,143 +46,72 @@ export function useSeatChoice(sale) {
   const [wish, setWish] = useState(NOTHING);
   const [category, setCategory] = useState('');
   const standing = Object.entries(wish.standing).flatMap(([areaId, count]) => (count ? [{ areaId, count }] : []));
-  const places = wish.count ?? standing.reduce((all, { count }) => all + count, wish.seats.length);
-  const kindIds = Array.from({ length: places }, (_, i) => wish.kinds[i] ?? FULL);
+  const { plan } = sale;
+  const named = standing.reduce((all, { count }) => all + count, wish.seats.length);
+  const isBest = named === 0 && plan.numbered > 0;
+  const places = isBest
+    ? Object.values(wish.counts)
+        .map(whole)
+        .reduce((all, count) => all + count, 0)
+    : named;
+  const isValid = places > 0 && places <= MAX_PLACES;
+  /** @param {{ areaId: string, count: number }} wanted */
+  const placesIn = ({ areaId, count }) =>
+    Array(count).fill(plan.areas.find((/** @type {Area} */ area) => area.areaId === areaId)?.seats[0]);
+  const categories = () =>
+    isBest
+      ? Array(places).fill(undefined)
+      : [...wish.seats, ...standing.flatMap(placesIn)].map((seat) => plan.seats[seat].category);
+  const kindIds = isValid ? assignKinds(categories(), sale.event.ticketKinds ?? [], wish.counts) : [];
   /** @type {SeatChoiceJson} */
-  const asked = wish.count
-    ? { bestAvailable: { count: wish.count, category, allowSplit: true }, kindIds }
+  const asked = isBest
+    ? { bestAvailable: { count: places, category, allowSplit: true }, kindIds }
     : { seats: wish.seats.map((seat) => sale.seatName(seat)), standing, kindIds };
   const key = JSON.stringify(asked);
   const loaded = useLoaded(
     async () => ({
       key,
-      quote: places ? await api(COUNTER, 'QuoteSeats', { parent: sale.name, choice: asked }) : undefined,
+      quote: isValid ? await api(COUNTER, 'QuoteSeats', { parent: sale.name, choice: asked }) : undefined,
     }),
     [key],
   );
   const quote = loaded.value?.key === key ? loaded.value.quote : undefined;
   const seats = useMemo(
-    () => (wish.count ? (quote?.seats ?? []).flatMap((name) => sale.indexesOf([name])) : wish.seats),
+    () => (isBest ? (quote?.seats ?? []).flatMap((name) => sale.indexesOf([name])) : wish.seats),
     [wish, quote],
   );
-  /** @type {(seats: number[], standing: Wish['standing'], kinds: string[]) => void} */
-  const choose = (seats, standing, kinds) => setWish({ seats, standing, kinds });
+  /** @type {(seats: number[], standing?: Wish['standing']) => void} */
+  const choose = (seats, standing = wish.standing) =>
+    setWish(seats.length > 0 || Object.values(standing).some(Boolean) ? { ...wish, seats, standing } : NOTHING);
   return {
-    ...{ wish, category, places, quote, seats, error: loaded.error, reload: loaded.reload },
+    ...{
+      wish,
+      category,
+      setCategory,
+      isBest,
+      places,
+      kindIds,
+      quote,
+      seats,
+      error: loaded.error,
+      reload: loaded.reload,
+    },
+    canSell: isValid && !loaded.error,
     /** What was quoted: the best seats are named, so that no others are sold. */
-    request: wish.count ? { seats: quote?.seats, kindIds } : asked,
+    request: isBest ? { seats: quote?.seats, kindIds } : asked,
     clear: () => setWish(NOTHING),
-    /** @param {number} [count] */
-    setCount: (count) =>
-      setWish({
-        ...NOTHING,
-        count: count && count > 0 ? Math.min(Math.floor(count), MAX_PLACES) : undefined,
-        kinds: wish.count ? wish.kinds : [],
-      }),
-    /** @param {string} name */
-    setCategory: (name) => {
-      setCategory(name);
-      if (wish.count) setWish({ ...wish, kinds: [] });
-    },
-    /** @type {(position: number, kind: string) => void} */
-    setKind: (position, kind) => setWish({ ...wish, kinds: kindIds.with(position, kind) }),
-    /** @param {number} seat */
-    toggle: (seat) => {
-      const at = seats.indexOf(seat);
-      if (at >= 0) choose(seats.toSpliced(at, 1), wish.standing, kindIds.toSpliced(at, 1));
-      else if (sale.isFree(seat) && places < MAX_PLACES)
-        choose([...seats, seat], wish.standing, kindIds.toSpliced(seats.length, 0, FULL));
-    },
-    /** @type {(area: Area, count: number) => void} */
-    setStanding: ({ areaId }, count) => {
-      const next = { ...wish.standing, [areaId]: count };
-      const areaIds = standing.flatMap((area) => Array(area.count).fill(area.areaId));
-      const kept = Object.entries(next).flatMap(([id, length]) => {
-        const own = kindIds.slice(seats.length).filter((_, i) => areaIds[i] === id);
-        return Array.from({ length }, (_, i) => own[i] ?? FULL);
-      });
-      choose(seats, next, [...kindIds.slice(0, seats.length), ...kept]);
-    },
+    /** @type {(kindId: string, count?: number) => void} */
+    setCount: (kindId, count) => setWish({ ...wish, counts: { ...wish.counts, [kindId]: count && whole(count) } }),
+    /** @param {number} seat a free or a chosen one */
+    toggle: (seat) => choose(seats.includes(seat) ? seats.filter((each) => each !== seat) : [...seats, seat]),
+    /** Adds seats, in place of the best ones; takes them away if all are chosen already. @param {number[]} swept */
+    sweep: (swept) =>
+      choose(
+        swept.every((seat) => seats.includes(seat))
+          ? seats.filter((seat) => !swept.includes(seat))
+          : [...new Set([...wish.seats, ...swept])],
+      ),
+    /** @type {(area: Area, count?: number) => void} */
+    setStanding: ({ areaId }, count) => choose(seats, { ...wish.standing, [areaId]: whole(count) }),
   };
-}
-
-/** @param {Sale} sale */
-async function blockedSeats(sale) {
-  const pages = await allPages((pageToken) =>
-    api('booking.BookingService', 'ListSeats', { parent: sale.name, pageToken, pageSize: SEATS_PER_PAGE }),
-  );
-  return sale.indexesOf(
-    pages.flatMap(({ seats = [] }) =>
-      seats.flatMap(({ name = '', block, standingArea }) => (block && !standingArea ? name : [])),
-    ),
-  );
-}
-
-/** @param {{ sale: Sale, choice: Choice }} props */
-export function ChoiceMap({ sale, choice }) {
-  const [showsBlocked, setShowsBlocked] = useState(false);
-  const blocked = useLoaded(async () => (showsBlocked ? blockedSeats(sale) : []), [showsBlocked]);
-  useEffect(() => sale.open(blocked.value ?? []), [blocked.value]);
-  const { seats, wish } = choice;
-  const focus = useMemo(() => (wish.count ? seats : []), [seats]);
-  return html`
-    <section class="hall" aria-label=${w.hall}>
-      <${Legend} sale=${sale} />
-      <div class="blocked-seats"><${CheckField} label=${t.blocked} name="blocked" value=${showsBlocked} onChange=${setShowsBlocked} /></div>
-      <${HallView} sale=${sale} chosen=${seats} standing=${wish.standing} own=${NO_OWN_SEATS} focus=${focus} onToggle=${choice.toggle}
-        onAddPlace=${(/** @type {Area} */ area) => choice.setStanding(area, (wish.standing[area.areaId] ?? 0) + 1)} />
-    </section>
-    <${Problem} error=${blocked.error} retry=${blocked.reload} />`;
-}
-
-/** @param {{ sale: Sale, choice: Choice }} props */
-export function ChoiceFields({ sale, choice }) {
-  const { plan } = sale;
-  const categories = [
-    ...new Set(plan.seats.slice(0, plan.numbered).map((/** @type {{ category: string }} */ seat) => seat.category)),
-  ];
-  return html`
-    ${
-      plan.numbered > 0 &&
-      html`
-      <div class="best-seats">
-        <${NumberField} label=${t.count} name="count" max=${MAX_PLACES} value=${choice.wish.count} onChange=${choice.setCount} />
-        <${SelectField} label=${t.category} name="category" value=${choice.category} onChange=${choice.setCategory}
-          options=${[['', t.anyCategory], ...categories.map((name) => [name, name])]} />
-      </div>`
-    }
-    <${StandingAreas} sale=${sale} standing=${choice.wish.standing} placesLeft=${(/** @type {Area} */ area) => sale.freeCount(area.seats)} onCount=${choice.setStanding} />
-    <${Problem} error=${choice.error} texts=${t.problems} />
-    <${QuotedTickets} sale=${sale} choice=${choice} />`;
-}
-
-/**
- * Keeps the last lines while new ones are asked for, so that a chosen kind keeps the keyboard.
- *
- * @param {{ sale: Sale, choice: Choice }} props
- */
-function QuotedTickets({ sale, choice }) {
-  const [last, setLast] = useState(choice.quote);
-  if (choice.quote !== last && (choice.quote || !choice.places || choice.error)) setLast(choice.quote);
-  if (!last) return null;
-  const lines = sale.seatsOf(last.seats ?? []).map((seat, i) => {
-    const { price, needsProof } = last.ticketPrices?.[i] ?? {};
-    const name = nameOfSeat(seat);
-    const kinds = (sale.event.ticketKinds ?? []).filter(({ prices = [] }) =>
-      prices.some(({ category }) => category === seat.category),
-    );
-    return html`
-      <li key=${i}>
-        <span>${name}${needsProof && html` <small>${t.proof}</small>`}</span>
-        ${
-          kinds.length > 0 &&
-          html`<${SelectField} label=${w.kindOf(name)} isLabelHidden value=${choice.wish.kinds[i] ?? FULL} onChange=${(/** @type {string} */ kind) => choice.setKind(i, kind)}
-            options=${[[FULL, w.fullPrice], ...kinds.map(({ kindId, displayName }) => [kindId, displayName])]} />`
-        }
-        <span>${money(price)}</span>
-      </li>`;
-  });
-  return html`
-    <ul class="quoted" aria-busy=${!choice.quote}>${lines}<li class="total"><span>${t.total}</span><span>${money(last.total)}</span></li></ul>
-    ${choice.wish.count && !last.adjacent && html`<p class="hint">${t.apart}</p>`}`;
 }

@@ -1,12 +1,16 @@
 /** Sells the seats of one event. Three actions are enough: the number of tickets, Enter, Enter. */
+import { exactMoney } from '../office/amounts.js';
 import { html, useEffect, useLayoutEffect, useState } from '../shared/preact.js';
-import { dateAndTime, money } from '../shared/words.js';
+import { useFirstControl } from '../staff/first-control.js';
 import { Card, Facts, Loaded } from '../staff/layout.js';
+import { Performance } from '../staff/performance.js';
 import { when } from '../staff/words.js';
+import { ChoiceFields, ChoiceTotal } from './choice-fields.js';
+import { ChoiceMap } from './choice-map.js';
 import { CounterFrame } from './frame.js';
-import { PrintButton, useFirstControl } from './parts.js';
+import { PrintButton } from './print.js';
 import { CashDialog, FreeDialog, ReserveDialog, TerminalDialog } from './sale-dialogs.js';
-import { ChoiceFields, ChoiceMap, useCounterSale, useSeatChoice } from './seat-choice.js';
+import { useCounterSale, useSeatChoice } from './seat-choice.js';
 import { counterPath, terminalHold } from './till.js';
 import { t } from './words.js';
 
@@ -25,7 +29,7 @@ const [CASH, TERMINAL] = WAYS;
 
 /** @param {{ id: string }} props */
 export const SellPage = ({ id }) => html`
-  <${CounterFrame} tab="sell">${(/** @type {ShiftJson} */ shift) => html`<${LiveEvent} id=${id} shift=${shift} />`}<//>`;
+  <${CounterFrame} title=${t.sell}>${(/** @type {ShiftJson} */ shift) => html`<${LiveEvent} id=${id} shift=${shift} />`}<//>`;
 
 /** @param {{ id: string, shift: ShiftJson }} props */
 function LiveEvent({ id, shift }) {
@@ -51,30 +55,17 @@ function Selling({ sale, shift }) {
     if (choice.error) setWay(undefined);
   }, [choice.error]);
   /** @param {(typeof WAYS)[number]} next */
-  const begin = (next) => choice.places > 0 && !choice.error && setWay(next);
+  const begin = (next) => choice.canSell && setWay(next);
 
-  /** @param {KeyboardEvent & { target: HTMLElement, currentTarget: HTMLElement }} press */
+  /** @param {KeyboardEvent & { target: HTMLElement }} press */
   const onKeyDown = (press) => {
-    const { target, currentTarget: page } = press;
-    // A key that stays down must not confirm the dialog that it has opened.
-    if (press.repeat && press.key === 'Enter') press.preventDefault();
-    if (press.repeat || press.ctrlKey || press.metaKey || press.altKey || target.closest('dialog')) return;
-    const element = (/** @type {string} */ selector) =>
-      /** @type {HTMLElement | null} */ (page.querySelector(selector));
-    /** @type {Record<string, (() => unknown) | false>} */
-    const actions = {
-      ...Object.fromEntries(WAYS.map((each) => [each.key, () => begin(each)])),
-      M: () => element('canvas')?.focus(),
-      N: panel.focus,
-      P: () => element('[name=print]')?.click(),
-      ESCAPE: choice.clear,
-      ENTER: target.matches('[name=count]') && (() => begin(CASH)),
-    };
-    // In a list, letters choose its entries.
-    const action = !target.matches('select') && actions[press.key.toUpperCase()];
-    if (!action) return;
-    press.preventDefault();
-    action();
+    if (press.key === 'Escape' && !press.target.closest('dialog, select')) {
+      setWay(undefined);
+      choice.clear();
+    } else if (press.key === 'Enter' && press.target.matches('.quoted input')) {
+      press.preventDefault();
+      begin(CASH);
+    }
   };
   /** @type {(booking: BookingJson, change?: Money) => void} */
   const onDone = (booking, change) => {
@@ -86,25 +77,30 @@ function Selling({ sale, shift }) {
     setWay(undefined);
     choice.reload();
   };
+  const isAsking = way && (choice.quote || (way === TERMINAL && !choice.places));
   return html`
-    <div class="selling" onKeyDown=${onKeyDown}>
-      <div class="stack" ref=${panel.ref}>
-        <${Card} title=${event.displayName} text=${dateAndTime(event.startTime ?? 0, event.timeZone)} actions=${html`<a href="/counter">${t.otherEvent}</a>`}>
+    <div class="selling" aria-busy=${Boolean(way && !isAsking)} onKeyDown=${onKeyDown}>
+      <div class="till-panel" ref=${panel.ref}>
+        <div class="stack">
+          <div><${Performance} event=${event} /><a href="/counter">${t.otherEvent}</a></div>
           <${ChoiceFields} sale=${sale} choice=${choice} />
+          ${choice.places > 0 ? html`<button class="link" onClick=${choice.clear}>${t.clear}</button>` : !last && html`<p class="hint">${t.keys}</p>`}
+        </div>
+        <div class="sale-end">
+          <div role="status">${last && !choice.places && html`<${LastSale} ...${last} zone=${event.timeZone} />`}</div>
+          ${(!last || choice.places > 0) && html`<${ChoiceTotal} choice=${choice} />`}
           <div class="ways">
             ${WAYS.map(
               (each) => html`
-              <button class=${each === CASH ? 'primary' : 'quiet'} disabled=${!choice.places || Boolean(choice.error)} aria-keyshortcuts=${each.key} onClick=${() => begin(each)}>
+              <button class=${each === CASH ? 'primary' : 'quiet'} disabled=${!choice.canSell} aria-keyshortcuts=${each.key} onClick=${() => begin(each)}>
                 ${t[each.label]}<kbd aria-hidden="true">${each.key}</kbd>
               </button>`,
             )}
           </div>
-          ${choice.places > 0 ? html`<button class="link" onClick=${choice.clear}>${t.clear}</button>` : html`<p class="hint">${t.keys}</p>`}
-        <//>
-        <div role="status">${last && html`<${LastSale} ...${last} zone=${event.timeZone} />`}</div>
+        </div>
       </div>
       ${plan.numbered > 0 && html`<div class="stack"><${ChoiceMap} sale=${sale} choice=${choice} /></div>`}
-      ${way && (choice.quote || (way === TERMINAL && !choice.places)) && html`<${way.Dialog} ...${{ sale, shift, onDone, onClose }} quote=${choice.quote} choice=${choice.request} />`}
+      ${isAsking && html`<${way.Dialog} ...${{ sale, shift, onDone, onClose }} quote=${choice.quote} choice=${choice.request} />`}
     </div>`;
 }
 
@@ -114,14 +110,14 @@ function LastSale({ booking, change, zone }) {
   const rows = [
     [t.tickets, booking.seats?.length],
     payBy && [t.payBy, when(payBy, zone)],
-    [t.total, money(booking.total)],
-    change && [t.change, money(change)],
+    [t.total, exactMoney(booking.total)],
+    change && [t.change, exactMoney(change)],
   ];
   return html`
     <${Card} title=${(payBy ? t.reserved : t.sold)(booking.number)}>
       <${Facts} kind="sums" rows=${rows} />
       <div class="cluster">
-        ${!payBy && html`<${PrintButton} booking=${booking} shortcut="P" />`}
+        ${!payBy && html`<${PrintButton} booking=${booking} />`}
         <a href=${counterPath(booking)}>${t.showBooking}</a>
       </div>
     <//>`;

@@ -1,6 +1,6 @@
 /** The shift of this till with its count, and the shifts before it. */
+import { exactMoney } from '../office/amounts.js';
 import { html } from '../shared/preact.js';
-import { money } from '../shared/words.js';
 import { api } from '../staff/api.js';
 import { Card } from '../staff/layout.js';
 import { Table, usePaged } from '../staff/table.js';
@@ -14,7 +14,7 @@ import { t } from './words.js';
 /** @import { Column } from '../staff/table.js' */
 
 export const ShiftPage = () => html`
-  <${CounterFrame} tab="shift">${(/** @type {ShiftJson} */ shift, /** @type {() => void} */ reload) => html`
+  <${CounterFrame} title=${t.shift}>${(/** @type {ShiftJson} */ shift, /** @type {() => void} */ reload) => html`
     <${CloseShift} shift=${shift} onClosed=${reload} />
     ${numberOf(shift) > 1 && html`<${EarlierShifts} />`}`}
   <//>`;
@@ -32,9 +32,9 @@ function EarlierShifts() {
   const columns = [
     { title: t.shift, cell: numberOf },
     { title: t.closed, cell: ({ closeTime }) => when(closeTime) },
-    { title: t.expected, kind: 'number', isMinor: true, cell: ({ expectedCash }) => money(expectedCash) },
-    { title: t.counted, kind: 'number', isMinor: true, cell: ({ countedCash }) => money(countedCash) },
-    { title: t.difference, kind: 'number', cell: ({ difference }) => money(difference) },
+    { title: t.expected, kind: 'number', isMinor: true, cell: ({ expectedCash }) => exactMoney(expectedCash) },
+    { title: t.counted, kind: 'number', isMinor: true, cell: ({ countedCash }) => exactMoney(countedCash) },
+    { title: t.difference, kind: 'number', cell: ({ difference }) => exactMoney(difference) },
   ];
   return html`<${Card} title=${t.earlier}><${Table} label=${t.earlier} columns=${columns} ...${earlier} /><//>`;
 }

@@ -1,15 +1,16 @@
 /** Opens and closes a shift. */
 
+import { exactMoney } from '../office/amounts.js';
 import { idOf, listEvents } from '../office/catalog.js';
 import { html, useState } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
-import { difference, isFree, money } from '../shared/words.js';
+import { difference, isFree } from '../shared/words.js';
 import { api, useRequestId } from '../staff/api.js';
 import { Confirm } from '../staff/dialog.js';
 import { AmountField, Form, SelectField, TextField, useValues } from '../staff/fields.js';
 import { Card, Facts, Loaded } from '../staff/layout.js';
 import { when } from '../staff/words.js';
-import { COUNTER, chooseTill, numberOf, ownTill, tillOf } from './till.js';
+import { COUNTER, chooseTill, nameOfTill, nameTill, numberOf, ownTill, tillOf } from './till.js';
 import { t } from './words.js';
 
 /** @import { ShiftJson } from '@api/counter/v1/counter_service_pb.js' */
@@ -18,14 +19,14 @@ import { t } from './words.js';
 
 /** @type {(shift: ShiftJson) => FactRows} */
 const sumsOf = (shift) => [
-  [t.terminalIn, money(shift.terminalIn)],
-  !isFree(shift.terminalOut) && [t.terminalOut, money(shift.terminalOut)],
-  [t.opening, money(shift.openingFloat)],
-  [t.cashIn, money(shift.cashIn)],
-  [t.cashOut, money(shift.cashOut)],
-  [t.expected, money(shift.expectedCash)],
-  shift.countedCash && [t.counted, money(shift.countedCash)],
-  shift.difference && [t.difference, money(shift.difference)],
+  [t.terminalIn, exactMoney(shift.terminalIn)],
+  !isFree(shift.terminalOut) && [t.terminalOut, exactMoney(shift.terminalOut)],
+  [t.opening, exactMoney(shift.openingFloat)],
+  [t.cashIn, exactMoney(shift.cashIn)],
+  [t.cashOut, exactMoney(shift.cashOut)],
+  [t.expected, exactMoney(shift.expectedCash)],
+  shift.countedCash && [t.counted, exactMoney(shift.countedCash)],
+  shift.difference && [t.difference, exactMoney(shift.difference)],
 ];
 
 async function currenciesOfEvents() {
@@ -48,7 +49,7 @@ export function OpenShift({ shifts, last, onOpen }) {
         <${Loaded} state=${currencies}>${(/** @type {string[]} */ codes) => html`<${FloatForm} shifts=${shifts} currencies=${codes} onOpen=${join} />`}<//>
       <//>
       <div class="stack">
-        ${last && html`<${Card} title=${t.lastShift(tillOf(last), numberOf(last))}><${Facts} kind="sums" rows=${sumsOf(last)} /><//>`}
+        ${last && html`<${Card} title=${t.lastShift(nameOfTill(tillOf(last)), numberOf(last))}><${Facts} kind="sums" rows=${sumsOf(last)} /><//>`}
         ${
           running.length > 0 &&
           html`
@@ -56,7 +57,7 @@ export function OpenShift({ shifts, last, onOpen }) {
             ${running.map(
               (shift) => html`
               <div class="card-header">
-                <span>${t.atTill(tillOf(shift), numberOf(shift))} <small>${t.since(when(shift.openTime))}</small></span>
+                <span>${t.atTill(nameOfTill(tillOf(shift)), numberOf(shift))} <small>${t.since(when(shift.openTime))}</small></span>
                 <button class="quiet" onClick=${() => join(shift)}>${t.join}</button>
               </div>`,
             )}
@@ -69,14 +70,16 @@ export function OpenShift({ shifts, last, onOpen }) {
 /** @param {{ shifts: ShiftJson[], currencies: string[], onOpen: (shift: ShiftJson) => void }} props */
 function FloatForm({ shifts, currencies, onOpen }) {
   const { values, field } = useValues({
-    till: ownTill(),
+    till: nameOfTill(ownTill()),
     currency: currencies[0],
     cash: /** @type {Money | undefined} */ (undefined),
   });
   const once = useRequestId();
   const open = async () => {
+    const till = idOf(values.till, 'till');
+    nameTill(till, values.till.trim());
     const request = {
-      parent: `tills/${idOf(values.till, 'till')}`,
+      parent: `tills/${till}`,
       openingFloat: { ...values.cash, currencyCode: values.currency },
     };
     onOpen(await once(request, (whole) => api(COUNTER, 'OpenShift', whole)));
@@ -84,7 +87,7 @@ function FloatForm({ shifts, currencies, onOpen }) {
   return html`
     <${Form} action=${open} label=${t.open} texts=${t.problems}>
       <${TextField} label=${t.till} hint=${t.tillHint} required maxlength="40" list="tills" ...${field('till')} />
-      <datalist id="tills">${shifts.map((shift) => html`<option value=${tillOf(shift)} />`)}</datalist>
+      <datalist id="tills">${shifts.map((shift) => html`<option value=${nameOfTill(tillOf(shift))} />`)}</datalist>
       ${currencies.length > 1 && html`<${SelectField} label=${t.currency} options=${currencies.map((code) => [code, code])} ...${field('currency')} />`}
       <${AmountField} label=${t.float} currency=${values.currency} required ...${field('cash')} />
     <//>`;
@@ -99,9 +102,9 @@ export function CloseShift({ shift, onClosed }) {
   const sums = async () => {
     const { expectedCash } = await api(COUNTER, 'GetShift', { name });
     return [
-      [t.expected, money(expectedCash)],
-      [t.counted, money(counted)],
-      [t.difference, money(difference(counted, expectedCash))],
+      [t.expected, exactMoney(expectedCash)],
+      [t.counted, exactMoney(counted)],
+      [t.difference, exactMoney(difference(counted, expectedCash))],
     ];
   };
   const close = () => api(COUNTER, 'CloseShift', { name, countedCash: counted }).then(onClosed);
@@ -112,7 +115,7 @@ export function CloseShift({ shift, onClosed }) {
           <${AmountField} label=${t.counted} name="counted" currency=${shift.openingFloat?.currencyCode} required value=${counted} onChange=${setCounted} />
         <//>
       <//>
-      <${Card} title=${t.atTill(tillOf(shift), numberOf(shift))} text=${t.since(when(shift.openTime))}>
+      <${Card} title=${t.atTill(nameOfTill(tillOf(shift)), numberOf(shift))} text=${t.since(when(shift.openTime))}>
         <${Facts} kind="sums" rows=${sumsOf(shift)} />
       <//>
     </div>

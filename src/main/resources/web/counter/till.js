@@ -1,6 +1,6 @@
 /** The till of this browser, and the calls that move money. */
 import { lastPart, newRequestId } from '../shared/ids.js';
-import { Store } from '../shared/store.js';
+import { Store, useLoaded } from '../shared/store.js';
 import { api, staff } from '../staff/api.js';
 
 /** @import { BookingJson, HoldJson } from '@api/booking/v1/booking_service_pb.js' */
@@ -26,6 +26,27 @@ export const ownTill = () => localStorage.getItem(TILL_KEY) ?? '';
 
 /** @param {string} till */
 export const chooseTill = (till) => localStorage.setItem(TILL_KEY, till);
+
+/** @type {(till: string, name: string) => void} the node knows only a till's id */
+export const nameTill = (till, name) => localStorage.setItem(`${TILL_KEY}-${till}`, name);
+
+/** As it was typed at this device, or else the words of its id. @param {string} till */
+export const nameOfTill = (till) =>
+  localStorage.getItem(`${TILL_KEY}-${till}`) ??
+  till.replaceAll('-', ' ').replace(/\b\w/g, (letter) => letter.toUpperCase());
+
+/** This browser's shift, as it was last read. */
+export const ownShift = new Store(/** @type {ShiftJson | undefined} */ (undefined));
+
+/** The newest shift of each till, and that of this browser's. */
+export function useShifts() {
+  const loaded = useLoaded(async () => {
+    const { shifts = [] } = await api(COUNTER, 'ListShifts', { parent: 'tills/-' });
+    ownShift.set(shifts.find((shift) => tillOf(shift) === ownTill()));
+    return shifts;
+  }, []);
+  return { loaded, own: loaded.value && ownShift.value };
+}
 
 /**
  * A value that outlives a reload of this tab, for the user who is logged in.

@@ -10,6 +10,7 @@ import { Store } from '../shared/store.js';
  * @property {string} [gate] its name
  * @property {EventJson} [event]
  * @property {string} [wanted] the name of the event in the link, until it is loaded
+ * @property {string} [meant] the event and the day for which staff have confirmed a date that is not today's
  * @property {boolean} [usesCamera]
  * @property {boolean} [isSilent]
  */
@@ -25,6 +26,10 @@ export function setUp(changes) {
   device.set({ ...device.value, ...changes });
   localStorage.setItem(KEY, JSON.stringify(device.value));
 }
+
+/** @param {EventJson} event */
+export const chooseEvent = ({ name, displayName, startTime, duration, timeZone }) =>
+  setUp({ wanted: undefined, event: { name, displayName, startTime, duration, timeZone } });
 
 /**
  * The key is in the fragment, which a browser sends to no server.

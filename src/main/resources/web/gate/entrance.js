@@ -11,7 +11,7 @@ import { TicketList } from './ticket-list.js';
 /** @import { OwnScan } from './storage.js' */
 
 /** @typedef {{ code: string } | { ticket: string }} Scanned */
-/** @typedef {{ reason?: string, ticket?: GateTicketJson, isAlone?: boolean }} Verdict it admits unless it has a reason */
+/** @typedef {{ reason?: string, ticket?: GateTicketJson, isAlone?: boolean, group?: { admitted: number, size: number } }} Verdict it admits unless it has a reason */
 
 const PATIENCE_MS = 1_500;
 const SCANS_PER_UPLOAD = 100;
@@ -104,8 +104,25 @@ export class Entrance {
     return this.#scans(() => this.#decide(scanned)).finally(() => this.status.set({ ...this.status.value }));
   }
 
-  /** @type {(scanned: Scanned) => Promise<Verdict>} */
-  async #decide(scanned) {
+  /**
+   * Lets a group in, and returns the verdict that needs the most attention. It waits for a silent cluster only once.
+   *
+   * @type {(tickets: string[]) => Promise<Verdict>}
+   */
+  async scanAll(tickets) {
+    /** @type {Verdict[]} */
+    const all = [];
+    for (const ticket of tickets) {
+      all.push(await this.#scans(() => this.#decide({ ticket }, all.at(-1)?.isAlone)));
+      this.status.set({ ...this.status.value });
+    }
+    const worst = all.find(({ reason }) => reason) ?? all.find(({ ticket }) => ticket?.needsProof) ?? all[0];
+    const group = { admitted: all.filter(({ reason }) => !reason).length, size: all.length };
+    return all.length > 1 ? { ...worst, group, isAlone: all.some(({ isAlone }) => isAlone) } : worst;
+  }
+
+  /** @type {(scanned: Scanned, isOffline?: boolean) => Promise<Verdict>} */
+  async #decide(scanned, isOffline) {
     // First, since the list may soon have this very scan as the ticket's redemption.
     const alone = await this.#decideAlone(scanned);
     // The cluster does not know of it, and would admit the ticket again.
@@ -115,7 +132,7 @@ export class Entrance {
     this.#unanswered.delete(content);
     const scan = { ...scanned, scanId, gate: device.value.gate, scanTime: new Date(serverNow()).toISOString() };
     try {
-      return await this.#ask(scan);
+      if (!isOffline) return await this.#ask(scan);
     } catch (error) {
       this.status.set({ error, isTried: true });
       if (isLockedOut(error)) return { reason: 'LOCKED_OUT' };

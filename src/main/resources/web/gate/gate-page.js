@@ -1,4 +1,5 @@
 /** `/gate`: signs a device in, asks for the event, and then scans. Start here; `entrance.js` decides. */
+
 import { Title } from '../shared/parts.js';
 import { html, useEffect, useLayoutEffect, useState } from '../shared/preact.js';
 import { serverNow } from '../shared/rpc.js';
@@ -7,7 +8,9 @@ import { useLoaded, useStore } from '../shared/store.js';
 import { dateAndTime, w } from '../shared/words.js';
 import { Loaded } from '../staff/layout.js';
 import { LanguageSwitch } from '../staff/navigation.js';
-import { device, gateCall, readSetupLink, setUp } from './device.js';
+import { TimingBadge } from '../staff/performance.js';
+import { nextFirst } from '../staff/timing.js';
+import { chooseEvent, device, gateCall, readSetupLink } from './device.js';
 import { Entrance } from './entrance.js';
 import { ScanScreen } from './scan-screen.js';
 import { SignOut } from './settings.js';
@@ -54,21 +57,18 @@ async function loadEvents() {
     pageToken = page.nextPageToken;
   }
   const wanted = events.find(({ name }) => name === device.value.wanted);
-  if (wanted) choose(wanted);
-  return events.filter(
+  if (wanted) chooseEvent(wanted);
+  const offered = events.filter(
     ({ state, startTime = '' }) => state !== 'STATE_DRAFT' && Date.parse(startTime) > serverNow() - LATE_MS,
   );
+  return nextFirst(offered, serverNow());
 }
-
-/** @param {EventJson} event */
-const choose = ({ name, displayName, startTime, timeZone }) =>
-  setUp({ wanted: undefined, event: { name, displayName, startTime, timeZone } });
 
 function ChooseEvent() {
   /** @param {EventJson} event */
   const choice = (event) => html`
-    <li><button onClick=${() => choose(event)}>
-      <strong><bdi>${event.displayName}</bdi></strong>
+    <li><button onClick=${() => chooseEvent(event)}>
+      <strong><bdi>${event.displayName}</bdi> <${TimingBadge} event=${event} /></strong>
       <span>${dateAndTime(event.startTime ?? 0, event.timeZone)} · <bdi>${event.venueDisplayName}</bdi></span>
     </button></li>`;
   /** @param {EventJson[]} events */

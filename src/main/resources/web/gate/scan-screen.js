@@ -1,26 +1,33 @@
 /** The screen at the door: one colour, the count, and the state of the network. */
+
 import { loadConfig } from '../shared/config.js';
 import { Title } from '../shared/parts.js';
 import { html, useEffect, useLayoutEffect, useMemo, useState } from '../shared/preact.js';
-import { isScriptError, setNodes } from '../shared/rpc.js';
+import { isScriptError, serverNow, setNodes } from '../shared/rpc.js';
 import { askForLogin } from '../shared/session.js';
 import { useStore } from '../shared/store.js';
-import { clock, number, shortDate, w } from '../shared/words.js';
+import { clock, dateAndTime, number, shortDate, w } from '../shared/words.js';
 import { keepFiles } from '../shop/offline-pages.js';
 import { Dialog } from '../staff/dialog.js';
 import { Icon } from '../staff/icons.js';
+import { TimingBadge } from '../staff/performance.js';
+import { dayOf, timingOf } from '../staff/timing.js';
+import { s } from '../staff/words.js';
 import { Camera, readerFiles } from './camera.js';
 import { Conflicts, UndoDialog } from './conflicts.js';
-import { device, gateCall, isLockedOut, setUp } from './device.js';
-import { BookingDialog, MIN_CODE_LENGTH, ScanInput } from './scan-input.js';
+import { chooseEvent, device, gateCall, isLockedOut, setUp } from './device.js';
+import { lookUpScan, lookUpText } from './look-up.js';
+import { PartyDialog } from './party-dialog.js';
+import { ScanInput } from './scan-input.js';
 import { Settings } from './settings.js';
 import { allowSound, signal } from './signal.js';
 import { RENEW_MS } from './ticket-list.js';
 import { explain, placeOf, t } from './words.js';
 
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
-/** @import { GateBookingJson, GateTicketJson } from '@api/gate/v1/gate_service_pb.js' */
-/** @import { Entrance, Scanned, Verdict } from './entrance.js' */
+/** @import { GateTicketJson } from '@api/gate/v1/gate_service_pb.js' */
+/** @import { Entrance, Verdict } from './entrance.js' */
+/** @import { People } from './look-up.js' */
 
 /** Then the colour fades, so that the next person is not let in by it. */
 const FRESH_MS = 4_000;
@@ -30,13 +37,13 @@ const toneOf = ({ reason, ticket }) => (reason ? 'bad' : ticket?.needsProof ? 'c
 
 /** @param {{ event: EventJson, entrance: Entrance }} props */
 export function ScanScreen({ event, entrance }) {
-  const { gate, usesCamera } = useStore(device);
+  const { gate, usesCamera, meant } = useStore(device);
   const status = useStore(entrance.status);
   const { inside, total } = useMemo(() => entrance.count(), [status]);
   const opensOffline = useDuty(entrance);
   const [verdict, setVerdict] = useState(/** @type {Verdict | 'checking' | undefined} */ (undefined));
   const [dialog, setDialog] = useState(
-    /** @type {{ booking?: GateBookingJson, undo?: GateTicketJson, conflicts?: true, settings?: true } | undefined} */ (
+    /** @type {{ people?: People, undo?: GateTicketJson, conflicts?: true, settings?: true } | undefined} */ (
       undefined
     ),
   );
@@ -52,17 +59,18 @@ export function ScanScreen({ event, entrance }) {
     setVerdict(next);
     if (!device.value.isSilent) signal(toneOf(next));
   };
-  /** @param {Scanned} scanned */
-  const scan = (scanned) => {
+  const timing = timingOf(event, serverNow());
+  const occasion = `${event.name} ${dayOf(serverNow(), event.timeZone)}`;
+  const isInDoubt = (timing === 'later' || timing === 'over') && meant !== occasion;
+  /** @param {() => Promise<Verdict | People>} decide */
+  const check = async (decide) => {
     onClose();
+    if (isInDoubt) return show({ reason: 'SCAN_AGAIN' });
     setVerdict('checking');
-    entrance.scan(scanned).then(show, () => show({ reason: 'SCAN_AGAIN' }));
-  };
-  /** @param {string} text */
-  const take = (text) => {
-    if (text.length >= MIN_CODE_LENGTH) return scan({ code: text });
-    const booking = entrance.list.findBooking(text);
-    return booking ? setDialog({ booking }) : show({ reason: 'NO_SUCH_NUMBER' });
+    const found = await decide().catch(() => ({ reason: 'SCAN_AGAIN' }));
+    if (!('parties' in found)) return show(found);
+    setVerdict(undefined);
+    setDialog({ people: found });
   };
   /** @param {GateTicketJson} [undo] */
   const onUndo = (undo) => setDialog({ undo });
@@ -75,14 +83,15 @@ export function ScanScreen({ event, entrance }) {
       <div class="gate-head">
         <div>
           <${Title}>${event.displayName}<//>
-          <p>${shortDate(start, zone)}, ${clock(start, zone)}${gate && html` · <bdi>${gate}</bdi>`}</p>
+          <p>${shortDate(start, zone)}, ${clock(start, zone)}${gate && html` · <bdi>${gate}</bdi>`} <${TimingBadge} event=${event} /></p>
         </div>
         <p class="gate-count"><b>${number(inside)}</b> ${t.of(number(total))} ${t.inside}</p>
       </div>
       <${Network} entrance=${entrance} zone=${zone} />
-      <${VerdictPanel} verdict=${verdict} zone=${zone} onUndo=${onUndo} />
-      ${usesCamera && html`<${Camera} isPaused=${Boolean(dialog)} onCode=${(/** @type {string} */ code) => scan({ code })} />`}
-      <${ScanInput} onText=${take} />
+      ${isInDoubt ? html`<${DateQuestion} event=${event} timing=${timing} onMeant=${() => setUp({ meant: occasion })} />` : html`<${VerdictPanel} verdict=${verdict} zone=${zone} onUndo=${onUndo} />`}
+      ${usesCamera && html`<${Camera} isPaused=${Boolean(dialog)} onCode=${(/** @type {string} */ code) => check(() => entrance.scan({ code }))} />`}
+      <${ScanInput} onText=${(/** @type {string} */ text) => check(() => lookUpText(entrance, text))}
+        onScan=${(/** @type {string[]} */ readings) => check(() => lookUpScan(entrance, readings))} />
       <div class="gate-buttons">
         <button class="quiet" aria-pressed=${Boolean(usesCamera)} onClick=${() => setUp({ usesCamera: !usesCamera })}>${t.camera}</button>
         <button class="quiet" data-alert=${conflictCount > 0} onClick=${() => setDialog({ conflicts: true })}>
@@ -92,9 +101,9 @@ export function ScanScreen({ event, entrance }) {
       </div>
     </div>
     ${
-      dialog?.booking &&
-      html`<${BookingDialog} booking=${dialog.booking} ...${{ entrance, zone, onUndo, onClose }}
-        onAdmit=${(/** @type {string} */ ticket) => scan({ ticket })} />`
+      dialog?.people &&
+      html`<${PartyDialog} key=${dialog.people} ...${dialog.people} ...${{ entrance, zone, onUndo, onClose }}
+        onAdmit=${(/** @type {string[]} */ tickets) => check(() => entrance.scanAll(tickets))} />`
     }
     ${
       undo &&
@@ -108,6 +117,26 @@ export function ScanScreen({ event, entrance }) {
       <//>`
     }
     ${dialog?.settings && html`<${Settings} unsentCount=${entrance.unsentCount} ...${{ opensOffline, onClose }} />`}`;
+}
+
+/** @param {{ event: EventJson, timing: 'later' | 'over', onMeant: () => void }} props */
+function DateQuestion({ event: { name, startTime = '', timeZone }, timing, onMeant }) {
+  // The event may have moved since this device was set up.
+  useEffect(
+    () =>
+      void gateCall('catalog.CatalogService', 'GetEvent', { name }).then(
+        (now) => device.value.event?.name === name && chooseEvent(now),
+        () => {},
+      ),
+    [],
+  );
+  return html`
+    <div class="verdict date-question" role="alert" data-tone="check">
+      <strong>${s.timings[timing]}</strong>
+      <p>${t.setTo(dateAndTime(startTime, timeZone))}</p>
+      <button class="primary" onClick=${() => setUp({ event: undefined, wanted: undefined })}>${t.otherEvent}</button>
+      <button class="quiet" onClick=${onMeant}>${s.isMeant}</button>
+    </div>`;
 }
 
 /**
@@ -179,18 +208,19 @@ function VerdictPanel({ verdict, zone, onUndo }) {
         ${!verdict && html`<p>${t.readyText}</p>`}
       </div>`;
   }
-  const { reason, ticket, isAlone } = verdict;
+  const { reason, ticket, isAlone, group } = verdict;
   const tone = toneOf(verdict);
   const [title, text] = reason
     ? explain(verdict, zone)
-    : [tone === 'check' ? t.checkProof : t.admit, ticket?.kindDisplayName];
+    : [tone === 'check' ? t.checkProof : t.admit, (!group || tone === 'check') && ticket?.kindDisplayName];
   return html`
     <div class="verdict" role="status" data-tone=${tone} data-fresh=${faded !== verdict}>
       <${Icon} name=${{ good: 'check', check: 'search', bad: 'close' }[tone]} />
       <strong>${title}</strong>
       ${text && html`<p><bdi>${text}</bdi></p>`}
-      ${ticket && html`<p><bdi>${placeOf(ticket)}</bdi></p>`}
+      ${group && html`<p>${t.groupIn(group.admitted, group.size)}</p>`}
+      ${ticket && (!group || reason) && html`<p><bdi>${placeOf(ticket)}</bdi></p>`}
       ${isAlone && html`<small>${t.alone}</small>`}
-      ${!reason && html`<button class="link" onClick=${() => onUndo(ticket)}>${t.undo}</button>`}
+      ${!reason && !group && html`<button class="link" onClick=${() => onUndo(ticket)}>${t.undo}</button>`}
     </div>`;
 }

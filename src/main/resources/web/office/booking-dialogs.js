@@ -1,13 +1,16 @@
 /** What staff can do to a booking. A second click, or a second try after a lost answer, changes nothing twice. */
-import { Waiting } from '../shared/parts.js';
+
+import { Note, Waiting } from '../shared/parts.js';
 import { html } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
 import { difference, isFree, sum } from '../shared/words.js';
 import { api, useRequestId } from '../staff/api.js';
+import { CheckList } from '../staff/check-list.js';
 import { Confirm, Dialog } from '../staff/dialog.js';
 import { AmountField, CheckField, Form, TextField, useValues } from '../staff/fields.js';
 import { Facts } from '../staff/layout.js';
 import { Problem } from '../staff/notice.js';
+import { Performance } from '../staff/performance.js';
 import { exactMoney } from './amounts.js';
 import { seatText, ticketOf } from './booking-parts.js';
 import { b } from './booking-words.js';
@@ -28,16 +31,16 @@ export const unusedSeats = (booking) => (booking.seats ?? []).filter((seat) => !
  * @param {{ booking: BookingJson, seats: string[], value: string[], onChange: (seats: string[]) => void,
  *   hint?: (seat: string) => Content }} props
  */
-export const TicketChoice = ({ booking, seats, value, onChange, hint }) => html`
-  <fieldset class="field">
-    <legend>${b.tickets}</legend>
-    ${seats.map(
-      (seat) => html`
-      <${CheckField} label=${seatText(booking, seat)} hint=${hint?.(seat)} value=${value.includes(seat)}
-        onChange=${(/** @type {boolean} */ isOn) => onChange(seats.filter((each) => (each === seat ? isOn : value.includes(each))))} />`,
-    )}
-    ${value.length === 0 && html`<small>${b.chooseTicket}</small>`}
-  </fieldset>`;
+export function TicketChoice({ booking, seats, value, onChange, hint }) {
+  /** @param {string} seat */
+  const textOf = (seat) => {
+    const kind = booking.lines?.findLast(({ sold }) => sold?.seat === seat)?.sold?.kindDisplayName;
+    return seatText(booking, seat) + (kind ? ` · ${kind}` : '');
+  };
+  return html`
+    <${CheckList} label=${b.tickets} options=${seats.map((seat) => [seat, textOf(seat), hint?.(seat)])} value=${value} onChange=${onChange} />
+    ${value.length === 0 && html`<small>${b.chooseTicket}</small>`}`;
+}
 
 /** @param {{ value: string }} props */
 const ReasonField = (props) =>
@@ -47,10 +50,10 @@ const ReasonField = (props) =>
  * Shows what the node says that `request` would do, and sends it only while that is in sight.
  *
  * @template {{ seats: string[] }} Request
- * @param {Pick<DialogProps, 'onDone' | 'onClose'> & { title: string, text: string, request: Request, reason: string,
+ * @param {Pick<DialogProps, 'event' | 'onDone' | 'onClose'> & { title: string, text: string, request: Request, reason: string,
  *   send: (request: Request) => Promise<{ credit?: CreditJson }>, children: Content }} props
  */
-function MoneyDialog({ title, text, request, reason, send, onDone, onClose, children }) {
+function MoneyDialog({ event, title, text, request, reason, send, onDone, onClose, children }) {
   const once = useRequestId();
   const isEmpty = request.seats.length === 0;
   const preview = useLoaded(
@@ -67,8 +70,9 @@ function MoneyDialog({ title, text, request, reason, send, onDone, onClose, chil
     [b.atCounter, payout && exactMoney(payout)],
   ];
   return html`
-    <${Dialog} title=${title} onClose=${onClose}>
+    <${Dialog} isWide title=${title} onClose=${onClose}>
       <${Form} isDanger label=${title} action=${action} disabled=${!credit} onCancel=${onClose} texts=${b.problems}>
+        <${Performance} event=${event} />
         <p>${text}</p>
         ${children}
         <div aria-live="polite">
@@ -80,23 +84,25 @@ function MoneyDialog({ title, text, request, reason, send, onDone, onClose, chil
 }
 
 /** @param {DialogProps} props */
-export function ReturnDialog({ booking, onDone, onClose }) {
+export function ReturnDialog({ booking, event, onDone, onClose }) {
   const { values, field } = useValues({ seats: unusedSeats(booking), keepFee: false, reason: '' });
   const { reason, ...request } = values;
   /** @param {typeof request} chosen */
   const send = (chosen) => api(BOOKINGS, 'ReturnTickets', { name: booking.name, ...chosen });
+  const used = values.seats.filter((seat) => ticketOf(booking, seat)?.redeemTime).length;
   const hasFees = booking.lines?.some(({ sold }) => !isFree(sold?.fee));
   return html`
-    <${MoneyDialog} title=${b.returnTitle} text=${b.returnText} ...${{ request, reason, send, onDone, onClose }}>
+    <${MoneyDialog} title=${b.returnTitle} text=${b.returnText} ...${{ event, request, reason, send, onDone, onClose }}>
       <${TicketChoice} booking=${booking} seats=${booking.seats} ...${field('seats')}
         hint=${(/** @type {string} */ seat) => ticketOf(booking, seat)?.redeemTime && b.letIn} />
+      ${used > 0 && html`<${Note} title=${b.returnsUsed(used)} />`}
       ${hasFees && html`<${CheckField} label=${b.keepFee} ...${field('keepFee')} />`}
       <${ReasonField} ...${field('reason')} />
     <//>`;
 }
 
 /** @param {DialogProps} props */
-export function CreditDialog({ booking, onDone, onClose }) {
+export function CreditDialog({ booking, event, onDone, onClose }) {
   const left = new Map(
     (booking.lines ?? []).map(({ sold, credited }) => [sold?.seat ?? '', difference(sold?.price, credited)]),
   );
@@ -110,7 +116,7 @@ export function CreditDialog({ booking, onDone, onClose }) {
   /** @param {typeof request} chosen */
   const send = (chosen) => api(BOOKINGS, 'CreditTickets', { name: booking.name, ...chosen });
   return html`
-    <${MoneyDialog} title=${b.creditTitle} text=${b.creditText} ...${{ request, reason, send, onDone, onClose }}>
+    <${MoneyDialog} title=${b.creditTitle} text=${b.creditText} ...${{ event, request, reason, send, onDone, onClose }}>
       <${TicketChoice} booking=${booking} seats=${seats} ...${field('seats')}
         hint=${(/** @type {string} */ seat) => left.has(seat) && exactMoney(left.get(seat))} />
       <${AmountField} label=${b.amountEach} hint=${b.amountEachHint} currency=${booking.total?.currencyCode} ...${field('amount')} />

@@ -1,10 +1,12 @@
 /** A booking's records in the ledger, the newest first. */
+
 import { html } from '../shared/preact.js';
 import { dateAndTime, isFree, sum } from '../shared/words.js';
+import { inArea } from '../staff/area.js';
 import { Badge, Empty } from '../staff/layout.js';
 import { houseZone, when } from '../staff/words.js';
 import { exactMoney } from './amounts.js';
-import { nameOf, seatText } from './booking-parts.js';
+import { nameOf, seatsText, seatText } from './booking-parts.js';
 import { b } from './booking-words.js';
 import { methodName } from './report-words.js';
 
@@ -14,8 +16,23 @@ import { methodName } from './report-words.js';
 /** @param {{ booking: BookingJson, entries?: HistoryEntryJson[] }} props */
 export const History = ({ booking, entries = [] }) =>
   entries.length === 0
-    ? html`<${Empty} text=${b.noHistory} />`
-    : html`<ol class="history">${entries.toReversed().map((entry) => html`<${Entry} booking=${booking} ...${entry} />`)}</ol>`;
+    ? html`<${Empty} text=${booking.state === 'STATE_RESERVED' ? b.onlyReserved : b.noHistory} />`
+    : html`<ol class="history">${joinScans(entries).toReversed().map((entry) => html`<${Entry} booking=${booking} ...${entry} />`)}</ol>`;
+
+/** A group that was let in within a minute is one entry. @param {HistoryEntryJson[]} entries */
+function joinScans(entries) {
+  /** @param {HistoryEntryJson} entry */
+  const keyOf = ({ record, staff }) => `${record?.type} ${staff?.user} ${when(record?.createTime)}`;
+  /** @type {HistoryEntryJson[]} */
+  const joined = [];
+  for (const entry of entries) {
+    const last = joined.at(-1);
+    if (last && entry.record?.type === 'redemption' && keyOf(last) === keyOf(entry)) {
+      last.record = { ...last.record, lines: [last, entry].flatMap(({ record }) => record?.lines ?? []) };
+    } else joined.push({ ...entry });
+  }
+  return joined;
+}
 
 /** @param {HistoryEntryJson & { booking: BookingJson }} props */
 function Entry({ booking, record = {}, staff, holder, mailQueued }) {
@@ -35,7 +52,12 @@ function Entry({ booking, record = {}, staff, holder, mailQueued }) {
     record.receipt,
   ];
   const what = [
-    type === 'seat_move' ? seats.flatMap((seat, i) => (i % 2 ? `${seats[i - 1]} → ${seat}` : [])) : seats,
+    type === 'seat_move'
+      ? seats.flatMap((seat, i) => (i % 2 ? `${seats[i - 1]} → ${seat}` : []))
+      : seatsText(
+          booking,
+          lines.map(({ seat }) => seat),
+        ),
     type === 'transfer' && b.sentTo(nameOf(holder)),
     type === 'event_moved' && dateAndTime(event?.startTime ?? 0, event?.timeZone),
   ].flat();
@@ -45,7 +67,7 @@ function Entry({ booking, record = {}, staff, holder, mailQueued }) {
         <strong>${Reflect.get(b.types, type) ?? type.replaceAll('_', ' ')}</strong> ${mailQueued && html`<${Badge}>${b.mailQueued}<//>`}
         <p>${what.filter(Boolean).join(' · ')}</p>
         ${record.reason && html`<p><q><bdi>${record.reason}</bdi></q></p>`}
-        ${record.exchangeBooking && html`<p><a href="/office/${record.exchangeBooking}">${b.otherOfExchange}</a></p>`}
+        ${record.exchangeBooking && html`<p><a href=${inArea(record.exchangeBooking)}>${b.otherOfExchange}</a></p>`}
         <p class="hint">${facts.filter(Boolean).join(' · ')}</p>
       </div>
       ${amount && html`<span>${exactMoney(amount)}</span>`}

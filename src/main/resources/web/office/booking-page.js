@@ -1,16 +1,21 @@
-/** One booking: who bought what, its money, mail and history, and what staff can do with it. */
+/** One booking, in the office and at the counter: who bought what, its money, mail and history, and what staff can do with it. */
 
+import { UnlessUnanswered } from '../counter/frame.js';
+import { loadPdf, PrintButton } from '../counter/print.js';
+import { dueOf, SettleButton, SettleDialog } from '../counter/settle.js';
+import { t as counterWords } from '../counter/words.js';
 import { useAction } from '../shared/action.js';
 import { can, isValid } from '../shared/booking-status.js';
 import { savePdf } from '../shared/download.js';
 import { bookingName } from '../shared/ids.js';
 import { Note } from '../shared/parts.js';
-import { html, useEffect, useState } from '../shared/preact.js';
+import { html, useLayoutEffect, useState } from '../shared/preact.js';
 import { t as buyerWords } from '../shared/receipt-buyer-words.js';
 import { Sale } from '../shared/sale.js';
 import { useLoaded } from '../shared/store.js';
-import { dateAndTime, isFree, language } from '../shared/words.js';
+import { dateAndTime, isFree } from '../shared/words.js';
 import { api, hasRole } from '../staff/api.js';
+import { isAtCounter } from '../staff/area.js';
 import { Icon } from '../staff/icons.js';
 import { Badge, Card, Facts, Loaded, PageHeader } from '../staff/layout.js';
 import { notify, Problem } from '../staff/notice.js';
@@ -23,7 +28,7 @@ import { BookingBadge, nameOf, seatText, ticketOf } from './booking-parts.js';
 import { b } from './booking-words.js';
 import { ReceiptBuyerDialog } from './receipt-buyer.js';
 import { REPORTS } from './report-parts.js';
-import { t } from './report-words.js';
+import { methodName, t } from './report-words.js';
 import { search } from './search.js';
 import { MoveDialog } from './seat-move.js';
 
@@ -36,6 +41,7 @@ import { MoveDialog } from './seat-move.js';
 /** @typedef {Shown & { open: (dialog: keyof typeof DIALOGS) => () => void }} Part */
 
 const DIALOGS = {
+  settle: SettleDialog,
   giveBack: ReturnDialog,
   credit: CreditDialog,
   writeOff: WriteOffDialog,
@@ -53,10 +59,13 @@ const BUTTONS = /** @type {const} */ ([
 ]);
 
 /** A ticket names only its present seat, and the history also has former ones. @param {string} event */
-async function loadPlaces(event) {
+async function loadHall(event) {
   const sale = new Sale(event);
   const { plan } = await sale.ready.finally(() => sale.close());
-  return new Map(plan.seats.map((/** @type {{ seatId: string }} */ seat) => [seat.seatId, seat]));
+  return {
+    duration: sale.event.duration,
+    places: new Map(plan.seats.map((/** @type {{ seatId: string }} */ seat) => [seat.seatId, seat])),
+  };
 }
 
 /** @type {(name: string) => Promise<Shown>} */
@@ -69,14 +78,17 @@ async function load(name) {
 }
 
 /** @param {{ event: string, booking: string }} props */
-export function BookingPage({ event, booking }) {
-  const { value: places } = useLoaded(() => loadPlaces(`events/${event}`), []);
+export const BookingPage = (props) => html`<${UnlessUnanswered}><${LiveBooking} ...${props} /><//>`;
+
+/** @param {{ event: string, booking: string }} props */
+function LiveBooking({ event, booking }) {
+  const { value: { places, duration } = {} } = useLoaded(() => loadHall(`events/${event}`), []);
   const state = useLoaded(() => load(bookingName(event, booking)), []);
   // The page stays in sight while it loads again, so that the focus stays too.
   const [last, setLast] = useState(state.value);
-  useEffect(() => state.value && setLast(state.value), [state.value]);
+  useLayoutEffect(() => state.value && setLast(state.value), [state.value]);
   const show = (/** @type {Shown} */ shown) =>
-    html`<${Booking} shown=${{ ...shown, booking: { ...shown.booking, places } }} reload=${state.reload} />`;
+    html`<${Booking} shown=${{ ...shown, event: { ...shown.event, duration }, booking: { ...shown.booking, places } }} reload=${state.reload} />`;
   return html`<${Loaded} state=${{ ...state, value: state.value ?? last }}>${show}<//>`;
 }
 
@@ -92,14 +104,18 @@ function Booking({ shown, reload }) {
     notify(text);
     reload();
   };
+  const due = dueOf(booking);
   const start = event.startTime && dateAndTime(event.startTime, event.timeZone);
   return html`
     <${PageHeader} title=${b.title(booking.number ?? '')} badge=${html`<${BookingBadge} booking=${booking} />`}
-      back=${{ href: `/office/${event.name}/bookings`, text: event.displayName }}
+      back=${{ href: isAtCounter() ? `/counter/${event.name}` : `/office/${event.name}/bookings`, text: event.displayName }}
       text=${[start, event.venueDisplayName].filter(Boolean).join(' · ')}>
+      ${due && html`<${SettleButton} ...${due} onClick=${part.open('settle')} />`}
+      ${can(booking, 'ACTION_PRINT') && html`<${PrintButton} booking=${booking} />`}
       ${can(booking, 'ACTION_EXCHANGE') && html`<a class="button quiet" href="/counter/${booking.name}/exchange">${b.exchange}</a>`}
       ${BUTTONS.map(([name, action]) => can(booking, action) && html`<button class="quiet" onClick=${part.open(name)}>${b[name]}</button>`)}
     <//>
+    <p><b><bdi>${nameOf(shown.buyer)}</bdi></b>${kindsOf(booking).map((text) => ` · ${text}`)}</p>
     ${
       booking.refundFailed &&
       html`
@@ -116,6 +132,12 @@ function Booking({ shown, reload }) {
       <div class="stack"><${Buyer} ...${part} /><${Money} ...${part} /><${Mail} ...${part} /></div>
     </div>
     ${dialog && html`<${DIALOGS[dialog]} ...${shown} onDone=${onDone} onClose=${() => setDialog('')} />`}`;
+}
+
+/** Such as "57 × Child", without returned tickets. @param {PlacedBooking} booking */
+function kindsOf({ lines = [] }) {
+  const kinds = lines.filter(({ returned }) => !returned).map(({ sold }) => sold?.kindDisplayName ?? t.fullPrice);
+  return [...new Set(kinds)].map((kind) => `${kinds.filter((each) => each === kind).length} × ${kind}`);
 }
 
 /** @param {Part} props */
@@ -168,11 +190,7 @@ function Buyer({ buyer = {}, booking }) {
 /** @param {Part} props */
 function Money({ booking, buyer, open }) {
   const { name, total, captured, refunded, refundPending, promoCode, counter = {}, receipts = [] } = booking;
-  const pdf = useAction(async () =>
-    savePdf(
-      await api('booking.BookingService', 'GetBookingPdf', { name, language: language.value }, { attemptMs: 25_000 }),
-    ),
-  );
+  const pdf = useAction(async () => savePdf(await loadPdf(name)));
   /** @param {typeof total} amount */
   const unlessZero = (amount) => !isFree(amount) && exactMoney(amount);
   const documents = receipts.map(({ number, creditNote, amount }) => [
@@ -185,13 +203,13 @@ function Money({ booking, buyer, open }) {
         [b.total, total && exactMoney(total)],
         [b.promoCode, promoCode],
         [b.paid, unlessZero(captured)],
+        [counterWords.method, counter.payments?.map(({ method }) => methodName(method)).join(', ')],
         [b.paidBack, unlessZero(refunded)],
         [b.stillOwed, unlessZero(refundPending)],
         [b.toPay, unlessZero(counter.paymentDue)],
         [b.payBy, counter.paymentDue && when(counter.payByTime, houseZone())],
       ]} />
       ${counter.payoutDue && html`<p class="hint">${b.collect(exactMoney(counter.payoutDue))}</p>`}
-      ${(can(booking, 'ACTION_PAY') || can(booking, 'ACTION_PAY_OUT')) && html`<a class="button quiet" href="/counter/${name}">${b.toCounter}</a>`}
       ${documents.length > 0 && html`<div class="documents"><${Facts} rows=${documents} /></div>`}
       ${
         can(booking, 'ACTION_PRINT') &&

@@ -1,8 +1,10 @@
 /** How lists and pages of the office show people, events and bookings. */
+
 import { isValid, statusOf } from '../shared/booking-status.js';
 import { lastPart } from '../shared/ids.js';
 import { html } from '../shared/preact.js';
 import { describeSeats, isFree } from '../shared/words.js';
+import { inArea } from '../staff/area.js';
 import { Badge } from '../staff/layout.js';
 import { when } from '../staff/words.js';
 import { exactMoney } from './amounts.js';
@@ -15,7 +17,6 @@ import { b } from './booking-words.js';
 
 /** @typedef {BookingJson & { places?: Map<string | undefined, object> }} PlacedBooking with its plan's seats by id */
 
-const MAX_LISTED_SEATS = 3;
 const TONES = { STATUS_CHARGING: 'warn', STATUS_RESERVED: 'warn', STATUS_DISPUTED: 'bad', STATUS_REFUNDED: 'bad' };
 
 /** @param {PersonJson} [person] */
@@ -42,6 +43,12 @@ export function seatText(booking, seat = '') {
   return place ? describeSeats([place])[0] : lastPart(seat);
 }
 
+/** @type {(booking: PlacedBooking, seats: (string | undefined)[]) => string[]} one text for each row */
+export function seatsText(booking, seats) {
+  const places = seats.flatMap((seat = '') => booking.places?.get(lastPart(seat)) ?? []);
+  return places.length === seats.length ? describeSeats(places) : seats.map((seat) => seatText(booking, seat));
+}
+
 /** @type {(booking: BookingJson, seat?: string) => NonNullable<BookingJson['tickets']>[number] | undefined} */
 export const ticketOf = ({ tickets = [] }, seat = '') => tickets.find(({ name }) => lastPart(name) === lastPart(seat));
 
@@ -56,16 +63,9 @@ export function BookingBadge({ booking }) {
   return html`<${Badge} tone=${isValid(booking) ? 'good' : Reflect.get(TONES, statusOf(booking))}>${stateText(booking)}<//>`;
 }
 
-/** @returns {Record<'number' | 'seats' | 'total' | 'state', Column<{ booking?: BookingJson }>>} */
+/** @returns {Record<'number' | 'total' | 'state', Column<{ booking?: BookingJson }>>} */
 export const bookingColumns = () => ({
   number: { title: b.number, cell: ({ booking }) => html`<span class="booking-number">${booking?.number}</span>` },
-  seats: {
-    title: b.seats,
-    isMinor: true,
-    cell: ({ booking: { seats = [] } = {} }) =>
-      seats.slice(0, MAX_LISTED_SEATS).map(lastPart).join(', ') +
-      (seats.length > MAX_LISTED_SEATS ? ` +${seats.length - MAX_LISTED_SEATS}` : ''),
-  },
   total: {
     title: b.total,
     kind: 'number',
@@ -76,4 +76,4 @@ export const bookingColumns = () => ({
 });
 
 /** @param {{ booking?: BookingJson }} row */
-export const bookingPath = ({ booking }) => `/office/${booking?.name}`;
+export const bookingPath = ({ booking }) => inArea(booking?.name);

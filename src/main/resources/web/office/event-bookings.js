@@ -9,6 +9,7 @@ import { describeSeats, language, nanos, number } from '../shared/words.js';
 import { api } from '../staff/api.js';
 import { SelectField, Switch, TextField } from '../staff/fields.js';
 import { Badge, Loaded } from '../staff/layout.js';
+import { spellings } from '../staff/matches.js';
 import { Table } from '../staff/table.js';
 import { when } from '../staff/words.js';
 import { bookingColumns, bookingPath, PersonName, stateText } from './booking-parts.js';
@@ -77,16 +78,6 @@ export function EventBookings({ event }) {
     <${isDoor ? DoorList : Bookings} event=${event} describe=${describe} />`;
 }
 
-const PLAIN_LETTERS = { ß: 'ss', æ: 'ae', œ: 'oe', ø: 'o', đ: 'd', ł: 'l', ı: 'i' };
-
-/** @param {string} text as in the search, Mueller and Muller both find Müller */
-function spellings(text) {
-  const parts = text.normalize('NFKD').toLowerCase();
-  return [parts, parts.replace(/[aou]\u0308|ø/g, '$&e')].map((each) =>
-    each.replace(/[\p{M}\p{P}]/gu, '').replace(/\P{ASCII}/gu, (letter) => Reflect.get(PLAIN_LETTERS, letter) ?? letter),
-  );
-}
-
 /**
  * The rows that have all typed words, and the field for these.
  *
@@ -151,7 +142,7 @@ function Bookings({ event, describe }) {
   const states = [...new Set(all?.map(({ booking = {} }) => stateText(booking)))].sort();
   const shownState = states.includes(wanted) ? wanted : '';
   const rows = found?.filter(({ booking = {} }) => !shownState || stateText(booking) === shownState);
-  const { number: first, seats, total, state } = bookingColumns();
+  const { number: first, total, state } = bookingColumns();
   /** @type {Column<EventBookingJson>[]} */
   const columns = [
     first,
@@ -160,7 +151,7 @@ function Bookings({ event, describe }) {
       cell: (row) => html`<${PersonName} person=${{ displayName: row.buyerDisplayName, email: row.buyerEmail }} />`,
     },
     { title: b.booked, isMinor: true, cell: ({ booking }) => when(booking?.createTime, event.timeZone) },
-    { ...seats, cell: seatsOf },
+    { title: b.seats, isMinor: true, cell: seatsOf },
     total,
     state,
   ];

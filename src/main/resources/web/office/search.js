@@ -1,8 +1,11 @@
-/** The office's search field, and its results. The query is in no address, since it may be a name. */
-import { html, useEffect, useRef } from '../shared/preact.js';
+/** The search of office and counter, and its results. The query is in no address, since it may be a name. */
+
+import { html, useLayoutEffect, useRef } from '../shared/preact.js';
 import { navigate } from '../shared/router.js';
 import { Store, useLoaded, useStore } from '../shared/store.js';
 import { api, staff } from '../staff/api.js';
+import { inArea } from '../staff/area.js';
+import { useFirstControl } from '../staff/first-control.js';
 import { Icon } from '../staff/icons.js';
 import { Empty, Loaded, PageHeader } from '../staff/layout.js';
 import { Table } from '../staff/table.js';
@@ -15,31 +18,28 @@ import { REPORTS, SCAN } from './report-parts.js';
 /** @import { Column } from '../staff/table.js' */
 
 /** Each search is a new object, also with the same text. */
-const asked = new Store({ query: '' });
-staff.subscribe((person) => person || asked.set({ query: '' }));
+const asked = new Store(/** @type {string[]} */ ([]));
+staff.subscribe((person) => person || asked.set([]));
 
-const EXACT = ['MATCH_BOOKING', 'MATCH_RECEIPT', 'MATCH_TICKET_CODE'];
+const MAX_LENGTH = 500;
 
-/** @param {string} query */
-export function search(query) {
-  asked.set({ query: query.trim() });
-  navigate('/office/search', { replace: location.pathname === '/office/search' });
+/** @param {string[]} readings what was typed, or the ways to read a scan */
+export function search(...readings) {
+  asked.set(readings.map((text) => text.trim().slice(0, MAX_LENGTH)));
+  navigate(inArea('search'), { replace: location.pathname === inArea('search') });
+}
+
+/** @param {FoundBookingJson} found */
+const isExact = ({ match }) => match !== 'MATCH_BUYER' && match !== 'MATCH_HOLDER';
+
+/** @param {string[]} readings */
+async function find(readings) {
+  const answers = await Promise.all(readings.map((query) => api(REPORTS, 'SearchBookings', { query }, SCAN)));
+  return answers.find(({ bookings }) => bookings?.some(isExact)) ?? answers[0];
 }
 
 export function SearchField() {
   const input = useRef(/** @type {HTMLInputElement | null} */ (null));
-  useEffect(() => {
-    /** @param {KeyboardEvent} event */
-    const focus = (event) => {
-      const isTyping = /** @type {Element} */ (event.target).closest('input, textarea, select, dialog');
-      if (event.key !== '/' || isTyping || event.ctrlKey || event.metaKey) return;
-      event.preventDefault();
-      input.current?.focus();
-      input.current?.select();
-    };
-    addEventListener('keydown', focus);
-    return () => removeEventListener('keydown', focus);
-  }, []);
   /** @param {Event} event */
   const submit = (event) => {
     event.preventDefault();
@@ -48,7 +48,7 @@ export function SearchField() {
   return html`
     <form class="search" role="search" onSubmit=${submit}>
       <${Icon} name="search" />
-      <input ref=${input} type="search" name="query" required minlength="2" maxlength="500" autocomplete="off" spellcheck=${false}
+      <input ref=${input} type="search" name="query" required minlength="2" maxlength=${MAX_LENGTH} autocomplete="off" spellcheck=${false}
         aria-label=${b.searchLabel} aria-keyshortcuts="/" placeholder=${b.searchLabel} title=${b.searchHint} />
       <kbd aria-hidden="true">/</kbd>
     </form>`;
@@ -56,14 +56,21 @@ export function SearchField() {
 
 export function SearchPage() {
   const current = useStore(asked);
-  const { query } = current;
-  const state = useLoaded(async () => (query ? api(REPORTS, 'SearchBookings', { query }, SCAN) : undefined), [current]);
-  useEffect(() => {
+  const [query] = current;
+  const state = useLoaded(() => find(query ? current : []), [current]);
+  useLayoutEffect(() => {
     const [only, ...others] = state.value?.bookings ?? [];
-    if (only && others.length === 0 && EXACT.includes(only.match ?? '')) navigate(bookingPath(only), { replace: true });
+    if (only && others.length === 0 && isExact(only)) navigate(bookingPath(only), { replace: true });
   }, [state.value]);
   if (!query) return html`<${PageHeader} title=${b.search} /><${Empty} title=${b.searchHint} text=${b.searchText} />`;
-  const { number, seats, total, state: badge } = bookingColumns();
+  const show = (/** @type {SearchBookingsResponseJson} */ found) => html`<${Results} ...${found} />`;
+  return html`<${PageHeader} title=${b.search} text=${b.resultsFor(query)} /><${Loaded} state=${state}>${show}<//>`;
+}
+
+/** @param {SearchBookingsResponseJson} props Enter opens the first */
+function Results({ bookings = [], incomplete }) {
+  const { ref } = useFirstControl('a');
+  const { number, total, state: badge } = bookingColumns();
   /** @type {Column<FoundBookingJson>[]} */
   const columns = [
     number,
@@ -73,14 +80,14 @@ export function SearchPage() {
         html`<${PersonName} person=${buyer} />${holder && html`<small>${b.sentTo(nameOf(holder))}</small>`}`,
     },
     { title: b.event, cell: ({ event }) => html`<${EventName} event=${event} />` },
-    seats,
+    { title: b.tickets, kind: 'number', isMinor: true, cell: ({ booking }) => booking?.seats?.length ?? 0 },
     total,
     { ...badge, isMinor: true },
   ];
-  /** @param {SearchBookingsResponseJson} found */
-  const show = ({ bookings = [], incomplete }) => html`
+  return html`
     ${incomplete && html`<p class="hint">${b.incomplete}</p>`}
-    <${Table} label=${b.bookings} rows=${bookings} columns=${columns} href=${bookingPath}
-      empty=${html`<${Empty} title=${b.nothingFound} text=${b.nothingFoundText} />`} />`;
-  return html`<${PageHeader} title=${b.search} text=${b.resultsFor(query)} /><${Loaded} state=${state}>${show}<//>`;
+    <div ref=${ref}>
+      <${Table} label=${b.bookings} rows=${bookings} columns=${columns} href=${bookingPath}
+        empty=${html`<${Empty} title=${b.nothingFound} text=${b.nothingFoundText} />`} />
+    </div>`;
 }

@@ -3,6 +3,7 @@
  *
  *   const end = listenToGestures(canvas, {
  *     move(dx, dy), zoom(factor, x, y), point(x, y) or point(), tap({ x, y, isTouch, isDouble }),
+ *     sweepsFrom(at), sweep(from, to, isDone),   // in place of `move`, for a mouse without Shift
  *   });
  *
  * `zoom` returns false if it changed nothing; the wheel then scrolls the page.
@@ -14,6 +15,7 @@ export function listenToGestures(element, handlers) {
   const end = new AbortController();
   const pointers = new Map();
   let pressed = null;
+  let sweepStart = null;
   let lastTap = null;
   const on = (type, handler) =>
     element.addEventListener(type, handler, { signal: end.signal, passive: type !== 'wheel' });
@@ -23,6 +25,7 @@ export function listenToGestures(element, handlers) {
     const at = { x: event.offsetX, y: event.offsetY };
     pointers.set(event.pointerId, at);
     pressed = pointers.size === 1 ? at : null;
+    sweepStart = event.pointerType === 'mouse' && !event.shiftKey && handlers.sweepsFrom(at) ? at : null;
     element.setPointerCapture(event.pointerId);
   });
 
@@ -36,6 +39,7 @@ export function listenToGestures(element, handlers) {
     if (pressed && near(now, pressed, TAP_DISTANCE)) return;
     if (pressed) handlers.point();
     pressed = null;
+    if (sweepStart) return handlers.sweep(sweepStart, now, false);
     pointers.set(event.pointerId, now);
     const other = [...pointers].find(([id]) => id !== event.pointerId)?.[1];
     const fingers = other ? 2 : 1;
@@ -48,6 +52,8 @@ export function listenToGestures(element, handlers) {
 
   on('pointerup', (event) => {
     pointers.delete(event.pointerId);
+    if (sweepStart && !pressed) handlers.sweep(sweepStart, { x: event.offsetX, y: event.offsetY }, true);
+    sweepStart = null;
     if (!pressed) return;
     const isDouble =
       lastTap !== null && event.timeStamp - lastTap.time < DOUBLE_TAP_MS && near(pressed, lastTap, 3 * TAP_DISTANCE);

@@ -7,11 +7,12 @@ import { COMPANION, KINDS, WHEELCHAIR } from './plan.js';
 import { SIGNS } from './seat-layer.js';
 import { describeSeats, price, translated, w } from './words.js';
 
-export function HallView({ sale, chosen, standing, own, focus, onlyAccessible, onToggle, onAddPlace }) {
+/** `forStaff` is `{ drawSigns, describe, onSweep }` of the counter, whose map does not zoom by itself. */
+export function HallView({ sale, chosen, standing, own, focus, onlyAccessible, onToggle, onAddPlace, forStaff, format = price }) {
   const canvas = useRef(null);
   const hall = useRef(null);
   const latest = useRef(null);
-  latest.current = { onToggle, onAddPlace, standing };
+  latest.current = { onToggle, onAddPlace, standing, forStaff };
   const [pointed, setPointed] = useState(null);
   const [floor, setFloor] = useState(0);
   const { plan } = sale;
@@ -23,10 +24,12 @@ export function HallView({ sale, chosen, standing, own, focus, onlyAccessible, o
       stage: w.stage,
       describeArea: ({ areaId, displayName, seats }) => [
         latest.current.standing[areaId] ? `✓ ${latest.current.standing[areaId]} × ${translated(displayName)}` : translated(displayName),
-        `${price(sale.price(seats[0]))} · ${t.placesLeft(sale.freeCount(seats))}`,
+        `${format(sale.price(seats[0]))} · ${t.placesLeft(sale.freeCount(seats))}`,
       ],
       onChoose: (seat) => latest.current.onToggle(seat),
       onChooseArea: (area) => latest.current.onAddPlace(area),
+      onSweep: forStaff && ((seats) => latest.current.forStaff.onSweep(seats)),
+      onDrawSeats: forStaff && ((...all) => latest.current.forStaff.drawSigns(...all)),
       onPoint: (seat, place) => setPointed(seat < 0 ? null : { seat, place }),
     });
     map.setStates(sale.states);
@@ -37,16 +40,17 @@ export function HallView({ sale, chosen, standing, own, focus, onlyAccessible, o
       map.destroy();
     };
   }, [sale]);
-  useLayoutEffect(() => hall.current.select(chosen), [chosen, standing]);
+  useLayoutEffect(() => hall.current.select(chosen), [chosen, standing, forStaff]);
   useLayoutEffect(() => hall.current.markOwn([...own.keys()]), [own]);
   useLayoutEffect(() => hall.current.showOnlyAccessible(onlyAccessible), [onlyAccessible]);
   useLayoutEffect(() => {
     const differ = sale.prices.filter(({ isForAll }) => isForAll).length > 1;
-    const prices = differ ? sale.prices.map(({ amount }) => price(amount)) : undefined;
+    const prices = differ ? sale.prices.map(({ amount }) => format(amount)) : undefined;
     hall.current.setTexts({ label: w.mapLabel, stage: w.stage, prices });
   }, [sale, w.mapLabel]);
   useEffect(() => {
-    if (focus.length === 0) return;
+    if (forStaff && focus) showFloor(plan.floor[focus[0]] ?? floor);
+    if (forStaff || focus.length === 0) return;
     setFloor(plan.floor[focus[0]]);
     hall.current.show(focus);
   }, [focus]);
@@ -75,11 +79,11 @@ export function HallView({ sale, chosen, standing, own, focus, onlyAccessible, o
       </button>
     </div>
     <div class="map" ref=${setShape}>
-      <canvas ref=${canvas}></canvas>
+      <canvas ref=${canvas} aria-keyshortcuts=${forStaff && 'M'}></canvas>
       ${
         pointed &&
-        html`<${SeatFacts} sale=${sale} pointed=${pointed} isChosen=${chosen.includes(pointed.seat)}
-          ownKind=${own.get(pointed.seat)} />`
+        html`<${SeatFacts} sale=${sale} format=${format} pointed=${pointed} isChosen=${chosen.includes(pointed.seat)}
+          taken=${forStaff?.describe(pointed.seat) ?? w.own[own.get(pointed.seat)]} />`
       }
     </div>`;
 }
@@ -93,11 +97,11 @@ function shapeOf(plan) {
   return (right - left) / (bottom - top);
 }
 
-function SeatFacts({ sale, pointed: { seat, place }, isChosen, ownKind }) {
+function SeatFacts({ sale, format, pointed: { seat, place }, isChosen, taken = w.notFree }) {
   const text = describeSeats([sale.plan.seats[seat]])[0];
   const access = sale.plan.access[seat];
-  const free = [price(sale.price(seat)), w.access[access]].filter(Boolean).join(', ');
-  const state = isChosen ? w.yours : sale.isFree(seat) ? free : (w.own[ownKind] ?? w.notFree);
+  const free = [format(sale.price(seat)), w.access[access]].filter(Boolean).join(', ');
+  const state = isChosen ? w.yours : sale.isFree(seat) ? free : taken;
   const view = viewFrom(sale.plan, seat);
   useEffect(() => announce(`${text}, ${state}, ${view}`), [seat, state]);
   const facts = useRef(null);
@@ -130,7 +134,7 @@ function viewFrom({ x, y, stage, bounds: { left, right, top, bottom }, pitch }, 
 }
 
 /** Two lists: the colours of ordinary seats with their prices, and the signs. */
-export function Legend({ sale, hasOwn }) {
+export function Legend({ sale, hasOwn, taken = w.notFree, format = price, children }) {
   const { access, price: prices, seats } = sale.plan;
   const { ordinary, pricesOf } = useMemo(() => {
     const pricesOf = w.access.map(() => new Set());
@@ -143,11 +147,11 @@ export function Legend({ sale, hasOwn }) {
     return html`
       <li>
         <i class="swatch seat-${(i % KINDS) + 1}"></i>
-        <b>${price(amount)}</b> <span>${names.slice(0, 3).map(translated).join(', ')}${names.length > 3 && ', …'}</span>
+        <b>${format(amount)}</b> <span>${names.slice(0, 3).map(translated).join(', ')}${names.length > 3 && ', …'}</span>
       </li>`;
   };
   const sign = (kind) => {
-    const amounts = sale.prices.filter((_, i) => pricesOf[kind].has(i)).map(({ amount }) => price(amount));
+    const amounts = sale.prices.filter((_, i) => pricesOf[kind].has(i)).map(({ amount }) => format(amount));
     if (amounts.length === 0) return null;
     return html`
       <li>
@@ -159,7 +163,8 @@ export function Legend({ sale, hasOwn }) {
     <ul class="legend" aria-label=${t.prices}>${sale.prices.map(colour)}</ul>
     <ul class="legend signs">
       ${[WHEELCHAIR, COMPANION].map(sign)}
-      <li><i class="swatch booked"></i><span>${w.notFree}</span></li>
+      <li><i class="swatch booked"></i><span>${taken}</span></li>
+      ${children}
       ${hasOwn && html`<li><i class="swatch own" aria-hidden="true">✓</i><span>${w.ownSeats}</span></li>`}
     </ul>`;
 }

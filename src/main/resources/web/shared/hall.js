@@ -11,6 +11,8 @@
  *     onChooseArea: (area) => …,
  *     onChoose: (index) => …,                      // a seat was clicked, tapped, or chosen with Enter
  *     onPoint: (index, place) => …,                // the seat under the pointer or cursor; -1: none
+ *     onSweep: (indexes) => …,                     // the free seats in a box that the mouse dragged from a seat
+ *     onDrawSeats: (context, hall, floor) => …,    // as onDraw, but below names and chosen seats
  *     onDraw: (context, hall) => …,                // draws more on top, in CSS pixels; see place(index)
  *   });
  *   hall.setStates(response.map);                  // SeatMap, from ListSeats or WatchSeats with map_only
@@ -26,7 +28,7 @@
 import { listenToGestures } from './gestures.js';
 import { Signs } from './map-signs.js';
 import { placeSectionNames, placeSigns } from './names.js';
-import { KINDS, Plan, changeStates, seatStates } from './plan.js';
+import { FREE, KINDS, Plan, changeStates, seatStates } from './plan.js';
 import { LETTERS_FROM, NUMBERS_FROM, SeatLayer } from './seat-layer.js';
 import { FONT, boxOf, contains } from './shapes.js';
 import { translated } from './translated.js';
@@ -68,6 +70,7 @@ export class HallMap {
   #pointed = -1;
   #selected = new Set();
   #own = [];
+  #swept = [];
   #end = new AbortController();
 
   constructor(canvas, plan, options = {}) {
@@ -316,6 +319,7 @@ export class HallMap {
     context.textBaseline = 'middle';
     context.lineJoin = 'round';
     context.strokeStyle = this.#colours.surface;
+    this.#options.onDrawSeats?.(context, this, this.#floor);
     this.#drawSectionNames(context);
     this.#drawSigns(context);
     this.#drawSelection(context);
@@ -391,7 +395,7 @@ export class HallMap {
     const { mine, onMine, ink, surface } = this.#colours;
     context.lineCap = 'round';
     // Own seats are rings with a tick, chosen ones are filled.
-    for (const seat of new Set([...this.#own, ...this.#selected])) {
+    for (const seat of new Set([...this.#own, ...this.#swept, ...this.#selected])) {
       if (this.plan.floor[seat] !== this.#floor) continue;
       const isChosen = this.#selected.has(seat);
       const { x, y, size } = this.place(seat);
@@ -437,6 +441,8 @@ export class HallMap {
         this.#moveTo(this.#zoomed(this.#view, factor, x, y));
         return true;
       },
+      sweepsFrom: ({ x, y }) => this.#options.onSweep && this.#seatAt(x, y) >= 0,
+      sweep: (from, to, isDone) => this.#sweep(from, to, isDone),
       tap: (tap) => this.#tap(tap),
     });
     signal.addEventListener('abort', () => {
@@ -469,6 +475,18 @@ export class HallMap {
       }
     }
     return found;
+  }
+
+  #sweep(from, to, isDone) {
+    const { left, right, top, bottom } = boxOf([from, to], this.plan.pitch * this.#view.scale * 0.5);
+    const seats = [...this.plan.x.keys()].filter((seat) => {
+      const { x, y } = this.place(seat);
+      const isInside = x >= left && x <= right && y >= top && y <= bottom;
+      return isInside && this.states[seat] === FREE && this.plan.floor[seat] === this.#floor;
+    });
+    this.#swept = isDone ? [] : seats;
+    if (isDone) this.#options.onSweep(seats);
+    this.redraw();
   }
 
   #tap({ x, y, isTouch, isDouble }) {

@@ -34,15 +34,16 @@ export function Dialog({ title, onClose, isWide, children }) {
  * Asks before an action, and closes when it has worked. `sums` are shown first; if they are a function, the button waits
  * for its answer. Children may be fields.
  *
- * @param {{ title: string, text?: Content, sums?: FactRows | (() => Promise<FactRows>), label: string, isDanger?: boolean,
+ * @param {{ title: string, head?: Content, text?: Content, sums?: FactRows | (() => Promise<FactRows>), label: string, isDanger?: boolean,
  *   disabled?: boolean, isWide?: boolean, action: () => Promise<unknown>, onClose: () => void, texts?: Record<string, string[]>, children?: Content }} props
  */
-export function Confirm({ title, text, sums, action, onClose, isWide, children, ...form }) {
+export function Confirm({ title, head, text, sums, action, onClose, isWide, children, ...form }) {
   const loaded = useLoaded(async () => (typeof sums === 'function' ? sums() : []), []);
   const rows = typeof sums === 'function' ? loaded.value : (sums ?? []);
   return html`
     <${Dialog} ...${{ title, onClose, isWide }}>
       <${Form} ...${form} action=${() => action().then(onClose)} disabled=${!rows || form.disabled} onCancel=${onClose}>
+        ${head}
         ${text && html`<p>${text}</p>`}
         ${rows ? rows.length > 0 && html`<${Facts} kind="sums" rows=${rows} />` : !loaded.error && html`<${Waiting} lines=${2} />`}
         <${Problem} error=${loaded.error} retry=${loaded.reload} texts=${form.texts} />

@@ -1,6 +1,8 @@
 /** The frame around the staff pages. Start here, and with `pages.json`, which says who sees what at which address. */
 import '../shared/focus.js';
 import './unsaved.js';
+import { TillBar } from '../counter/till-bar.js';
+import { search } from '../office/search.js';
 import { loadConfig } from '../shared/config.js';
 import { Connection } from '../shared/connection.js';
 import { LoginDialog } from '../shared/login-dialog.js';
@@ -14,10 +16,13 @@ import { site, siteName } from '../shared/site.js';
 import { useStore } from '../shared/store.js';
 import { language, setTimeZone, w } from '../shared/words.js';
 import { maySee, staff } from './api.js';
+import { isAtCounter } from './area.js';
 import { EventFrame } from './event-frame.js';
+import { useScans } from './keyboard.js';
 import { Empty, PageHeader } from './layout.js';
 import { LanguageSwitch, Navigation } from './navigation.js';
 import { Notices } from './notice.js';
+import { mayLeave } from './unsaved.js';
 import { s } from './words.js';
 
 const LOAD_AHEAD_MS = 1_000;
@@ -29,11 +34,13 @@ function App() {
   const page = findPage(address);
   const isOffline = page?.row.offline;
   const isIn = person || isOffline;
+  const layout = !isIn || page?.row.bare ? 'bare' : isAtCounter() ? 'till' : 'office';
+  useScans(({ readings, hadUnsaved }) => layout !== 'bare' && (!hadUnsaved || mayLeave()) && search(...readings));
   return html`
     <a class="skip" href="#main">${w.skip}</a>
     <${Connection} />
-    <div class="staff" data-layout=${!isIn || page?.row.bare ? 'bare' : 'office'}>
-      ${isIn && !page?.row.bare && html`<${Navigation} />`}
+    <div class="staff" data-layout=${layout}>
+      ${layout !== 'bare' && html`<${layout === 'till' ? TillBar : Navigation} />`}
       <main id="main" tabindex="-1">
         ${isIn ? html`<${Page} address=${address} page=${page} isAllowed=${isOffline || (page && maySee(page.row))} />` : html`<${LoggedOut} />`}
       </main>

@@ -22,6 +22,8 @@ export function useUnsaved(isChanged) {
   }, [isChanged]);
 }
 
+export const hasUnsaved = () => unsaved.size > 0;
+
 /** For a button that leaves the page. `navigate` does not ask, since forms call it when they have saved. */
 export const mayLeave = () => unsaved.size === 0 || confirm(s.leave);
 

@@ -2,20 +2,23 @@ package dev.usher.e2e;
 
 import static com.microsoft.playwright.options.WaitForSelectorState.DETACHED;
 
+import com.google.gson.JsonParser;
+import com.google.protobuf.ByteString;
 import com.microsoft.playwright.Browser;
-import com.microsoft.playwright.Download;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.Cookie;
 import com.microsoft.playwright.options.ReducedMotion;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.regex.Pattern;
 
 /** A clerk at /counter, in a window of their own, who works by keyboard. */
 final class BrowserCounter {
   final Page page;
+  final TimedKeys keys;
 
   /** Exceptions that the page's scripts did not catch. */
   final List<String> scriptErrors = new ArrayList<>();
@@ -33,12 +36,14 @@ final class BrowserCounter {
     window.addCookies(List.of(new Cookie("usher_session", token).setUrl(site)));
     window.addInitScript("if (location.host) localStorage['usher.logged-in'] = 1");
     page = window.newPage();
+    keys = new TimedKeys(page);
     page.navigate(site + "/counter");
   }
 
   /** Goes to the counter from a page of the office. */
   BrowserCounter(Page office) {
     page = office;
+    keys = new TimedKeys(page);
     page.onPageError(scriptErrors::add);
     page.emulateMedia(new Page.EmulateMediaOptions().setReducedMotion(ReducedMotion.REDUCE));
     new BrowserOffice(page).link("Counter").click();
@@ -57,7 +62,7 @@ final class BrowserCounter {
   void chooseEvent(String words) {
     tab("Sell");
     awaitFocus("event");
-    page.keyboard().type(words);
+    keys.type(words);
     page.locator("tbody tr").first().waitFor();
     press("Enter");
     awaitFocus("count");
@@ -66,7 +71,7 @@ final class BrowserCounter {
   /** Asks for the best seats. */
   void choose(int count) {
     awaitFocus("count");
-    page.keyboard().type(Integer.toString(count));
+    keys.type(Integer.toString(count));
   }
 
   /**
@@ -77,49 +82,68 @@ final class BrowserCounter {
   void begin(String key, String typed) {
     press(key);
     page.locator("dialog[open] input:focus").waitFor();
-    page.keyboard().type(typed);
+    keys.type(typed);
   }
 
   /** Confirms the dialog, and returns the text about the sale. */
   String confirm() {
     press("Enter");
+    return lastSale();
+  }
+
+  String lastSale() {
     page.locator("dialog.sheet").waitFor(new Locator.WaitForOptions().setState(DETACHED));
     return page.locator(".selling [role=status] .card").innerText();
   }
 
-  Download print() {
-    return page.waitForDownload(() -> press("p"));
+  /** Returns the PDF that the page has sent to the printer. */
+  ByteString print() {
+    page.evaluate(
+        """
+        window.printed = undefined;
+        document.addEventListener('load', ({ target: { contentWindow: frame } }) => {
+          if (frame) frame.print = () => { window.printed = frame.document.contentType; };
+        }, true);
+        """);
+    var answer =
+        page.waitForResponse(
+            each -> each.url().endsWith("/GetBookingPdf") && each.status() == 200,
+            () -> press("p"));
+    page.waitForCondition(() -> "application/pdf".equals(page.evaluate("window.printed")));
+    var content = JsonParser.parseString(answer.text()).getAsJsonObject().get("content");
+    return ByteString.copyFrom(Base64.getDecoder().decode(content.getAsString()));
   }
 
-  /** Opens the booking with this number, or the only waiting one with this name. */
-  void find(String text) {
-    tab("Bookings");
-    awaitFocus("find");
-    page.keyboard().type(text);
+  /** Opens the first booking that the search finds for a name. */
+  void findByName(String name) {
+    keys.type("/" + name + "\n");
+    page.locator("tbody a:focus").waitFor();
     press("Enter");
-    page.locator(".counter-booking").waitFor();
+    awaitBooking("");
+  }
+
+  void awaitBooking(String number) {
+    page.locator("main:has(.booking) h1").getByText("Booking " + number).waitFor();
   }
 
   /** Takes the payment of the open booking, or pays it out, in cash. */
   void settle() {
-    page.locator(".counter-booking .primary:focus").waitFor();
+    page.locator("[name=settle]:focus").waitFor();
     press("Enter");
     page.locator("dialog[open] .primary").click();
-    page.locator(".counter-booking:not(:has(.primary))").waitFor();
+    page.locator("[name=settle]").waitFor(new Locator.WaitForOptions().setState(DETACHED));
   }
 
   void returnTickets(String reason) {
-    button("Return tickets…").click();
-    page.locator("dialog[open] input").fill(reason);
+    button("Return").click();
+    page.locator("dialog[open] [name=reason]").fill(reason);
     page.locator("dialog[open] .primary").click();
-    page.locator(".counter-booking .badge")
-        .getByText(Pattern.compile("Cancelled|Storniert"))
-        .waitFor();
+    page.locator(".page-header .badge").getByText("Cancelled").waitFor();
   }
 
   /** Begins to exchange the open booking's tickets for the best seats of an event. */
   void beginExchange(String eventName, int count) {
-    page.getByText("Exchange…").click();
+    page.locator("a[href$='/exchange'].button").click();
     page.locator("[name=newEvent]").selectOption(eventName);
     page.locator("[name=count]").fill(Integer.toString(count));
     page.locator("[name=exchange]:enabled").waitFor();
@@ -156,7 +180,5 @@ final class BrowserCounter {
 
   private void awaitFocus(String inputName) {
     page.locator("[name=" + inputName + "]:focus").waitFor();
-    // A link moves the focus in the next frame, and the page takes it back in the one after.
-    page.evaluate("new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))");
   }
 }

@@ -23,6 +23,7 @@ final class BrowserGate {
 
   final BrowserContext window;
   final Page page;
+  private final TimedKeys keys;
 
   /** Exceptions that the page's scripts did not catch. */
   final List<String> scriptErrors = new ArrayList<>();
@@ -36,11 +37,18 @@ final class BrowserGate {
                 .setPermissions(List.of("camera")));
     window.onWebError(error -> scriptErrors.add(error.error()));
     page = window.newPage();
+    keys = new TimedKeys(page);
     page.navigate(setupLink);
     button("Settings").click();
     page.getByText("This page opens without a network.").waitFor();
     page.keyboard().press("Escape");
     awaitOnline();
+    confirmDate(page);
+  }
+
+  /** If the gate asks, because its event is not today. */
+  static void confirmDate(Page page) {
+    page.locator(".date-question .quiet").all().forEach(Locator::click);
   }
 
   /**
@@ -78,7 +86,7 @@ final class BrowserGate {
     button("Camera").click();
   }
 
-  /** Types as a hand scanner does: without a click into the field, and with Enter at the end. */
+  /** Types without a click into the field, and with Enter at the end. */
   void type(String text) {
     page.keyboard().type(text.substring(0, 1));
     page.keyboard().insertText(text.substring(1));
@@ -91,16 +99,7 @@ final class BrowserGate {
    * @param layout what that device makes of the keys 0 to 9 and A to Z
    */
   void type(String code, String layout) {
-    page.evaluate(
-        """
-        ([text, layout]) => [...text].forEach((sign) => {
-          const [key, code] = [layout[parseInt(sign, 36)], (sign < 'A' ? 'Digit' : 'Key') + sign];
-          document.activeElement.dispatchEvent(new KeyboardEvent('keydown', { key, code, bubbles: true }));
-          document.activeElement.value += key;
-        })
-        """,
-        List.of(code, layout));
-    page.keyboard().press("Enter");
+    keys.scan(code, layout);
   }
 
   /** Waits for a verdict that has these texts in this order, and returns all of it. */

@@ -4,12 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.type.Money;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
+import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.ColorScheme;
 import dev.usher.api.auth.v1.AuthServiceGrpc;
 import dev.usher.api.auth.v1.CreateSessionRequest;
 import dev.usher.api.auth.v1.CreateUserRequest;
 import dev.usher.api.auth.v1.Role;
 import dev.usher.api.auth.v1.User;
+import dev.usher.api.catalog.v1.CatalogServiceGrpc;
+import dev.usher.api.catalog.v1.GetEventRequest;
+import dev.usher.api.catalog.v1.UpdateEventRequest;
+import dev.usher.document.TestPdfs;
 import dev.usher.tools.scenario.OrganizerClient;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,17 +49,18 @@ class CounterIT {
     counter.begin("r", "Zoë <b>Müller</b>");
     assertThat(counter.confirm()).contains("Reserved", "€36");
     sellWithALostAnswer(counter);
-    counter.find("muller");
+    counter.findByName("zoe mueller");
     findBarriers(counter.page);
     counter.settle();
-    counter.find(number);
+    counter.keys.type("/" + number + "\n");
+    counter.awaitBooking(number);
     counter.returnTickets("ill");
     counter.settle();
 
     assertThat(counter.closeShift("167").replaceAll("\\s+", " "))
         .isEqualTo(
-            "Terminal taken €54 Float €100 Cash taken €108 Cash paid out €36 Expected cash €172"
-                + " Counted cash €167 Difference -€5");
+            "Terminal taken €54.00 Float €100.00 Cash taken €108.00 Cash paid out €36.00"
+                + " Expected cash €172.00 Counted cash €167.00 Difference -€5.00");
     findBarriers(counter.page);
     assertThat(counter.scriptErrors).isEmpty();
     assertThat(barriers).isEmpty();
@@ -80,9 +87,7 @@ class CounterIT {
     counter.beginExchange("events/exchange", 1);
     assertThat(counter.confirmExchange()).containsPattern("Owed at the counter\\s+€18");
     findBarriers(counter.page);
-    assertThat(
-            counter.page.waitForDownload(() -> counter.button("Print").click()).suggestedFilename())
-        .endsWith(".pdf");
+    assertThat(TestPdfs.qrCodes(counter.print())).hasSize(1);
     counter.page.getByText("Pay out").click();
     counter.settle();
 
@@ -98,18 +103,153 @@ class CounterIT {
     fixture.assertSeatsAndMoneyAgree();
   }
 
+  @Test
+  void keysTypedAheadSellAndAScanNeverDoes(EndToEndFixture fixture) throws IOException {
+    var counter =
+        new BrowserCounter(fixture.browser(), fixture.site(), prepare(fixture, "scans", "Elektra"));
+    var page = counter.page;
+    counter.openShift("Abendkasse Süd", "0");
+    page.getByText("Abendkasse Süd, shift 1").waitFor();
+    var quotes = new ArrayList<Route>();
+    page.route("**/QuoteSeats", quotes::add);
+    counter.keys.type("elektra\n2\n80\n");
+    page.waitForCondition(() -> !quotes.isEmpty());
+    page.unroute("**/QuoteSeats");
+    var sale = counter.lastSale();
+    assertThat(sale).containsPattern("Tickets\\s+2\\s+Total\\s+€36.00\\s+Change\\s+€44.00");
+    page.locator("[name=paper]").selectOption("PAPER_TICKET");
+    page.locator("[name=count]").focus();
+    var printed = counter.print();
+    assertThat(TestPdfs.structure(printed)).doesNotContain("Receipt");
+    var code = TestPdfs.qrCodes(printed).getFirst();
+
+    counter.choose(1);
+    counter.keys.scan(code, TimedKeys.GERMAN);
+    counter.awaitBooking(numberOf(sale));
+    assertThat(page.locator("[name=paper]").inputValue()).isEqualTo("PAPER_TICKET");
+    page.goBack();
+    counter.choose(1);
+    counter.begin("Enter", "");
+    assertThat(page.locator("dialog.sheet").innerText()).contains("Elektra", "2042", "Not today");
+    counter.keys.scan("40170725", TimedKeys.US);
+    page.getByText("Results for “40170725”").waitFor();
+    assertThat(counter.closeShift("36")).containsPattern("Difference\\s+€0.00");
+
+    page.navigate(fixture.site() + "/office/events/scans/gate");
+    counter.button("Set up a device").click();
+    page.locator("dialog[open] input:focus").waitFor();
+    counter.keys.scan(code, TimedKeys.FRENCH);
+    counter.awaitBooking(numberOf(sale));
+    assertThat(counter.scriptErrors).isEmpty();
+  }
+
+  @Test
+  void aClassIsReservedAndLetInWithAFewKeys(EndToEndFixture fixture) throws IOException {
+    var token = prepare(fixture, "class", "Momo");
+    addKindForChildren(fixture, "events/class");
+    var counter = new BrowserCounter(fixture.browser(), fixture.site(), token);
+    var page = counter.page;
+    counter.openShift("Class test", "0");
+    counter.chooseEvent("momo");
+
+    counter.keys.type("3\t57");
+    page.locator(".choice-total").getByText("€567.00").waitFor();
+    PlaywrightAssertions.assertThat(counter.button("Reserve")).isInViewport();
+    findBarriers(page);
+    counter.keys.type("rHügelschule 7b\n");
+    assertThat(counter.lastSale()).contains("Reserved", "60", "€567.00");
+
+    counter.findByName("huegelschule");
+    page.getByText("3 × Full price · 57 × Child").waitFor();
+    counter.settle();
+    var booking = page.url();
+
+    page.navigate(fixture.site() + "/gate");
+    counter.button("Momo").click();
+    page.getByText("0 of 60 inside").waitFor();
+    findBarriers(page);
+    counter.button("Yes, I mean this date").click();
+    counter.keys.type("hügel\n");
+    page.locator("button:focus").getByText("Let all in (60)").waitFor();
+    findBarriers(page);
+    counter.press("Enter");
+    page.getByText("60 of 60 let in").waitFor();
+
+    page.navigate(booking);
+    counter.button("Return").click();
+    page.locator("dialog.sheet button:text-is('All')").click();
+    page.getByText("Already let in: 60 of the chosen tickets").waitFor();
+    findBarriers(page);
+    assertThat(counter.scriptErrors).isEmpty();
+    assertThat(barriers).isEmpty();
+  }
+
+  @Test
+  void theMapTakesADragAndLeadsFromASeatToItsBooking(EndToEndFixture fixture) throws IOException {
+    var counter =
+        new BrowserCounter(fixture.browser(), fixture.site(), prepare(fixture, "drag", "Medea"));
+    var page = counter.page;
+    counter.openShift("Map test", "0");
+    counter.chooseEvent("medea");
+    var map = page.locator("canvas").boundingBox();
+    double x = map.x + map.width * 0.45;
+    double y = map.y + map.height * 0.3;
+    while (!page.locator(".seat-facts").isVisible() && y < map.y + map.height) {
+      y += 5;
+      page.mouse().move(x, y);
+    }
+
+    page.mouse().down();
+    page.mouse().move(x + 60, y + 30);
+    page.mouse().up();
+    assertThat(Integer.parseInt(page.locator("[name=count]").inputValue())).isGreaterThan(3);
+    counter.begin("r", "Choir");
+    var number = numberOf(counter.confirm());
+    page.mouse().move(x, y);
+    page.locator(".seat-facts").getByText("Reserved").waitFor();
+    page.mouse().click(x, y);
+    page.getByText(number + ", Choir").click();
+
+    counter.awaitBooking(number);
+    assertThat(counter.scriptErrors).isEmpty();
+  }
+
+  /** At 9.00. */
+  private static void addKindForChildren(EndToEndFixture fixture, String name) {
+    var operator = fixture.sale().operator();
+    var event =
+        operator.call(
+            CatalogServiceGrpc.getGetEventMethod(),
+            GetEventRequest.newBuilder().setName(name).build());
+    var request = UpdateEventRequest.newBuilder();
+    request.getUpdateMaskBuilder().addPaths("ticket_kinds");
+    request
+        .getEventBuilder()
+        .setName(name)
+        .addTicketKindsBuilder()
+        .setKindId("child")
+        .setDisplayName("Child")
+        .addAllPrices(event.getPricesList())
+        .getPricesBuilderList()
+        .forEach(each -> each.getPriceBuilder().setUnits(9));
+    operator.call(CatalogServiceGrpc.getUpdateEventMethod(), request.build());
+  }
+
+  private static String numberOf(String sale) {
+    return sale.replaceFirst("(?s)\\w+: (\\S+).*", "$1");
+  }
+
   /** Returns the booking's number. */
   private String sellForCash(BrowserCounter counter) {
     counter.choose(2);
-    counter.page.locator(".quoted .total").waitFor();
+    counter.page.locator(".choice-total b").waitFor();
     findBarriers(counter.page);
     counter.begin("Enter", "50");
     findBarriers(counter.page);
     counter.press("Enter");
     var sale = counter.confirm();
     assertThat(sale).containsPattern("Change\\s+€14");
-    assertThat(counter.print().suggestedFilename()).endsWith(".pdf");
-    return sale.replaceFirst("(?s)Sold: (\\S+).*", "$1");
+    return numberOf(sale);
   }
 
   private static void sellOnTheMapAndForFree(BrowserCounter counter) {
@@ -149,7 +289,7 @@ class CounterIT {
     page.reload();
     page.getByText("The last payment has no answer yet").waitFor();
     page.unroute(SELL);
-    page.locator(".counter-booking").waitFor();
+    counter.awaitBooking("");
   }
 
   /** In both colours, and also on a phone. */

@@ -35,7 +35,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** An evening at the door: a phone that the office sets up loses its network, and gets it back. */
 @OnOneNode
 class GateIT {
-  private static final String FRENCH = "à&é\"'(-è_çQBCDEFGHIJKL?NOPARSTUVZXYW";
   private static final String RUSSIAN = "0123456789ФИСВУАПРШОЛДЬТЩЗЙКЫЕГМЦЧНЯ";
 
   private final EndToEndFixture fixture;
@@ -169,7 +168,7 @@ class GateIT {
     gate.button("Let in").waitFor();
     assertFits(gate.page);
     // The next visitor is scanned while the booking is open.
-    gate.type(code(party, 3), FRENCH);
+    gate.type(code(party, 3), TimedKeys.FRENCH);
     gate.awaitVerdict("Returned", "seat 4");
     gate.type(party.getNumber());
     gate.button("Let in").click();
@@ -193,7 +192,8 @@ class GateIT {
     assertFits(page);
     page.getByText("Huis <b>clos</b>").click();
     page.getByText("3 von 4 im Haus").waitFor();
-    page.getByLabel("Code oder Buchungsnr.").fill(code(party, 0));
+    page.getByText("Ja, ich meine diesen Termin").click();
+    page.getByLabel("Name, Nummer, Code").fill(code(party, 0));
     page.keyboard().press("Tab");
     page.getByText("Schon benutzt").waitFor();
     assertFits(page);

@@ -32,7 +32,7 @@ record GuidePictures(Chromium browser, String site, String password, Path direct
     page.locator("[name=event]").waitFor();
     page.navigate(site + "/counter/" + event);
     page.locator("[name=count]").fill("2");
-    save(page, ".quoted .total", "counter-sale");
+    save(page, ".choice-total b", "counter-sale");
     page.navigate(site + "/counter/shift");
     save(page, "[name=counted]", "counter-shift");
     page.navigate(site + "/office/" + soldOut + "/waitlist");
@@ -51,6 +51,7 @@ record GuidePictures(Chromium browser, String site, String password, Path direct
     BrowserOffice.logIn(page, "gate@demo.example", password);
     BrowserBuyer.click(page, title);
     page.locator(".gate-network[data-online=true]").waitFor();
+    BrowserGate.confirmDate(page);
     page.locator("input").first().fill(ticket);
     page.keyboard().press("Enter");
     save(page, ".verdict[data-tone]", "gate");

@@ -2,14 +2,12 @@ package dev.usher.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
 import dev.usher.cli.local.ClusterLayoutWriter;
 import dev.usher.cli.local.LocalCluster;
 import dev.usher.cli.local.ProcessLauncher;
 import dev.usher.document.TestPdfs;
 import dev.usher.e2e.BrowserOffice.RowsOfHall;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.LocalTime;
@@ -68,8 +66,7 @@ class HouseDayIT {
       cluster.kill(node);
       assertThat(counter.confirm()).containsPattern("Change\\s+€25");
       clerk.assertAccessible();
-      var printed = ByteString.copyFrom(Files.readAllBytes(counter.print().path()));
-      admit(gate, film, TestPdfs.qrCodes(printed));
+      admit(gate, film, TestPdfs.qrCodes(counter.print()));
       counter.choose(1);
       counter.begin("t", "4711");
       assertThat(counter.confirm()).contains("€12.50");

@@ -110,8 +110,7 @@ class ReportsIT {
   private static void find(BrowserOffice office, Booking booking) {
     var page = office.page();
     office.field("Find a booking").waitFor();
-    page.keyboard().press("/");
-    page.keyboard().type("oystein KUPPERS\n");
+    new TimedKeys(page).type("/oystein KUPPERS\n");
     office.link(booking.getNumber()).waitFor();
     office.assertAccessible();
 
@@ -120,7 +119,7 @@ class ReportsIT {
         .fill(booking.getNumber().toLowerCase(Locale.ROOT).replace('-', ' '));
     page.keyboard().press("Enter");
     page.waitForURL("**/office/" + booking.getName());
-    page.getByText(BUYER).waitFor();
+    page.locator(".booking").getByText(BUYER).waitFor();
     office.assertAccessible();
   }
 

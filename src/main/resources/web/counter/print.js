@@ -1,0 +1,60 @@
+/** Prints a booking's tickets and receipts on the paper that this device remembers. */
+import { useAction } from '../shared/action.js';
+import { fromBase64, savePdf } from '../shared/download.js';
+import { html, useState } from '../shared/preact.js';
+import { language } from '../shared/words.js';
+import { api } from '../staff/api.js';
+import { SelectField } from '../staff/fields.js';
+import { Problem } from '../staff/notice.js';
+import { t } from './words.js';
+
+/** @import { BookingJson, BookingPdfJson, GetBookingPdfRequest_PaperJson as Paper } from '@api/booking/v1/booking_service_pb.js' */
+
+const PAPER_KEY = 'usher-paper';
+const LOAD_MS = 15_000;
+
+/** @type {HTMLIFrameElement | undefined} stays until the next print, since a page cannot tell when one has ended */
+let lastFrame;
+
+/** @type {(name?: string, paper?: Paper) => Promise<BookingPdfJson>} */
+export const loadPdf = (name, paper) =>
+  api('booking.BookingService', 'GetBookingPdf', { name, paper, language: language.value }, { attemptMs: 25_000 });
+
+/** @param {BookingPdfJson} pdf */
+async function printInFrame({ content = '' }) {
+  URL.revokeObjectURL(lastFrame?.src ?? '');
+  lastFrame?.remove();
+  const src = URL.createObjectURL(new Blob([fromBase64(content)], { type: 'application/pdf' }));
+  const frame = Object.assign(document.createElement('iframe'), { src, className: 'print-frame' });
+  lastFrame = frame;
+  await new Promise((resolve, reject) => {
+    frame.onload = resolve;
+    setTimeout(reject, LOAD_MS);
+    document.body.append(frame);
+  });
+  frame.contentWindow?.print();
+}
+
+/** @param {{ booking: BookingJson }} props a browser that cannot print a PDF saves it */
+export function PrintButton({ booking: { name } }) {
+  const [paper, setPaper] = useState(/** @type {Paper | ''} */ (localStorage.getItem(PAPER_KEY) ?? ''));
+  const { run, isBusy, error } = useAction(async () => {
+    const pdf = await loadPdf(name, paper || undefined);
+    if (Reflect.get(navigator, 'pdfViewerEnabled')) await printInFrame(pdf).catch(() => savePdf(pdf));
+    else savePdf(pdf);
+  });
+  /** @param {typeof paper} next */
+  const choose = (next) => {
+    localStorage.setItem(PAPER_KEY, next);
+    setPaper(next);
+  };
+  return html`
+    <div class="cluster print">
+      <button type="button" class="quiet" name="print" aria-keyshortcuts="P" aria-busy=${isBusy} onClick=${() => run()}>
+        ${t.print}<kbd aria-hidden="true">P</kbd>
+      </button>
+      <${SelectField} label=${t.paper} isLabelHidden name="paper" value=${paper} onChange=${choose}
+        options=${[['', 'A4'], ['PAPER_TICKET', t.ticketPaper], ['PAPER_ROLL', t.rollPaper]]} />
+    </div>
+    <${Problem} error=${error} />`;
+}

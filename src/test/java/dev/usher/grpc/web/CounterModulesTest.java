@@ -1,0 +1,83 @@
+package dev.usher.grpc.web;
+
+import static dev.usher.grpc.web.WebModules.assertResults;
+
+import org.junit.jupiter.api.Test;
+
+/** The logic of counter and gate that needs no browser. */
+class CounterModulesTest {
+  @Test
+  void aScannerIsToldFromAFastTypist() throws Exception {
+    assertResults(
+        "staff/key-run.js",
+        """
+        const run = (keys, gapMs, codes = []) => {
+          const all = new KeyRun();
+          [...keys].forEach((key, i) => all.add({ key, code: codes[i], shiftKey: false, timeStamp: i * gapMs }));
+          return all;
+        };
+        """,
+        """
+        run('4711', 10).isScan -> true
+        run('40170725', 45).isScan -> true
+        run('A'.repeat(150), 90).isScan -> true
+        run('100', 10).isScan -> false
+        run('1234', 50).isScan -> false
+        run('Schneider', 70).isScan -> false
+        run('40170725', 10).goesOnAt(400) -> true
+        run('2', 10).goesOnAt(150) -> false
+        run('&q)', 5, ['Digit1', 'KeyA', 'Minus']).readings -> &q),1a-
+        """);
+  }
+
+  @Test
+  void theNextDateComesFirstAndDaysAreThoseOfTheHall() throws Exception {
+    assertResults(
+        "staff/timing.js",
+        """
+        const ms = (time) => Date.parse(`2030-03-${time}+09:00`);
+        const show = (name, duration) => ({ name, duration, startTime: `2030-03-${name}+09:00`, timeZone: 'Asia/Tokyo' });
+        const run = [show('01T14:00', '7200s'), show('01T19:30'), show('02T19:30')];
+        const order = (now) => nextFirst(run, ms(now)).map(({ name }) => name);
+        """,
+        """
+        order('01T14:10') -> 01T14:00,01T19:30,02T19:30
+        order('01T15:00') -> 01T19:30,01T14:00,02T19:30
+        order('01T16:01') -> 01T19:30,02T19:30,01T14:00
+        timingOf(show('01T19:30'), ms('01T08:00')) -> today
+        timingOf(show('02T08:00'), ms('01T20:00')) -> later
+        timingOf(show('02T00:30'), ms('01T23:00')) -> today
+        timingOf(show('01T19:30'), ms('01T22:31')) -> over
+        timingOf(show('01T10:00', '86400s'), ms('02T09:00')) -> running
+        """);
+  }
+
+  @Test
+  void aKindGoesOnlyToSeatsInWhoseCategoryItIsSold() throws Exception {
+    assertResults(
+        "counter/kind-counts.js",
+        """
+        const kind = (kindId, ...names) => ({ kindId, prices: names.map((category) => ({ category })) });
+        const kinds = [kind('child', 'B'), kind('reduced', 'A', 'B')];
+        """,
+        """
+        assignKinds([...'AAB'], kinds, { child: 1, reduced: 1 }) -> full,reduced,child
+        assignKinds([...'BAA'], kinds, { child: 2 }) -> child,full,full
+        assignKinds([undefined, undefined], kinds, { child: 1 }) -> full,child
+        """);
+  }
+
+  @Test
+  void aListIsFilteredHoweverANameIsTyped() throws Exception {
+    assertResults(
+        "staff/matches.js",
+        "",
+        """
+        matches('Mueller, juergen', 'Jürgen Müller') -> true
+        matches('müller', 'Mueller') -> true
+        matches('zauberflote gross', 'Die Zauberflöte', 'Großes Haus') -> true
+        matches("o'brien", 'O’Brien') -> true
+        matches('anna meier', 'Anna Müller') -> false
+        """);
+  }
+}
