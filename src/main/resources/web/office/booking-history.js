@@ -17,7 +17,9 @@ import { methodName } from './report-words.js';
 export const History = ({ booking, entries = [] }) =>
   entries.length === 0
     ? html`<${Empty} text=${booking.state === 'STATE_RESERVED' ? b.onlyReserved : b.noHistory} />`
-    : html`<ol class="history">${joinScans(entries).toReversed().map((entry) => html`<${Entry} booking=${booking} ...${entry} />`)}</ol>`;
+    : html`<ol class="history">${joinScans(entries)
+        .toReversed()
+        .map((entry) => html`<${Entry} booking=${booking} ...${entry} />`)}</ol>`;
 
 /** A group that was let in within a minute is one entry. @param {HistoryEntryJson[]} entries */
 function joinScans(entries) {

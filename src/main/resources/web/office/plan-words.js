@@ -67,7 +67,7 @@ export const t = ownWords({
       recategorizedCount: 'In anderer Kategorie',
       removedCount: 'Entfernt',
     },
-    events: 'Kommende Veranstaltungen',
+    events: 'Kommende Termine',
     states: { STATE_READY: 'Bereit', STATE_CORRECTED: 'Berichtigt', STATE_REFUSED: 'Nicht möglich' },
     mailed: (n = 0) => `Karten mit neuer Bezeichnung: ${n}. Wer eine Adresse angegeben hat, erhält eine E-Mail.`,
     inUse: (seats = '') => `Verkauft oder reserviert: ${seats}. Setzen Sie die Karten zuerst um.`,

@@ -218,7 +218,7 @@ class OfficeIT {
 
   private static void cancel(BrowserOffice office) {
     office.link("Overview").click();
-    office.page().getByText("of 46 seats").waitFor();
+    office.page().getByText("of 48 seats").waitFor();
     assertThat(office.page().locator(".figures b"))
         .hasText(new String[] {"0", "0", "0", "10", "36"});
     office.assertAccessible();

@@ -31,6 +31,7 @@ final class PlanEdit {
   private final boolean mayBeRepeated;
   private final Violations violations = new Violations();
   private final Map<String, PlanSeat> seats;
+  private boolean hasDuplicate;
 
   // By Names.key, so that a slip in case makes no second section or category.
   private final Map<String, String> sections = new HashMap<>();
@@ -158,7 +159,12 @@ final class PlanEdit {
     return Stream.of(seat.getSection(), seat.getRow(), seat.getNumber()).map(Names::key).toList();
   }
 
+  /** Only the first, since a row has many. */
   private void duplicate(String field, PlanSeat seat) {
+    if (hasDuplicate) {
+      return;
+    }
+    hasDuplicate = true;
     violations.add(
         field,
         "would give two seats the name " + PlanCorrections.nameOf(seat),
