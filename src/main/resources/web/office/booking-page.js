@@ -11,7 +11,6 @@ import { bookingName } from '../shared/ids.js';
 import { Note } from '../shared/parts.js';
 import { html, useLayoutEffect, useState } from '../shared/preact.js';
 import { t as buyerWords } from '../shared/receipt-buyer-words.js';
-import { Sale } from '../shared/sale.js';
 import { useLoaded } from '../shared/store.js';
 import { dateAndTime, isFree } from '../shared/words.js';
 import { api, hasRole } from '../staff/api.js';
@@ -26,6 +25,7 @@ import { CreditDialog, ReissueDialog, ResendDialog, ReturnDialog, WriteOffDialog
 import { History } from './booking-history.js';
 import { BookingBadge, nameOf, seatText, ticketOf } from './booking-parts.js';
 import { b } from './booking-words.js';
+import { loadHall } from './hall-places.js';
 import { ReceiptBuyerDialog } from './receipt-buyer.js';
 import { REPORTS } from './report-parts.js';
 import { methodName, t } from './report-words.js';
@@ -57,16 +57,6 @@ const BUTTONS = /** @type {const} */ ([
   ['credit', 'ACTION_CREDIT'],
   ['giveBack', 'ACTION_TAKE_BACK'],
 ]);
-
-/** A ticket names only its present seat, and the history also has former ones. @param {string} event */
-async function loadHall(event) {
-  const sale = new Sale(event);
-  const { plan } = await sale.ready.finally(() => sale.close());
-  return {
-    duration: sale.event.duration,
-    places: new Map(plan.seats.map((/** @type {{ seatId: string }} */ seat) => [seat.seatId, seat])),
-  };
-}
 
 /** @type {(name: string) => Promise<Shown>} */
 async function load(name) {

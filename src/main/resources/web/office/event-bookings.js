@@ -3,7 +3,6 @@
 import { lastPart } from '../shared/ids.js';
 import { ownWords } from '../shared/own-words.js';
 import { html, useMemo } from '../shared/preact.js';
-import { Sale } from '../shared/sale.js';
 import { useLoaded } from '../shared/store.js';
 import { describeSeats, language, nanos, number } from '../shared/words.js';
 import { api } from '../staff/api.js';
@@ -16,6 +15,7 @@ import { bookingColumns, bookingPath, PersonName, stateText } from './booking-pa
 import { b } from './booking-words.js';
 import { allPages } from './catalog.js';
 import { Downloads } from './downloads.js';
+import { loadHall } from './hall-places.js';
 import { usePageState } from './parts.js';
 import { REPORTS, SCAN } from './report-parts.js';
 
@@ -49,17 +49,10 @@ const t = ownWords({
 const PAGE_SIZE = 1_000;
 const ROWS_AT_ONCE = 100;
 
-/** @type {(event: string) => Promise<Map<string | undefined, object>>} */
-async function loadPlaces(event) {
-  const sale = new Sale(event);
-  const { plan } = await sale.ready.finally(() => sale.close());
-  return new Map(plan.seats.map((/** @type {{ seatId: string }} */ seat) => [seat.seatId, seat]));
-}
-
 /** @param {{ event: EventJson }} props */
 export function EventBookings({ event }) {
   const [list, setList] = usePageState('list', 'bookings');
-  const places = useLoaded(() => loadPlaces(event.name ?? ''), [event.name]);
+  const places = useLoaded(async () => (await loadHall(event.name ?? '')).places, [event.name]);
   /** @type {ListProps['describe']} */
   const describe = useMemo(
     () => (ids) =>

@@ -1,4 +1,5 @@
 /** The cash counts that belong to a report. */
+import { nameOfTill, tillOf } from '../counter/till.js';
 import { html } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
 import { isFree } from '../shared/words.js';
@@ -19,9 +20,6 @@ const PAGE_SIZE = 500;
 
 /** @param {string} [time] none while a shift is open */
 const dayOf = (time) => (time ? toLocal(time, houseZone()).slice(0, 10) : today());
-
-/** @param {ShiftJson} shift */
-const tillOf = ({ name = '' }) => name.split('/')[1];
 
 /** @type {(till: string, pageToken?: string) => Promise<{ shifts?: ShiftJson[], nextPageToken?: string }>} */
 const listShifts = (till, pageToken) =>
@@ -47,7 +45,10 @@ export function ShiftsCard({ days }) {
   const { value: shifts, error, reload } = useLoaded(() => shiftsOf(days), []);
   /** @type {Column<ShiftJson>[]} */
   const columns = [
-    { title: t.till, cell: (shift) => html`${tillOf(shift)}<small>${when(shift.openTime, houseZone())}</small>` },
+    {
+      title: t.till,
+      cell: (shift) => html`${nameOfTill(tillOf(shift))}<small>${when(shift.openTime, houseZone())}</small>`,
+    },
     { title: t.expected, kind: 'number', cell: ({ expectedCash }) => exactMoney(expectedCash) },
     { title: t.counted, kind: 'number', cell: ({ countedCash }) => countedCash && exactMoney(countedCash) },
     {

@@ -1,0 +1,12 @@
+/** What a page without a map needs to name seats. */
+import { Sale } from '../shared/sale.js';
+
+/** @type {(event: string) => Promise<{ duration?: string, places: Map<string | undefined, object> }>} */
+export async function loadHall(event) {
+  const sale = new Sale(event);
+  const { plan } = await sale.ready.finally(() => sale.close());
+  return {
+    duration: sale.event.duration,
+    places: new Map(plan.seats.map((/** @type {{ seatId: string }} */ seat) => [seat.seatId, seat])),
+  };
+}
