@@ -220,7 +220,7 @@ class OfficeIT {
     office.link("Overview").click();
     office.page().getByText("of 48 seats").waitFor();
     assertThat(office.page().locator(".figures b"))
-        .hasText(new String[] {"0", "0", "0", "10", "36"});
+        .hasText(new String[] {"0", "0", "0", "10", "38"});
     office.assertAccessible();
     office.button("Cancel…").click();
     office.field("Reason").fill("Storm");
