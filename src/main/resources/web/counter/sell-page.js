@@ -77,6 +77,7 @@ function Selling({ sale, shift }) {
     setWay(undefined);
     choice.reload();
   };
+  const showsLast = Boolean(last) && choice.places === 0;
   const isAsking = way && (choice.quote || (way === TERMINAL && !choice.places));
   return html`
     <div class="selling" aria-busy=${Boolean(way && !isAsking)} onKeyDown=${onKeyDown}>
@@ -87,9 +88,9 @@ function Selling({ sale, shift }) {
           ${choice.places > 0 ? html`<button class="link" onClick=${choice.clear}>${t.clear}</button>` : !last && html`<p class="hint">${t.keys}</p>`}
         </div>
         <div class="sale-end">
-          <div role="status">${last && !choice.places && html`<${LastSale} ...${last} zone=${event.timeZone} />`}</div>
-          ${(!last || choice.places > 0) && html`<${ChoiceTotal} choice=${choice} />`}
-          <div class="ways">
+          <div role="status">${showsLast && html`<${LastSale} ...${last} zone=${event.timeZone} />`}</div>
+          ${!showsLast && html`<${ChoiceTotal} choice=${choice} />`}
+          <div class="ways" hidden=${showsLast}>
             ${WAYS.map(
               (each) => html`
               <button class=${each === CASH ? 'primary' : 'quiet'} disabled=${!choice.canSell} aria-keyshortcuts=${each.key} onClick=${() => begin(each)}>

@@ -7,7 +7,7 @@ import { COMPANION, KINDS, WHEELCHAIR } from './plan.js';
 import { SIGNS } from './seat-layer.js';
 import { describeSeats, price, translated, w } from './words.js';
 
-/** `forStaff` is `{ drawSigns, describe, onSweep }` of the counter, whose map does not zoom by itself. */
+/** `forStaff` is `{ drawSigns, describe, onSweep }` of the counter, whose map neither zooms by itself nor covers seats with prices. */
 export function HallView({ sale, chosen, standing, own, focus, onlyAccessible, onToggle, onAddPlace, forStaff, format = price }) {
   const canvas = useRef(null);
   const hall = useRef(null);
@@ -45,7 +45,7 @@ export function HallView({ sale, chosen, standing, own, focus, onlyAccessible, o
   useLayoutEffect(() => hall.current.showOnlyAccessible(onlyAccessible), [onlyAccessible]);
   useLayoutEffect(() => {
     const differ = sale.prices.filter(({ isForAll }) => isForAll).length > 1;
-    const prices = differ ? sale.prices.map(({ amount }) => format(amount)) : undefined;
+    const prices = differ && !forStaff ? sale.prices.map(({ amount }) => format(amount)) : undefined;
     hall.current.setTexts({ label: w.mapLabel, stage: w.stage, prices });
   }, [sale, w.mapLabel]);
   useEffect(() => {
