@@ -43,17 +43,14 @@ public final class CustomerImport {
         .setUserId(userId)
         .setEmail(email)
         .setDisplayName(customer.name())
-        .setLanguage(customer.language())
+        .setLanguage(customer.language()).setDisabled(customer.isDisabled())
         .setPasswordHash(PasswordHasher.Argon2.dummyHash(random, PasswordHasher.Argon2.MEMORY_KIB))
         .addRoles(Role.CUSTOMER.name());
     var confirm = DirectoryCommand.newBuilder();
     confirm.getConfirmEmailBuilder().setUserId(userId).setEmail(email);
-    var disable = DirectoryCommand.newBuilder();
-    disable.getUpdateUserBuilder().setUserId(userId).setDisabled(true);
     var created = directory.proposeIdempotent(create.build(), timeout);
-    var confirmed = customer.isConfirmed() ? then(created, confirm, timeout) : created;
-    var done = customer.isDisabled() ? then(confirmed, disable, timeout) : confirmed;
-    var token =
+    var done = customer.isConfirmed() ? then(created, confirm, timeout) : created;
+var token =
         Optional.of(CredentialFormat.token(random))
             .filter(any -> withSession && !customer.isDisabled());
     return token

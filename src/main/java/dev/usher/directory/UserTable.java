@@ -70,7 +70,7 @@ final class UserTable {
     var account =
         AccountState.newBuilder()
             .setLanguage(command.getLanguage())
-            .setByOperator(command.getByOperator());
+            .setByOperator(command.getByOperator()).setDisabled(command.getDisabled());
     if (command.getExpires()) {
       account.setReviewMillis(timeMs + AccountDirectoryLimits.ACCOUNT_REVIEW.toMillis());
     }
