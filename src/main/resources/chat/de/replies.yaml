@@ -202,6 +202,7 @@ replies:
   bookings: "Ihre Buchungen:\n{lines}"
   booking_line: "{event}, {date}: {seats}, {total}, {state}"
   more_bookings: "… und {count} ältere."
+  invoice_open: "Von der Rechnung sind noch {amount} zu zahlen."
   state_reserved: "reserviert, an der Kasse zu bezahlen"
   state_committed: "Zahlung läuft"
   state_confirmed: "bestätigt"

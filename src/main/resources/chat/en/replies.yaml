@@ -202,6 +202,7 @@ replies:
   bookings: "Your bookings:\n{lines}"
   booking_line: "{event}, {date}: {seats}, {total}, {state}"
   more_bookings: "… and {count} older ones."
+  invoice_open: "{amount} of the invoice is still to be paid."
   state_reserved: "reserved, to be paid at the box office"
   state_committed: "payment being taken"
   state_confirmed: "confirmed"

@@ -1,5 +1,7 @@
-/** The four ways to end a choice of seats: cash, terminal, free, and a reservation. */
+/** The ways to end a choice of seats: cash, terminal, invoice, free, and a reservation. */
 import { exactMoney } from '../office/amounts.js';
+import { useInvoiceTerms } from '../office/invoice-dialogs.js';
+import { t as invoiceWords } from '../office/invoice-words.js';
 import { newRequestId } from '../shared/ids.js';
 import { html, useMemo } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
@@ -28,11 +30,16 @@ import { t } from './words.js';
 
 /**
  * @param {Props & { title: string, label?: string, text?: string, total?: Money, disabled?: boolean, needsName?: boolean,
- *   method?: 'ReserveTickets', request: object, change?: Money, children?: Content }} props
+ *   payer?: string, method?: 'ReserveTickets', request: object, change?: Money, children?: Content }} props
  */
 function SaleDialog({ sale, quote, onClose, onDone, total, needsName, method, request, change, children, ...dialog }) {
   const { values, field } = useValues({ displayName: '', email: '', account: false });
-  const customer = { ...values, account: values.account && Boolean(values.email), language: language.value };
+  const customer = {
+    ...values,
+    displayName: values.displayName || dialog.payer,
+    account: values.account && Boolean(values.email),
+    language: language.value,
+  };
   const action = async () =>
     onDone(await send(method ?? 'SellTickets', { parent: sale.name, customer, ...request }), change);
   const name = html`<${TextField} label=${t.name} required=${needsName} maxlength="100" ...${field('displayName')} />`;
@@ -121,5 +128,16 @@ export function ReserveDialog(props) {
   return html`
     <${SaleDialog} ...${props} title=${t.reserveTitle} label=${t.reserve} total=${props.quote.total} needsName method="ReserveTickets" request=${{ choice: props.choice, ...values }}>
       <${TimeField} label=${t.payBy} hint=${t.payByHint} zone=${props.sale.event.timeZone ?? houseZone()} ...${field('payByTime')} />
+    <//>`;
+}
+
+/** @param {Props} props */
+export function InvoiceDialog(props) {
+  const { invoice, fields } = useInvoiceTerms();
+  const { total } = props.quote;
+  return html`
+    <${SaleDialog} ...${props} title=${invoiceWords.sell} text=${invoiceWords.sellText} total=${total} payer=${invoice.buyerDisplayName}
+      request=${{ choice: props.choice, invoice, expectedTotal: total }}>
+      ${fields}
     <//>`;
 }

@@ -9,7 +9,7 @@ import { ChoiceFields, ChoiceTotal } from './choice-fields.js';
 import { ChoiceMap } from './choice-map.js';
 import { CounterFrame } from './frame.js';
 import { PrintButton } from './print.js';
-import { CashDialog, FreeDialog, ReserveDialog, TerminalDialog } from './sale-dialogs.js';
+import { CashDialog, FreeDialog, InvoiceDialog, ReserveDialog, TerminalDialog } from './sale-dialogs.js';
 import { useCounterSale, useSeatChoice } from './seat-choice.js';
 import { counterPath, terminalHold } from './till.js';
 import { t } from './words.js';
@@ -22,6 +22,7 @@ import { t } from './words.js';
 const WAYS = /** @type {const} */ ([
   { key: 'C', label: 'cash', Dialog: CashDialog },
   { key: 'T', label: 'terminal', Dialog: TerminalDialog },
+  { key: 'I', label: 'invoice', Dialog: InvoiceDialog },
   { key: 'F', label: 'giveAway', Dialog: FreeDialog },
   { key: 'R', label: 'reserve', Dialog: ReserveDialog },
 ]);

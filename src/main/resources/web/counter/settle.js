@@ -65,8 +65,16 @@ function AtTill({ booking: { name, counter }, event, title, total, isPayment, sh
   };
   return html`
     <${Confirm} title=${title} label=${title} sums=${[[t.total, exactMoney(total)]]} action=${record} onClose=${onClose} texts=${t.problems}
-      head=${html`<${Performance} event=${event} isSale=${isPayment} />`} disabled=${isCash && isShort(values.given, total)}>
+      head=${html`<${Performance} event=${event} isSale=${isPayment && !counter?.invoiceDueTime} />`} disabled=${isCash && isShort(values.given, total)}>
       ${isCash ? isPayment && html`<${CashGiven} total=${total} ...${field('given')} />` : html`<${SlipField} ...${field('slip')} />`}
       <${Switch} label=${t.method} options=${[['cash', t.cash], ['terminal', t.terminal]]} ...${field('method')} />
     <//>`;
+}
+
+/** @param {DialogProps} props for an imported booking */
+export function PaidElsewhereDialog({ booking: { name, counter }, onDone, onClose }) {
+  const request = { name, expectedTotal: counter?.payoutDue, tender: { method: 'METHOD_ELSEWHERE' } };
+  return html`
+    <${Confirm} title=${t.elsewhere} label=${t.elsewhere} text=${t.elsewhereText} sums=${[[t.total, exactMoney(counter?.payoutDue)]]}
+      action=${() => send('RecordPayout', request).then(() => onDone(t.paidOut))} onClose=${onClose} texts=${t.problems} />`;
 }

@@ -58,6 +58,9 @@ export const t = ownWords({
     terminal: 'Terminal',
     giveAway: 'Free',
     reserve: 'Reserve',
+    invoice: 'Invoice',
+    elsewhere: 'Paid back elsewhere',
+    elsewhereText: 'The earlier system has refunded this. Nothing leaves a till.',
     clear: 'Clear',
     cashTitle: 'Sell for cash',
     given: 'Cash given',
@@ -124,6 +127,14 @@ export const t = ownWords({
         'This booking is no longer reserved',
         'It was paid or cancelled, or it has lapsed. Take no money.',
       ],
+      NO_BANK_ACCOUNT: [
+        'The house has no bank account yet',
+        'An operator enters it in the settings. Until then, reserve the seats.',
+      ],
+      BANK_TRANSFER_REFUSED: [
+        'Nothing was recorded',
+        'Only money that was received, and neither paid back nor exchanged, can be taken off. After 20 entries, the next must pay the rest.',
+      ],
       NO_PAYOUT_DUE: ['Nothing is owed any more', 'Pay nothing out.'],
       EMAIL_MALFORMED: ['This is no email address', 'Nothing was sold. Correct it, or leave it out.'],
     },
@@ -185,6 +196,9 @@ export const t = ownWords({
     terminal: 'Terminal',
     giveAway: 'Freikarte',
     reserve: 'Reservieren',
+    invoice: 'Rechnung',
+    elsewhere: 'Anderswo erstattet',
+    elsewhereText: 'Das frühere System hat das erstattet. Aus der Kasse geht nichts.',
     clear: 'Leeren',
     cashTitle: 'Bar verkaufen',
     given: 'Gegeben',
@@ -268,6 +282,14 @@ export const t = ownWords({
       NOT_RESERVED: [
         'Diese Buchung ist nicht mehr reserviert',
         'Sie wurde bezahlt oder storniert, oder sie ist verfallen. Kassieren Sie nichts.',
+      ],
+      NO_BANK_ACCOUNT: [
+        'Die Bankverbindung fehlt',
+        'Die Administration trägt sie in den Einstellungen ein. Reservieren Sie die Plätze so lange.',
+      ],
+      BANK_TRANSFER_REFUSED: [
+        'Nichts wurde gebucht',
+        'Abziehen lässt sich nur, was eingegangen und weder erstattet noch umgetauscht ist. Nach 20 Buchungen muss die nächste den Rest begleichen.',
       ],
       NO_PAYOUT_DUE: ['Es steht nichts mehr aus', 'Zahlen Sie nichts aus.'],
       EMAIL_MALFORMED: [

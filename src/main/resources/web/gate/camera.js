@@ -1,4 +1,4 @@
-/** Reads QR codes from the camera: with the browser's own detector, or else with zxing-wasm from this node. */
+/** Reads codes from the camera: with the browser's own detector, or else with zxing-wasm from this node. */
 import { html, useEffect, useRef, useState } from '../shared/preact.js';
 import { t } from './words.js';
 
@@ -23,10 +23,10 @@ async function hasDetector() {
 export const readerFiles = async () =>
   (await hasDetector()) ? [] : ['reader/index.js', 'share.js', 'zxing_reader.wasm'].map(zxingFile);
 
-/** @returns {Promise<Reader>} */
-async function loadReader() {
+/** @type {(readsAll: boolean) => Promise<Reader>} */
+async function loadReader(readsAll) {
   if (await hasDetector()) {
-    const detector = new (Reflect.get(window, 'BarcodeDetector'))({ formats: ['qr_code'] });
+    const detector = new (Reflect.get(window, 'BarcodeDetector'))(readsAll ? {} : { formats: ['qr_code'] });
     return async (video) =>
       (await detector.detect(video)).map((/** @type {{ rawValue: string }} */ found) => found.rawValue);
   }
@@ -41,7 +41,7 @@ async function loadReader() {
     canvas.height = video.videoHeight * scale;
     context.drawImage(video, 0, 0, canvas.width, canvas.height);
     const picture = context.getImageData(0, 0, canvas.width, canvas.height);
-    const found = await zxing.readBarcodes(picture, { formats: ['QRCode'] });
+    const found = await zxing.readBarcodes(picture, { formats: readsAll ? [] : ['QRCode'] });
     return found.map((/** @type {{ text: string }} */ each) => each.text);
   };
 }
@@ -69,9 +69,9 @@ export function newCodes() {
   };
 }
 
-/** @type {(video: HTMLVideoElement, onCodes: (codes: string[]) => void, signal: AbortSignal) => Promise<void>} */
-async function watch(video, onCodes, signal) {
-  const read = await loadReader();
+/** @type {(video: HTMLVideoElement, readsAll: boolean, onCodes: (codes: string[]) => void, signal: AbortSignal) => Promise<void>} */
+async function watch(video, readsAll, onCodes, signal) {
+  const read = await loadReader(readsAll);
   const stream = await navigator.mediaDevices.getUserMedia({ video: { facingMode: 'environment', width: 1280 } });
   try {
     video.srcObject = stream;
@@ -88,7 +88,7 @@ async function watch(video, onCodes, signal) {
   }
 }
 
-/** @param {{ onCode: (code: string) => void, isPaused: boolean }} props */
+/** @param {{ onCode: (code: string) => void, isPaused: boolean, readsAll: boolean }} props `readsAll`: not only QR codes */
 export function Camera(props) {
   const video = useRef(/** @type {HTMLVideoElement | null} */ (null));
   const latest = useRef(props);
@@ -103,7 +103,7 @@ export function Camera(props) {
       const code = pick(codes, performance.now());
       if (code && !latest.current.isPaused) latest.current.onCode(code);
     };
-    watch(video.current, take, stop.signal).catch((error) =>
+    watch(video.current, props.readsAll, take, stop.signal).catch((error) =>
       setProblem(error?.name === 'NotAllowedError' ? 'cameraRefused' : 'noCamera'),
     );
     return () => stop.abort();

@@ -78,6 +78,7 @@ export function ScanScreen({ event, entrance }) {
   const zone = event.timeZone;
   const start = event.startTime ?? 0;
   const undo = dialog?.undo;
+  const readsAll = entrance.list.hasOldCodes;
   return html`
     <div class="gate">
       <div class="gate-head">
@@ -89,7 +90,7 @@ export function ScanScreen({ event, entrance }) {
       </div>
       <${Network} entrance=${entrance} zone=${zone} />
       ${isInDoubt ? html`<${DateQuestion} event=${event} timing=${timing} onMeant=${() => setUp({ meant: occasion })} />` : html`<${VerdictPanel} verdict=${verdict} zone=${zone} onUndo=${onUndo} />`}
-      ${usesCamera && html`<${Camera} isPaused=${Boolean(dialog)} onCode=${(/** @type {string} */ code) => check(() => entrance.scan({ code }))} />`}
+      ${usesCamera && html`<${Camera} key=${readsAll} readsAll=${readsAll} isPaused=${Boolean(dialog)} onCode=${(/** @type {string} */ code) => check(() => entrance.scan({ code }))} />`}
       <${ScanInput} onText=${(/** @type {string} */ text) => check(() => lookUpText(entrance, text))}
         onScan=${(/** @type {string[]} */ readings) => check(() => lookUpScan(entrance, readings))} />
       <div class="gate-buttons">

@@ -50,7 +50,7 @@ function Entry({ booking, record = {}, staff, holder, mailQueued }) {
   const facts = [
     when(record.createTime, houseZone()),
     staff && actor === 'staff' ? b.by(nameOf(staff)) : Reflect.get(actors, actor),
-    ...money.map(({ method }) => methodName(method)),
+    ...money.flatMap(({ method, reference }) => [methodName(method), method === 'bank_transfer' && reference]),
     record.receipt,
   ];
   const what = [

@@ -2,7 +2,7 @@
 
 import { UnlessUnanswered } from '../counter/frame.js';
 import { loadPdf, PrintButton } from '../counter/print.js';
-import { dueOf, SettleButton, SettleDialog } from '../counter/settle.js';
+import { dueOf, PaidElsewhereDialog, SettleButton, SettleDialog } from '../counter/settle.js';
 import { t as counterWords } from '../counter/words.js';
 import { useAction } from '../shared/action.js';
 import { can, isValid } from '../shared/booking-status.js';
@@ -26,6 +26,8 @@ import { History } from './booking-history.js';
 import { BookingBadge, nameOf, seatText, ticketOf } from './booking-parts.js';
 import { b } from './booking-words.js';
 import { loadHall } from './hall-places.js';
+import { BankTransferDialog, InvoiceReservationDialog } from './invoice-dialogs.js';
+import { t as invoiceWords } from './invoice-words.js';
 import { ReceiptBuyerDialog } from './receipt-buyer.js';
 import { REPORTS } from './report-parts.js';
 import { methodName, t } from './report-words.js';
@@ -42,6 +44,9 @@ import { MoveDialog } from './seat-move.js';
 
 const DIALOGS = {
   settle: SettleDialog,
+  elsewhere: PaidElsewhereDialog,
+  invoice: InvoiceReservationDialog,
+  transfer: BankTransferDialog,
   giveBack: ReturnDialog,
   credit: CreditDialog,
   writeOff: WriteOffDialog,
@@ -101,6 +106,9 @@ function Booking({ shown, reload }) {
       back=${{ href: isAtCounter() ? `/counter/${event.name}` : `/office/${event.name}/bookings`, text: event.displayName }}
       text=${[start, event.venueDisplayName].filter(Boolean).join(' · ')}>
       ${due && html`<${SettleButton} ...${due} onClick=${part.open('settle')} />`}
+      ${due?.isPayment && !booking.counter?.invoiceDueTime && html`<button class="quiet" aria-keyshortcuts="I" onClick=${part.open('invoice')}>${invoiceWords.sell}</button>`}
+      ${due && booking.counter?.imported && html`<button class="quiet" onClick=${part.open('elsewhere')}>${counterWords.elsewhere}</button>`}
+      ${can(booking, 'ACTION_BANK_TRANSFER') && html`<button class="quiet" onClick=${part.open('transfer')}>${invoiceWords.transfer}</button>`}
       ${can(booking, 'ACTION_PRINT') && html`<${PrintButton} booking=${booking} />`}
       ${can(booking, 'ACTION_EXCHANGE') && html`<a class="button quiet" href="/counter/${booking.name}/exchange">${b.exchange}</a>`}
       ${BUTTONS.map(([name, action]) => can(booking, action) && html`<button class="quiet" onClick=${part.open(name)}>${b[name]}</button>`)}
@@ -184,7 +192,7 @@ function Money({ booking, buyer, open }) {
   /** @param {typeof total} amount */
   const unlessZero = (amount) => !isFree(amount) && exactMoney(amount);
   const documents = receipts.map(({ number, creditNote, amount }) => [
-    `${creditNote ? b.creditNote : b.receipt} ${number}`,
+    `${creditNote ? b.creditNote : counter.invoiceDueTime ? invoiceWords.invoice : b.receipt} ${number}`,
     `${creditNote ? '−' : ''}${exactMoney(amount)}`,
   ]);
   return html`
@@ -193,11 +201,11 @@ function Money({ booking, buyer, open }) {
         [b.total, total && exactMoney(total)],
         [b.promoCode, promoCode],
         [b.paid, unlessZero(captured)],
-        [counterWords.method, counter.payments?.map(({ method }) => methodName(method)).join(', ')],
+        [counterWords.method, [...new Set(counter.payments?.map(({ method }) => methodName(method)))].join(', ')],
         [b.paidBack, unlessZero(refunded)],
         [b.stillOwed, unlessZero(refundPending)],
         [b.toPay, unlessZero(counter.paymentDue)],
-        [b.payBy, counter.paymentDue && when(counter.payByTime, houseZone())],
+        [b.payBy, counter.paymentDue && when(counter.payByTime ?? counter.invoiceDueTime, houseZone())],
       ]} />
       ${counter.payoutDue && html`<p class="hint">${b.collect(exactMoney(counter.payoutDue))}</p>`}
       ${documents.length > 0 && html`<div class="documents"><${Facts} rows=${documents} /></div>`}

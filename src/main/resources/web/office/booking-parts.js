@@ -9,6 +9,7 @@ import { Badge } from '../staff/layout.js';
 import { when } from '../staff/words.js';
 import { exactMoney } from './amounts.js';
 import { b } from './booking-words.js';
+import { t as invoiceWords } from './invoice-words.js';
 
 /** @import { BookingJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { RecordedEventJson } from '@api/ledger/v1/ledger_service_pb.js' */
@@ -54,13 +55,14 @@ export const ticketOf = ({ tickets = [] }, seat = '') => tickets.find(({ name })
 
 /** @param {BookingJson} booking */
 export function stateText(booking) {
+  if (booking.counter?.invoiceDueTime && booking.counter.paymentDue) return invoiceWords.invoiced;
   const status = statusOf(booking);
   return status === 'STATUS_CONFIRMED' && isFree(booking.total) ? b.given : Reflect.get(b.statuses, status);
 }
 
 /** @param {{ booking: BookingJson }} props */
 export function BookingBadge({ booking }) {
-  return html`<${Badge} tone=${isValid(booking) ? 'good' : Reflect.get(TONES, statusOf(booking))}>${stateText(booking)}<//>`;
+  return html`<${Badge} tone=${booking.counter?.paymentDue ? 'warn' : isValid(booking) ? 'good' : Reflect.get(TONES, statusOf(booking))}>${stateText(booking)}<//>`;
 }
 
 /** @returns {Record<'number' | 'total' | 'state', Column<{ booking?: BookingJson }>>} */

@@ -28,6 +28,7 @@ const labels = ownWords({
     postalAddress: 'Address',
     vatId: 'VAT ID',
     taxExemption: 'Tax exemption',
+    bankAccount: 'Bank account',
     contactEmail: 'Email',
     telephone: 'Telephone',
     websiteUri: 'Website',
@@ -49,6 +50,7 @@ const labels = ownWords({
     postalAddress: 'Anschrift',
     vatId: 'USt-IdNr.',
     taxExemption: 'Steuerbefreiung',
+    bankAccount: 'Bankverbindung',
     contactEmail: 'E-Mail',
     telephone: 'Telefon',
     websiteUri: 'Website',
@@ -74,6 +76,7 @@ const t = ownWords({
     zoneHint: 'Of new venues, and of the days in reports.',
     seller: 'Seller',
     sellerText: 'Receipts name the seller of their time, so fill this in before the first sale.',
+    accountHint: 'Such as holder and IBAN. Invoices print it, and only an operator can change it.',
     exemptionHint: 'Receipts print this sentence for amounts with a VAT rate of 0.',
     contact: 'Contact',
     contactText: 'How buyers reach you.',
@@ -93,6 +96,7 @@ const t = ownWords({
     zoneHint: 'Für neue Spielstätten und die Tage in Berichten.',
     seller: 'Verkäufer',
     sellerText: 'Belege nennen den Verkäufer ihrer Zeit. Bitte vor dem ersten Verkauf ausfüllen.',
+    accountHint: 'Etwa Inhaber und IBAN. Sie steht auf Rechnungen, und nur die Administration kann sie ändern.',
     exemptionHint: 'Dieser Satz steht auf Belegen bei Beträgen mit dem Steuersatz 0.',
     contact: 'Kontakt',
     contactText: 'Wie Ihr Publikum Sie erreicht.',
@@ -207,6 +211,7 @@ function HouseForm({ house }) {
           <div class="pairs">${text('legalName')}${text('vatId')}</div>
           ${text('postalAddress', { rows: 3, maxlength: 500 })}
           ${text('taxExemption', { hint: t.exemptionHint })}
+          ${text('bankAccount', { hint: t.accountHint, ...forOperator })}
         <//>
         <${FormSection} title=${t.contact} text=${t.contactText}>
           <div class="field-row">${text('contactEmail', { type: 'email' })}${text('telephone', { type: 'tel' })}${text('websiteUri')}</div>

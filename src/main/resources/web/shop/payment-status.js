@@ -13,6 +13,9 @@ export const counterWords = ownWords({
     reserved: 'Reserved',
     payThere: (amount = '', time = '') =>
       `Please pay ${amount} at the box office by ${time}. You get your tickets there.`,
+    invoice: (amount = '', time = '') =>
+      `Please transfer ${amount} by ${time}. The invoice in the PDF names the account.`,
+    nothingToPay: 'Nothing is left to pay of the invoice.',
     lapsed: 'The reservation was not paid in time.',
     collect: (amount = '') => `You can collect ${amount} at the box office.`,
   },
@@ -20,6 +23,9 @@ export const counterWords = ownWords({
     reserved: 'Reserviert',
     payThere: (amount = '', time = '') =>
       `Bitte zahlen Sie ${amount} bis ${time} an der Theaterkasse. Dort erhalten Sie Ihre Karten.`,
+    invoice: (amount = '', time = '') =>
+      `Bitte überweisen Sie ${amount} bis ${time}. Das Konto steht auf der Rechnung im PDF.`,
+    nothingToPay: 'Von der Rechnung ist nichts mehr zu zahlen.',
     lapsed: 'Die Reservierung wurde nicht rechtzeitig bezahlt.',
     collect: (amount = '') => `${amount} können Sie an der Theaterkasse abholen.`,
   },
@@ -87,6 +93,9 @@ export function describeMoney(booking) {
   if (counter.payByTime) return [counterWords.payThere(money(counter.paymentDue), dateAndTime(counter.payByTime))];
   if (counter.lapsed) return [counterWords.lapsed];
   if (isFree(total)) return [];
+  if (counter.invoiceDueTime && counter.paymentDue)
+    return [counterWords.invoice(money(counter.paymentDue), dateAndTime(counter.invoiceDueTime))];
+  if (counter.invoiceDueTime && isFree(captured)) return [counterWords.nothingToPay];
   if (state === 'STATE_COMMITTED') return [w.beingCharged(money(total))];
   if (isFree(captured)) return [state === 'STATE_PAYMENT_FAILED' ? w.paymentFailedText : w.noPaymentRecorded];
   const sentences = [w.paid(money(captured))];

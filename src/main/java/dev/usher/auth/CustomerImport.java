@@ -43,14 +43,15 @@ public final class CustomerImport {
         .setUserId(userId)
         .setEmail(email)
         .setDisplayName(customer.name())
-        .setLanguage(customer.language()).setDisabled(customer.isDisabled())
+        .setLanguage(customer.language())
+        .setDisabled(customer.isDisabled())
         .setPasswordHash(PasswordHasher.Argon2.dummyHash(random, PasswordHasher.Argon2.MEMORY_KIB))
         .addRoles(Role.CUSTOMER.name());
     var confirm = DirectoryCommand.newBuilder();
     confirm.getConfirmEmailBuilder().setUserId(userId).setEmail(email);
     var created = directory.proposeIdempotent(create.build(), timeout);
     var done = customer.isConfirmed() ? then(created, confirm, timeout) : created;
-var token =
+    var token =
         Optional.of(CredentialFormat.token(random))
             .filter(any -> withSession && !customer.isDisabled());
     return token

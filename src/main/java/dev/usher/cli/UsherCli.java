@@ -15,6 +15,7 @@ import dev.usher.cli.command.ErrorExplanation;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.counter.CounterCommands;
 import dev.usher.cli.counter.ExchangeTicketsCommand;
+import dev.usher.cli.counter.InvoiceCommands;
 import dev.usher.cli.counter.ShiftCommands;
 import dev.usher.cli.event.CatalogCommands;
 import dev.usher.cli.gate.GateCommands;
@@ -247,6 +248,7 @@ public final class UsherCli {
             CatalogCommands.unblock(),
             CatalogCommands.codeGroup(),
             CounterCommands.group(),
+            InvoiceCommands.group(),
             new ExchangeTicketsCommand(),
             ShiftCommands.group(),
             RoomCommands.group(),

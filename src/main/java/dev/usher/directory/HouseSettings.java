@@ -25,7 +25,8 @@ public record HouseSettings(HouseState state) {
   public static final int MAX_SELLER_VERSIONS = 1_000;
 
   /** The settings that nodes and clients from before cluster version 6 do not know. */
-  public static final Set<String> SINCE_V6 = Set.of("accessibility_statement", "tax_exemption");
+  public static final Set<String> SINCE_V6 =
+      Set.of("accessibility_statement", "tax_exemption", "bank_account");
 
   private static final Set<String> LONG_TEXTS =
       Set.of("terms", "privacy_policy", "legal_notice", "accessibility_statement");

@@ -104,6 +104,7 @@ final class HouseTable {
         .setTelephone(settings.getTelephone())
         .setWebsiteUri(settings.getWebsiteUri())
         .setTaxExemption(settings.getTaxExemption())
+        .setBankAccount(settings.getBankAccount())
         .build();
   }
 

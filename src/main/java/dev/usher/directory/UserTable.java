@@ -70,7 +70,8 @@ final class UserTable {
     var account =
         AccountState.newBuilder()
             .setLanguage(command.getLanguage())
-            .setByOperator(command.getByOperator()).setDisabled(command.getDisabled());
+            .setByOperator(command.getByOperator())
+            .setDisabled(command.getDisabled());
     if (command.getExpires()) {
       account.setReviewMillis(timeMs + AccountDirectoryLimits.ACCOUNT_REVIEW.toMillis());
     }

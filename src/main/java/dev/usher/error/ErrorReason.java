@@ -135,6 +135,9 @@ public enum ErrorReason {
   BOOKING_PAID(Code.FAILED_PRECONDITION),
   /** The booking is paid, cancelled or lapsed, so the counter takes no money for it; name. */
   NOT_RESERVED(Code.FAILED_PRECONDITION),
+  NO_BANK_ACCOUNT(Code.FAILED_PRECONDITION),
+  INVOICE_OPEN(Code.FAILED_PRECONDITION),
+  BANK_TRANSFER_REFUSED(Code.FAILED_PRECONDITION),
   /** The booking is owed nothing at the counter; name. */
   NO_PAYOUT_DUE(Code.FAILED_PRECONDITION),
   /** The till has a shift that is not closed. */

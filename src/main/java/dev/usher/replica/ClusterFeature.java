@@ -70,6 +70,8 @@ public enum ClusterFeature {
   CONTENT_ETAGS(ClusterVersion.V6),
   /** Tickets that another system has sold, and money that moves there. */
   IMPORTED_TICKETS(ClusterVersion.V6),
+  /** With bank transfers. */
+  INVOICES(ClusterVersion.V6),
   /** Any booking can have several payments, not only one of the counter. */
   PAYMENT_ROWS(ClusterVersion.V6);
 

@@ -22,6 +22,8 @@ public interface CounterView {
   /** The bookings that are owed money at the counter. */
   List<BookingRecord> payoutsDue(Page page);
 
+  List<BookingRecord> openInvoices(Page page);
+
   /** All amounts are 0 if the group has no money of the shift, or has forgotten it. */
   ShiftTotals shift(String tillId, long number);
 

@@ -1,5 +1,6 @@
 package dev.usher.e2e;
 
+import com.google.zxing.common.BitMatrix;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Locator;
@@ -62,7 +63,10 @@ final class BrowserGate {
 
   /** Writes one frame in the format Y4M. Chromium reads it when a page switches its camera on. */
   static void film(Path file, String code) throws IOException {
-    var modules = QrCode.modules(code);
+    film(file, QrCode.modules(code));
+  }
+
+  static void film(Path file, BitMatrix modules) throws IOException {
     var frame = new byte[WIDTH * HEIGHT * 3 / 2];
     Arrays.fill(frame, 0, WIDTH * HEIGHT, (byte) 220);
     Arrays.fill(frame, WIDTH * HEIGHT, frame.length, (byte) 128);

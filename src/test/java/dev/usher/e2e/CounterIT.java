@@ -15,7 +15,16 @@ import dev.usher.api.auth.v1.User;
 import dev.usher.api.catalog.v1.CatalogServiceGrpc;
 import dev.usher.api.catalog.v1.GetEventRequest;
 import dev.usher.api.catalog.v1.UpdateEventRequest;
+import dev.usher.api.house.v1.House;
+import dev.usher.api.house.v1.HouseServiceGrpc;
+import dev.usher.api.house.v1.UpdateHouseRequest;
+import dev.usher.api.ledger.v1.LedgerServiceGrpc;
+import dev.usher.api.ledger.v1.SummarizeLedgerRequest;
+import dev.usher.api.report.v1.GetSalesReportRequest;
+import dev.usher.api.report.v1.GetSalesReportRequest.Grouping;
+import dev.usher.api.report.v1.ReportServiceGrpc;
 import dev.usher.document.TestPdfs;
+import dev.usher.grpc.MoneyCodec;
 import dev.usher.tools.scenario.OrganizerClient;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -144,9 +153,17 @@ class CounterIT {
   }
 
   @Test
-  void aClassIsReservedAndLetInWithAFewKeys(EndToEndFixture fixture) throws IOException {
+  void aClassIsReservedInvoicedAndLetInWithAFewKeys(EndToEndFixture fixture) throws IOException {
     var token = prepare(fixture, "class", "Momo");
     addKindForChildren(fixture, "events/class");
+    fixture
+        .sale()
+        .operator()
+        .call(
+            HouseServiceGrpc.getUpdateHouseMethod(),
+            UpdateHouseRequest.newBuilder()
+                .setHouse(House.newBuilder().setBankAccount("IBAN 1"))
+                .build());
     var counter = new BrowserCounter(fixture.browser(), fixture.site(), token);
     var page = counter.page;
     counter.openShift("Class test", "0");
@@ -161,7 +178,10 @@ class CounterIT {
 
     counter.findByName("huegelschule");
     page.getByText("3 × Full price · 57 × Child").waitFor();
-    counter.settle();
+    counter.begin("i", "\tWeg 1\t");
+    findBarriers(page);
+    counter.press("Enter");
+    page.getByText("Invoice open").waitFor();
     var booking = page.url();
 
     page.navigate(fixture.site() + "/gate");
@@ -180,6 +200,7 @@ class CounterIT {
     page.locator("dialog.sheet button:text-is('All')").click();
     page.getByText("Already let in: 60 of the chosen tickets").waitFor();
     findBarriers(page);
+    payTheInvoiceAndReturnOneTicket(fixture, counter);
     assertThat(counter.scriptErrors).isEmpty();
     assertThat(barriers).isEmpty();
   }
@@ -212,6 +233,50 @@ class CounterIT {
 
     counter.awaitBooking(number);
     assertThat(counter.scriptErrors).isEmpty();
+  }
+
+  private void payTheInvoiceAndReturnOneTicket(EndToEndFixture fixture, BrowserCounter counter) {
+    var layout = fixture.cluster().layout();
+    var finance =
+        BrowserOffice.logIn(
+            fixture.browser().open(fixture.site() + "/office"),
+            layout.operatorEmail(),
+            layout.operatorPassword());
+    finance.link("Open invoices").click();
+    finance.page().getByText("Hügelschule 7b").waitFor();
+    finance.assertAccessible();
+    finance.page().locator("tbody a").click();
+    finance.button("Bank transfer").click();
+    finance.confirm("Record");
+
+    var dialog = counter.page.locator("dialog.sheet");
+    dialog.locator("button:text-is('None')").click();
+    dialog.getByLabel("Child").last().check();
+    dialog.locator("[name=reason]").fill("ill");
+    dialog.getByText("€9.00").first().waitFor();
+    dialog.locator(".primary").click();
+    counter.button("Pay out: €9.00").waitFor();
+
+    finance.page().reload();
+    finance.button("Bank transfer").click();
+    finance.confirm("Record");
+    var operator = fixture.sale().operator();
+    var summary = SummarizeLedgerRequest.newBuilder();
+    summary.getFilterBuilder().setEvent("events/class");
+    var ledger =
+        operator.call(LedgerServiceGrpc.getSummarizeLedgerMethod(), summary.build()).getTotals(0);
+    var report =
+        operator
+            .call(
+                ReportServiceGrpc.getGetSalesReportMethod(),
+                GetSalesReportRequest.newBuilder()
+                    .setEvent("events/class")
+                    .setGrouping(Grouping.GROUPING_DAY)
+                    .build())
+            .getCurrencies(0)
+            .getTotals();
+    assertThat(List.of(ledger.getSales(), ledger.getKept(), report.getSales(), report.getKept()))
+        .containsOnly(MoneyCodec.toProto(55_800, "EUR"));
   }
 
   /** At 9.00. */
@@ -303,7 +368,7 @@ class CounterIT {
   }
 
   /** Publishes the event, and returns the session of a clerk. */
-  private static String prepare(EndToEndFixture fixture, String id, String title)
+  static String prepare(EndToEndFixture fixture, String id, String title)
       throws IOException {
     var operator = fixture.sale().operator();
     var organizer = new OrganizerClient(operator);

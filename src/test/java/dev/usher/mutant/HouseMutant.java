@@ -34,10 +34,15 @@ enum HouseMutant {
       "getKeepFeeOnReturn()",
       "seats.state.CreditHandlerTest"),
   ANY_BOOKING_IS_PAID_BACK_ELSEWHERE(
-      "seats/counter/CounterHandler",
+      "seats/counter/PayoutHandler",
       "return booking.getCounter().getImported()",
       "return booking.hasCounter()",
       "seats.state.ImportHandlerTest#cashThatTheTillTookCannotBePaidBackElsewhere"),
+  MONEY_THAT_WAS_PAID_BACK_IS_CORRECTED_AWAY(
+      "seats/counter/InvoiceHandler",
+      "minor < 0 && isSpent",
+      "minor == 0 && isSpent",
+      "seats.state.InvoiceHandlerTest"),
   A_CREDIT_FORGETS_EARLIER_ONES(
       "seats/ledger/TicketLines",
       "line.getCreditedMinor() + amountMinor",

@@ -7,6 +7,7 @@ import dev.usher.directory.till.ShiftTable;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.CounterMoney;
+import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.counter.ShiftTotalsTable;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.LedgerRecord;
@@ -38,7 +39,7 @@ final class CounterInvariantChecker {
     long paid = CounterMoney.sum(BookingPayments.of(booking));
     boolean isConfirmed = booking.getState() == BookingRecord.State.STATE_CONFIRMED;
     if (paid != BookingPayments.taken(booking)
-        || (isConfirmed && paid < BookingMoney.value(booking))) {
+        || (isConfirmed && !Invoices.has(booking) && paid < BookingMoney.value(booking))) {
       var description =
           "worth %s, recorded %s, paid at the counter %s"
               .formatted(BookingMoney.value(booking), BookingPayments.taken(booking), paid);

@@ -15,6 +15,7 @@ import dev.usher.seats.SeatGroups;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingPayments;
+import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.ReversalRecord;
 import java.time.Duration;
@@ -148,6 +149,7 @@ public final class GuestErasure implements RecoveryTask<List<String>> {
   private static boolean isMoneyOpen(BookingRecord booking) {
     return BookingPayments.isUndecided(booking)
         || BookingMoney.due(booking) > 0
+        || Invoices.open(booking) > 0
         || BookingMoney.has(booking, ReversalRecord.State.STATE_DISPUTE_OPEN);
   }
 }

@@ -21,6 +21,7 @@ import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.ReversalRecord;
@@ -411,6 +412,10 @@ record MyBookingsHandler(
   }
 
   private String withRefunds(String plainState, BookingRecord booking) {
+    if (Invoices.open(booking) > 0) {
+      String open = formatter.money(Invoices.open(booking), booking.getCurrency());
+      return plainState + ". " + formatter.text(ReplyId.INVOICE_OPEN, open);
+    }
     String state = plainState;
     if (BookingMoney.refunded(booking) > 0) {
       String refunded = formatter.money(BookingMoney.refunded(booking), booking.getCurrency());

@@ -215,6 +215,7 @@ public enum ReplyId {
   MORE_BOOKINGS("count"),
   STATE_COMMITTED,
   STATE_RESERVED,
+  INVOICE_OPEN("amount"),
   STATE_CONFIRMED,
   STATE_CANCELLED,
   STATE_EXCHANGED("numbers"),

@@ -90,6 +90,12 @@ public final class HouseCommands {
         description = "What receipts say about amounts with a VAT rate of 0.")
     Optional<String> taxExemption = Optional.empty();
 
+    @Option(
+        names = "--bank-account",
+        paramLabel = "TEXT",
+        description = "Where invoices are paid to, such as holder and IBAN.")
+    Optional<String> bankAccount = Optional.empty();
+
     @Option(names = "--email", paramLabel = "ADDRESS", description = "Where buyers can write to.")
     Optional<String> email = Optional.empty();
 
@@ -195,6 +201,7 @@ public final class HouseCommands {
       settings.put("postal_address", lines(address));
       settings.put("vat_id", vatId);
       settings.put("tax_exemption", taxExemption);
+      settings.put("bank_account", bankAccount);
       settings.put("contact_email", email);
       settings.put("telephone", telephone);
       settings.put("box_office_hours", lines(hours));
@@ -236,6 +243,7 @@ public final class HouseCommands {
     rows.put("Address", house.getPostalAddress());
     rows.put("VAT ID", house.getVatId());
     rows.put("Tax exemption", house.getTaxExemption());
+    rows.put("Bank account", house.getBankAccount());
     rows.put("Email", house.getContactEmail());
     rows.put("Telephone", house.getTelephone());
     rows.put("Hours", house.getBoxOfficeHours());

@@ -99,8 +99,9 @@ public final class ReceiptCommand extends ApiCommand {
     var event = receipt.getEvent();
     var zone = ZoneId.of(event.getTimeZone());
     var lines = new ArrayList<>(seller(receipt.getSeller()));
+    var sale = receipt.hasDueTime() ? "Invoice " : "Receipt ";
     lines.add(
-        (receipt.getCreditNote() ? "Credit note " : "Receipt ")
+        (receipt.getCreditNote() ? "Credit note " : sale)
             + receipt.getNumber()
             + (receipt.getCorrectedNumber().isEmpty()
                 ? ""
@@ -123,6 +124,9 @@ public final class ReceiptCommand extends ApiCommand {
     }
     for (var payment : receipt.getPaymentsList()) {
       lines.add("Paid by " + payment.getMethod() + ": " + Amounts.text(payment.getAmount()));
+    }
+    if (receipt.hasDueTime()) {
+      lines.add("Pay by " + time(receipt.getDueTime(), zone) + " to " + receipt.getBankAccount());
     }
     if (receipt.hasRefund()) {
       lines.add("Refund: " + Amounts.text(receipt.getRefund()));

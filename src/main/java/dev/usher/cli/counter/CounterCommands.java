@@ -200,7 +200,7 @@ public final class CounterCommands {
     }
   }
 
-  @Command(name = "pay", header = "Take the payment of a reservation.")
+  @Command(name = "pay", header = "Take the payment of a reservation, or the rest of an invoice.")
   static final class TakePayment extends ApiCommand {
     @Mixin final BookingNameParameter booking = new BookingNameParameter();
     @Mixin final TenderOptions payment = new TenderOptions();

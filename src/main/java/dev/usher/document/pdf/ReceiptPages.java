@@ -62,7 +62,8 @@ final class ReceiptPages {
     this.papers = papers.untranslated();
     this.words = papers.words();
     this.receipt = receipt;
-    this.title = words.say(receipt.isCreditNote() ? "credit-note" : "receipt", receipt.number());
+    var sale = receipt.isInvoice() ? "invoice" : "receipt";
+    this.title = words.say(receipt.isCreditNote() ? "credit-note" : sale, receipt.number());
   }
 
   void draw() throws IOException {
@@ -125,6 +126,12 @@ final class ReceiptPages {
         "receipt.buyer",
         join("\n", receipt.buyer().getDisplayName(), receipt.buyer().getPostalAddress()));
     fact("receipt.date", words.date(receipt.issueTime()));
+    if (receipt.isInvoice()) {
+      fact("invoice.amount", money(receipt.totalMinor()));
+      fact("invoice.due", words.date(receipt.dueTime()));
+      fact("invoice.account", seller.getBankAccount());
+      fact("invoice.reference", receipt.number());
+    }
     fact("receipt.corrects", receipt.correctedNumber());
     fact("booking", receipt.bookingNumber());
     fact("event", receipt.event().getDisplayName());
@@ -174,7 +181,12 @@ final class ReceiptPages {
             case METHOD_TERMINAL -> "paid.terminal";
             case METHOD_CASH -> "paid.cash";
             case METHOD_EXCHANGE -> "paid.exchange";
-            case METHOD_OTHER, METHOD_ELSEWHERE, METHOD_UNSPECIFIED, UNRECOGNIZED -> "paid";
+            case METHOD_BANK_TRANSFER,
+                METHOD_OTHER,
+                METHOD_ELSEWHERE,
+                METHOD_UNSPECIFIED,
+                UNRECOGNIZED ->
+                "paid";
           };
       boolean hasSlip = payment.getMethod() == MoneyMovement.Method.METHOD_TERMINAL;
       var text = hasSlip ? words.say(method, payment.getReference()) : words.say(method);

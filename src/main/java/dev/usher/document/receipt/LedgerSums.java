@@ -35,6 +35,9 @@ public final class LedgerSums {
           || type == LedgerRecord.Type.TYPE_DISPUTE_WON) {
         return new MethodSums(0, 0, 0, 0, -minor);
       }
+      if (type == LedgerRecord.Type.TYPE_INVOICE_PAYMENT) {
+        return new MethodSums(minor > 0 ? 1 : 0, minor, 0, 0, 0);
+      }
       return minor < 0 || type == LedgerRecord.Type.TYPE_REFUND_FAILED
           ? new MethodSums(0, 0, -Long.signum(minor), -minor, 0)
           : new MethodSums(1, minor, 0, 0, 0);

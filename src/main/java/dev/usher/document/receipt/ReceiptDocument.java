@@ -75,6 +75,15 @@ public record ReceiptDocument(
     return totalMinor() < 0;
   }
 
+  public boolean isInvoice() {
+    return record.getInvoiceDueMillis() > 0;
+  }
+
+  /** Of an invoice. */
+  public ZonedDateTime dueTime() {
+    return Instant.ofEpochMilli(record.getInvoiceDueMillis()).atZone(zone);
+  }
+
   public ZonedDateTime issueTime() {
     return Instant.ofEpochMilli(record.getTimeMillis()).atZone(zone);
   }

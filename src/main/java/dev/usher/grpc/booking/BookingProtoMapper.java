@@ -26,6 +26,7 @@ import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.ledger.ReceiptNumbers;
 import dev.usher.seats.proto.BookingReceipt;
 import dev.usher.seats.proto.BookingRecord;
@@ -326,6 +327,12 @@ public final class BookingProtoMapper {
       details
           .setPaymentDue(MoneyCodec.toProto(BookingMoney.value(record), currency))
           .setPayByTime(Timestamps.fromMillis(record.getCounter().getPayByMillis()));
+    }
+    if (Invoices.has(record)) {
+      details.setInvoiceDueTime(Timestamps.fromMillis(Invoices.dueMs(record)));
+    }
+    if (Invoices.open(record) > 0) {
+      details.setPaymentDue(MoneyCodec.toProto(Invoices.open(record), currency));
     }
     if (CounterMoney.payoutDue(record) > 0) {
       details.setPayoutDue(MoneyCodec.toProto(CounterMoney.payoutDue(record), currency));

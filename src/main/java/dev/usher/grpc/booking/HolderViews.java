@@ -31,15 +31,26 @@ public final class HolderViews {
           Action.ACTION_PRINT, policy(BookingService.name, "GetBookingPdf"));
   private static final Map<Action, MethodPolicy> OF_STAFF =
       Map.of(
-          Action.ACTION_PRINT, policy(BookingService.name, "GetBookingPdf"),
-          Action.ACTION_TAKE_BACK, policy(BookingService.name, "ReturnTickets"),
-          Action.ACTION_REISSUE, policy(BookingService.name, "ReissueTicket"),
-          Action.ACTION_MOVE, policy(ExchangeService.name, "MoveTicket"),
-          Action.ACTION_EXCHANGE, policy(ExchangeService.name, "ExchangeTickets"),
-          Action.ACTION_CREDIT, policy(BookingService.name, "CreditTickets"),
-          Action.ACTION_PAY, policy(CounterService.name, "PayBooking"),
-          Action.ACTION_PAY_OUT, policy(CounterService.name, "RecordPayout"),
-          Action.ACTION_RESEND, policy(MailService.name, "ResendTickets"));
+          Action.ACTION_PRINT,
+          policy(BookingService.name, "GetBookingPdf"),
+          Action.ACTION_TAKE_BACK,
+          policy(BookingService.name, "ReturnTickets"),
+          Action.ACTION_REISSUE,
+          policy(BookingService.name, "ReissueTicket"),
+          Action.ACTION_MOVE,
+          policy(ExchangeService.name, "MoveTicket"),
+          Action.ACTION_EXCHANGE,
+          policy(ExchangeService.name, "ExchangeTickets"),
+          Action.ACTION_CREDIT,
+          policy(BookingService.name, "CreditTickets"),
+          Action.ACTION_PAY,
+          policy(CounterService.name, "PayBooking"),
+          Action.ACTION_PAY_OUT,
+          policy(CounterService.name, "RecordPayout"),
+          Action.ACTION_BANK_TRANSFER,
+          policy(CounterService.name, "RecordBankTransfer"),
+          Action.ACTION_RESEND,
+          policy(MailService.name, "ResendTickets"));
 
   private HolderViews() {}
 

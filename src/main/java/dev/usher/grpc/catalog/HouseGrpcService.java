@@ -33,8 +33,9 @@ import java.util.concurrent.CompletionStage;
 
 /** The settings of the house, and its logo. */
 public final class HouseGrpcService {
-  /** They decide where mailed links lead, and who gets the mails that bounce. */
-  private static final Set<String> OPERATOR_SETTINGS = Set.of("shop_uri", "mail_sender");
+  /** They decide where mailed links lead, and who gets bounced mail and transferred money. */
+  private static final Set<String> OPERATOR_SETTINGS =
+      Set.of("shop_uri", "mail_sender", "bank_account");
 
   private final ZoneId clusterZone;
   private final UploadCalls uploads;

@@ -7,6 +7,7 @@ import dev.usher.grpc.CallContext;
 import dev.usher.grpc.RpcRegistry;
 import dev.usher.grpc.booking.TicketCodeService;
 import dev.usher.replica.ClusterFeature;
+import java.time.Clock;
 import java.util.function.Predicate;
 
 /** Sales by staff, reservations, payouts and shifts. */
@@ -14,10 +15,10 @@ public final class CounterGrpcService {
   private CounterGrpcService() {}
 
   public static void register(
-      RpcRegistry all, Predicate<User> isUnproved, TicketCodeService ticketCodes) {
+      RpcRegistry all, Predicate<User> isUnproved, TicketCodeService ticketCodes, Clock clock) {
     var log = new CounterLog(ticketCodes);
     var sales = new CounterSaleRpcHandler(log, isUnproved);
-    var open = new OpenBookingRpcHandler(log);
+    var open = new OpenBookingRpcHandler(log, clock);
     var shifts = new ShiftRpcHandler();
     var rpcs = all.requiring(CounterGrpcService::requireCounter);
     rpcs.unary(CounterServiceGrpc.getQuoteSeatsMethod(), sales::quote);
@@ -29,6 +30,8 @@ public final class CounterGrpcService {
     rpcs.unary(CounterServiceGrpc.getRecordPayoutMethod(), open::payOut);
     rpcs.unary(CounterServiceGrpc.getListReservationsMethod(), open::reservations);
     rpcs.unary(CounterServiceGrpc.getListPayoutsDueMethod(), open::payoutsDue);
+    rpcs.unary(CounterServiceGrpc.getListOpenInvoicesMethod(), open::openInvoices);
+    rpcs.unary(CounterServiceGrpc.getRecordBankTransferMethod(), BankTransferRpcHandler::record);
     rpcs.unary(CounterServiceGrpc.getOpenShiftMethod(), shifts::open);
     rpcs.unary(CounterServiceGrpc.getGetShiftMethod(), shifts::get);
     rpcs.unary(CounterServiceGrpc.getListShiftsMethod(), shifts::list);

@@ -13,6 +13,7 @@ import dev.usher.api.counter.v1.SeatChoice;
 import dev.usher.api.counter.v1.SellTicketsRequest;
 import dev.usher.booking.ResourceIds;
 import dev.usher.directory.AccountDirectoryView.User;
+import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.RequestIds;
@@ -81,6 +82,9 @@ record CounterSaleRpcHandler(CounterLog log, Predicate<User> isUnproved) {
     sale.setExpected(TillPayment.expected(in.getExpectedTotal(), call.fields()))
         .setFreeReason(
             call.fields().lines("free_reason", in.getFreeReason(), SeatLimits.MAX_TEXT_LENGTH));
+    if (in.hasInvoice()) {
+      return sellOnInvoice(in, sale, customer, call);
+    }
     if (in.hasTender() != sale.getFreeReason().isEmpty()) {
       call.fields().add("tender", "give either tender or free_reason");
     }
@@ -94,6 +98,25 @@ record CounterSaleRpcHandler(CounterLog log, Predicate<User> isUnproved) {
         .findShift(call)
         .thenCompose(
             shift -> propose(sale.addPayments(payment.money()).setShift(shift), customer, call));
+  }
+
+  private CompletionStage<Booking> sellOnInvoice(
+      SellTicketsRequest in, SellTickets.Builder sale, CounterCustomer customer, CallContext call) {
+    var invoice =
+        NewInvoice.parse(in.getInvoice(), sale.getSeats().getEventId(), sale.getBookingId(), call);
+    if (in.hasTender() || !sale.getFreeReason().isEmpty()) {
+      call.fields().add("invoice", "give only one of tender, invoice and free_reason");
+    }
+    if (customer.isNobody()) {
+      call.fields().add("customer", "is required for an invoice", ViolationCode.REQUIRED);
+    }
+    call.check();
+    return complete(sale.setInvoiceDays(invoice.days()), customer, call)
+        .thenCompose(
+            command ->
+                invoice
+                    .prepareSale(sale.getUserId(), call)
+                    .thenCompose(named -> log.change(command, call)));
   }
 
   CompletionStage<Booking> reserve(ReserveTicketsRequest in, CallContext call) {
@@ -133,15 +156,16 @@ record CounterSaleRpcHandler(CounterLog log, Predicate<User> isUnproved) {
 
   private CompletionStage<Booking> propose(
       SellTickets.Builder sale, CounterCustomer customer, CallContext call) {
+    return complete(sale, customer, call).thenCompose(command -> log.change(command, call));
+  }
+
+  private CompletionStage<SeatCommand.Builder> complete(
+      SellTickets.Builder sale, CounterCustomer customer, CallContext call) {
     return SeatRequests.spell(sale.getSeats().toBuilder(), call)
         .thenAccept(sale::setSeats)
         .thenCompose(spelled -> customer.resolve(isUnproved, call))
-        .thenCompose(
-            userId -> {
-              sale.setUserId(userId).setNoCustomer(customer.isNobody());
-              var command = SeatCommand.newBuilder().setSellTickets(withDigest(sale));
-              return log.change(command, call);
-            });
+        .thenApply(userId -> withDigest(sale.setUserId(userId).setNoCustomer(customer.isNobody())))
+        .thenApply(SeatCommand.newBuilder()::setSellTickets);
   }
 
   /** Leaves out whether the shift is closed, which may differ when the request is repeated. */

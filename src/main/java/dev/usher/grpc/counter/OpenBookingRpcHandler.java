@@ -2,6 +2,8 @@ package dev.usher.grpc.counter;
 
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.counter.v1.CounterBooking;
+import dev.usher.api.counter.v1.ListOpenInvoicesRequest;
+import dev.usher.api.counter.v1.ListOpenInvoicesResponse;
 import dev.usher.api.counter.v1.ListPayoutsDueRequest;
 import dev.usher.api.counter.v1.ListPayoutsDueResponse;
 import dev.usher.api.counter.v1.ListReservationsRequest;
@@ -20,26 +22,28 @@ import dev.usher.grpc.booking.BookingProtoMapper;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.CounterView;
 import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.counter.CounterItems;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.PayBooking;
 import dev.usher.seats.proto.RecordPayout;
 import dev.usher.seats.proto.SeatCommand;
+import java.time.Clock;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/** Lists and settles the bookings that wait for the counter: reservations, and payouts. */
-record OpenBookingRpcHandler(CounterLog log) {
+/** Lists and settles the bookings that wait for the counter: reservations, invoices, payouts. */
+record OpenBookingRpcHandler(CounterLog log, Clock clock) {
   private static final int DEFAULT_PAGE_SIZE = 100;
   private static final int MAX_PAGE_SIZE = 1000;
 
   CompletionStage<Booking> pay(PayBookingRequest in, CallContext call) {
     var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", call.fields());
-    var payment = TillPayment.parse(in.getTender(), call.fields());
+
     var command = SeatCommand.newBuilder();
     PayBooking.Builder pay =
         command
@@ -48,8 +52,18 @@ record OpenBookingRpcHandler(CounterLog log) {
             .setBookingId(name.id())
             .setStaffUserId(call.userId())
             .setRequestId(requestId(in.getRequestId(), call))
-            .addPayments(payment.money())
             .setExpected(TillPayment.expected(in.getExpectedTotal(), call.fields()));
+    if (in.hasInvoice()) {
+      var invoice = NewInvoice.parse(in.getInvoice(), name.eventId(), name.id(), call);
+      if (in.hasTender()) {
+        call.fields().add("invoice", "give either tender or invoice");
+      }
+      call.check();
+      pay.setInvoiceDays(invoice.days());
+      return invoice.prepareReservation(call).thenCompose(named -> log.change(command, call));
+    }
+    var payment = TillPayment.parse(in.getTender(), call.fields());
+    pay.addPayments(payment.money());
     call.check();
     return payment
         .findShift(call)
@@ -83,7 +97,7 @@ record OpenBookingRpcHandler(CounterLog log) {
         .thenCompose(complete -> log.change(command, call));
   }
 
-  private static String requestId(String given, CallContext call) {
+  static String requestId(String given, CallContext call) {
     return ResourceIds.counterRequestId(
         call.userId(), call.fields().required("request_id", given, RequestIds.MAX_ID_LENGTH));
   }
@@ -108,6 +122,19 @@ record OpenBookingRpcHandler(CounterLog log) {
         .thenApply(
             page ->
                 ListPayoutsDueResponse.newBuilder()
+                    .addAllBookings(page.items())
+                    .setNextPageToken(page.nextToken())
+                    .build());
+  }
+
+  CompletionStage<ListOpenInvoicesResponse> openInvoices(
+      ListOpenInvoicesRequest in, CallContext call) {
+    var listing =
+        new Listing("ListOpenInvoices", in.getParent(), in.getPageSize(), in.getPageToken());
+    return list(listing, CounterView::openInvoices, call)
+        .thenApply(
+            page ->
+                ListOpenInvoicesResponse.newBuilder()
                     .addAllBookings(page.items())
                     .setNextPageToken(page.nextToken())
                     .build());
@@ -147,7 +174,7 @@ record OpenBookingRpcHandler(CounterLog log) {
     return CounterItems.position(booking.getEventId(), booking.getBookingId());
   }
 
-  private static CounterBooking withCustomer(BookingRecord booking, AccountDirectoryView view) {
+  private CounterBooking withCustomer(BookingRecord booking, AccountDirectoryView view) {
     var message =
         CounterBooking.newBuilder().setBooking(BookingProtoMapper.booking(booking).orElseThrow());
     view.user(booking.getUserId())
@@ -157,6 +184,8 @@ record OpenBookingRpcHandler(CounterLog log) {
                     .setCustomerDisplayName(user.displayName())
                     .setCustomerEmail(
                         user.addressOf(booking.getEventId(), booking.getBookingId()).getEmail()));
-    return message.build();
+    view.receiptBuyer(booking.getEventId(), booking.getBookingId())
+        .ifPresent(buyer -> message.setBuyerDisplayName(buyer.getDisplayName()));
+    return message.setOverdue(Invoices.isOverdue(booking, clock.millis())).build();
   }
 }

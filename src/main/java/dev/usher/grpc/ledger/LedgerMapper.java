@@ -98,6 +98,11 @@ public final class LedgerMapper {
             .setTotal(MoneyCodec.toProto(document.totalMinor(), currency))
             .addAllPayments(money(record));
     document.vatTotals().forEach(total -> message.addVatTotals(taxed(total, currency)));
+    if (document.isInvoice()) {
+      message
+          .setDueTime(Timestamps.fromMillis(record.getInvoiceDueMillis()))
+          .setBankAccount(document.seller().getBankAccount());
+    }
     if (document.isCreditNote()) {
       message.setRefund(MoneyCodec.toProto(document.refundMinor(), currency));
     }

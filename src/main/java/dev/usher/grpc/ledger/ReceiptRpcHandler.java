@@ -7,13 +7,11 @@ import dev.usher.api.ledger.v1.ListReceiptsResponse;
 import dev.usher.api.ledger.v1.Receipt;
 import dev.usher.api.ledger.v1.SetReceiptBuyerRequest;
 import dev.usher.auth.Role;
-import dev.usher.directory.AccountDirectoryLimits;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.directory.proto.ReceiptBuyer;
 import dev.usher.document.receipt.ReceiptDocument;
 import dev.usher.document.receipt.ReceiptParties;
 import dev.usher.error.ErrorReason;
-import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.RequestIds;
@@ -39,7 +37,6 @@ import java.util.concurrent.CompletionStage;
  */
 final class ReceiptRpcHandler {
   private static final String COLLECTION = "receipts/";
-  private static final int MAX_ADDRESS_LINES = 6;
 
   private final ZoneId clusterZone;
 
@@ -124,29 +121,9 @@ final class ReceiptRpcHandler {
   }
 
   private static ReceiptBuyer.Builder parseBuyer(SetReceiptBuyerRequest in, Violations violations) {
-    var buyer = ReceiptBuyer.newBuilder();
-    if (in.getBuyerDisplayName().isBlank() && in.getBuyerPostalAddress().isBlank()) {
-      return buyer;
-    }
-    buyer
-        .setDisplayName(
-            violations.name(
-                "buyer_display_name",
-                in.getBuyerDisplayName(),
-                AccountDirectoryLimits.MAX_BUYER_NAME_LENGTH))
-        .setPostalAddress(
-            violations.requiredLines(
-                "buyer_postal_address",
-                in.getBuyerPostalAddress(),
-                AccountDirectoryLimits.MAX_BUYER_ADDRESS_LENGTH));
-    if (buyer.getPostalAddress().lines().count() > MAX_ADDRESS_LINES) {
-      violations.add(
-          "buyer_postal_address",
-          "must have at most " + MAX_ADDRESS_LINES + " lines",
-          ViolationCode.TOO_MANY_LINES,
-          MAX_ADDRESS_LINES);
-    }
-    return buyer;
+    return in.getBuyerDisplayName().isBlank() && in.getBuyerPostalAddress().isBlank()
+        ? ReceiptBuyer.newBuilder()
+        : ReceiptBuyers.parse("", in.getBuyerDisplayName(), in.getBuyerPostalAddress(), violations);
   }
 
   /** Empty unless the caller may read the booking. */

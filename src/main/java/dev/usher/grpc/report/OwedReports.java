@@ -103,7 +103,9 @@ final class OwedReports {
     long lastNumber = view.ledger().lastNumber();
     view.ledger()
         .range(firstNumber, lastNumber)
-        .filter(LedgerRecord::hasRefund)
+        .filter(
+            record ->
+                record.hasRefund() || record.getType() == LedgerRecord.Type.TYPE_INVOICE_PAYMENT)
         .flatMap(
             record -> view.booking(record.getEvent().getEventId(), record.getBookingId()).stream())
         .forEach(bookings::add);

@@ -132,7 +132,7 @@ final class ServiceHandlers {
         .register(rpcs);
     registerBookings(rpcs, watchSettings);
     new ImportGrpcService(scans, uploads, clock.getZone()).register(rpcs);
-    CounterGrpcService.register(rpcs, links::isUnproved, ticketCodes);
+    CounterGrpcService.register(rpcs, links::isUnproved, ticketCodes, clock);
     new ExchangeRpcHandler(deps.bookings(), ticketCodes, environment).register(rpcs);
     new GateGrpcService(deps.seats(), ticketCodes, environment).register(rpcs);
     LedgerGrpcService.register(rpcs, deps.seats(), directory, scans, clock.getZone());

@@ -15,6 +15,7 @@ import dev.usher.mail.letter.Letter.Fact;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.proto.ExchangeRecord;
 import dev.usher.seats.proto.LedgerLine;
@@ -109,6 +110,7 @@ final class BookingLetters {
     var letter = begin("tickets").paragraph(words.count("tickets.text", papers.tickets().size()));
     long paid = BookingPayments.taken(papers.booking());
     letter
+        .paragraph(invoice())
         .button(words.say("tickets.button"), link)
         .facts(
             List.of(
@@ -222,6 +224,7 @@ final class BookingLetters {
                 status() == Status.STATUS_EXCHANGED
                     ? exchanged(booking.getExchangesList())
                     : words.say(hasSentAll() ? "tickets.sent" : "tickets.gone"))
+            .paragraph(invoice())
             .facts(List.of(when(), number()))
             .button(words.say("booking.button"), link);
     return papers.receipts().isEmpty()
@@ -255,7 +258,8 @@ final class BookingLetters {
             .map(papers::seatName)
             .collect(Collectors.joining("\n"));
     var withoutRefund = credit.getExchangeBooking().isEmpty() ? "returned" : "exchanged";
-    var letter = begin(refund == 0 && !returned.isEmpty() ? withoutRefund : "refund");
+    var withSeatsKept = refund == 0 && Invoices.has(papers.booking()) ? "lowered" : "refund";
+    var letter = begin(refund == 0 && !returned.isEmpty() ? withoutRefund : withSeatsKept);
     if (!returned.isEmpty()) {
       withCalendar(letter);
       papers.booking().getExchangesList().stream()
@@ -353,12 +357,32 @@ final class BookingLetters {
             refund == 0 ? "" : words.say(way, papers.money(refund)),
             payout == 0 ? "" : words.say("refund.counter", papers.money(payout)),
             notes.isEmpty() ? "" : words.say("refund.note")));
+    letter.paragraph(invoice());
     return notes.isEmpty()
         ? letter
         : letter.attach(
             words.say("file.credit-note", notes.getFirst().number()) + ".pdf",
             PDF,
             printer.print(papers, List.of(), notes));
+  }
+
+  /** What is left to pay now; empty without an invoice. */
+  private String invoice() {
+    long open = Invoices.open(papers.booking());
+    return papers.receipts().stream()
+        .filter(ReceiptDocument::isInvoice)
+        .findFirst()
+        .map(
+            invoice ->
+                open == 0
+                    ? words.say("invoice.settled", invoice.number())
+                    : words.say(
+                        "invoice.open",
+                        papers.money(open),
+                        words.date(invoice.dueTime()),
+                        invoice.number(),
+                        invoice.seller().getBankAccount()))
+        .orElse("");
   }
 
   private Fact when() {

@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 /**
  * The payments of a booking as rows, whichever release has stored them. At most one is at the
  * provider (G4). The others are taken in the entry that records its capture, or at once if there is
- * none. Amounts are in minor units.
+ * none; those of an invoice come later. Amounts are in minor units.
  */
 public final class BookingPayments {
   /**
@@ -151,7 +151,7 @@ public final class BookingPayments {
             .map(MoneyMovement::getMethod)
             .filter(CounterMoney::isAtTill)
             .findFirst()
-            .orElse(Method.METHOD_CASH);
+            .orElse(Invoices.has(booking) ? Method.METHOD_BANK_TRANSFER : Method.METHOD_CASH);
     return List.of(
         due(toTickets).setMethod(Method.METHOD_EXCHANGE),
         due(atTill).setMethod(till).setState(RefundRecord.State.STATE_AT_COUNTER),

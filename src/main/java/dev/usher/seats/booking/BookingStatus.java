@@ -35,7 +35,7 @@ public record BookingStatus(
     return new BookingStatus(booking, EventRecord.getDefaultInstance());
   }
 
-  /** Whether it is paid, or its capture is pending. */
+  /** Whether it is paid or invoiced, or its capture is pending. */
   public static boolean hasTickets(BookingRecord booking) {
     return booking.getState() == State.STATE_CONFIRMED
         || booking.getState() == State.STATE_COMMITTED;
@@ -129,10 +129,15 @@ public record BookingStatus(
       case ACTION_EXCHANGE ->
           isOpen
               && admits
+              && Invoices.open(booking) == 0
               && canGiveUp(
                   own.and(id -> BookingMoney.surplus(booking) >= 0 || !hasValue(id::equals)));
       case ACTION_CREDIT -> !isUnpaid(booking) && hasRoomForRefund(booking) && hasValue(unlocked);
-      case ACTION_PAY -> status() == Status.STATUS_RESERVED;
+      case ACTION_PAY ->
+          status() == Status.STATUS_RESERVED
+              || (Invoices.open(booking) > 0 && !event.hasCancellation());
+      case ACTION_BANK_TRANSFER ->
+          Invoices.takes(booking, Invoices.open(booking)) || CounterMoney.payoutDue(booking) > 0;
       case ACTION_PAY_OUT -> CounterMoney.payoutDue(booking) > 0;
       case ACTION_RESEND -> admits && any(this::isHeld);
       case ACTION_UNSPECIFIED, UNRECOGNIZED -> false;

@@ -1,5 +1,6 @@
 package dev.usher.seats.booking;
 
+import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecordOrBuilder;
 import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.MoneyMovement.Method;
@@ -53,5 +54,12 @@ public final class CounterMoney {
         .filter(refund -> refund.getState() == State.STATE_AT_COUNTER)
         .mapToLong(RefundRecord::getAmountMinor)
         .sum();
+  }
+
+  /** What a reservation costs, or what is left to pay of an invoice. */
+  public static long paymentDue(BookingRecordOrBuilder booking) {
+    return booking.getState() == BookingRecord.State.STATE_RESERVED
+        ? BookingMoney.value(booking)
+        : Invoices.open(booking);
   }
 }

@@ -7,6 +7,7 @@ import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.core.SeatResourceName.ResourceKey;
 import dev.usher.seats.ledger.Ledger;
 import dev.usher.seats.ledger.TicketLines;
@@ -141,7 +142,7 @@ public final class Bookkeeper {
    * for its capture, and otherwise CONFIRMED at once.
    *
    * @param draft has its seats
-   * @param payments add up to its value
+   * @param payments add up to its value; none for an invoice
    * @param cause says who sells
    */
   public BookingRecord sell(
@@ -165,6 +166,7 @@ public final class Bookkeeper {
     cause
         .setType(booking.getCounter().getImported() ? Type.TYPE_IMPORT : Type.TYPE_SALE)
         .addAllLines(saleLines(booking))
+        .setInvoiceDueMillis(Invoices.dueMs(booking))
         .addAllMoney(payments);
     if (booking.getCounter().hasOrigin()) {
       cause.setExchangeBooking(Exchanges.name(Exchanges.oldBooking(booking)));

@@ -41,6 +41,11 @@ public final class PaymentRules {
     return booking.setCapturedMinor(minor).setCapturePending(false).setVoidPending(false);
   }
 
+  /** Adds a payment of an invoice, or with a negative amount takes one back. */
+  public static void takeLater(BookingRecord.Builder booking, MoneyMovement payment) {
+    take(booking.addPayments(payment), booking.getCapturedMinor() + payment.getAmountMinor());
+  }
+
   /** For a booking that is cancelled. Before cluster version 5 it has no lines, and refunds all. */
   public static void release(BookingRecord.Builder booking) {
     booking.setVoidPending(booking.getCapturePending()).setCapturePending(false);

@@ -2,14 +2,13 @@ package dev.usher.seats.counter;
 
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.CounterView;
-import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.CounterMoney;
+import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.core.BookingTable;
 import dev.usher.seats.core.Bookkeeper;
 import dev.usher.seats.core.EventTable;
-import dev.usher.seats.core.RefundRules;
 import dev.usher.seats.core.SeatCommandChecks;
 import dev.usher.seats.core.SeatResourceName;
 import dev.usher.seats.core.SeatResourceName.ResourceKey;
@@ -24,13 +23,10 @@ import dev.usher.seats.proto.CounterItem;
 import dev.usher.seats.proto.CounterTerms;
 import dev.usher.seats.proto.CreateHold;
 import dev.usher.seats.proto.Done;
-import dev.usher.seats.proto.ExpectedAmount;
 import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.PayBooking;
-import dev.usher.seats.proto.RecordPayout;
-import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.SellTickets;
@@ -40,7 +36,6 @@ import dev.usher.seats.proto.StaffAction;
 import dev.usher.seats.sale.AttemptTable;
 import dev.usher.seats.sale.BookingRejections;
 import dev.usher.seats.table.Tables;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -56,10 +51,6 @@ import java.util.OptionalLong;
  * </pre>
  */
 final class CounterHandler implements CounterView {
-  private static final int MAX_PAYMENTS = 4;
-  private static final long MAX_PAYMENT_MINOR =
-      SeatLimits.MAX_PRICE_MINOR * SeatLimits.MAX_SEATS_PER_BOOKING;
-
   private final EventTable events;
   private final BookingTable bookings;
   private final BookingRejections rejections;
@@ -67,6 +58,8 @@ final class CounterHandler implements CounterView {
   private final CounterSeats seats;
   private final CounterItems items;
   private final ShiftTotalsTable shifts;
+  private final MoneyChecks checks;
+  private final InvoiceHandler invoices;
 
   CounterHandler(
       Tables tables,
@@ -82,7 +75,17 @@ final class CounterHandler implements CounterView {
     this.seats = new CounterSeats(events, holds);
     this.items = new CounterItems(tables);
     this.shifts = new ShiftTotalsTable(tables);
+    this.checks = new MoneyChecks(shifts);
+    this.invoices = new InvoiceHandler(books, items);
     books.afterChange(items::update);
+  }
+
+  PayoutHandler payouts() {
+    return new PayoutHandler(books, shifts);
+  }
+
+  InvoiceHandler invoices() {
+    return invoices;
   }
 
   SeatResult hold(long index, long timeMs, CreateHold command) {
@@ -101,7 +104,7 @@ final class CounterHandler implements CounterView {
         SeatCommandChecks.order(order)
             .or(() -> SeatCommandChecks.ids("seats.user_id", command.getSeats().getUserId()))
             .or(() -> SeatCommandChecks.text("free_reason", command.getFreeReason()))
-            .or(() -> checkPayments(command.getPaymentsList()));
+            .or(() -> MoneyChecks.payments(command.getPaymentsList()));
     if (malformed.isPresent()) {
       return SeatResults.refused(malformed.get());
     }
@@ -138,6 +141,7 @@ final class CounterHandler implements CounterView {
             .setUserId(command.getSeats().getUserId())
             .setReason(
                 exchange.isPresent() ? command.getExchange().getReason() : command.getFreeReason());
+    InvoiceHandler.issue(timeMs, booking, terms.getInvoiceDays());
     return confirm(index, timeMs, booking, terms.getPaymentsList(), command.getShift(), staff);
   }
 
@@ -180,8 +184,19 @@ final class CounterHandler implements CounterView {
     if (command.getPaymentsCount() > 0 && !items.hasRoomForPayout()) {
       return Optional.of(SeatResults.groupFull("payouts due", CounterItems.MAX_PAYOUTS_DUE));
     }
-    return checkExpected(command.getExpected(), booking.getTotalMinor(), booking.getCurrency())
-        .or(() -> checkPaid(booking, command.getPaymentsList(), command.getShift()));
+    return MoneyChecks.expected(
+            command.getExpected(), booking.getTotalMinor(), booking.getCurrency())
+        .or(
+            () ->
+                command.getInvoiceDays() == 0
+                    ? checks.paid(
+                        BookingMoney.value(booking),
+                        booking.getCurrency(),
+                        command.getPaymentsList(),
+                        command.getShift())
+                    : invoices.check(
+                        command.getInvoiceDays(),
+                        command.getPaymentsCount() > 0 || booking.getCounter().hasOrigin()));
   }
 
   private Optional<Refusal> checkReservation(long timeMs, String eventId, long payByMs) {
@@ -198,59 +213,6 @@ final class CounterHandler implements CounterView {
                     + " start.",
                 "field",
                 "pay_by_time"));
-  }
-
-  private static Optional<Refusal> checkPayments(List<MoneyMovement> payments) {
-    boolean isValid =
-        payments.size() <= MAX_PAYMENTS
-            && payments.stream()
-                .allMatch(
-                    each ->
-                        CounterMoney.isAtTill(each.getMethod())
-                            && each.getAmountMinor() >= 0
-                            && each.getAmountMinor() <= MAX_PAYMENT_MINOR
-                            && each.getTillId().isEmpty()
-                            && each.getReference().length() <= SeatLimits.MAX_TEXT_LENGTH);
-    return isValid
-        ? Optional.empty()
-        : SeatCommandChecks.malformed(
-            "payments", "at most " + MAX_PAYMENTS + ", each by cash or terminal");
-  }
-
-  private static Optional<Refusal> checkExpected(
-      ExpectedAmount expected, long minor, String currency) {
-    return expected.getCurrency().isEmpty()
-            || (expected.getMinor() == minor && expected.getCurrency().equals(currency))
-        ? Optional.empty()
-        : Optional.of(SeatResults.priceChanged(minor, currency));
-  }
-
-  private Optional<Refusal> checkPaid(
-      BookingRecord.Builder booking, List<MoneyMovement> offered, ShiftRef shift) {
-    long dueMinor = BookingMoney.value(booking);
-    var payments = CounterMoney.completed(offered, dueMinor);
-    if (CounterMoney.sum(payments) != dueMinor) {
-      return Optional.of(SeatResults.priceChanged(dueMinor, booking.getCurrency()));
-    }
-    return payments.stream().anyMatch(each -> CounterMoney.isAtTill(each.getMethod()))
-        ? checkShift(shift, booking.getCurrency())
-        : Optional.empty();
-  }
-
-  private Optional<Refusal> checkShift(ShiftRef shift, String currency) {
-    var name = "tills/" + shift.getTillId() + "/shifts/" + shift.getNumber();
-    var malformed = SeatCommandChecks.ids("shift.till_id", shift.getTillId());
-    if (malformed.isPresent()) {
-      return malformed;
-    }
-    if (!shifts.isOpen(shift)) {
-      var message = name + " is closed or being closed, so no money was recorded.";
-      return Optional.of(SeatResults.refusal(ErrorReason.SHIFT_CLOSED, message, "name", name));
-    }
-    var message = "%s has %s, but the event has %s.".formatted(name, shift.getCurrency(), currency);
-    return shift.getCurrency().equals(currency)
-        ? Optional.empty()
-        : Optional.of(SeatResults.refusal(ErrorReason.SHIFT_CURRENCY, message, "name", name));
   }
 
   /**
@@ -285,32 +247,52 @@ final class CounterHandler implements CounterView {
     return books.withBooking(
         new ResourceKey(command.getEventId(), command.getBookingId()),
         booking -> {
-          var malformed = checkRequest(command.getStaffUserId(), command.getRequestId());
+          var malformed = MoneyChecks.request(command.getStaffUserId(), command.getRequestId());
           if (malformed.isEmpty()
-              && booking.getCounter().getRequestId().equals(command.getRequestId())) {
+              && (booking.getCounter().getRequestId().equals(command.getRequestId())
+                  || InvoiceHandler.hasPayment(booking, command.getRequestId()))) {
             return SeatResults.done(booking);
           }
-          var paid = booking.toBuilder();
-          var payments = command.getPaymentsList();
-          long dueMinor = BookingMoney.value(booking);
-          var refusal =
-              malformed
-                  .or(() -> checkPayments(payments))
-                  .or(() -> checkReserved(booking))
-                  .or(() -> events.get(booking.getEventId()).checkNotCancelled())
-                  .or(() -> checkExpected(command.getExpected(), dueMinor, booking.getCurrency()))
-                  .or(() -> checkPaid(paid, payments, command.getShift()));
-          if (refusal.isPresent()) {
-            return SeatResults.refused(refusal.get());
-          }
-          paid.getCounterBuilder().setRequestId(command.getRequestId());
-          var staff = StaffAction.newBuilder().setUserId(command.getStaffUserId());
-          return confirm(index, timeMs, paid, payments, command.getShift(), staff);
+          return malformed
+              .or(() -> check(booking, command))
+              .map(SeatResults::refused)
+              .orElseGet(() -> pay(index, timeMs, booking, command));
         });
   }
 
-  private static Optional<Refusal> checkRequest(String staffUserId, String requestId) {
-    return SeatCommandChecks.ids("staff_user_id", staffUserId, "request_id", requestId);
+  private Optional<Refusal> check(BookingRecord booking, PayBooking command) {
+    var payments = command.getPaymentsList();
+    long dueMinor = CounterMoney.paymentDue(booking);
+    int days = command.getInvoiceDays();
+    return MoneyChecks.payments(payments)
+        .or(
+            () ->
+                days == 0 && Invoices.open(booking) > 0 ? Optional.empty() : checkReserved(booking))
+        .or(() -> events.get(booking.getEventId()).checkNotCancelled())
+        .or(() -> MoneyChecks.expected(command.getExpected(), dueMinor, booking.getCurrency()))
+        .or(
+            () ->
+                days == 0
+                    ? checks.paid(dueMinor, booking.getCurrency(), payments, command.getShift())
+                    : invoices.check(days, !payments.isEmpty()));
+  }
+
+  private SeatResult pay(long index, long timeMs, BookingRecord booking, PayBooking command) {
+    if (Invoices.has(booking)) {
+      var payments = CounterMoney.completed(command.getPaymentsList(), Invoices.open(booking));
+      return invoices.take(
+          index,
+          timeMs,
+          booking,
+          shifts.count(command.getShift(), payments),
+          command.getStaffUserId(),
+          command.getRequestId());
+    }
+    var paid = booking.toBuilder();
+    paid.getCounterBuilder().setRequestId(command.getRequestId());
+    InvoiceHandler.issue(timeMs, paid, command.getInvoiceDays());
+    var staff = StaffAction.newBuilder().setUserId(command.getStaffUserId());
+    return confirm(index, timeMs, paid, command.getPaymentsList(), command.getShift(), staff);
   }
 
   private static Optional<Refusal> checkReserved(BookingRecord booking) {
@@ -319,70 +301,13 @@ final class CounterHandler implements CounterView {
     }
     var state =
         BookingStatus.hasSeats(booking)
-            ? " is paid already; take no money."
+            ? (Invoices.open(booking) > 0
+                ? " has an invoice already."
+                : " is paid already; take no money.")
             : (booking.getCounter().getLapsed() ? " has lapsed" : " is cancelled")
                 + "; sell the seats anew.";
     var name = nameOf(booking);
     return Optional.of(SeatResults.refusal(ErrorReason.NOT_RESERVED, name + state, "name", name));
-  }
-
-  SeatResult payOut(long index, long timeMs, RecordPayout command) {
-    return books.withBooking(
-        new ResourceKey(command.getEventId(), command.getBookingId()),
-        booking -> {
-          var malformed = checkRequest(command.getStaffUserId(), command.getRequestId());
-          if (malformed.isEmpty()
-              && booking.getRefundsList().stream()
-                  .anyMatch(refund -> refund.getPayoutId().equals(command.getRequestId()))) {
-            return SeatResults.done(booking);
-          }
-          return malformed
-              .or(() -> checkPayout(booking, command))
-              .map(SeatResults::refused)
-              .orElseGet(() -> SeatResults.done(payOut(index, timeMs, booking, command)));
-        });
-  }
-
-  private Optional<Refusal> checkPayout(BookingRecord booking, RecordPayout command) {
-    long dueMinor = CounterMoney.payoutDue(booking);
-    var name = nameOf(booking);
-    if (dueMinor == 0) {
-      var message = name + " is owed nothing at the counter; pay nothing out.";
-      return Optional.of(SeatResults.refusal(ErrorReason.NO_PAYOUT_DUE, message, "name", name));
-    }
-    if (command.getMoney().getMethod() == MoneyMovement.Method.METHOD_ELSEWHERE) {
-      return booking.getCounter().getImported()
-          ? checkExpected(command.getExpected(), dueMinor, booking.getCurrency())
-          : Optional.of(
-              SeatResults.refusal(
-                  ErrorReason.FIELD_INVALID,
-                  name + " was not imported, so no other system can pay it back.",
-                  "field",
-                  "tender.method"));
-    }
-    if (!CounterMoney.isAtTill(command.getMoney().getMethod())) {
-      return SeatCommandChecks.malformed("money", "cash or terminal");
-    }
-    return checkPayments(List.of(command.getMoney()))
-        .or(() -> checkExpected(command.getExpected(), dueMinor, booking.getCurrency()))
-        .or(() -> checkShift(command.getShift(), booking.getCurrency()));
-  }
-
-  private BookingRecord payOut(
-      long index, long timeMs, BookingRecord booking, RecordPayout command) {
-    var paid = booking.toBuilder();
-    var staff = StaffAction.newBuilder().setUserId(command.getStaffUserId()).build();
-    var records = new ArrayList<LedgerRecord.Builder>();
-    for (var refund : paid.getRefundsBuilderList()) {
-      if (refund.getState() == RefundRecord.State.STATE_AT_COUNTER) {
-        var money = command.getMoney().toBuilder().setAmountMinor(-refund.getAmountMinor()).build();
-        refund.setMethod(money.getMethod()).setPayoutId(command.getRequestId());
-        records.add(
-            Bookkeeper.byStaff(RefundRules.make(paid, refund), staff)
-                .addAllMoney(shifts.count(command.getShift(), List.of(money))));
-      }
-    }
-    return books.put(index, timeMs, booking, paid, records);
   }
 
   SeatResult fence(ShiftRef shift) {
@@ -444,6 +369,11 @@ final class CounterHandler implements CounterView {
   }
 
   @Override
+  public List<BookingRecord> openInvoices(Page page) {
+    return items.invoices(page).stream().map(this::booking).toList();
+  }
+
+  @Override
   public ShiftTotals shift(String tillId, long number) {
     return shifts.get(tillId, number);
   }
@@ -456,7 +386,7 @@ final class CounterHandler implements CounterView {
     return events.get(eventId).row().getStartTimeMillis();
   }
 
-  private static String nameOf(BookingRecord booking) {
+  static String nameOf(BookingRecord booking) {
     return SeatResourceName.booking(BookingTable.keyOf(booking));
   }
 }

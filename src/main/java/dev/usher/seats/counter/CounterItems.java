@@ -2,6 +2,7 @@ package dev.usher.seats.counter;
 
 import dev.usher.seats.CounterView;
 import dev.usher.seats.booking.CounterMoney;
+import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CounterItem;
 import dev.usher.seats.table.RowTable;
@@ -11,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Lists the bookings that wait for the counter: reservations, and payouts that are due. */
+/** Lists the bookings that wait for the counter: reservations, invoices and payouts. */
 public final class CounterItems {
   /** In a group. */
   public static final int MAX_RESERVATIONS = 20_000;
@@ -21,6 +22,9 @@ public final class CounterItems {
    * cash or by terminal.
    */
   public static final int MAX_PAYOUTS_DUE = 100_000;
+
+  /** In a group. A correction is never refused for it. */
+  public static final int MAX_OPEN_INVOICES = 20_000;
 
   /** Limits the work for one log entry. */
   public static final int MAX_LAPSED_PER_ENTRY = 32;
@@ -34,11 +38,13 @@ public final class CounterItems {
   private final RowTable<String, CounterItem> reservations;
   private final RowTable<String, CounterItem>.Deadlines deadlines;
   private final RowTable<String, CounterItem> payouts;
+  private final RowTable<String, CounterItem> invoices;
 
   public CounterItems(Tables tables) {
     reservations = declare(tables, "reservations", MAX_RESERVATIONS);
     deadlines = reservations.deadlines(CounterItem::getPayByMillis);
     payouts = declare(tables, "payouts_due", MAX_PAYOUTS_DUE);
+    invoices = declare(tables, "open_invoices", MAX_OPEN_INVOICES);
   }
 
   private static RowTable<String, CounterItem> declare(Tables tables, String name, int limit) {
@@ -75,6 +81,11 @@ public final class CounterItems {
     } else {
       payouts.remove(key);
     }
+    if (Invoices.open(booking) > 0) {
+      invoices.put(item.build());
+    } else {
+      invoices.remove(key);
+    }
     if (booking.getState() == BookingRecord.State.STATE_RESERVED) {
       reservations.put(item.setPayByMillis(booking.getCounter().getPayByMillis()).build());
     } else {
@@ -84,6 +95,10 @@ public final class CounterItems {
 
   public boolean hasRoomForReservation() {
     return reservations.size() < MAX_RESERVATIONS;
+  }
+
+  public boolean hasRoomForInvoice() {
+    return invoices.size() < MAX_OPEN_INVOICES;
   }
 
   public boolean hasRoomForPayout() {
@@ -101,6 +116,10 @@ public final class CounterItems {
 
   public List<CounterItem> reservations(CounterView.Page page) {
     return read(reservations, page);
+  }
+
+  public List<CounterItem> invoices(CounterView.Page page) {
+    return read(invoices, page);
   }
 
   public List<CounterItem> payouts(CounterView.Page page) {

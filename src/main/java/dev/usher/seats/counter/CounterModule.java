@@ -10,7 +10,7 @@ import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatCommand.CommandCase;
 import dev.usher.seats.sale.BookingRejections;
 
-/** Sales, reservations and payouts at the counter. */
+/** Sales, reservations, invoices and payouts at the counter. */
 public record CounterModule(CounterView counter) {
   public static CounterModule declare(
       SeatCore core,
@@ -32,7 +32,11 @@ public record CounterModule(CounterView counter) {
     on.command(
         CommandCase.RECORD_PAYOUT,
         SeatCommand::getRecordPayout,
-        books.needsLedger(counter::payOut));
+        books.needsLedger(counter.payouts()::payOut));
+    on.command(
+        CommandCase.RECORD_BANK_TRANSFER,
+        SeatCommand::getRecordBankTransfer,
+        books.needsLedger(counter.invoices()::recordTransfer));
     on.command(
         CommandCase.FENCE_SHIFT,
         books.needsLedger(

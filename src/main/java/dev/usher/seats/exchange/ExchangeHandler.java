@@ -7,6 +7,7 @@ import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.core.Bookkeeper;
 import dev.usher.seats.core.RefundRules;
 import dev.usher.seats.core.SeatCommandChecks;
@@ -130,6 +131,7 @@ record ExchangeHandler(
             .or(() -> transfers.checkValid(booking, seatIds))
             .or(() -> TransferHandler.checkNotBlocked(booking))
             .or(() -> CreditHandler.checkNotSent(booking, seatIds))
+            .or(() -> checkPaid(booking))
             .or(
                 () ->
                     credit.getRefundMinor() < credit.getAmountMinor()
@@ -163,6 +165,18 @@ record ExchangeHandler(
             "new_booking.booking_id", command.getNewBooking().getBookingId(),
             "staff_user_id", command.getStaffUserId())
         .or(() -> SeatCommandChecks.text("reason", command.getReason()));
+  }
+
+  private static Optional<Refusal> checkPaid(BookingRecord booking) {
+    var name = Exchanges.name(Exchanges.refOf(booking));
+    return Invoices.open(booking) == 0
+        ? Optional.empty()
+        : Optional.of(
+            SeatResults.refusal(
+                ErrorReason.INVOICE_OPEN,
+                "The invoice of " + name + " is not paid. Return the tickets, and sell new ones.",
+                "name",
+                name));
   }
 
   private static Refusal refundedElsewhere(BookingRecord booking) {

@@ -23,8 +23,7 @@ class CounterCommandsTest {
   @BeforeEach
   void logIn() throws IOException {
     books.open(FIRST_EVENT);
-    Files.writeString(
-        home.resolve("session.json"), "{\"token\": \"" + TestAccounts.BOX_OFFICE + "\"}");
+    actAs(TestAccounts.BOX_OFFICE);
   }
 
   @Test
@@ -62,6 +61,41 @@ class CounterCommandsTest {
     assertThat(run("counter sell hamlet-1 --best 1 --cash").err()).contains("north, south");
     ok("counter sell hamlet-1 --best 1 --cash --till South");
     assertThat(ok("shift show --till south")).contains("Expected: 11.00 EUR");
+  }
+
+  @Test
+  void aSchoolGetsAnInvoiceAndPaysByTransfer() throws IOException {
+    var booking = bookingIn(ok("counter reserve hamlet-1 --best 30 --name Ada"));
+    var create = "invoice create " + booking + " --to School --address Hill --address Leeds";
+    assertThat(run(create).err()).contains("--bank-account");
+    actAs(TestAccounts.ORGANIZER);
+    assertThat(run("house update --bank-account mine").err()).contains("OPERATOR");
+    actAs(TestAccounts.OPERATOR);
+    ok("house update --bank-account IBAN-1");
+    actAs(TestAccounts.BOX_OFFICE);
+    assertThat(ok(create)).contains("Left to pay: 330.00 EUR");
+    assertThat(run(create.replace("School", "Other")).err()).contains("has an invoice already");
+    assertThat(ok("receipt A-1"))
+        .contains("Invoice A-000001", "School", "Leeds", "to IBAN-1")
+        .doesNotContain("Paid");
+    // The node's clock is months ahead of the fixture's log.
+    assertThat(ok("invoice list"))
+        .containsPattern("A-000001 +School +330.00 EUR")
+        .contains("2026-01-15", "overdue");
+
+    actAs(TestAccounts.FINANCE);
+    var record = "invoice record " + booking + " --amount ";
+    assertThat(ok(record + "3.300,00")).contains("Owed to the buyer: 2970.00 EUR");
+    assertThat(ok(record + "3300 --correction")).contains("Left to pay: 330.00 EUR");
+    ok(record + "341");
+    assertThat(run(record + "12 --paid-back").code()).isNotEqualTo(ExitCode.OK);
+    assertThat(ok(record + "11 --paid-back")).contains("Nothing is left to pay.");
+    assertThat(ok("invoice list")).contains("None.");
+    ok("reconcile");
+  }
+
+  private void actAs(String token) throws IOException {
+    Files.writeString(home.resolve("session.json"), "{\"token\": \"" + token + "\"}");
   }
 
   private static String bookingIn(String output) {

@@ -36,6 +36,7 @@ class AuditRuleTest {
             "GetBookingPdf",
             "ListSessions",
             "GetReceipt",
+            "ReadSoldTickets",
             "ListReceipts");
   }
 

@@ -170,6 +170,11 @@ public final class ModelBooking {
     paid();
   }
 
+  /** Money for an invoice; negative for a correction. */
+  public void paidLater(long amount) {
+    paidAtCounter += amount;
+  }
+
   /** A payout at the counter, or a refund that finance has made by other means. */
   public void paidBackOtherwise(long amount) {
     paidBackOtherwise += amount;

@@ -19,6 +19,9 @@ import dev.usher.api.counter.v1.CloseShiftRequest;
 import dev.usher.api.counter.v1.Customer;
 import dev.usher.api.counter.v1.GetShiftRequest;
 import dev.usher.api.counter.v1.HoldSeatsRequest;
+import dev.usher.api.counter.v1.InvoiceTerms;
+import dev.usher.api.counter.v1.ListOpenInvoicesRequest;
+import dev.usher.api.counter.v1.ListOpenInvoicesResponse;
 import dev.usher.api.counter.v1.ListPayoutsDueRequest;
 import dev.usher.api.counter.v1.ListPayoutsDueResponse;
 import dev.usher.api.counter.v1.ListReservationsRequest;
@@ -62,6 +65,11 @@ import java.util.TreeMap;
 final class Clerks {
   private static final long OPENING_FLOAT = 10_000;
   private static final String REASON = "as agreed";
+  private static final InvoiceTerms SCHOOL =
+      InvoiceTerms.newBuilder()
+          .setBuyerDisplayName("School")
+          .setBuyerPostalAddress("Leeds")
+          .build();
 
   private final SimulatedHouse house;
   private final Patrons patrons;
@@ -162,6 +170,41 @@ final class Clerks {
     house.count(isFree ? Reached.TICKETS_ARE_GIVEN_AWAY : Reached.TICKETS_ARE_SOLD_AT_THE_COUNTER);
   }
 
+  void sellOnInvoice() {
+    var show = house.anyShow();
+    var choice = choose(show, house.upTo(4));
+    var address = patrons.newAddress();
+    var purchase = house.model.begin(show, Channel.COUNTER, "", address);
+    var sale =
+        SellTicketsRequest.newBuilder()
+            .setParent(show.name())
+            .setChoice(choice)
+            .setCustomer(Customer.newBuilder().setEmail(address))
+            .setInvoice(SCHOOL);
+    house.sold(purchase, clerk.call(sale)).paid();
+  }
+
+  void takeTheRestOfAnInvoice() {
+    ListOpenInvoicesResponse open =
+        clerk.call(ListOpenInvoicesRequest.newBuilder().setParent("events/-").setPageSize(1));
+    for (var invoice : open.getBookingsList()) {
+      var due = invoice.getBooking().getCounter().getPaymentDue();
+      var tender = anyTender();
+      house
+          .model
+          .booking(invoice.getBooking().getName())
+          .ifPresent(
+              booking -> {
+                clerk.call(
+                    PayBookingRequest.newBuilder()
+                        .setName(booking.name())
+                        .setTender(tender)
+                        .setExpectedTotal(due));
+                booking.paidLater(take(tender, cents(due)));
+              });
+    }
+  }
+
   /** It lapses within the day, or in the night. */
   void reserve() {
     var show = house.anyShow();
@@ -187,6 +230,11 @@ final class Clerks {
           if (house.chance(20)) {
             clerk.call(CancelBookingRequest.newBuilder().setName(booking.name()).setReason(REASON));
             booking.endedUnpaid();
+            return;
+          }
+          if (house.chance(25)) {
+            clerk.call(PayBookingRequest.newBuilder().setName(booking.name()).setInvoice(SCHOOL));
+            booking.paid();
             return;
           }
           var tender = anyTender();

@@ -88,11 +88,16 @@ final class Operators {
     var settings =
         House.newBuilder()
             .setDisplayName("The Playhouse")
+            .setBankAccount("IBAN 1")
             .setShopUri("https://tickets.example.org");
     operator.call(
         UpdateHouseRequest.newBuilder()
             .setHouse(settings)
-            .setUpdateMask(FieldMask.newBuilder().addPaths("display_name").addPaths("shop_uri")));
+            .setUpdateMask(
+                FieldMask.newBuilder()
+                    .addPaths("display_name")
+                    .addPaths("shop_uri")
+                    .addPaths("bank_account")));
     endpoints.add(addEndpoint("all", List.of()));
     endpoints.add(addEndpoint("money", List.of("sale", "refund_made")));
   }

@@ -49,6 +49,7 @@ public final class Season {
   private Clerks clerks;
   private Gates gates;
   private Treasurers treasurers;
+  private BankStatements statements;
   private Auditor auditor;
 
   public Season(SimulatedProcess process, SimulatedCluster cluster, HouseFaults faults) {
@@ -96,6 +97,9 @@ public final class Season {
         new Errand(owners::sendOn, 3, 7, 4),
         new Errand(() -> owners.correctAddress(boxOffice), 3, 2, 1),
         new Errand(clerks::sell, 6, 4, 4),
+        new Errand(clerks::sellOnInvoice, 3, 3, 2),
+        new Errand(clerks::takeTheRestOfAnInvoice, 0, 1, 1),
+        new Errand(statements::recordOne, 2, 2, 2),
         new Errand(clerks::reserve, 3, 2, 2),
         new Errand(clerks::serveReservation, 3, 2, 2),
         new Errand(clerks::takeBack, 2, 4, 3),
@@ -173,6 +177,7 @@ public final class Season {
     clerks = new Clerks(house, patrons, boxOffice);
     gates = new Gates(house, clerks, boxOffice);
     treasurers = new Treasurers(house, finance);
+    statements = new BankStatements(house, finance);
     auditor = new Auditor(house, finance);
     var gala = organizers.openSeason(BETWEEN_DAYS.minusDays(1));
     house.model.shows().forEach(show -> operators.keepSecret(gates.setUp(show)));
@@ -249,6 +254,7 @@ public final class Season {
   /** Staff do their part of it. */
   private Optional<String> unfinishedWork() {
     auditor.listBookings();
+    statements.recordTheRest();
     var settlements = treasurers.settle();
     if (clerks.payOut()) {
       return Optional.of("payouts are due");

@@ -14,6 +14,7 @@ import dev.usher.api.booking.v1.GetBookingPdfRequest;
 import dev.usher.api.booking.v1.Ticket;
 import dev.usher.api.house.v1.House;
 import dev.usher.api.house.v1.SetHouseLogoRequest;
+import dev.usher.api.house.v1.UpdateHouseRequest;
 import dev.usher.api.mail.v1.MessageHoldersRequest;
 import dev.usher.api.mail.v1.MessageHoldersResponse;
 import dev.usher.directory.proto.DirectoryCommand;
@@ -21,6 +22,7 @@ import dev.usher.directory.proto.HouseLogo;
 import dev.usher.directory.proto.SetContact;
 import dev.usher.directory.proto.UpdateHouse;
 import dev.usher.document.TestPdfs;
+import dev.usher.grpc.testing.TestAccounts;
 import dev.usher.mail.TestInbox;
 import dev.usher.mail.TestMailServer;
 import dev.usher.mail.transport.Mail;
@@ -79,6 +81,40 @@ class BookingLettersTest {
     for (int i = 0; i < 3; i++) {
       box.group.setTime(box.group.time());
     }
+  }
+
+  @Test
+  void theMailsOfAnInvoiceSayWhatIsLeftToPayAndPromiseNoRefund() throws IOException {
+    box.call(
+        "house.v1.HouseService/UpdateHouse",
+        UpdateHouseRequest.newBuilder().setHouse(House.newBuilder().setBankAccount("IBAN 1")),
+        House.getDefaultInstance(),
+        TestAccounts.OPERATOR);
+    var sale = SeatCommand.newBuilder();
+    sale.getSellTicketsBuilder()
+        .setBookingId(OutboxFixture.id(1))
+        .setUserId(ALICE)
+        .setInvoiceDays(14)
+        .getSeatsBuilder()
+        .setEventId(EVENT)
+        .setUserId("clerk")
+        .addSeatIds("F-1")
+        .addSeatIds("F-2");
+    box.propose(sale);
+
+    var mail = next("tickets");
+    assertThat(mail.text())
+        .containsIgnoringWhitespaces("Please transfer €64.00", "to: IBAN 1")
+        .doesNotContain("Paid");
+    assertThat(TestPdfs.text(TestPdfs.attachment(mail, ".pdf")))
+        .contains("Invoice ", "To the account IBAN 1")
+        .doesNotContain("Paid");
+    giveBack("F-1");
+    assertThat(next("refund").text()).contains("Please transfer €32.00").doesNotContain("refund");
+    cancelEvent();
+    assertThat(next("cancelled").text())
+        .contains("Nothing is left to pay")
+        .doesNotContain("refund");
   }
 
   @Test

@@ -134,6 +134,10 @@ class BookingStatusProperties {
       case ACTION_EXCHANGE -> seats.map(seat -> ExchangeHandlerTest.lock(id, seat, "new"));
       case ACTION_CREDIT -> seats.map(seat -> TestCredits.credit(id, 0, seat));
       case ACTION_PAY -> Stream.of(TestCounter.pay(id, "new", OPEN_SHIFT));
+      case ACTION_BANK_TRANSFER ->
+          Stream.of(
+              TestCounter.bankTransfer(id, "new", booking.getTotalMinor()),
+              TestCounter.payOut(id, "new", OPEN_SHIFT));
       case ACTION_PAY_OUT -> Stream.of(TestCounter.payOut(id, "new", OPEN_SHIFT));
       case ACTION_PRINT, ACTION_RESEND, ACTION_UNSPECIFIED, UNRECOGNIZED ->
           throw new IllegalArgumentException(action + " is no command");

@@ -13,6 +13,7 @@ import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
@@ -47,6 +48,7 @@ class CounterProperties {
         CommandCase.PAY_BOOKING,
         CommandCase.RETURN_TICKETS,
         CommandCase.RECORD_PAYOUT,
+        CommandCase.RECORD_BANK_TRANSFER,
         CommandCase.FENCE_SHIFT);
   }
 
@@ -93,6 +95,9 @@ class CounterProperties {
         .allMatch(booking -> booking.getCounter().getPayByMillis() > group.timeMs());
     assertThat(group.view().counter().payoutsDue(ALL))
         .isEqualTo(all.stream().filter(b -> CounterMoney.payoutDue(b) > 0).toList());
+    assertThat(group.view().counter().openInvoices(ALL))
+        .isEqualTo(all.stream().filter(b -> Invoices.open(b) > 0).toList())
+        .allMatch(booking -> BookingMoney.due(booking) == 0);
     assertThat(group.view().pendingSettlements(100))
         .noneMatch(booking -> booking.hasCounter() && handBacksDue(booking) == 0);
     all.stream().filter(BookingRecord::hasCounter).forEach(each -> checkMoney(group, each));
@@ -100,15 +105,25 @@ class CounterProperties {
 
   private static void checkMoney(SeatGroupStateFixture group, BookingRecord booking) {
     long value = booking.getState() == State.STATE_RESERVED ? 0 : BookingMoney.value(booking);
-    long refunds = booking.getRefundsList().stream().mapToLong(RefundRecord::getAmountMinor).sum();
+    long refunds =
+        booking.getRefundsList().stream()
+            .filter(
+                each ->
+                    !Invoices.has(booking) || each.getState() != RefundRecord.State.STATE_REPLACED)
+            .mapToLong(RefundRecord::getAmountMinor)
+            .sum();
     assertThat(CounterMoney.sum(BookingPayments.of(booking)))
         .isEqualTo(booking.getCapturedMinor())
-        .isEqualTo(value + refunds + Exchanges.carriedOut(booking));
+        .isEqualTo(value - Invoices.open(booking) + refunds + Exchanges.carriedOut(booking));
     var records = group.view().ledger().ofBooking(EVENT, booking.getBookingId());
     assertThat(records.stream().mapToLong(each -> TicketLines.gross(each.getLinesList())).sum())
         .isEqualTo(value);
     assertThat(records.stream().mapToLong(each -> CounterMoney.sum(each.getMoneyList())).sum())
-        .isEqualTo(value + CounterMoney.payoutDue(booking) + handBacksDue(booking));
+        .isEqualTo(
+            value
+                - Invoices.open(booking)
+                + CounterMoney.payoutDue(booking)
+                + handBacksDue(booking));
   }
 
   private static long handBacksDue(BookingRecord booking) {

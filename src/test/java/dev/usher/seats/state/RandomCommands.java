@@ -12,6 +12,7 @@ import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.core.BookingTable;
 import dev.usher.seats.plan.SeatPlan;
@@ -251,12 +252,21 @@ final class RandomCommands {
       case SELL_TICKETS -> saleOfExchange().or(this::saleAtCounter);
       case PAY_BOOKING ->
           choose
-              .booking(booking -> booking.getState() == State.STATE_RESERVED)
+              .booking(
+                  booking ->
+                      booking.getState() == State.STATE_RESERVED || Invoices.open(booking) > 0)
               .map(booking -> TestCounter.pay(booking.getBookingId(), requestId(), shift()));
       case RECORD_PAYOUT ->
           choose
               .booking(booking -> CounterMoney.payoutDue(booking) > 0)
               .map(booking -> TestCounter.payOut(booking.getBookingId(), requestId(), shift()));
+      case RECORD_BANK_TRANSFER ->
+          choose
+              .booking(Invoices::has)
+              .map(
+                  booking ->
+                      TestCounter.bankTransfer(
+                          booking.getBookingId(), requestId(), 500L * random.nextInt(-3, 9)));
       case FENCE_SHIFT -> always(TestCounter.fence(shift())).filter(c -> choose.oneIn(4));
       case EXCHANGE -> handBack().or(this::endLock).or(this::lock);
 
@@ -613,7 +623,8 @@ final class RandomCommands {
                         .freeSeats()
                         .map(
                             seats ->
-                                switch (random.nextInt(5)) {
+                                switch (random.nextInt(6)) {
+                                  case 5 -> TestCounter.invoice(id, seats);
                                   case 0 ->
                                       TestCounter.sale(
                                           id, terms -> terms.setFreeReason("Press"), seats);

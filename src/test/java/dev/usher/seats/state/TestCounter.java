@@ -93,4 +93,21 @@ public final class TestCounter {
     command.getFenceShiftBuilder().setShift(shift(shift));
     return command;
   }
+
+  static SeatCommand.Builder invoice(String bookingId, String... seatIds) {
+    return sale(bookingId, sale -> sale.setInvoiceDays(14), seatIds);
+  }
+
+  static SeatCommand.Builder bankTransfer(String bookingId, String requestId, long minor) {
+    var command = SeatCommand.newBuilder();
+    command
+        .getRecordBankTransferBuilder()
+        .setEventId(EVENT)
+        .setBookingId(bookingId)
+        .setStaffUserId(CLERK)
+        .setRequestId(requestId)
+        .setAmountMinor(minor)
+        .setCurrency(EUR);
+    return command;
+  }
 }

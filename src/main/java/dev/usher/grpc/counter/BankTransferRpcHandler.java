@@ -1,0 +1,76 @@
+package dev.usher.grpc.counter;
+
+import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.counter.v1.RecordBankTransferRequest;
+import dev.usher.error.ViolationCode;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.MoneyCodec;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.booking.BookingProtoMapper;
+import dev.usher.seats.proto.MoneyMovement;
+import dev.usher.seats.proto.RecordBankTransfer;
+import dev.usher.seats.proto.RecordPayout;
+import dev.usher.seats.proto.SeatCommand;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/** Records what the house's bank statement says about a booking. */
+final class BankTransferRpcHandler {
+  private static final int MAX_REFERENCE_LENGTH = 60;
+
+  private BankTransferRpcHandler() {}
+
+  static CompletionStage<Booking> record(RecordBankTransferRequest in, CallContext call) {
+    NewInvoice.requireSupported(call);
+    var transfer = parse(in, call);
+    var command = SeatCommand.newBuilder();
+    switch (in.getKind()) {
+      case KIND_RECEIVED -> command.setRecordBankTransfer(transfer);
+      case KIND_CORRECTION ->
+          command.setRecordBankTransfer(transfer.setAmountMinor(-transfer.getAmountMinor()));
+      case KIND_PAID_BACK -> command.setRecordPayout(payout(transfer));
+      case KIND_UNSPECIFIED, UNRECOGNIZED ->
+          call.fields().add("kind", "is required", ViolationCode.REQUIRED);
+    }
+    call.check();
+    return call.propose("", command.build())
+        .thenApply(done -> BookingProtoMapper.booking(done.getBooking()).orElseThrow());
+  }
+
+  private static RecordBankTransfer.Builder parse(RecordBankTransferRequest in, CallContext call) {
+    var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", call.fields());
+    var amount =
+        MoneyCodec.parse(in.getAmount(), "amount", call.fields()).map(MoneyCodec.Amount::minor);
+    if (amount.equals(Optional.of(0L))) {
+      call.fields().add("amount", "must be more than 0", ViolationCode.REQUIRED);
+    }
+    return RecordBankTransfer.newBuilder()
+        .setEventId(name.eventId())
+        .setBookingId(name.id())
+        .setStaffUserId(call.userId())
+        .setRequestId(OpenBookingRpcHandler.requestId(in.getRequestId(), call))
+        .setAmountMinor(amount.orElse(0L))
+        .setCurrency(in.getAmount().getCurrencyCode())
+        .setReference(
+            call.fields().optionalName("reference", in.getReference(), MAX_REFERENCE_LENGTH))
+        .setExpected(TillPayment.expected(in.getExpectedTotal(), call.fields()));
+  }
+
+  private static RecordPayout.Builder payout(RecordBankTransfer.Builder transfer) {
+    var payout =
+        RecordPayout.newBuilder()
+            .setEventId(transfer.getEventId())
+            .setBookingId(transfer.getBookingId())
+            .setStaffUserId(transfer.getStaffUserId())
+            .setRequestId(transfer.getRequestId());
+    payout
+        .getMoneyBuilder()
+        .setMethod(MoneyMovement.Method.METHOD_BANK_TRANSFER)
+        .setReference(transfer.getReference());
+    payout
+        .getExpectedBuilder()
+        .setMinor(transfer.getAmountMinor())
+        .setCurrency(transfer.getCurrency());
+    return payout;
+  }
+}

@@ -1,0 +1,93 @@
+package dev.usher.grpc.counter;
+
+import dev.usher.api.counter.v1.InvoiceTerms;
+import dev.usher.directory.proto.DirectoryCommand;
+import dev.usher.directory.proto.ReceiptBuyer;
+import dev.usher.error.ErrorReason;
+import dev.usher.error.ViolationCode;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.ledger.ReceiptBuyers;
+import dev.usher.raft.Bytes;
+import dev.usher.replica.ClusterFeature;
+import dev.usher.seats.booking.Invoices;
+import dev.usher.seats.proto.BookingRecord;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * The {@link InvoiceTerms} of a request. The buyer is stored before the sale, so that no copy of
+ * the invoice lacks them. That of a refused sale is erased with the customer.
+ */
+record NewInvoice(ReceiptBuyer buyer, int days) {
+  private static final int DEFAULT_DAYS = 14;
+
+  static NewInvoice parse(InvoiceTerms in, String eventId, String bookingId, CallContext call) {
+    requireSupported(call);
+    if (in.getDays() < 0 || in.getDays() > Invoices.MAX_DAYS) {
+      call.fields()
+          .add(
+              "invoice.days",
+              "must be 1 to " + Invoices.MAX_DAYS,
+              ViolationCode.OUT_OF_RANGE,
+              1,
+              Invoices.MAX_DAYS);
+    }
+    var buyer =
+        ReceiptBuyers.parse(
+            "invoice.", in.getBuyerDisplayName(), in.getBuyerPostalAddress(), call.fields());
+    return new NewInvoice(
+        buyer.setEventId(eventId).setBookingId(bookingId).build(),
+        in.getDays() == 0 ? DEFAULT_DAYS : in.getDays());
+  }
+
+  static void requireSupported(CallContext call) {
+    ApiErrors.requireSupported(
+        ClusterFeature.INVOICES.isOn(call.directory().replica())
+            && ClusterFeature.INVOICES.isOn(call.seats().all()));
+  }
+
+  /** A repeated request leaves the buyer alone, who may have been corrected since. */
+  CompletionStage<Void> prepareSale(String userId, CallContext call) {
+    return booking(call)
+        .thenCompose(
+            found ->
+                found.isEmpty() ? nameBuyer(userId, call) : CompletableFuture.completedStage(null));
+  }
+
+  CompletionStage<Void> prepareReservation(CallContext call) {
+    return booking(call)
+        .thenCompose(
+            found ->
+                found
+                    .filter(booking -> booking.getState() == BookingRecord.State.STATE_RESERVED)
+                    .map(
+                        booking ->
+                            nameBuyer(
+                                booking.getCounter().getNoCustomer() ? "" : booking.getUserId(),
+                                call))
+                    .orElseGet(() -> CompletableFuture.completedStage(null)));
+  }
+
+  private CompletionStage<Optional<BookingRecord>> booking(CallContext call) {
+    return call.read(
+        buyer.getEventId(), view -> view.booking(buyer.getEventId(), buyer.getBookingId()));
+  }
+
+  private CompletionStage<Void> nameBuyer(String userId, CallContext call) {
+    var command =
+        DirectoryCommand.newBuilder().setSetReceiptBuyer(buyer.toBuilder().setUserId(userId));
+    return call.readDirectory(view -> view.house().current().getBankAccount())
+        .thenCompose(
+            account -> {
+              if (account.isEmpty()) {
+                throw ApiErrors.of(
+                    ErrorReason.NO_BANK_ACCOUNT,
+                    "The house has named no bank account, so an invoice cannot say where to pay.");
+              }
+              return call.propose("", Bytes.EMPTY, command.build());
+            })
+        .thenAccept(applied -> {});
+  }
+}

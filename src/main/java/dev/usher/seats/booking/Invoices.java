@@ -1,0 +1,44 @@
+package dev.usher.seats.booking;
+
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRecordOrBuilder;
+import java.time.Duration;
+
+/** An invoice is no payment: its booking is confirmed, and has taken less than it is worth. */
+public final class Invoices {
+  public static final int MAX_DAYS = 365;
+
+  /** Of one invoice, with corrections. One that pays the rest is taken beyond it. */
+  public static final int MAX_PAYMENTS = 20;
+
+  /** The invoice prints a date, and the buyer has all of that day. */
+  private static final Duration GRACE = Duration.ofDays(1);
+
+  private Invoices() {}
+
+  public static boolean has(BookingRecordOrBuilder booking) {
+    return booking.getCounter().hasInvoice();
+  }
+
+  /** What is left to pay, in minor units; 0 without an invoice. */
+  public static long open(BookingRecordOrBuilder booking) {
+    return has(booking)
+        ? Math.max(0, BookingMoney.value(booking) - BookingPayments.taken(booking))
+        : 0;
+  }
+
+  /** 0 without an invoice. */
+  public static long dueMs(BookingRecordOrBuilder booking) {
+    return booking.getCounter().getInvoice().getDueMillis();
+  }
+
+  public static boolean isOverdue(BookingRecord booking, long timeMs) {
+    return open(booking) > 0 && timeMs > dueMs(booking) + GRACE.toMillis();
+  }
+
+  public static boolean takes(BookingRecord booking, long minor) {
+    return has(booking)
+        && (BookingPayments.of(booking).size() < MAX_PAYMENTS
+            || (open(booking) > 0 && minor >= open(booking)));
+  }
+}

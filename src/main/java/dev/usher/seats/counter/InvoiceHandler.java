@@ -1,0 +1,152 @@
+package dev.usher.seats.counter;
+
+import dev.usher.error.ErrorReason;
+import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.BookingPayments;
+import dev.usher.seats.booking.CounterMoney;
+import dev.usher.seats.booking.Invoices;
+import dev.usher.seats.core.Bookkeeper;
+import dev.usher.seats.core.PaymentRules;
+import dev.usher.seats.core.RefundRules;
+import dev.usher.seats.core.SeatCommandChecks;
+import dev.usher.seats.core.SeatResourceName.ResourceKey;
+import dev.usher.seats.core.SeatResults;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.LedgerRecord;
+import dev.usher.seats.proto.MoneyMovement;
+import dev.usher.seats.proto.RecordBankTransfer;
+import dev.usher.seats.proto.RefundRecord;
+import dev.usher.seats.proto.Refusal;
+import dev.usher.seats.proto.SeatResult;
+import dev.usher.seats.proto.StaffAction;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Issues invoices and takes their payments. What arrives beyond a booking's value is owed back. */
+record InvoiceHandler(Bookkeeper books, CounterItems items) {
+  Optional<Refusal> check(int days, boolean hasPayment) {
+    if (days < 1 || days > Invoices.MAX_DAYS || hasPayment) {
+      return SeatCommandChecks.malformed(
+          "invoice_days", "1 to " + Invoices.MAX_DAYS + ", without a payment");
+    }
+    return items.hasRoomForInvoice()
+        ? Optional.empty()
+        : Optional.of(SeatResults.groupFull("open invoices", CounterItems.MAX_OPEN_INVOICES));
+  }
+
+  /** Does nothing for 0 days, or for free tickets. */
+  static void issue(long timeMs, BookingRecord.Builder booking, int days) {
+    if (days > 0 && BookingMoney.value(booking) > 0) {
+      booking
+          .getCounterBuilder()
+          .getInvoiceBuilder()
+          .setDueMillis(timeMs + Duration.ofDays(days).toMillis());
+    }
+  }
+
+  static boolean hasPayment(BookingRecord booking, String requestId) {
+    return booking.getCounter().getInvoice().getRequestIdsList().contains(requestId);
+  }
+
+  SeatResult recordTransfer(long index, long timeMs, RecordBankTransfer command) {
+    var money =
+        MoneyMovement.newBuilder()
+            .setMethod(MoneyMovement.Method.METHOD_BANK_TRANSFER)
+            .setAmountMinor(command.getAmountMinor())
+            .setReference(command.getReference())
+            .build();
+    return books.withBooking(
+        new ResourceKey(command.getEventId(), command.getBookingId()),
+        booking -> {
+          if (hasPayment(booking, command.getRequestId())) {
+            return SeatResults.done(booking);
+          }
+          return checkTransfer(booking, command)
+              .map(SeatResults::refused)
+              .orElseGet(
+                  () ->
+                      take(
+                          index,
+                          timeMs,
+                          booking,
+                          List.of(money),
+                          command.getStaffUserId(),
+                          command.getRequestId()));
+        });
+  }
+
+  private static Optional<Refusal> checkTransfer(
+      BookingRecord booking, RecordBankTransfer command) {
+    var name = CounterHandler.nameOf(booking);
+    return MoneyChecks.request(command.getStaffUserId(), command.getRequestId())
+        .or(() -> SeatCommandChecks.text("reference", command.getReference()))
+        .or(
+            () ->
+                obstacle(booking, command)
+                    .map(
+                        why ->
+                            SeatResults.refusal(
+                                ErrorReason.BANK_TRANSFER_REFUSED, name + why, "name", name)))
+        .or(
+            () ->
+                MoneyChecks.expected(
+                    command.getExpected(), Invoices.open(booking), booking.getCurrency()));
+  }
+
+  private static Optional<String> obstacle(BookingRecord booking, RecordBankTransfer command) {
+    long minor = command.getAmountMinor();
+    if (!Invoices.has(booking)) {
+      return Optional.of(" has no invoice.");
+    }
+    if (!command.getCurrency().equals(booking.getCurrency())) {
+      return Optional.of(" is paid in " + booking.getCurrency() + ".");
+    }
+    if (minor == 0 || minor > MoneyChecks.MAX_PAYMENT_MINOR) {
+      return Optional.of(" cannot take such an amount.");
+    }
+    if (!Invoices.takes(booking, minor)) {
+      return Optional.of(
+          " has " + Invoices.MAX_PAYMENTS + " payments; a further one must pay the rest.");
+    }
+    if (BookingPayments.sum(booking, MoneyMovement.Method.METHOD_BANK_TRANSFER::equals) + minor
+        < 0) {
+      return Optional.of(" has received less than that by bank transfer.");
+    }
+    boolean isSpent =
+        BookingMoney.kept(booking) < BookingPayments.taken(booking)
+            || booking.getExchangesCount() > 0;
+    return minor < 0 && isSpent
+        ? Optional.of(" has paid money back or exchanged tickets, so its payments are final.")
+        : Optional.empty();
+  }
+
+  SeatResult take(
+      long index,
+      long timeMs,
+      BookingRecord booking,
+      List<MoneyMovement> money,
+      String staffUserId,
+      String requestId) {
+    var paid = booking.toBuilder();
+    paid.getCounterBuilder().getInvoiceBuilder().addRequestIds(requestId);
+    money.forEach(payment -> PaymentRules.takeLater(paid, payment));
+    if (CounterMoney.sum(money) < 0) {
+      paid.getRefundsBuilderList()
+          .forEach(owed -> owed.setState(RefundRecord.State.STATE_REPLACED));
+    }
+    RefundRules.balance(paid, timeMs, 0);
+    var record = Bookkeeper.record(LedgerRecord.Type.TYPE_INVOICE_PAYMENT).addAllMoney(money);
+    if (paid.getRefundsCount() > booking.getRefundsCount()) {
+      var owed = paid.getRefundsList().getLast();
+      record
+          .getRefundBuilder()
+          .setNumber(owed.getNumber())
+          .setAmountMinor(owed.getAmountMinor())
+          .setPayoutMinor(owed.getAmountMinor());
+    }
+    var staff = StaffAction.newBuilder().setUserId(staffUserId).build();
+    return SeatResults.done(
+        books.put(index, timeMs, booking, paid, List.of(Bookkeeper.byStaff(record, staff))));
+  }
+}

@@ -1,0 +1,86 @@
+package dev.usher.seats.counter;
+
+import dev.usher.error.ErrorReason;
+import dev.usher.seats.booking.CounterMoney;
+import dev.usher.seats.core.Bookkeeper;
+import dev.usher.seats.core.RefundRules;
+import dev.usher.seats.core.SeatCommandChecks;
+import dev.usher.seats.core.SeatResourceName.ResourceKey;
+import dev.usher.seats.core.SeatResults;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.LedgerRecord;
+import dev.usher.seats.proto.MoneyMovement;
+import dev.usher.seats.proto.RecordPayout;
+import dev.usher.seats.proto.RefundRecord;
+import dev.usher.seats.proto.Refusal;
+import dev.usher.seats.proto.SeatResult;
+import dev.usher.seats.proto.StaffAction;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Pays what a booking is owed at the counter. */
+record PayoutHandler(Bookkeeper books, ShiftTotalsTable shifts) {
+  SeatResult payOut(long index, long timeMs, RecordPayout command) {
+    return books.withBooking(
+        new ResourceKey(command.getEventId(), command.getBookingId()),
+        booking -> {
+          var malformed = MoneyChecks.request(command.getStaffUserId(), command.getRequestId());
+          if (malformed.isEmpty()
+              && booking.getRefundsList().stream()
+                  .anyMatch(refund -> refund.getPayoutId().equals(command.getRequestId()))) {
+            return SeatResults.done(booking);
+          }
+          return malformed
+              .or(() -> checkPayout(booking, command))
+              .map(SeatResults::refused)
+              .orElseGet(() -> SeatResults.done(payOut(index, timeMs, booking, command)));
+        });
+  }
+
+  private Optional<Refusal> checkPayout(BookingRecord booking, RecordPayout command) {
+    long dueMinor = CounterMoney.payoutDue(booking);
+    var name = CounterHandler.nameOf(booking);
+    if (dueMinor == 0) {
+      var message = name + " is owed nothing at the counter; pay nothing out.";
+      return Optional.of(SeatResults.refusal(ErrorReason.NO_PAYOUT_DUE, message, "name", name));
+    }
+    if (command.getMoney().getMethod() == MoneyMovement.Method.METHOD_ELSEWHERE) {
+      return booking.getCounter().getImported()
+          ? MoneyChecks.expected(command.getExpected(), dueMinor, booking.getCurrency())
+          : Optional.of(
+              SeatResults.refusal(
+                  ErrorReason.FIELD_INVALID,
+                  name + " was not imported, so no other system can pay it back.",
+                  "field",
+                  "tender.method"));
+    }
+    if (command.getMoney().getMethod() == MoneyMovement.Method.METHOD_BANK_TRANSFER) {
+      return SeatCommandChecks.text("reference", command.getMoney().getReference())
+          .or(() -> MoneyChecks.expected(command.getExpected(), dueMinor, booking.getCurrency()));
+    }
+    if (!CounterMoney.isAtTill(command.getMoney().getMethod())) {
+      return SeatCommandChecks.malformed("money", "cash or terminal");
+    }
+    return MoneyChecks.payments(List.of(command.getMoney()))
+        .or(() -> MoneyChecks.expected(command.getExpected(), dueMinor, booking.getCurrency()))
+        .or(() -> new MoneyChecks(shifts).shift(command.getShift(), booking.getCurrency()));
+  }
+
+  private BookingRecord payOut(
+      long index, long timeMs, BookingRecord booking, RecordPayout command) {
+    var paid = booking.toBuilder();
+    var staff = StaffAction.newBuilder().setUserId(command.getStaffUserId()).build();
+    var records = new ArrayList<LedgerRecord.Builder>();
+    for (var refund : paid.getRefundsBuilderList()) {
+      if (refund.getState() == RefundRecord.State.STATE_AT_COUNTER) {
+        var money = command.getMoney().toBuilder().setAmountMinor(-refund.getAmountMinor()).build();
+        refund.setMethod(money.getMethod()).setPayoutId(command.getRequestId());
+        records.add(
+            Bookkeeper.byStaff(RefundRules.make(paid, refund), staff)
+                .addAllMoney(shifts.count(command.getShift(), List.of(money))));
+      }
+    }
+    return books.put(index, timeMs, booking, paid, records);
+  }
+}

@@ -1,0 +1,58 @@
+package dev.usher.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.zxing.BarcodeFormat;
+import com.google.zxing.oned.Code128Writer;
+import dev.usher.tools.scenario.OrganizerClient;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@OnOneNode
+class MovingInIT {
+  @Test
+  void ticketsAreImportedInTheOfficeAndTheirBarcodesAdmitOnce(
+      EndToEndFixture fixture, @TempDir Path files) throws IOException {
+    var clerk = CounterIT.prepare(fixture, "moving", "Woyzeck");
+var sold =
+        Files.writeString(
+            files.resolve("sold.csv"),
+            """
+            event,seat,name,price,barcode
+            moving,stalls-a-1,Ada,12.00,40170725
+            moving,stalls-a-2,Ada,12.00,YZ170726
+            """);
+    var film = files.resolve("camera.y4m");
+    BrowserGate.film(film, new Code128Writer().encode("40170725", BarcodeFormat.CODE_128, 90, 90));
+    try (var browser = Chromium.launch(BrowserGate.cameraFlags(film))) {
+      var layout = fixture.cluster().layout();
+      var page = browser.open(fixture.site() + "/office");
+      var office = BrowserOffice.logIn(page, layout.operatorEmail(), layout.operatorPassword());
+      page.navigate(fixture.site() + "/office/import");
+      page.locator("input[type=file]").setInputFiles(sold);
+      office.button("Import 2 tickets").click();
+      page.locator(".badge").getByText("Imported").waitFor();
+      office.assertAccessible();
+      var clerksPage = new BrowserCounter(browser, fixture.site(), clerk).page;
+clerksPage.navigate(fixture.site() + "/office/events/moving/gate");
+var gate = new BrowserGate(browser, new BrowserOffice(clerksPage).setUpDevice("Side door"));
+
+gate.goOffline();
+      gate.page.reload();
+      gate.toggleCamera();
+      gate.awaitVerdict("Come in", "seat 1", "Decided without a network");
+      gate.toggleCamera();
+      gate.type("YZ170726", TimedKeys.GERMAN);
+      gate.awaitVerdict("Come in", "seat 2", "Decided without a network");
+      gate.goOnline();
+      gate.type("40170725", TimedKeys.FRENCH);
+      gate.awaitVerdict("Already used", "Side door", "seat 1");
+      gate.awaitCount(2, 2);
+      assertThat(gate.scriptErrors).isEmpty();
+    }
+  }
+}

@@ -1,0 +1,61 @@
+package dev.usher.house.people;
+
+import static dev.usher.house.people.SimulatedHouse.cents;
+import static dev.usher.house.people.SimulatedHouse.euros;
+
+import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.counter.v1.CounterBooking;
+import dev.usher.api.counter.v1.ListOpenInvoicesRequest;
+import dev.usher.api.counter.v1.ListOpenInvoicesResponse;
+import dev.usher.api.counter.v1.RecordBankTransferRequest;
+import dev.usher.api.counter.v1.RecordBankTransferRequest.Kind;
+import java.util.List;
+
+/** Finance records what arrives for invoices: too little, too much, and by mistake. */
+record BankStatements(SimulatedHouse house, ApiCaller finance) {
+  void recordOne() {
+    house
+        .any(open().stream())
+        .ifPresent(
+            invoice -> {
+              long due = cents(invoice.getCounter().getPaymentDue());
+              long amount = house.chance(30) ? due : house.upTo(2 * (int) due);
+              record(invoice, Kind.KIND_RECEIVED, amount);
+              if (house.chance(30)) {
+                record(invoice, Kind.KIND_CORRECTION, house.upTo((int) amount));
+              } else if (amount > due) {
+                record(invoice, Kind.KIND_PAID_BACK, amount - due);
+              }
+            });
+  }
+
+  /** Pays what Usher says is open, so that the model finds out if that is wrong. */
+  void recordTheRest() {
+    open()
+        .forEach(
+            invoice ->
+                record(invoice, Kind.KIND_RECEIVED, cents(invoice.getCounter().getPaymentDue())));
+  }
+
+  private List<Booking> open() {
+    ListOpenInvoicesResponse open =
+        finance.call(ListOpenInvoicesRequest.newBuilder().setParent("events/-"));
+    return open.getBookingsList().stream()
+        .map(CounterBooking::getBooking)
+        .filter(invoice -> house.model.booking(invoice.getName()).isPresent())
+        .toList();
+  }
+
+  private void record(Booking invoice, Kind kind, long amount) {
+    finance.call(
+        RecordBankTransferRequest.newBuilder()
+            .setName(invoice.getName())
+            .setKind(kind)
+            .setAmount(euros(amount)));
+    house
+        .model
+        .booking(invoice.getName())
+        .orElseThrow()
+        .paidLater(kind == Kind.KIND_RECEIVED ? amount : -amount);
+  }
+}
