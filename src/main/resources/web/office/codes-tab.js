@@ -23,6 +23,7 @@ import { Table, usePaged } from '../staff/table.js';
 import { houseZone, s, when } from '../staff/words.js';
 import { exactMoney } from './amounts.js';
 import { shopPathOf } from './catalog.js';
+import { useCodeFile } from './code-file.js';
 import { ignoreMissing, useDateChoice } from './date-choice.js';
 import { dateOf, forEachDate } from './each-date.js';
 import { currencyOf, PERCENT, percentOf } from './event-values.js';
@@ -221,16 +222,23 @@ async function checkBlock(date, { block }) {
 function NewCodeDialog({ event, onDone, onClose }) {
   const form = useValues({ code: '', ...valuesOf({ discount: { percent: '' } }) });
   const dates = useDateChoice(event);
+  const file = useCodeFile(event);
   const save = async () => {
     const promoCode = codeOf(form.values.code, form.values);
-    await forEachDate(dates.chosen, ({ name }) => api(BOOKING, 'CreatePromoCode', { parent: name, promoCode }), {
-      check: (date) => checkBlock(date, promoCode),
-    }).finally(onDone);
+    await forEachDate(
+      dates.chosen,
+      (date) =>
+        file.isChosen ? file.send(date, promoCode) : api(BOOKING, 'CreatePromoCode', { parent: date.name, promoCode }),
+      {
+        check: (date) => Promise.all([checkBlock(date, promoCode), file.isChosen && file.send(date)]),
+      },
+    ).finally(onDone);
     notify(s.saved);
   };
   return html`
-    <${Confirm} title=${t.add} label=${s.save} action=${save} disabled=${dates.chosen.length === 0} labels=${t.labels} texts=${t.problems} onClose=${onClose} isWide>
-      <${TextField} label=${t.labels.code} hint=${t.codeHint} required minlength="3" maxlength="40" ...${form.field('code')} />
+    <${Confirm} title=${t.add} label=${s.save} action=${save} disabled=${dates.chosen.length === 0 || file.isUnclear} labels=${t.labels} texts=${t.problems} onClose=${onClose} isWide>
+      ${!file.isChosen && html`<${TextField} label=${t.labels.code} hint=${t.codeHint} required minlength="3" maxlength="40" ...${form.field('code')} />`}
+      ${file.field}
       <${TermsFields} event=${event} form=${form} />
       ${dates.field}
     <//>`;

@@ -38,6 +38,7 @@ export const q = ownWords({
       ROW_ORDER: (text = '') => `Where are the rows with two letters, such as “${text}”?`,
       CODE_GRID: () => 'Is every cell a code?',
       CODE_SPACES: (text = '') => `Is a cell such as “${text}” one code?`,
+      CODE_WORD: (text = '') => `Is “${text}” a code?`,
       CODE_STATUS: (text = '') => `Take the codes with “${text}”?`,
     },
     choices: {
@@ -134,6 +135,7 @@ export const q = ownWords({
       ROW_ORDER: (text = '') => `Wo liegen die Reihen mit zwei Buchstaben, etwa „${text}“?`,
       CODE_GRID: () => 'Ist jede Zelle ein Code?',
       CODE_SPACES: (text = '') => `Ist eine Zelle wie „${text}“ ein einzelner Code?`,
+      CODE_WORD: (text = '') => `Ist „${text}“ ein Code?`,
       CODE_STATUS: (text = '') => `Codes mit „${text}“ übernehmen?`,
     },
     choices: {

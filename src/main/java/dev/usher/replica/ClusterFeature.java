@@ -64,6 +64,10 @@ public enum ClusterFeature {
    * companion seats alone, as before that version.
    */
   EARLIER_TERMS(ClusterVersion.V6),
+  /** FRUEHLING finds the promo code FRÜHLING. */
+  LOOSE_CODES(ClusterVersion.V6),
+  /** Venues and seats also have the ids that an earlier release gave them. */
+  ID_ALIASES(ClusterVersion.V6),
   /** The record of a return or a move says on which terms the ticket was sold. */
   TERMS_OF_RETURNS(ClusterVersion.V6),
   /** Edits of codes, blocks, roles and webhooks can name what they replace. */

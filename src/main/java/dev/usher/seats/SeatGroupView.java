@@ -367,7 +367,8 @@ public interface SeatGroupView {
       String standingAreaId,
       String block,
       String rowLabel,
-      String seatLabel) {
+      String seatLabel,
+      String aliasId) {
     /** A numbered seat without labels that is not blocked. */
     public Seat(
         int position,
@@ -396,6 +397,7 @@ public interface SeatGroupView {
           "",
           "",
           "",
+          "",
           "");
     }
 
@@ -417,6 +419,7 @@ public interface SeatGroupView {
 
   record Venue(
       String venueId,
+      String aliasId,
       VenueDetails details,
       List<String> categories,
       int seatCount,

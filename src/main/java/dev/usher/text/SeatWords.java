@@ -50,6 +50,9 @@ public final class SeatWords {
     this.rows = seats.stream().collect(groupingBy(SeatWords::rowKey));
     for (var seat : seats) {
       byName.put(seat.getName(), seat);
+      if (!seat.getAliasId().isEmpty()) {
+        byName.putIfAbsent(seat.getAliasId(), seat);
+      }
       byName.put(idOf(seat), seat);
     }
   }

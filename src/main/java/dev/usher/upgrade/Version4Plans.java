@@ -1,10 +1,12 @@
 package dev.usher.upgrade;
 
+import dev.usher.seats.proto.CreateVenue;
 import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.PlanSeat;
 import dev.usher.text.Characters;
 import dev.usher.text.Names;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -21,9 +23,29 @@ public final class Version4Plans {
 
   /** Without the stage, shapes and labels, at which older nodes would halt. */
   public static Plan downgrade(Plan plan) {
-    var old = plan.toBuilder().clearStage().clearShapes();
+    var old = withoutAliases(plan).toBuilder().clearStage().clearShapes();
     old.getSeatsBuilderList().forEach(seat -> seat.clearRowLabel().clearSeatLabel());
     return old.build();
+  }
+
+  /** Without the ids that these versions gave, which only cluster version 6 stores. */
+  public static CreateVenue withoutAliases(CreateVenue venue) {
+    return venue.toBuilder().clearAliasId().setPlan(withoutAliases(venue.getPlan())).build();
+  }
+
+  public static Plan withoutAliases(Plan plan) {
+    var bare = plan.toBuilder();
+    bare.getSeatsBuilderList().forEach(PlanSeat.Builder::clearAliasId);
+    return bare.build();
+  }
+
+  /** The id that their command line made of a file's name: {@code th-tre} for Théâtre.json. */
+  public static String venueId(String fileName) {
+    return fileName
+        .replaceFirst("\\.[^.]*$", "")
+        .toLowerCase(Locale.ROOT)
+        .replaceAll("[^a-z0-9]+", "-")
+        .replaceAll("^[^a-z]+|-+$", "");
   }
 
   /** Whether a plan that a release has stored was made of the same file as a new one. */

@@ -1,6 +1,7 @@
 package dev.usher.upload;
 
 import dev.usher.text.InvalidTextException;
+import dev.usher.upload.codes.CodeFile;
 import dev.usher.upload.picture.PictureConverter;
 import dev.usher.upload.picture.PictureUse;
 import dev.usher.upload.planfile.PlanImport;
@@ -58,6 +59,11 @@ final class ReaderMain {
       if (job.hasTickets()) {
         return UploadResult.newBuilder()
             .setTickets(TicketFile.read(job.getFile().toByteArray(), job.getTickets()))
+            .build();
+      }
+      if (job.hasCodes()) {
+        return UploadResult.newBuilder()
+            .setCodes(CodeFile.read(job.getFile().toByteArray(), job.getCodes().getAnswersMap()))
             .build();
       }
       var picture =

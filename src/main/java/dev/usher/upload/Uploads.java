@@ -1,15 +1,18 @@
 package dev.usher.upload;
 
 import com.google.protobuf.ByteString;
+import dev.usher.api.booking.v1.ImportPromoCodesResponse;
 import dev.usher.api.catalog.v1.PlanOptions;
 import dev.usher.api.imports.v1.ReadSoldTicketsResponse;
 import dev.usher.text.InvalidTextException;
+import dev.usher.upload.codes.CodeFile;
 import dev.usher.upload.picture.PictureUse;
 import dev.usher.upload.planfile.PlanImport;
 import dev.usher.upload.proto.TicketsJob;
 import dev.usher.upload.proto.UploadJob;
 import dev.usher.upload.proto.UploadResult;
 import dev.usher.upload.tickets.TicketFile;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -82,6 +85,14 @@ public final class Uploads {
     return reader
         .apply(UploadJob.newBuilder().setFile(file).setTickets(job).build())
         .thenApply(result -> withoutFault(result).getTickets());
+  }
+
+  /** See {@link CodeFile#read}. */
+  public CompletionStage<ImportPromoCodesResponse> codes(
+      ByteString file, Map<String, String> answers) {
+    var job = UploadJob.newBuilder().setFile(file);
+    job.getCodesBuilder().putAllAnswers(answers);
+    return reader.apply(job.build()).thenApply(result -> withoutFault(result).getCodes());
   }
 
   private static UploadResult withoutFault(UploadResult result) {

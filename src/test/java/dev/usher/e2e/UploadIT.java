@@ -7,6 +7,7 @@ import com.microsoft.playwright.options.FilePayload;
 import dev.usher.upload.TestUploads;
 import dev.usher.upload.picture.TestPictures;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -31,7 +32,23 @@ class UploadIT {
     page.getByText("needs more than").waitFor();
     assertThat(uploads).hasValue(1);
     office.assertAccessible();
+    answerAQuestion(office);
     setAndRemoveALogo(new BrowserOffice(page.context().newPage()), fixture);
+  }
+
+  private static void answerAQuestion(BrowserOffice office) {
+    var page = office.page();
+    var list = "Row,Seat,Status\nA,1-4,\nA,5,Blocked".getBytes(StandardCharsets.UTF_8);
+    page.setInputFiles(FILE_INPUT, new FilePayload("hall.csv", "text/csv", list));
+    var question = page.getByLabel("What is a seat with “Blocked”?");
+    question.waitFor();
+    assertThat(office.button("Create the venue")).isDisabled();
+    office.assertAccessible();
+
+    question.selectOption("skip");
+    page.getByText("4 places").first().waitFor();
+    question.selectOption("ordinary");
+    page.getByText("5 places").first().waitFor();
   }
 
   private static BrowserOffice logInAsOrganizer(EndToEndFixture fixture) {

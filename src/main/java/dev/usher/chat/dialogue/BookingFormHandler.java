@@ -163,8 +163,8 @@ record BookingFormHandler(
       } else if (before != null
           && before.slots().equals(form.slots())
           && (conversation.task().promoCode().isEmpty()
-              || PromoCodeKeys.of(conversation.task().promoCode())
-                  .equals(held.get().getPromo().getKey()))) {
+              || PromoCodeKeys.loose(PromoCodeKeys.of(conversation.task().promoCode()))
+                  .equals(PromoCodeKeys.loose(held.get().getPromo().getKey())))) {
         return new Respond(
             conversation.withBookingSuggested(form),
             chooseKinds(held.get(), form, input)

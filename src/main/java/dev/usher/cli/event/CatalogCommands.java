@@ -28,6 +28,7 @@ public final class CatalogCommands {
         "code",
         "Create, change, list and delete discount and presale codes.",
         new PromoCodeCommands.CreateCode(),
+        new ImportCodesCommand(),
         new PromoCodeCommands.UpdateCode(),
         new PromoCodeCommands.ListCodes(),
         new PromoCodeCommands.DeleteCode());

@@ -85,11 +85,6 @@ final class PromoCodeCommands {
 
   /** A command that sets the terms of a code. */
   abstract static class TermsCommand extends CodeCommand {
-    @Parameters(
-        index = "1",
-        paramLabel = "CODE",
-        description = "3 to 40 characters. Name no person.")
-    String code = "";
 
     @Option(
         names = "--percent",
@@ -148,6 +143,14 @@ final class PromoCodeCommands {
       }
     }
 
+    void checkNewTerms() {
+      checkOptions();
+      if (percent.isEmpty() && amount.isEmpty() && !presale && block.isBlank()) {
+        throw CliException.usage(
+            "the code would do nothing: give --percent, --amount, --presale or --block");
+      }
+    }
+
     /** Sets the terms that are given, except the block. */
     PromoCode.Builder apply(PromoCode.Builder terms, Event found) {
       terms.setOpensPresale(presale || terms.getOpensPresale());
@@ -191,6 +194,14 @@ final class PromoCodeCommands {
           .map(Block::getLabel)
           .orElse(block);
     }
+  }
+
+  abstract static class OneCodeCommand extends TermsCommand {
+    @Parameters(
+        index = "1",
+        paramLabel = "CODE",
+        description = "3 to 40 characters. Name no person.")
+    String code = "";
 
     Optional<PromoCode> find(UsherClient client, Event found) {
       var key = PromoCodeKeys.of(code);
@@ -216,7 +227,7 @@ final class PromoCodeCommands {
         "  usher code create hamlet PRESS-NIGHT --block press --amount 10",
         "  usher code create hamlet SPRING --percent 12.5 --limit 40 --replace"
       })
-  static final class CreateCode extends TermsCommand {
+  static final class CreateCode extends OneCodeCommand {
     @Option(
         names = "--replace",
         description = "If the code exists, replace all its terms. It keeps its uses.",
@@ -225,10 +236,12 @@ final class PromoCodeCommands {
 
     @Override
     protected int run(UsherClient client) {
-      checkOptions();
-      if (percent.isEmpty() && amount.isEmpty() && !presale && block.isBlank()) {
-        throw CliException.usage(
-            "the code would do nothing: give --percent, --amount, --presale or --block");
+      checkNewTerms();
+      if (code.matches(".{3,}[,;].{3,}")) {
+        cli.terminal()
+            .err()
+            .println(
+                "This is taken as one code. For a list of codes, see usher code import --help");
       }
       var events = events(client);
       // A mistake in the options must not leave the code at a part of the run.
@@ -291,7 +304,7 @@ final class PromoCodeCommands {
             + " organizer."
       },
       footer = {"", "Example:", "  usher code update hamlet --run SPRING --limit 40"})
-  static final class UpdateCode extends TermsCommand {
+  static final class UpdateCode extends OneCodeCommand {
     @Override
     protected int run(UsherClient client) {
       checkOptions();

@@ -14,6 +14,7 @@ import dev.usher.cli.command.UploadFiles;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.text.Characters;
 import dev.usher.text.Names;
+import dev.usher.upgrade.Version4Plans;
 import dev.usher.upload.planfile.PlanImport;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -136,6 +137,7 @@ public final class ImportVenueCommand extends ApiCommand {
             CreateVenueRequest.newBuilder()
                 .setVenueId(venueId().orElseThrow(ImportVenueCommand::noId))
                 .setVenue(venue)
+                .setAliasId(aliasId(options.getFileName()))
                 .setSeatingPlan(packed(content))
                 .setPlanOptions(options)
                 .setRequestId(newRequestId())
@@ -234,6 +236,14 @@ public final class ImportVenueCommand extends ApiCommand {
   private Optional<String> venueId() {
     return id.or(() -> file.flatMap(ImportVenueCommand::idOf))
         .or(() -> name.flatMap(ImportVenueCommand::idOf));
+  }
+
+  /** Scripts may use the id that earlier releases derived. Empty if it is the same. */
+  private String aliasId(String fileName) {
+    var alias = Version4Plans.venueId(fileName);
+    return id.isPresent() || alias.length() > MAX_ID_LENGTH || venueId().equals(Optional.of(alias))
+        ? ""
+        : alias;
   }
 
   private static CliException noId() {

@@ -64,6 +64,7 @@ public final class BookingProtoMapper {
         .setNumber(seat.number())
         .setRowLabel(seat.rowLabel())
         .setSeatLabel(seat.seatLabel())
+        .setAliasId(seat.aliasId())
         .setCategory(seat.category())
         .setPrice(MoneyCodec.toProto(seat.priceMinor(), currency))
         .setX(seat.x())

@@ -66,7 +66,44 @@ final class BookingRpcHandler {
 
   CompletionStage<Booking> create(CreateBookingRequest in, CallContext call) {
     var request = parseOrder(in, call);
-    return buyers.tryCode(request.order().promoKey(), call, () -> book(request, in, call));
+    return buyers.tryCode(
+        request.order().promoKey(),
+        call,
+        () -> withOwnSeatIds(request, in, call).thenCompose(own -> book(own, in, call)));
+  }
+
+  /** The saga knows seats only by their own ids. For a hold, the log replaces the aliases. */
+  private CompletionStage<BookingCoordinator.BookingRequest> withOwnSeatIds(
+      BookingCoordinator.BookingRequest request, CreateBookingRequest in, CallContext call) {
+    var eventId = request.order().eventId();
+    if (request.order().seatIds().isEmpty()) {
+      return CompletableFuture.completedStage(request);
+    }
+    var ids =
+        in.getBooking().getSeatsList().stream()
+            .map(name -> name.substring(name.lastIndexOf('/') + 1))
+            .toList();
+    return call.seats()
+        .groupOf(eventId)
+        .readStale(view -> view.planOfEvent(eventId))
+        .thenCompose(
+            plan ->
+                plan.isPresent()
+                    ? CompletableFuture.completedStage(plan)
+                    : call.read(eventId, view -> view.planOfEvent(eventId)))
+        .thenApply(
+            plan -> {
+              var own = plan.map(found -> found.ownIds(ids)).orElse(ids);
+              if (own.equals(ids)) {
+                return request;
+              }
+              var renamed = in.toBuilder();
+              renamed
+                  .getBookingBuilder()
+                  .clearSeats()
+                  .addAllSeats(own.stream().map(id -> in.getParent() + "/seats/" + id).toList());
+              return parseOrder(renamed.build(), call);
+            });
   }
 
   private CompletionStage<Booking> book(

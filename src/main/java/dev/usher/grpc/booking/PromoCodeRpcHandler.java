@@ -40,8 +40,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
 /** Creates, changes, lists and deletes promo codes, and tells a visitor what one does. */
-final class PromoCodeRpcHandler {
-  private static final int MIN_KEY_LENGTH = 3;
+public final class PromoCodeRpcHandler {
 
   private final BuyerRules buyers;
   private final InstantSource clock;
@@ -87,15 +86,26 @@ final class PromoCodeRpcHandler {
     var spelling =
         call.fields().name("promo_code.code", in.getCode(), PromoCodeRules.MAX_SPELLING_LENGTH);
     var key = PromoCodeKeys.of(spelling);
-    if (!spelling.isEmpty() && key.length() < MIN_KEY_LENGTH) {
+    if (!spelling.isEmpty() && key.length() < PromoCodeKeys.MIN_LENGTH) {
       call.fields()
           .add(
               "promo_code.code",
-              "must have at least " + MIN_KEY_LENGTH + " characters besides spaces and dashes",
+              "must have at least "
+                  + PromoCodeKeys.MIN_LENGTH
+                  + " characters besides spaces and dashes",
               ViolationCode.CODE_TOO_SHORT,
-              MIN_KEY_LENGTH);
+              PromoCodeKeys.MIN_LENGTH);
     }
-    var command = SetPromoCode.newBuilder().setReplace(replace);
+    var command = parseTerms(eventId, in, call).setReplace(replace);
+    command.getCodeBuilder().getTermsBuilder().setKey(key).setSpelling(spelling);
+    call.checkWithRequestId();
+    command.setEtag(call.etag(etag, call.seats().groupOf(eventId)));
+    return propose(eventId, SeatCommand.newBuilder().setSetPromoCode(command).build(), call);
+  }
+
+  /** All of a code but its key and spelling. */
+  public static SetPromoCode.Builder parseTerms(String eventId, PromoCode in, CallContext call) {
+    var command = SetPromoCode.newBuilder();
     var terms =
         command
             .getCodeBuilder()
@@ -106,8 +116,6 @@ final class PromoCodeRpcHandler {
             .setEndTimeMillis(
                 in.hasEndTime() ? millis(in.getEndTime(), "end_time", call.fields()) : 0)
             .getTermsBuilder()
-            .setKey(key)
-            .setSpelling(spelling)
             .setDiscountRate(rate(in.getDiscount().getPercent(), call.fields()))
             .setOpensPresale(in.getOpensPresale())
             .setBlock(
@@ -122,9 +130,7 @@ final class PromoCodeRpcHandler {
                 command.setCurrency(amount.currency());
               });
     }
-    call.checkWithRequestId();
-    command.setEtag(call.etag(etag, call.seats().groupOf(eventId)));
-    return propose(eventId, SeatCommand.newBuilder().setSetPromoCode(command).build(), call);
+    return command;
   }
 
   private static long millis(Timestamp time, String field, Violations violations) {

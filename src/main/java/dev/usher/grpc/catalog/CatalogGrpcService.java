@@ -1,5 +1,6 @@
 package dev.usher.grpc.catalog;
 
+import dev.usher.api.booking.v1.BookingServiceGrpc;
 import dev.usher.api.catalog.v1.CatalogServiceGrpc;
 import dev.usher.grpc.RpcRegistry;
 import dev.usher.grpc.booking.TicketCodeService;
@@ -19,6 +20,9 @@ public final class CatalogGrpcService {
     var runs = new RunRpcHandler(clock, venues, events);
     var pictures = new PictureRpcHandler(events, uploads);
     var cancellations = new CancelEventRpcHandler(clock);
+    rpcs.unary(
+        BookingServiceGrpc.getImportPromoCodesMethod(),
+        new CodeImportRpcHandler(uploads)::importCodes);
     rpcs.unary(CatalogServiceGrpc.getCreateVenueMethod(), venues::create);
     rpcs.unary(CatalogServiceGrpc.getGetVenueMethod(), venues::get);
     rpcs.expensive(CatalogServiceGrpc.getGetVenuePlanMethod(), venues::plan);

@@ -67,13 +67,17 @@ final class EventRpcHandler {
     var prices = EventPrices.parse(in.getEvent(), call.fields());
     call.checkWithRequestId();
     return checkTimes(row, call)
-        .thenCompose(checked -> call.read(venueId, view -> VenueWithPlan.of(view, venueId)))
+        .thenCompose(checked -> venues.ownId(venueId, call))
+        .thenCompose(id -> call.read(id, view -> VenueWithPlan.of(view, id)))
         .thenApply(
             found -> found.orElseThrow(() -> ApiErrors.notFound(ResourceNames.venue(venueId))))
         .thenCompose(
             venue ->
                 CatalogProposer.propose(
-                        createCommand(row, prices.spelledAs(venue.venue().categories()), venue),
+                        createCommand(
+                            row.toBuilder().setVenueId(venue.venue().venueId()).build(),
+                            prices.spelledAs(venue.venue().categories()),
+                            venue),
                         call)
                     .thenCompose(done -> attach(eventId, venue.venue(), call)))
         .thenCompose(done -> ApiErrors.readBack(read(eventId, true, call)));

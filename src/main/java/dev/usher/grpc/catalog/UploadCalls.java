@@ -1,6 +1,7 @@
 package dev.usher.grpc.catalog;
 
 import com.google.protobuf.ByteString;
+import dev.usher.api.booking.v1.ImportPromoCodesResponse;
 import dev.usher.api.catalog.v1.PlanOptions;
 import dev.usher.api.imports.v1.ReadSoldTicketsResponse;
 import dev.usher.grpc.ApiErrors;
@@ -15,6 +16,7 @@ import dev.usher.upload.planfile.PlanImport;
 import dev.usher.upload.proto.TicketsJob;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -40,6 +42,10 @@ public record UploadCalls(Uploads uploads) {
 
   public CompletionStage<ReadSoldTicketsResponse> tickets(ByteString file, TicketsJob job) {
     return uploads.tickets(file, job).exceptionally(failure -> fail("file", failure));
+  }
+
+  CompletionStage<ImportPromoCodesResponse> codes(ByteString file, Map<String, String> answers) {
+    return uploads.codes(file, answers).exceptionally(failure -> fail("file", failure));
   }
 
   /** Finds the faults that need no reader. */

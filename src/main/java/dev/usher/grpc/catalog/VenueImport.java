@@ -92,6 +92,9 @@ record VenueImport(CreateVenue venue, List<String> findings, List<ImportQuestion
             "venue.display_name", in.getVenue().getDisplayName(), MAX_NAME_LENGTH);
     var city = violations.optionalName("venue.city", in.getVenue().getCity(), MAX_NAME_LENGTH);
     var venue = CreateVenue.newBuilder().setVenueId(id).setDisplayName(name).setCity(city);
+    if (!in.getAliasId().isEmpty()) {
+      venue.setAliasId(ResourceNames.validateId(in.getAliasId(), "alias_id", violations));
+    }
     var info =
         VisitorInfo.newBuilder()
             .setAddress(limited("address", in.getVenue().getAddress(), violations))

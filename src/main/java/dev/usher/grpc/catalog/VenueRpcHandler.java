@@ -26,6 +26,7 @@ import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.UpdateVenue;
 import dev.usher.seats.proto.UseVenue;
+import dev.usher.upgrade.Version4Plans;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -96,7 +97,10 @@ final class VenueRpcHandler {
   }
 
   private CompletionStage<Venue> store(VenueImport imported, String defaultZone, CallContext call) {
-    var venue = imported.venue().toBuilder();
+    boolean hasAliases = ClusterFeature.ID_ALIASES.isOn(call.seats().all());
+    var venue =
+        (hasAliases ? imported.venue() : Version4Plans.withoutAliases(imported.venue()))
+            .toBuilder();
     if (venue.getTimeZone().isEmpty() && canChange(call)) {
       venue.setDefaultTimeZone(defaultZone);
     }
@@ -112,7 +116,23 @@ final class VenueRpcHandler {
   CompletionStage<Venue> get(GetVenueRequest in, CallContext call) {
     var venueId = ResourceNames.parse(in.getName(), "venues", "name", call.fields());
     call.check();
-    return read(venueId, call);
+    return ownId(venueId, call).thenCompose(id -> read(id, call));
+  }
+
+  /** The id itself, unless no venue has it and exactly one has it as its alias. */
+  CompletionStage<String> ownId(String id, CallContext call) {
+    return find(id, call)
+        .thenCompose(
+            found ->
+                found.isPresent()
+                    ? CompletableFuture.completedStage(id)
+                    : call.readAll(
+                            view ->
+                                view.venues().stream()
+                                    .filter(venue -> venue.aliasId().equals(id))
+                                    .toList(),
+                            Comparator.comparing(SeatGroupView.Venue::venueId))
+                        .thenApply(named -> named.size() == 1 ? named.getFirst().venueId() : id));
   }
 
   CompletionStage<SeatingPlan> plan(GetVenuePlanRequest in, CallContext call) {

@@ -17,6 +17,7 @@ import dev.usher.seats.proto.VenueDetails;
 import dev.usher.seats.proto.VenueState;
 import dev.usher.seats.table.RowTable;
 import dev.usher.seats.table.Tables;
+import dev.usher.upgrade.Version4Plans;
 import java.util.List;
 import java.util.Optional;
 
@@ -64,7 +65,7 @@ public final class VenueTable {
   }
 
   private static CreateVenue withoutDefaults(CreateVenue venue) {
-    return venue.toBuilder().clearDefaultTimeZone().build();
+    return Version4Plans.withoutAliases(venue).toBuilder().clearDefaultTimeZone().build();
   }
 
   /** An update that changes nothing leaves the revision as it is. */
@@ -145,6 +146,7 @@ public final class VenueTable {
     }
     return SeatCommandChecks.ids("venue_id", venue.getVenueId())
         .or(() -> SeatCommandChecks.text("display_name", venue.getDisplayName()))
+        .or(() -> SeatCommandChecks.text("alias_id", venue.getAliasId()))
         .or(() -> SeatCommandChecks.text("city", venue.getCity()))
         .or(
             () ->
@@ -172,6 +174,7 @@ public final class VenueTable {
     var venue = row.getVenue();
     return new SeatGroupView.Venue(
         venue.getVenueId(),
+        venue.getAliasId(),
         details(row),
         List.copyOf(venue.getPlan().getCategoriesList()),
         venue.getPlan().getSeatsCount(),

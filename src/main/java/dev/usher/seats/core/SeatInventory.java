@@ -205,7 +205,8 @@ public final class SeatInventory {
         StandingAreas.at(plan.definition(), position).map(PlanStandingArea::getAreaId).orElse(""),
         block,
         seat.getRowLabel(),
-        seat.getSeatLabel());
+        seat.getSeatLabel(),
+        seat.getAliasId());
   }
 
   public SeatMap map() {

@@ -5,6 +5,7 @@ import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.core.BookingTable;
 import dev.usher.seats.core.EventTable;
+import dev.usher.seats.core.EventTable.LiveEvent;
 import dev.usher.seats.core.GroupVersion;
 import dev.usher.seats.core.OrderPrice;
 import dev.usher.seats.core.SeatAssignment;
@@ -13,6 +14,7 @@ import dev.usher.seats.core.SeatResourceName;
 import dev.usher.seats.core.SeatResourceName.ResourceKey;
 import dev.usher.seats.core.SeatResults;
 import dev.usher.seats.event.TurnRule;
+import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.promo.PromoCodeHandler;
 import dev.usher.seats.promo.PromoCodeTable;
 import dev.usher.seats.proto.BookingRecord;
@@ -61,7 +63,7 @@ public final class HoldHandler {
     this.unused = new HoldQuotaTable(tables);
     this.companions = new CompanionRule(holds, bookings, version);
     this.blocks = blocks;
-    this.codes = new PromoCodeTable(tables, holds::promoSeats);
+    this.codes = new PromoCodeTable(tables, holds::promoSeats, version);
   }
 
   public PromoCodeTable codes() {
@@ -85,8 +87,19 @@ public final class HoldHandler {
     return version.has(ClusterFeature.FINAL_REFUSALS);
   }
 
-  public SeatResult create(long index, long timeMs, CreateHold command) {
-    var event = events.find(command.getEventId());
+  public SeatResult create(long index, long timeMs, CreateHold given) {
+    var event = events.find(given.getEventId());
+    var command =
+        event
+            .map(LiveEvent::plan)
+            .filter(SeatPlan::hasAliases)
+            .map(
+                plan ->
+                    given.toBuilder()
+                        .clearSeatIds()
+                        .addAllSeatIds(plan.ownIds(given.getSeatIdsList()))
+                        .build())
+            .orElse(given);
     if (event.isEmpty()) {
       return SeatResults.refused(
           SeatResults.notFound(SeatResourceName.event(command.getEventId())));
@@ -153,7 +166,11 @@ public final class HoldHandler {
       }
     }
     var promoKey = command.getPromoKey();
-    boolean keepsPromo = !command.hasPromoKey() || promoKey.equals(hold.getPromo().getKey());
+    var meant = codes.terms(key.eventId(), promoKey).getKey();
+    boolean keepsPromo =
+        !command.hasPromoKey()
+            || promoKey.equals(hold.getPromo().getKey())
+            || (!meant.isEmpty() && meant.equals(hold.getPromo().getKey()));
     var promo = keepsPromo ? hold.getPromo() : codes.terms(key.eventId(), promoKey);
     if (!keepsPromo) {
       var problem =

@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -35,6 +36,7 @@ public final class SeatPlan {
   private final Bytes digest;
   private final String id;
   private final Map<String, Integer> positions;
+  private final Map<String, String> idsByAlias = new HashMap<>();
   private final PlanHistory history;
   private final SeatLayout layout;
   private final SeatPlanGeometry rows;
@@ -53,6 +55,11 @@ public final class SeatPlan {
       positions.put(definition.getSeats(i).getSeatId(), i);
     }
     this.history = new PlanHistory(definition, positions);
+    for (var seat : definition.getSeatsList()) {
+      if (!seat.getAliasId().isEmpty() && !positions.containsKey(seat.getAliasId())) {
+        idsByAlias.putIfAbsent(seat.getAliasId(), seat.getSeatId());
+      }
+    }
     this.layout = new SeatLayout(definition);
     this.rows = new SeatPlanGeometry(definition, layout.blocks(), layout::cost);
     this.spaces = CompanionSeats.spaces(definition, layout);
@@ -165,6 +172,15 @@ public final class SeatPlan {
 
   public PlanSeat seat(int position) {
     return definition.getSeats(position);
+  }
+
+  public boolean hasAliases() {
+    return !idsByAlias.isEmpty();
+  }
+
+  /** Replaces each id that an earlier release gave a seat by the one that it has. */
+  public List<String> ownIds(List<String> ids) {
+    return ids.stream().map(each -> idsByAlias.getOrDefault(each, each)).toList();
   }
 
   /** Index into the plan; null if it has no such seat. */

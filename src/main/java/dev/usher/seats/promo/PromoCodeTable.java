@@ -3,7 +3,9 @@ package dev.usher.seats.promo;
 import static dev.usher.seats.promo.PromoCodeRules.refusal;
 
 import dev.usher.error.ErrorReason;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.statemachine.ContentEtag;
+import dev.usher.seats.core.GroupVersion;
 import dev.usher.seats.proto.Done;
 import dev.usher.seats.proto.PromoCodeRecord;
 import dev.usher.seats.proto.PromoCodeStatus;
@@ -13,6 +15,7 @@ import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.SetPromoCode;
 import dev.usher.seats.table.RowTable;
 import dev.usher.seats.table.Tables;
+import dev.usher.text.PromoCodeKeys;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -44,21 +47,39 @@ public final class PromoCodeTable {
 
   private final RowTable<Key, PromoCodeRecord> rows;
   private final RowTable<Key, PromoCodeRecord>.Index<String> byEvent;
-  private final RowTable<Key, PromoCodeRecord>.Index<String> byKey;
+  private final RowTable<Key, PromoCodeRecord>.Index<String> byLooseKey;
   private final LongToIntFunction heldSeats;
+  private final GroupVersion version;
 
   /**
    * @param heldSeats in the live holds that have the code with this id
    */
-  public PromoCodeTable(Tables tables, LongToIntFunction heldSeats) {
+  public PromoCodeTable(Tables tables, LongToIntFunction heldSeats, GroupVersion version) {
     this.rows = tables.declare("promo_codes", PromoCodeRecord.parser(), Key::of, LIMIT);
     this.byEvent = rows.index(PromoCodeRecord::getEventId);
-    this.byKey = rows.index(code -> code.getTerms().getKey());
+    this.byLooseKey = rows.index(code -> PromoCodeKeys.loose(code.getTerms().getKey()));
+    this.version = version;
     this.heldSeats = heldSeats;
   }
 
+  /**
+   * The code that a buyer means: the one with this key, or else the only one that is spelled alike.
+   */
   public Optional<PromoCodeStatus> find(String eventId, String key) {
-    return rows.find(new Key(eventId, key)).map(this::status);
+    return meant(eventId, key).map(this::status);
+  }
+
+  private Optional<PromoCodeRecord> meant(String eventId, String key) {
+    var exact = rows.find(new Key(eventId, key));
+    if (exact.isPresent() || !version.has(ClusterFeature.LOOSE_CODES)) {
+      return exact;
+    }
+    var alike =
+        byLooseKey
+            .find(PromoCodeKeys.loose(key))
+            .filter(code -> code.getEventId().equals(eventId))
+            .toList();
+    return alike.size() == 1 ? Optional.of(alike.getFirst()) : Optional.empty();
   }
 
   /** By key. */
@@ -67,7 +88,12 @@ public final class PromoCodeTable {
   }
 
   public List<PromoCodeStatus> withKey(String key) {
-    return byKey.find(key).map(this::status).toList();
+    return byLooseKey
+        .find(PromoCodeKeys.loose(key))
+        .map(PromoCodeRecord::getEventId)
+        .distinct()
+        .flatMap(eventId -> find(eventId, key).stream())
+        .toList();
   }
 
   private PromoCodeStatus status(PromoCodeRecord code) {
@@ -81,7 +107,7 @@ public final class PromoCodeTable {
   public PromoTerms terms(String eventId, String key) {
     return key.isEmpty()
         ? PromoTerms.getDefaultInstance()
-        : rows.find(new Key(eventId, key))
+        : meant(eventId, key)
             .map(PromoCodeRecord::getTerms)
             .orElse(PromoTerms.getDefaultInstance());
   }
@@ -106,7 +132,7 @@ public final class PromoCodeTable {
   /** The caller checks the event, the block and the currency. */
   public SeatResult set(long index, long timeMs, SetPromoCode command) {
     var eventId = command.getCode().getEventId();
-    var before = find(eventId, command.getCode().getTerms().getKey());
+    var before = rows.find(Key.of(command.getCode())).map(this::status);
     if (before.isPresent()
         && ContentEtag.isStale(command.getEtag(), PromoCodeRules.etag(before.get().getCode()))) {
       return refused(

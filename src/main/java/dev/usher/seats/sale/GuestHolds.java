@@ -46,7 +46,7 @@ final class GuestHolds {
         .find(command.getEventId())
         // Otherwise the refusal would tell a known code from an unknown one, and no guess is
         // counted.
-        .filter(event -> command.getPromoKey().equals(promo.getKey()))
+        .filter(event -> command.getPromoKey().isEmpty() || !promo.getKey().isEmpty())
         .filter(event -> event.checkOnSale(timeMs, promo).isEmpty())
         .flatMap(event -> check(event, command));
   }

@@ -8,6 +8,7 @@ import dev.usher.seats.proto.PlanSeat;
 import dev.usher.text.Characters;
 import dev.usher.text.InvalidTextException;
 import dev.usher.text.Names;
+import dev.usher.upgrade.Version4Plans;
 import dev.usher.upload.table.FileText;
 import dev.usher.upload.table.Questions;
 import java.util.ArrayList;
@@ -163,7 +164,10 @@ public final class PlanImport {
     if (!draft.shapes.isEmpty()) {
       report.found("Also drawn: " + PlanReport.count(draft.shapes.size(), "shape") + ".");
     }
-    return whole.toBuilder().addAllShapes(draft.shapes).build();
+    var drawn = whole.toBuilder().addAllShapes(draft.shapes).build();
+    return drawn.getSerializedSize() > SeatLimits.MAX_PLAN_BYTES
+        ? Version4Plans.withoutAliases(drawn)
+        : drawn;
   }
 
   /** Seats without a category never join one that others have, whose price may not be theirs. */

@@ -51,6 +51,8 @@ final class PretixReader {
   private final Set<String> guids = new HashSet<>();
   private final Map<String, String> categoriesByKey = new HashMap<>();
   private final List<String> unplaced = new ArrayList<>();
+  private final SeatIds zoneAliases = new SeatIds();
+  private final SeatIds aliases = new SeatIds();
   private int seatCount;
 
   PretixReader(PlanReport report) {
@@ -130,16 +132,33 @@ final class PretixReader {
         report.repair("A zone without a name: named " + section + ".");
       }
     }
+    var zoneAlias = zoneAliases.nextAlias(section, "zone-" + position);
+    var rowAliases = new SeatIds();
     int nth = 0;
     for (var row : zone.at("rows").items()) {
       nth++;
       if (row.isObject()) {
-        readRow(row, nth, section, origin);
+        var seats = readRow(row, nth, section, origin);
+        if (!seats.isEmpty()) {
+          setAliases(
+              seats,
+              zoneAlias + "-" + rowAliases.nextAlias(seats.getFirst().getRow(), "row-" + nth));
+        }
       }
     }
   }
 
-  private void readRow(PretixNode row, int position, String section, PlanPoint zone) {
+  private void setAliases(List<PlanSeat.Builder> row, String rowAlias) {
+    var numbers = new SeatIds();
+    int nth = 0;
+    for (var seat : row) {
+      seat.setAliasId(
+          aliases.unique(rowAlias + "-" + numbers.nextAlias(seat.getNumber(), "seat-" + ++nth)));
+    }
+  }
+
+  private List<PlanSeat.Builder> readRow(
+      PretixNode row, int position, String section, PlanPoint zone) {
     var name = row.at("row_number").name(SeatLimits.MAX_LABEL_LENGTH);
     var rowLabel = row.at("row_label").name(SeatLimits.MAX_LABEL_LENGTH);
     var seatLabel = row.at("seat_label").name(SeatLimits.MAX_LABEL_LENGTH);
@@ -163,6 +182,7 @@ final class PretixReader {
     } else {
       draft.rows.add(seats);
     }
+    return seats;
   }
 
   private static String label(String template, String name) {

@@ -23,8 +23,6 @@ final class SeatIds {
   /** For each slug that is taken, the last ordinal tried after it. */
   private final Map<String, Integer> taken = new HashMap<>();
 
-  private SeatIds() {}
-
   static void assign(List<PlanSeat.Builder> seats) {
     var ids = new SeatIds();
     var sections = new SeatIds();
@@ -43,9 +41,20 @@ final class SeatIds {
         }
       }
     }
+    seats.stream()
+        .filter(seat -> ids.taken.containsKey(seat.getAliasId()))
+        .forEach(PlanSeat.Builder::clearAliasId);
   }
 
-  private String unique(String slug) {
+  /**
+   * One part of an id as releases up to cluster version 4 made it: each drawn zone and row counted
+   * by itself, and a digit was enough of a name.
+   */
+  String nextAlias(String name, String fallback) {
+    return unique(dashed(name).isEmpty() ? fallback : cut(dashed(name)));
+  }
+
+  String unique(String slug) {
     var candidate = slug;
     int nth = taken.getOrDefault(slug, 1);
     while (taken.putIfAbsent(candidate, 1) != null) {
@@ -57,13 +66,20 @@ final class SeatIds {
 
   /** The fallback is for names in other scripts, of which only a digit would be left. */
   private static String slug(String name, String fallback) {
+    var dashed = dashed(name);
+    return dashed.isEmpty() || (LETTER.matcher(name).find() && !LETTER.matcher(dashed).find())
+        ? fallback
+        : cut(dashed);
+  }
+
+  private static String dashed(String name) {
     var plain = MARKS.matcher(Characters.normalize(name, Normalizer.Form.NFKD)).replaceAll("");
     var lower = plain.toLowerCase(Locale.ROOT).replace("ß", "ss").replace("æ", "ae");
     var latin = lower.replace("ø", "o").replace("ł", "l").replace("đ", "d").replace("œ", "oe");
-    var dashed = ENDS.matcher(OTHERS.matcher(latin).replaceAll("-")).replaceAll("");
-    if (dashed.isEmpty() || (LETTER.matcher(name).find() && !LETTER.matcher(dashed).find())) {
-      return fallback;
-    }
+    return ENDS.matcher(OTHERS.matcher(latin).replaceAll("-")).replaceAll("");
+  }
+
+  private static String cut(String dashed) {
     return ENDS.matcher(dashed.substring(0, Math.min(dashed.length(), MAX_LENGTH))).replaceAll("");
   }
 

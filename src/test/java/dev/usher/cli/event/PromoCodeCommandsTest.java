@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -131,5 +132,32 @@ class PromoCodeCommandsTest {
     assertThat(run("code|create|lear|ABC|--percent|5|--until|2020-01-01").err()).contains("future");
     assertThat(run("code|create|lear|ABC|--block|press").err()).contains("has no block 'press'");
     assertThat(ok("code|list|lear")).isEqualTo("No codes.\n");
+  }
+
+  @Test
+  void theCodesOfAFileAreCreatedOnceAndFoundHoweverTheyAreTyped() throws IOException {
+    var file = Files.writeString(home.resolve("codes.csv"), "Code;Kpl\nFRÜHLING;1\nC3D4;2");
+    var asked = "code|import|lear|" + file + "|--percent|10";
+    var line = asked + "|--answer|use.b=limit";
+    ok("code|create|lear|c3-d4|--percent|50");
+
+    assertThat(run(asked).err()).contains("column B 'Kpl'", "--answer use.b=limit");
+    assertThat(run(line + "|--block|press").err()).contains("no block");
+    assertThat(ok(line + "|--dry-run")).contains("FRÜHLING 1", "Nothing is stored");
+    assertThat(ok(line)).contains("lear: 1 new, 1 left as they were.");
+    assertThat(ok(line)).contains("lear: 0 new, 2 left as they were.");
+    assertThat(ok("code|list|lear")).contains("FRÜHLING 10 % off 0 0 1", "c3-d4 50 % off");
+    Files.write(file, IntStream.range(1000, 1999).mapToObj(i -> "C" + i).toList());
+    assertThat(run(asked).err()).contains("999 new codes, and the event has room for 998");
+
+    logIn(TestAccounts.ALICE);
+    var hold = ok("hold|lear|--best|1|--code|Fruehling.").replaceAll("(?s).*--hold (\\S+).*", "$1");
+    assertThat(
+            ok(
+                "book|lear|--hold|"
+                    + hold
+                    + "|--code|fruehling|--payment-method|"
+                    + edge.savedCard(TestAccounts.ALICE)))
+        .contains("4.50 EUR taken off");
   }
 }

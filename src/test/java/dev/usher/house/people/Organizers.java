@@ -14,6 +14,7 @@ import dev.usher.api.booking.v1.BlockSeatsRequest;
 import dev.usher.api.booking.v1.CreatePromoCodeRequest;
 import dev.usher.api.booking.v1.DeletePromoCodeRequest;
 import dev.usher.api.booking.v1.Discount;
+import dev.usher.api.booking.v1.ImportPromoCodesRequest;
 import dev.usher.api.booking.v1.ListBlocksRequest;
 import dev.usher.api.booking.v1.ListPromoCodesRequest;
 import dev.usher.api.booking.v1.PromoCode;
@@ -339,8 +340,9 @@ final class Organizers {
         UpdatePromoCodeRequest.newBuilder().setParent(show.name()).setPromoCode(message(raised)));
     var brief = "BRIEF" + house.nextNumber();
     organizer.call(
-        CreatePromoCodeRequest.newBuilder()
+        ImportPromoCodesRequest.newBuilder()
             .setParent(show.name())
+            .setFile(ByteString.copyFromUtf8("Code\n" + brief))
             .setPromoCode(message(new Promo(brief, 500, 0, 1, false, false))));
     organizer.call(ListPromoCodesRequest.newBuilder().setParent(show.name()));
     organizer.call(DeletePromoCodeRequest.newBuilder().setParent(show.name()).setPromoCode(brief));

@@ -244,4 +244,23 @@ class PromoCodeHandlerTest {
     group.done(deletion);
     assertThat(group.view().tableSizes()).containsEntry("promo_codes", 0);
   }
+
+  @Test
+  void aCodeIsFoundByALikeSpellingFromVersion6OnUnlessTwoAreAlike() {
+    var old =
+        new SeatGroupStateFixture(ClusterVersion.V5, ScratchFile.Factory.inTemporaryDirectory(), 1)
+            .with(TestPrices.event());
+    old.done(create(code("GRÜN", 1000, 0)));
+    group.done(create(code("GRÜN", 1000, 0)));
+
+    assertThat(old.view().promoCode(EVENT, "GRUEN")).isEmpty();
+    assertThat(group.view().promoCodesWithKey("GRUEN.")).hasSize(1);
+
+    group.done(create(code("GRUEN", 2000, 0)));
+
+    assertThat(group.view().promoCodesWithKey("GRUEN.")).isEmpty();
+    assertThat(group.view().promoCodesWithKey("GRÜN"))
+        .map(found -> found.getCode().getTerms().getDiscountRate())
+        .containsExactly(1000);
+  }
 }

@@ -1,0 +1,115 @@
+package dev.usher.cli.event;
+
+import com.google.protobuf.ByteString;
+import dev.usher.api.booking.v1.BookingServiceGrpc;
+import dev.usher.api.booking.v1.ImportPromoCodesRequest;
+import dev.usher.api.booking.v1.ImportPromoCodesResponse;
+import dev.usher.api.booking.v1.PromoCode;
+import dev.usher.api.catalog.v1.Event;
+import dev.usher.cli.client.UsherClient;
+import dev.usher.cli.command.AnswerOption;
+import dev.usher.cli.term.ShortNames;
+import dev.usher.cli.term.Table;
+import java.nio.file.Path;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code usher code import}. */
+@Command(
+    name = "import",
+    header = "Create the codes of a file, all with the same terms.",
+    description = {
+      "",
+      "Reads a plain list, or a table as CSV or xlsx with the column Code. A column Limit comes"
+          + " before --limit. Codes that the event has stay as they are. Requires the role"
+          + " organizer."
+    },
+    footer = {"", "Example:", "  usher code import hamlet sponsor.xlsx --percent 100 --limit 2"})
+final class ImportCodesCommand extends PromoCodeCommands.TermsCommand {
+  private static final int MAX_FILE_BYTES = 1 << 20;
+
+  @Parameters(index = "1", paramLabel = "FILE", description = "With at most 1,000 codes.")
+  Path file = Path.of("");
+
+  @Option(names = "--dry-run", description = "Only list the codes.", order = 8)
+  boolean dryRun;
+
+  @Mixin final AnswerOption answers = new AnswerOption();
+
+  @Override
+  protected int run(UsherClient client) {
+    checkNewTerms();
+    var request =
+        answers.read(
+            file,
+            MAX_FILE_BYTES,
+            (content, given) ->
+                ImportPromoCodesRequest.newBuilder()
+                    .setFile(ByteString.copyFrom(content))
+                    .putAllAnswers(given));
+    var events = events(client);
+    // A date without room must not leave the codes at a part of the run.
+    var checked =
+        events.stream().map(each -> send(client, request.setValidateOnly(true), each)).toList();
+    if (dryRun) {
+      return print(
+          checked,
+          () ->
+              listing(checked.getFirst())
+                  + counts(events, checked)
+                  + "→ Nothing is stored. Repeat the command without --dry-run.");
+    }
+    request.setValidateOnly(false);
+    if (!isRun) {
+      var done = List.of(send(client, request, events.getFirst()));
+      return print(done, () -> counts(events, done));
+    }
+    var progress = new RunProgress(cli);
+    var done = progress.each("Imported for", events, each -> send(client, request, each));
+    print(
+        done,
+        () ->
+            done.size() == events.size()
+                ? counts(events, done)
+                : "Repeat the command for the dates that were refused.");
+    return progress.exitCode();
+  }
+
+  private ImportPromoCodesResponse send(
+      UsherClient client, ImportPromoCodesRequest.Builder request, Event to) {
+    request
+        .setParent(to.getName())
+        .setPromoCode(apply(PromoCode.newBuilder(), to).setBlock(label(client, to)));
+    var response =
+        client.forUploads().call(BookingServiceGrpc.getImportPromoCodesMethod(), request.build());
+    if (response.getQuestionsCount() > 0) {
+      throw AnswerOption.asking(file, response.getQuestionsList());
+    }
+    return response;
+  }
+
+  private static String listing(ImportPromoCodesResponse response) {
+    var table = Table.of("CODE", "LIMIT");
+    for (var code : response.getCodesList()) {
+      table.row(
+          code.getCode(),
+          code.getTicketLimit() == 0 ? "none" : Integer.toString(code.getTicketLimit()));
+    }
+    return table.render().stripTrailing() + "\n";
+  }
+
+  private static String counts(List<Event> events, List<ImportPromoCodesResponse> responses) {
+    var text = new StringBuilder();
+    for (int i = 0; i < events.size(); i++) {
+      var codes = responses.get(i).getCodesList();
+      long existed = codes.stream().filter(ImportPromoCodesResponse.Code::getExisted).count();
+      text.append(
+          "%s: %s new, %s left as they were.\n"
+              .formatted(ShortNames.id(events.get(i).getName()), codes.size() - existed, existed));
+    }
+    return text.toString();
+  }
+}
