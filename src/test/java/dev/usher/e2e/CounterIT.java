@@ -368,8 +368,7 @@ class CounterIT {
   }
 
   /** Publishes the event, and returns the session of a clerk. */
-  static String prepare(EndToEndFixture fixture, String id, String title)
-      throws IOException {
+  static String prepare(EndToEndFixture fixture, String id, String title) throws IOException {
     var operator = fixture.sale().operator();
     var organizer = new OrganizerClient(operator);
     var venue = organizer.importVenue(id, Files.readAllBytes(Path.of("conf/venues/theatre.json")));

@@ -4,11 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.zxing.BarcodeFormat;
 import com.google.zxing.oned.Code128Writer;
-import dev.usher.tools.scenario.OrganizerClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,7 +16,7 @@ class MovingInIT {
   void ticketsAreImportedInTheOfficeAndTheirBarcodesAdmitOnce(
       EndToEndFixture fixture, @TempDir Path files) throws IOException {
     var clerk = CounterIT.prepare(fixture, "moving", "Woyzeck");
-var sold =
+    var sold =
         Files.writeString(
             files.resolve("sold.csv"),
             """
@@ -38,10 +36,10 @@ var sold =
       page.locator(".badge").getByText("Imported").waitFor();
       office.assertAccessible();
       var clerksPage = new BrowserCounter(browser, fixture.site(), clerk).page;
-clerksPage.navigate(fixture.site() + "/office/events/moving/gate");
-var gate = new BrowserGate(browser, new BrowserOffice(clerksPage).setUpDevice("Side door"));
+      clerksPage.navigate(fixture.site() + "/office/events/moving/gate");
+      var gate = new BrowserGate(browser, new BrowserOffice(clerksPage).setUpDevice("Side door"));
 
-gate.goOffline();
+      gate.goOffline();
       gate.page.reload();
       gate.toggleCamera();
       gate.awaitVerdict("Come in", "seat 1", "Decided without a network");

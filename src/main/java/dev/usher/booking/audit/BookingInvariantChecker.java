@@ -8,6 +8,7 @@ import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.CounterMoney;
+import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
 import dev.usher.seats.proto.ReversalRecord;
@@ -447,7 +448,11 @@ public final class BookingInvariantChecker {
               .sum();
       long credited =
           booking.getInLedger() ? booking.getTotalMinor() - BookingMoney.value(booking) : 0;
-      if (refunded > reviewed + credited) {
+      long overpaid =
+          Invoices.has(booking)
+              ? Math.max(0, BookingPayments.taken(booking) - booking.getTotalMinor())
+              : 0;
+      if (refunded > reviewed + credited + overpaid) {
         problems.add("redeemed, but " + refunded + " were refunded");
       }
       var seen = new HashSet<String>();
