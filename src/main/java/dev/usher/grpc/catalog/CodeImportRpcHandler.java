@@ -20,9 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 
-/**
- * Gives an event the promo codes of a file. They share their terms, so the log takes all or none.
- */
+/** Gives an event the promo codes of a file. A repeated call adds those that are missing. */
 record CodeImportRpcHandler(UploadCalls uploads) {
   private static final int PROPOSALS_AT_ONCE = 50;
 
