@@ -62,8 +62,8 @@ public final class Names {
   }
 
   /**
-   * Like {@link #readLines}, for a long text: a page break ends a line, other controls are dropped,
-   * and a refusal names its line.
+   * Like {@link #readLines}, for a long text: a page break ends a line, other controls are dropped
+   * unless they begin an escape sequence, and a refusal names its line.
    */
   public static String readDocument(String text) {
     var lines = text.split("\\R", -1);
@@ -71,7 +71,7 @@ public final class Names {
       var kept = new StringBuilder();
       lines[i]
           .codePoints()
-          .filter(c -> c == '\t' || !Characters.isControl(c))
+          .filter(c -> c == '\t' || c == '\u001b' || !Characters.isControl(c))
           .forEach(kept::appendCodePoint);
       try {
         lines[i] = checked(kept.toString(), true);

@@ -376,12 +376,10 @@ final class BookingLetters {
             invoice ->
                 open == 0
                     ? words.say("invoice.settled", invoice.number())
-                    : words.say(
-                        "invoice.open",
-                        papers.money(open),
-                        words.date(invoice.dueTime()),
-                        invoice.number(),
-                        invoice.seller().getBankAccount()))
+                    : words.say("invoice.open", papers.money(open), words.date(invoice.dueTime()))
+                        + " "
+                        + words.say(
+                            "invoice.to", invoice.number(), invoice.seller().getBankAccount()))
         .orElse("");
   }
 

@@ -104,7 +104,7 @@ class BookingLettersTest {
 
     var mail = next("tickets");
     assertThat(mail.text())
-        .containsIgnoringWhitespaces("Please transfer €64.00", "to: IBAN 1")
+        .containsIgnoringWhitespaces("Please transfer €64.00", "Our account: IBAN 1")
         .doesNotContain("Paid");
     assertThat(TestPdfs.text(TestPdfs.attachment(mail, ".pdf")))
         .contains("Invoice ", "To the account IBAN 1")

@@ -7,6 +7,7 @@ import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.price.TicketPrice;
 import dev.usher.seats.proto.BookingRecord;
@@ -176,7 +177,8 @@ class LedgerProperties {
             + BookingMoney.sum(booking, State.STATE_DISPUTE_LOST)
             + booking.getWrittenOffMinor()
             + Exchanges.carriedOut(booking)
-            + outstanding;
+            + outstanding
+            - Invoices.open(booking);
     if (booking.getReversalsList().stream().allMatch(each -> BookingMoney.isOwn(booking, each))
         && booking.getRefundsList().stream().noneMatch(LedgerProperties::isGivenUp)
         && booking.getReversalsList().stream().noneMatch(LedgerProperties::isDispute)

@@ -15,6 +15,7 @@ import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.core.BookingTable;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
@@ -343,7 +344,11 @@ class SeatGroupStateProperties {
     long captured = booking.getCapturedMinor();
     long refunded = booking.getRefundedMinor();
     // A reservation costs only the tickets that it still has when it is paid.
-    boolean hasFullPrice = booking.getCounter().getPayByMillis() == 0;
+    boolean hasFullPrice = booking.getCounter().getPayByMillis() == 0 && !Invoices.has(booking);
+    if (Invoices.has(booking)) {
+      assertThat(BookingMoney.kept(booking) + Invoices.open(booking) - BookingMoney.due(booking))
+          .isEqualTo(BookingMoney.value(booking));
+    }
     if (hasFullPrice) {
       assertThat(captured).isIn(0L, booking.getTotalMinor());
     }

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingPayments;
+import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
@@ -194,10 +196,17 @@ class SeatTicketProperties {
    */
   private static void assertIsKept(BookingRecord booking) {
     assertThat(booking.getState()).isEqualTo(State.STATE_CONFIRMED);
-    assertThat(booking.getCapturedMinor()).isEqualTo(booking.getTotalMinor());
-    assertThat(booking.getRefundedMinor())
-        .as("refunded only at the provider")
-        .isEqualTo(BookingMoney.sum(booking, ReversalRecord.State.STATE_REFUND_SUCCEEDED));
+    if (Invoices.has(booking)) {
+      assertThat(
+              BookingMoney.kept(booking) + Invoices.open(booking) - CounterMoney.payoutDue(booking))
+          .as("only what was too much goes back")
+          .isEqualTo(booking.getTotalMinor());
+    } else {
+      assertThat(booking.getCapturedMinor()).isEqualTo(booking.getTotalMinor());
+      assertThat(booking.getRefundedMinor())
+          .as("refunded only at the provider")
+          .isEqualTo(BookingMoney.sum(booking, ReversalRecord.State.STATE_REFUND_SUCCEEDED));
+    }
     assertThat(BookingPayments.hasPendingSettlement(booking)).isFalse();
   }
 
