@@ -192,7 +192,7 @@ public final class BookingMoney {
    */
   public static boolean correctsLoss(ReversalRecord known, ReversalRecord read) {
     return read.getState() == State.STATE_DISPUTE_LOST
-        && (known.getState() == State.STATE_DISPUTE_OPEN
+        && (known.getStateValue() < State.STATE_DISPUTE_LOST_VALUE
             || (known.getState() == State.STATE_DISPUTE_LOST
                 && read.getAmountMinor() < known.getAmountMinor()));
   }

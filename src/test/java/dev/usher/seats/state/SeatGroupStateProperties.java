@@ -194,7 +194,7 @@ class SeatGroupStateProperties {
       }
       var before = state(group);
       var second = group.propose(command.toBuilder());
-      assertThat(state(group)).isEqualTo(before);
+      assertThat(state(group)).as("%s", command).isEqualTo(before);
       if (command.hasBlockSeats() || command.hasUnblockSeats()) {
         // Their results count what has changed.
         continue;
