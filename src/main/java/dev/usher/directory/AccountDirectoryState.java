@@ -140,7 +140,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
       case END_SHIFT -> DirectoryResults.of(shifts.end(timeMs, command.getEndShift()));
       case WEBHOOK ->
           DirectoryResults.of(webhooks.apply(timeMs, command.getWebhook(), clusterVersion));
-      case UPDATE_HOUSE -> house.update(timeMs, command.getUpdateHouse());
+      case UPDATE_HOUSE -> house.update(timeMs, command.getUpdateHouse(), clusterVersion);
       case ROOM -> DirectoryResults.of(rooms.apply(timeMs, command.getRoom()));
       case COMMAND_NOT_SET -> DirectoryResults.malformed("command: missing");
     };

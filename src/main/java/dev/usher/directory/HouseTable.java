@@ -8,6 +8,7 @@ import dev.usher.directory.proto.SellerRecord;
 import dev.usher.directory.proto.SellerVersion;
 import dev.usher.directory.proto.UpdateHouse;
 import dev.usher.error.ErrorReason;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.statemachine.StateDigest;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -20,8 +21,8 @@ final class HouseTable {
     return house;
   }
 
-  DirectoryResult update(long timeMs, UpdateHouse command) {
-    var problem = check(command);
+  DirectoryResult update(long timeMs, UpdateHouse command, int clusterVersion) {
+    var problem = check(command, clusterVersion);
     if (problem.isPresent()) {
       return problem.get();
     }
@@ -67,10 +68,12 @@ final class HouseTable {
     return DirectoryResults.done();
   }
 
-  private static Optional<DirectoryResult> check(UpdateHouse command) {
+  private static Optional<DirectoryResult> check(UpdateHouse command, int clusterVersion) {
     for (var name : command.getFieldsList()) {
       var field = HouseRecord.getDescriptor().findFieldByName(name);
-      if (field == null) {
+      if (field == null
+          || (HouseSettings.SINCE_V6.contains(name)
+              && !ClusterFeature.NEWER_SETTINGS.isOn(clusterVersion))) {
         return Optional.of(DirectoryResults.malformed("fields: not a setting"));
       }
       var problem =

@@ -76,6 +76,8 @@ public enum ClusterFeature {
   IMPORTED_TICKETS(ClusterVersion.V6),
   /** With bank transfers. */
   INVOICES(ClusterVersion.V6),
+  /** An update of the house can name the settings of this version, also to remove them. */
+  NEWER_SETTINGS(ClusterVersion.V6),
   /** Any booking can have several payments, not only one of the counter. */
   PAYMENT_ROWS(ClusterVersion.V6);
 

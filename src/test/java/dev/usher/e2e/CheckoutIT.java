@@ -396,7 +396,8 @@ class CheckoutIT {
     var options = new Browser.NewContextOptions().setBypassCSP(true);
     buyer = new BrowserBuyer(fixture, options);
     var scripts = new ArrayList<Route>();
-    var config = "{\"nodes\":[],\"cardForm\":{\"kind\":\"stripe\",\"decimals\":{\"JPY\":0}}}";
+    var config =
+        "{\"nodes\":[],\"cardForm\":{\"kind\":\"stripe\",\"publishableKey\":\"pk_test_1\",\"decimals\":{\"JPY\":0}}}";
     buyer.window.route(
         "**/config.json", route -> route.fulfill(new Route.FulfillOptions().setBody(config)));
     buyer.window.route("https://js.stripe.com/dahlia/stripe.js", scripts::add);

@@ -24,7 +24,7 @@ public final class SeatAssignment {
 
   private SeatAssignment() {}
 
-  sealed interface Result {}
+  public sealed interface Result {}
 
   public record Found(List<String> seatIds) implements Result {}
 

@@ -312,6 +312,7 @@ final class Organizers {
       Expect.that(tries <= house.model.shows().size(), "the plan of %s is not corrected", HALL);
     }
     changes.forEach(ModelShow.Change::done);
+    house.story.count("change of a show: " + Kind.RENAME);
     isCorrecting = false;
   }
 
