@@ -205,7 +205,10 @@ function Money({ booking, buyer, open }) {
         [b.paidBack, unlessZero(refunded)],
         [b.stillOwed, unlessZero(refundPending)],
         [counter.invoiceDueTime ? invoiceWords.open : b.toPay, unlessZero(counter.paymentDue)],
-        [counter.invoiceDueTime ? invoiceWords.due : b.payBy, counter.paymentDue && when(counter.payByTime ?? counter.invoiceDueTime, houseZone())],
+        [
+          counter.invoiceDueTime ? invoiceWords.due : b.payBy,
+          counter.paymentDue && when(counter.payByTime ?? counter.invoiceDueTime, houseZone()),
+        ],
       ]} />
       ${counter.payoutDue && html`<p class="hint">${b.collect(exactMoney(counter.payoutDue))}</p>`}
       ${documents.length > 0 && html`<div class="documents"><${Facts} rows=${documents} /></div>`}
