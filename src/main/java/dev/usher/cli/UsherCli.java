@@ -148,11 +148,11 @@ public final class UsherCli {
   /** Keeps log lines of gRPC and Netty out of the output. */
   private static void silenceLibraryLogging() {
     // Unpacking Netty's native library takes longer than it saves in a short-lived process.
-    System.setProperty("io.grpc.netty.shaded.io.netty.transport.noNative", "true");
+    System.setProperty("io.netty.transport.noNative", "true");
     LogManager.getLogManager().reset();
     Logger.getLogger("").setLevel(Level.OFF);
-    io.grpc.netty.shaded.io.netty.util.internal.logging.InternalLoggerFactory.setDefaultFactory(
-        io.grpc.netty.shaded.io.netty.util.internal.logging.JdkLoggerFactory.INSTANCE);
+    io.netty.util.internal.logging.InternalLoggerFactory.setDefaultFactory(
+        io.netty.util.internal.logging.JdkLoggerFactory.INSTANCE);
   }
 
   /**

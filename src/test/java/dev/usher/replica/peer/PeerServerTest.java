@@ -29,7 +29,7 @@ import dev.usher.replica.proto.peer.KeepAlive;
 import dev.usher.replica.proto.peer.PeerServiceGrpc;
 import dev.usher.replica.proto.peer.RaftMessage;
 import io.grpc.ManagedChannel;
-import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.io.UncheckedIOException;

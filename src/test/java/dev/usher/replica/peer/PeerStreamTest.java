@@ -11,7 +11,7 @@ import dev.usher.replica.proto.peer.Hello;
 import dev.usher.replica.proto.peer.PeerServiceGrpc;
 import io.grpc.Server;
 import io.grpc.Status;
-import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
