@@ -1,13 +1,12 @@
 package dev.usher.grpc;
 
+import dev.usher.grpc.port.ClientPort;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.http.javadsl.HttpTerminated;
-import org.apache.pekko.http.javadsl.ServerBinding;
 
 /**
  * The bound client port. It stops with its actor system: in the phase {@code service-unbind} it
@@ -18,18 +17,23 @@ public final class EdgeServer {
   /** How long shutdown waits for active calls. */
   public static final Duration MAX_SHUTDOWN_WAIT = Duration.ofSeconds(8);
 
-  private final ServerBinding binding;
+  private final ClientPort port;
   private final DrainControl drainControl;
 
-  public EdgeServer(ServerBinding binding, DrainControl drainControl, ActorSystem<?> system) {
-    this.binding = binding.addToCoordinatedShutdown(MAX_SHUTDOWN_WAIT, system);
+  public EdgeServer(ClientPort port, DrainControl drainControl, ActorSystem<?> system) {
+    this.port = port;
     this.drainControl = drainControl;
     CoordinatedShutdown.get(system)
         .addTask(CoordinatedShutdown.PhaseServiceUnbind(), "grpc-edge-drain", this::stopAccepting);
+    CoordinatedShutdown.get(system)
+        .addTask(
+            CoordinatedShutdown.PhaseServiceRequestsDone(),
+            "grpc-edge-close",
+            () -> terminate(MAX_SHUTDOWN_WAIT));
   }
 
   public InetSocketAddress address() {
-    return binding.localAddress();
+    return port.address();
   }
 
   /**
@@ -51,11 +55,13 @@ public final class EdgeServer {
    */
   public CompletionStage<Done> stopAccepting() {
     drainControl.shutDown();
-    return binding.unbind();
+    return port.unbind().thenApply(unbound -> Done.done());
   }
 
   /** Stops accepting, then closes all connections once their calls are done or time is up. */
-  public CompletionStage<HttpTerminated> terminate(Duration deadline) {
-    return stopAccepting().thenCompose(unbound -> binding.terminate(deadline));
+  public CompletionStage<Done> terminate(Duration deadline) {
+    return stopAccepting()
+        .thenCompose(unbound -> port.close(deadline))
+        .thenApply(closed -> Done.done());
   }
 }

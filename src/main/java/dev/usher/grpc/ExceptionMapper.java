@@ -18,8 +18,6 @@ import org.apache.pekko.actor.SchedulerException;
 import org.apache.pekko.grpc.Trailers;
 import org.apache.pekko.grpc.internal.MissingParameterException;
 import org.apache.pekko.grpc.javadsl.MetadataBuilder;
-import org.apache.pekko.http.scaladsl.model.EntityStreamSizeException;
-import org.apache.pekko.http.scaladsl.model.http2.PeerClosedStreamException;
 import org.apache.pekko.japi.Function;
 import org.apache.pekko.stream.AbruptStreamTerminationException;
 
@@ -65,7 +63,6 @@ public final class ExceptionMapper implements Function<ActorSystem, Function<Thr
   private ApiErrors.CallException toCallException(Throwable cause) {
     return switch (cause) {
       case ApiErrors.CallException error -> error;
-      case EntityStreamSizeException tooLarge -> ApiErrors.messageTooLarge(tooLarge.limit());
       case MissingParameterException missing -> invalidRequest("has no message");
       case InvalidProtocolBufferException malformed ->
           invalidRequest("is not a valid message of this method");
@@ -79,7 +76,6 @@ public final class ExceptionMapper implements Function<ActorSystem, Function<Thr
       case RejectedExecutionException stopped -> ApiErrors.outcomeUnknown();
       case AbruptStreamTerminationException stopped -> ApiErrors.outcomeUnknown();
       case CancellationException cancelled -> ApiErrors.callCancelled();
-      case PeerClosedStreamException cancelled -> ApiErrors.callCancelled();
       case StatusRuntimeException foreign -> fromStatus(foreign.getStatus(), foreign);
       case StatusException foreign -> fromStatus(foreign.getStatus(), foreign);
       default -> internal(cause);

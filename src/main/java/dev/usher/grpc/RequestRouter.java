@@ -20,7 +20,6 @@ import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
-import org.apache.pekko.http.scaladsl.model.EntityStreamSizeException;
 import org.apache.pekko.stream.Attributes;
 import org.apache.pekko.stream.FlowShape;
 import org.apache.pekko.stream.Inlet;
@@ -210,7 +209,7 @@ public final class RequestRouter {
 
   private Flow<ByteString, ByteString, NotUsed> withinSizeLimit(HttpRequest request) {
     return Flow.of(ByteString.class)
-        .mapError(Throwable.class, RequestRouter::toCancelled)
+        .mapError(Throwable.class, callerIsGone -> ApiErrors.callCancelled())
         .via(new SizeLimit(methodOf(request), limits.clientOf(request), limits));
   }
 
@@ -219,11 +218,6 @@ public final class RequestRouter {
     return withinSizeLimit(request)
         .completionTimeout(timeout)
         .mapError(TimeoutException.class, late -> ApiErrors.deadlineExceeded());
-  }
-
-  /** Any other failure of the body means that the caller or its connection is gone. */
-  private static Throwable toCancelled(Throwable failure) {
-    return failure instanceof EntityStreamSizeException ? failure : ApiErrors.callCancelled();
   }
 
   private static boolean isCompressed(HttpRequest request) {
@@ -235,7 +229,6 @@ public final class RequestRouter {
 
   /** Responds in the request's protocol, gRPC or gRPC-Web. */
   private CompletionStage<HttpResponse> reject(HttpRequest request, ApiErrors.CallException error) {
-    request.entity().discardBytes(system);
     return GrpcMarshalling.<HttpResponse>negotiated(
             request,
             (reader, writer) ->

@@ -5,6 +5,7 @@ import dev.usher.grpc.CallContext.CallDeadline;
 import dev.usher.grpc.admission.Admission;
 import dev.usher.grpc.limit.CallLimiter;
 import dev.usher.grpc.limit.ClientAddress;
+import dev.usher.grpc.port.HangUp;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -20,7 +21,7 @@ import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 /**
  * Holds a request until {@link Admission} lets it start. A call waits for half of the timeout that
  * it names, so that what starts can also finish while its caller listens. Then it is answered with
- * its place.
+ * its place. A call whose caller hangs up leaves the line.
  */
 public record WaitingCalls(Admission admission, CallLimiter limits, LongSupplier nanoTime) {
   /** For a call that names no timeout; below the minute after which proxies give up. */
@@ -60,7 +61,8 @@ public record WaitingCalls(Admission admission, CallLimiter limits, LongSupplier
     }
     long startNanos = nanoTime.getAsLong();
     return admission
-        .enter(line, client, timeout.map(all -> all.dividedBy(2)).orElse(MAX_WAIT))
+        .enter(
+            line, client, timeout.map(all -> all.dividedBy(2)).orElse(MAX_WAIT), HangUp.of(request))
         .thenCompose(
             answer -> {
               limits.releaseBytes(client, bytes);

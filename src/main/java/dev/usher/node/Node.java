@@ -12,6 +12,7 @@ import dev.usher.environment.Environment;
 import dev.usher.environment.trace.CallTracer;
 import dev.usher.grpc.CallAudit;
 import dev.usher.grpc.EdgeServer;
+import dev.usher.grpc.port.ClientPort;
 import dev.usher.grpc.service.EdgeServices;
 import dev.usher.journal.JournalSetup;
 import dev.usher.node.cluster.ClusteredSystem;
@@ -36,8 +37,6 @@ import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.http.javadsl.Http;
-import org.apache.pekko.http.javadsl.ServerBuilder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -179,7 +178,7 @@ public final class Node {
     metrics.observeReadiness(() -> readiness.notReadyReason().isEmpty());
     var edge =
         edge(
-            tls.clientPort(Http.get(system)),
+            tls.clientPort(),
             system,
             services.edgeDependencies(
                 () -> readiness.notReadyReason().isEmpty(),
@@ -260,7 +259,9 @@ public final class Node {
   }
 
   private EdgeServer edge(
-      ServerBuilder port, ActorSystem<?> system, EdgeServices.EdgeDependencies dependencies) {
+      ClientPort.PortOptions port,
+      ActorSystem<?> system,
+      EdgeServices.EdgeDependencies dependencies) {
     return await(
         EdgeServices.bind(system, dependencies, port),
         START_TIMEOUT,

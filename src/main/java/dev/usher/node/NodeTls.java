@@ -2,15 +2,15 @@ package dev.usher.node;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsParameters;
+import dev.usher.grpc.port.ClientPort;
+import dev.usher.grpc.port.ServerTls;
 import dev.usher.node.PortSettings.PortTls;
 import dev.usher.tls.TlsCredentials;
+import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
-import org.apache.pekko.http.javadsl.ConnectionContext;
-import org.apache.pekko.http.javadsl.Http;
-import org.apache.pekko.http.javadsl.ServerBuilder;
 
 /**
  * The certificates of this node, and TLS for the ports whose callers are not nodes.
@@ -31,23 +31,13 @@ record NodeTls(PortSettings ports, Optional<TlsCredentials> nodes, Optional<TlsC
             : ports.clientFiles().map(TlsCredentials::load));
   }
 
-  /** The client port, not bound yet. */
-  ServerBuilder clientPort(Http http) {
+  ClientPort.PortOptions clientPort() {
     var address = ports.listen().client();
-    var port = http.newServerAt(address.host(), address.port());
-    if (clients.isEmpty() || ports.client() == PortTls.OFF) {
-      return port;
-    }
-    var context = clients.get().sslContext();
-    var parameters = serverParameters(context, ports.client());
-    return port.enableHttps(
-        ConnectionContext.httpsServer(
-            () -> {
-              var engine = context.createSSLEngine();
-              engine.setUseClientMode(false);
-              engine.setSSLParameters(parameters);
-              return engine;
-            }));
+    return new ClientPort.PortOptions(
+        new InetSocketAddress(address.host(), address.port()),
+        clients
+            .filter(any -> ports.client() != PortTls.OFF)
+            .map(credentials -> new ServerTls(credentials, ports.client() == PortTls.MUTUAL)));
   }
 
   /** Empty for plain HTTP. */

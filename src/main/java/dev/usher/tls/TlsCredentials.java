@@ -23,6 +23,7 @@ import java.util.TreeSet;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -102,6 +103,7 @@ public final class TlsCredentials implements AutoCloseable {
   private final ScheduledExecutorService checks =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().daemon().name("usher-certificates").factory());
+  private final AtomicInteger version = new AtomicInteger();
   private volatile Loaded current;
   private String lastProblem = "";
   private Instant nextWarning = Instant.MIN;
@@ -137,6 +139,7 @@ public final class TlsCredentials implements AutoCloseable {
       Loaded read = Loaded.read(files);
       if (!read.content().equals(current.content())) {
         current = read;
+        version.incrementAndGet();
         nextWarning = Instant.MIN;
         log.info("certificate reloaded: file={} expires={}", files.certificate(), read.expiry());
       }
@@ -167,6 +170,10 @@ public final class TlsCredentials implements AutoCloseable {
   /** When the certificate in use expires. */
   public Instant expiry() {
     return current.expiry();
+  }
+
+  public String keyAlgorithm() {
+    return current.key().getAlgorithm();
   }
 
   /** For connections in both directions. Always uses the current files. */
@@ -238,12 +245,15 @@ public final class TlsCredentials implements AutoCloseable {
     }
   }
 
-  /** Offers the same key to every peer. */
+  /**
+   * Offers the same key to every peer. Each version has its own alias, under which Netty caches it.
+   */
   private final class CurrentKey extends X509ExtendedKeyManager {
-    private static final String ALIAS = "usher";
 
     private @Nullable String alias(String... keyTypes) {
-      return Arrays.asList(keyTypes).contains(current.key().getAlgorithm()) ? ALIAS : null;
+      return Arrays.asList(keyTypes).contains(current.key().getAlgorithm())
+          ? "usher-" + version.get()
+          : null;
     }
 
     @Override
@@ -272,7 +282,8 @@ public final class TlsCredentials implements AutoCloseable {
 
     @Override
     public String @Nullable [] getClientAliases(String keyType, Principal @Nullable [] issuers) {
-      return alias(keyType) == null ? null : new String[] {ALIAS};
+      var alias = alias(keyType);
+      return alias == null ? null : new String[] {alias};
     }
 
     @Override

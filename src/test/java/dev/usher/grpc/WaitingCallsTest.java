@@ -9,6 +9,7 @@ import dev.usher.grpc.admission.Admission;
 import dev.usher.grpc.limit.CallLimiter;
 import dev.usher.grpc.limit.ClientAddress;
 import dev.usher.grpc.limit.LimitSettings;
+import dev.usher.grpc.port.HangUp;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -88,6 +89,18 @@ class WaitingCallsTest {
     responses.getFirst().complete(HttpResponse.create());
     send(large);
     assertThat(errors).hasSize(1);
+  }
+
+  @Test
+  void aCallWhoseCallerHangsUpNeverStarts() throws Exception {
+    var hangUp = new HangUp(new CompletableFuture<>());
+    send(HttpRequest.POST("/gone").addAttribute(HangUp.KEY, hangUp));
+    send(HttpRequest.POST("/next"));
+
+    hangUp.noticed().complete(null);
+    List.copyOf(responses).forEach(response -> response.complete(HttpResponse.create()));
+
+    assertThat(started).extracting(call -> call.getUri().path()).containsExactly("/next");
   }
 
   private static HttpRequest withTimeout(String timeout) {

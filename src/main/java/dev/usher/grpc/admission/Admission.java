@@ -120,8 +120,10 @@ public final class Admission {
 
   /**
    * @param patience how long the call may wait; after that its caller may be gone
+   * @param hangUp takes the call out of the line
    */
-  public CompletionStage<Answer> enter(Policy.Line name, ClientAddress client, Duration patience) {
+  public CompletionStage<Answer> enter(
+      Policy.Line name, ClientAddress client, Duration patience, CompletionStage<?> hangUp) {
     var line = lines.get(name);
     if (line == null) {
       throw new IllegalArgumentException("there is no line " + name);
@@ -142,6 +144,7 @@ public final class Admission {
       leave(line, surplus);
     }
     var cancel = alarm.after(patience, () -> leave(line, waiter));
+    hangUp.thenRun(() -> leave(line, waiter));
     return waiter
         .answer()
         .whenCompleteAsync(

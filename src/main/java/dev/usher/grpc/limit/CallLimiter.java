@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.usher.api.policy.v1.Policy;
 import dev.usher.grpc.policy.MethodPolicy;
+import io.netty.channel.Channel;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -13,7 +14,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
-import org.apache.pekko.io.Inet;
 
 /**
  * Decides whether a caller may make another call, open another stream or send more bytes. Requests
@@ -113,9 +113,9 @@ public final class CallLimiter {
     return trusted.clientOf(request);
   }
 
-  /** To be set on the client port. */
-  public Inet.SocketOption connectionLimit() {
-    return connections;
+  /** Whether a new connection may stay. It is counted until it closes. */
+  public boolean admits(Channel connection) {
+    return connections.admits(connection);
   }
 
   private boolean countConnection(String network) {

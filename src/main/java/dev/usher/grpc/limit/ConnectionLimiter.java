@@ -1,28 +1,22 @@
 package dev.usher.grpc.limit;
 
-import java.io.IOException;
-import java.net.Socket;
-import java.util.ArrayList;
+import dev.usher.grpc.port.ClientPort;
+import io.netty.channel.Channel;
+import java.net.InetSocketAddress;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
-import org.apache.pekko.io.Inet;
 
-/**
- * Closes connections of an address that has too many or is blocked. Pekko offers no other place for
- * this on a port that serves HTTP/2: it applies socket options to each connection as soon as it is
- * accepted. Thread-safe.
- */
-final class ConnectionLimiter extends Inet.AbstractSocketOptionV2 {
-  /** Closed connections are forgotten when their address connects again, or above this number. */
-  private static final int MAX_REMEMBERED = 10_000;
+/** Refuses connections of an address that has too many or is blocked. Thread-safe. */
+final class ConnectionLimiter {
 
   private final TrustedNetworks trusted;
   private final int maxPerAddress;
   private final Predicate<String> mayConnect;
-  private final Map<String, List<Socket>> open = new HashMap<>();
-  private int remembered;
+  private final Map<String, Set<Channel>> open = new HashMap<>();
 
   /**
    * @param mayConnect asked with the network of each new connection
@@ -33,50 +27,37 @@ final class ConnectionLimiter extends Inet.AbstractSocketOptionV2 {
     this.mayConnect = mayConnect;
   }
 
-  @Override
-  public void afterConnect(Socket socket) {
-    var address = socket.getInetAddress();
-    if (address == null || trusted.contains(address)) {
-      return;
-    }
-    var network = new ClientAddress(address.getHostAddress(), true).network();
-    if (!mayConnect.test(network) || !admit(network, socket)) {
-      close(socket);
-    }
-  }
-
-  synchronized void closeAll(String network) {
-    open.getOrDefault(network, List.of()).forEach(ConnectionLimiter::close);
-  }
-
-  /** Pekko reads the end of the stream, before any handshake, and closes the socket. */
-  private static void close(Socket socket) {
-    try {
-      socket.shutdownInput();
-      socket.shutdownOutput();
-    } catch (IOException e) {
-      // Already closed.
-    }
-  }
-
-  private synchronized boolean admit(String network, Socket socket) {
-    if (remembered >= MAX_REMEMBERED) {
-      open.values().forEach(this::forgetClosed);
-      open.values().removeIf(List::isEmpty);
-    }
-    var sockets = open.computeIfAbsent(network, first -> new ArrayList<>());
-    forgetClosed(sockets);
-    if (sockets.size() >= maxPerAddress) {
+  boolean admits(Channel connection) {
+    if (!(connection.remoteAddress() instanceof InetSocketAddress caller)) {
       return false;
     }
-    sockets.add(socket);
-    remembered++;
+    if (trusted.contains(caller.getAddress())) {
+      return true;
+    }
+    var network = new ClientAddress(caller.getAddress().getHostAddress(), true).network();
+    if (!mayConnect.test(network) || !add(network, connection)) {
+      return false;
+    }
+    var unused = connection.closeFuture().addListener(closed -> remove(network, connection));
     return true;
   }
 
-  private void forgetClosed(List<Socket> sockets) {
-    int before = sockets.size();
-    sockets.removeIf(Socket::isClosed);
-    remembered -= before - sockets.size();
+  void closeAll(String network) {
+    connectionsOf(network)
+        .forEach(connection -> connection.eventLoop().execute(() -> ClientPort.abort(connection)));
+  }
+
+  private synchronized List<Channel> connectionsOf(String network) {
+    return List.copyOf(open.getOrDefault(network, Set.of()));
+  }
+
+  private synchronized boolean add(String network, Channel connection) {
+    return open.getOrDefault(network, Set.of()).size() < maxPerAddress
+        && open.computeIfAbsent(network, first -> new HashSet<>()).add(connection);
+  }
+
+  private synchronized void remove(String network, Channel connection) {
+    open.computeIfPresent(
+        network, (same, all) -> all.remove(connection) && all.isEmpty() ? null : all);
   }
 }

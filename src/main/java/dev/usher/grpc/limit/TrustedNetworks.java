@@ -1,5 +1,8 @@
 package dev.usher.grpc.limit;
 
+import com.google.common.base.Splitter;
+import com.google.common.net.HostAndPort;
+import com.google.common.net.InetAddresses;
 import dev.usher.text.IpNetwork;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -8,13 +11,14 @@ import java.util.Optional;
 import org.apache.pekko.http.javadsl.model.AttributeKeys;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.RemoteAddress;
-import org.apache.pekko.http.javadsl.model.headers.XForwardedFor;
 
 /**
  * Networks of proxies. Only they may name the original client, in the header {@code
  * X-Forwarded-For}; their own requests are not limited.
  */
 final class TrustedNetworks {
+  private static final Splitter HOPS = Splitter.on(',').trimResults().omitEmptyStrings();
+
   private final List<IpNetwork> networks;
 
   private TrustedNetworks(List<IpNetwork> networks) {
@@ -36,13 +40,18 @@ final class TrustedNetworks {
     if (peer.isEmpty()) {
       return ClientAddress.UNKNOWN;
     }
-    var way = new ArrayList<Optional<InetAddress>>();
-    for (var header : request.getHeaders(XForwardedFor.class)) {
-      header.getAddresses().forEach(address -> way.add(address.getAddress()));
-    }
-    way.add(peer);
     var first = peer.get();
-    for (var hop : way.reversed()) {
+    if (!contains(first)) {
+      return new ClientAddress(first.getHostAddress(), true);
+    }
+    var way = new ArrayList<String>();
+    for (var header : request.getHeaders()) {
+      if (header.is("x-forwarded-for")) {
+        way.addAll(HOPS.splitToList(header.value()));
+      }
+    }
+    for (var text : way.reversed()) {
+      var hop = address(text);
       if (hop.isEmpty()) {
         // "unknown": attribute the request to the proxy that reported it.
         return new ClientAddress(first.getHostAddress(), true);
@@ -53,6 +62,15 @@ final class TrustedNetworks {
       }
     }
     return new ClientAddress(first.getHostAddress(), false);
+  }
+
+  /** Some proxies add the port. Looks no name up. */
+  private static Optional<InetAddress> address(String hop) {
+    try {
+      return Optional.of(InetAddresses.forString(HostAndPort.fromString(hop).getHost()));
+    } catch (IllegalArgumentException e) {
+      return Optional.empty();
+    }
   }
 
   boolean contains(InetAddress address) {

@@ -40,7 +40,7 @@ public final class PaymentHttpRoutes {
 
   private CompletionStage<HttpResponse> receive(HttpRequest request) {
     if (!request.method().equals(HttpMethods.POST)) {
-      return reject(request, StatusCodes.METHOD_NOT_ALLOWED, "Use POST.\n");
+      return reject(StatusCodes.METHOD_NOT_ALLOWED, "Use POST.\n");
     }
     var signature = request.getHeader("Stripe-Signature").map(HttpHeader::value).orElse("");
     var refusal =
@@ -74,9 +74,7 @@ public final class PaymentHttpRoutes {
                 system);
   }
 
-  private CompletionStage<HttpResponse> reject(
-      HttpRequest request, StatusCode status, String message) {
-    request.discardEntityBytes(system);
+  private CompletionStage<HttpResponse> reject(StatusCode status, String message) {
     return CompletableFuture.completedFuture(text(status, message));
   }
 

@@ -1,11 +1,11 @@
 package dev.usher.grpc.service;
 
 import dev.usher.grpc.RequestRouter;
+import dev.usher.grpc.port.HangUp;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
-import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
@@ -17,7 +17,7 @@ import org.apache.pekko.http.javadsl.model.headers.RawHeader;
  * UNAVAILABLE.
  */
 final class BusyCallerQueue implements RequestRouter.Handler {
-  /** A full queue takes 64 MiB if every body has 128 KiB, the most that arrives in one piece. */
+  /** A full queue takes 32 MiB if every body has 64 KiB, the most that arrives in one piece. */
   static final int MAX_WAITING = 512;
 
   private static final HttpResponse FULL =
@@ -30,18 +30,15 @@ final class BusyCallerQueue implements RequestRouter.Handler {
   private final Semaphore permits = new Semaphore(MAX_WAITING);
   private final RequestRouter.Handler handler;
   private final Executor thread;
-  private final ActorSystem<?> system;
 
-  BusyCallerQueue(RequestRouter.Handler handler, Executor thread, ActorSystem<?> system) {
+  BusyCallerQueue(RequestRouter.Handler handler, Executor thread) {
     this.handler = handler;
     this.thread = thread;
-    this.system = system;
   }
 
   @Override
   public CompletionStage<HttpResponse> apply(HttpRequest request) {
     if (!permits.tryAcquire()) {
-      request.discardEntityBytes(system);
       return CompletableFuture.completedFuture(FULL);
     }
     return CompletableFuture.completedFuture(request).thenComposeAsync(this::handle, thread);
@@ -49,6 +46,9 @@ final class BusyCallerQueue implements RequestRouter.Handler {
 
   private CompletionStage<HttpResponse> handle(HttpRequest request) {
     permits.release();
+    if (HangUp.of(request).isDone()) {
+      return CompletableFuture.completedFuture(FULL);
+    }
     try {
       return handler.apply(request);
     } catch (Exception e) {

@@ -22,6 +22,7 @@ import dev.usher.grpc.mail.MailGrpcService;
 import dev.usher.grpc.mail.MailPage;
 import dev.usher.grpc.payment.PaymentHttpRoutes;
 import dev.usher.grpc.policy.MethodPolicy;
+import dev.usher.grpc.port.ClientPort;
 import dev.usher.grpc.web.PictureRoute;
 import dev.usher.grpc.web.WebRouter;
 import dev.usher.grpc.web.WebSettings;
@@ -39,7 +40,6 @@ import dev.usher.webhook.WebhookTransport;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
 import java.time.ZoneId;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
@@ -50,13 +50,9 @@ import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
-import org.apache.pekko.http.javadsl.ServerBuilder;
-import org.apache.pekko.http.javadsl.settings.ServerSettings;
+import org.apache.pekko.stream.Materializer;
 
-/**
- * Serves all services and the pages on the client port. Its HTTP settings are in {@code
- * usher-edge.conf}.
- */
+/** Serves all services and the pages on the client port. */
 public final class EdgeServices {
   /** Dependencies of the services. */
   public record EdgeDependencies(
@@ -159,14 +155,14 @@ public final class EdgeServices {
    * @return fails if the address cannot be bound
    */
   public static CompletionStage<EdgeServer> bind(
-      ActorSystem<?> system, EdgeDependencies deps, ServerBuilder port) {
+      ActorSystem<?> system, EdgeDependencies deps, ClientPort.PortOptions port) {
     return bind(system, deps, port, SeatWatch.WatchSettings.DEFAULT);
   }
 
   public static CompletionStage<EdgeServer> bind(
       ActorSystem<?> system,
       EdgeDependencies deps,
-      ServerBuilder port,
+      ClientPort.PortOptions port,
       SeatWatch.WatchSettings watchSettings) {
     var edge = new ServiceHandlers(system, deps);
     var router =
@@ -198,15 +194,13 @@ public final class EdgeServices {
           if (mails.isEmpty() || !mails.get().serves(request)) {
             return router.handle(request);
           }
-          request.discardEntityBytes(system);
           return mails.get().get(request);
         };
-    var busyCallers = new BusyCallerQueue(all::apply, busyThread, system);
+    var busyCallers = new BusyCallerQueue(all::apply, busyThread);
     RequestRouter.Handler counted =
         request -> edge.limits.received(request) ? busyCallers.apply(request) : all.apply(request);
-    var settings = ServerSettings.create(system.classicSystem());
-    return port.withSettings(settings.withSocketOptions(List.of(edge.limits.connectionLimit())))
-        .bind(counted::apply)
+    return ClientPort.bind(
+            port, edge.limits::admits, counted::apply, Materializer.matFromSystem(system))
         .thenApply(binding -> new EdgeServer(binding, edge.drainControl, system));
   }
 }

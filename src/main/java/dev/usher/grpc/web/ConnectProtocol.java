@@ -36,7 +36,6 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.grpc.ServiceDescription;
 import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
@@ -131,13 +130,9 @@ final class ConnectProtocol {
   private final SessionCookie session;
   private final SharedResponses shared = new SharedResponses();
   private final ExceptionMapper exceptionMapper;
-  private final ActorSystem<?> system;
 
   ConnectProtocol(
-      List<ServiceDescription> services,
-      RequestRouter router,
-      ExceptionMapper exceptionMapper,
-      ActorSystem<?> system) {
+      List<ServiceDescription> services, RequestRouter router, ExceptionMapper exceptionMapper) {
     this.methods =
         Stream.concat(
                 services.stream().map(ServiceDescription::descriptor),
@@ -151,7 +146,6 @@ final class ConnectProtocol {
     this.router = router;
     this.session = new SessionCookie(router);
     this.exceptionMapper = exceptionMapper;
-    this.system = system;
   }
 
   CompletionStage<HttpResponse> handle(HttpRequest request) {
@@ -159,7 +153,6 @@ final class ConnectProtocol {
     var method = methods.get(path);
     if (method == null) {
       return reject(
-          request,
           StatusCodes.NOT_FOUND,
           ApiErrors.of(
               ErrorReason.METHOD_UNKNOWN, "There is no method " + path.substring(1) + "."));
@@ -172,7 +165,6 @@ final class ConnectProtocol {
     }
     if (!request.method().equals(HttpMethods.POST)) {
       return reject(
-              request,
               StatusCodes.METHOD_NOT_ALLOWED,
               ApiErrors.of(ErrorReason.METHOD_UNKNOWN, "Call " + path.substring(1) + " with POST."))
           .thenApply(response -> response.addHeader(RawHeader.create("Allow", "POST")));
@@ -180,7 +172,6 @@ final class ConnectProtocol {
     var encoding = Encoding.of(request).filter(e -> e.fits(method));
     if (encoding.isEmpty()) {
       return reject(
-          request,
           StatusCodes.UNSUPPORTED_MEDIA_TYPE,
           ApiErrors.of(
               ErrorReason.ENCODING_UNSUPPORTED,
@@ -207,13 +198,11 @@ final class ConnectProtocol {
         || !query.getOrElse("base64", "0").equals("0")
         || !query.getOrElse("compression", "identity").equals("identity")) {
       return reject(
-          request,
           StatusCodes.UNSUPPORTED_MEDIA_TYPE,
           ApiErrors.of(
               ErrorReason.ENCODING_UNSUPPORTED,
               "Call with POST, or add ?encoding=json&message= and the percent-encoded JSON."));
     }
-    request.discardEntityBytes(system);
     var anonymous =
         request
             .withMethod(HttpMethods.GET)
@@ -235,9 +224,7 @@ final class ConnectProtocol {
                 .map(over -> errorResponse(exceptionMapper.toStatus(ApiErrors.rateLimited(over)))));
   }
 
-  private CompletionStage<HttpResponse> reject(
-      HttpRequest request, StatusCode status, ApiErrors.CallException error) {
-    request.discardEntityBytes(system);
+  private CompletionStage<HttpResponse> reject(StatusCode status, ApiErrors.CallException error) {
     return CompletableFuture.completedFuture(
         errorResponse(exceptionMapper.toStatus(error)).withStatus(status));
   }
@@ -262,7 +249,6 @@ final class ConnectProtocol {
   private CompletionStage<RequestEntity> toGrpcEntity(
       HttpRequest request, MethodDescriptor method, Encoding encoding) {
     if (isCompressed(request)) {
-      request.discardEntityBytes(system);
       return CompletableFuture.failedFuture(ApiErrors.compressed());
     }
     if (method.isClientStreaming()) {

@@ -49,7 +49,6 @@ public final class WebRouter {
   private final PagePolicy policy;
   private final WebFiles files;
   private final ShopPages shop;
-  private final ActorSystem<?> system;
 
   /**
    * @param services those that can be called with JSON
@@ -68,13 +67,12 @@ public final class WebRouter {
     this.paymentRoutes = paymentRoutes;
     this.pictures = pictures;
     this.grpc = grpc;
-    this.connect = new ConnectProtocol(services, grpc, exceptionMapper, system);
+    this.connect = new ConnectProtocol(services, grpc, exceptionMapper);
     this.settings = settings;
     this.guestCheckout = guestCheckout;
     this.policy = new PagePolicy(settings);
     this.files = new WebFiles(settings.directory());
     this.shop = new ShopPages(files, catalog, system.executionContext());
-    this.system = system;
   }
 
   public CompletionStage<HttpResponse> handle(HttpRequest request) throws Exception {
@@ -90,18 +88,15 @@ public final class WebRouter {
       return payment.get();
     }
     if (request.method().equals(HttpMethods.OPTIONS)) {
-      request.discardEntityBytes(system);
       return CompletableFuture.completedFuture(cors.preflight(request));
     }
     if (isRead(request) && request.getUri().path().startsWith(PictureRoute.PATH)) {
-      request.discardEntityBytes(system);
       return overLimit(request)
           .<CompletionStage<HttpResponse>>map(CompletableFuture::completedFuture)
           .orElseGet(() -> pictures.get(request.getUri().path()));
     }
     var path = request.getUri().path();
     if (isRead(request) && ShopPages.serves(path) && !METHOD_PATH.matcher(path).matches()) {
-      request.discardEntityBytes(system);
       return overLimit(request)
           .<CompletionStage<HttpResponse>>map(CompletableFuture::completedFuture)
           .orElseGet(() -> shopPage(request));
@@ -134,7 +129,6 @@ public final class WebRouter {
   }
 
   private HttpResponse page(HttpRequest request) {
-    request.discardEntityBytes(system);
     if (!isRead(request)) {
       return text(
           StatusCodes.METHOD_NOT_ALLOWED,

@@ -49,7 +49,9 @@ class AdmissionTest {
   @Test
   void aCallThatWaitedTooLongNeverStartsAndItsRepetitionKeepsThePlace() {
     var running = fill(LINE_PASSWORD, Admission.PASSWORD_CALLS_PER_THREAD);
-    var first = admission.enter(LINE_PASSWORD, address("first"), PATIENCE.multipliedBy(5));
+    var first =
+        admission.enter(
+            LINE_PASSWORD, address("first"), PATIENCE.multipliedBy(5), new CompletableFuture<>());
     var second = enter(LINE_PASSWORD, "second");
     pass(PATIENCE.plusMillis(1));
     assertThat(second.getNow(null)).isEqualTo(new StillWaiting(2));
@@ -159,7 +161,9 @@ class AdmissionTest {
   }
 
   private CompletableFuture<Answer> enter(Policy.Line line, String caller) {
-    return admission.enter(line, address(caller), PATIENCE).toCompletableFuture();
+    return admission
+        .enter(line, address(caller), PATIENCE, new CompletableFuture<>())
+        .toCompletableFuture();
   }
 
   private static void end(CompletableFuture<Answer> call) {

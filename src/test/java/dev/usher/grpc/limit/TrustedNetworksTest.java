@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.net.InetAddress;
 import java.util.List;
 import org.apache.pekko.http.javadsl.model.AttributeKeys;
-import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.RemoteAddress;
+import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,6 +28,10 @@ class TrustedNetworksTest {
     "10.1.15.255, '1.2.3.4, 198.51.100.1, 10.1.0.1', 198.51.100.1, true",
     "10.1.16.0,   198.51.100.1                 , 10.1.16.0, true",
     "::1,         2001:db8::5                  , 2001:db8:0:0:0:0:0:5, true",
+    "10.1.0.1,    'no address, 198.51.100.1'   , 198.51.100.1, true",
+    "10.1.0.1,    198.51.100.1:4711            , 198.51.100.1, true",
+    "10.1.0.1,    [2001:db8::5]:4711           , 2001:db8:0:0:0:0:0:5, true",
+    "10.1.0.1,    unknown                      , 10.1.0.1, true",
     // A program on this machine, or a proxy's own health check.
     "127.0.0.1,                                , 127.0.0.1, false",
     "10.1.0.1,    10.1.0.2                     , 10.1.0.2, false"
@@ -39,7 +43,7 @@ class TrustedNetworksTest {
             .addAttribute(
                 AttributeKeys.remoteAddress, RemoteAddress.create(InetAddress.getByName(peer)));
     if (forwardedFor != null) {
-      request = request.addHeader(HttpHeader.parse("X-Forwarded-For", forwardedFor));
+      request = request.addHeader(RawHeader.create("X-Forwarded-For", forwardedFor));
     }
 
     var client = NETWORKS.clientOf(request);

@@ -6,25 +6,15 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class BusyCallerQueueTest {
-  private final ActorTestKit kit = ActorTestKit.create();
   private final Queue<Runnable> thread = new ArrayDeque<>();
   private final BusyCallerQueue queue =
       new BusyCallerQueue(
-          request -> CompletableFuture.completedFuture(HttpResponse.create()),
-          thread::add,
-          kit.system());
-
-  @AfterEach
-  void stop() {
-    kit.shutdownTestKit();
-  }
+          request -> CompletableFuture.completedFuture(HttpResponse.create()), thread::add);
 
   private CompletableFuture<Integer> request() {
     return queue

@@ -35,6 +35,7 @@ import dev.usher.grpc.booking.SeatWatch;
 import dev.usher.grpc.booking.TicketCodeService;
 import dev.usher.grpc.limit.LimitSettings;
 import dev.usher.grpc.mail.MailGrpcService;
+import dev.usher.grpc.port.ClientPort;
 import dev.usher.grpc.service.EdgeServices;
 import dev.usher.grpc.web.WebSettings;
 import dev.usher.mail.AccountMails;
@@ -75,6 +76,7 @@ import io.grpc.Status;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -102,7 +104,6 @@ import java.util.stream.Stream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Props;
-import org.apache.pekko.http.javadsl.Http;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -340,7 +341,7 @@ public final class EdgeFixture implements AutoCloseable {
         EdgeServices.bind(
                 kit.system(),
                 deps,
-                Http.get(kit.system()).newServerAt("127.0.0.1", 0),
+                new ClientPort.PortOptions(new InetSocketAddress("127.0.0.1", 0), Optional.empty()),
                 watchSettings)
             .toCompletableFuture());
   }
