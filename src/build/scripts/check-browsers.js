@@ -11,7 +11,7 @@ const mdn = createRequire(import.meta.url)('@mdn/browser-compat-data');
 const FLOOR = { safari: 15, safari_ios: 15, firefox: 115, chrome: 109 };
 /** CSS is checked by Baseline: what all browsers had in the year of Safari 15. */
 const BASELINE = 2021;
-const message = 'It is too new for the oldest supported browsers: see docs/web.md.';
+const message = 'It is too new for the oldest supported browsers: see docs/internals/web-pages.md.';
 
 const FILES = [
   'src/main/resources/**/*.{js,css}',

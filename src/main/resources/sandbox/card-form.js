@@ -1,5 +1,5 @@
 // The card form of the payment sandbox. Messages go to the page that embeds it and come from there only
-// (docs/sandbox.md, "Card form").
+// (docs/reference/sandbox.md, "Card form").
 'use strict';
 
 const texts = {

@@ -1,4 +1,4 @@
-/** Waiting in a node's line during a rush (docs/onsale.md). */
+/** Waiting in a node's line during a rush (docs/operating/on-sale.md). */
 
 /** A node waits half of a call's timeout. Those far behind ask less often, or asking would cost more than selling. */
 const MS_PER_PLACE = 20;

@@ -4,7 +4,7 @@ import { w } from './words.js';
 /** @import { HouseJson } from '@api/house/v1/house_service_pb.js' */
 
 /**
- * A row of a `pages.json`. Those from `roles` on are for staff pages; docs/web.md explains them.
+ * A row of a `pages.json`. Those from `roles` on are for staff pages; docs/internals/web-pages.md explains them.
  *
  * @typedef {{ path?: string, module?: string, component?: string, with?: string[], title?: Record<string, string>,
  *   roles?: string[], nav?: string, icon?: string, tab?: boolean, bare?: boolean, offline?: boolean, slot?: string

@@ -1,6 +1,6 @@
 /**
  * The card form of the payment sandbox, in a frame. Card numbers go from the buyer to the provider; neither this page
- * nor a node sees them. docs/sandbox.md lists the messages.
+ * nor a node sees them. docs/reference/sandbox.md lists the messages.
  */
 import { html, useEffect, useLayoutEffect, useRef, useState } from '../shared/preact.js';
 import { Refusal } from '../shared/parts.js';

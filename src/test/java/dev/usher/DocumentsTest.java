@@ -98,7 +98,7 @@ class DocumentsTest {
                   files("docs", ".md").stream())
               .sorted()
               .toList();
-      assertThat(documents).contains(Path.of("README.md"), Path.of("docs/adr/README.md"));
+      assertThat(documents).contains(Path.of("README.md"), Path.of("docs/internals/adr/README.md"));
       return documents;
     }
   }

@@ -48,9 +48,9 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * The steps of a saga and their order (docs/booking.md §2). Each step returns the next one; {@link
- * BookingSaga} executes them. Money is captured only after the seats are committed. A declined card
- * never leads to a commit. An unknown outcome is queried.
+ * The steps of a saga and their order (docs/internals/bookings.md §2). Each step returns the next
+ * one; {@link BookingSaga} executes them. Money is captured only after the seats are committed. A
+ * declined card never leads to a commit. An unknown outcome is queried.
  *
  * <pre>
  * check ─→ authorize ─→ commit ─→ capture ─→ end       a card that answers promptly

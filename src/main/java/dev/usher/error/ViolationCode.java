@@ -4,7 +4,7 @@ import java.util.List;
 
 /**
  * What is wrong with a field: the {@code reason} of a {@code BadRequest.FieldViolation}. The names
- * are part of the API; docs/errors.md explains them.
+ * are part of the API; docs/reference/errors.md explains them.
  */
 public enum ViolationCode {
   REQUIRED,

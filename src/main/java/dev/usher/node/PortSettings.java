@@ -107,7 +107,7 @@ public record PortSettings(
 
   private static final String NEXT_STEP =
       ". Create certificates with `usher cert`, and set usher.tls.directory"
-          + " (docs/operations.md, Certificates). For a closed test network there is"
+          + " (docs/operating/cluster.md, Certificates). For a closed test network there is"
           + " usher.tls.allow-plaintext = on";
 
   /**

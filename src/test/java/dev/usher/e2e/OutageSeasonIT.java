@@ -60,7 +60,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /**
  * A cluster sells through every kind of kill: of its leader, of a node with sagas or pages, and of
  * all nodes. Several checks share a kill, because a restart takes longer than they do. Each test
- * also runs alone. Rows are those of the crash matrix in docs/booking.md.
+ * also runs alone. Rows are those of the crash matrix in docs/internals/bookings.md.
  */
 @OnThreeNodes
 @Order(Integer.MAX_VALUE) // Its last tests change a setting.

@@ -24,10 +24,10 @@ class ReferencePagesTest {
 
   @Test
   void everyErrorReasonIsExplainedUnderItsCode() throws IOException {
-    var rows = rows("docs/errors.md");
+    var rows = rows("docs/reference/errors.md");
 
     assertThat(rows.stream().map(row -> row.heading() + ": " + row.name()))
-        .as("the rows of docs/errors.md, as CODE: REASON")
+        .as("the rows of docs/reference/errors.md, as CODE: REASON")
         .containsExactlyInAnyOrderElementsOf(
             Stream.concat(
                     Arrays.stream(ErrorReason.values())
@@ -40,7 +40,7 @@ class ReferencePagesTest {
   @Test
   void everyMethodIsListedWithItsCallers() throws IOException {
     var documented =
-        rows("docs/roles.md").stream()
+        rows("docs/reference/roles.md").stream()
             .map(
                 row ->
                     "%s/%s: %s"
@@ -50,7 +50,7 @@ class ReferencePagesTest {
                             sorted(Arrays.stream(row.secondCell().split(", ")))));
 
     assertThat(documented)
-        .as("the rows of docs/roles.md, as SERVICE/METHOD: CALLERS")
+        .as("the rows of docs/reference/roles.md, as SERVICE/METHOD: CALLERS")
         .containsExactlyInAnyOrderElementsOf(
             MethodPolicy.all().stream()
                 .map(method -> method.name().replaceAll(".*\\.", "") + ": " + callers(method))

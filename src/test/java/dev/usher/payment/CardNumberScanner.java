@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Finds the numbers of test cards (docs/sandbox.md) in texts and files, also encoded ones. */
+/**
+ * Finds the numbers of test cards (docs/reference/sandbox.md) in texts and files, also encoded
+ * ones.
+ */
 public final class CardNumberScanner {
   public static final List<String> ALL =
       List.of(

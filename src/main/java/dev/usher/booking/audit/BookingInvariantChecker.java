@@ -26,8 +26,8 @@ import java.util.stream.Collectors;
 
 /**
  * Checks the provider's payments, the bookings and the seats against the guarantees of a booking
- * (docs/booking.md §1). A pure function of its input. Pending settlements and pending sagas are not
- * reported as differences, except for a refund that has failed.
+ * (docs/internals/bookings.md §1). A pure function of its input. Pending settlements and pending
+ * sagas are not reported as differences, except for a refund that has failed.
  */
 public final class BookingInvariantChecker {
   /** The guarantees; each text describes a violation. */

@@ -33,8 +33,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Checks lines, refunds and the ledger against G9 and G12 to G15 (docs/booking.md §1). Pure
- * functions. Amounts in the descriptions are in minor units.
+ * Checks lines, refunds and the ledger against G9 and G12 to G15 (docs/internals/bookings.md §1).
+ * Pure functions. Amounts in the descriptions are in minor units.
  */
 final class LedgerInvariantChecker {
   private final BookingRecord booking;

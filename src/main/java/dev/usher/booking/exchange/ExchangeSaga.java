@@ -13,10 +13,10 @@ import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The steps of an exchange (G16, docs/exchanges.md): lock the old tickets, sell the new ones, end
- * the lock. It keeps nothing between them: each step finds its earlier result in a booking, so any
- * node can repeat any of them. A stage fails with a {@link StepException} at the first step that is
- * not applied. Safe for any thread.
+ * The steps of an exchange (G16, docs/guides/exchanges.md): lock the old tickets, sell the new
+ * ones, end the lock. It keeps nothing between them: each step finds its earlier result in a
+ * booking, so any node can repeat any of them. A stage fails with a {@link StepException} at the
+ * first step that is not applied. Safe for any thread.
  *
  * @param timeout of one step
  */

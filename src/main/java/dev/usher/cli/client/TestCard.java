@@ -3,7 +3,7 @@ package dev.usher.cli.client;
 import dev.usher.api.payment.v1.Card;
 import dev.usher.api.payment.v1.PaymentMethod;
 
-/** Test cards of Stripe and the sandbox, named after their outcome (docs/sandbox.md). */
+/** Test cards of Stripe and the sandbox, named after their outcome (docs/reference/sandbox.md). */
 public enum TestCard {
   OK("4242424242424242", "pm_card_visa"),
   /** Can be saved, and its payments are declined. The next six are declined when they are saved. */

@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Controls a payment sandbox: injects faults (docs/sandbox.md, Faults), refunds and disputes, and
- * reads its ledger. Thread-safe.
+ * Controls a payment sandbox: injects faults (docs/reference/sandbox.md, Faults), refunds and
+ * disputes, and reads its ledger. Thread-safe.
  */
 public final class SandboxClient implements AutoCloseable {
   private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);

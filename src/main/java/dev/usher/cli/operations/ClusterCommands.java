@@ -139,7 +139,7 @@ public final class ClusterCommands {
       description = {
         "",
         "Compares checksums of the state at the same log index. If a replica differs from the"
-            + " majority, replace its node (docs/operations.md).",
+            + " majority, replace its node (docs/operating/cluster.md).",
         "",
         "Exit codes: 0 all replicas are equal, 3 some differ, 4 some did not answer and the others"
             + " are equal."

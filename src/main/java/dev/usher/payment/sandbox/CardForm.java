@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
  * The form in which buyers enter their card: a page for an {@code iframe}, like Stripe's Elements.
  * This way card numbers never reach a node or its pages. {@code GET /card-form?origin=…&lang=…}
  * needs the origin of the page around it, the only one that may embed the form and gets its
- * messages. Their contract is in docs/sandbox.md.
+ * messages. Their contract is in docs/reference/sandbox.md.
  */
 final class CardForm {
   static final String PATH = "/card-form";

@@ -31,9 +31,9 @@ import java.util.function.LongFunction;
  */
 public final class StripeProvider implements PaymentProvider, AutoCloseable {
   /**
-   * Attempts older than this are looked up instead of repeated (docs/booking.md §2, row 20). Half
-   * the time that Stripe keeps its keys, because the first attempt may have been made by a node
-   * with a different clock: clocks may differ by 12 hours.
+   * Attempts older than this are looked up instead of repeated (docs/internals/bookings.md §2, row
+   * 20). Half the time that Stripe keeps its keys, because the first attempt may have been made by
+   * a node with a different clock: clocks may differ by 12 hours.
    */
   static final Duration ATTEMPT_LIFETIME = Duration.ofHours(12);
 

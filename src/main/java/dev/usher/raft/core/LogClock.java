@@ -9,8 +9,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Log time as this node knows it (docs/adr/0004-log-time.md). It runs on with the monotonic clock,
- * in every role. A leader steers it by the voters' wall clocks, a follower by its leader.
+ * Log time as this node knows it (docs/internals/adr/0004-log-time.md). It runs on with the
+ * monotonic clock, in every role. A leader steers it by the voters' wall clocks, a follower by its
+ * leader.
  *
  * <p>The leader follows the wall clock that is nearest to log time, among those that a majority is
  * neither ahead of nor behind. Of three clocks that is the middle one. Of two that differ, it is

@@ -13,9 +13,9 @@ import dev.usher.seats.proto.TicketLine;
 import java.util.function.Predicate;
 
 /**
- * What has become of a booking, and what can be done with it (docs/status.md). Pages, mails, the
- * assistant and the command line only put this into words. {@code BookingStatusProperties} checks
- * the actions against the handlers.
+ * What has become of a booking, and what can be done with it (docs/reference/booking-status.md).
+ * Pages, mails, the assistant and the command line only put this into words. {@code
+ * BookingStatusProperties} checks the actions against the handlers.
  *
  * @param isArchived whether the event is
  * @param readerId the buyer, or somebody to whom tickets were sent; staff read as the buyer

@@ -73,8 +73,8 @@ public final class CreditHandler {
   }
 
   /**
-   * Returns all tickets that are left. Refused once one of them was redeemed (docs/booking.md §2,
-   * row 22), and to customers when it is too late for a refund.
+   * Returns all tickets that are left. Refused once one of them was redeemed
+   * (docs/internals/bookings.md §2, row 22), and to customers when it is too late for a refund.
    */
   SeatResult cancel(long index, long timeMs, CancelBooking command) {
     var all =

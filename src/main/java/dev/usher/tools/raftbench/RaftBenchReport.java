@@ -83,7 +83,8 @@ record RaftBenchReport(int commandBytes, HardwareBaseline baseline, List<Row> ro
       return "";
     }
     return nanos.getAsLong() == 0
-        ? "; idle processors halt immediately (guest_halt_poll_ns is 0, see docs/operations.md)"
+        ? "; idle processors halt immediately (guest_halt_poll_ns is 0, see"
+              + " docs/operating/cluster.md)"
         : "; idle processors poll for " + nanos.getAsLong() / 1000 + " us";
   }
 

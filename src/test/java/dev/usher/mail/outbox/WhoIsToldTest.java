@@ -47,8 +47,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs the table "Who is told" of {@code docs/mail.md}. Alice holds F-3 and F-4, and Bob has sent
- * F-5 to a friend. F-6 is reserved, F-9 is offered, and somebody waits for a pair.
+ * Runs the table "Who is told" of {@code docs/operating/mail.md}. Alice holds F-3 and F-4, and Bob
+ * has sent F-5 to a friend. F-6 is reserved, F-9 is offered, and somebody waits for a pair.
  */
 class WhoIsToldTest {
   /** By column. */
@@ -86,7 +86,7 @@ class WhoIsToldTest {
   }
 
   static Stream<List<String>> table() throws IOException {
-    return Files.readAllLines(Path.of("docs/mail.md")).stream()
+    return Files.readAllLines(Path.of("docs/operating/mail.md")).stream()
         .dropWhile(line -> !line.startsWith("| change |"))
         .takeWhile(line -> line.startsWith("|"))
         .skip(2)
@@ -110,7 +110,7 @@ class WhoIsToldTest {
         propose(c -> c.getCancelEventBuilder().setEventId(EVENT).setReason("Storm"));
         IntStream.range(0, 3).forEach(i -> box.group.setTime(box.group.time()));
       }
-      case "all seats get [other names](plans.md#correct-a-plan)" -> rename(600);
+      case "all seats get [other names](../guides/seating-plans.md#correct-a-plan)" -> rename(600);
       case "staff write to all" -> message();
       case "the holder returns one of two tickets" ->
           propose(

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The test cards of docs/sandbox.md through Stripe's Java client. */
+/** The test cards of docs/reference/sandbox.md through Stripe's Java client. */
 class StripeJavaCardsTest {
   private static final String THREE_D_SECURE = "4000002500003155";
   private static final String THREE_D_SECURE_IN_VAIN = "4000008400001629";
