@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// Checks the draw of a waiting room with nothing but Node.js; see docs/guides/waiting-room.md.
+// Checks the draw of a waiting room with nothing but Node.js; see docs/reference/draw.md.
 // Usage: verify-draw.mjs room.json list.json [stub.json]. Prints PLACE NUMBER LOT for every entry.
 import { ok } from 'node:assert';
 import { createHash, createPublicKey, verify } from 'node:crypto';

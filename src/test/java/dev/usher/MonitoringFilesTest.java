@@ -25,7 +25,7 @@ class MonitoringFilesTest {
 
   @Test
   void alertsAndDashboardUseDocumentedMetrics() throws IOException {
-    var documented = find("`(usher_[a-z_]+)`", Path.of("docs/operating/cluster.md"));
+    var documented = find("`(usher_[a-z_]+)`", Path.of("docs/operating/monitoring.md"));
     for (var file : List.of(ALERTS, DASHBOARD)) {
       var used = find("\\b(usher_[a-z_]+?)(?:_bucket|_count)?\\b", file);
       assertThat(used).isNotEmpty();

@@ -48,8 +48,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * The steps of a saga and their order (docs/internals/bookings.md §2). Each step returns the next
- * one; {@link BookingSaga} executes them. Money is captured only after the seats are committed. A
+ * The steps of a saga and their order (docs/internals/bookings.md). Each step returns the next one;
+ * {@link BookingSaga} executes them. Money is captured only after the seats are committed. A
  * declined card never leads to a commit. An unknown outcome is queried.
  *
  * <pre>

@@ -35,7 +35,7 @@ record SagaStep(StepKind kind, BookingOrder order, Result interim, Duration paus
     default void after(SagaStep step) {}
   }
 
-  /** The steps by name, for logs and for the crash matrix (docs/internals/bookings.md §2). */
+  /** The steps by name, for logs and for the crash matrix (docs/internals/bookings.md). */
   enum StepKind {
     /** Reads seats, price and payment method before anything is paid (T2). */
     CHECK,

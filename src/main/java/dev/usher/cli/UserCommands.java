@@ -564,7 +564,7 @@ final class UserCommands {
         "",
         "Deletes email address, name, password, sessions and saved cards. Bookings stay valid and"
             + " are still counted, but become anonymous. The log and old backups keep the data"
-            + " for some time: see docs/operating/cluster.md.",
+            + " for some time: see docs/operating/accounts.md.",
       },
       footer = {"", "Example:", "  usher user erase ada@example.org"})
   static final class Erase extends ApiCommand {

@@ -44,9 +44,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The metrics of one process in the Prometheus text format; docs/operating/cluster.md lists them.
- * JVM, disk and requests are recorded as they happen, the state of the replicas is read at each
- * scrape.
+ * The metrics of one process in the Prometheus text format; docs/operating/monitoring.md lists
+ * them. JVM, disk and requests are recorded as they happen, the state of the replicas is read at
+ * each scrape.
  */
 public final class Metrics implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(Metrics.class);

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Says which test covers which row of the crash matrix (docs/internals/bookings.md §2). */
+/** Says which test covers which row of the crash matrix (docs/internals/bookings.md). */
 class CrashMatrixCoverageTest {
   /** A row that another test than {@link CrashMatrixTest} covers. */
   private record Elsewhere(Class<?> test, String method) {}

@@ -17,8 +17,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The crash matrix (docs/internals/bookings.md §2) in a deterministic simulation. At every step of
- * a saga, before and after it, the coordinator, the leader of the seat group, a follower or the
+ * The crash matrix (docs/internals/bookings.md) in a deterministic simulation. At every step of a
+ * saga, before and after it, the coordinator, the leader of the seat group, a follower or the
  * provider fails, or the order is refused or cancelled at another node. Then every saga must end,
  * and the audit must find no difference.
  */

@@ -20,8 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Row 25 of the crash matrix (docs/internals/bookings.md §2) in a deterministic simulation: an
- * event is cancelled while a booking is committed, captured and scanned, and one part of the system
+ * Row 25 of the crash matrix (docs/internals/bookings.md) in a deterministic simulation: an event
+ * is cancelled while a booking is committed, captured and scanned, and one part of the system
  * fails.
  */
 @Tag("slow")

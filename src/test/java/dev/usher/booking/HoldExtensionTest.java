@@ -16,7 +16,7 @@ import java.util.Collections;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A hold lives as long as its payment can still succeed (docs/internals/bookings.md §2). */
+/** A hold lives as long as its payment can still succeed (docs/internals/bookings.md). */
 class HoldExtensionTest {
   @RegisterExtension static final BookingFixtureExtension fixtures = new BookingFixtureExtension();
 

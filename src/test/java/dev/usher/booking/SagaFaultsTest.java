@@ -21,9 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/**
- * Rows of the crash matrix (docs/internals/bookings.md §2) in which the saga's node keeps running.
- */
+/** Rows of the crash matrix (docs/internals/bookings.md) in which the saga's node keeps running. */
 @Tag("slow")
 class SagaFaultsTest {
   @RegisterExtension static final BookingFixtureExtension fixtures = new BookingFixtureExtension();

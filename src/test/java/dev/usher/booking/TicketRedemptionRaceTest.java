@@ -25,9 +25,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Row 22 of the crash matrix (docs/internals/bookings.md §2) in a deterministic simulation: the
- * buyer cancels while two gates redeem the same ticket. They begin before the booking is committed
- * and repeat until all have a definite result. Meanwhile one part of the system fails.
+ * Row 22 of the crash matrix (docs/internals/bookings.md) in a deterministic simulation: the buyer
+ * cancels while two gates redeem the same ticket. They begin before the booking is committed and
+ * repeat until all have a definite result. Meanwhile one part of the system fails.
  */
 @Tag("slow")
 class TicketRedemptionRaceTest {

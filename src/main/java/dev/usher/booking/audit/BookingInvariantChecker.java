@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 
 /**
  * Checks the provider's payments, the bookings and the seats against the guarantees of a booking
- * (docs/internals/bookings.md §1). A pure function of its input. Pending settlements and pending
+ * (docs/reference/guarantees.md). A pure function of its input. Pending settlements and pending
  * sagas are not reported as differences, except for a refund that has failed.
  */
 public final class BookingInvariantChecker {

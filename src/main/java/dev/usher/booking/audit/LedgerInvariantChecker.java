@@ -33,7 +33,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Checks lines, refunds and the ledger against G9 and G12 to G15 (docs/internals/bookings.md §1).
+ * Checks lines, refunds and the ledger against G9 and G12 to G15 (docs/reference/guarantees.md).
  * Pure functions. Amounts in the descriptions are in minor units.
  */
 final class LedgerInvariantChecker {

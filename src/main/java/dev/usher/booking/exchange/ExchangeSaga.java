@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The steps of an exchange (G16, docs/guides/exchanges.md): lock the old tickets, sell the new
+ * The steps of an exchange (G16, docs/internals/bookings.md): lock the old tickets, sell the new
  * ones, end the lock. It keeps nothing between them: each step finds its earlier result in a
  * booking, so any node can repeat any of them. A stage fails with a {@link StepException} at the
  * first step that is not applied. Safe for any thread.

@@ -13,9 +13,9 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * Completes work left unfinished by a crash or failure (docs/internals/bookings.md §8). One actor
- * per node. It searches for the unfinished items of each {@link RecoveryTask} in turn, and tries
- * each of them until it succeeds.
+ * Completes work left unfinished by a crash or failure (docs/internals/bookings.md). One actor per
+ * node. It searches for the unfinished items of each {@link RecoveryTask} in turn, and tries each
+ * of them until it succeeds.
  */
 public final class RecoveryActor extends AbstractBehavior<RecoveryActor.Command> {
   public sealed interface Command {}

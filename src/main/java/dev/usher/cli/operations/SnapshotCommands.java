@@ -72,7 +72,7 @@ public final class SnapshotCommands {
             + " leaves nothing behind. Requires the role operator.",
         "",
         "With --offline, saves the state of one stopped node, for a cluster that has permanently"
-            + " lost the majority of its nodes (docs/operating/cluster.md). Needs no running"
+            + " lost the majority of its nodes (docs/operating/backups.md). Needs no running"
             + " cluster and no login, and changes nothing in the node's data directory.",
       },
       footer = {
@@ -282,7 +282,7 @@ public final class SnapshotCommands {
             is left: `usher snapshot restore` takes several backups and uses the newest of each group.
           """
           + doubts
-          + "→ Continue with docs/operating/cluster.md, \"Recover from a lost majority\".";
+          + "→ Continue with docs/operating/backups.md, \"Recover from a lost majority\".";
     }
 
     private String json(List<ExportedGroup> groups) {

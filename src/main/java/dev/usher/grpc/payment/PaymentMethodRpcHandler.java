@@ -109,7 +109,7 @@ public final class PaymentMethodRpcHandler {
           ErrorReason.CARD_NUMBERS_REFUSED,
           "This cluster does not accept card numbers. Enter the card at the payment provider,"
               + " with Stripe.js, and send the id that it returns as provider_payment_method. Or"
-              + " set usher.payment.accept-card-numbers on the nodes (docs/operating/stripe.md).");
+              + " set usher.payment.accept-card-numbers on the nodes (docs/guides/api.md).");
     }
     if (in.hasCard() == !in.getProviderPaymentMethod().isEmpty()) {
       violations.add("card", "give either card or provider_payment_method");

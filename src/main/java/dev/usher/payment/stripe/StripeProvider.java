@@ -31,7 +31,7 @@ import java.util.function.LongFunction;
  */
 public final class StripeProvider implements PaymentProvider, AutoCloseable {
   /**
-   * Attempts older than this are looked up instead of repeated (docs/internals/bookings.md §2, row
+   * Attempts older than this are looked up instead of repeated (docs/internals/bookings.md, row
    * 20). Half the time that Stripe keeps its keys, because the first attempt may have been made by
    * a node with a different clock: clocks may differ by 12 hours.
    */

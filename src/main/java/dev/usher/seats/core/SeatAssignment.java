@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 /**
  * Selects the seats of a new hold or booking: the named ones if they are free, standing places by
  * count, or the best free seats. Chosen while the entry is applied, so no other request can take
- * them in between (docs/internals/bookings.md §2).
+ * them in between (docs/internals/bookings.md).
  */
 public final class SeatAssignment {
   private static final int MAX_AREAS_LISTED = 10;

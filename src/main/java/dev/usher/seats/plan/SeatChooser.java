@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * Chooses the best free seats for a request (docs/internals/bookings.md §6). Considers all blocks
- * of seats side by side in one row and takes the best, by these criteria in order:
+ * Chooses the best free seats for a request (docs/reference/seats.md). Considers all blocks of
+ * seats side by side in one row and takes the best, by these criteria in order:
  *
  * <ol>
  *   <li>It leaves no orphan, a single free seat between others.

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 /**
  * What follows from the positions of a plan's seats and its stage: which seats are side by side,
  * how far each row is from the stage, and how far each seat is from the centre of its row
- * (docs/internals/bookings.md §6). Seats are named by their position in the plan. Immutable.
+ * (docs/reference/seats.md). Seats are named by their position in the plan. Immutable.
  *
  * <p>The log's choice of seats depends on it, so a change needs a new cluster version.
  */

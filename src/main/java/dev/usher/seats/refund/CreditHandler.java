@@ -74,7 +74,7 @@ public final class CreditHandler {
 
   /**
    * Returns all tickets that are left. Refused once one of them was redeemed
-   * (docs/internals/bookings.md §2, row 22), and to customers when it is too late for a refund.
+   * (docs/internals/bookings.md, row 22), and to customers when it is too late for a refund.
    */
   SeatResult cancel(long index, long timeMs, CancelBooking command) {
     var all =

@@ -32,7 +32,7 @@ import java.util.Optional;
 
 /**
  * Books seats or a hold, or rejects the booking. Both are recorded together with the settlement of
- * the authorization: a pending capture or a pending void (G2, docs/internals/bookings.md §2 T4).
+ * the authorization: a pending capture or a pending void (G2, docs/internals/bookings.md T4).
  */
 public final class CommitBookingHandler {
   private sealed interface Decision {}

@@ -47,7 +47,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Runs the table "Who is told" of {@code docs/operating/mail.md}. Alice holds F-3 and F-4, and Bob
+ * Runs the table "Who is told" of {@code docs/reference/mails.md}. Alice holds F-3 and F-4, and Bob
  * has sent F-5 to a friend. F-6 is reserved, F-9 is offered, and somebody waits for a pair.
  */
 class WhoIsToldTest {
@@ -86,7 +86,7 @@ class WhoIsToldTest {
   }
 
   static Stream<List<String>> table() throws IOException {
-    return Files.readAllLines(Path.of("docs/operating/mail.md")).stream()
+    return Files.readAllLines(Path.of("docs/reference/mails.md")).stream()
         .dropWhile(line -> !line.startsWith("| change |"))
         .takeWhile(line -> line.startsWith("|"))
         .skip(2)

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Holds for the best free seats (docs/internals/bookings.md §6). */
+/** Holds for the best free seats (docs/reference/seats.md). */
 class BestSeatsTest {
   @Test
   void theMiddleOfTheFrontIsBest() {

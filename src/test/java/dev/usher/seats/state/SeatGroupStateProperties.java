@@ -41,7 +41,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tag;
 
-/** Invariants after every entry of random logs (docs/internals/bookings.md §1). */
+/** Invariants after every entry of random logs (docs/reference/guarantees.md). */
 @Tag("slow")
 class SeatGroupStateProperties {
   private static final int TRIES = 250;

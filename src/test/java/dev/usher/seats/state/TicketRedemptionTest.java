@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Redeeming tickets (docs/internals/bookings.md §2, row 22). */
+/** Redeeming tickets (docs/internals/bookings.md, row 22). */
 class TicketRedemptionTest {
   private final SeatGroupStateFixture group = SeatGroupStateFixture.withEvent();
 
