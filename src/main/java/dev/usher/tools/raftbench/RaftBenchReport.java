@@ -84,7 +84,7 @@ record RaftBenchReport(int commandBytes, HardwareBaseline baseline, List<Row> ro
     }
     return nanos.getAsLong() == 0
         ? "; idle processors halt immediately (guest_halt_poll_ns is 0, see"
-              + " docs/operating/cluster.md)"
+            + " docs/operating/cluster.md)"
         : "; idle processors poll for " + nanos.getAsLong() / 1000 + " us";
   }
 
