@@ -5,7 +5,7 @@ let loaded;
 
 /** `{ cluster, nodes, cardForm }`; asked for once, and again after a failure. */
 export function loadConfig() {
-  loaded ??= fromNetwork(fetch('/page/config.json')).then((response) => {
+  loaded ??= fromNetwork(fetch('/page/config.json', { cache: 'no-cache' })).then((response) => {
     if (!response.ok) throw new Error(`config.json: ${response.status}`);
     return fromNetwork(response.json());
   });

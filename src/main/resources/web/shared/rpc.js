@@ -201,7 +201,9 @@ export async function callCached(service, method, message) {
   const signal = AbortSignal.timeout(ATTEMPT_MS + graceMs);
   try {
     const address = `${nodes[current]}/usher.${service.replace('.', '.v1.')}/${method}?${query}`;
-    const response = await fetch(address, { credentials: 'omit', signal });
+    // A reload must show a changed event.
+    const cache = method === 'GetEvent' ? 'no-cache' : 'default';
+    const response = await fetch(address, { credentials: 'omit', cache, signal });
     grace.reset();
     if (response.ok) return await response.json();
   } catch {

@@ -15,8 +15,8 @@ import { nanos } from './words.js';
 const POLL_MS = 5_000;
 
 /** The answer to a session that has ended removes its cookie, so the second call is that of a visitor. */
-function readEvent(name) {
-  const read = () => call('catalog.CatalogService', 'GetEvent', { name });
+function readEvent(name, isPublic) {
+  const read = () => (isPublic ? callCached : call)('catalog.CatalogService', 'GetEvent', { name });
   return read().catch((error) => (error.code === 'unauthenticated' ? read() : Promise.reject(error)));
 }
 
@@ -37,10 +37,11 @@ export class Sale {
   #listeners = new Set();
   #closeStream = () => {};
 
-  constructor(name) {
+  /** With `isPublic`, event and map are those that a node makes once for all visitors, and may be a second late. */
+  constructor(name, { isPublic = false } = {}) {
     this.name = name;
-    const event = readEvent(name);
-    const snapshot = new Promise((resolve, reject) => this.#watch(resolve, reject));
+    const event = readEvent(name, isPublic);
+    const snapshot = new Promise((resolve, reject) => this.#watch(resolve, reject, isPublic));
     const plan = snapshot.then((map) => callCached('catalog.CatalogService', 'GetSeatingPlan', { name: map.seatingPlan }));
     this.ready = Promise.all([event, snapshot, plan]).then(([found, map, seats]) => {
       this.event = found;
@@ -57,7 +58,7 @@ export class Sale {
     this.ready.catch(() => this.close());
   }
 
-  #watch(onSnapshot, onFailure) {
+  #watch(onSnapshot, onFailure, isPublic) {
     const onMessage = (message) => {
       this.#planName ||= message.map?.seatingPlan ?? '';
       if (isOutdated) return;
@@ -87,7 +88,7 @@ export class Sale {
     this.#closeStream = stream(
       'booking.BookingService',
       'WatchSeats',
-      () => ({ parent: this.name, startRevision: this.#revision, mapOnly: true }),
+      () => ({ parent: this.name, startRevision: this.#revision, mapOnly: true, allowStale: isPublic || undefined }),
       {
         onMessage,
         onError: (error) => {

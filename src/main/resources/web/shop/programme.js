@@ -39,7 +39,10 @@ export async function loadEvents() {
  */
 async function loadComing() {
   try {
-    const response = await fetch('/page/programme.json', { signal: AbortSignal.timeout(FILE_TIMEOUT_MS) });
+    const response = await fetch('/page/programme.json', {
+      cache: 'no-cache',
+      signal: AbortSignal.timeout(FILE_TIMEOUT_MS),
+    });
     if (response.ok) return (await response.json()).events ?? [];
   } catch {}
   const isComing = (/** @type {EventJson} */ { startTime = '', saleEndTime = '' }) =>

@@ -96,6 +96,10 @@ public final class RequestRouter {
             });
   }
 
+  public ClientAddress clientOf(HttpRequest request) {
+    return limits.clientOf(request);
+  }
+
   /** Counts a request that is not a call, such as one for a page. Empty if it may be served. */
   public Optional<CallLimiter.Refusal> countRequest(HttpRequest request) {
     var client = limits.clientOf(request);

@@ -95,7 +95,7 @@ class TransportTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"CreateHold", "GetHold"})
+  @ValueSource(strings = {"CreateHold", "ListBlocks"})
   void aMalformedMessageIsInvalidOnTheFastPathAndOffIt(String method) {
     var notUtf8 = BytesValue.of(ByteString.fromHex("ff"));
 

@@ -190,6 +190,7 @@ public final class BookingGrpcService {
             eventId,
             in.getStartRevision(),
             in.getMapOnly(),
+            in.getAllowStale(),
             call.canSeeDrafts(),
             watchSettings.openTimeout());
     SeatWatch.Opener opener =

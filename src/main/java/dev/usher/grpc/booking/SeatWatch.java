@@ -25,6 +25,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.apache.pekko.stream.Attributes;
 import org.apache.pekko.stream.Outlet;
 import org.apache.pekko.stream.SourceShape;
@@ -402,6 +403,7 @@ public final class SeatWatch extends GraphStage<SourceShape<WatchSeatsResponse>>
       String eventId,
       long startRevision,
       boolean mapOnly,
+      boolean allowStale,
       boolean withDrafts,
       Duration timeout) {
 
@@ -426,18 +428,20 @@ public final class SeatWatch extends GraphStage<SourceShape<WatchSeatsResponse>>
 
     /** The consumer may get changes before the stage completes. */
     CompletionStage<StartResult> open(Consumer<SeatChanges> consumer) {
-      if (startRevision == 0) {
-        return group.read(view -> startWithSnapshot(view, consumer), timeout);
+      Function<SeatGroupView, StartResult> start =
+          view -> startRevision == 0 ? startWithSnapshot(view, consumer) : resume(view, consumer);
+      if (startRevision == 0 && !allowStale) {
+        return group.read(start, timeout);
       }
       // Resuming needs no leader, so it works during an election. Only a node that is behind has to
       // catch up first.
       return group
-          .readStale(view -> resume(view, consumer))
+          .readStale(start)
           .thenCompose(
               result ->
                   result instanceof Subscribed || result instanceof Compacted
                       ? CompletableFuture.completedFuture(result)
-                      : group.read(view -> resume(view, consumer), timeout));
+                      : group.read(start, timeout));
     }
 
     /** Sends a change without seats, in order with the other changes. */

@@ -21,9 +21,9 @@ import dev.usher.grpc.limit.LimitSettings;
 import dev.usher.grpc.mail.MailGrpcService;
 import dev.usher.grpc.mail.MailPage;
 import dev.usher.grpc.payment.PaymentHttpRoutes;
-import dev.usher.grpc.policy.MethodPolicy;
 import dev.usher.grpc.port.ClientPort;
 import dev.usher.grpc.web.PictureRoute;
+import dev.usher.grpc.web.SharedSeatMaps;
 import dev.usher.grpc.web.WebRouter;
 import dev.usher.grpc.web.WebSettings;
 import dev.usher.mail.AccountMails;
@@ -165,6 +165,7 @@ public final class EdgeServices {
       ClientPort.PortOptions port,
       SeatWatch.WatchSettings watchSettings) {
     var edge = new ServiceHandlers(system, deps);
+    var rpcs = edge.register(watchSettings);
     var router =
         new WebRouter(
             new PaymentHttpRoutes(deps.payments().webhook(), system),
@@ -172,16 +173,22 @@ public final class EdgeServices {
                 pictureId ->
                     HouseGrpcService.findPicture(
                         deps.payments().directory(), deps.seats(), pictureId)),
-            new PublicCatalog(deps.seats(), deps.payments().directory(), deps.runtime().clock()),
+            new PublicCatalog(deps.seats(), deps.payments().directory(), deps.runtime().clock())
+                .forCrowds(deps.runtime().nanoTime()),
             new RequestRouter(
-                new PekkoEndpoints(edge.register(watchSettings), edge.exceptionMapper, system)
-                    .byServiceName(),
+                new PekkoEndpoints(rpcs, edge.exceptionMapper, system).byServiceName(),
                 edge.drainControl,
                 new WaitingCalls(edge.admission, edge.limits, deps.runtime().nanoTime()),
                 edge.exceptionMapper,
                 edge.metrics,
                 system),
-            MethodPolicy.SERVICES,
+            new SharedSeatMaps(
+                rpcs,
+                edge.limits,
+                edge.drainControl::isOpen,
+                edge.exceptionMapper,
+                deps.runtime().environment(),
+                system),
             edge.exceptionMapper,
             deps.web(),
             edge.links::isAvailable,

@@ -1,17 +1,10 @@
 package dev.usher.grpc.service;
 
-import static dev.usher.api.booking.v1.BookingService.Serializers.BookingSerializer;
-import static dev.usher.api.booking.v1.BookingService.Serializers.CreateBookingRequestSerializer;
-import static dev.usher.api.booking.v1.BookingService.Serializers.CreateHoldRequestSerializer;
-import static dev.usher.api.booking.v1.BookingService.Serializers.HoldSerializer;
-import static dev.usher.api.booking.v1.BookingService.Serializers.ListSeatsRequestSerializer;
-import static dev.usher.api.booking.v1.BookingService.Serializers.ListSeatsResponseSerializer;
-
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
 import com.google.protobuf.Message;
 import com.google.rpc.ErrorDetailsProto;
-import dev.usher.api.booking.v1.BookingService;
-import dev.usher.api.booking.v1.BookingServiceGrpc;
+import dev.usher.auth.Role;
 import dev.usher.grpc.ExceptionMapper;
 import dev.usher.grpc.RequestRouter;
 import dev.usher.grpc.RpcRegistry;
@@ -25,6 +18,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.grpc.ProtobufSerializer;
 import org.apache.pekko.grpc.ServiceDescription;
 import org.apache.pekko.grpc.internal.ServerReflectionImpl;
 import org.apache.pekko.grpc.javadsl.Metadata;
@@ -41,10 +35,12 @@ record PekkoEndpoints(RpcRegistry rpcs, ExceptionMapper errors, ActorSystem<?> s
     var handlers = new HashMap<String, RequestRouter.Handler>();
     for (var description : MethodPolicy.SERVICES) {
       for (var service : description.descriptor().getServices()) {
-        handlers.put(service.getFullName(), generatedHandler(service)::apply);
+        handlers.put(
+            service.getFullName(),
+            new UnaryFastPath(
+                generatedHandler(service)::apply, buyersMethods(service), errors, system));
       }
     }
-    handlers.computeIfPresent(BookingService.name, (name, generated) -> withFastPaths(generated));
     handlers.put(RequestRouter.REFLECTION, reflection());
     return handlers;
   }
@@ -53,7 +49,7 @@ record PekkoEndpoints(RpcRegistry rpcs, ExceptionMapper errors, ActorSystem<?> s
   @SuppressWarnings("unchecked")
   private Function<HttpRequest, CompletionStage<HttpResponse>> generatedHandler(
       ServiceDescriptor service) {
-    var name = service.getFile().getOptions().getJavaPackage() + "." + service.getName();
+    var name = javaName(service);
     try {
       var api = Class.forName(name + "PowerApi");
       var create =
@@ -85,18 +81,40 @@ record PekkoEndpoints(RpcRegistry rpcs, ExceptionMapper errors, ActorSystem<?> s
     return Proxy.newProxyInstance(api.getClassLoader(), new Class<?>[] {api}, handler);
   }
 
-  private RequestRouter.Handler withFastPaths(RequestRouter.Handler generated) {
-    return new UnaryFastPath(generated, rpcs, errors, system)
-        .with(
-            BookingServiceGrpc.getListSeatsMethod(),
-            ListSeatsRequestSerializer,
-            ListSeatsResponseSerializer)
-        .with(BookingServiceGrpc.getCreateHoldMethod(), CreateHoldRequestSerializer, HoldSerializer)
-        .with(
-            BookingServiceGrpc.getCreateBookingMethod(),
-            CreateBookingRequestSerializer,
-            BookingSerializer)
-        .handler();
+  private Map<String, UnaryFastPath.FastMethod> buyersMethods(ServiceDescriptor service) {
+    var methods = new HashMap<String, UnaryFastPath.FastMethod>();
+    for (var method : service.getMethods()) {
+      var name = service.getFullName() + "/" + method.getName();
+      var roles = MethodPolicy.find(name).orElseThrow().roles();
+      if (!method.isServerStreaming() && (roles.isEmpty() || roles.contains(Role.CUSTOMER))) {
+        methods.put(
+            "/" + name,
+            new UnaryFastPath.FastMethod(
+                serializer(service, method.getInputType()),
+                serializer(service, method.getOutputType()),
+                (request, metadata) -> rpcs.call(name, request, metadata)));
+      }
+    }
+    return methods;
+  }
+
+  @SuppressWarnings("unchecked") // the field is generated for this type
+  private static ProtobufSerializer<Message> serializer(
+      ServiceDescriptor service, Descriptor type) {
+    var name =
+        type.getFile().getPackage().equals(service.getFile().getPackage())
+            ? type.getName()
+            : type.getFullName().replace('.', '_');
+    try {
+      return (ProtobufSerializer<Message>)
+          Class.forName(javaName(service) + "$Serializers").getField(name + "Serializer").get(null);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("no generated serializer for " + type.getFullName(), e);
+    }
+  }
+
+  private static String javaName(ServiceDescriptor service) {
+    return service.getFile().getOptions().getJavaPackage() + "." + service.getName();
   }
 
   /**

@@ -3,9 +3,8 @@ package dev.usher.grpc.service;
 import com.google.protobuf.Message;
 import dev.usher.grpc.ExceptionMapper;
 import dev.usher.grpc.RequestRouter;
-import dev.usher.grpc.RpcRegistry;
-import io.grpc.MethodDescriptor;
 import java.nio.ByteOrder;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
@@ -21,41 +20,33 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.util.ByteString;
 
 /**
- * Calls the busiest unary methods directly when their request has arrived in one piece. Pekko's
- * generated Java handlers start a stream, and so an actor, to read each message, and then continue
- * on the JDK's common pool.
+ * Calls a unary method with Pekko gRPC's marshalling but without a stream, when its request has
+ * arrived in one piece. The generated Java handlers start a stream, and so an actor, to read each
+ * message, and then continue on the JDK's common pool.
  *
  * @param handler serves all other requests: other methods, messages in parts, and malformed frames
+ * @param methods by path
  */
 record UnaryFastPath(
     RequestRouter.Handler handler,
-    RpcRegistry rpcs,
+    Map<String, FastMethod> methods,
     ExceptionMapper exceptionMapper,
-    ActorSystem<?> system) {
+    ActorSystem<?> system)
+    implements RequestRouter.Handler {
 
-  <Q extends Message, R> UnaryFastPath with(
-      MethodDescriptor<Q, R> method,
-      ProtobufSerializer<Q> requests,
-      ProtobufSerializer<R> responses) {
-    var name = method.getFullMethodName();
-    var suffix = "/" + name;
-    return new UnaryFastPath(
-        request -> {
-          if (request.entity() instanceof HttpEntity.Strict body
-              && request.getUri().path().endsWith(suffix)
-              && isOneMessage(body)) {
-            var message = body.getData().drop(RequestRouter.FRAME_HEADER_BYTES);
-            return call(
-                request,
-                message,
-                responses,
-                (bytes, metadata) -> rpcs.call(name, requests.deserialize(bytes), metadata));
-          }
-          return handler.apply(request);
-        },
-        rpcs,
-        exceptionMapper,
-        system);
+  record FastMethod(
+      ProtobufSerializer<Message> requests,
+      ProtobufSerializer<Message> responses,
+      BiFunction<Message, Metadata, CompletionStage<Message>> body) {}
+
+  @Override
+  public CompletionStage<HttpResponse> apply(HttpRequest request) throws Exception {
+    var method = methods.get(request.getUri().path());
+    return method != null
+            && request.entity() instanceof HttpEntity.Strict body
+            && isOneMessage(body)
+        ? call(request, body.getData().drop(RequestRouter.FRAME_HEADER_BYTES), method)
+        : handler.apply(request);
   }
 
   /** Whether the body is one uncompressed frame. A gRPC-Web body in text mode is base64. */
@@ -65,21 +56,21 @@ record UnaryFastPath(
     return length >= 0 && bytes.getByte() == 0 && bytes.getInt(ByteOrder.BIG_ENDIAN) == length;
   }
 
-  private <R> CompletionStage<HttpResponse> call(
-      HttpRequest request,
-      ByteString message,
-      ProtobufSerializer<R> responses,
-      BiFunction<ByteString, Metadata, CompletionStage<R>> method)
-      throws Exception {
+  private CompletionStage<HttpResponse> call(
+      HttpRequest request, ByteString message, FastMethod method) throws Exception {
     var metadata = MetadataBuilder.fromHeaders(request.getHeaders());
     var response =
         GrpcMarshalling.<HttpResponse>negotiated(
             request,
             (reader, writer) ->
                 CompletableFuture.completedFuture(message)
-                    .thenCompose(bytes -> method.apply(bytes, metadata))
+                    .thenCompose(
+                        bytes ->
+                            method.body().apply(method.requests().deserialize(bytes), metadata))
                     .thenApply(
-                        r -> GrpcMarshalling.marshal(r, responses, writer, system, exceptionMapper))
+                        r ->
+                            GrpcMarshalling.marshal(
+                                r, method.responses(), writer, system, exceptionMapper))
                     .exceptionally(
                         e -> GrpcExceptionHandler.standard(e, exceptionMapper, writer, system)));
     return response.isPresent() ? response.get() : handler.apply(request);

@@ -1,32 +1,23 @@
 package dev.usher.grpc.web;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.util.RawValue;
-import com.google.protobuf.Any;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
-import com.google.rpc.BadRequest;
-import com.google.rpc.Code;
-import com.google.rpc.ErrorInfo;
-import com.google.rpc.RetryInfo;
 import com.google.rpc.Status;
+import dev.usher.api.booking.v1.WatchSeatsRequest;
 import dev.usher.api.policy.v1.Policy;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.ExceptionMapper;
 import dev.usher.grpc.RequestRouter;
 import dev.usher.grpc.policy.MethodPolicy;
+import dev.usher.grpc.port.ClientPort;
 import dev.usher.text.TextFiles;
 import grpc.reflection.v1alpha.reflection.ServerReflection;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
-import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -99,43 +90,24 @@ final class ConnectProtocol {
 
   private static final int COMPRESSED = 1;
 
-  /** Flag of the last message of a stream, which has the error or the trailers. */
-  private static final int END_OF_STREAM = 2;
-
   private static final ContentType JSON_LINES = ContentTypes.parse("application/x-ndjson");
   private static final Pattern TIMEOUT = Pattern.compile("[0-9]{1,10}");
   private static final Pattern JSON_POSITION = Pattern.compile("line [0-9]+ column [0-9]+");
   private static final int MAX_PROBLEM_LENGTH = 300;
-
-  private static final JsonFormat.Printer PRINTER =
-      JsonFormat.printer().omittingInsignificantWhitespace();
-
-  /** Types of the details of errors. */
-  private static final Map<String, Message> DETAILS =
-      List.of(
-              ErrorInfo.getDefaultInstance(),
-              RetryInfo.getDefaultInstance(),
-              BadRequest.getDefaultInstance())
-          .stream()
-          .collect(
-              Collectors.toMap(
-                  detail -> detail.getDescriptorForType().getFullName(), Function.identity()));
-
-  private static final ObjectMapper MAPPER = new ObjectMapper();
 
   /** By path. */
   private final Map<String, MethodDescriptor> methods;
 
   private final RequestRouter router;
   private final SessionCookie session;
+  private final SharedSeatMaps seatMaps;
   private final SharedResponses shared = new SharedResponses();
   private final ExceptionMapper exceptionMapper;
 
-  ConnectProtocol(
-      List<ServiceDescription> services, RequestRouter router, ExceptionMapper exceptionMapper) {
+  ConnectProtocol(SharedSeatMaps seatMaps, RequestRouter router, ExceptionMapper exceptionMapper) {
     this.methods =
         Stream.concat(
-                services.stream().map(ServiceDescription::descriptor),
+                MethodPolicy.SERVICES.stream().map(ServiceDescription::descriptor),
                 Stream.of(ServerReflection.descriptor()))
             .flatMap(file -> file.getServices().stream())
             .flatMap(service -> service.getMethods().stream())
@@ -144,6 +116,7 @@ final class ConnectProtocol {
                     method -> "/" + method.getService().getFullName() + "/" + method.getName(),
                     Function.identity()));
     this.router = router;
+    this.seatMaps = seatMaps;
     this.session = new SessionCookie(router);
     this.exceptionMapper = exceptionMapper;
   }
@@ -185,9 +158,44 @@ final class ConnectProtocol {
       return router
           .readBody(request)
           .thenCompose(message -> share(request, method, policy, message))
-          .exceptionally(failure -> errorResponse(exceptionMapper.toStatus(failure)));
+          .exceptionally(failure -> ConnectJson.errorResponse(exceptionMapper.toStatus(failure)));
+    }
+    if (path.endsWith(SharedSeatMaps.METHOD)
+        && encoding.get() == Encoding.JSON_STREAM
+        && !isCompressed(request)) {
+      return router
+          .readBody(request)
+          .thenCompose(
+              body ->
+                  watch(request.withEntity(Encoding.JSON_STREAM.contentType, body), body, method))
+          .exceptionally(
+              failure ->
+                  errorResponse(exceptionMapper.toStatus(failure), method, Encoding.JSON_STREAM));
     }
     return call(request, method, encoding.get());
+  }
+
+  /** A page's map is the same for everybody, unless the call has a deadline. */
+  private CompletionStage<HttpResponse> watch(
+      HttpRequest request, ByteString body, MethodDescriptor method) {
+    var wanted = parse(text(onlyMessage(body)), WatchSeatsRequest.newBuilder());
+    if (!wanted.getAllowStale()
+        || !wanted.getMapOnly()
+        || request.getHeader("connect-timeout-ms").isPresent()
+        || request.getHeader("grpc-timeout").isPresent()) {
+      return call(request, method, Encoding.JSON_STREAM);
+    }
+    var head =
+        HttpResponse.create()
+            .withEntity(Encoding.JSON_STREAM.contentType, ByteString.emptyByteString());
+    return seatMaps
+        .open(wanted.getParent(), router.clientOf(request))
+        .thenCompose(
+            feed ->
+                feed.isPresent()
+                    ? CompletableFuture.completedStage(
+                        head.addAttribute(ClientPort.FEED, feed.get()))
+                    : call(request, method, Encoding.JSON_STREAM));
   }
 
   /** The protocol's "Unary-Get-Request", in JSON. */
@@ -221,12 +229,15 @@ final class ConnectProtocol {
         () ->
             router
                 .countRequest(request)
-                .map(over -> errorResponse(exceptionMapper.toStatus(ApiErrors.rateLimited(over)))));
+                .map(
+                    over ->
+                        ConnectJson.errorResponse(
+                            exceptionMapper.toStatus(ApiErrors.rateLimited(over)))));
   }
 
   private CompletionStage<HttpResponse> reject(StatusCode status, ApiErrors.CallException error) {
     return CompletableFuture.completedFuture(
-        errorResponse(exceptionMapper.toStatus(error)).withStatus(status));
+        ConnectJson.errorResponse(exceptionMapper.toStatus(error)).withStatus(status));
   }
 
   private CompletionStage<HttpResponse> call(
@@ -290,7 +301,11 @@ final class ConnectProtocol {
 
   private static byte[] decode(ByteString body, MethodDescriptor method, Encoding encoding) {
     var message = encoding.isStream() ? onlyMessage(body) : body;
-    return encoding.isJson() ? parse(text(message), method).toByteArray() : message.toArrayUnsafe();
+    return encoding.isJson()
+        ? parse(text(message), DynamicMessage.newBuilder(method.getInputType()))
+            .build()
+            .toByteArray()
+        : message.toArrayUnsafe();
   }
 
   /** JSON is UTF-8 (RFC 8259). Guessing another encoding could store garbled names for good. */
@@ -316,12 +331,11 @@ final class ConnectProtocol {
   }
 
   /** Refuses unknown fields: dropping a misspelt {@code expectedTotal} would drop its check. */
-  private static Message parse(String json, MethodDescriptor method) {
-    JsonValueCheck.check(json, method.getInputType());
-    var message = DynamicMessage.newBuilder(method.getInputType());
+  private static <B extends Message.Builder> B parse(String json, B message) {
+    JsonValueCheck.check(json, message.getDescriptorForType());
     try {
       JsonFormat.parser().merge(json.isBlank() ? "{}" : json, message);
-      return message.build();
+      return message;
     } catch (InvalidProtocolBufferException e) {
       throw invalidRequest("is invalid: " + describe(String.valueOf(e.getMessage())));
     }
@@ -378,12 +392,10 @@ final class ConnectProtocol {
   }
 
   private static ByteString end(Optional<Status> error, Encoding encoding) {
-    var end = MAPPER.createObjectNode();
-    error.ifPresent(status -> end.set("error", toJson(status)));
     if (encoding.isStream()) {
-      return GrpcFrame.encode(END_OF_STREAM, utf8(end));
+      return ConnectJson.streamEnd(error);
     }
-    return error.isEmpty() ? ByteString.emptyByteString() : frame(utf8(end), encoding);
+    return error.isEmpty() ? ByteString.emptyByteString() : frame(ConnectJson.end(error), encoding);
   }
 
   private static ByteString frame(byte[] message, Encoding encoding) {
@@ -399,7 +411,7 @@ final class ConnectProtocol {
     }
     try {
       var parsed = DynamicMessage.parseFrom(method.getOutputType(), message);
-      return PRINTER.print(parsed).getBytes(StandardCharsets.UTF_8);
+      return ConnectJson.print(parsed);
     } catch (InvalidProtocolBufferException e) {
       throw new IllegalStateException(method.getFullName() + " returned another message", e);
     }
@@ -423,63 +435,6 @@ final class ConnectProtocol {
       Status error, MethodDescriptor method, Encoding encoding) {
     return method.isServerStreaming() && encoding.isStream()
         ? HttpResponse.create().withEntity(encoding.contentType, end(Optional.of(error), encoding))
-        : errorResponse(error);
-  }
-
-  private static HttpResponse errorResponse(Status error) {
-    return HttpResponse.create()
-        .withStatus(httpStatus(Code.forNumber(error.getCode())))
-        .withEntity(ContentTypes.APPLICATION_JSON, ByteString.fromArrayUnsafe(utf8(toJson(error))));
-  }
-
-  private static byte[] utf8(ObjectNode json) {
-    return json.toString().getBytes(StandardCharsets.UTF_8);
-  }
-
-  private static ObjectNode toJson(Status error) {
-    var code = Code.forNumber(error.getCode());
-    var json = MAPPER.createObjectNode();
-    json.put("code", code == Code.CANCELLED ? "canceled" : code.name().toLowerCase(Locale.ROOT));
-    json.put("message", error.getMessage());
-    var details = json.putArray("details");
-    error.getDetailsList().forEach(detail -> details.add(toJson(detail)));
-    return json;
-  }
-
-  private static ObjectNode toJson(Any detail) {
-    var type = detail.getTypeUrl().substring(detail.getTypeUrl().lastIndexOf('/') + 1);
-    var json = MAPPER.createObjectNode();
-    json.put("type", type);
-    json.put(
-        "value",
-        Base64.getEncoder().withoutPadding().encodeToString(detail.getValue().toByteArray()));
-    var known = DETAILS.get(type);
-    if (known != null) {
-      try {
-        var message = known.getParserForType().parseFrom(detail.getValue());
-        json.putRawValue("debug", new RawValue(PRINTER.print(message)));
-      } catch (InvalidProtocolBufferException e) {
-        throw new IllegalStateException("malformed " + type, e);
-      }
-    }
-    return json;
-  }
-
-  /** As in "Error Codes" of the protocol. */
-  private static StatusCode httpStatus(Code code) {
-    return switch (code) {
-      case OK -> StatusCodes.OK;
-      case CANCELLED -> StatusCodes.custom(499, "Client Closed Request", "");
-      case INVALID_ARGUMENT, FAILED_PRECONDITION, OUT_OF_RANGE -> StatusCodes.BAD_REQUEST;
-      case UNAUTHENTICATED -> StatusCodes.UNAUTHORIZED;
-      case PERMISSION_DENIED -> StatusCodes.FORBIDDEN;
-      case NOT_FOUND -> StatusCodes.NOT_FOUND;
-      case ALREADY_EXISTS, ABORTED -> StatusCodes.CONFLICT;
-      case RESOURCE_EXHAUSTED -> StatusCodes.TOO_MANY_REQUESTS;
-      case UNIMPLEMENTED -> StatusCodes.NOT_IMPLEMENTED;
-      case UNAVAILABLE -> StatusCodes.SERVICE_UNAVAILABLE;
-      case DEADLINE_EXCEEDED -> StatusCodes.GATEWAY_TIMEOUT;
-      case UNKNOWN, INTERNAL, DATA_LOSS, UNRECOGNIZED -> StatusCodes.INTERNAL_SERVER_ERROR;
-    };
+        : ConnectJson.errorResponse(error);
   }
 }

@@ -12,6 +12,10 @@ import org.apache.pekko.util.ByteString;
 
 /** A text that is compressed once and sent many times. */
 record EncodedText(ContentType type, ByteString plain, ByteString gzipped, String tag) {
+  /** Browsers ask each time. A proxy asks every five seconds, and bridges an outage. */
+  static final String PAGE_CACHING =
+      "public, max-age=0, s-maxage=5, stale-while-revalidate=5, stale-if-error=600";
+
   static EncodedText of(ContentType type, String text) {
     return of(type, ByteString.fromString(text));
   }
@@ -28,9 +32,8 @@ record EncodedText(ContentType type, ByteString plain, ByteString gzipped, Strin
     return plain.size() + gzipped.size();
   }
 
-  /** Browsers and proxies may keep the response, and ask each time whether it has changed. */
   HttpResponse respond(HttpRequest request, StatusCode status) {
-    return respond(request, status, "no-cache");
+    return respond(request, status, status.isSuccess() ? PAGE_CACHING : "no-cache");
   }
 
   HttpResponse respond(HttpRequest request, StatusCode status, String cacheControl) {

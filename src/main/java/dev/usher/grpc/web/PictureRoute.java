@@ -15,14 +15,30 @@ import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 /**
  * Serves the pictures of events. The id of a picture is derived from its content, so it can be
  * cached for ever.
- *
- * @param pictures finds a picture by its id
  */
-public record PictureRoute(Function<String, CompletionStage<Optional<ByteString>>> pictures) {
+public final class PictureRoute {
+
   /** The picture's id follows. */
   public static final String PATH = "/pictures/";
 
+  private static final int MAX_SHARED = 32;
+
+  private final Function<String, CompletionStage<Optional<ByteString>>> pictures;
+  private final CrowdCache<String, HttpResponse> responses =
+      new CrowdCache<>(MAX_SHARED, System::nanoTime);
+
+  /**
+   * @param pictures finds a picture by its id
+   */
+  public PictureRoute(Function<String, CompletionStage<Optional<ByteString>>> pictures) {
+    this.pictures = pictures;
+  }
+
   CompletionStage<HttpResponse> get(String path) {
+    return responses.get(path, () -> read(path));
+  }
+
+  private CompletionStage<HttpResponse> read(String path) {
     var pictureId = path.substring(PATH.length());
     var format = PictureFormat.ofName(pictureId);
     if (format.isEmpty()) {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The coming events for any number of visitors. One read runs at a time, and all who arrive during
- * it share the next, so none misses a change that was made before its request. Thread-safe.
+ * it share the next, so none gets a read that was asked for before its request. Thread-safe.
  */
 final class ProgrammeReader {
   /** For this long, a sale alone is no reason to encode the programme again. */
@@ -33,6 +33,7 @@ final class ProgrammeReader {
   private final LongSupplier nanoTime;
 
   private volatile @Nullable ComingEvents last;
+  private volatile @Nullable List<Event> lastFound;
   private CompletionStage<?> running = CompletableFuture.completedStage(null);
   private @Nullable CompletableFuture<ComingEvents> next;
 
@@ -55,7 +56,7 @@ final class ProgrammeReader {
     before
         .handle((done, failure) -> true)
         .thenCompose(isOurTurn -> start())
-        .thenApply(this::encode)
+        .thenApply(this::encodeIfNew)
         .whenComplete(
             (programme, failure) -> {
               if (failure == null) {
@@ -72,6 +73,17 @@ final class ProgrammeReader {
       next = null;
     }
     return events.get();
+  }
+
+  /** A crowd gets the same list many times. */
+  @SuppressWarnings("ReferenceEquality")
+  private ComingEvents encodeIfNew(List<Event> found) {
+    var before = last;
+    if (before != null && found == lastFound) {
+      return before;
+    }
+    lastFound = found;
+    return encode(found);
   }
 
   private ComingEvents encode(List<Event> found) {

@@ -1,12 +1,14 @@
 package dev.usher.grpc.web;
 
 import com.github.benmanes.caffeine.cache.AsyncCache;
+import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Expiry;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
@@ -41,6 +43,20 @@ final class SharedResponses {
           .executor(Runnable::run)
           .buildAsync();
 
+  /** By the call's hash, so that a long request is not kept twice. */
+  private final Cache<Integer, AtomicInteger> callsThisSecond =
+      Caffeine.newBuilder()
+          .maximumSize(1_024)
+          .expireAfterWrite(Duration.ofSeconds(1))
+          .executor(Runnable::run)
+          .build();
+
+  /** As in a {@link CrowdCache}, a calm shop shows at once what changes by the second. */
+  private boolean isAmongTheFirst(Call call) {
+    return callsThisSecond.get(call.hashCode(), first -> new AtomicInteger()).incrementAndGet()
+        <= CrowdCache.READS_PER_SECOND;
+  }
+
   private static Duration lifetime(Call call) {
     return Duration.ofSeconds(Math.min(call.cacheSeconds(), MAX_LIFETIME.toSeconds()));
   }
@@ -54,6 +70,9 @@ final class SharedResponses {
       HttpRequest request,
       Supplier<CompletionStage<HttpResponse>> make,
       Supplier<Optional<HttpResponse>> overLimit) {
+    if (call.cacheSeconds() == 1 && isAmongTheFirst(call)) {
+      responses.asMap().remove(call);
+    }
     // Caffeine forgets a future that completes with null.
     var own = new CompletableFuture<@Nullable EncodedText>();
     var shared = responses.asMap().putIfAbsent(call, own);

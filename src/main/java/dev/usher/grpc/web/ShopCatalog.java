@@ -5,6 +5,7 @@ import dev.usher.api.house.v1.House;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
 
 /** What everybody may know about the house and its events. Never has a draft. */
 public interface ShopCatalog {
@@ -21,4 +22,28 @@ public interface ShopCatalog {
 
   /** Those that have not begun or are still on sale. Lags behind only without a majority. */
   CompletionStage<List<Event>> comingEvents();
+
+  /** This catalog behind a {@link CrowdCache}. */
+  default ShopCatalog forCrowds(LongSupplier nanoTime) {
+    var source = this;
+    var house = new CrowdCache<String, House>(1, nanoTime);
+    var events = new CrowdCache<String, Optional<ListedEvent>>(256, nanoTime);
+    var coming = new CrowdCache<String, List<Event>>(1, nanoTime);
+    return new ShopCatalog() {
+      @Override
+      public CompletionStage<House> house() {
+        return house.get("", source::house);
+      }
+
+      @Override
+      public CompletionStage<Optional<ListedEvent>> event(String eventId) {
+        return events.get(eventId, () -> source.event(eventId));
+      }
+
+      @Override
+      public CompletionStage<List<Event>> comingEvents() {
+        return coming.get("", source::comingEvents);
+      }
+    };
+  }
 }

@@ -12,7 +12,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.grpc.ServiceDescription;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
@@ -51,7 +50,6 @@ public final class WebRouter {
   private final ShopPages shop;
 
   /**
-   * @param services those that can be called with JSON
    * @param guestCheckout whether guests can buy, and links can be mailed
    */
   public WebRouter(
@@ -59,7 +57,7 @@ public final class WebRouter {
       PictureRoute pictures,
       ShopCatalog catalog,
       RequestRouter grpc,
-      List<ServiceDescription> services,
+      SharedSeatMaps seatMaps,
       ExceptionMapper exceptionMapper,
       WebSettings settings,
       BooleanSupplier guestCheckout,
@@ -67,7 +65,7 @@ public final class WebRouter {
     this.paymentRoutes = paymentRoutes;
     this.pictures = pictures;
     this.grpc = grpc;
-    this.connect = new ConnectProtocol(services, grpc, exceptionMapper);
+    this.connect = new ConnectProtocol(seatMaps, grpc, exceptionMapper);
     this.settings = settings;
     this.guestCheckout = guestCheckout;
     this.policy = new PagePolicy(settings);
@@ -147,7 +145,8 @@ public final class WebRouter {
     if (path.equals(CONFIG_PATH)) {
       return HttpResponse.create()
           .withEntity(ContentTypes.APPLICATION_JSON, config(nodes(request)).toString())
-          .addHeader(RawHeader.create("Cache-Control", "no-cache"));
+          .addHeader(RawHeader.create("Cache-Control", EncodedText.PAGE_CACHING))
+          .addHeader(RawHeader.create("Vary", "Origin"));
     }
     return file.map(found -> response(request, found))
         .orElseGet(() -> text(StatusCodes.NOT_FOUND, "There is no file " + path + ".\n"));

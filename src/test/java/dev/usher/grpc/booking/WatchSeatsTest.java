@@ -196,7 +196,8 @@ class WatchSeatsTest {
     try {
       var group = plays.edge.seats.groupOf(plays.eventId());
       var start =
-          new SeatWatch.WatchStart(group, plays.eventId(), 0, false, false, EdgeFixture.TIMEOUT);
+          new SeatWatch.WatchStart(
+              group, plays.eventId(), 0, false, false, false, EdgeFixture.TIMEOUT);
       var oneASecond =
           new SeatWatch.WatchSettings(Duration.ofDays(1), EdgeFixture.TIMEOUT, 64, 1, 1);
       var responses =

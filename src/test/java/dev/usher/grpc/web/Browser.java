@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.usher.grpc.EdgeServer;
 import dev.usher.grpc.testing.GrpcTestClient;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -52,6 +53,10 @@ final class Browser implements AutoCloseable {
 
   HttpResponse<byte[]> send(HttpRequest request) throws Exception {
     return http.send(request, BodyHandlers.ofByteArray());
+  }
+
+  InputStream open(HttpRequest request) throws Exception {
+    return http.send(request, BodyHandlers.ofInputStream()).body();
   }
 
   HttpRequest.Builder request(String path, String... headers) {

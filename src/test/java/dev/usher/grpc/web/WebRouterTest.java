@@ -60,7 +60,8 @@ class WebRouterTest {
 
     assertThat(page.statusCode()).isEqualTo(200);
     assertThat(page.headers().firstValue("content-type")).hasValue("text/html; charset=UTF-8");
-    assertThat(page.headers().firstValue("cache-control")).hasValue("no-cache");
+    assertThat(page.headers().firstValue("cache-control"))
+        .hasValue("public, max-age=0, s-maxage=5, stale-while-revalidate=5, stale-if-error=600");
     assertThat(page.body()).containsPattern(ASSETS).doesNotContain("{{");
   }
 
