@@ -7,7 +7,7 @@ import type { Money } from './words.js';
 type Seat = NonNullable<SeatingPlanJson['seats']>[number];
 
 export class Sale {
-  constructor(name: string);
+  constructor(name: string, options?: { isPublic?: boolean });
   name: string;
   ready: Promise<Sale>;
   event: EventJson;

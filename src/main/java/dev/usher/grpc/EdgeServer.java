@@ -1,9 +1,11 @@
 package dev.usher.grpc;
 
+import dev.usher.grpc.admission.Admission;
 import dev.usher.grpc.port.ClientPort;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -19,9 +21,18 @@ public final class EdgeServer {
 
   private final ClientPort port;
   private final DrainControl drainControl;
+  private final Admission admission;
+  private final LongSupplier requests;
 
-  public EdgeServer(ClientPort port, DrainControl drainControl, ActorSystem<?> system) {
+  public EdgeServer(
+      ClientPort port,
+      DrainControl drainControl,
+      Admission admission,
+      LongSupplier requests,
+      ActorSystem<?> system) {
     this.port = port;
+    this.admission = admission;
+    this.requests = requests;
     this.drainControl = drainControl;
     CoordinatedShutdown.get(system)
         .addTask(CoordinatedShutdown.PhaseServiceUnbind(), "grpc-edge-drain", this::stopAccepting);
@@ -42,6 +53,16 @@ public final class EdgeServer {
    */
   public void setDraining(boolean on) {
     drainControl.setDraining(on);
+  }
+
+  /** Whether calls have to wait in line. */
+  public boolean isRush() {
+    return admission.isRush();
+  }
+
+  /** Since the start, without health checks and the operators' calls about the cluster. */
+  public long requestCount() {
+    return requests.getAsLong();
   }
 
   /** Client calls without a response yet. */

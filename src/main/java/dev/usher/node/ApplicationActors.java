@@ -220,6 +220,11 @@ public final class ApplicationActors implements AutoCloseable {
     mail.close();
   }
 
+  /** Puts off what can wait while buyers do. */
+  void giveWayTo(BooleanSupplier isRush) {
+    mail.giveWayTo(isRush);
+  }
+
   /** Creates the operator's account if it does not exist. */
   public void createOperatorAccount(Secret password) {
     spawn(

@@ -189,6 +189,7 @@ public final class Node {
                 new CallAudit(audit, environment),
                 tracer));
     stops.push(() -> closeEdge(edge));
+    services.giveWayTo(edge::isRush);
     replication.setActiveCalls(edge::activeCalls);
     replication.drainStatus().subscribe(edge::setDraining);
     var operations =

@@ -24,6 +24,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /** The parts of a node that send mail and print documents. */
@@ -148,6 +149,10 @@ final class NodeMail implements AutoCloseable {
         .mapToDouble(progress -> progress.delayMs(nowMs) / 1000.0)
         .max()
         .orElse(0);
+  }
+
+  void giveWayTo(BooleanSupplier isRush) {
+    sender.ifPresent(outbox -> outbox.giveWayTo(isRush));
   }
 
   EdgeServices.MailBackend backend() {

@@ -1,5 +1,7 @@
 package dev.usher.grpc.service;
 
+import dev.usher.api.cluster.v1.ClusterService;
+import dev.usher.api.health.v1.Health;
 import dev.usher.auth.AuthActorMessages;
 import dev.usher.booking.BookingCoordinator;
 import dev.usher.booking.audit.PaymentReconciliation;
@@ -42,6 +44,7 @@ import java.time.Clock;
 import java.time.ZoneId;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -204,10 +207,19 @@ public final class EdgeServices {
           return mails.get().get(request);
         };
     var busyCallers = new BusyCallerQueue(all::apply, busyThread);
+    var requests = new LongAdder();
     RequestRouter.Handler counted =
-        request -> edge.limits.received(request) ? busyCallers.apply(request) : all.apply(request);
+        request -> {
+          var path = request.getUri().path();
+          if (!path.startsWith(Health.name, 1) && !path.startsWith(ClusterService.name, 1)) {
+            requests.increment();
+          }
+          return edge.limits.received(request) ? busyCallers.apply(request) : all.apply(request);
+        };
     return ClientPort.bind(
             port, edge.limits::admits, counted::apply, Materializer.matFromSystem(system))
-        .thenApply(binding -> new EdgeServer(binding, edge.drainControl, system));
+        .thenApply(
+            binding ->
+                new EdgeServer(binding, edge.drainControl, edge.admission, requests::sum, system));
   }
 }

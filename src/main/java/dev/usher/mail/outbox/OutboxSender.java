@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -59,6 +60,8 @@ public final class OutboxSender implements AutoCloseable {
   private final SeatGroups seats;
   private final int maxPerMinute;
   private final RelayPause pause;
+  private final RushPause rush;
+  private volatile BooleanSupplier isRush = () -> false;
   private volatile String problem = "";
   private MailTransport.@Nullable Connection connection;
 
@@ -80,6 +83,7 @@ public final class OutboxSender implements AutoCloseable {
     this.seats = seats;
     this.maxPerMinute = maxPerMinute;
     this.pause = new RelayPause(environment);
+    this.rush = new RushPause(() -> isRush.getAsBoolean(), environment::nanoTime);
     this.loop = new BackgroundLoop(environment, "mail");
     this.transport = transport;
     this.mailer = mailer;
@@ -93,6 +97,11 @@ public final class OutboxSender implements AutoCloseable {
     loop.start(() -> work(reminders));
   }
 
+  /** See {@link RushPause}. The mails of a waiting room's turns do not wait. */
+  public void giveWayTo(BooleanSupplier buyersWait) {
+    isRush = buyersWait;
+  }
+
   /** Why the relay takes no mail from this node; else empty. */
   public String problem() {
     return problem;
@@ -101,7 +110,7 @@ public final class OutboxSender implements AutoCloseable {
   /** Returns the pause before the next turn. */
   private Duration work(TurnReminders reminders) {
     restedAtCpuNanos = cpuNanos();
-    boolean hasWorked = takeTurn();
+    boolean hasWorked = rush.unlessPaused(this::takeTurn);
     if (problem.isEmpty()) {
       relayFailures = 0;
       hasWorked |= remind(reminders);
