@@ -90,7 +90,7 @@ class DocumentsTest {
     return document + ":" + text.substring(0, match.end()).lines().count() + ": ";
   }
 
-  private static List<Path> documents() throws IOException {
+  static List<Path> documents() throws IOException {
     try (var root = Files.list(Path.of(""))) {
       var documents =
           Stream.concat(

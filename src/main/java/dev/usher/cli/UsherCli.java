@@ -141,6 +141,11 @@ public final class UsherCli {
     return code;
   }
 
+  /** With all commands, for the manual. */
+  static CommandLine parser(CliContext context, List<Function<CliContext, Object>> tools) {
+    return commandLine(context, commands(context, tools));
+  }
+
   private static PrintWriter writer(PrintStream to) {
     return new PrintWriter(to, true, StandardCharsets.UTF_8);
   }

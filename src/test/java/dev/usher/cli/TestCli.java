@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import picocli.CommandLine;
 
 /** Runs command lines in this JVM, with a terminal and an environment of the test. */
 public final class TestCli {
@@ -50,9 +51,14 @@ public final class TestCli {
   }
 
   public int run(TestTerminal terminal, String... args) {
-    return UsherCli.run(
-        args,
-        tools,
-        new CliContext(terminal.terminal(), Map.copyOf(environment), new JumpingClock()));
+    return UsherCli.run(args, tools, context(terminal));
+  }
+
+  public CommandLine parser() {
+    return UsherCli.parser(context(TestTerminal.piped("")), tools);
+  }
+
+  private CliContext context(TestTerminal terminal) {
+    return new CliContext(terminal.terminal(), Map.copyOf(environment), new JumpingClock());
   }
 }

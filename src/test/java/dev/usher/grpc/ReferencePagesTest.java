@@ -1,23 +1,19 @@
 package dev.usher.grpc;
 
-import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.auth.Role;
 import dev.usher.error.ErrorReason;
 import dev.usher.error.ViolationCode;
-import dev.usher.grpc.policy.MethodPolicy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The reference pages say what {@link ErrorReason} and {@link MethodPolicy} say, and no more. */
+/** The page of errors says what {@link ErrorReason} and {@link ViolationCode} say, and no more. */
 class ReferencePagesTest {
   /** A name in the first column of a table, with the heading above and the cell beside it. */
   private record Row(String heading, String name, String secondCell) {}
@@ -35,41 +31,6 @@ class ReferencePagesTest {
                     Arrays.stream(ViolationCode.values()).map(code -> "Violations: " + code))
                 .toList());
     assertThat(rows).allSatisfy(row -> assertThat(row.secondCell()).isNotBlank());
-  }
-
-  @Test
-  void everyMethodIsListedWithItsCallers() throws IOException {
-    var documented =
-        rows("docs/reference/roles.md").stream()
-            .map(
-                row ->
-                    "%s/%s: %s"
-                        .formatted(
-                            row.heading(),
-                            row.name(),
-                            sorted(Arrays.stream(row.secondCell().split(", ")))));
-
-    assertThat(documented)
-        .as("the rows of docs/reference/roles.md, as SERVICE/METHOD: CALLERS")
-        .containsExactlyInAnyOrderElementsOf(
-            MethodPolicy.all().stream()
-                .map(method -> method.name().replaceAll(".*\\.", "") + ": " + callers(method))
-                .toList());
-  }
-
-  private static String callers(MethodPolicy method) {
-    if (method.roles().isEmpty()) {
-      return "everybody";
-    }
-    return method.roles().size() == Role.values().length
-        ? "any role"
-        : sorted(
-            method.roles().stream()
-                .map(role -> role.name().toLowerCase(Locale.ROOT).replace('_', ' ')));
-  }
-
-  private static String sorted(Stream<String> roles) {
-    return roles.sorted().collect(joining(", "));
   }
 
   private static List<Row> rows(String page) throws IOException {

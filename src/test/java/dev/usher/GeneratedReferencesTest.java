@@ -1,0 +1,161 @@
+package dev.usher;
+
+import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.Descriptors.ServiceDescriptor;
+import com.typesafe.config.ConfigFactory;
+import dev.usher.auth.Role;
+import dev.usher.grpc.policy.MethodPolicy;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The references of commands, methods and settings are current; -Dusher.docs=write makes them so.
+ */
+class GeneratedReferencesTest {
+  private static final Path SETTINGS = Path.of("conf/usher.conf");
+
+  /** One without a default is commented out. */
+  private static final Pattern SETTING = Pattern.compile("(# )?([a-z-]+ = .*)");
+
+  @Test
+  void commandsAreThoseOfTheHelp() throws IOException {
+    check("Commands", "the texts of `--help`", CommandReference.text());
+  }
+
+  @Test
+  void methodsAreThoseOfTheProtos() throws IOException {
+    var text =
+        new StringBuilder(
+            """
+
+            A caller needs one of the [roles](roles.md) beside a method. *Everybody* needs no session, and *any role* needs
+            one. Each service links to its proto, which describes the fields.
+            """);
+    for (var description : MethodPolicy.SERVICES) {
+      for (var service : description.descriptor().getServices()) {
+        text.append(service(service));
+      }
+    }
+    check("Methods", "the protos", text.toString());
+  }
+
+  @Test
+  void settingsAreThoseOfTheDefaultFile() throws IOException {
+    var text = settings();
+
+    var defaults = ConfigFactory.parseFile(SETTINGS.toFile()).getConfig("usher");
+    for (var section : defaults.root().keySet()) {
+      for (var name : defaults.getObject(section).keySet()) {
+        assertThat(text).containsSubsequence("## usher." + section, "`" + name);
+      }
+    }
+    check("Settings", "[conf/usher.conf](../../conf/usher.conf)", text);
+  }
+
+  private static void check(String title, String source, String body) throws IOException {
+    var page = Path.of("docs/reference", title.toLowerCase(Locale.ROOT) + ".md");
+    var text = "# " + title + "\n\nGenerated from " + source + ".\n" + body;
+    if ("write".equals(System.getProperty("usher.docs"))) {
+      Files.writeString(page, text);
+    }
+    assertThat(page).as("to update it, run this test with -Dusher.docs=write").hasContent(text);
+  }
+
+  private static String service(ServiceDescriptor service) throws IOException {
+    var file = "src/main/proto/" + service.getFile().getName();
+    var proto = Files.readString(Path.of(file));
+    var text = new StringBuilder("\n## " + service.getName() + "\n\n");
+    var link = "[`%s`](../../%s). ".formatted(service.getFullName(), file);
+    text.append((link + commentAbove("service " + service.getName(), proto)).strip());
+    text.append("\n\n| method | callers | kind | description |\n|---|---|---|---|\n");
+    for (var method : service.getMethods()) {
+      var policy = MethodPolicy.find(service.getFullName() + "/" + method.getName()).orElseThrow();
+      var comment = commentAbove("rpc " + method.getName(), proto).replace("|", "\\|");
+      text.append(
+          "| `%s` | %s | %s | %s |\n"
+              .formatted(method.getName(), callers(policy), kind(policy), comment));
+    }
+    return text.toString();
+  }
+
+  /** Compiled descriptors have no comments. */
+  private static String commentAbove(String declaration, String proto) {
+    var match = Pattern.compile("(?m)^((?: *//.*\n)*) *" + declaration + "\\b").matcher(proto);
+    assertThat(match.find()).as(declaration).isTrue();
+    return linkPages(match.group(1).replaceAll("(?m)^ *//", "").replaceAll("\\s+", " ").strip());
+  }
+
+  private static String callers(MethodPolicy policy) {
+    if (policy.roles().isEmpty()) {
+      return "everybody";
+    }
+    var roles =
+        policy.roles().stream().map(role -> words(role.name())).sorted().collect(joining(", "));
+    return (policy.roles().size() == Role.values().length ? "any role" : roles)
+        + (policy.declared().getAccountsOnly() ? "; no guest" : "")
+        + (policy.declared().getBookingLink().isEmpty() ? "" : "; the booking's link");
+  }
+
+  private static String kind(MethodPolicy policy) {
+    return words(policy.declared().getEffect().name().replace("EFFECT_", ""))
+        + (policy.method().isServerStreaming() ? ", stream" : "")
+        + (policy.declared().getCacheSeconds() > 0 ? ", also GET" : "");
+  }
+
+  /** Settings that share a comment share an item. */
+  private static String settings() throws IOException {
+    var file =
+        Files.readString(SETTINGS)
+            // Lists of several lines become one line. Comments in a default list are examples.
+            .replaceAll("(?m)^( *# .*\\[)\n *# +(.*)\n *# ]", "$1$2]")
+            .replaceAll("(?m)^(.*\\[)\n *# (.*)\n *]", "# An entry: `$2`\n$1]");
+    var text = new StringBuilder();
+    var path = new ArrayDeque<String>();
+    var comment = new StringBuilder();
+    int endOfNames = 0;
+    for (var line : file.lines().map(String::strip).toList()) {
+      var setting = SETTING.matcher(line);
+      if (setting.matches()) {
+        var prefix = path.stream().skip(2).map(name -> name + ".").collect(joining());
+        var name =
+            "`" + prefix + setting.group(2) + (setting.group(1) == null ? "`" : "` (example)");
+        if (comment.isEmpty() && text.charAt(text.length() - 1) != '\n') {
+          text.insert(endOfNames, ", " + name);
+          endOfNames += 2 + name.length();
+        } else {
+          endOfNames = text.append("\n- " + name).length();
+          text.append(comment.isEmpty() ? "" : ":" + comment);
+        }
+        comment.setLength(0);
+      } else if (line.startsWith("#")) {
+        comment.append(
+            line.substring(1).replaceFirst("^ {3}(\\S+)", "<br>`$1`:").replaceAll(" +", " "));
+      } else if (line.endsWith(" {")) {
+        path.addLast(line.replace(" {", ""));
+        if (path.size() <= 2) {
+          text.append(path.size() == 2 ? "\n\n## " + String.join(".", path) : "");
+          text.append("\n\n" + comment.toString().strip() + "\n");
+          comment.setLength(0);
+        }
+      } else if (line.equals("}")) {
+        path.removeLast();
+      }
+    }
+    return linkPages("\n" + text.toString().strip().replaceAll("\n{3,}", "\n\n") + "\n");
+  }
+
+  private static String linkPages(String text) {
+    return text.replaceAll("docs/((?:\\w+/)*([\\w-]+)\\.md)", "[$2](../$1)");
+  }
+
+  private static String words(String constant) {
+    return constant.toLowerCase(Locale.ROOT).replace('_', ' ');
+  }
+}
