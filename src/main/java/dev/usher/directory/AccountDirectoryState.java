@@ -1,6 +1,11 @@
 package dev.usher.directory;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.usher.directory.AccountDirectoryView.JournalView;
+import dev.usher.directory.AccountDirectoryView.PaymentMethod;
+import dev.usher.directory.AccountDirectoryView.Session;
+import dev.usher.directory.AccountDirectoryView.TicketKeys;
+import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.directory.integration.ApiKeyTable;
 import dev.usher.directory.integration.ApiKeyView;
 import dev.usher.directory.integration.WebhookTable;
@@ -137,6 +142,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
       case ROTATE_TICKET_KEY -> ticketKeys.rotate(timeMs, command.getRotateTicketKey());
       case API_KEY -> DirectoryResults.of(apiKeys.apply(timeMs, command.getApiKey()));
       case START_SHIFT -> DirectoryResults.of(shifts.start(timeMs, command.getStartShift()));
+      case AMEND_SHIFT -> DirectoryResults.of(shifts.amend(timeMs, command.getAmendShift()));
       case END_SHIFT -> DirectoryResults.of(shifts.end(timeMs, command.getEndShift()));
       case WEBHOOK ->
           DirectoryResults.of(webhooks.apply(timeMs, command.getWebhook(), clusterVersion));

@@ -138,6 +138,8 @@ public enum ErrorReason {
   NO_BANK_ACCOUNT(Code.FAILED_PRECONDITION),
   INVOICE_OPEN(Code.FAILED_PRECONDITION),
   BANK_TRANSFER_REFUSED(Code.FAILED_PRECONDITION),
+  /** The correction does not fit the booking; name. */
+  CORRECTION_REFUSED(Code.FAILED_PRECONDITION),
   /** The booking is owed nothing at the counter; name. */
   NO_PAYOUT_DUE(Code.FAILED_PRECONDITION),
   /** The till has a shift that is not closed. */

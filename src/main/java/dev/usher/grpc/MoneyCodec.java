@@ -82,4 +82,12 @@ public final class MoneyCodec {
   private static String truncated(String text) {
     return text.length() <= 10 ? text : text.substring(0, 10) + "…";
   }
+
+  /** The minor units of an amount that may be negative; 0 after a violation. */
+  public static long parseSigned(Money money, String field, Violations violations) {
+    int sign = money.getUnits() < 0 || money.getNanos() < 0 ? -1 : 1;
+    var size =
+        money.toBuilder().setUnits(sign * money.getUnits()).setNanos(sign * money.getNanos());
+    return parse(size.build(), field, violations).map(amount -> sign * amount.minor()).orElse(0L);
+  }
 }

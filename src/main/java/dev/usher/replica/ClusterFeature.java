@@ -72,6 +72,8 @@ public enum ClusterFeature {
   TERMS_OF_RETURNS(ClusterVersion.V6),
   /** Edits of codes, blocks, roles and webhooks can name what they replace. */
   CONTENT_ETAGS(ClusterVersion.V6),
+  /** Promo codes and corrections at the counter, and the names of tills. */
+  TILL(ClusterVersion.V6),
   /** Tickets that another system has sold, and money that moves there. */
   IMPORTED_TICKETS(ClusterVersion.V6),
   /** With bank transfers. */

@@ -1,6 +1,7 @@
 package dev.usher.seats;
 
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.CorrectKind;
 import dev.usher.seats.proto.CreateHold;
 import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.ShiftTotals;
@@ -23,6 +24,9 @@ public interface CounterView {
   List<BookingRecord> payoutsDue(Page page);
 
   List<BookingRecord> openInvoices(Page page);
+
+  /** The booking with the lines and the total that the command would give it, or the refusal. */
+  SeatResult preview(CorrectKind command);
 
   /** All amounts are 0 if the group has no money of the shift, or has forgotten it. */
   ShiftTotals shift(String tillId, long number);

@@ -211,6 +211,17 @@ public final class RandomDirectoryCommands {
                       .setUserId(userId)
                       .setRequestId("r" + number)
                       .setCurrency("EUR"));
+      case AMEND_SHIFT ->
+          command(
+              c ->
+                  c.getAmendShiftBuilder()
+                      .setTillId("main")
+                      .setNumber(view.shifts().ofTill("main").size())
+                      .getAmendmentBuilder()
+                      .setUserId(userId)
+                      .setRequestId("r" + number)
+                      .setToSafeMinor(random.nextInt(-1, 2))
+                      .setNote("Bag"));
       case END_SHIFT ->
           command(
               c ->

@@ -28,6 +28,16 @@ enum HouseMutant {
       "online.lines().stream().map(CounterMoney::withoutFee).toList()",
       "online.lines()",
       "seats.state.CounterHandlerTest"),
+  A_LAPSED_RESERVATION_KEEPS_ITS_CODE(
+      "seats/promo/PromoCodeTable",
+      "BookingStatus.isUnpaid(booking)",
+      "!BookingStatus.hasTickets(booking)",
+      "seats.state.CounterPromoTest"),
+  A_CORRECTION_CHANGES_A_CLOSED_SHIFT(
+      "seats/counter/CorrectionHandler",
+      "!shifts.isOpen(shift)",
+      "shift.getClosed()",
+      "seats.state.CorrectionHandlerTest#afterTheCloseItChangesTheBooksAndNoShift"),
   THE_FEE_IS_KEPT_AFTER_A_MOVE(
       "seats/refund/CreditHandler",
       "getKeepFeeOnReturn() && !isReturnableAfterMove(timeMs, booking)",

@@ -66,7 +66,7 @@ final class CounterInvariantChecker {
 
   void add(LedgerRecord record) {
     for (var money : record.getMoneyList()) {
-      if (CounterMoney.isAtTill(money.getMethod())) {
+      if (CounterMoney.isAtTill(money.getMethod()) && !record.getAfterClose()) {
         var name = ShiftTable.name(money.getTillId(), money.getShiftNumber());
         recorded.put(name, ShiftTotalsTable.plus(totalsOf(name), money));
       }

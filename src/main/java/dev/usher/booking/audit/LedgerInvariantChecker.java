@@ -240,6 +240,16 @@ final class LedgerInvariantChecker {
         new Difference(Promise.SEATS_AND_PRICES_STAY, "events/" + event.eventId(), problem));
   }
 
+  /** At least: a booking does not say which tickets it gave up while it was a reservation. */
+  static int usesOf(BookingRecord booking) {
+    if (booking.getCounter().getPayByMillis() == 0) {
+      return booking.getLinesCount();
+    }
+    return booking.getState() == BookingRecord.State.STATE_CONFIRMED
+        ? booking.getSeatIdsCount()
+        : 0;
+  }
+
   /**
    * Checks that a promo code has counted its bookings, and is within its limit (G14).
    *

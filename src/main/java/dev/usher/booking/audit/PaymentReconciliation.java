@@ -347,7 +347,8 @@ public final class PaymentReconciliation {
           }
           addBooking(booking);
           if (booking.getPromoId() != 0) {
-            promoUses.merge(booking.getPromoId(), booking.getLinesCount(), Integer::sum);
+            promoUses.merge(
+                booking.getPromoId(), LedgerInvariantChecker.usesOf(booking), Integer::sum);
           }
           if (booking.getRevision() > ledgerRevision) {
             changed.add(BookingInvariantChecker.bookingName(booking));

@@ -3,8 +3,12 @@ package dev.usher.booking.exchange;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
+import dev.usher.seats.proto.CreateHold;
 import dev.usher.seats.proto.ExchangeCommand;
 import dev.usher.seats.proto.SellTickets;
+import dev.usher.seats.proto.StandingRequest;
+import dev.usher.seats.proto.TicketLine;
+import java.util.List;
 
 /**
  * What staff ask of an exchange.
@@ -38,6 +42,21 @@ public record ExchangeOrder(ExchangeCommand lock, SellTickets terms) {
         .addAllLines(Exchanges.lines(locked, exchange))
         .setCurrency(locked.getCurrency())
         .setReason(exchange.getReason());
+    if (terms.getExchange().getKeepTerms()) {
+      sale.getExchangeBuilder().setPromoSpelling(locked.getPromoSpelling());
+      keepKinds(sale.getSeatsBuilder(), sale.getExchange().getLinesList());
+    }
     return sale.build();
+  }
+
+  /** Further places have the full price. A hold has its own kinds, and names no places. */
+  private static void keepKinds(CreateHold.Builder seats, List<TicketLine> old) {
+    int places =
+        seats.getSeatIdsCount()
+            + seats.getBest().getCount()
+            + seats.getStandingList().stream().mapToInt(StandingRequest::getCount).sum();
+    for (int i = seats.getKindIdsCount(); i < places; i++) {
+      seats.addKindIds(i < old.size() ? old.get(i).getKindId() : "");
+    }
   }
 }

@@ -9,6 +9,7 @@ import dev.usher.api.ledger.v1.LedgerRecord;
 import dev.usher.api.ledger.v1.LedgerServiceGrpc;
 import dev.usher.api.ledger.v1.LedgerSummary;
 import dev.usher.api.ledger.v1.ListLedgerRecordsRequest;
+import dev.usher.api.ledger.v1.ListLedgerRecordsResponse;
 import dev.usher.api.ledger.v1.SummarizeLedgerRequest;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
@@ -117,7 +118,7 @@ public final class LedgerCommand extends ApiCommand {
     } else if (totalsOnly) {
       print(summary, () -> LedgerText.totals(summary));
     } else if (isCsv) {
-      forEach(client, fixed, new LedgerRows(zone, csv.writer(out))::write);
+      forEachPage(client, fixed, new LedgerRows(zone, csv.writer(out))::write);
     } else if (common.json()) {
       printJson(client, fixed);
     } else {
@@ -158,10 +159,15 @@ public final class LedgerCommand extends ApiCommand {
   }
 
   private static void forEach(UsherClient client, LedgerFilter filter, Consumer<LedgerRecord> use) {
+    forEachPage(client, filter, page -> page.getRecordsList().forEach(use));
+  }
+
+  private static void forEachPage(
+      UsherClient client, LedgerFilter filter, Consumer<ListLedgerRecordsResponse> use) {
     var request = ListLedgerRecordsRequest.newBuilder().setFilter(filter).setPageSize(PAGE_SIZE);
     do {
       var page = client.call(LedgerServiceGrpc.getListLedgerRecordsMethod(), request.build());
-      page.getRecordsList().forEach(use);
+      use.accept(page);
       request.setPageToken(page.getNextPageToken());
     } while (!request.getPageToken().isEmpty());
   }

@@ -162,6 +162,9 @@ public record ErrorExplanation(
           Map.entry("BOOKING_FENCED", "Book again without --request-id"),
           Map.entry("NO_BANK_ACCOUNT", "Name one: usher house update --bank-account TEXT"),
           Map.entry("INVOICE_OPEN", "See what is left to pay: usher invoice list"),
+          Map.entry(
+              "CORRECTION_REFUSED",
+              "If it cannot be corrected, return the tickets and sell them anew."),
           Map.entry("BANK_TRANSFER_REFUSED", "See the open invoices: usher invoice list"),
           Map.entry("NOT_RESERVED", "See the open reservations: usher counter reservations"),
           Map.entry("NO_PAYOUT_DUE", "See what is owed: usher counter owed"),

@@ -30,7 +30,6 @@ import dev.usher.cli.term.Table;
 import dev.usher.cli.term.Times;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -49,30 +48,20 @@ public final class CounterCommands {
         new ListReserved(),
         new TakePayment(),
         new ListOwed(),
-        new PayOut());
+        new PayOut(),
+        new CorrectionCommands.FixMethod(),
+        new CorrectionCommands.FixKind());
   }
 
   /** How money changes hands, and at which till. */
   static final class TenderOptions {
-    @Option(names = "--cash", description = "In cash.", order = 10)
-    boolean cash;
-
-    @Option(
-        names = "--terminal",
-        paramLabel = "SLIP",
-        description = "By the card terminal, with the number on its slip.",
-        order = 11)
-    Optional<String> slip = Optional.empty();
+    @Mixin final MethodOptions method = new MethodOptions();
 
     @Mixin final TillOption till = new TillOption();
 
     Tender tender(UsherClient client) {
-      if (cash == slip.isPresent()) {
-        throw CliException.usage("give either --cash or --terminal SLIP");
-      }
-      return Tender.newBuilder()
-          .setMethod(cash ? Tender.Method.METHOD_CASH : Tender.Method.METHOD_TERMINAL)
-          .setSlipNumber(slip.orElse(""))
+      return method
+          .tender(() -> till.shift(client).getOpeningFloat().getCurrencyCode())
           .setShift(till.shift(client).getName())
           .build();
     }
@@ -115,10 +104,7 @@ public final class CounterCommands {
         var seats = lookup.text(quote.getSeatsList());
         return print(quote, () -> seats + " would cost " + Amounts.text(quote.getTotal()));
       }
-      if (Stream.of(payment.cash, payment.slip.isPresent(), freeReason.isPresent())
-              .filter(given -> given)
-              .count()
-          != 1) {
+      if (payment.method.isGiven() == freeReason.isPresent()) {
         throw CliException.usage("give one of --cash, --terminal SLIP and --free REASON");
       }
       var request =
@@ -244,7 +230,7 @@ public final class CounterCommands {
     @Override
     protected int run(UsherClient client) {
       var name = booking.validated();
-      if (elsewhere && (payment.cash || payment.slip.isPresent())) {
+      if (elsewhere && payment.method.isGiven()) {
         throw CliException.usage("--elsewhere takes nothing from the till; give only one method");
       }
       var currency =

@@ -58,6 +58,13 @@ public final class ExchangeTicketsCommand extends ApiCommand {
   @Mixin final CounterCommands.TenderOptions tender = new CounterCommands.TenderOptions();
 
   @Option(
+      names = "--keep-terms",
+      description =
+          "Keep the kinds and discounts of the old tickets, unless you give --kind or --code.",
+      order = 23)
+  boolean keepTerms;
+
+  @Option(
       names = "--waive",
       description = "Take a shortfall off the new prices. Needs --reason.",
       order = 24)
@@ -87,10 +94,11 @@ public final class ExchangeTicketsCommand extends ApiCommand {
             .setNewEvent(newEvent)
             .setChoice(newSeats.choice(lookup))
             .setWaive(waive)
+            .setKeepTerms(keepTerms)
             .setReason(reason)
             .setValidateOnly(dryRun)
             .setRequestId(requestId.id());
-    if (tender.cash || tender.slip.isPresent()) {
+    if (tender.method.isGiven()) {
       request.setTender(tender.tender(client));
     }
     var response =

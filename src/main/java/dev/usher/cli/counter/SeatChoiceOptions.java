@@ -9,6 +9,7 @@ import dev.usher.cli.seat.NamedSeatsOptions;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** The seats that the counter sells, and their kinds. */
 final class SeatChoiceOptions {
@@ -20,8 +21,11 @@ final class SeatChoiceOptions {
 
   @Mixin final KindOption kinds = new KindOption();
 
+  @Option(names = "--code", paramLabel = "CODE", description = "A promo code.", order = 16)
+  String code = "";
+
   SeatChoice choice(SeatLookup lookup) {
-    var choice = SeatChoice.newBuilder();
+    var choice = SeatChoice.newBuilder().setPromoCode(code);
     if (named != null && best == null) {
       var wanted = named.resolve(lookup);
       choice.addAllSeats(wanted.seats()).addAllStanding(wanted.standing());

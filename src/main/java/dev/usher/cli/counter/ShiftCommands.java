@@ -1,14 +1,20 @@
 package dev.usher.cli.counter;
 
+import com.google.protobuf.util.Timestamps;
 import com.google.type.Money;
 import dev.usher.api.catalog.v1.CatalogServiceGrpc;
 import dev.usher.api.catalog.v1.ListEventsRequest;
+import dev.usher.api.counter.v1.AddShiftEntryRequest;
 import dev.usher.api.counter.v1.CloseShiftRequest;
 import dev.usher.api.counter.v1.CounterServiceGrpc;
+import dev.usher.api.counter.v1.GetShiftRequest;
 import dev.usher.api.counter.v1.ListShiftsRequest;
 import dev.usher.api.counter.v1.ListShiftsResponse;
 import dev.usher.api.counter.v1.OpenShiftRequest;
 import dev.usher.api.counter.v1.Shift;
+import dev.usher.api.ledger.v1.LedgerRecord;
+import dev.usher.api.ledger.v1.LedgerServiceGrpc;
+import dev.usher.api.ledger.v1.ListShiftRecordsRequest;
 import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
@@ -20,6 +26,9 @@ import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Table;
 import dev.usher.cli.term.Times;
 import dev.usher.text.AmountReader;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -38,6 +47,8 @@ public final class ShiftCommands {
         new OpenTill(),
         new ShowTill(),
         new ListTills(),
+        new ListSales(),
+        new AddEntry(),
         new CloseTill());
   }
 
@@ -73,6 +84,7 @@ public final class ShiftCommands {
       var request =
           OpenShiftRequest.newBuilder()
               .setParent(TillOption.nameOf(till))
+              .setTillDisplayName(TillOption.displayNameOf(till))
               .setOpeningFloat(amount("--float", cash, currency))
               .setRequestId(requestId.id())
               .build();
@@ -106,7 +118,8 @@ public final class ShiftCommands {
 
     @Override
     protected int run(UsherClient client) {
-      var shift = till.shift(client);
+      var request = GetShiftRequest.newBuilder().setName(till.shift(client).getName()).build();
+      var shift = client.call(CounterServiceGrpc.getGetShiftMethod(), request);
       return print(shift, () -> text(shift));
     }
   }
@@ -139,6 +152,95 @@ public final class ShiftCommands {
             Amounts.text(shift.getDifference()));
       }
       return print(shifts, () -> shifts.isEmpty() ? "No shifts." : table.render());
+    }
+  }
+
+  @Command(name = "sales", header = "List the payments and payouts of a shift.")
+  static final class ListSales extends ApiCommand {
+    @Parameters(
+        arity = "0..1",
+        paramLabel = "SHIFT",
+        description = "Its number (default: the newest).")
+    Optional<Long> number = Optional.empty();
+
+    @Mixin final TillOption till = new TillOption();
+
+    @Override
+    protected int run(UsherClient client) {
+      var newest = till.shift(client);
+      var name =
+          number
+              .map(n -> "tills/" + TillOption.idOf(newest) + "/shifts/" + n)
+              .orElse(newest.getName());
+      var request = ListShiftRecordsRequest.newBuilder().setParent(name);
+      var records = new ArrayList<LedgerRecord>();
+      var names = new HashMap<String, String>();
+      do {
+        var page = client.call(LedgerServiceGrpc.getListShiftRecordsMethod(), request.build());
+        records.addAll(page.getRecordsList());
+        names.putAll(page.getDisplayNamesMap());
+        request.setPageToken(page.getNextPageToken());
+      } while (!request.getPageToken().isEmpty());
+      records.sort(Comparator.comparing(LedgerRecord::getCreateTime, Timestamps.comparator()));
+      var table = Table.of("TIME", "BOOKING", "TYPE", "METHOD", "AMOUNT", "SLIP", "CLERK");
+      for (var record : records) {
+        for (var money : record.getMoneyList()) {
+          if (money.getShift().equals(name)) {
+            table.row(
+                Times.text(record.getCreateTime()),
+                record.getBookingNumber(),
+                record.getType() + (record.getAfterClose() ? " after the close" : ""),
+                money.getMethod(),
+                Amounts.text(money.getAmount()),
+                money.getReference(),
+                names.getOrDefault(record.getStaffUser(), ""));
+          }
+        }
+      }
+      return print(records, () -> records.isEmpty() ? "None." : table.render());
+    }
+  }
+
+  @Command(
+      name = "add",
+      header = "Record cash for the safe, or a note, in a till's newest shift.",
+      footer = {"", "Example:", "  usher shift add --to-safe 500 --note 'bag 17'"})
+  static final class AddEntry extends ApiCommand {
+    @Option(names = "--to-safe", paramLabel = "AMOUNT", description = "Cash that leaves the till.")
+    Optional<String> toSafe = Optional.empty();
+
+    @Option(names = "--from-safe", paramLabel = "AMOUNT", description = "Cash that is put into it.")
+    Optional<String> fromSafe = Optional.empty();
+
+    @Option(
+        names = "--note",
+        paramLabel = "TEXT",
+        description = "Also after the close. Name no customer.")
+    String note = "";
+
+    @Mixin final TillOption till = new TillOption();
+    @Mixin final RequestIdOption requestId = new RequestIdOption();
+
+    @Override
+    protected int run(UsherClient client) {
+      if (toSafe.isPresent() && fromSafe.isPresent()) {
+        throw CliException.usage("give either --to-safe or --from-safe");
+      }
+      var shift = till.shift(client);
+      var currency = shift.getOpeningFloat().getCurrencyCode();
+      var request =
+          AddShiftEntryRequest.newBuilder()
+              .setName(shift.getName())
+              .setNote(note)
+              .setRequestId(requestId.id());
+      toSafe.map(typed -> amount("--to-safe", typed, currency)).ifPresent(request::setCashToSafe);
+      fromSafe
+          .map(typed -> amount("--from-safe", typed, currency))
+          .map(cash -> cash.toBuilder().setUnits(-cash.getUnits()).setNanos(-cash.getNanos()))
+          .ifPresent(request::setCashToSafe);
+      var amended =
+          requestId.call(cli, client, CounterServiceGrpc.getAddShiftEntryMethod(), request.build());
+      return print(amended, () -> "Recorded in " + amended.getName());
     }
   }
 
@@ -178,7 +280,7 @@ public final class ShiftCommands {
             shift.getName() + ": " + ShortNames.label(shift.getState()),
             "Terminal: " + inAndOut(shift.getTerminalIn(), shift.getTerminalOut()),
             "Float: " + Amounts.text(shift.getOpeningFloat()),
-            "Cash: " + inAndOut(shift.getCashIn(), shift.getCashOut()),
+            "Cash: " + inAndOut(shift.getCashIn(), shift.getCashOut()) + entries(shift),
             "Expected: " + Amounts.text(shift.getExpectedCash()));
     return !shift.hasCountedCash()
         ? sums
@@ -189,5 +291,15 @@ public final class ShiftCommands {
 
   private static String inAndOut(Money in, Money out) {
     return Amounts.text(in) + " in, " + Amounts.text(out) + " out";
+  }
+
+  private static String entries(Shift shift) {
+    var text = new StringBuilder();
+    for (var entry : shift.getEntriesList()) {
+      text.append(
+          entry.hasCashToSafe() ? "\nTo the safe: " + Amounts.text(entry.getCashToSafe()) : "");
+      text.append(entry.getNote().isEmpty() ? "" : "\nNote: " + entry.getNote());
+    }
+    return text.toString();
   }
 }

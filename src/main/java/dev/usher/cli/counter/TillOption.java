@@ -26,6 +26,14 @@ final class TillOption {
     return "tills/" + Names.id(typed.replaceFirst("^tills/", ""), MAX_ID_LENGTH);
   }
 
+  /**
+   * Empty if only the id was typed, so that the till keeps its name, and for what cannot be a name.
+   */
+  static String displayNameOf(String typed) {
+    var name = typed.replaceFirst("^tills/", "");
+    return nameOf(typed).equals("tills/" + name) || !name.matches("\\P{C}{1,100}") ? "" : name;
+  }
+
   static String idOf(Shift shift) {
     return shift.getName().split("/", -1)[1];
   }

@@ -36,7 +36,10 @@ final class ReportText {
     var rows = new ArrayList<List<?>>();
     write.accept(rows::add);
     var headings = rows.removeFirst();
-    int width = headings.size() - (headings.getLast().equals(SalesRows.ENDS_COLUMN) ? 1 : 0);
+    int width =
+        headings.contains(SalesRows.ENDS_COLUMN)
+            ? headings.indexOf(SalesRows.ENDS_COLUMN)
+            : headings.size();
     var table =
         Table.of(
             headings.stream()
@@ -66,6 +69,9 @@ final class ReportText {
                   Amounts.text(totals.getSales()),
                   totals.getTicketCount(),
                   Amounts.text(totals.getKept())));
+      if (totals.hasUnpaid()) {
+        text.append("Invoiced and not yet paid: %s.\n".formatted(Amounts.text(totals.getUnpaid())));
+      }
       for (var range : totals.getReceiptsList()) {
         text.append(
             "%s to %s. Receipts: %d. Credit notes: %d.\n"

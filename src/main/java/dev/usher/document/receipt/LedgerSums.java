@@ -43,6 +43,11 @@ public final class LedgerSums {
           : new MethodSums(1, minor, 0, 0, 0);
     }
 
+    /** A counter-entry lowers the figures that its wrong entry has raised. */
+    static MethodSums ofCounterEntry(long minor) {
+      return minor < 0 ? new MethodSums(-1, minor, 0, 0, 0) : new MethodSums(0, 0, -1, -minor, 0);
+    }
+
     MethodSums plus(MethodSums other) {
       return new MethodSums(
           paymentCount + other.paymentCount,
@@ -82,6 +87,7 @@ public final class LedgerSums {
   private long feesMinor;
   private long discountsMinor;
   private long netDiscountsMinor;
+  private long unpaidMinor;
   private long openingMinor;
   private long importedCount;
   private long importedMinor;
@@ -100,9 +106,13 @@ public final class LedgerSums {
       return;
     }
     lines.forEach(line -> add(record, line));
+    unpaidMinor += record.getUnpaidChangeMinor();
     for (var money : record.getMoneyList()) {
       if (money.getMethod() != Method.METHOD_ELSEWHERE) {
-        var sums = MethodSums.of(record.getType(), money.getAmountMinor());
+        var sums =
+            money.getCounterEntry()
+                ? MethodSums.ofCounterEntry(money.getAmountMinor())
+                : MethodSums.of(record.getType(), money.getAmountMinor());
         byMethod.merge(money.getMethod(), sums, MethodSums::plus);
       }
     }
@@ -114,7 +124,10 @@ public final class LedgerSums {
     }
   }
 
-  /** Adds a line of a record that is no opening. A ticket that leaves its seat is not returned. */
+  /**
+   * Adds a line of a record that is no opening. A ticket that leaves its seat or its kind is not
+   * returned.
+   */
   public void add(LedgerRecord record, LedgerLine line) {
     if (record.getImported()) {
       importedCount += line.getCount();
@@ -125,7 +138,9 @@ public final class LedgerSums {
     add(line.getFee());
     int count = line.getCount();
     int exchanged = record.getExchangeBooking().isEmpty() ? 0 : count;
-    if (count > 0 || record.getType() == LedgerRecord.Type.TYPE_SEAT_MOVE) {
+    if (count > 0
+        || record.getType() == LedgerRecord.Type.TYPE_SEAT_MOVE
+        || record.getType() == LedgerRecord.Type.TYPE_KIND_CORRECTION) {
       soldCount += count;
       exchangedInCount += exchanged;
     } else {
@@ -202,6 +217,11 @@ public final class LedgerSums {
 
   public long netDiscountsMinor() {
     return netDiscountsMinor;
+  }
+
+  /** Invoiced, less what was paid or taken off invoices. */
+  public long unpaidMinor() {
+    return unpaidMinor;
   }
 
   public long openingMinor() {

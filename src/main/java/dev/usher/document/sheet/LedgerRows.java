@@ -3,7 +3,10 @@ package dev.usher.document.sheet;
 import dev.usher.api.ledger.v1.LedgerLine;
 import dev.usher.api.ledger.v1.LedgerRecord;
 import dev.usher.api.ledger.v1.LedgerSummary;
+import dev.usher.api.ledger.v1.ListLedgerRecordsResponse;
+import dev.usher.api.ledger.v1.MoneyMovement;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +23,7 @@ public final class LedgerRows {
           seat category kind tickets currency \
           ticket_gross ticket_vat_percent ticket_vat fee_gross fee_vat_percent fee_vat \
           method money reference actor staff_user reason booking promo_code discount \
-          imported_tickets imported_gross money_elsewhere\
+          imported_tickets imported_gross money_elsewhere till shift clerk\
           """);
 
   private final ZoneId zone;
@@ -33,24 +36,28 @@ public final class LedgerRows {
     sheet.row(COLUMNS);
   }
 
-  public void write(LedgerRecord record) {
-    record.getLinesList().forEach(line -> write(record, cells(line, record.getImported())));
-    for (var money : record.getMoneyList()) {
-      write(
-          record,
-          Map.of(
-              "currency",
-              money.getAmount().getCurrencyCode(),
-              "method",
-              money.getMethod(),
-              money.getMethod().equals("elsewhere") ? "money_elsewhere" : "money",
-              money.getAmount(),
-              "reference",
-              money.getReference()));
+  public void write(ListLedgerRecordsResponse page) {
+    for (var record : page.getRecordsList()) {
+      var rows = new ArrayList<Map<String, Object>>();
+      record.getLinesList().forEach(line -> rows.add(cells(line, record.getImported())));
+      record.getMoneyList().forEach(money -> rows.add(cells(money)));
+      if (rows.isEmpty()) {
+        rows.add(Map.of());
+      }
+      rows.forEach(row -> write(record, row, page.getDisplayNamesMap()));
     }
-    if (record.getLinesCount() + record.getMoneyCount() == 0) {
-      write(record, Map.of());
-    }
+  }
+
+  private static Map<String, Object> cells(MoneyMovement money) {
+    return Map.of(
+        "currency",
+        money.getAmount().getCurrencyCode(),
+        "method",
+        money.getMethod(),
+        money.getMethod().equals("elsewhere") ? "money_elsewhere" : "money",
+        money.getAmount(),
+        "reference",
+        money.getReference());
   }
 
   private static Map<String, Object> cells(LedgerLine line, boolean isImported) {
@@ -72,7 +79,7 @@ public final class LedgerRows {
     return cells;
   }
 
-  private void write(LedgerRecord record, Map<String, Object> ofRow) {
+  private void write(LedgerRecord record, Map<String, Object> ofRow, Map<String, String> names) {
     var event = record.getEvent();
     var cells = new HashMap<>(ofRow);
     cells.put("group", record.getGroup());
@@ -88,6 +95,14 @@ public final class LedgerRows {
     cells.put("staff_user", record.getStaffUser());
     cells.put("reason", record.getReason());
     cells.put("booking", record.getBooking());
+    cells.put("clerk", names.getOrDefault(record.getStaffUser(), ""));
+    for (var money : record.getMoneyList()) {
+      var shift = money.getShift();
+      if (!shift.isEmpty()) {
+        cells.put("till", names.getOrDefault(shift, shift.split("/", -1)[1]));
+        cells.put("shift", Long.parseLong(Cells.id(shift)));
+      }
+    }
     sheet.row(COLUMNS.stream().map(column -> cells.getOrDefault(column, "")).toList());
   }
 

@@ -14,11 +14,12 @@ import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
  * The tables of a sales report. None has a row of totals, so that the columns of one currency can
- * be added up. The last column names the last records of the report.
+ * be added up. {@link #ENDS_COLUMN} names the last records of the report.
  */
 public final class SalesRows {
   public static final String ENDS_COLUMN = "up_to_record";
@@ -40,12 +41,11 @@ public final class SalesRows {
     }
     methods.forEach(method -> columns.add("money_" + method));
     columns.addAll(Cells.columns("paid free exchanged_in exchanged_out net_discounts"));
-    boolean hasImports =
-        report.getCurrenciesList().stream()
-            .flatMap(each -> rows(each, grouping).stream())
-            .anyMatch(row -> row.getTotals().hasImported());
+    boolean hasImports = anyRow(report, grouping, LedgerTotals::hasImported);
+    boolean hasInvoices = anyRow(report, grouping, LedgerTotals::hasUnpaid);
     columns.addAll(hasImports ? List.of("imported", "imported_gross") : List.of());
     columns.add(ENDS_COLUMN);
+    columns.addAll(hasInvoices ? List.of("unpaid") : List.of());
     sheet.row(columns);
     for (var currency : report.getCurrenciesList()) {
       for (var row : rows(currency, grouping)) {
@@ -55,9 +55,18 @@ public final class SalesRows {
           cells.addAll(List.of(row.getTotals().getImportedCount(), row.getTotals().getImported()));
         }
         cells.add(Cells.ends(report.getEndsList()));
+        cells.addAll(hasInvoices ? List.of(row.getTotals().getUnpaid()) : List.of());
         sheet.row(cells);
       }
     }
+  }
+
+  private static boolean anyRow(
+      SalesReport report, Grouping grouping, Predicate<LedgerTotals> test) {
+    return report.getCurrenciesList().stream()
+        .flatMap(each -> rows(each, grouping).stream())
+        .map(SalesRow::getTotals)
+        .anyMatch(test);
   }
 
   private static <T> List<String> ofAllCurrencies(

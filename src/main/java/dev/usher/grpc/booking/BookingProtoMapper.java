@@ -318,6 +318,12 @@ public final class BookingProtoMapper {
         CounterDetails.newBuilder()
             .setLapsed(record.getCounter().getLapsed())
             .setImported(record.getCounter().getImported());
+    for (var payout : CounterMoney.payouts(record)) {
+      details
+          .addPayoutsBuilder()
+          .setMethod(method(payout.getMethod()))
+          .setAmount(MoneyCodec.toProto(-payout.getAmountMinor(), currency));
+    }
     for (var payment : BookingPayments.of(record)) {
       details
           .addPaymentsBuilder()

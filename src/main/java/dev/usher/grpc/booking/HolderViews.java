@@ -30,27 +30,19 @@ public final class HolderViews {
           Action.ACTION_SEND_ON, policy(BookingService.name, "TransferTicket"),
           Action.ACTION_PRINT, policy(BookingService.name, "GetBookingPdf"));
   private static final Map<Action, MethodPolicy> OF_STAFF =
-      Map.of(
-          Action.ACTION_PRINT,
-          policy(BookingService.name, "GetBookingPdf"),
-          Action.ACTION_TAKE_BACK,
-          policy(BookingService.name, "ReturnTickets"),
-          Action.ACTION_REISSUE,
-          policy(BookingService.name, "ReissueTicket"),
-          Action.ACTION_MOVE,
-          policy(ExchangeService.name, "MoveTicket"),
-          Action.ACTION_EXCHANGE,
-          policy(ExchangeService.name, "ExchangeTickets"),
-          Action.ACTION_CREDIT,
-          policy(BookingService.name, "CreditTickets"),
-          Action.ACTION_PAY,
-          policy(CounterService.name, "PayBooking"),
-          Action.ACTION_PAY_OUT,
-          policy(CounterService.name, "RecordPayout"),
-          Action.ACTION_BANK_TRANSFER,
-          policy(CounterService.name, "RecordBankTransfer"),
-          Action.ACTION_RESEND,
-          policy(MailService.name, "ResendTickets"));
+      Map.ofEntries(
+          Map.entry(Action.ACTION_PRINT, policy(BookingService.name, "GetBookingPdf")),
+          Map.entry(Action.ACTION_TAKE_BACK, policy(BookingService.name, "ReturnTickets")),
+          Map.entry(Action.ACTION_REISSUE, policy(BookingService.name, "ReissueTicket")),
+          Map.entry(Action.ACTION_MOVE, policy(ExchangeService.name, "MoveTicket")),
+          Map.entry(Action.ACTION_EXCHANGE, policy(ExchangeService.name, "ExchangeTickets")),
+          Map.entry(Action.ACTION_CREDIT, policy(BookingService.name, "CreditTickets")),
+          Map.entry(Action.ACTION_PAY, policy(CounterService.name, "PayBooking")),
+          Map.entry(Action.ACTION_PAY_OUT, policy(CounterService.name, "RecordPayout")),
+          Map.entry(Action.ACTION_BANK_TRANSFER, policy(CounterService.name, "RecordBankTransfer")),
+          Map.entry(Action.ACTION_RESEND, policy(MailService.name, "ResendTickets")),
+          Map.entry(Action.ACTION_CORRECT_METHOD, policy(CounterService.name, "CorrectMethod")),
+          Map.entry(Action.ACTION_CORRECT_KIND, policy(CounterService.name, "CorrectKind")));
 
   private HolderViews() {}
 

@@ -2,9 +2,11 @@ package dev.usher.grpc.booking;
 
 import dev.usher.api.counter.v1.SeatChoice;
 import dev.usher.error.ViolationCode;
+import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.proto.BestSeats;
 import dev.usher.seats.proto.CreateHold;
@@ -49,6 +51,10 @@ public final class SeatRequests {
     var seats = CreateHold.newBuilder().setEventId(eventId).setUserId(call.userId());
     if (holdName.isEmpty()) {
       parse(choice, "choice.seats", seats, call.fields());
+      seats.setPromoKey(PromoCodeRpcHandler.key(choice.getPromoCode(), call.fields()));
+      // An older node would apply the sale without its code.
+      ApiErrors.requireSupported(
+          seats.getPromoKey().isEmpty() || ClusterFeature.TILL.isOn(call.seats().all()));
       return seats;
     }
     var hold = ResourceNames.parseEventResource(holdName, "holds", "hold", call.fields());

@@ -36,11 +36,22 @@ public final class CounterGrpcService {
     rpcs.unary(CounterServiceGrpc.getGetShiftMethod(), shifts::get);
     rpcs.unary(CounterServiceGrpc.getListShiftsMethod(), shifts::list);
     rpcs.unary(CounterServiceGrpc.getCloseShiftMethod(), shifts::close);
+    var corrections = new CorrectionRpcHandler(log);
+    var newer = all.requiring(CounterGrpcService::requireTill);
+    newer.unary(CounterServiceGrpc.getAddShiftEntryMethod(), shifts::addEntry);
+    newer.unary(CounterServiceGrpc.getCorrectMethodMethod(), corrections::method);
+    newer.unary(CounterServiceGrpc.getCorrectKindMethod(), corrections::kind);
   }
 
   private static void requireCounter(CallContext call) {
     ApiErrors.requireSupported(
         ClusterFeature.BOX_OFFICE.isOn(call.directory().replica())
             && ClusterFeature.BOX_OFFICE.isOn(call.seats().all()));
+  }
+
+  private static void requireTill(CallContext call) {
+    ApiErrors.requireSupported(
+        ClusterFeature.TILL.isOn(call.directory().replica())
+            && ClusterFeature.TILL.isOn(call.seats().all()));
   }
 }

@@ -97,7 +97,8 @@ record CounterSaleRpcHandler(CounterLog log, Predicate<User> isUnproved) {
     return payment
         .findShift(call)
         .thenCompose(
-            shift -> propose(sale.addPayments(payment.money()).setShift(shift), customer, call));
+            shift ->
+                propose(sale.addAllPayments(payment.payments()).setShift(shift), customer, call));
   }
 
   private CompletionStage<Booking> sellOnInvoice(

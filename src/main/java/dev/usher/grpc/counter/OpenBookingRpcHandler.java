@@ -63,7 +63,7 @@ record OpenBookingRpcHandler(CounterLog log, Clock clock) {
       return invoice.prepareReservation(call).thenCompose(named -> log.change(command, call));
     }
     var payment = TillPayment.parse(in.getTender(), call.fields());
-    pay.addPayments(payment.money());
+    pay.addAllPayments(payment.payments());
     call.check();
     return payment
         .findShift(call)
@@ -85,11 +85,14 @@ record OpenBookingRpcHandler(CounterLog log, Clock clock) {
     if (in.getTender().getMethod() == Tender.Method.METHOD_ELSEWHERE) {
       ApiErrors.requireSupported(
           ClusterFeature.IMPORTED_TICKETS.isOn(call.seats().groupOf(name.eventId())));
+      if (in.getTender().hasCashPart()) {
+        call.fields().add("tender.cash_part", "is only for METHOD_TERMINAL");
+      }
       payout.getMoneyBuilder().setMethod(MoneyMovement.Method.METHOD_ELSEWHERE);
       return log.change(command, call);
     }
     var payment = TillPayment.parse(in.getTender(), call.fields());
-    payout.setMoney(payment.money());
+    payout.setMoney(payment.money()).setCashPartMinor(payment.cashPart().minor());
     call.check();
     return payment
         .findShift(call)

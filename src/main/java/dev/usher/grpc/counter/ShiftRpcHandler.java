@@ -2,6 +2,7 @@ package dev.usher.grpc.counter;
 
 import com.google.protobuf.util.Timestamps;
 import com.google.type.Money;
+import dev.usher.api.counter.v1.AddShiftEntryRequest;
 import dev.usher.api.counter.v1.CloseShiftRequest;
 import dev.usher.api.counter.v1.GetShiftRequest;
 import dev.usher.api.counter.v1.ListShiftsRequest;
@@ -11,6 +12,7 @@ import dev.usher.api.counter.v1.Shift;
 import dev.usher.booking.ResourceIds;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.directory.proto.EndShift;
+import dev.usher.directory.proto.ShiftAmendment;
 import dev.usher.directory.proto.ShiftRecord;
 import dev.usher.directory.proto.ShiftSums;
 import dev.usher.directory.proto.StartShift;
@@ -23,7 +25,9 @@ import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.Paginator;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
+import dev.usher.grpc.ledger.ShiftName;
 import dev.usher.raft.Bytes;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.proto.Done;
 import dev.usher.seats.proto.FenceShift;
 import dev.usher.seats.proto.SeatCommand;
@@ -49,6 +53,9 @@ final class ShiftRpcHandler {
       ResourceNames.validateId(tillId, "parent", call.fields());
     }
     var cash = parseCash(in.getOpeningFloat(), "opening_float", call.fields());
+    var tillName =
+        call.fields()
+            .optionalName("till_display_name", in.getTillDisplayName(), ShiftTable.MAX_NAME_LENGTH);
     var requestId = call.requestId();
     call.check();
     var start =
@@ -56,6 +63,8 @@ final class ShiftRpcHandler {
             .setTillId(tillId)
             .setUserId(call.userId())
             .setRequestId(ResourceIds.counterRequestId(call.userId(), requestId))
+            .setTillDisplayName(
+                ClusterFeature.TILL.isOn(call.directory().replica()) ? tillName : "")
             .setFloatMinor(cash.minor())
             .setCurrency(cash.currency());
     return call.propose("", Bytes.EMPTY, DirectoryCommand.newBuilder().setStartShift(start).build())
@@ -106,9 +115,44 @@ final class ShiftRpcHandler {
                     .thenApply(
                         shifts ->
                             ListShiftsResponse.newBuilder()
-                                .addAllShifts(shifts)
+                                .addAllShifts(
+                                    shifts.stream().map(ShiftRpcHandler::withoutEntries).toList())
                                 .setNextPageToken(page.nextToken())
                                 .build()));
+  }
+
+  private static Shift withoutEntries(Shift shift) {
+    return shift.toBuilder().clearEntries().build();
+  }
+
+  CompletionStage<Shift> addEntry(AddShiftEntryRequest in, CallContext call) {
+    var name = ShiftName.parse(in.getName(), "name", call.fields());
+    long minor =
+        in.hasCashToSafe()
+            ? MoneyCodec.parseSigned(in.getCashToSafe(), "cash_to_safe", call.fields())
+            : 0;
+    if (Math.abs(minor) > ShiftTable.MAX_CASH_MINOR) {
+      call.fields().add("cash_to_safe", "is too large", ViolationCode.AMOUNT_TOO_HIGH);
+    } else if (minor == 0 && in.getNote().isBlank()) {
+      call.fields().add("note", "is required without an amount", ViolationCode.REQUIRED);
+    }
+    var command = DirectoryCommand.newBuilder();
+    command
+        .getAmendShiftBuilder()
+        .setTillId(name.tillId())
+        .setNumber(name.number())
+        .getAmendmentBuilder()
+        .setUserId(call.userId())
+        .setRequestId(OpenBookingRpcHandler.requestId(in.getRequestId(), call))
+        .setToSafeMinor(minor)
+        .setNote(call.fields().lines("note", in.getNote(), ShiftTable.MAX_NOTE_LENGTH));
+    call.check();
+    return name.find(call)
+        .thenApply(shift -> requireCurrency(shift, in.getCashToSafe().getCurrencyCode()))
+        .thenCompose(shift -> call.propose("", Bytes.EMPTY, command.build()))
+        .thenCompose(
+            done ->
+                ApiErrors.readBack(name.read(call).thenCompose(shift -> describe(shift, call))));
   }
 
   CompletionStage<Shift> close(CloseShiftRequest in, CallContext call) {
@@ -133,12 +177,15 @@ final class ShiftRpcHandler {
         .thenCompose(shift -> describe(shift, call));
   }
 
-  private static ShiftRecord requireCurrency(ShiftRecord shift, String currency) {
+  /**
+   * @param currency empty if the request has no amount
+   */
+  static ShiftRecord requireCurrency(ShiftRecord shift, String currency) {
     var own = shift.getStart().getCurrency();
-    if (!own.equals(currency)) {
+    if (!currency.isEmpty() && !own.equals(currency)) {
       throw ApiErrors.of(
           ErrorReason.SHIFT_CURRENCY,
-          "%s has %s, but the count is in %s.".formatted(ShiftTable.name(shift), own, currency));
+          "%s has %s, but the cash is in %s.".formatted(ShiftTable.name(shift), own, currency));
     }
     return shift;
   }
@@ -198,8 +245,24 @@ final class ShiftRpcHandler {
   }
 
   private static Shift.Builder message(ShiftRecord shift, ShiftSums sums) {
-    return Shift.newBuilder()
+    var message = Shift.newBuilder();
+    for (var amendment : shift.getAmendmentsList()) {
+      var entry =
+          message
+              .addEntriesBuilder()
+              .setCreateTime(Timestamps.fromMillis(amendment.getTimeMillis()))
+              .setUser(ResourceNames.user(amendment.getUserId()))
+              .setNote(amendment.getNote());
+      if (amendment.getToSafeMinor() != 0) {
+        entry.setCashToSafe(money(shift, amendment.getToSafeMinor()));
+      }
+    }
+    if (toSafeMinor(shift) != 0) {
+      message.setCashToSafe(money(shift, toSafeMinor(shift)));
+    }
+    return message
         .setName(ShiftTable.name(shift))
+        .setTillDisplayName(shift.getStart().getTillDisplayName())
         .setOpenTime(Timestamps.fromMillis(shift.getOpenTimeMillis()))
         .setOpenUser(ResourceNames.user(shift.getStart().getUserId()))
         .setOpeningFloat(money(shift, shift.getStart().getFloatMinor()))
@@ -211,7 +274,14 @@ final class ShiftRpcHandler {
   }
 
   private static long expectedMinor(ShiftRecord shift, ShiftSums sums) {
-    return shift.getStart().getFloatMinor() + sums.getCashInMinor() - sums.getCashOutMinor();
+    return shift.getStart().getFloatMinor()
+        + sums.getCashInMinor()
+        - sums.getCashOutMinor()
+        - toSafeMinor(shift);
+  }
+
+  private static long toSafeMinor(ShiftRecord shift) {
+    return shift.getAmendmentsList().stream().mapToLong(ShiftAmendment::getToSafeMinor).sum();
   }
 
   private static Money money(ShiftRecord shift, long minor) {

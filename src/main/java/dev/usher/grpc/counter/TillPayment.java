@@ -6,20 +6,39 @@ import dev.usher.error.ViolationCode;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.Violations;
+import dev.usher.grpc.ledger.ShiftName;
 import dev.usher.seats.proto.ExpectedAmount;
 import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.ShiftRef;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /**
  * The {@link Tender} of a request.
  *
  * @param money without an amount
+ * @param cashPart paid beside {@code money}; 0 and without a currency if there is none
  */
-public record TillPayment(MoneyMovement money, ShiftName shift) {
+public record TillPayment(MoneyMovement money, MoneyCodec.Amount cashPart, ShiftName shift) {
   private static final int MAX_SLIP_LENGTH = 60;
 
   public static TillPayment parse(Tender tender, Violations violations) {
+    return new TillPayment(
+        parseMethod(tender, violations),
+        parseCashPart(tender, violations),
+        ShiftName.parse(tender.getShift(), "tender.shift", violations));
+  }
+
+  /** For money whose shift the log knows. */
+  static TillPayment parseWithoutShift(Tender tender, Violations violations) {
+    if (!tender.getShift().isEmpty()) {
+      violations.add("tender.shift", "must be empty: the money stays in its shift");
+    }
+    return new TillPayment(
+        parseMethod(tender, violations), parseCashPart(tender, violations), new ShiftName("", 0));
+  }
+
+  private static MoneyMovement parseMethod(Tender tender, Violations violations) {
     var slip =
         violations.optionalName("tender.slip_number", tender.getSlipNumber(), MAX_SLIP_LENGTH);
     var money = MoneyMovement.newBuilder().setReference(slip);
@@ -42,8 +61,27 @@ public record TillPayment(MoneyMovement money, ShiftName shift) {
       case METHOD_ELSEWHERE, METHOD_UNSPECIFIED, UNRECOGNIZED ->
           violations.add("tender.method", "must be METHOD_CASH or METHOD_TERMINAL");
     }
-    return new TillPayment(
-        money.build(), ShiftName.parse(tender.getShift(), "tender.shift", violations));
+    return money.build();
+  }
+
+  private static MoneyCodec.Amount parseCashPart(Tender tender, Violations violations) {
+    var none = new MoneyCodec.Amount(0, "");
+    if (!tender.hasCashPart()) {
+      return none;
+    }
+    if (tender.getMethod() != Tender.Method.METHOD_TERMINAL) {
+      violations.add("tender.cash_part", "is only for METHOD_TERMINAL");
+    }
+    return MoneyCodec.parse(tender.getCashPart(), "tender.cash_part", violations).orElse(none);
+  }
+
+  /** As a command has them: the last pays the rest. */
+  public List<MoneyMovement> payments() {
+    var cash =
+        MoneyMovement.newBuilder()
+            .setMethod(MoneyMovement.Method.METHOD_CASH)
+            .setAmountMinor(cashPart.minor());
+    return cashPart.minor() == 0 ? List.of(money) : List.of(cash.build(), money);
   }
 
   /** The {@code expected_total} of a request; any amount if it has none. */
@@ -61,6 +99,9 @@ public record TillPayment(MoneyMovement money, ShiftName shift) {
    * alone can tell a late payment from a repeated one.
    */
   public CompletionStage<ShiftRef> findShift(CallContext call) {
-    return shift.find(call).thenApply(ShiftName::refOf);
+    return shift
+        .find(call)
+        .thenApply(found -> ShiftRpcHandler.requireCurrency(found, cashPart.currency()))
+        .thenApply(ShiftName::refOf);
   }
 }

@@ -1,7 +1,6 @@
 package dev.usher.grpc.exchange;
 
 import com.google.protobuf.ByteString;
-import com.google.type.Money;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.exchange.v1.ExchangeServiceGrpc;
 import dev.usher.api.exchange.v1.ExchangeSums;
@@ -24,7 +23,6 @@ import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.RpcRegistry;
-import dev.usher.grpc.Violations;
 import dev.usher.grpc.booking.HolderViews;
 import dev.usher.grpc.booking.SeatRequests;
 import dev.usher.grpc.booking.TicketCodeService;
@@ -47,6 +45,7 @@ import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.SellTickets;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -79,7 +78,7 @@ public record ExchangeRpcHandler(
             .map(
                 paid ->
                     paid.findShift(call)
-                        .thenAccept(ref -> terms.addPayments(paid.money()).setShift(ref)))
+                        .thenAccept(ref -> terms.addAllPayments(paid.payments()).setShift(ref)))
             .orElseGet(() -> CompletableFuture.completedStage(null));
     return shift
         .thenCompose(found -> SeatRequests.spell(terms.getSeats().toBuilder(), call))
@@ -162,23 +161,24 @@ public record ExchangeRpcHandler(
     var terms =
         SellTickets.newBuilder()
             .setSeats(SeatRequests.ofSale(eventId, in.getChoice(), in.getHold(), call));
-    var offer = terms.getExchangeBuilder().setWaive(in.getWaive());
+    var offer = terms.getExchangeBuilder().setWaive(in.getWaive()).setKeepTerms(in.getKeepTerms());
+    if (in.getKeepTerms()) {
+      ApiErrors.requireSupported(ClusterFeature.TILL.isOn(call.seats().all()));
+      if (terms.getSeats().getKindIdsCount() == 0) {
+        // Kinds that are all `full` are otherwise left out, and so would give way to the old ones.
+        terms
+            .getSeatsBuilder()
+            .addAllKindIds(Collections.nCopies(in.getChoice().getKindIdsCount(), ""));
+      }
+    }
     if (in.getWaive() && in.hasTender()) {
       call.fields().add("waive", "give either tender or waive");
     }
     if (in.hasExpectedDifference()) {
-      offer.setExpectedDifferenceMinor(parseSigned(in.getExpectedDifference(), call.fields()));
+      offer.setExpectedDifferenceMinor(
+          MoneyCodec.parseSigned(in.getExpectedDifference(), "expected_difference", call.fields()));
     }
     return terms;
-  }
-
-  private static long parseSigned(Money money, Violations violations) {
-    int sign = money.getUnits() < 0 || money.getNanos() < 0 ? -1 : 1;
-    var size =
-        money.toBuilder().setUnits(sign * money.getUnits()).setNanos(sign * money.getNanos());
-    return MoneyCodec.parse(size.build(), "expected_difference", violations)
-        .map(amount -> sign * amount.minor())
-        .orElse(0L);
   }
 
   private CompletionStage<ExchangeTicketsResponse> preview(ExchangeOrder order, CallContext call) {

@@ -26,7 +26,10 @@ public final class LedgerGrpcService {
     withLedger.unary(LedgerServiceGrpc.getGetReceiptMethod(), receipts::get);
     withLedger.unary(LedgerServiceGrpc.getListReceiptsMethod(), receipts::list);
     rpcs.unary(LedgerServiceGrpc.getSetReceiptBuyerMethod(), receipts::setBuyer);
-    withLedger.unary(LedgerServiceGrpc.getListLedgerRecordsMethod(), ledger::list);
+    withLedger.unary(
+        LedgerServiceGrpc.getListLedgerRecordsMethod(),
+        (in, call) -> ledger.list(in, call).thenCompose(page -> LedgerNames.add(page, directory)));
+    withLedger.unary(LedgerServiceGrpc.getListShiftRecordsMethod(), ledger::listOfShift);
     withLedger.unary(LedgerServiceGrpc.getSummarizeLedgerMethod(), ledger::summarize);
     rpcs.unary(LedgerServiceGrpc.getListEventBookingsMethod(), bookings::list);
   }

@@ -50,6 +50,7 @@ public final class LedgerMapper {
             .setActor(label(record.getActor()))
             .setReason(record.getReason())
             .setImported(record.getImported())
+            .setAfterClose(record.getAfterClose())
             .setExchangeBooking(record.getExchangeBooking())
             .addAllLines(lines(record))
             .addAllMoney(money(record))
@@ -146,6 +147,9 @@ public final class LedgerMapper {
       message
           .setImportedCount(sums.importedCount())
           .setImported(MoneyCodec.toProto(sums.importedMinor(), currency));
+    }
+    if (sums.unpaidMinor() != 0) {
+      message.setUnpaid(MoneyCodec.toProto(sums.unpaidMinor(), currency));
     }
     if (sums.openingMinor() != 0) {
       message.setOpening(MoneyCodec.toProto(sums.openingMinor(), currency));

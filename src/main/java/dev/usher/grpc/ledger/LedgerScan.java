@@ -1,9 +1,11 @@
 package dev.usher.grpc.ledger;
 
+import com.google.protobuf.util.Timestamps;
 import dev.usher.api.ledger.v1.LedgerPosition;
 import dev.usher.api.ledger.v1.LedgerSummary;
 import dev.usher.api.ledger.v1.ListLedgerRecordsRequest;
 import dev.usher.api.ledger.v1.ListLedgerRecordsResponse;
+import dev.usher.api.ledger.v1.ListShiftRecordsRequest;
 import dev.usher.api.ledger.v1.SummarizeLedgerRequest;
 import dev.usher.document.receipt.LedgerSums;
 import dev.usher.error.ErrorReason;
@@ -13,10 +15,13 @@ import dev.usher.grpc.Paginator;
 import dev.usher.replica.Replica;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
+import dev.usher.seats.proto.LedgerRecord;
+import java.time.Duration;
 import java.time.ZoneId;
 import java.util.HexFormat;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 
 /** Lists and adds up the records that match a filter. */
 public final class LedgerScan {
@@ -25,6 +30,9 @@ public final class LedgerScan {
 
   /** A page ends with the item that takes it past this size. Clients accept 4 MiB by default. */
   static final int MAX_PAGE_BYTES = 1 << 20;
+
+  /** How far the clock of a seat group may be behind that of the system group. */
+  private static final Duration CLOCK_MARGIN = Duration.ofDays(1);
 
   /** What ends a page before it has as many items as the caller asked for. */
   record PageLimits(int maxRead, int maxBytes) {}
@@ -47,6 +55,31 @@ public final class LedgerScan {
 
   public CompletionStage<ListLedgerRecordsResponse> list(
       ListLedgerRecordsRequest in, CallContext call) {
+    return list(in, record -> true, call);
+  }
+
+  /** Reads to the end of the ledger, since a method can be corrected after the close. */
+  CompletionStage<ListLedgerRecordsResponse> listOfShift(
+      ListShiftRecordsRequest in, CallContext call) {
+    var name = ShiftName.parse(in.getParent(), "parent", call.fields());
+    var request =
+        ListLedgerRecordsRequest.newBuilder()
+            .setPageSize(in.getPageSize())
+            .setPageToken(in.getPageToken());
+    return name.read(call)
+        .thenCompose(
+            shift -> {
+              request
+                  .getFilterBuilder()
+                  .setStartTime(
+                      Timestamps.fromMillis(shift.getOpenTimeMillis() - CLOCK_MARGIN.toMillis()));
+              return list(request.build(), name::hasMoneyOf, call)
+                  .thenCompose(page -> LedgerNames.add(page, shift, call.directory()));
+            });
+  }
+
+  private CompletionStage<ListLedgerRecordsResponse> list(
+      ListLedgerRecordsRequest in, Predicate<LedgerRecord> isWanted, CallContext call) {
     var query = LedgerQuery.parse(in.getFilter(), seats, call.fields());
     var scope = "ListLedgerRecords/" + HexFormat.of().formatHex(in.getFilter().toByteArray());
     var pages = new Paginator(scope, 100, 1000);
@@ -59,7 +92,7 @@ public final class LedgerScan {
     }
     var parts = position.split("/", 2);
     var start = new Position(Integer.parseInt(parts[0]), Long.parseLong(parts[1]));
-    return scans.run(() -> page(query, start, window.size(), pages, call));
+    return scans.run(() -> page(query, isWanted, start, window.size(), pages, call));
   }
 
   static RuntimeException invalidToken() {
@@ -70,7 +103,12 @@ public final class LedgerScan {
   private record Position(int group, long number) {}
 
   private ListLedgerRecordsResponse page(
-      LedgerQuery query, Position start, int size, Paginator pages, CallContext call) {
+      LedgerQuery query,
+      Predicate<LedgerRecord> isWanted,
+      Position start,
+      int size,
+      Paginator pages,
+      CallContext call) {
     var page = ListLedgerRecordsResponse.newBuilder();
     int read = 0;
     long bytes = 0;
@@ -79,7 +117,7 @@ public final class LedgerScan {
       var range = read(query, group, i == start.group() ? start.number() : 0, call);
       for (var records = range.records().iterator(); records.hasNext(); read++) {
         var record = records.next();
-        boolean matches = query.matches(record);
+        boolean matches = query.matches(record) && isWanted.test(record);
         boolean isFull = page.getRecordsCount() == size || bytes >= limits.maxBytes();
         if (read == limits.maxRead() || (matches && isFull)) {
           return page.setNextPageToken(pages.encodeToken(i + "/" + record.getNumber())).build();

@@ -21,6 +21,7 @@ import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
 import dev.usher.grpc.ledger.EventBookingScan;
+import dev.usher.grpc.ledger.LedgerNames;
 import dev.usher.grpc.ledger.LedgerScan;
 import dev.usher.grpc.ledger.ScanPool;
 import java.io.ByteArrayOutputStream;
@@ -263,9 +264,10 @@ final class ReportExports {
     return (sheet, call) ->
         new LedgerScan(sources.seats(), scans, sources.clusterZone())
             .list(request, call)
+            .thenCompose(page -> LedgerNames.add(page, sources.directory()))
             .thenApply(
                 page -> {
-                  page.getRecordsList().forEach(rows::write);
+                  rows.write(page);
                   return next(page.getNextPageToken())
                       .map(t -> ledgerPage(request.toBuilder().setPageToken(t).build(), rows));
                 });

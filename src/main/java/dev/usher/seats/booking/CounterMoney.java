@@ -22,7 +22,7 @@ public final class CounterMoney {
   }
 
   public static TicketLine givenAway(TicketLine line) {
-    return line.toBuilder().clearPriceMinor().clearFeeMinor().build();
+    return line.toBuilder().clearPriceMinor().clearFeeMinor().clearDiscountMinor().build();
   }
 
   /** Whether such money belongs to a shift. */
@@ -46,6 +46,13 @@ public final class CounterMoney {
     }
     all.removeIf(payment -> payment.getAmountMinor() == 0);
     return all;
+  }
+
+  /** What tills have paid back, from cluster version 6 on. The amounts are negative. */
+  public static List<MoneyMovement> payouts(BookingRecordOrBuilder booking) {
+    return booking.getRefundsList().stream()
+        .flatMap(refund -> refund.getPayoutsList().stream())
+        .toList();
   }
 
   /** What the customer can collect at the counter. */

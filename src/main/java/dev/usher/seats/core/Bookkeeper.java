@@ -194,6 +194,10 @@ public final class Bookkeeper {
     if (hasLedger() && !before.getInLedger() && hasHistory(before)) {
       append(index, timeMs, changed, opening(before));
     }
+    if (Invoices.has(changed) && !records.isEmpty()) {
+      long unpaidBefore = BookingStatus.isUnpaid(before) ? 0 : Invoices.open(before);
+      records.getLast().setUnpaidChangeMinor(Invoices.open(changed) - unpaidBefore);
+    }
     var after = store(index, timeMs, changed, records);
     for (var record : records) {
       var written = record.setRevision(index).build();

@@ -41,9 +41,27 @@ public final class PaymentRules {
     return booking.setCapturedMinor(minor).setCapturePending(false).setVoidPending(false);
   }
 
-  /** Adds a payment of an invoice, or with a negative amount takes one back. */
+  /** Adds a payment after the sale, or with a negative amount takes one of an invoice back. */
   public static void takeLater(BookingRecord.Builder booking, MoneyMovement payment) {
+    moveRows(booking);
     take(booking.addPayments(payment), booking.getCapturedMinor() + payment.getAmountMinor());
+  }
+
+  /**
+   * Replaces a payment at a till with others of the same sum. The other rows keep their numbers.
+   */
+  public static void replace(
+      BookingRecord.Builder booking, int position, List<MoneyMovement> right) {
+    moveRows(booking);
+    booking.setPayments(position, right.getFirst()).addAllPayments(right.subList(1, right.size()));
+  }
+
+  /** Cluster version 5 kept them with the counter's terms. */
+  private static void moveRows(BookingRecord.Builder booking) {
+    booking
+        .addAllPayments(booking.getCounter().getPaymentsList())
+        .getCounterBuilder()
+        .clearPayments();
   }
 
   /** For a booking that is cancelled. Before cluster version 5 it has no lines, and refunds all. */

@@ -2,12 +2,14 @@ package dev.usher.seats.core;
 
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingPayments;
+import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.proto.RefundRecord.State;
 import dev.usher.seats.proto.ReversalRecord;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -83,6 +85,38 @@ public final class RefundRules {
     long minor = refund.setState(State.STATE_MADE).getAmountMinor();
     booking.setRefundedMinor(booking.getRefundedMinor() + minor);
     return Bookkeeper.record(LedgerRecord.Type.TYPE_REFUND_MADE, refund.getNumber(), minor);
+  }
+
+  /** Replaces one of {@link CounterMoney#payouts} with others of the same sum. */
+  public static void replacePayout(
+      BookingRecord.Builder booking, int position, List<MoneyMovement> right) {
+    int own = position;
+    for (var refund : booking.getRefundsBuilderList()) {
+      if (own < refund.getPayoutsCount()) {
+        refund.setPayouts(own, right.getFirst()).addAllPayouts(right.subList(1, right.size()));
+        refund.setMethod(refund.getPayoutsList().getLast().getMethod());
+        return;
+      }
+      own -= refund.getPayoutsCount();
+    }
+  }
+
+  /**
+   * Like {@link #balance} for a booking that only the counter pays back. The record gets what
+   * becomes due.
+   */
+  public static void balanceAtCounter(
+      BookingRecord.Builder booking, long timeMs, LedgerRecord.Builder record) {
+    int before = booking.getRefundsCount();
+    balance(booking, timeMs, 0);
+    if (booking.getRefundsCount() > before) {
+      var owed = booking.getRefundsList().getLast();
+      record
+          .getRefundBuilder()
+          .setNumber(owed.getNumber())
+          .setAmountMinor(owed.getAmountMinor())
+          .setPayoutMinor(owed.getAmountMinor());
+    }
   }
 
   private static void add(BookingRecord.Builder booking, long timeMs, RefundRecord.Builder refund) {

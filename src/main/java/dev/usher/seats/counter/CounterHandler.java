@@ -9,7 +9,9 @@ import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.core.BookingTable;
 import dev.usher.seats.core.Bookkeeper;
 import dev.usher.seats.core.EventTable;
+import dev.usher.seats.core.GroupVersion;
 import dev.usher.seats.core.SeatCommandChecks;
+import dev.usher.seats.core.SeatCore;
 import dev.usher.seats.core.SeatResourceName;
 import dev.usher.seats.core.SeatResourceName.ResourceKey;
 import dev.usher.seats.core.SeatResults;
@@ -19,6 +21,7 @@ import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
 import dev.usher.seats.proto.CommitBooking;
+import dev.usher.seats.proto.CorrectKind;
 import dev.usher.seats.proto.CounterItem;
 import dev.usher.seats.proto.CounterTerms;
 import dev.usher.seats.proto.CreateHold;
@@ -35,7 +38,6 @@ import dev.usher.seats.proto.ShiftTotals;
 import dev.usher.seats.proto.StaffAction;
 import dev.usher.seats.sale.AttemptTable;
 import dev.usher.seats.sale.BookingRejections;
-import dev.usher.seats.table.Tables;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -61,27 +63,25 @@ final class CounterHandler implements CounterView {
   private final MoneyChecks checks;
   private final InvoiceHandler invoices;
 
-  CounterHandler(
-      Tables tables,
-      EventTable events,
-      HoldHandler holds,
-      BookingTable bookings,
-      BookingRejections rejections,
-      Bookkeeper books) {
-    this.events = events;
-    this.bookings = bookings;
+  CounterHandler(SeatCore core, HoldHandler holds, BookingRejections rejections) {
+    this.events = core.events();
+    this.bookings = core.bookings();
     this.rejections = rejections;
-    this.books = books;
-    this.seats = new CounterSeats(events, holds);
-    this.items = new CounterItems(tables);
-    this.shifts = new ShiftTotalsTable(tables);
+    this.books = core.books();
+    this.seats = new CounterSeats(events, holds, core.version());
+    this.items = new CounterItems(core.tables());
+    this.shifts = new ShiftTotalsTable(core.tables());
     this.checks = new MoneyChecks(shifts);
     this.invoices = new InvoiceHandler(books, items);
     books.afterChange(items::update);
   }
 
-  PayoutHandler payouts() {
-    return new PayoutHandler(books, shifts);
+  PayoutHandler payouts(GroupVersion version) {
+    return new PayoutHandler(books, shifts, version);
+  }
+
+  CorrectionHandler corrections() {
+    return new CorrectionHandler(events, books, shifts);
   }
 
   InvoiceHandler invoices() {
@@ -166,15 +166,25 @@ final class CounterHandler implements CounterView {
         command.getFreeReason().isEmpty()
             ? hold.getLinesList()
             : hold.getLinesList().stream().map(CounterMoney::givenAway).toList();
-    return BookingTable.newRecord(index, timeMs, order)
-        .setHoldId(hold.getHoldId())
-        .addAllSeatIds(hold.getSeatIdsList())
-        .setPriceList(hold.getPriceList())
-        .addAllKindIds(hold.getKindIdsList())
-        .addAllLines(lines)
-        .setTotalMinor(TicketLines.left(lines))
-        .setCurrency(hold.getCurrency())
-        .setCounter(CounterTerms.newBuilder().setNoCustomer(command.getNoCustomer()));
+    var booking =
+        BookingTable.newRecord(index, timeMs, order)
+            .setHoldId(hold.getHoldId())
+            .addAllSeatIds(hold.getSeatIdsList())
+            .setPriceList(hold.getPriceList())
+            .addAllKindIds(hold.getKindIdsList())
+            .addAllLines(lines)
+            .setTotalMinor(TicketLines.left(lines))
+            .setCurrency(hold.getCurrency())
+            .setCounter(CounterTerms.newBuilder().setNoCustomer(command.getNoCustomer()));
+    if (hold.hasPromo() && command.getFreeReason().isEmpty()) {
+      var promo = hold.getPromo();
+      booking
+          .setPromoId(promo.getId())
+          .setPromoSpelling(promo.getSpelling())
+          .getCounterBuilder()
+          .setPromo(promo);
+    }
+    return booking;
   }
 
   private Optional<Refusal> check(long timeMs, BookingRecord.Builder booking, SellTickets command) {
@@ -371,6 +381,11 @@ final class CounterHandler implements CounterView {
   @Override
   public List<BookingRecord> openInvoices(Page page) {
     return items.invoices(page).stream().map(this::booking).toList();
+  }
+
+  @Override
+  public SeatResult preview(CorrectKind command) {
+    return corrections().preview(command);
   }
 
   @Override

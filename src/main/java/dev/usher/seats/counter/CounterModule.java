@@ -19,8 +19,7 @@ public record CounterModule(CounterView counter) {
       BookingRejections rejections,
       EventUpdateHandler updates) {
     var books = core.books();
-    var counter =
-        new CounterHandler(core.tables(), core.events(), holds, core.bookings(), rejections, books);
+    var counter = new CounterHandler(core, holds, rejections);
     on.command(
         CommandCase.HOLD_AT_COUNTER,
         SeatCommand::getHoldAtCounter,
@@ -32,7 +31,15 @@ public record CounterModule(CounterView counter) {
     on.command(
         CommandCase.RECORD_PAYOUT,
         SeatCommand::getRecordPayout,
-        books.needsLedger(counter.payouts()::payOut));
+        books.needsLedger(counter.payouts(core.version())::payOut));
+    on.command(
+        CommandCase.CORRECT_METHOD,
+        SeatCommand::getCorrectMethod,
+        books.needsLedger(counter.corrections()::correctMethod));
+    on.command(
+        CommandCase.CORRECT_KIND,
+        SeatCommand::getCorrectKind,
+        books.needsLedger(counter.corrections()::correctKind));
     on.command(
         CommandCase.RECORD_BANK_TRANSFER,
         SeatCommand::getRecordBankTransfer,

@@ -1,9 +1,11 @@
 package dev.usher.seats.counter;
 
 import dev.usher.error.ErrorReason;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.core.EventTable;
+import dev.usher.seats.core.GroupVersion;
 import dev.usher.seats.core.OrderPrice;
 import dev.usher.seats.core.SeatAssignment;
 import dev.usher.seats.core.SeatCommandChecks;
@@ -11,6 +13,7 @@ import dev.usher.seats.core.SeatResourceName;
 import dev.usher.seats.core.SeatResourceName.ResourceKey;
 import dev.usher.seats.core.SeatResults;
 import dev.usher.seats.hold.HoldHandler;
+import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.proto.CreateHold;
 import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.PromoTerms;
@@ -26,10 +29,12 @@ import java.util.Optional;
 final class CounterSeats {
   private final EventTable events;
   private final HoldHandler holds;
+  private final GroupVersion version;
 
-  CounterSeats(EventTable events, HoldHandler holds) {
+  CounterSeats(EventTable events, HoldHandler holds, GroupVersion version) {
     this.events = events;
     this.holds = holds;
+    this.version = version;
   }
 
   /** The seats of a sale: those of its hold, or else as {@link #quote} chooses them. */
@@ -57,13 +62,20 @@ final class CounterSeats {
       return SeatResults.refused(closed.get());
     }
     var event = events.get(seats.getEventId());
+    var key = version.has(ClusterFeature.TILL) ? seats.getPromoKey() : "";
+    var promo = holds.codes().terms(event.id(), key);
     var asStaff = seats.toBuilder().setByStaff(true).build();
     return switch (SeatAssignment.select(
-        event, asStaff, true, "", SeatLimits.MAX_SEATS_PER_BOOKING)) {
+        event, asStaff, true, promo.getBlock(), SeatLimits.MAX_SEATS_PER_BOOKING)) {
       case SeatAssignment.Unavailable(var refusal) -> SeatResults.refused(refusal);
       case SeatAssignment.Taken(var taken) ->
           SeatResults.refused(holds.seatsUnavailable(event, taken, index, timeMs));
-      case SeatAssignment.Found(var seatIds) -> price(event, seatIds, seats.getKindIdsList());
+      case SeatAssignment.Found(var seatIds) ->
+          holds
+              .codes()
+              .checkUse(event.id(), key, timeMs, seatIds.size())
+              .map(SeatResults::refused)
+              .orElseGet(() -> price(event, seatIds, seats.getKindIdsList(), promo));
     };
   }
 
@@ -85,25 +97,24 @@ final class CounterSeats {
   }
 
   private static SeatResult price(
-      EventTable.LiveEvent event, List<String> seatIds, List<String> kindIds) {
-    var noPromo = PromoTerms.getDefaultInstance();
-    return switch (OrderPrice.of(event, event.priceList(), seatIds, kindIds, true, noPromo)) {
+      EventTable.LiveEvent event, List<String> seatIds, List<String> kindIds, PromoTerms promo) {
+    return switch (OrderPrice.of(event, event.priceList(), seatIds, kindIds, true, promo)) {
       case OrderPrice.NotSold(var refusal) -> SeatResults.refused(refusal);
       case OrderPrice.Priced online -> {
         var lines = online.lines().stream().map(CounterMoney::withoutFee).toList();
-        yield SeatResults.done(
+        var hold =
             HoldRecord.newBuilder()
                 .setEventId(event.id())
                 .addAllSeatIds(seatIds)
                 .addAllLines(lines)
                 .addAllKindIds(online.kindIds())
                 .setPriceList(online.list())
-                .setTotalMinor(new OrderPrice.Priced(online.list(), lines, noPromo).totalMinor())
+                .setTotalMinor(TicketLines.left(lines))
                 .setCurrency(event.currency())
                 .setAdjacent(event.seats().adjacent(seatIds))
                 .setByStaff(true)
-                .setAtCounter(true)
-                .build());
+                .setAtCounter(true);
+        yield SeatResults.done((promo.getKey().isEmpty() ? hold : hold.setPromo(promo)).build());
       }
     };
   }

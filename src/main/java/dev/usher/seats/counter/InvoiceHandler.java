@@ -135,16 +135,8 @@ record InvoiceHandler(Bookkeeper books, CounterItems items) {
       paid.getRefundsBuilderList()
           .forEach(owed -> owed.setState(RefundRecord.State.STATE_REPLACED));
     }
-    RefundRules.balance(paid, timeMs, 0);
     var record = Bookkeeper.record(LedgerRecord.Type.TYPE_INVOICE_PAYMENT).addAllMoney(money);
-    if (paid.getRefundsCount() > booking.getRefundsCount()) {
-      var owed = paid.getRefundsList().getLast();
-      record
-          .getRefundBuilder()
-          .setNumber(owed.getNumber())
-          .setAmountMinor(owed.getAmountMinor())
-          .setPayoutMinor(owed.getAmountMinor());
-    }
+    RefundRules.balanceAtCounter(paid, timeMs, record);
     var staff = StaffAction.newBuilder().setUserId(staffUserId).build();
     return SeatResults.done(
         books.put(index, timeMs, booking, paid, List.of(Bookkeeper.byStaff(record, staff))));

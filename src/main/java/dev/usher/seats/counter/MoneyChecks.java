@@ -28,6 +28,7 @@ record MoneyChecks(ShiftTotalsTable shifts) {
                             && each.getAmountMinor() >= 0
                             && each.getAmountMinor() <= MAX_PAYMENT_MINOR
                             && each.getTillId().isEmpty()
+                            && !each.getCounterEntry()
                             && each.getReference().length() <= SeatLimits.MAX_TEXT_LENGTH);
     return isValid
         ? Optional.empty()

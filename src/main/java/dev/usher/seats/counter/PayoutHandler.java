@@ -1,8 +1,10 @@
 package dev.usher.seats.counter;
 
 import dev.usher.error.ErrorReason;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.core.Bookkeeper;
+import dev.usher.seats.core.GroupVersion;
 import dev.usher.seats.core.RefundRules;
 import dev.usher.seats.core.SeatCommandChecks;
 import dev.usher.seats.core.SeatResourceName.ResourceKey;
@@ -18,9 +20,10 @@ import dev.usher.seats.proto.StaffAction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Pays what a booking is owed at the counter. */
-record PayoutHandler(Bookkeeper books, ShiftTotalsTable shifts) {
+record PayoutHandler(Bookkeeper books, ShiftTotalsTable shifts, GroupVersion version) {
   SeatResult payOut(long index, long timeMs, RecordPayout command) {
     return books.withBooking(
         new ResourceKey(command.getEventId(), command.getBookingId()),
@@ -44,6 +47,10 @@ record PayoutHandler(Bookkeeper books, ShiftTotalsTable shifts) {
     if (dueMinor == 0) {
       var message = name + " is owed nothing at the counter; pay nothing out.";
       return Optional.of(SeatResults.refusal(ErrorReason.NO_PAYOUT_DUE, message, "name", name));
+    }
+    long maxCashMinor = CounterMoney.isAtTill(command.getMoney().getMethod()) ? dueMinor : 0;
+    if (command.getCashPartMinor() < 0 || command.getCashPartMinor() > maxCashMinor) {
+      return Optional.of(SeatResults.priceChanged(dueMinor, booking.getCurrency()));
     }
     if (command.getMoney().getMethod() == MoneyMovement.Method.METHOD_ELSEWHERE) {
       return booking.getCounter().getImported()
@@ -72,15 +79,31 @@ record PayoutHandler(Bookkeeper books, ShiftTotalsTable shifts) {
     var paid = booking.toBuilder();
     var staff = StaffAction.newBuilder().setUserId(command.getStaffUserId()).build();
     var records = new ArrayList<LedgerRecord.Builder>();
+    long cashLeft = command.getCashPartMinor();
     for (var refund : paid.getRefundsBuilderList()) {
       if (refund.getState() == RefundRecord.State.STATE_AT_COUNTER) {
-        var money = command.getMoney().toBuilder().setAmountMinor(-refund.getAmountMinor()).build();
-        refund.setMethod(money.getMethod()).setPayoutId(command.getRequestId());
-        records.add(
-            Bookkeeper.byStaff(RefundRules.make(paid, refund), staff)
-                .addAllMoney(shifts.count(command.getShift(), List.of(money))));
+        long cash = Math.min(cashLeft, refund.getAmountMinor());
+        cashLeft -= cash;
+        var money =
+            shifts.count(
+                command.getShift(),
+                split(cash, command.getMoney(), refund.getAmountMinor() - cash));
+        refund.setMethod(money.getLast().getMethod()).setPayoutId(command.getRequestId());
+        if (version.has(ClusterFeature.TILL) && CounterMoney.isAtTill(refund.getMethod())) {
+          refund.addAllPayouts(money);
+        }
+        records.add(Bookkeeper.byStaff(RefundRules.make(paid, refund), staff).addAllMoney(money));
       }
     }
     return books.put(index, timeMs, booking, paid, records);
+  }
+
+  private static List<MoneyMovement> split(long cashMinor, MoneyMovement rest, long restMinor) {
+    var cash = MoneyMovement.newBuilder().setMethod(MoneyMovement.Method.METHOD_CASH);
+    return Stream.of(
+            cash.setAmountMinor(-cashMinor).build(),
+            rest.toBuilder().setAmountMinor(-restMinor).build())
+        .filter(part -> part.getAmountMinor() != 0)
+        .toList();
   }
 }

@@ -85,8 +85,9 @@ public final class ShiftTotalsTable {
    * @param money cash or terminal
    */
   public static ShiftTotals plus(ShiftTotals totals, MoneyMovement money) {
-    long in = Math.max(0, money.getAmountMinor());
-    long out = Math.max(0, -money.getAmountMinor());
+    boolean isIn = (money.getAmountMinor() > 0) != money.getCounterEntry();
+    long in = isIn ? money.getAmountMinor() : 0;
+    long out = isIn ? 0 : -money.getAmountMinor();
     var sum = totals.toBuilder();
     return money.getMethod() == MoneyMovement.Method.METHOD_CASH
         ? sum.setCashInMinor(sum.getCashInMinor() + in)

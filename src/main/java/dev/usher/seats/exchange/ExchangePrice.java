@@ -5,7 +5,9 @@ import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.ExchangeOffer;
 import dev.usher.seats.proto.ExchangeRecord;
 import dev.usher.seats.proto.TicketLine;
+import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -33,6 +35,40 @@ public record ExchangePrice(List<TicketLine> lines, long valueMinor, long waived
             .toList(),
         exchange.getValueMinor(),
         newBooking.getCounter().getOrigin().getWaivedMinor());
+  }
+
+  /**
+   * Pairs new and old tickets from the dearest down. Each new one gets the old one's discount, or
+   * the same share of its price if that is less.
+   */
+  static List<TicketLine> withDiscounts(List<TicketLine> atCounter, List<TicketLine> old) {
+    var dearestFirst = Comparator.comparingLong(ExchangePrice::listed).reversed();
+    var givers =
+        old.stream().filter(line -> line.getDiscountMinor() > 0).sorted(dearestFirst).toList();
+    var takers = atCounter.stream().sorted(dearestFirst).limit(givers.size()).toList();
+    return atCounter.stream()
+        .map(
+            line ->
+                takers.contains(line)
+                    ? withDiscountOf(givers.get(takers.indexOf(line)), line)
+                    : line)
+        .toList();
+  }
+
+  private static TicketLine withDiscountOf(TicketLine old, TicketLine line) {
+    long off =
+        listed(line) >= listed(old)
+            ? old.getDiscountMinor()
+            : BigInteger.valueOf(old.getDiscountMinor())
+                .multiply(BigInteger.valueOf(listed(line)))
+                .divide(BigInteger.valueOf(listed(old)))
+                .longValue();
+    return line.toBuilder().setPriceMinor(line.getPriceMinor() - off).setDiscountMinor(off).build();
+  }
+
+  /** Without the fee, and before the discount. */
+  private static long listed(TicketLine line) {
+    return withoutFee(line) + line.getDiscountMinor();
   }
 
   /** Each old fee goes to the next ticket that is not free. One that finds none is refunded. */

@@ -15,6 +15,7 @@ public final class ExchangeSale {
   private final SellTickets command;
   private final ExchangeOffer offer;
   private final String currency;
+  private final boolean keepsDiscounts;
   private final ExchangePrice price;
 
   /**
@@ -24,7 +25,12 @@ public final class ExchangeSale {
     this.command = command;
     this.offer = command.getExchange();
     this.currency = seats.getCurrency();
-    this.price = ExchangePrice.of(seats.getLinesList(), offer);
+    this.keepsDiscounts = offer.getKeepTerms() && !seats.hasPromo();
+    var lines = seats.getLinesList();
+    this.price =
+        ExchangePrice.of(
+            keepsDiscounts ? ExchangePrice.withDiscounts(lines, offer.getLinesList()) : lines,
+            offer);
   }
 
   public ExchangePrice price() {
@@ -81,6 +87,9 @@ public final class ExchangeSale {
   /** Sets the prices and the origin of the booking. */
   public void reprice(BookingRecord.Builder booking) {
     booking.clearLines().addAllLines(price.lines()).setTotalMinor(price.totalMinor());
+    if (keepsDiscounts) {
+      booking.setPromoSpelling(offer.getPromoSpelling());
+    }
     booking
         .getCounterBuilder()
         .getOriginBuilder()

@@ -5,12 +5,16 @@ import static dev.usher.seats.promo.PromoCodeRules.refusal;
 import dev.usher.error.ErrorReason;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.statemachine.ContentEtag;
+import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.core.GroupVersion;
+import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.Done;
 import dev.usher.seats.proto.PromoCodeRecord;
 import dev.usher.seats.proto.PromoCodeStatus;
 import dev.usher.seats.proto.PromoTerms;
 import dev.usher.seats.proto.Refusal;
+import dev.usher.seats.proto.ReservedUses;
 import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.SetPromoCode;
 import dev.usher.seats.table.RowTable;
@@ -24,7 +28,7 @@ import java.util.function.LongToIntFunction;
 /**
  * The promo codes of a group and their uses, which never exceed a code's limit (G14). A row counts
  * the tickets that were sold. Held ones are added up from the live holds, so a hold gives its uses
- * back however it ends.
+ * back however it ends. So does a reservation that is not paid.
  */
 public final class PromoCodeTable {
   public static final int MAX_CODES_PER_EVENT = 1000;
@@ -48,6 +52,8 @@ public final class PromoCodeTable {
   private final RowTable<Key, PromoCodeRecord> rows;
   private final RowTable<Key, PromoCodeRecord>.Index<String> byEvent;
   private final RowTable<Key, PromoCodeRecord>.Index<String> byLooseKey;
+  private final RowTable<String, ReservedUses> reserved;
+  private final RowTable<String, ReservedUses>.Sums<Long> reservedSeats;
   private final LongToIntFunction heldSeats;
   private final GroupVersion version;
 
@@ -58,6 +64,14 @@ public final class PromoCodeTable {
     this.rows = tables.declare("promo_codes", PromoCodeRecord.parser(), Key::of, LIMIT);
     this.byEvent = rows.index(PromoCodeRecord::getEventId);
     this.byLooseKey = rows.index(code -> PromoCodeKeys.loose(code.getTerms().getKey()));
+    // The counter's limit on reservations keeps it below this one.
+    this.reserved =
+        tables.declare(
+            "reserved_uses",
+            ReservedUses.parser(),
+            uses -> Exchanges.name(uses.getBooking()),
+            LIMIT);
+    this.reservedSeats = reserved.sums(ReservedUses::getPromoId, ReservedUses::getCount);
     this.version = version;
     this.heldSeats = heldSeats;
   }
@@ -97,9 +111,10 @@ public final class PromoCodeTable {
   }
 
   private PromoCodeStatus status(PromoCodeRecord code) {
+    long id = code.getTerms().getId();
     return PromoCodeStatus.newBuilder()
         .setCode(code)
-        .setHeldCount(heldSeats.applyAsInt(code.getTerms().getId()))
+        .setHeldCount(heldSeats.applyAsInt(id) + reservedSeats.of(id))
         .build();
   }
 
@@ -127,6 +142,24 @@ public final class PromoCodeTable {
         .filter(code -> code.getTerms().getId() == terms.getId())
         .ifPresent(
             code -> rows.put(code.toBuilder().setSoldCount(code.getSoldCount() + tickets).build()));
+  }
+
+  /** Takes each new state of a booking. */
+  void countReserved(BookingRecord booking) {
+    if (!booking.getCounter().hasPromo()) {
+      return;
+    }
+    var ref = Exchanges.refOf(booking);
+    if (BookingStatus.isUnpaid(booking)) {
+      reserved.put(
+          ReservedUses.newBuilder()
+              .setBooking(ref)
+              .setPromoId(booking.getPromoId())
+              .setCount(booking.getSeatIdsCount())
+              .build());
+    } else {
+      reserved.remove(Exchanges.name(ref));
+    }
   }
 
   /** The caller checks the event, the block and the currency. */

@@ -2,6 +2,7 @@ package dev.usher.seats.promo;
 
 import dev.usher.seats.core.EntryHandlers;
 import dev.usher.seats.core.SeatCore;
+import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatCommand.CommandCase;
 
@@ -16,6 +17,16 @@ public record PromoModule(PromoCodeTable codes) {
         CommandCase.DELETE_PROMO_CODE,
         SeatCommand::getDeletePromoCode,
         (index, timeMs, command) -> codes.delete(command.getEventId(), command.getKey()));
+    core.books().afterChange(codes::countReserved);
+    core.books()
+        .afterRecord(
+            (timeMs, record, before, after) -> {
+              if (record.getType() == LedgerRecord.Type.TYPE_SALE
+                  && after.getCounter().hasPromo()) {
+                codes.countSale(
+                    after.getEventId(), after.getCounter().getPromo(), record.getLinesCount());
+              }
+            });
     return new PromoModule(codes);
   }
 }

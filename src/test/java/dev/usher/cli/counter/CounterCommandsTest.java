@@ -3,6 +3,8 @@ package dev.usher.cli.counter;
 import static dev.usher.grpc.testing.BooksFixture.FIRST_EVENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.api.catalog.v1.Event;
+import dev.usher.api.catalog.v1.TicketKind;
 import dev.usher.cli.TestCli;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.grpc.testing.BooksFixture;
@@ -84,6 +86,7 @@ class CounterCommandsTest {
         .contains("2026-01-15", "overdue");
 
     actAs(TestAccounts.FINANCE);
+    assertThat(ok("report sales")).contains("Invoiced and not yet paid: 330.00 EUR");
     var record = "invoice record " + booking + " --amount ";
     assertThat(ok(record + "3.300,00")).contains("Owed to the buyer: 2970.00 EUR");
     assertThat(ok(record + "3300 --correction")).contains("Left to pay: 330.00 EUR");
@@ -91,6 +94,64 @@ class CounterCommandsTest {
     assertThat(run(record + "12 --paid-back").code()).isNotEqualTo(ExitCode.OK);
     assertThat(ok(record + "11 --paid-back")).contains("Nothing is left to pay.");
     assertThat(ok("invoice list")).contains("None.");
+    ok("reconcile");
+  }
+
+  @Test
+  void aDifferenceInTheCountIsTracedAndExplained() throws IOException {
+    ok("shift open Süd --float 100");
+    var wrong = bookingIn(ok("counter sell hamlet-1 --best 1 --cash"));
+    ok("counter sell hamlet-1 --best 2 --terminal 17 --part-in-cash 5");
+    ok(
+        "counter pay "
+            + bookingIn(ok("counter reserve hamlet-1 --best 1 --name Ada"))
+            + " --terminal 18 --part-in-cash 1");
+    ok("shift add --to-safe 60 --request-id e1");
+    ok("shift add --to-safe 60 --request-id e1");
+    ok("shift add --from-safe 10");
+    assertThat(ok("shift close --counted 56"))
+        .contains("Terminal: 27.00 EUR in", "Difference: -11.00 EUR");
+
+    assertThat(ok("counter correct-method " + wrong + " --terminal 16 --reason slip"))
+        .contains("terminal 11.00 EUR");
+    assertThat(run("shift add --to-safe 11").err()).contains("takes only notes");
+    ok("shift add --note found");
+    assertThat(ok("shift show")).contains("Note: found", "Difference: -11.00 EUR");
+    assertThat(ok("shift open sud --float 0 --output json")).contains("Süd");
+    assertThat(ok("shift sales")).contains("None.");
+    assertThat(ok("shift sales 1")).containsPattern("after the close +cash +-11.00 EUR");
+    assertThat(ok("receipt A-2")).contains("5.00 EUR", "17.00 EUR");
+    actAs(TestAccounts.FINANCE);
+    assertThat(ok("ledger --csv"))
+        .contains(",till,shift,clerk")
+        .containsPattern("method_correction.*,Süd,1,\\w");
+    ok("reconcile");
+  }
+
+  @Test
+  void aCodeAndAKindOutliveACorrectionAndAnExchange() throws IOException {
+    var child = TicketKind.newBuilder().setKindId("child").setDisplayName("Child");
+    child.addPricesBuilder().setCategory("stalls").setPrice(BooksFixture.eur(650));
+    books.update(Event.newBuilder().setName("events/" + FIRST_EVENT).addTicketKinds(child));
+    actAs(TestAccounts.ORGANIZER);
+    ok("code create hamlet-1 SPRING --percent 20");
+    actAs(TestAccounts.BOX_OFFICE);
+    ok("shift open main --float 100");
+    ok("counter reserve hamlet-1 --seats A-9 --code spring --name Ada");
+    var sold = bookingIn(ok("counter sell hamlet-1 --seats A-1,A-2 --code spring --cash"));
+    var correct = "counter correct-kind " + sold + " A-1 --kind child";
+    assertThat(ok(correct + " --dry-run")).contains("would be 12.80 EUR instead of 17.60 EUR");
+    assertThat(run(correct).err()).contains("reason");
+    assertThat(ok(correct + " --reason age")).contains("Owed at the counter: 4.80 EUR");
+
+    var exchange = "exchange " + sold + " --for hamlet-1 --best 2";
+    assertThat(ok(exchange + " --dry-run")).contains("New tickets: 22.00 EUR");
+    assertThat(ok(exchange + " --dry-run --keep-terms --kind full"))
+        .contains("New tickets: 18.80 EUR");
+    assertThat(ok(exchange + " --dry-run --keep-terms --kind child"))
+        .contains("New tickets: 8.00 EUR");
+    assertThat(ok(exchange + " --keep-terms")).contains("New tickets: 12.80 EUR");
+    actAs(TestAccounts.FINANCE);
     ok("reconcile");
   }
 

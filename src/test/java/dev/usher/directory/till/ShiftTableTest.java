@@ -2,8 +2,10 @@ package dev.usher.directory.till;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.directory.proto.AmendShift;
 import dev.usher.directory.proto.DirectoryRefusal;
 import dev.usher.directory.proto.EndShift;
+import dev.usher.directory.proto.ShiftRecord;
 import dev.usher.directory.proto.StartShift;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -31,6 +33,28 @@ class ShiftTableTest {
     assertThat(table.ofTill("main")).hasSize(ShiftTable.MAX_SHIFTS_PER_TILL);
     assertThat(table.find("main", 1)).isEmpty();
     assertThat(table.newest().getFirst().getNumber()).isEqualTo(ShiftTable.MAX_SHIFTS_PER_TILL + 1);
+  }
+
+  @Test
+  void notesAreBoundedInCountAndBytes() {
+    for (int number = 1; number <= 30; number++) {
+      open("main", "r" + number);
+      close("main", number);
+      var amend = AmendShift.newBuilder().setTillId("main").setNumber(number);
+      var note =
+          amend
+              .getAmendmentBuilder()
+              .setUserId("clara")
+              .setNote("€".repeat(ShiftTable.MAX_NOTE_LENGTH));
+      for (int i = 0; i <= ShiftTable.MAX_AMENDMENTS; i++) {
+        note.setRequestId("n" + i);
+        assertThat(table.amend(0, amend.build()).isPresent())
+            .isEqualTo(i == ShiftTable.MAX_AMENDMENTS);
+      }
+    }
+
+    assertThat(table.all().stream().mapToInt(ShiftRecord::getSerializedSize).sum())
+        .isBetween(ShiftTable.MAX_BYTES_PER_TILL / 2, ShiftTable.MAX_BYTES_PER_TILL);
   }
 
   private Optional<String> open(String tillId, String requestId) {

@@ -47,10 +47,10 @@ class LimitMatrixTest {
       LOGIN           .       x     .    .    .         .    .     .      .     .     .
       WISH            x       x     .    .    .         x    x     x      x     .     x
       OFFER           x       x     .    .    .         o    x     x      x     .     x
-      COUNTER_HOLD    o       o     .    o    o         o    o     o      o     o     x
-      COUNTER_SALE    o       o     .    o    o         o    o     o      o     o     x
-      RESERVATION     o       o     .    o    o         o    o     o      o     o     x
-      EXCHANGE        o       o     .    o    o         o    o     o      o     o     x
+      COUNTER_HOLD    o       o     x    o    o         o    o     o      o     o     x
+      COUNTER_SALE    o       o     x    o    o         o    o     o      o     o     x
+      RESERVATION     o       o     x    o    o         o    o     o      o     o     x
+      EXCHANGE        o       o     x    o    o         o    o     o      o     o     x
       MOVE            .       .     .    .    x         o    o     o      o     o     x
       TRANSFER        .       .     .    .    x         o    o     o      o     .     x
       """;
@@ -88,7 +88,7 @@ class LimitMatrixTest {
     }
 
     String choice() {
-      return "choice { " + named("seats") + kinds() + "} ";
+      return "choice { " + named("seats") + kindsAndCode() + "} ";
     }
   }
 

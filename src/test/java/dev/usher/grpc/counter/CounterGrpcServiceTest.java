@@ -255,6 +255,51 @@ class CounterGrpcServiceTest {
     }
   }
 
+  @Test
+  void duringTheUpgradeAShiftOpensWithoutItsNameAndACodeWaits() {
+    try (var old = new BooksFixture(ClusterVersion.V5)) {
+      var named = opening("first").setTillDisplayName("Main").build();
+      var coded = sale(FIRST_EVENT, 1).setChoice(best(1).setPromoCode("SPRING")).build();
+
+      assertThat(
+              old.edge
+                  .client
+                  .call(
+                      CounterService.name + "/OpenShift",
+                      named,
+                      Shift.getDefaultInstance(),
+                      BOX_OFFICE)
+                  .getTillDisplayName())
+          .isEmpty();
+      assertThat(
+              old.edge
+                  .client
+                  .callExpectingError(CounterService.name + "/SellTickets", coded, BOX_OFFICE)
+                  .reason())
+          .isEqualTo("NOT_READY");
+    }
+  }
+
+  @Test
+  void aCashPartMustFitMethodCurrencyAndTotal() {
+    var dollars = terminal("1").setCashPart(MoneyCodec.toProto(100, "USD"));
+
+    assertThat(
+            error(
+                    "SellTickets",
+                    sale(FIRST_EVENT, 1).setTender(CASH.toBuilder().setCashPart(eur(1))))
+                .fields())
+        .containsExactly("tender.cash_part");
+    assertThat(error("SellTickets", sale(FIRST_EVENT, 1).setTender(dollars)).reason())
+        .isEqualTo("SHIFT_CURRENCY");
+    assertThat(
+            error(
+                    "SellTickets",
+                    sale(FIRST_EVENT, 1).setTender(terminal("1").setCashPart(eur(1101))))
+                .reason())
+        .isEqualTo("PRICE_CHANGED");
+  }
+
   private static OpenShiftRequest.Builder opening(String requestId) {
     return OpenShiftRequest.newBuilder()
         .setParent("tills/main")

@@ -203,8 +203,9 @@ public final class HouseModel {
         Expect.that(other == null, "%s and %s both have the seat %s", other, booking.name, ticket);
         perBuyer.merge(booking.user(), booking.isOnline() ? 1 : 0, Integer::sum);
       }
-      booking.purchase.promo.ifPresent(
-          promo -> perCode.merge(promo.code(), booking.tickets.size(), Integer::sum));
+      int uses =
+          booking.isReserved() ? booking.seated(clock.getAsLong()).size() : booking.tickets.size();
+      booking.purchase.promo.ifPresent(promo -> perCode.merge(promo.code(), uses, Integer::sum));
     }
     Expect.equal(
         new TreeSet<>(booked), owners.keySet(), "the set of booked seats of %s", show.name());

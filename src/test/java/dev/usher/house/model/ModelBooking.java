@@ -170,6 +170,22 @@ public final class ModelBooking {
     paid();
   }
 
+  /** At the prices and with the code of its sale. Returns what the customer pays for it. */
+  public long correctedKind(ModelTicket ticket, String kind, ModelPurchase.Told told) {
+    Expect.that(
+        told.kind().equals(kind) && !ticket.isReturned && ticket.credited == 0,
+        "%s of %s was corrected to %s",
+        ticket,
+        name,
+        told);
+    purchase.check(name, List.of(told));
+    long more = Math.max(0, told.price() - ticket.price);
+    ticket.kind = kind;
+    ticket.price = told.price();
+    paidAtCounter += more;
+    return more;
+  }
+
   /** Money for an invoice; negative for a correction. */
   public void paidLater(long amount) {
     paidAtCounter += amount;

@@ -153,7 +153,7 @@ public final class ModelPurchase {
         && switch (channel) {
           case ONLINE, OFFER -> ticket.price() == listed - discount && ticket.fee() == tariff.fee();
           case IMPORT, COUNTER, EXCHANGE ->
-              ticket.price() == listed - tariff.fee() && ticket.fee() == 0;
+              ticket.price() == listed - tariff.fee() - discount && ticket.fee() == 0;
           case FREE -> ticket.price() == 0 && ticket.fee() == 0;
         };
   }

@@ -5,9 +5,9 @@ import java.util.List;
 
 /** One ticket of a {@link ModelBooking}. */
 public final class ModelTicket {
-  final long price;
+  long price;
   final long fee;
-  final String kind;
+  String kind;
   String seat;
   long credited;
   boolean isReturned;
@@ -34,6 +34,10 @@ public final class ModelTicket {
 
   public String seat() {
     return seat;
+  }
+
+  public String kind() {
+    return kind;
   }
 
   public String friend() {

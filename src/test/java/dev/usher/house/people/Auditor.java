@@ -217,6 +217,10 @@ final class Auditor {
       Expect.equal(finance.call(again), lastReport, "yesterday's report, asked for again,");
     }
     LedgerSummary summary = finance.call(SummarizeLedgerRequest.newBuilder());
+    Expect.that(
+        summary.getTotalsList().stream().noneMatch(LedgerTotals::hasUnpaid),
+        "all invoices are paid, but not in %s",
+        summary);
     var expected = List.of(model.sales(), model.vat());
     Expect.equal(
         salesAndVat(summary.getTotalsList().stream()),

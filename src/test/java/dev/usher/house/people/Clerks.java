@@ -15,9 +15,7 @@ import dev.usher.api.booking.v1.ReissueTicketRequest;
 import dev.usher.api.booking.v1.ReturnTicketsRequest;
 import dev.usher.api.booking.v1.ReturnTicketsResponse;
 import dev.usher.api.booking.v1.Seat;
-import dev.usher.api.counter.v1.CloseShiftRequest;
 import dev.usher.api.counter.v1.Customer;
-import dev.usher.api.counter.v1.GetShiftRequest;
 import dev.usher.api.counter.v1.HoldSeatsRequest;
 import dev.usher.api.counter.v1.InvoiceTerms;
 import dev.usher.api.counter.v1.ListOpenInvoicesRequest;
@@ -25,9 +23,6 @@ import dev.usher.api.counter.v1.ListOpenInvoicesResponse;
 import dev.usher.api.counter.v1.ListPayoutsDueRequest;
 import dev.usher.api.counter.v1.ListPayoutsDueResponse;
 import dev.usher.api.counter.v1.ListReservationsRequest;
-import dev.usher.api.counter.v1.ListShiftsRequest;
-import dev.usher.api.counter.v1.ListShiftsResponse;
-import dev.usher.api.counter.v1.OpenShiftRequest;
 import dev.usher.api.counter.v1.PayBookingRequest;
 import dev.usher.api.counter.v1.QuoteSeatsRequest;
 import dev.usher.api.counter.v1.RecordPayoutRequest;
@@ -35,7 +30,6 @@ import dev.usher.api.counter.v1.ReleaseSeatsRequest;
 import dev.usher.api.counter.v1.ReserveTicketsRequest;
 import dev.usher.api.counter.v1.SeatChoice;
 import dev.usher.api.counter.v1.SellTicketsRequest;
-import dev.usher.api.counter.v1.Shift;
 import dev.usher.api.counter.v1.Tender;
 import dev.usher.api.exchange.v1.ExchangeTicketsRequest;
 import dev.usher.api.exchange.v1.ExchangeTicketsResponse;
@@ -54,16 +48,15 @@ import dev.usher.api.waitlist.v1.ListWaitlistResponse;
 import dev.usher.api.waitlist.v1.RemoveWishRequest;
 import dev.usher.house.model.Expect;
 import dev.usher.house.model.ModelBooking;
+import dev.usher.house.model.ModelPurchase;
 import dev.usher.house.model.ModelPurchase.Channel;
 import dev.usher.house.model.ModelShow;
 import java.time.Duration;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
-/** The box office. It counts what goes into and out of its till by itself. */
+/** The box office. */
 final class Clerks {
-  private static final long OPENING_FLOAT = 10_000;
+
   private static final String REASON = "as agreed";
   private static final InvoiceTerms SCHOOL =
       InvoiceTerms.newBuilder()
@@ -75,54 +68,20 @@ final class Clerks {
   private final Patrons patrons;
   private final ApiCaller clerk;
 
-  /** By the name of a shift. */
-  private final SortedMap<String, Long> cash = new TreeMap<>();
+  private final Till till;
 
-  private final SortedMap<String, Long> terminal = new TreeMap<>();
-  private String shift = "";
-  private boolean isChangingShifts;
-
-  Clerks(SimulatedHouse house, Patrons patrons, ApiCaller clerk) {
+  Clerks(SimulatedHouse house, Patrons patrons, ApiCaller clerk, Till till) {
     this.house = house;
     this.patrons = patrons;
     this.clerk = clerk;
+    this.till = till;
   }
 
-  /** Sales go on meanwhile, and are either counted or refused. */
-  void changeShifts() {
-    if (isChangingShifts) {
-      return;
+  private void maybeUseCode(SeatChoice.Builder choice, ModelPurchase purchase) {
+    if (house.chance(20)) {
+      choice.setPromoCode(house.loop.anyOf(List.copyOf(purchase.show().promos().keySet())));
+      purchase.useCode(choice.getPromoCode());
     }
-    isChangingShifts = true;
-    if (!shift.isEmpty()) {
-      clerk.call(
-          CloseShiftRequest.newBuilder()
-              .setName(shift)
-              .setCountedCash(euros(Math.max(0, cash.get(shift)))));
-    }
-    Shift opened =
-        clerk.call(
-            OpenShiftRequest.newBuilder()
-                .setParent("tills/foyer")
-                .setOpeningFloat(euros(OPENING_FLOAT)));
-    shift = opened.getName();
-    cash.put(shift, OPENING_FLOAT);
-    terminal.put(shift, 0L);
-    isChangingShifts = false;
-  }
-
-  private Tender anyTender() {
-    var tender = Tender.newBuilder().setShift(shift).setMethod(Tender.Method.METHOD_CASH);
-    return (house.chance(30)
-            ? tender.setMethod(Tender.Method.METHOD_TERMINAL).setSlipNumber("4711")
-            : tender)
-        .build();
-  }
-
-  private long take(Tender tender, long amount) {
-    (tender.getMethod() == Tender.Method.METHOD_CASH ? cash : terminal)
-        .merge(tender.getShift(), amount, Long::sum);
-    return amount;
   }
 
   private SeatChoice.Builder choose(ModelShow show, int count) {
@@ -144,6 +103,9 @@ final class Clerks {
     var address = house.chance(60) ? patrons.newAddress() : "";
     boolean isFree = house.chance(15);
     var purchase = house.model.begin(show, isFree ? Channel.FREE : Channel.COUNTER, "", address);
+    if (!isFree) {
+      maybeUseCode(choice, purchase);
+    }
     var sale =
         SellTicketsRequest.newBuilder()
             .setParent(show.name())
@@ -165,8 +127,8 @@ final class Clerks {
     var booking =
         house.sold(
             purchase,
-            clerk.call(isFree ? sale.setFreeReason("press") : sale.setTender(anyTender())));
-    booking.paidAtCounter(isFree ? 0 : take(sale.getTender(), booking.total()));
+            clerk.call(isFree ? sale.setFreeReason("press") : sale.setTender(till.anyTender())));
+    booking.paidAtCounter(isFree ? 0 : till.takeSale(sale.getTender(), booking));
     house.count(isFree ? Reached.TICKETS_ARE_GIVEN_AWAY : Reached.TICKETS_ARE_SOLD_AT_THE_COUNTER);
   }
 
@@ -175,6 +137,7 @@ final class Clerks {
     var choice = choose(show, house.upTo(4));
     var address = patrons.newAddress();
     var purchase = house.model.begin(show, Channel.COUNTER, "", address);
+    maybeUseCode(choice, purchase);
     var sale =
         SellTicketsRequest.newBuilder()
             .setParent(show.name())
@@ -189,7 +152,7 @@ final class Clerks {
         clerk.call(ListOpenInvoicesRequest.newBuilder().setParent("events/-").setPageSize(1));
     for (var invoice : open.getBookingsList()) {
       var due = invoice.getBooking().getCounter().getPaymentDue();
-      var tender = anyTender();
+      var tender = till.anyTender();
       house
           .model
           .booking(invoice.getBooking().getName())
@@ -200,7 +163,7 @@ final class Clerks {
                         .setName(booking.name())
                         .setTender(tender)
                         .setExpectedTotal(due));
-                booking.paidLater(take(tender, cents(due)));
+                booking.paidLater(till.take(tender, cents(due)));
               });
     }
   }
@@ -211,6 +174,7 @@ final class Clerks {
     var choice = choose(show, house.upTo(3));
     var address = patrons.newAddress();
     var purchase = house.model.begin(show, Channel.COUNTER, "", address);
+    maybeUseCode(choice, purchase);
     var payBy = house.in(house.chance(50) ? Duration.ofSeconds(30) : Duration.ofHours(30));
     Booking reserved =
         clerk.call(
@@ -237,13 +201,13 @@ final class Clerks {
             booking.paid();
             return;
           }
-          var tender = anyTender();
+          var tender = till.anyTender();
           clerk.call(
               PayBookingRequest.newBuilder()
                   .setName(booking.name())
                   .setTender(tender)
                   .setExpectedTotal(euros(booking.total())));
-          booking.paidAtCounter(take(tender, booking.total()));
+          booking.paidAtCounter(till.take(tender, booking.total()));
           house.count(Reached.RESERVATION_IS_PAID);
         });
   }
@@ -278,7 +242,7 @@ final class Clerks {
       var tender =
           isElsewhere
               ? Tender.newBuilder().setMethod(Tender.Method.METHOD_ELSEWHERE).build()
-              : anyTender();
+              : till.anyTender();
       if (booking.isPresent()
           && clerk
               .attempt(
@@ -289,7 +253,7 @@ final class Clerks {
               .isPresent()) {
         booking
             .get()
-            .paidBackOtherwise(isElsewhere ? cents(amount) : -take(tender, -cents(amount)));
+            .paidBackOtherwise(isElsewhere ? cents(amount) : -till.take(tender, -cents(amount)));
       }
     }
     return due.getBookingsCount() > 0;
@@ -337,7 +301,7 @@ final class Clerks {
           if (house.chance(25)) {
             request.setWaive(true).setReason(REASON);
           } else {
-            request.setTender(anyTender());
+            request.setTender(till.anyTender());
           }
           ExchangeTicketsResponse done = clerk.call(request);
           long paid = cents(done.getSums().getPayment());
@@ -349,7 +313,7 @@ final class Clerks {
                   done.getNewBooking().getName(),
                   told(done.getNewBooking()),
                   request.getWaive(),
-                  paid == 0 ? 0 : take(request.getTender(), paid));
+                  paid == 0 ? 0 : till.take(request.getTender(), paid));
           if (house.customers.containsKey(old.user()) && house.customers.get(old.user()).isErased) {
             booking.mail().mayBeMissing();
           }
@@ -433,21 +397,5 @@ final class Clerks {
     list.getWishesList().stream()
         .findFirst()
         .ifPresent(wish -> clerk.call(RemoveWishRequest.newBuilder().setName(wish.getName())));
-  }
-
-  /** When all is quiet. */
-  void compareTills() {
-    ListShiftsResponse shifts =
-        clerk.call(ListShiftsRequest.newBuilder().setParent("tills/foyer").setPageSize(100));
-    Expect.equal(shifts.getShiftsCount(), cash.size(), "the number of shifts");
-    for (var name : cash.keySet()) {
-      Shift told = clerk.call(GetShiftRequest.newBuilder().setName(name));
-      Expect.equal(cents(told.getExpectedCash()), cash.get(name), "the cash of %s", name);
-      Expect.equal(
-          cents(told.getTerminalIn()) - cents(told.getTerminalOut()),
-          terminal.get(name),
-          "the terminal's sum of %s",
-          name);
-    }
   }
 }

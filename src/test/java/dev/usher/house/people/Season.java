@@ -46,6 +46,7 @@ public final class Season {
   private final Operators operators;
   private ApiCaller boxOffice;
   private Organizers organizers;
+  private Till till;
   private Clerks clerks;
   private Gates gates;
   private Treasurers treasurers;
@@ -107,7 +108,10 @@ public final class Season {
         new Errand(clerks::moveSeats, 1, 3, 2),
         new Errand(clerks::exchange, 3, 8, 5),
         new Errand(clerks::reissue, 1, 3, 3),
-        new Errand(clerks::changeShifts, 1, 1, 1),
+        new Errand(till::changeShifts, 1, 1, 1),
+        new Errand(till::goToTheSafe, 1, 1, 1),
+        new Errand(till::correctMethod, 2, 2, 1),
+        new Errand(till::correctKind, 2, 2, 1),
         new Errand(clerks::answerTheTelephone, 1, 1, 1),
         new Errand(clerks::tidyWaitlist, 0, 1, 1),
         new Errand(gates::admit, 1, 4, 30),
@@ -174,14 +178,15 @@ public final class Season {
     organizers =
         new Organizers(
             house, operators.hire("organizer", Role.ROLE_ORGANIZER), house.in(UNTIL_SHOWS));
-    clerks = new Clerks(house, patrons, boxOffice);
+    till = new Till(house, boxOffice);
+    clerks = new Clerks(house, patrons, boxOffice, till);
     gates = new Gates(house, clerks, boxOffice);
     treasurers = new Treasurers(house, finance);
     statements = new BankStatements(house, finance);
     auditor = new Auditor(house, finance);
     var gala = organizers.openSeason(BETWEEN_DAYS.minusDays(1));
     house.model.shows().forEach(show -> operators.keepSecret(gates.setUp(show)));
-    clerks.changeShifts();
+    till.changeShifts();
     house.together(Collections.nCopies(FIRST_ACCOUNTS, patrons::signUp));
     house.together(
         Collections.nCopies(FIRST_ACCOUNTS / 2, () -> patrons.withAccount(patrons::saveCard)));
@@ -247,7 +252,7 @@ public final class Season {
     house.cluster.nodes().stream()
         .filter(node -> house.chance(70))
         .forEach(HouseNode::takeSnapshots);
-    clerks.compareTills();
+    till.compare();
     operators.compareWebhooks(auditor.compare());
   }
 

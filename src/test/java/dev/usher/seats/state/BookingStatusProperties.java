@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.api.booking.v1.Booking.Action;
 import dev.usher.seats.SeatGroupView.SeatState;
+import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.ScannedTickets;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatCommand.CommandCase;
 import dev.usher.seats.proto.TicketLine;
@@ -100,7 +102,10 @@ class BookingStatusProperties {
     Statistics.label("archived").collect(status.isArchived());
   }
 
-  /** Cancelling a cancelled booking is no refusal, but does nothing. */
+  /**
+   * Cancelling a cancelled booking is no refusal, but does nothing. Which kinds have a price is not
+   * for the booking to say.
+   */
   private boolean changes(BookingRecord booking, SeatCommand.Builder command) {
     var result = trial.propose(command);
     boolean isChanged =
@@ -108,7 +113,8 @@ class BookingStatusProperties {
     if (isChanged) {
       trial.resetTo(group);
     }
-    return isChanged;
+    return isChanged
+        || (command.hasCorrectKind() && result.getRefusal().getReason().equals("KIND_NOT_SOLD"));
   }
 
   private Stream<SeatCommand.Builder> commands(BookingStatus status, Action action) {
@@ -138,6 +144,17 @@ class BookingStatusProperties {
           Stream.of(
               TestCounter.bankTransfer(id, "new", booking.getTotalMinor()),
               TestCounter.payOut(id, "new", OPEN_SHIFT));
+      case ACTION_CORRECT_METHOD -> methodCorrections(booking);
+      case ACTION_CORRECT_KIND ->
+          booking.getLinesList().stream()
+              .map(
+                  line ->
+                      TestCounter.correctKind(
+                          id,
+                          "new",
+                          OPEN_SHIFT,
+                          line.getKindId().isEmpty() ? "reduced" : "",
+                          line.getSeatId()));
       case ACTION_PAY_OUT -> Stream.of(TestCounter.payOut(id, "new", OPEN_SHIFT));
       case ACTION_PRINT, ACTION_RESEND, ACTION_UNSPECIFIED, UNRECOGNIZED ->
           throw new IllegalArgumentException(action + " is no command");
@@ -149,5 +166,18 @@ class BookingStatusProperties {
         .filter(seat -> seat.state() == SeatState.FREE)
         .map(seat -> seat.seatId())
         .filter(id -> ScannedTickets.redemption(booking, id).isEmpty());
+  }
+
+  private static Stream<SeatCommand.Builder> methodCorrections(BookingRecord booking) {
+    var right =
+        MoneyMovement.newBuilder()
+            .setMethod(MoneyMovement.Method.METHOD_TERMINAL)
+            .setReference("new")
+            .build();
+    var id = booking.getBookingId();
+    return Stream.concat(
+        Stream.of(TestCounter.correctMethod(id, "new", true, 1, right)),
+        BookingPayments.rows(booking).stream()
+            .map(row -> TestCounter.correctMethod(id, "new", false, row.number(), right)));
   }
 }

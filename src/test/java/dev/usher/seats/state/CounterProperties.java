@@ -49,6 +49,8 @@ class CounterProperties {
         CommandCase.RETURN_TICKETS,
         CommandCase.RECORD_PAYOUT,
         CommandCase.RECORD_BANK_TRANSFER,
+        CommandCase.CORRECT_METHOD,
+        CommandCase.CORRECT_KIND,
         CommandCase.FENCE_SHIFT);
   }
 
@@ -78,7 +80,7 @@ class CounterProperties {
   private static SeatGroupStateFixture replica() {
     return new SeatGroupStateFixture(
             ClusterVersion.NEWEST, ScratchFile.Factory.inTemporaryDirectory(), 1)
-        .with(SeatGroupStateFixture.event(EVENT));
+        .with(TestPrices.event());
   }
 
   private static void checkBookings(SeatGroupStateFixture group) {
@@ -116,6 +118,8 @@ class CounterProperties {
         .isEqualTo(booking.getCapturedMinor())
         .isEqualTo(value - Invoices.open(booking) + refunds + Exchanges.carriedOut(booking));
     var records = group.view().ledger().ofBooking(EVENT, booking.getBookingId());
+    assertThat(records.stream().mapToLong(LedgerRecord::getUnpaidChangeMinor).sum())
+        .isEqualTo(Invoices.open(booking));
     assertThat(records.stream().mapToLong(each -> TicketLines.gross(each.getLinesList())).sum())
         .isEqualTo(value);
     assertThat(records.stream().mapToLong(each -> CounterMoney.sum(each.getMoneyList())).sum())
@@ -137,11 +141,16 @@ class CounterProperties {
     var money =
         ledger
             .range(1, ledger.lastNumber())
+            .filter(record -> !record.getAfterClose())
             .map(LedgerRecord::getMoneyList)
             .flatMap(List::stream)
             .filter(each -> each.getShiftNumber() == totals.getNumber())
             .toList();
     assertThat(CounterMoney.sum(money))
-        .isEqualTo(totals.getCashInMinor() - totals.getCashOutMinor());
+        .isEqualTo(
+            totals.getCashInMinor()
+                - totals.getCashOutMinor()
+                + totals.getTerminalInMinor()
+                - totals.getTerminalOutMinor());
   }
 }

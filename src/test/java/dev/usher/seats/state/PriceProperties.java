@@ -217,7 +217,12 @@ class PriceProperties {
                   line ->
                       line.toBuilder().clearSeatId().clearCreditedMinor().clearReturned().build())
               .toList();
-      assertThat(lines).isEqualTo(sold.computeIfAbsent(bookingId, id -> lines));
+      // Only a correction changes them.
+      int corrections = booking.get().getCounter().getCorrectionIdsCount();
+      assertThat(lines)
+          .isEqualTo(
+              sold.computeIfAbsent(
+                  corrections == 0 ? bookingId : bookingId + "/" + corrections, id -> lines));
       assertThat(booking.get().getTotalMinor())
           .isEqualTo(lines.stream().mapToLong(TicketLine::getPriceMinor).sum());
     }

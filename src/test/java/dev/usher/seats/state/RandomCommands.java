@@ -10,6 +10,7 @@ import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.booking.Corrections;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Invoices;
@@ -267,6 +268,13 @@ final class RandomCommands {
                   booking ->
                       TestCounter.bankTransfer(
                           booking.getBookingId(), requestId(), 500L * random.nextInt(-3, 9)));
+      case CORRECT_METHOD -> choose.booking(Corrections::allowsMethod).map(this::correctMethod);
+      case CORRECT_KIND ->
+          choose
+              .booking(
+                  booking -> booking.hasCounter() && booking.getState() == State.STATE_CONFIRMED)
+              .filter(booking -> booking.getLinesCount() > 0)
+              .map(this::correctKind);
       case FENCE_SHIFT -> always(TestCounter.fence(shift())).filter(c -> choose.oneIn(4));
       case EXCHANGE -> handBack().or(this::endLock).or(this::lock);
 
@@ -632,7 +640,27 @@ final class RandomCommands {
                                   default -> TestCounter.cash(id, seats);
                                 }));
     sale.ifPresent(command -> command.getSellTicketsBuilder().setShift(TestCounter.shift(shift())));
-    return sale;
+    return sale.map(command -> TestPromoCodes.with(promoKey(), command));
+  }
+
+  private SeatCommand.Builder correctMethod(BookingRecord booking) {
+    return TestCounter.correctMethod(
+        booking.getBookingId(),
+        requestId(),
+        !CounterMoney.payouts(booking).isEmpty() && choose.oneIn(2),
+        random.nextInt(3),
+        TestCounter.money(Method.METHOD_CASH, 500L * random.nextInt(3)),
+        TestCounter.money(Method.METHOD_TERMINAL, 0));
+  }
+
+  private SeatCommand.Builder correctKind(BookingRecord booking) {
+    var line = choose.any(booking.getLinesList());
+    return TestCounter.correctKind(
+        booking.getBookingId(),
+        requestId(),
+        shift(),
+        line.getKindId().isEmpty() ? "reduced" : "",
+        line.getSeatId());
   }
 
   /** New bookings of exchanges have ids of their own, as they have in the product. */

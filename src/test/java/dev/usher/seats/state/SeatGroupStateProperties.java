@@ -343,9 +343,10 @@ class SeatGroupStateProperties {
   private static void assertMoneyAddsUp(BookingRecord booking) {
     long captured = booking.getCapturedMinor();
     long refunded = booking.getRefundedMinor();
+    boolean paysLater = Invoices.has(booking) || booking.getCounter().getCorrectionIdsCount() > 0;
     // A reservation costs only the tickets that it still has when it is paid.
-    boolean hasFullPrice = booking.getCounter().getPayByMillis() == 0 && !Invoices.has(booking);
-    if (Invoices.has(booking)) {
+    boolean hasFullPrice = booking.getCounter().getPayByMillis() == 0 && !paysLater;
+    if (paysLater) {
       assertThat(BookingMoney.kept(booking) + Invoices.open(booking) - BookingMoney.due(booking))
           .isEqualTo(BookingMoney.value(booking));
     }

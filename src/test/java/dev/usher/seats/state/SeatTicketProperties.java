@@ -196,7 +196,7 @@ class SeatTicketProperties {
    */
   private static void assertIsKept(BookingRecord booking) {
     assertThat(booking.getState()).isEqualTo(State.STATE_CONFIRMED);
-    if (Invoices.has(booking)) {
+    if (Invoices.has(booking) || booking.getCounter().getCorrectionIdsCount() > 0) {
       assertThat(
               BookingMoney.kept(booking) + Invoices.open(booking) - CounterMoney.payoutDue(booking))
           .as("only what was too much goes back")

@@ -4,6 +4,7 @@ import static dev.usher.seats.state.SeatGroupStateFixture.EUR;
 import static dev.usher.seats.state.SeatGroupStateFixture.EVENT;
 
 import com.google.protobuf.ByteString;
+import dev.usher.seats.proto.Correction;
 import dev.usher.seats.proto.CreateHold;
 import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.MoneyMovement.Method;
@@ -109,5 +110,40 @@ public final class TestCounter {
         .setAmountMinor(minor)
         .setCurrency(EUR);
     return command;
+  }
+
+  static SeatCommand.Builder correctMethod(
+      String bookingId, String requestId, boolean isPayout, int number, MoneyMovement... right) {
+    var command = SeatCommand.newBuilder();
+    command
+        .getCorrectMethodBuilder()
+        .setCorrection(correction(bookingId, requestId))
+        .setPayout(isPayout)
+        .setNumber(number)
+        .addAllPayments(List.of(right));
+    return command;
+  }
+
+  /** Cash pays what it costs more. */
+  static SeatCommand.Builder correctKind(
+      String bookingId, String requestId, long shift, String kindId, String... seatIds) {
+    var command = SeatCommand.newBuilder();
+    command
+        .getCorrectKindBuilder()
+        .setCorrection(correction(bookingId, requestId))
+        .setKindId(kindId)
+        .addAllSeatIds(List.of(seatIds))
+        .addPayments(money(Method.METHOD_CASH, 0))
+        .setShift(shift(shift));
+    return command;
+  }
+
+  private static Correction.Builder correction(String bookingId, String requestId) {
+    return Correction.newBuilder()
+        .setEventId(EVENT)
+        .setBookingId(bookingId)
+        .setStaffUserId(CLERK)
+        .setRequestId(requestId)
+        .setReason("Wrong key");
   }
 }

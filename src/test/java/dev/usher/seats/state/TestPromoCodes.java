@@ -36,12 +36,14 @@ final class TestPromoCodes {
     return command;
   }
 
-  /** A hold, an update of a hold, or a commit with this code. */
+  /** A hold, an update of a hold, a sale at the counter, or a commit with this code. */
   static SeatCommand.Builder with(String key, SeatCommand.Builder command) {
     if (command.hasCreateHold()) {
       command.getCreateHoldBuilder().setPromoKey(key);
     } else if (command.hasUpdateHold()) {
       command.getUpdateHoldBuilder().setPromoKey(key);
+    } else if (command.hasSellTickets()) {
+      command.getSellTicketsBuilder().getSeatsBuilder().setPromoKey(key);
     } else {
       command.getCommitBookingBuilder().setPromoKey(key);
     }

@@ -1,4 +1,4 @@
-package dev.usher.grpc.counter;
+package dev.usher.grpc.ledger;
 
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.proto.ShiftRecord;
@@ -7,6 +7,7 @@ import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
+import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.ShiftRef;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -14,7 +15,7 @@ import java.util.concurrent.CompletionStage;
 
 /** The ids in {@code tills/{till}/shifts/{shift}}. */
 public record ShiftName(String tillId, long number) {
-  static ShiftName parse(String name, String field, Violations violations) {
+  public static ShiftName parse(String name, String field, Violations violations) {
     var ids =
         ResourceNames.match(name, "tills", "shifts")
             .filter(both -> both.get(1).matches("\\d{1,9}"));
@@ -25,7 +26,7 @@ public record ShiftName(String tillId, long number) {
     return new ShiftName(ids.get().get(0), Long.parseLong(ids.get().get(1)));
   }
 
-  static ShiftRef refOf(ShiftRecord shift) {
+  public static ShiftRef refOf(ShiftRecord shift) {
     return ShiftRef.newBuilder()
         .setTillId(shift.getStart().getTillId())
         .setNumber(shift.getNumber())
@@ -35,7 +36,7 @@ public record ShiftName(String tillId, long number) {
   }
 
   /** From this node's replica, which may not know of its close; else like {@link #read}. */
-  CompletionStage<ShiftRecord> find(CallContext call) {
+  public CompletionStage<ShiftRecord> find(CallContext call) {
     return call.directory()
         .replica()
         .readStale(this::in)
@@ -44,7 +45,7 @@ public record ShiftName(String tillId, long number) {
   }
 
   /** Linearizable. Fails with NOT_FOUND. */
-  CompletionStage<ShiftRecord> read(CallContext call) {
+  public CompletionStage<ShiftRecord> read(CallContext call) {
     return call.readDirectory(this::in)
         .thenApply(
             found -> found.orElseThrow(() -> ApiErrors.notFound(ShiftTable.name(tillId, number))));
@@ -52,5 +53,10 @@ public record ShiftName(String tillId, long number) {
 
   private Optional<ShiftRecord> in(AccountDirectoryView view) {
     return view.shifts().find(tillId, number);
+  }
+
+  boolean hasMoneyOf(LedgerRecord record) {
+    return record.getMoneyList().stream()
+        .anyMatch(money -> money.getTillId().equals(tillId) && money.getShiftNumber() == number);
   }
 }

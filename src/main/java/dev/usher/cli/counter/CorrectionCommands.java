@@ -1,0 +1,151 @@
+package dev.usher.cli.counter;
+
+import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.booking.v1.BookingServiceGrpc;
+import dev.usher.api.booking.v1.GetBookingRequest;
+import dev.usher.api.counter.v1.CorrectKindRequest;
+import dev.usher.api.counter.v1.CorrectMethodRequest;
+import dev.usher.api.counter.v1.CounterServiceGrpc;
+import dev.usher.cli.client.UsherClient;
+import dev.usher.cli.command.ApiCommand;
+import dev.usher.cli.command.BookingNameParameter;
+import dev.usher.cli.command.RequestIdOption;
+import dev.usher.cli.command.SeatLookup;
+import dev.usher.cli.term.Amounts;
+import java.util.List;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code usher counter correct-method} and {@code correct-kind}. */
+final class CorrectionCommands {
+  private static final String REASON = "Stays in the ledger for good, so name no person.";
+
+  private CorrectionCommands() {}
+
+  private static Booking get(UsherClient client, String name) {
+    return client.call(
+        BookingServiceGrpc.getGetBookingMethod(),
+        GetBookingRequest.newBuilder().setName(name).build());
+  }
+
+  @Command(
+      name = "correct-method",
+      header = "Say how a payment or payout was really made.",
+      footer = {
+        "",
+        "Example:",
+        "  usher counter correct-method BOOKING --terminal 4711 --reason 'wrong key'"
+      })
+  static final class FixMethod extends ApiCommand {
+    @Mixin final BookingNameParameter booking = new BookingNameParameter();
+    @Mixin final MethodOptions right = new MethodOptions();
+
+    @Option(names = "--payout", description = "Correct a payout instead of a payment.")
+    boolean payout;
+
+    @Option(names = "--number", paramLabel = "N", description = "Which of several, from 1.")
+    int number;
+
+    @Option(names = "--reason", required = true, paramLabel = "TEXT", description = REASON)
+    String reason = "";
+
+    @Mixin final RequestIdOption requestId = new RequestIdOption();
+
+    @Override
+    protected int run(UsherClient client) {
+      var name = booking.validated();
+      var request =
+          CorrectMethodRequest.newBuilder()
+              .setName(name)
+              .setNumber(number)
+              .setPayout(payout)
+              .setTender(right.tender(() -> get(client, name).getTotal().getCurrencyCode()))
+              .setReason(reason)
+              .setRequestId(requestId.id())
+              .build();
+      var corrected =
+          requestId.call(cli, client, CounterServiceGrpc.getCorrectMethodMethod(), request);
+      var details = corrected.getCounter();
+      var rows = payout ? details.getPayoutsList() : details.getPaymentsList();
+      return print(
+          corrected,
+          () ->
+              rows.stream()
+                  .map(row -> row.getMethod() + " " + Amounts.text(row.getAmount()))
+                  .collect(Collectors.joining(", ", "Corrected to: ", "")));
+    }
+  }
+
+  @Command(
+      name = "correct-kind",
+      header = "Give tickets of the counter another kind.",
+      description = {
+        "",
+        "If they cost more, give --cash or --terminal. What they cost less is owed at the counter."
+      },
+      footer = {
+        "",
+        "Example:",
+        "  usher counter correct-kind BOOKING stalls-a-1 --kind reduced --reason student"
+      })
+  static final class FixKind extends ApiCommand {
+    @Mixin final BookingNameParameter booking = new BookingNameParameter();
+
+    @Parameters(
+        index = "1..*",
+        arity = "1..*",
+        split = ",",
+        paramLabel = "SEAT",
+        hideParamSyntax = true,
+        description = "The tickets.")
+    List<String> seats = List.of();
+
+    @Option(names = "--kind", required = true, paramLabel = "KIND", description = "The right kind.")
+    String kind = "";
+
+    @Mixin final CounterCommands.TenderOptions payment = new CounterCommands.TenderOptions();
+
+    @Option(names = "--reason", paramLabel = "TEXT", description = "Required. " + REASON)
+    String reason = "";
+
+    @Option(names = "--dry-run", description = "Only show the new total.")
+    boolean dryRun;
+
+    @Mixin final RequestIdOption requestId = new RequestIdOption();
+
+    @Override
+    protected int run(UsherClient client) {
+      var name = booking.validated();
+      var before = get(client, name).getTotal();
+      var request =
+          CorrectKindRequest.newBuilder()
+              .setName(name)
+              .addAllSeats(new SeatLookup(client, name).seats(seats))
+              .setKindId(kind)
+              .setReason(reason)
+              .setValidateOnly(dryRun)
+              .setRequestId(requestId.id());
+      if (payment.method.isGiven()) {
+        request.setTender(payment.tender(client));
+      }
+      var after =
+          requestId.call(cli, client, CounterServiceGrpc.getCorrectKindMethod(), request.build());
+      var owed =
+          after.getCounter().hasPayoutDue()
+              ? "\nOwed at the counter: " + Amounts.text(after.getCounter().getPayoutDue())
+              : "";
+      return print(
+          after,
+          () ->
+              "The total %s %s instead of %s.%s"
+                  .formatted(
+                      dryRun ? "would be" : "is",
+                      Amounts.text(after.getTotal()),
+                      Amounts.text(before),
+                      owed));
+    }
+  }
+}

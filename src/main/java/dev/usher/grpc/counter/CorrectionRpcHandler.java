@@ -1,0 +1,88 @@
+package dev.usher.grpc.counter;
+
+import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.counter.v1.CorrectKindRequest;
+import dev.usher.api.counter.v1.CorrectMethodRequest;
+import dev.usher.error.ViolationCode;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.booking.BookingProtoMapper;
+import dev.usher.seats.SeatLimits;
+import dev.usher.seats.price.TicketPrice;
+import dev.usher.seats.proto.CorrectKind;
+import dev.usher.seats.proto.CorrectMethod;
+import dev.usher.seats.proto.Correction;
+import dev.usher.seats.proto.SeatCommand;
+import java.util.concurrent.CompletionStage;
+
+/** Corrects a wrong method or a wrong kind of ticket. */
+record CorrectionRpcHandler(CounterLog log) {
+  /** Finance may call it too, so the booking has no ticket codes. */
+  CompletionStage<Booking> method(CorrectMethodRequest in, CallContext call) {
+    var right = TillPayment.parseWithoutShift(in.getTender(), call.fields());
+    var command =
+        CorrectMethod.newBuilder()
+            .setCorrection(
+                withCause(parseName(in.getName(), call), in.getReason(), in.getRequestId(), call))
+            .setNumber(in.getNumber())
+            .setPayout(in.getPayout())
+            .addAllPayments(right.payments())
+            .setCurrency(right.cashPart().currency());
+    call.check();
+    return call.propose("", SeatCommand.newBuilder().setCorrectMethod(command).build())
+        .thenApply(done -> BookingProtoMapper.booking(done.getBooking()).orElseThrow());
+  }
+
+  CompletionStage<Booking> kind(CorrectKindRequest in, CallContext call) {
+    var correction = parseName(in.getName(), call);
+    ResourceNames.validateId(in.getKindId(), "kind_id", call.fields());
+    var command =
+        CorrectKind.newBuilder()
+            .addAllSeatIds(
+                ResourceNames.parseSeats(
+                    in.getSeatsList(), correction.getEventId(), "seats", call.fields()))
+            .setKindId(in.getKindId().equals(TicketPrice.FULL) ? "" : in.getKindId())
+            .setExpected(TillPayment.expected(in.getExpectedTotal(), call.fields()));
+    if (in.getValidateOnly()) {
+      return preview(command.setCorrection(correction).build(), call);
+    }
+    command.setCorrection(withCause(correction, in.getReason(), in.getRequestId(), call));
+    if (!in.hasTender()) {
+      return log.change(SeatCommand.newBuilder().setCorrectKind(command), call);
+    }
+    var payment = TillPayment.parse(in.getTender(), call.fields());
+    call.check();
+    return payment
+        .findShift(call)
+        .thenApply(command.addAllPayments(payment.payments())::setShift)
+        .thenCompose(paid -> log.change(SeatCommand.newBuilder().setCorrectKind(paid), call));
+  }
+
+  private static CompletionStage<Booking> preview(CorrectKind command, CallContext call) {
+    return call.read(command.getCorrection().getEventId(), view -> view.counter().preview(command))
+        .thenApply(
+            result -> {
+              if (result.hasRefusal()) {
+                throw ApiErrors.refusal(result.getRefusal());
+              }
+              return BookingProtoMapper.booking(result.getDone().getBooking()).orElseThrow();
+            });
+  }
+
+  private static Correction.Builder parseName(String booking, CallContext call) {
+    var name = ResourceNames.parseEventResource(booking, "bookings", "name", call.fields());
+    return Correction.newBuilder().setEventId(name.eventId()).setBookingId(name.id());
+  }
+
+  private static Correction.Builder withCause(
+      Correction.Builder correction, String reason, String requestId, CallContext call) {
+    if (reason.isBlank()) {
+      call.fields().add("reason", "is required", ViolationCode.REQUIRED);
+    }
+    return correction
+        .setStaffUserId(call.userId())
+        .setRequestId(OpenBookingRpcHandler.requestId(requestId, call))
+        .setReason(call.fields().lines("reason", reason, SeatLimits.MAX_TEXT_LENGTH));
+  }
+}

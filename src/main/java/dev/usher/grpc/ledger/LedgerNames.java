@@ -1,0 +1,61 @@
+package dev.usher.grpc.ledger;
+
+import dev.usher.api.ledger.v1.ListLedgerRecordsResponse;
+import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.directory.AccountDirectoryView;
+import dev.usher.directory.proto.ShiftRecord;
+import dev.usher.grpc.ResourceNames;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Gives a page of records the names of its staff and tills. It reads this node's replica, so the
+ * ledger can be listed while the system group has no leader.
+ */
+public final class LedgerNames {
+  private LedgerNames() {}
+
+  public static CompletionStage<ListLedgerRecordsResponse> add(
+      ListLedgerRecordsResponse page, AccountDirectoryClient directory) {
+    return add(page, ShiftRecord.getDefaultInstance(), directory);
+  }
+
+  /** Also names those who opened, amended and closed the shift. */
+  static CompletionStage<ListLedgerRecordsResponse> add(
+      ListLedgerRecordsResponse page, ShiftRecord shift, AccountDirectoryClient directory) {
+    var names = new TreeSet<String>();
+    for (var record : page.getRecordsList()) {
+      names.add(record.getStaffUser());
+      record.getMoneyList().forEach(money -> names.add(money.getShift()));
+    }
+    names.add(ResourceNames.user(shift.getStart().getUserId()));
+    names.add(ResourceNames.user(shift.getEnd().getUserId()));
+    shift.getAmendmentsList().forEach(each -> names.add(ResourceNames.user(each.getUserId())));
+    return directory
+        .replica()
+        .readStale(
+            view -> {
+              var named = page.toBuilder();
+              for (var name : names) {
+                ofUser(name, view)
+                    .or(() -> ofTill(name, view))
+                    .ifPresent(words -> named.putDisplayNames(name, words));
+              }
+              return named.build();
+            });
+  }
+
+  private static Optional<String> ofUser(String name, AccountDirectoryView view) {
+    return ResourceNames.match(name, "users")
+        .flatMap(ids -> view.user(ids.getFirst()))
+        .map(user -> user.displayName().isEmpty() ? user.email() : user.displayName());
+  }
+
+  private static Optional<String> ofTill(String name, AccountDirectoryView view) {
+    return ResourceNames.match(name, "tills", "shifts")
+        .flatMap(ids -> view.shifts().find(ids.getFirst(), Long.parseLong(ids.getLast())))
+        .map(shift -> shift.getStart().getTillDisplayName())
+        .filter(words -> !words.isEmpty());
+  }
+}
