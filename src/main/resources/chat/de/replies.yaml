@@ -204,6 +204,7 @@ replies:
   more_bookings: "… und {count} ältere."
   invoice_open: "Von der Rechnung sind noch {amount} zu zahlen."
   state_reserved: "reserviert, an der Kasse zu bezahlen"
+  state_replaced: "eine Reservierung, aus der Buchung {number} geworden ist"
   state_committed: "Zahlung läuft"
   state_confirmed: "bestätigt"
   state_cancelled: "storniert"

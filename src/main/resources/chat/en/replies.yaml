@@ -204,6 +204,7 @@ replies:
   more_bookings: "… and {count} older ones."
   invoice_open: "{amount} of the invoice is still to be paid."
   state_reserved: "reserved, to be paid at the box office"
+  state_replaced: "a reservation that has become booking {number}"
   state_committed: "payment being taken"
   state_confirmed: "confirmed"
   state_cancelled: "cancelled"

@@ -83,7 +83,7 @@ export function ChoiceMap({ sale, choice }) {
     const strokeStyle = getComputedStyle(document.body).color;
     for (let seat = 0; seat < sale.plan.numbered; seat++) {
       const path = sale.states[seat] !== FREE && sale.plan.floor[seat] === floor && paths.get(stateOf(seat));
-      if (!path) continue;
+      if (!path || seats.includes(seat)) continue;
       const { x, y, size } = map.place(seat);
       const side = size * 0.8;
       context.save();
@@ -106,7 +106,7 @@ export function ChoiceMap({ sale, choice }) {
       <//>
       <div class="blocked-seats"><${CheckField} label=${t.blocked} name="blocked" value=${offersBlocked} onChange=${setOffersBlocked} /></div>
       <${HallView} sale=${sale} chosen=${seats} standing=${wish.standing} own=${NO_OWN_SEATS} focus=${focus} format=${exactMoney} forStaff=${forStaff}
-        onToggle=${(/** @type {number} */ seat) => (sale.isFree(seat) || seats.includes(seat) ? choice.toggle(seat) : setAsked(seat))}
+        onToggle=${(/** @type {number} */ seat) => (sale.isFree(seat) || [...seats, ...choice.own].includes(seat) ? choice.toggle(seat) : setAsked(seat))}
         onAddPlace=${(/** @type {Area} */ area) => choice.setStanding(area, (wish.standing[area.areaId] ?? 0) + 1)} />
       <div class="seat-answer" role="status">
         ${asked < 0 || sale.isFree(asked) ? html`<span class="hint">${t.mapHint}</span>` : html`<${TakenSeat} sale=${sale} seat=${asked} state=${forStaff.describe(asked)} />`}

@@ -8,7 +8,7 @@ import { SelectField } from '../staff/fields.js';
 import { Problem } from '../staff/notice.js';
 import { t } from './words.js';
 
-/** @import { BookingJson, BookingPdfJson, GetBookingPdfRequest_PaperJson as Paper } from '@api/booking/v1/booking_service_pb.js' */
+/** @import { BookingJson, BookingPdfJson, GetBookingPdfRequest_ContentJson as Content, GetBookingPdfRequest_PaperJson as Paper } from '@api/booking/v1/booking_service_pb.js' */
 
 const PAPER_KEY = 'usher-paper';
 const LOAD_MS = 15_000;
@@ -16,9 +16,14 @@ const LOAD_MS = 15_000;
 /** @type {HTMLIFrameElement | undefined} stays until the next print, since a page cannot tell when one has ended */
 let lastFrame;
 
-/** @type {(name?: string, paper?: Paper) => Promise<BookingPdfJson>} */
-export const loadPdf = (name, paper) =>
-  api('booking.BookingService', 'GetBookingPdf', { name, paper, language: language.value }, { attemptMs: 25_000 });
+/** @type {(name?: string, paper?: Paper, content?: Content) => Promise<BookingPdfJson>} */
+export const loadPdf = (name, paper, content) =>
+  api(
+    'booking.BookingService',
+    'GetBookingPdf',
+    { name, paper, content, language: language.value },
+    { attemptMs: 25_000 },
+  );
 
 /** @param {BookingPdfJson} pdf */
 async function printInFrame({ content = '' }) {
@@ -35,13 +40,18 @@ async function printInFrame({ content = '' }) {
   frame.contentWindow?.print();
 }
 
-/** @param {{ booking: BookingJson }} props a browser that cannot print a PDF saves it */
-export function PrintButton({ booking: { name } }) {
+/** @param {BookingPdfJson} pdf a browser that cannot print it saves it */
+export async function printPdf(pdf) {
+  if (Reflect.get(navigator, 'pdfViewerEnabled')) await printInFrame(pdf).catch(() => savePdf(pdf));
+  else savePdf(pdf);
+}
+
+/** @param {{ booking: BookingJson }} props of a reservation it prints the confirmation */
+export function PrintButton({ booking: { name, state } }) {
   const [paper, setPaper] = useState(/** @type {Paper | ''} */ (localStorage.getItem(PAPER_KEY) ?? ''));
   const { run, isBusy, error } = useAction(async () => {
-    const pdf = await loadPdf(name, paper || undefined);
-    if (Reflect.get(navigator, 'pdfViewerEnabled')) await printInFrame(pdf).catch(() => savePdf(pdf));
-    else savePdf(pdf);
+    const pdf = await loadPdf(name, paper || undefined, state === 'STATE_RESERVED' ? 'CONTENT_RESERVATION' : undefined);
+    await printPdf(pdf);
   });
   /** @param {typeof paper} next */
   const choose = (next) => {

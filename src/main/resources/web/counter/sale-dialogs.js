@@ -2,6 +2,8 @@
 import { exactMoney } from '../office/amounts.js';
 import { useInvoiceTerms } from '../office/invoice-dialogs.js';
 import { t as invoiceWords } from '../office/invoice-words.js';
+import { ContactFields } from '../office/reservation-parts.js';
+import { t as reservationWords } from '../office/reservation-words.js';
 import { newRequestId } from '../shared/ids.js';
 import { html, useMemo } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
@@ -53,7 +55,7 @@ function SaleDialog({ sale, quote, onClose, onDone, total, needsName, method, re
         <summary>${needsName ? t.email : t.customer}</summary>
         <div class="stack customer">
           ${!needsName && name}
-          <${TextField} label=${t.email} hint=${t.emailHint} inputmode="email" ...${field('email')} />
+          <${TextField} label=${t.email} hint=${(method === 'ReserveTickets' ? reservationWords : t).emailHint} inputmode="email" ...${field('email')} />
           <${CheckField} label=${t.isAccount} ...${field('account')} />
         </div>
       </details>
@@ -124,9 +126,14 @@ export function FreeDialog(props) {
 
 /** @param {Props} props */
 export function ReserveDialog(props) {
-  const { values, field } = useValues({ payByTime: /** @type {string | undefined} */ (undefined) });
+  const { values, field } = useValues({
+    telephone: '',
+    note: '',
+    payByTime: /** @type {string | undefined} */ (undefined),
+  });
   return html`
     <${SaleDialog} ...${props} title=${t.reserveTitle} label=${t.reserve} total=${props.quote.total} needsName method="ReserveTickets" request=${{ choice: props.choice, ...values }}>
+      <${ContactFields} field=${field} />
       <${TimeField} label=${t.payBy} hint=${t.payByHint} zone=${props.sale.event.timeZone ?? houseZone()} ...${field('payByTime')} />
     <//>`;
 }

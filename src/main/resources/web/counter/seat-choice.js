@@ -11,9 +11,9 @@ import { COUNTER } from './till.js';
 
 /**
  * `counts` are by the id of the kind, and `standing` places by that of their area. Without places, the counts ask for the
- * best seats.
+ * best seats. `kinds` are those that seats had before.
  *
- * @typedef {{ counts: Record<string, number | undefined>, seats: number[], standing: Record<string, number> }} Wish
+ * @typedef {{ counts: Record<string, number | undefined>, seats: number[], standing: Record<string, number>, kinds?: Map<number, string> }} Wish
  * @typedef {ReturnType<typeof useSeatChoice>} Choice
  * @typedef {{ areaId: string, displayName: string, seats: number[] }} Area
  */
@@ -41,9 +41,13 @@ export function useCounterSale(name) {
   return loaded;
 }
 
-/** @param {Sale} sale */
-export function useSeatChoice(sale) {
-  const [wish, setWish] = useState(NOTHING);
+/**
+ * @param {Sale} sale
+ * @param {Wish} [first]
+ * @param {string} [reservation] the name of the one that has the first seats, and is being changed
+ */
+export function useSeatChoice(sale, first = NOTHING, reservation = undefined) {
+  const [wish, setWish] = useState(first);
   const [category, setCategory] = useState('');
   const standing = Object.entries(wish.standing).flatMap(([areaId, count]) => (count ? [{ areaId, count }] : []));
   const { plan } = sale;
@@ -62,7 +66,14 @@ export function useSeatChoice(sale) {
     isBest
       ? Array(places).fill(undefined)
       : [...wish.seats, ...standing.flatMap(placesIn)].map((seat) => plan.seats[seat].category);
-  const kindIds = isValid ? assignKinds(categories(), sale.event.ticketKinds ?? [], wish.counts) : [];
+  const kindIds = isValid
+    ? assignKinds(
+        categories(),
+        sale.event.ticketKinds ?? [],
+        wish.counts,
+        wish.seats.map((seat) => wish.kinds?.get(seat)),
+      )
+    : [];
   /** @type {SeatChoiceJson} */
   const asked = isBest
     ? { bestAvailable: { count: places, category, allowSplit: true }, kindIds }
@@ -71,7 +82,7 @@ export function useSeatChoice(sale) {
   const loaded = useLoaded(
     async () => ({
       key,
-      quote: isValid ? await api(COUNTER, 'QuoteSeats', { parent: sale.name, choice: asked }) : undefined,
+      quote: isValid ? await api(COUNTER, 'QuoteSeats', { parent: sale.name, choice: asked, reservation }) : undefined,
     }),
     [key],
   );
@@ -96,6 +107,7 @@ export function useSeatChoice(sale) {
       error: loaded.error,
       reload: loaded.reload,
     },
+    own: reservation ? first.seats : [],
     canSell: isValid && !loaded.error,
     /** What was quoted: the best seats are named, so that no others are sold. */
     request: isBest ? { seats: quote?.seats, kindIds } : asked,

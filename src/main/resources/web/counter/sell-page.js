@@ -119,7 +119,7 @@ function LastSale({ booking, change, zone }) {
     <${Card} title=${(payBy ? t.reserved : t.sold)(booking.number)}>
       <${Facts} kind="sums" rows=${rows} />
       <div class="cluster">
-        ${!payBy && html`<${PrintButton} booking=${booking} />`}
+        <${PrintButton} booking=${booking} />
         <a href=${counterPath(booking)}>${t.showBooking}</a>
       </div>
     <//>`;

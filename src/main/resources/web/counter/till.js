@@ -7,7 +7,7 @@ import { api, staff } from '../staff/api.js';
 /** @import { ShiftJson } from '@api/counter/v1/counter_service_pb.js' */
 /** @import { CallError } from '../shared/rpc.js' */
 
-/** @typedef {{ method: 'SellTickets' | 'ReserveTickets' | 'PayBooking' | 'RecordPayout' | 'ExchangeTickets', request: object }} MoneyCall */
+/** @typedef {{ method: 'SellTickets' | 'ReserveTickets' | 'UpdateReservation' | 'PayBooking' | 'RecordPayout' | 'ExchangeTickets', request: object }} MoneyCall */
 
 export const COUNTER = 'counter.CounterService';
 export const EXCHANGE = 'exchange.ExchangeService';

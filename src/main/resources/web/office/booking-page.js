@@ -1,7 +1,7 @@
 /** One booking, in the office and at the counter: who bought what, its money, mail and history, and what staff can do with it. */
 
 import { UnlessUnanswered } from '../counter/frame.js';
-import { loadPdf, PrintButton } from '../counter/print.js';
+import { loadPdf, PrintButton, printPdf } from '../counter/print.js';
 import { dueOf, PaidElsewhereDialog, SettleButton, SettleDialog } from '../counter/settle.js';
 import { t as counterWords } from '../counter/words.js';
 import { useAction } from '../shared/action.js';
@@ -14,7 +14,7 @@ import { t as buyerWords } from '../shared/receipt-buyer-words.js';
 import { useLoaded } from '../shared/store.js';
 import { dateAndTime, isFree } from '../shared/words.js';
 import { api, hasRole } from '../staff/api.js';
-import { isAtCounter } from '../staff/area.js';
+import { inArea, isAtCounter } from '../staff/area.js';
 import { Icon } from '../staff/icons.js';
 import { Badge, Card, Facts, Loaded, PageHeader } from '../staff/layout.js';
 import { notify, Problem } from '../staff/notice.js';
@@ -31,6 +31,8 @@ import { t as invoiceWords } from './invoice-words.js';
 import { ReceiptBuyerDialog } from './receipt-buyer.js';
 import { REPORTS } from './report-parts.js';
 import { methodName, t } from './report-words.js';
+import { canChange, PaymentLink, ReservationDialog } from './reservation-parts.js';
+import { t as reservationWords } from './reservation-words.js';
 import { search } from './search.js';
 import { MoveDialog } from './seat-move.js';
 
@@ -46,6 +48,7 @@ const DIALOGS = {
   settle: SettleDialog,
   elsewhere: PaidElsewhereDialog,
   invoice: InvoiceReservationDialog,
+  reservation: ReservationDialog,
   transfer: BankTransferDialog,
   giveBack: ReturnDialog,
   credit: CreditDialog,
@@ -109,7 +112,9 @@ function Booking({ shown, reload }) {
       ${due?.isPayment && !booking.counter?.invoiceDueTime && html`<button class="quiet" aria-keyshortcuts="I" onClick=${part.open('invoice')}>${invoiceWords.sell}</button>`}
       ${due && booking.counter?.imported && html`<button class="quiet" onClick=${part.open('elsewhere')}>${counterWords.elsewhere}</button>`}
       ${can(booking, 'ACTION_BANK_TRANSFER') && html`<button class="quiet" onClick=${part.open('transfer')}>${invoiceWords.transfer}</button>`}
-      ${can(booking, 'ACTION_PRINT') && html`<${PrintButton} booking=${booking} />`}
+      ${canChange(booking) && html`<button class="quiet" onClick=${part.open('reservation')}>${reservationWords.edit}</button>`}
+      ${canChange(booking) && html`<a class="button quiet" href="/counter/${booking.name}/change">${reservationWords.seats}</a>`}
+      ${(can(booking, 'ACTION_PRINT') || canChange(booking)) && html`<${PrintButton} booking=${booking} />`}
       ${can(booking, 'ACTION_EXCHANGE') && html`<a class="button quiet" href="/counter/${booking.name}/exchange">${b.exchange}</a>`}
       ${BUTTONS.map(([name, action]) => can(booking, action) && html`<button class="quiet" onClick=${part.open(name)}>${b[name]}</button>`)}
     <//>
@@ -122,14 +127,20 @@ function Booking({ shown, reload }) {
         ${hasRole('FINANCE') && html`<button class="quiet" onClick=${part.open('writeOff')}>${b.writeOff}</button>`}
       <//>`
     }
+    ${booking.counter?.successor && html`<p>${reservationWords.replaced}. <a href=${inArea(booking.counter.successor)}>${reservationWords.openNew}</a></p>`}
     <div class="columns booking">
       <div class="stack">
         <${Card} title=${b.tickets}><${Tickets} ...${part} /><//>
         <${Card} title=${b.history}><${History} booking=${booking} entries=${entries} /><//>
       </div>
-      <div class="stack"><${Buyer} ...${part} /><${Money} ...${part} /><${Mail} ...${part} /></div>
+      <div class="stack">
+        <${Buyer} ...${part} />
+        <${Money} ...${part} />
+        ${booking.counter?.paymentLink && html`<${PaymentLink} ...${shown} onDone=${onDone} />`}
+        <${Mail} ...${part} />
+      </div>
     </div>
-    ${dialog && html`<${DIALOGS[dialog]} ...${shown} onDone=${onDone} onClose=${() => setDialog('')} />`}`;
+    ${dialog && html`<${DIALOGS[dialog]} ...${shown} reload=${reload} onDone=${onDone} onClose=${() => setDialog('')} />`}`;
 }
 
 /** Such as "57 × Child", without returned tickets. @param {PlacedBooking} booking */
@@ -172,13 +183,15 @@ function Tickets({ booking, event }) {
 }
 
 /** @param {Part} props */
-function Buyer({ buyer = {}, booking }) {
+function Buyer({ buyer = {}, booking, telephone, note }) {
   const isKnown = buyer.user && !buyer.erased;
   return html`
     <${Card} title=${b.buyer}>
       <div>
         <strong><bdi>${nameOf(buyer)}</bdi></strong> ${isKnown && html`<${Badge}>${buyer.guest ? b.guest : b.account}<//>`}
         ${buyer.displayName && html`<p>${buyer.email}</p>`}
+        ${telephone && html`<p>${reservationWords.telephone}: <bdi>${telephone}</bdi></p>`}
+        ${note?.split('\n').map((line) => html`<p><i><bdi>${line}</bdi></i></p>`)}
         <p class="hint">${b.booked}: ${when(booking.createTime, houseZone())}</p>
       </div>
       ${buyer.email && html`<button class="link" onClick=${() => search(buyer.email ?? '')}>${b.othersOf}</button>`}
@@ -189,6 +202,7 @@ function Buyer({ buyer = {}, booking }) {
 function Money({ booking, buyer, open }) {
   const { name, total, captured, refunded, refundPending, promoCode, counter = {}, receipts = [] } = booking;
   const pdf = useAction(async () => savePdf(await loadPdf(name)));
+  const invoice = useAction(async () => printPdf(await loadPdf(name, undefined, 'CONTENT_RECEIPTS')));
   /** @param {typeof total} amount */
   const unlessZero = (amount) => !isFree(amount) && exactMoney(amount);
   const documents = receipts.map(({ number, creditNote, amount }) => [
@@ -216,8 +230,9 @@ function Money({ booking, buyer, open }) {
         can(booking, 'ACTION_PRINT') &&
         html`<button class="quiet" aria-busy=${pdf.isBusy} onClick=${pdf.run}><${Icon} name="download" />${b.pdf}</button>`
       }
+      ${counter.invoiceDueTime && html`<button class="quiet" aria-busy=${invoice.isBusy} onClick=${invoice.run}>${invoiceWords.print}</button>`}
       ${documents.length > 0 && !buyer?.erased && html`<button class="link" onClick=${open('receiptBuyer')}>${buyerWords.title}</button>`}
-      <${Problem} error=${pdf.error} />
+      <${Problem} error=${pdf.error ?? invoice.error} />
     <//>`;
 }
 

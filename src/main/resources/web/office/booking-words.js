@@ -5,7 +5,7 @@ export const b = ownWords({
   en: {
     search: 'Search',
     searchLabel: 'Find a booking',
-    searchHint: 'Name, e-mail address, booking number, receipt number or ticket code',
+    searchHint: 'Name, e-mail address, telephone, booking number, receipt number or ticket code',
     searchText: 'Type into the search field and press Enter. The key / takes you there from any page.',
     resultsFor: (/** @type {string} */ query) => `Results for “${query}”`,
     nothingFound: 'No booking found',
@@ -37,6 +37,7 @@ export const b = ownWords({
       STATUS_EVENT_CANCELLED: 'Event cancelled',
       STATUS_CANCELLED: 'Cancelled',
       STATUS_LAPSED: 'Lapsed',
+      STATUS_REPLACED: 'Replaced',
       STATUS_NOT_PAID: 'Payment failed',
     },
     given: 'Free',
@@ -161,7 +162,7 @@ export const b = ownWords({
   de: {
     search: 'Suche',
     searchLabel: 'Buchung suchen',
-    searchHint: 'Name, E-Mail-Adresse, Buchungsnummer, Belegnummer oder Kartencode',
+    searchHint: 'Name, E-Mail-Adresse, Telefon, Buchungsnummer, Belegnummer oder Kartencode',
     searchText: 'Tippen Sie ins Suchfeld und drücken Sie Enter. Die Taste / führt von jeder Seite dorthin.',
     resultsFor: (query) => `Treffer für „${query}“`,
     nothingFound: 'Keine Buchung gefunden',
@@ -193,6 +194,7 @@ export const b = ownWords({
       STATUS_EVENT_CANCELLED: 'Abgesagt',
       STATUS_CANCELLED: 'Storniert',
       STATUS_LAPSED: 'Verfallen',
+      STATUS_REPLACED: 'Ersetzt',
       STATUS_NOT_PAID: 'Zahlung gescheitert',
     },
     given: 'Kostenlos',

@@ -3,6 +3,7 @@ import { ownWords } from '../shared/own-words.js';
 export const t = ownWords({
   en: {
     invoice: 'Invoice',
+    print: 'Print the invoice',
     invoiced: 'Invoice open',
     sell: 'Sell on invoice',
     sellText: 'The tickets are valid at once, also before the money arrives.',
@@ -34,6 +35,7 @@ export const t = ownWords({
   },
   de: {
     invoice: 'Rechnung',
+    print: 'Rechnung drucken',
     invoiced: 'Rechnung offen',
     sell: 'Auf Rechnung verkaufen',
     sellText: 'Die Karten gelten sofort, auch bevor das Geld eingeht.',

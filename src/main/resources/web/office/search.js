@@ -30,7 +30,7 @@ export function search(...readings) {
 }
 
 /** @param {FoundBookingJson} found */
-const isExact = ({ match }) => match !== 'MATCH_BUYER' && match !== 'MATCH_HOLDER';
+const isExact = ({ match }) => match !== 'MATCH_BUYER' && match !== 'MATCH_HOLDER' && match !== 'MATCH_TELEPHONE';
 
 /** @param {string[]} readings */
 async function find(readings) {

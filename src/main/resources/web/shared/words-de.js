@@ -340,6 +340,10 @@ export const de = {
       title: 'Diese Kartenart gibt es für diesen Platz nicht',
       text: 'Bitte wählen Sie eine andere.',
     },
+    NOT_RESERVED: {
+      title: 'Die Plätze sind nicht mehr reserviert',
+      text: 'Die Reservierung wurde bezahlt, verlegt oder storniert, oder ihre Frist ist vorbei.',
+    },
     PRICE_CHANGED: {
       title: 'Der Preis hat sich geändert',
       text: 'Wählen Sie die Plätze noch einmal, um den neuen Preis zu sehen.',

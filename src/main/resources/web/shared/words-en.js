@@ -328,6 +328,10 @@ export const en = {
       title: 'This kind of ticket is not sold for this seat',
       text: 'Please choose another kind.',
     },
+    NOT_RESERVED: {
+      title: 'The seats are no longer reserved',
+      text: 'The reservation was paid, moved or cancelled, or its time is over.',
+    },
     PRICE_CHANGED: {
       title: 'The price has changed',
       text: 'Please choose your seats again to see the new price.',

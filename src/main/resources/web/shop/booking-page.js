@@ -10,7 +10,8 @@ import { CancelledNote, MovedNote } from './event-status.js';
 import { cancelPayment } from './holds.js';
 import { keptBookings } from '../shared/kept-bookings.js';
 import { Refusal, Title, Waiting } from '../shared/parts.js';
-import { UnfinishedPayment } from './payment-status.js';
+import { Lazy } from '../shared/page-loader.js';
+import { counterWords, UnfinishedPayment } from './payment-status.js';
 import { CancelBooking, ReturnTicket } from './returns.js';
 import { navigate } from '../shared/router.js';
 import { hasSession } from '../shared/session.js';
@@ -61,12 +62,13 @@ function Booking(props) {
   const status = statusOf(booking, event);
   // The hold also says how the payment ended if it never becomes a booking.
   const checkout = isUnfinished(booking) && booking.hold;
+  const onward = checkout ? `/${checkout}` : status === 'STATUS_REPLACED' && booking.counter.onlinePayment?.link;
   useEffect(() => {
-    if (checkout) navigate(`/${checkout}`, { replace: true });
-  }, [checkout]);
+    if (onward) navigate(onward, { replace: true });
+  }, [onward]);
   const hasMail = useHasMail();
 
-  if (checkout) return html`<${Waiting} lines=${5} />`;
+  if (onward) return html`<${Waiting} lines=${5} />`;
   if (isUnfinished(booking)) {
     return html`
       <${Title}>${translated(event.displayName)}<//>
@@ -77,6 +79,7 @@ function Booking(props) {
   if (status === 'STATUS_EVENT_CANCELLED') return html`<${CalledOff} ...${copy} />`;
   const end = {
     STATUS_EXCHANGED: t.exchanged,
+    STATUS_REPLACED: counterWords.replaced,
     STATUS_DISPUTED: w.ticketsBlocked,
     STATUS_REFUNDED: w.ticketsBlocked,
     STATUS_CANCELLED: w.cancelled,
@@ -90,11 +93,12 @@ function Booking(props) {
       ${isConfirmed && html`<${Status} booking=${booking} />`}
       <${Title}>${isConfirmed && !isPast(event) ? w.enjoy(translated(event.displayName)) : translated(event.displayName)}<//>
       ${!isConfirmed && html`<${EventFacts} event=${event} />`}
-      <${MoneyFacts} booking=${booking} />
+      <${MoneyFacts} booking=${booking} zone=${event.timeZone} />
       <${NewBookings} booking=${booking} />
       <${MailFacts} booking=${booking} source=${source} isLive=${isLive} />
     </header>
     <${MovedNote} event=${event} />
+    ${status === 'STATUS_RESERVED' && booking.counter.paymentLink && html`<${Lazy} module="reservation-payment.js" component="ReservationPayment" props=${{ booking, source }} />`}
     <${Downloads} ...${props} />
     ${status === 'STATUS_CHARGING' && html`<${Waiting} lines=${3} />`}
     <ul class="tickets">
@@ -132,7 +136,7 @@ const Over = ({ event, booking, title }) => html`
     <${NewBookings} booking=${booking} />
     <${MoneyFacts} booking=${booking} />
   </div>
-  ${!booking.exchanged && html`<p class="actions"><a class="button quiet" href="/${event.name}">${w.bookAgain}</a></p>`}`;
+  ${!booking.exchanged && !booking.counter?.successor && html`<p class="actions"><a class="button quiet" href="/${event.name}">${w.bookAgain}</a></p>`}`;
 
 const CalledOff = ({ event, booking }) => html`
   <${Title}>${translated(event.displayName)}<//>

@@ -10,7 +10,7 @@ import { askForLogin, sendsMail } from '../shared/session.js';
 import { useLoaded } from '../shared/store.js';
 import { clock, dateRange, isFree, language, money, shortDate, w } from '../shared/words.js';
 import { keepPages } from './offline-pages.js';
-import { describeMoney } from './payment-status.js';
+import { counterWords, describeMoney } from './payment-status.js';
 import { ReceiptBuyer } from './receipt-buyer.js';
 import { t } from './ticket-words.js';
 
@@ -22,18 +22,18 @@ import { t } from './ticket-words.js';
 export const useHasMail = () => Boolean(useLoaded(sendsMail, []).value);
 
 /** @param {{ booking: BookingJson }} props */
-export function Status({ booking: { received, captured } }) {
-  return html`<p class="booking-status">${received ? t.received : isFree(captured) ? t.booked : t.paid}</p>`;
+export function Status({ booking: { received, captured, counter } }) {
+  return html`<p class="booking-status">${received ? t.received : isFree(captured) || counter?.paymentDue ? t.booked : t.paid}</p>`;
 }
 
-/** @param {{ booking: BookingJson }} props */
-export function MoneyFacts({ booking }) {
+/** @param {{ booking: BookingJson, zone?: string }} props */
+export function MoneyFacts({ booking, zone }) {
   const { received, total, number } = booking;
   const sentences = received
     ? [isValid(booking) ? t.receivedText : hasSeats(booking) ? '' : t.takenBack]
     : isValid(booking) && isFree(total)
       ? [t.free]
-      : describeMoney(booking);
+      : describeMoney(booking, zone);
   return html`
     <p class="money" role="status">${sentences.join(' ')}</p>
     ${number && html`<p class="hint">${t.number} <b class="booking-number">${number}</b></p>`}`;
@@ -99,7 +99,7 @@ export function Receipts({ copy: { booking, event }, source, isLive }) {
         ${booking.receipts.map(
           ({ number, creditNote, amount, createTime = '' }) => html`
           <li key=${number}>
-            <span>${creditNote ? t.creditNote : t.receipt} ${number}</span>
+            <span>${creditNote ? t.creditNote : booking.counter?.invoiceDueTime ? counterWords.invoiceName : t.receipt} ${number}</span>
             <time datetime=${createTime}>${dateRange(createTime, createTime, event.timeZone)}</time>
             <b>${creditNote && '−'}${money(amount ?? booking.total)}</b>
           </li>`,

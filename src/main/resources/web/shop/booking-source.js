@@ -101,6 +101,7 @@ export class BookingSource {
    */
   async #keep(copy, read) {
     const { link = '', ...booking } = copy.booking;
+    booking.counter &&= { ...booking.counter, paymentLink: undefined, onlinePayment: undefined };
     if (this.#isRemoved || !(this.kept || hasSeats(booking))) return false;
     let { token } = copy;
     if (!token) {

@@ -43,6 +43,7 @@ function merge(loaded, copies) {
 const endOf = ({ booking, event }) =>
   ({
     STATUS_EXCHANGED: t.exchanged,
+    STATUS_REPLACED: counterWords.replaced,
     STATUS_EVENT_CANCELLED: w.eventCancelledShort,
     STATUS_DISPUTED: w.notValid,
     STATUS_REFUNDED: w.notValid,

@@ -18,7 +18,7 @@ import { timeLeftMs, useTimeLeft } from './holds.js';
 import { setPromoCode } from './kept-code.js';
 import { PaymentForm } from './payment-form.js';
 import { RefusedPayment, UnansweredOrder, UnfinishedPayment } from './payment-status.js';
-import { Purchase } from './purchase.js';
+import { heldSeats, Purchase } from './purchase.js';
 import { HeldCode, HeldTickets } from './ticket-kinds.js';
 
 /** @import { HoldJson } from '@api/booking/v1/booking_service_pb.js' */
@@ -31,7 +31,7 @@ const OFFER_MS = 120_000;
 /** @param {{ id: string, hold: string }} props */
 export function CheckoutPage({ id, hold: holdId }) {
   const sale = useSale(`events/${id}`);
-  const purchase = useMemo(() => new Purchase(`events/${id}/holds/${holdId}`), [id, holdId]);
+  const purchase = useMemo(() => new Purchase(heldSeats(`events/${id}/holds/${holdId}`)), [id, holdId]);
   useEffect(() => () => purchase.close(), [purchase]);
   const { hold, error, answer } = useStore(purchase);
   const buyer = useStore(user);
@@ -85,18 +85,18 @@ function Checkout({ sale, hold, purchase }) {
     }`;
 }
 
-/** @param {PurchaseState & { event: EventJson, hold: HoldJson, purchase: Purchase }} props */
-function Payment({ event, purchase, hold, isOrdering, answer, obstacle, refusal = hold.lastRefusal }) {
+/** @param {PurchaseState & { event: EventJson, hold: HoldJson, purchase: Purchase, isByLink?: boolean }} props */
+export function Payment({ isByLink, event, purchase, hold, isOrdering, answer, obstacle, refusal = hold.lastRefusal }) {
   const payment = hold.booking ?? answer;
   const payAnotherWay = () => purchase.payAnotherWay();
   if (payment) {
     return html`<${UnfinishedPayment} payment=${payment} cancelLabel=${w.payAnotherWay} onCancel=${payAnotherWay} />`;
   }
   return html`
-    <${PaymentForm} event=${event} hold=${hold} isOrdering=${isOrdering}
+    <${PaymentForm} event=${event} hold=${hold} isOrdering=${isOrdering} isByLink=${isByLink}
       onPay=${(/** @type {Method} */ method) => purchase.pay(method)}>
       ${isOrdering && obstacle && html`<${UnansweredOrder} obstacle=${obstacle} onCancel=${payAnotherWay} />`}
-      ${!isOrdering && !obstacle && refusal && html`<${RefusedPayment} refusal=${refusal} />`}
+      ${!isOrdering && !obstacle && refusal && html`<${RefusedPayment} refusal=${refusal} isByLink=${isByLink} />`}
     <//>`;
 }
 

@@ -34,16 +34,18 @@ import { Included } from './ticket-kinds.js';
  * @property {EventJson} event
  * @property {HoldJson} hold
  * @property {boolean} isOrdering
+ * @property {boolean} [isByLink] a link names the customer, whoever is logged in: no address is asked, and no card kept
  * @property {(method: Method) => void} onPay
  * @property {ComponentChildren} children what is known about the last attempt
  */
 
 /** @param {Props} props */
-export function PaymentForm({ event, hold, isOrdering, onPay, children }) {
+export function PaymentForm({ event, hold, isOrdering, isByLink, onPay, children }) {
   const form = useRef(/** @type {HTMLFormElement | null} */ (null));
   const config = useLoaded(loadConfig, []);
   const contact = useContact();
-  const mayKeepCards = isAccount(contact.person);
+  const mayKeepCards = !isByLink && isAccount(contact.person);
+  const saveEmail = isByLink ? async () => undefined : contact.save;
   const needsCard = !isFree(hold.total);
   const cards = useLoaded(async () => (mayKeepCards && needsCard ? listCards() : []), [mayKeepCards, needsCard]);
   const [picked, setPicked] = useState(/** @type {string | null} */ (null));
@@ -58,7 +60,7 @@ export function PaymentForm({ event, hold, isOrdering, onPay, children }) {
   const isLoaded = Boolean(cards.value || cards.error || entry);
 
   const pay = useAction(async () => {
-    const email = await contact.save();
+    const email = await saveEmail();
     if (!needsCard) onPay({});
     else if (selected) onPay({ paymentMethod: selected });
     else if (entry)
@@ -98,18 +100,20 @@ export function PaymentForm({ event, hold, isOrdering, onPay, children }) {
     <p class="due"><span>${w.total}</span><b>${money(hold.total)}</b></p>
     <${Included} hold=${hold} />`;
   const wallets = html`
-    <${StripeWallets} ...${provider} total=${hold.total} isBusy=${isBusy} needsEmail=${!mayKeepCards}
-      onEmail=${contact.save} onPay=${onPay} />`;
+    <${StripeWallets} ...${provider} total=${hold.total} isBusy=${isBusy} needsEmail=${!isByLink && !mayKeepCards}
+      onEmail=${saveEmail} onPay=${onPay} />`;
   const isAboutEmail = pay.error instanceof CallError && pay.error.reason === 'EMAIL_MALFORMED';
   const problem =
     pay.error instanceof CallError || isScriptError(pay.error)
       ? html`<${Refusal} error=${pay.error} />`
       : pay.error && html`<${Note}><p>${pay.error.message}</p><//>`;
+  const address = html`
+    <${Contact} contact=${contact} isBusy=${isBusy} sendsMail=${Boolean(config.value?.guestCheckout)}>
+      ${isAboutEmail && problem}
+    <//>`;
   return html`
     <form class="payment" ref=${form} onSubmit=${submit}>
-      <${Contact} contact=${contact} isBusy=${isBusy} sendsMail=${Boolean(config.value?.guestCheckout)}>
-        ${isAboutEmail && problem}
-      <//>
+      ${!isByLink && address}
       ${needsCard && ways}
       ${children}
       ${!isAboutEmail && problem}

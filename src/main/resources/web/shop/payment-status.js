@@ -11,6 +11,11 @@ import { dateAndTime, difference, isFree, money, w } from '../shared/words.js';
 export const counterWords = ownWords({
   en: {
     reserved: 'Reserved',
+    replaced: 'Reservation replaced',
+    replacedText: 'Another booking has taken the place of this reservation. Nothing is to pay here.',
+    payHere: (amount = '', time = '') =>
+      `Your seats are reserved until ${time}. Please pay ${amount} here or at the box office.`,
+    invoiceName: 'Invoice',
     payThere: (amount = '', time = '') =>
       `Please pay ${amount} at the box office by ${time}. You get your tickets there.`,
     invoice: (amount = '', time = '') =>
@@ -21,6 +26,11 @@ export const counterWords = ownWords({
   },
   de: {
     reserved: 'Reserviert',
+    replaced: 'Reservierung ersetzt',
+    replacedText: 'Eine andere Buchung ist an die Stelle dieser Reservierung getreten. Hier ist nichts zu zahlen.',
+    payHere: (amount = '', time = '') =>
+      `Ihre Plätze sind bis ${time} reserviert. Bitte zahlen Sie ${amount} hier oder an der Theaterkasse.`,
+    invoiceName: 'Rechnung',
     payThere: (amount = '', time = '') =>
       `Bitte zahlen Sie ${amount} bis ${time} an der Theaterkasse. Dort erhalten Sie Ihre Karten.`,
     invoice: (amount = '', time = '') =>
@@ -74,27 +84,32 @@ function CancelPayment({ label, onCancel }) {
 /**
  * Only for a hold that was read after the refusal, and is active.
  *
- * @param {{ refusal: Hold_RefusalJson }} props
+ * @param {{ refusal: Hold_RefusalJson, isByLink?: boolean }} props
  */
-export function RefusedPayment({ refusal }) {
+export function RefusedPayment({ refusal, isByLink }) {
   const { title, text } = explain(refusal);
-  return html`<${Note} title=${title}><p>${w.attemptNotCharged} ${text}</p><//>`;
+  // A reservation shows its new price, and has no seats to choose.
+  const advice = isByLink && refusal.reason === 'PRICE_CHANGED' ? '' : text;
+  return html`<${Note} title=${title}><p>${w.attemptNotCharged} ${advice}</p><//>`;
 }
 
 /**
  * What was paid for a booking and what has gone back, as sentences.
  *
  * @param {BookingJson} booking
+ * @param {string} [zone] the event's
  * @returns {string[]}
  */
-export function describeMoney(booking) {
+export function describeMoney(booking, zone) {
   const { state, total, captured, refunded, refundFailed, dispute, counter = {} } = booking;
   const refundPending = difference(booking.refundPending, counter.payoutDue);
-  if (counter.payByTime) return [counterWords.payThere(money(counter.paymentDue), dateAndTime(counter.payByTime))];
+  const pleasePay = counter.paymentLink ? counterWords.payHere : counterWords.payThere;
+  if (counter.successor) return [counterWords.replacedText];
+  if (counter.payByTime) return [pleasePay(money(counter.paymentDue), dateAndTime(counter.payByTime, zone))];
   if (counter.lapsed) return [counterWords.lapsed];
   if (isFree(total)) return [];
   if (counter.invoiceDueTime && counter.paymentDue)
-    return [counterWords.invoice(money(counter.paymentDue), dateAndTime(counter.invoiceDueTime))];
+    return [counterWords.invoice(money(counter.paymentDue), dateAndTime(counter.invoiceDueTime, zone))];
   if (counter.invoiceDueTime && isFree(captured)) return [counterWords.nothingToPay];
   if (state === 'STATE_COMMITTED') return [w.beingCharged(money(total))];
   if (isFree(captured)) return [state === 'STATE_PAYMENT_FAILED' ? w.paymentFailedText : w.noPaymentRecorded];

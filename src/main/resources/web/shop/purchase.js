@@ -2,7 +2,7 @@
  * A hold and the payment for it. The hold, as the server reports it, says what became of seats and money. This tab
  * adds only its own order, which it keeps until the server has decided it, in order to send it again.
  *
- *   const purchase = new Purchase('events/hamlet/holds/…');
+ *   const purchase = new Purchase(heldSeats('events/hamlet/holds/…'));
  *   const { hold, isOrdering, refusal } = useStore(purchase);
  *   purchase.pay({ providerPaymentMethod: 'pm_…' });
  *   purchase.close();
@@ -12,7 +12,7 @@ import { newRequestId } from '../shared/ids.js';
 import { CallError, call } from '../shared/rpc.js';
 import { SessionDeclined, withSession } from '../shared/session.js';
 import { Store } from '../shared/store.js';
-import { cancelPayment, readHold, releaseHold, timeLeftMs } from './holds.js';
+import { cancelPayment, eventOf, readHold, releaseHold, timeLeftMs } from './holds.js';
 
 /** @import { BookingJson, CreateBookingRequestJson, HoldJson, Hold_RefusalJson } from '@api/booking/v1/booking_service_pb.js' */
 
@@ -28,6 +28,27 @@ import { cancelPayment, readHold, releaseHold, timeLeftMs } from './holds.js';
  * @property {Hold_RefusalJson} [refusal] the final refusal of this tab's last order
  */
 
+/**
+ * What is bought: a hold, or a reservation of the box office that reads as one.
+ *
+ * @typedef {object} Goods
+ * @property {string} name
+ * @property {() => Promise<HoldJson>} read
+ * @property {(order: CreateBookingRequestJson, options: object) => Promise<BookingJson>} order
+ * @property {(payment: BookingJson) => Promise<unknown>} cancelPayment
+ */
+
+/** @type {(name: string) => Goods} */
+export const heldSeats = (name) => ({
+  name,
+  read: () => readHold(name),
+  order: (order, options) =>
+    withSession(() =>
+      call('booking.BookingService', 'CreateBooking', { ...order, parent: eventOf({ name }), hold: name }, options),
+    ),
+  cancelPayment,
+});
+
 const BUSY_POLL_MS = 1_500;
 const IDLE_POLL_MS = 5_000;
 /** Two tabs that repeat their orders stay below an account's limit of 60 payments a minute. */
@@ -39,7 +60,7 @@ const isOutcome = (error) =>
 
 /** @extends {Store<PurchaseState>} */
 export class Purchase extends Store {
-  #name;
+  #goods;
   #storageKey;
   /** @type {CreateBookingRequestJson | null} */
   #order;
@@ -55,11 +76,11 @@ export class Purchase extends Store {
   #timer = 0;
   #closed = new AbortController();
 
-  /** @param {string} name of the hold */
-  constructor(name) {
+  /** @param {Goods} goods */
+  constructor(goods) {
     super({});
-    this.#name = name;
-    this.#storageKey = `usher.order.${name}`;
+    this.#goods = goods;
+    this.#storageKey = `usher.order.${goods.name}`;
     this.#order = JSON.parse(sessionStorage.getItem(this.#storageKey) ?? 'null');
     document.addEventListener('visibilitychange', () => document.hidden || this.refresh(), {
       signal: this.#closed.signal,
@@ -76,8 +97,6 @@ export class Purchase extends Store {
   pay(method) {
     if (this.#order) return;
     const order = {
-      parent: this.#name.split('/holds/')[0],
-      hold: this.#name,
       expectedTotal: this.value.hold?.total,
       requestId: newRequestId(),
       interactive: true,
@@ -96,14 +115,14 @@ export class Purchase extends Store {
    */
   async payAnotherWay() {
     const payment = this.value.hold?.booking ?? this.value.answer;
-    if (payment) await cancelPayment(payment);
+    if (payment) await this.#goods.cancelPayment(payment);
     this.#forgetOrder();
     await this.refresh();
   }
 
   /** Frees the seats. Returns what became of the hold, which may have been paid meanwhile. */
   async giveBack() {
-    const hold = await releaseHold(this.#name);
+    const hold = await releaseHold(this.#goods.name);
     this.#forgetOrder();
     await this.refresh();
     return hold;
@@ -116,7 +135,7 @@ export class Purchase extends Store {
     const read = ++this.#reads;
     const isCurrent = () => read === this.#reads && !this.#closed.signal.aborted;
     try {
-      const hold = await readHold(this.#name);
+      const hold = await this.#goods.read();
       if (isCurrent()) this.#show(hold);
     } catch (error) {
       if (isCurrent()) this.#showFailure(/** @type {Error} */ (error));
@@ -161,7 +180,7 @@ export class Purchase extends Store {
     try {
       // One attempt only: the hold is read before each repetition.
       const options = { timeoutMs: 20_000, attemptMs: 20_000, isOnce: true };
-      const answer = await withSession(() => call('booking.BookingService', 'CreateBooking', order, options));
+      const answer = await this.#goods.order(order, options);
       if (order === this.#order) this.#answered(answer);
     } catch (error) {
       if (error instanceof CallError) pauseMs = Math.max(pauseMs, error.retryMs);

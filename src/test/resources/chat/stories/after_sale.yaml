@@ -35,3 +35,11 @@ a visitor is told where the tickets are:
   in_page: true
   steps:
     - { say: "I lost my tickets", as: visitor, hear: ["link in the mail"] }
+
+an open invoice is told with what is left of it:
+  - { event: tempest, invoiced: A-3, say: "show my bookings", hear: ["£35.00 of the invoice is still to be paid"] }
+
+an open invoice, in German:
+  language: de
+  steps:
+    - { event: tempest, invoiced: A-3, say: "Zeig mir meine Buchungen", hear: ["Von der Rechnung sind noch 35,00"] }

@@ -214,6 +214,7 @@ public record SavedSnapshot(
       case HOUSE -> add("house settings", 1, counts);
       case SHIFT -> add("shifts", 1, counts);
       case RECEIPT_BUYER -> add("buyers on receipts", 1, counts);
+      case RESERVATION_CONTACT -> add("contacts of reservations", 1, counts);
       case SELLER -> add("seller versions", 1, counts);
       case API_KEY -> add("API keys", 1, counts);
       case WEBHOOK -> add("webhook endpoints", 1, counts);

@@ -33,6 +33,7 @@ import java.util.stream.Stream;
  * @param byStaff see {@code CommitBooking.by_staff}
  * @param standing places that follow {@code seatIds}, also in {@code kindIds}
  * @param promoKey see {@code CommitBooking.promo_key}
+ * @param reservationId see {@code CommitBooking.reservation_id}
  */
 public record BookingOrder(
     String userId,
@@ -46,8 +47,9 @@ public record BookingOrder(
     List<String> kindIds,
     boolean byStaff,
     List<Places> standing,
-    String promoKey) {
-  /** A saga that an earlier release saved has no kinds, standing places or promo code. */
+    String promoKey,
+    String reservationId) {
+  /** A saga that an earlier release saved has no kinds, standing places, code or reservation. */
   public BookingOrder {
     var sorted = seatIds.stream().sorted().toList();
     kindIds = Objects.requireNonNullElse(kindIds, List.of());
@@ -61,6 +63,7 @@ public record BookingOrder(
     seatIds = sorted;
     standing = Objects.requireNonNullElse(standing, List.of());
     promoKey = Objects.requireNonNullElse(promoKey, "");
+    reservationId = Objects.requireNonNullElse(reservationId, "");
   }
 
   /** A {@link StandingRequest} that can be saved with a saga. */
@@ -92,6 +95,7 @@ public record BookingOrder(
         List.of(),
         false,
         List.of(),
+        "",
         "");
   }
 
@@ -234,6 +238,7 @@ public record BookingOrder(
         .addAllKindIds(kindIds)
         .setByStaff(byStaff)
         .setPromoKey(promoKey)
+        .setReservationId(reservationId)
         .addAllStanding(standing.stream().map(Places::toProto).toList())
         .setHoldId(holdId)
         .setHasTurn(hasTurn)
@@ -297,6 +302,9 @@ public record BookingOrder(
     standing.forEach(places -> sha256.add(places.toProto()));
     if (!promoKey.isEmpty()) {
       sha256.add(promoKey);
+    }
+    if (!reservationId.isEmpty()) {
+      sha256.add(reservationId);
     }
     return ByteString.copyFrom(sha256.finish().unsafeArray(), 0, 16);
   }

@@ -17,6 +17,11 @@ public final class ResourceIds {
     return "b" + digest("booking", userId, requestId);
   }
 
+  /** Of a booking that pays a reservation. Its link must not reach the user's other bookings. */
+  public static String reservationPaymentId(String userId, String reservationId, String requestId) {
+    return "b" + digest("reservation payment", userId, reservationId, requestId);
+  }
+
   /** Of a sale or reservation at the counter. Never the id of a booking made online. */
   public static String counterBookingId(String staffUserId, String eventId, String requestId) {
     return "b" + digest("counter booking", staffUserId, eventId, requestId);

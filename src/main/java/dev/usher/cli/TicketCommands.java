@@ -6,6 +6,7 @@ import com.google.protobuf.util.Timestamps;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.BookingServiceGrpc;
 import dev.usher.api.booking.v1.GetBookingPdfRequest;
+import dev.usher.api.booking.v1.GetBookingPdfRequest.Content;
 import dev.usher.api.booking.v1.GetBookingRequest;
 import dev.usher.api.booking.v1.ListTicketKeysRequest;
 import dev.usher.api.booking.v1.ListTicketKeysResponse;
@@ -101,8 +102,19 @@ final class TicketCommands {
         description = "Of the PDF. Default: the buyer's.")
     String language = "";
 
+    @Option(
+        names = "--receipts",
+        description = "With --pdf: only the receipt or invoice, and credit notes.")
+    boolean receipts;
+
+    @Option(names = "--reservation", description = "With --pdf: the confirmation of a reservation.")
+    boolean reservation;
+
     @Override
     protected int run(UsherClient client) {
+      if ((receipts && reservation) || ((receipts || reservation) && pdf.isEmpty())) {
+        throw CliException.usage("give --pdf with one of --receipts and --reservation");
+      }
       if (pdf.isPresent()) {
         return savePdf(client, pdf.get());
       }
@@ -122,12 +134,14 @@ final class TicketCommands {
     }
 
     private int savePdf(UsherClient client, Path target) {
+      var ofSale = receipts ? Content.CONTENT_RECEIPTS : Content.CONTENT_UNSPECIFIED;
       var printed =
           client.call(
               BookingServiceGrpc.getGetBookingPdfMethod(),
               GetBookingPdfRequest.newBuilder()
                   .setName(booking.validated())
                   .setLanguage(language)
+                  .setContent(reservation ? Content.CONTENT_RESERVATION : ofSale)
                   .build());
       var name = ShortNames.id(printed.getFileName());
       var file = (Files.isDirectory(target) ? target.resolve(name) : target).normalize();

@@ -29,6 +29,10 @@ public final class AccountDirectoryLimits {
   /** Bookings whose receipts name their buyer. */
   public static final int MAX_RECEIPT_BUYERS = 100_000;
 
+  public static final int MAX_RESERVATION_CONTACTS = 100_000;
+  public static final int MAX_TELEPHONE_LENGTH = 40;
+  public static final int MAX_NOTE_LENGTH = 500;
+
   /** Characters in such a name, and in its postal address. */
   public static final int MAX_BUYER_NAME_LENGTH = 200;
 

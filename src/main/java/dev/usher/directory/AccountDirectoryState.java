@@ -17,6 +17,7 @@ import dev.usher.directory.proto.DirectoryResult;
 import dev.usher.directory.proto.DirectorySnapshotPiece;
 import dev.usher.directory.proto.EraseUser;
 import dev.usher.directory.proto.ReceiptBuyer;
+import dev.usher.directory.proto.ReservationContact;
 import dev.usher.directory.proto.SetPassword;
 import dev.usher.directory.proto.UpdateUser;
 import dev.usher.directory.proto.WebhookState;
@@ -50,8 +51,9 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
   private final SessionTable sessions = new SessionTable(users);
   private final PaymentMethodTable paymentMethods = new PaymentMethodTable(users);
   private final ReceiptBuyerTable receiptBuyers = new ReceiptBuyerTable(users);
+  private final ReservationContactTable reservationContacts = new ReservationContactTable(users);
   private final ContactHandler contacts =
-      new ContactHandler(users, guests, sessions, paymentMethods, receiptBuyers);
+      new ContactHandler(users, guests, sessions, paymentMethods, this::eraseBookingDetails);
   private final JournalTable journal = new JournalTable();
   private final TicketKeyTable ticketKeys = new TicketKeyTable();
   private final HouseTable house = new HouseTable();
@@ -119,6 +121,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
       case SET_CONTACT -> contacts.setContact(command.getSetContact());
       case SET_BOOKING_ADDRESS -> contacts.setBookingAddress(command.getSetBookingAddress());
       case SET_RECEIPT_BUYER -> receiptBuyers.set(command.getSetReceiptBuyer());
+      case SET_RESERVATION_CONTACT -> reservationContacts.set(command.getSetReservationContact());
       case CONFIRM_EMAIL -> contacts.confirmEmail(command.getConfirmEmail());
       case REVIEW_GUESTS -> contacts.review(timeMs, command.getReviewGuests());
       case CREATE_LINK_SECRET -> createLinkSecret(command.getCreateLinkSecret());
@@ -205,9 +208,14 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
       sessions.endAll(command.getUserId(), "");
       paymentMethods.removeAll(command.getUserId());
       rooms.erase(command.getUserId());
-      receiptBuyers.erase(command.getUserId());
+      eraseBookingDetails(command.getUserId());
     }
     return result;
+  }
+
+  private void eraseBookingDetails(String userId) {
+    receiptBuyers.erase(userId);
+    reservationContacts.erase(userId);
   }
 
   @Override
@@ -262,6 +270,8 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
             house.snapshot(),
             receiptBuyers.all().stream()
                 .map(buyer -> DirectorySnapshotPiece.newBuilder().setReceiptBuyer(buyer).build()),
+            reservationContacts.all().stream()
+                .map(row -> DirectorySnapshotPiece.newBuilder().setReservationContact(row).build()),
             shifts.all().stream()
                 .map(shift -> DirectorySnapshotPiece.newBuilder().setShift(shift).build()),
             apiKeys.all().stream()
@@ -287,6 +297,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     ticketKeys.clear();
     house.clear();
     receiptBuyers.clear();
+    reservationContacts.clear();
     shifts.clear();
     apiKeys.clear();
     webhooks.clear();
@@ -312,6 +323,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
         case HOUSE -> house.restore(piece.getHouse());
         case SHIFT -> shifts.put(piece.getShift());
         case RECEIPT_BUYER -> receiptBuyers.put(piece.getReceiptBuyer());
+        case RESERVATION_CONTACT -> reservationContacts.put(piece.getReservationContact());
         case SELLER -> house.restore(piece.getSeller());
         case ROOM -> rooms.restore(piece.getRoom());
         case PIECE_NOT_SET ->
@@ -343,6 +355,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     ticketKeys.digest(digest);
     house.digest(digest);
     receiptBuyers.all().forEach(digest::add);
+    reservationContacts.all().forEach(digest::add);
     shifts.all().forEach(digest::add);
     apiKeys.all().forEach(digest::add);
     webhooks.all().forEach(digest::add);
@@ -467,6 +480,16 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     }
 
     @Override
+    public ReservationContact reservationContact(String eventId, String bookingId) {
+      return reservationContacts.get(eventId, bookingId);
+    }
+
+    @Override
+    public List<ReservationContact> reservationContacts() {
+      return reservationContacts.all();
+    }
+
+    @Override
     public RoomView rooms() {
       return rooms;
     }
@@ -497,6 +520,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
         TableSize.estimate("guests", guests.count(), 600),
         TableSize.estimate("booking_addresses", guests.addresses().count(), 400),
         TableSize.estimate("receipt_buyers", receiptBuyers.all().size(), 500),
+        TableSize.estimate("reservation_contacts", reservationContacts.count(), 600),
         TableSize.estimate("sessions", sessions.count(), 700),
         TableSize.estimate("payment_methods", paymentMethods.count(), 600),
         TableSize.estimate("ticket_keys", ticketKeys.count(), 200),

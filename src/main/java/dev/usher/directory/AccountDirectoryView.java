@@ -7,6 +7,7 @@ import dev.usher.directory.proto.BookingAddress;
 import dev.usher.directory.proto.JournalEvent;
 import dev.usher.directory.proto.JournalSnapshot;
 import dev.usher.directory.proto.ReceiptBuyer;
+import dev.usher.directory.proto.ReservationContact;
 import dev.usher.directory.proto.UpdateUser;
 import dev.usher.directory.proto.WebhookState;
 import dev.usher.directory.room.RoomView;
@@ -91,6 +92,12 @@ public interface AccountDirectoryView {
   HouseSettings house();
 
   Optional<ReceiptBuyer> receiptBuyer(String eventId, String bookingId);
+
+  /** The default instance if there is none. */
+  ReservationContact reservationContact(String eventId, String bookingId);
+
+  /** A copy, in the order of their last changes. */
+  List<ReservationContact> reservationContacts();
 
   ShiftView shifts();
 

@@ -14,6 +14,7 @@ import dev.usher.error.ErrorReason;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 
 /** Applies the commands about guests, and about the address and language of any user. */
 final class ContactHandler {
@@ -21,7 +22,7 @@ final class ContactHandler {
   private final GuestTable guests;
   private final SessionTable sessions;
   private final PaymentMethodTable paymentMethods;
-  private final ReceiptBuyerTable receiptBuyers;
+  private final Consumer<String> afterErasure;
   private boolean endsLinks;
 
   ContactHandler(
@@ -29,12 +30,12 @@ final class ContactHandler {
       GuestTable guests,
       SessionTable sessions,
       PaymentMethodTable paymentMethods,
-      ReceiptBuyerTable receiptBuyers) {
+      Consumer<String> afterErasure) {
     this.users = users;
     this.guests = guests;
     this.sessions = sessions;
     this.paymentMethods = paymentMethods;
-    this.receiptBuyers = receiptBuyers;
+    this.afterErasure = afterErasure;
   }
 
   /** From cluster version 6 on. */
@@ -245,7 +246,7 @@ final class ContactHandler {
       users.put(account.withAccount(state.setReviewMillis(nextMs)));
     } else {
       users.erase(EraseUser.newBuilder().setUserId(account.userId()).build());
-      receiptBuyers.erase(account.userId());
+      afterErasure.accept(account.userId());
     }
   }
 
@@ -265,7 +266,7 @@ final class ContactHandler {
 
   private void erase(User guest) {
     guests.remove(guest.userId());
-    receiptBuyers.erase(guest.userId());
+    afterErasure.accept(guest.userId());
     sessions.endAll(guest.userId(), "");
   }
 

@@ -2,6 +2,7 @@ package dev.usher.document;
 
 import dev.usher.directory.HouseTranslations;
 import dev.usher.document.receipt.ReceiptDocument;
+import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.event.EventRows;
 import dev.usher.seats.plan.PlanHistory;
 import dev.usher.seats.proto.BookingRecord;
@@ -174,6 +175,15 @@ public record BookingPapers(
 
   public String kind(String displayName) {
     return displayName.isEmpty() ? words.say("ticket.full") : words.translated(displayName);
+  }
+
+  /** What an open reservation costs, and until when it is kept. */
+  public String reservationTerms() {
+    long due = CounterMoney.paymentDue(booking());
+    var payBy = words.dayAndTime(at(booking().getCounter().getPayByMillis()));
+    return due == 0
+        ? words.say("reservation.free", payBy)
+        : words.say("reservation.text", money(due), payBy);
   }
 
   /** Until when the buyer can return tickets. */

@@ -59,6 +59,8 @@ public enum ClusterFeature {
   /** A lost dispute counts with what the bank has kept. */
   CORRECTED_LOSSES(ClusterVersion.V6),
   RECEIPT_BUYERS(ClusterVersion.V6),
+  /** Reservations have a contact, change and are paid online, and a group sits together. */
+  TELEPHONE_ORDERS(ClusterVersion.V6),
   /**
    * Sales and returns may end any time after the start, and an event from before version 5 sells
    * companion seats alone, as before that version.

@@ -20,6 +20,9 @@ public interface CounterView {
   /** The reservations that are not paid yet. */
   List<BookingRecord> reservations(Page page);
 
+  /** As {@link #quote}, for the new seats of a reservation. */
+  SeatResult quoteChange(String bookingId, CreateHold seats, long revision, long nowMs);
+
   /** The bookings that are owed money at the counter. */
   List<BookingRecord> payoutsDue(Page page);
 

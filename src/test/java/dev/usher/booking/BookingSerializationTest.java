@@ -69,7 +69,8 @@ class BookingSerializationTest {
             List.of(),
             true,
             places,
-            "SPRING");
+            "SPRING",
+            "");
     var intent = new BookingOrder.BookingIntent(order, new BookingOrder.Price(5000, "EUR"));
     var stored = new PersistentSaga.Stored(Optional.of(SavedSaga.pending(intent)));
 

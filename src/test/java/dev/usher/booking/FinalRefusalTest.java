@@ -176,6 +176,7 @@ class FinalRefusalTest {
             List.of(),
             false,
             List.of(),
+            "",
             ""),
         r.interactive(),
         r.waitFor(),

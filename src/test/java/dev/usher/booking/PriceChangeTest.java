@@ -72,6 +72,7 @@ class PriceChangeTest {
             List.of(kindIds),
             false,
             List.of(),
+            "",
             ""),
         request.interactive(),
         request.waitFor(),

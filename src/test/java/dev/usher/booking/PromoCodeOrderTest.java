@@ -75,7 +75,8 @@ class PromoCodeOrderTest {
             List.of(),
             false,
             List.of(),
-            promoKey),
+            promoKey,
+            ""),
         false,
         order.waitFor(),
         order.cardUse());

@@ -201,6 +201,7 @@ final class SimulatedBookingNode {
                 List.of(),
                 false,
                 List.of(),
+                "",
                 ""),
             true,
             BookingRecord.State.STATE_CONFIRMED,

@@ -73,6 +73,7 @@ class StandingOrderTest {
                 List.of(kindIds),
                 false,
                 List.of(new BookingOrder.Places("yard", places, "")),
+                "",
                 ""),
             false,
             seats.waitFor(),

@@ -413,6 +413,30 @@ final class ChatFixture {
     propose(command.build());
   }
 
+  /** The counter sells a seat on invoice, and 10.00 of it have arrived. */
+  void sellOnInvoice(String userId, String eventId, String seatId) {
+    var sale = SeatCommand.newBuilder();
+    sale.getSellTicketsBuilder()
+        .setBookingId("b1")
+        .setUserId(userId)
+        .setInvoiceDays(14)
+        .getSeatsBuilder()
+        .setEventId(eventId)
+        .setUserId("clerk")
+        .addSeatIds(seatId);
+    propose(sale.build());
+    var transfer = SeatCommand.newBuilder();
+    transfer
+        .getRecordBankTransferBuilder()
+        .setEventId(eventId)
+        .setBookingId("b1")
+        .setStaffUserId("clerk")
+        .setRequestId("t1")
+        .setAmountMinor(1000)
+        .setCurrency("GBP");
+    propose(transfer.build());
+  }
+
   void redeemTicket(String eventId, String seatId) {
     var redeem = SeatCommand.newBuilder();
     redeem

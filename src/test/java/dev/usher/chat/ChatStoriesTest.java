@@ -68,6 +68,7 @@ class ChatStoriesTest {
           "reads",
           "of",
           "provider",
+          "invoiced",
           "looking_at",
           "looking_at_booking",
           "opened",
@@ -238,6 +239,10 @@ class ChatStoriesTest {
         case "approves" -> fixture.bookings.approveWaiting();
         case "declines" -> fixture.bookings.declineWaiting();
         default -> {}
+      }
+      if (parts.containsKey("invoiced")) {
+        fixture.sellOnInvoice(
+            text(parts, "as", "anna"), text(parts, "event", ""), text(parts, "invoiced", ""));
       }
       if (parts.containsKey("provider")) {
         fixture.reverse(ReversalRecord.State.valueOf("STATE_" + text(parts, "provider", "")));

@@ -130,6 +130,15 @@ public final class RandomDirectoryCommands {
                       .setUserId(userId)
                       .setBooking(booking())
                       .setEmail(newId + "@example.com"));
+      case SET_RESERVATION_CONTACT ->
+          command(
+              c ->
+                  c.getSetReservationContactBuilder()
+                      .setEventId("e")
+                      .setBookingId("b" + random.nextInt(3))
+                      .setUserId(userId)
+                      .setDisplayName(random.nextBoolean() ? "" : "Caller " + number)
+                      .setTelephone(random.nextInt(4) == 0 ? "" : "030 " + number));
       case SET_RECEIPT_BUYER ->
           command(
               c ->

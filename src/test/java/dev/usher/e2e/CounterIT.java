@@ -3,6 +3,7 @@ package dev.usher.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.type.Money;
+import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
@@ -183,6 +184,9 @@ class CounterIT {
     counter.press("Enter");
     page.getByText("Invoice open").waitFor();
     var booking = page.url();
+    page.navigate(booking.replace("/counter/", "/"));
+    page.getByText("Please transfer €567").waitFor();
+    page.locator(".receipts li").getByText("Invoice").waitFor();
 
     page.navigate(fixture.site() + "/gate");
     counter.button("Momo").click();
@@ -203,6 +207,53 @@ class CounterIT {
     payTheInvoiceAndReturnOneTicket(fixture, counter);
     assertThat(counter.scriptErrors).isEmpty();
     assertThat(barriers).isEmpty();
+  }
+
+  @Test
+  void aTelephoneOrderIsCorrectedMovedAndPaidByItsLinkOnAPhone(EndToEndFixture fixture)
+      throws IOException {
+    prepare(fixture, "second-call", "Orpheus");
+    var counter =
+        new BrowserCounter(fixture.browser(), fixture.site(), prepare(fixture, "call", "Eurydike"));
+    var page = counter.page;
+    counter.openShift("Telephone test", "0");
+    counter.chooseEvent("eurydike");
+    counter.choose(2);
+    counter.begin("r", "Erma\t030 987654");
+    counter.confirm();
+    counter.findByName("+49 30 98 76 54");
+    counter.button("Deadline and contact").click();
+    page.locator("dialog [name=displayName]").fill("Irma");
+    counter.button("Save").click();
+    page.locator("strong").getByText("Irma").waitFor();
+    page.getByText("Seats and date").click();
+    page.locator(".choice-total").getByText("€36.00").waitFor();
+    findBarriers(page);
+    page.locator("[name=newEvent]").selectOption("events/second-call");
+    counter.button("Move to this date").click();
+    page.getByText("030 987654").waitFor();
+    assertThat(TestPdfs.text(counter.print())).contains("Reservation", "Irma", "Orpheus");
+    var link = page.locator("[name=paymentLink]").inputValue();
+
+    var phone =
+        fixture
+            .browser()
+            .newWindow(new Browser.NewContextOptions().setViewportSize(390, 700))
+            .newPage();
+    phone.onPageError(counter.scriptErrors::add);
+    phone.navigate(fixture.site() + link.substring(link.indexOf("/tickets/")));
+    BrowserBuyer.pay(phone, BrowserBuyer.CARD_WITH_3D_SECURE);
+    phone.locator("iframe.bank").waitFor();
+    BrowserBuyer.click(phone, "Pay another way");
+    BrowserBuyer.pay(phone, BrowserBuyer.CARD_WITH_3D_SECURE);
+    phone.locator("iframe.bank").waitFor();
+    phone.reload();
+    phone.frameLocator("iframe.bank").locator("[value=approve]").click();
+
+    phone.locator(".tickets > li").nth(1).waitFor();
+    assertThat(counter.scriptErrors).isEmpty();
+    assertThat(barriers).isEmpty();
+    fixture.assertSeatsAndMoneyAgree();
   }
 
   @Test

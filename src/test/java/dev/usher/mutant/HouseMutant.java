@@ -53,6 +53,16 @@ enum HouseMutant {
       "minor < 0 && isSpent",
       "minor == 0 && isSpent",
       "seats.state.InvoiceHandlerTest"),
+  A_CARD_PAYS_A_RESERVATION_THAT_THE_COUNTER_HAS_SOLD(
+      "seats/sale/CommitBookingHandler",
+      ".or(() -> Reservations.checkOpen(reservation))",
+      "",
+      "seats.state.ReservationHandlerTest"),
+  A_CHANGED_RESERVATION_HAS_OLD_PRICES_FOR_NEW_TICKETS(
+      "seats/counter/ReservationHandler",
+      ".poll()",
+      ".peek()",
+      "seats.state.ReservationHandlerTest"),
   A_CREDIT_FORGETS_EARLIER_ONES(
       "seats/ledger/TicketLines",
       "line.getCreditedMinor() + amountMinor",

@@ -27,6 +27,7 @@ import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.ReversalRecord;
 import dev.usher.seats.proto.TicketLine;
 import dev.usher.ticket.BookingName;
+import dev.usher.ticket.BookingNumber;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -394,6 +395,11 @@ record MyBookingsHandler(
       case STATUS_EXCHANGED -> {
         var numbers = Exchanges.newNumbers(booking.getExchangesList());
         yield withRefunds(formatter.text(ReplyId.STATE_EXCHANGED, numbers), booking);
+      }
+      case STATUS_REPLACED -> {
+        var next = booking.getCounter().getSuccessor();
+        yield formatter.text(
+            ReplyId.STATE_REPLACED, BookingNumber.of(next.getEventId(), next.getBookingId()));
       }
       case STATUS_CHARGING -> formatter.text(ReplyId.STATE_COMMITTED);
       case STATUS_RESERVED -> formatter.text(ReplyId.STATE_RESERVED);

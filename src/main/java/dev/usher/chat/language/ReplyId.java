@@ -215,6 +215,7 @@ public enum ReplyId {
   MORE_BOOKINGS("count"),
   STATE_COMMITTED,
   STATE_RESERVED,
+  STATE_REPLACED("number"),
   INVOICE_OPEN("amount"),
   STATE_CONFIRMED,
   STATE_CANCELLED,

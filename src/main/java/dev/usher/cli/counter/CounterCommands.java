@@ -12,7 +12,6 @@ import dev.usher.api.counter.v1.ListReservationsResponse;
 import dev.usher.api.counter.v1.PayBookingRequest;
 import dev.usher.api.counter.v1.QuoteSeatsRequest;
 import dev.usher.api.counter.v1.RecordPayoutRequest;
-import dev.usher.api.counter.v1.ReserveTicketsRequest;
 import dev.usher.api.counter.v1.SellTicketsRequest;
 import dev.usher.api.counter.v1.Tender;
 import dev.usher.cli.client.PageFetcher;
@@ -27,7 +26,6 @@ import dev.usher.cli.command.SeatLookup;
 import dev.usher.cli.event.EventClock;
 import dev.usher.cli.term.Amounts;
 import dev.usher.cli.term.Table;
-import dev.usher.cli.term.Times;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -44,7 +42,9 @@ public final class CounterCommands {
         "counter",
         "Sell for cash, by terminal or free; reserve; pay out.",
         new SellAtCounter(),
-        new ReserveAtCounter(),
+        new ReservationCommands.ReserveAtCounter(),
+        new ReservationCommands.ShowReservation(),
+        new ReservationCommands.EditReservation(),
         new ListReserved(),
         new TakePayment(),
         new ListOwed(),
@@ -131,59 +131,6 @@ public final class CounterCommands {
                 ? ""
                 : "\nReceipt: " + booking.getReceipts(0).getNumber(),
             booking.getName());
-  }
-
-  @Command(
-      name = "reserve",
-      header = "Reserve seats to be paid at the counter.",
-      footer = {"", "Example:", "  usher counter reserve hamlet --best 2 --name 'Ada Lovelace'"})
-  static final class ReserveAtCounter extends ApiCommand {
-    @Mixin final CounterSaleOptions sale = new CounterSaleOptions();
-
-    @Option(
-        names = "--until",
-        paramLabel = "TIME",
-        description =
-            "When the seats go back on sale, in the event's zone (default: 30 minutes before its"
-                + " start).",
-        order = 19)
-    Optional<String> until = Optional.empty();
-
-    @Mixin final RequestIdOption requestId = new RequestIdOption();
-
-    @Override
-    protected int run(UsherClient client) {
-      var parent = CatalogLookup.event(client, sale.event);
-      var lookup = new SeatLookup(client, parent);
-      var clock = new EventClock(client);
-      var request =
-          ReserveTicketsRequest.newBuilder()
-              .setParent(parent)
-              .setChoice(sale.seats.choice(lookup))
-              .setCustomer(sale.customer())
-              .setRequestId(requestId.id());
-      try {
-        until.ifPresent(typed -> request.setPayByTime(Times.parse(typed, clock.zoneOf(parent))));
-      } catch (IllegalArgumentException e) {
-        throw CliException.usage("--until: " + e.getMessage());
-      }
-      var booking =
-          requestId.call(
-              cli, client, CounterServiceGrpc.getReserveTicketsMethod(), request.build());
-      var details = booking.getCounter();
-      return print(
-          booking,
-          () ->
-              !details.hasPayByTime()
-                  ? booking.getName() + " was reserved by this request, and is no longer."
-                  : "Reserved %s for %s until %s\nBooking: %s\n→ Take the payment: usher counter pay %s --cash"
-                      .formatted(
-                          lookup.text(booking.getSeatsList()),
-                          Amounts.text(details.getPaymentDue()),
-                          clock.text(details.getPayByTime(), parent),
-                          booking.getNumber(),
-                          booking.getName()));
-    }
   }
 
   @Command(name = "pay", header = "Take the payment of a reservation, or the rest of an invoice.")

@@ -37,4 +37,8 @@ final class SeatChoiceOptions {
     choice.setBestAvailable(best.toProto(lookup));
     return choice.addAllKindIds(kinds.forSeats(choice.getBestAvailable().getCount())).build();
   }
+
+  boolean namesSeats() {
+    return named != null || best != null;
+  }
 }

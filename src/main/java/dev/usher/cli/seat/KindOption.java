@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 /** The kinds of ticket for the seats of a hold or booking. */
 public final class KindOption {
   /** The cluster refuses more seats, and says why. */
-  private static final int MAX_SEATS = 100;
+  public static final int MAX_SEATS = 100;
 
   @Option(
       names = "--kind",

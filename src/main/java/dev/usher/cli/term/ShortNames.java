@@ -27,7 +27,11 @@ public final class ShortNames {
   /** The status where it says more than the state. An older node sends none. */
   public static String state(Booking booking) {
     return switch (booking.getStatus()) {
-      case STATUS_SENT_ON, STATUS_EXCHANGED, STATUS_EVENT_CANCELLED, STATUS_LAPSED ->
+      case STATUS_SENT_ON,
+          STATUS_EXCHANGED,
+          STATUS_EVENT_CANCELLED,
+          STATUS_LAPSED,
+          STATUS_REPLACED ->
           label(booking.getStatus());
       default -> booking.getExchanged() ? "exchanged" : label(booking.getState());
     };

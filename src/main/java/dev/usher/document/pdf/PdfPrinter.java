@@ -80,41 +80,54 @@ public final class PdfPrinter {
   }
 
   /** A page for each ticket, then the receipts. Give at least one of either. */
-  public synchronized ByteString print(
+  public ByteString print(
       BookingPapers papers, List<TicketLine> tickets, List<ReceiptDocument> receipts, Paper paper) {
+    return render(
+        papers,
+        sheet -> {
+          for (int i = 0; i < tickets.size(); i++) {
+            var ticket = tickets.get(i);
+            switch (paper) {
+              case A4 -> new TicketPage(sheet, papers, ticket).draw(i + 1, tickets.size());
+              case TICKET -> new SmallTicket(sheet, papers, ticket).drawOnCard();
+              case ROLL -> new SmallTicket(sheet, papers, ticket).drawOnRoll();
+            }
+          }
+          if (paper != Paper.TICKET || tickets.isEmpty()) {
+            for (var receipt : receipts) {
+              new ReceiptPages(sheet, papers, receipt, paper).draw();
+            }
+          }
+        });
+  }
+
+  /** The confirmation of an open reservation; on A4 unless the paper is a roll. */
+  public ByteString printReservation(BookingPapers papers, String customer, Paper paper) {
+    return render(
+        papers, sheet -> new ReservationPages(sheet, papers, paper == Paper.ROLL).draw(customer));
+  }
+
+  private interface Pages {
+    void drawOn(PdfSheet sheet) throws IOException;
+  }
+
+  private synchronized ByteString render(BookingPapers papers, Pages pages) {
     if (fonts == null) {
       fonts = new PdfFonts(fontPlaces);
     }
     try {
-      return print(papers, tickets, receipts, paper, fonts);
+      return render(papers, pages, fonts);
     } catch (UncheckedIOException | IllegalArgumentException | IndexOutOfBoundsException e) {
       log.warn("printing again without other fonts: cause={}", e.getClass().getName());
-      return print(papers, tickets, receipts, paper, new PdfFonts(List.of()));
+      return render(papers, pages, new PdfFonts(List.of()));
     }
   }
 
-  private ByteString print(
-      BookingPapers papers,
-      List<TicketLine> tickets,
-      List<ReceiptDocument> receipts,
-      Paper paper,
-      PdfFonts usable) {
+  private ByteString render(BookingPapers papers, Pages pages, PdfFonts usable) {
     try (var document = new PDDocument()) {
       describe(document, papers);
       try (var sheet = new PdfSheet(document, usable, logo(document, papers.house().logo()))) {
-        for (int i = 0; i < tickets.size(); i++) {
-          var ticket = tickets.get(i);
-          switch (paper) {
-            case A4 -> new TicketPage(sheet, papers, ticket).draw(i + 1, tickets.size());
-            case TICKET -> new SmallTicket(sheet, papers, ticket).drawOnCard();
-            case ROLL -> new SmallTicket(sheet, papers, ticket).drawOnRoll();
-          }
-        }
-        if (paper != Paper.TICKET || tickets.isEmpty()) {
-          for (var receipt : receipts) {
-            new ReceiptPages(sheet, papers, receipt, paper).draw();
-          }
-        }
+        pages.drawOn(sheet);
       }
       var file = ByteString.newOutput();
       document.save(file);

@@ -94,6 +94,7 @@ public final class BookingGrpcService {
     rpcs.unary(BookingServiceGrpc.getExtendHoldMethod(), holds::extend);
     rpcs.unary(BookingServiceGrpc.getDeleteHoldMethod(), holds::delete);
     rpcs.unary(BookingServiceGrpc.getCreateBookingMethod(), bookings::create);
+    rpcs.unary(BookingServiceGrpc.getPayReservationMethod(), bookings::payReservation);
     rpcs.unary(
         BookingServiceGrpc.getGetBookingMethod(),
         (in, call) ->

@@ -333,7 +333,11 @@ public final class BookingProtoMapper {
     if (record.getState() == BookingRecord.State.STATE_RESERVED) {
       details
           .setPaymentDue(MoneyCodec.toProto(BookingMoney.value(record), currency))
+          .setEtag(Long.toString(record.getRevision()))
           .setPayByTime(Timestamps.fromMillis(record.getCounter().getPayByMillis()));
+    }
+    if (record.getCounter().hasSuccessor()) {
+      details.setSuccessor(Exchanges.name(record.getCounter().getSuccessor()));
     }
     if (Invoices.has(record)) {
       details.setInvoiceDueTime(Timestamps.fromMillis(Invoices.dueMs(record)));

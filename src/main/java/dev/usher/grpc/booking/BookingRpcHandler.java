@@ -6,6 +6,7 @@ import dev.usher.api.booking.v1.CreateBookingRequest;
 import dev.usher.api.booking.v1.GetBookingRequest;
 import dev.usher.api.booking.v1.ListBookingsRequest;
 import dev.usher.api.booking.v1.ListBookingsResponse;
+import dev.usher.api.booking.v1.PayReservationRequest;
 import dev.usher.auth.Role;
 import dev.usher.auth.link.LinkSigner;
 import dev.usher.booking.BookingCoordinator;
@@ -65,11 +66,43 @@ final class BookingRpcHandler {
   }
 
   CompletionStage<Booking> create(CreateBookingRequest in, CallContext call) {
-    var request = parseOrder(in, call);
+    var request = parseOrder(in, "", call);
     return buyers.tryCode(
         request.order().promoKey(),
         call,
         () -> withOwnSeatIds(request, in, call).thenCompose(own -> book(own, in, call)));
+  }
+
+  /** Answers without codes and link, since a repetition may come after those were renewed. */
+  CompletionStage<Booking> payReservation(PayReservationRequest in, CallContext call) {
+    var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", call.fields());
+    ApiErrors.requireSupported(ReservationLinks.areOn(call));
+    var order =
+        CreateBookingRequest.newBuilder()
+            .setParent(ResourceNames.event(name.eventId()))
+            .setProviderPaymentMethod(in.getProviderPaymentMethod())
+            .setInteractive(in.getInteractive())
+            .setRequestId(in.getRequestId());
+    if (in.hasExpectedTotal()) {
+      order.setExpectedTotal(in.getExpectedTotal());
+    }
+    var request = parseOrder(order.build(), name.id(), call);
+    return call.read(name.eventId(), view -> view.booking(name.eventId(), name.id()))
+        .thenApply(
+            found ->
+                found
+                    .filter(booking -> booking.getUserId().equals(call.userId()))
+                    .orElseThrow(() -> ApiErrors.notFound(in.getName())))
+        .thenCompose(
+            reservation ->
+                ReservationLinks.passAddressOn(
+                    call.user().orElseThrow(),
+                    reservation,
+                    name.eventId(),
+                    request.order().bookingId(),
+                    call))
+        .thenCompose(passed -> place(request, order.build(), call))
+        .thenApply(result -> toBooking(result, call.userId()));
   }
 
   /** The saga knows seats only by their own ids. For a hold, the log replaces the aliases. */
@@ -102,19 +135,15 @@ final class BookingRpcHandler {
                   .getBookingBuilder()
                   .clearSeats()
                   .addAllSeats(own.stream().map(id -> in.getParent() + "/seats/" + id).toList());
-              return parseOrder(renamed.build(), call);
+              return parseOrder(renamed.build(), "", call);
             });
   }
 
   private CompletionStage<Booking> book(
       BookingCoordinator.BookingRequest request, CreateBookingRequest in, CallContext call) {
-    return buyers
-        .order(in, request.order().bookingId(), call, () -> bookings.book(request, call.timeout()))
+    return place(request, in, call)
         .thenCompose(
             result -> {
-              if (result instanceof BookingCoordinator.Refused refused && refused.isOutcome()) {
-                throw ApiErrors.refusal(markedFinal(refused.refusal()));
-              }
               var record =
                   result instanceof BookingCoordinator.Booked(var booked)
                       ? Optional.of(booked)
@@ -124,6 +153,19 @@ final class BookingRpcHandler {
         .thenCompose(booking -> ticketCodes.sign(booking, call.timeout()));
   }
 
+  private CompletionStage<BookingCoordinator.Result> place(
+      BookingCoordinator.BookingRequest request, CreateBookingRequest in, CallContext call) {
+    return buyers
+        .order(in, request.order(), call, () -> bookings.book(request, call.timeout()))
+        .thenApply(
+            result -> {
+              if (result instanceof BookingCoordinator.Refused refused && refused.isOutcome()) {
+                throw ApiErrors.refusal(markedFinal(refused.refusal()));
+              }
+              return result;
+            });
+  }
+
   /** The mark comes first, because long metadata is cut. */
   private static Refusal markedFinal(Refusal refusal) {
     return refusal.toBuilder()
@@ -131,10 +173,12 @@ final class BookingRpcHandler {
         .build();
   }
 
-  private BookingCoordinator.BookingRequest parseOrder(CreateBookingRequest in, CallContext call) {
+  private BookingCoordinator.BookingRequest parseOrder(
+      CreateBookingRequest in, String reservationId, CallContext call) {
     var eventId = ResourceNames.parse(in.getParent(), "events", "parent", call.fields());
     var names = in.getBooking().getSeatsList();
-    if (in.getHold().isEmpty() == (names.isEmpty() && in.getStandingCount() == 0)) {
+    if (reservationId.isEmpty()
+        && in.getHold().isEmpty() == (names.isEmpty() && in.getStandingCount() == 0)) {
       call.fields().add("hold", "give either hold or booking.seats");
     }
     var standing = StandingRequests.parse(in.getStandingList(), call.fields());
@@ -167,7 +211,9 @@ final class BookingRpcHandler {
     return new BookingCoordinator.BookingRequest(
         new BookingOrder(
             call.userId(),
-            ResourceIds.bookingId(call.userId(), requestId),
+            reservationId.isEmpty()
+                ? ResourceIds.bookingId(call.userId(), requestId)
+                : ResourceIds.reservationPaymentId(call.userId(), reservationId, requestId),
             eventId,
             seatIds,
             holdId,
@@ -177,7 +223,8 @@ final class BookingRpcHandler {
             kindIds,
             hasLines && call.has(Role.BOX_OFFICE),
             standing,
-            promoKey),
+            promoKey,
+            reservationId),
         in.getInteractive(),
         waitFor,
         cardUse(in));
@@ -298,6 +345,9 @@ final class BookingRpcHandler {
                                   ? BookingProtoMapper.withSeats(found, name.eventId(), view)
                                   : found)
                       .map(found -> BookingProtoMapper.withMailProblem(found, name, view.mail()))
+                      .map(
+                          found ->
+                              ReservationLinks.withPayment(found, stored.orElseThrow(), view, call))
                       .or(
                           () ->
                               view.attempt(name.eventId(), name.id())
@@ -305,17 +355,20 @@ final class BookingRpcHandler {
             })
         .thenCompose(
             found ->
-                buyers.withLink(
-                    found
-                        .booking()
-                        .filter(
-                            b ->
-                                b.getUser().equals(ResourceNames.user(call.userId()))
-                                    || b.getReceived()
-                                    || isStaff(call))
-                        .orElseThrow(() -> ApiErrors.notFound(in.getName())),
-                    found.record(),
-                    call))
+                buyers
+                    .withLink(
+                        found
+                            .booking()
+                            .filter(
+                                b ->
+                                    b.getUser().equals(ResourceNames.user(call.userId()))
+                                        || b.getReceived()
+                                        || isStaff(call))
+                            .orElseThrow(() -> ApiErrors.notFound(in.getName())),
+                        found.record(),
+                        call)
+                    .thenCompose(
+                        booking -> ReservationLinks.add(booking, found.record(), buyers, call)))
         .thenCompose(booking -> ticketCodes.sign(booking, call.timeout()))
         .thenApply(
             booking -> in.getIncludeQrCodes() ? TicketCodeService.withQrCodes(booking) : booking);

@@ -6,6 +6,7 @@ import dev.usher.auth.AuthActorMessages.Principal;
 import dev.usher.auth.link.LinkSigner;
 import dev.usher.auth.link.LinkSigners;
 import dev.usher.booking.BookingCoordinator;
+import dev.usher.booking.BookingOrder;
 import dev.usher.booking.TurnCheck;
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.error.ErrorReason;
@@ -139,10 +140,11 @@ public final class BuyerRules {
   /** Places an order, or throws if the caller may not, and counts its outcome. */
   CompletionStage<BookingCoordinator.Result> order(
       CreateBookingRequest in,
-      String bookingId,
+      BookingOrder order,
       CallContext call,
       Supplier<CompletionStage<BookingCoordinator.Result>> book) {
-    if (call.isGuest()) {
+    var bookingId = order.bookingId();
+    if (call.isGuest() && order.reservationId().isEmpty()) {
       checkGuestOrder(in, call);
     }
     boolean isNew = !limits.isUnfinished(bookingId);

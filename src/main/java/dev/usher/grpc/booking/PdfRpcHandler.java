@@ -4,6 +4,7 @@ import dev.usher.api.booking.v1.BookingCalendar;
 import dev.usher.api.booking.v1.BookingPdf;
 import dev.usher.api.booking.v1.GetBookingCalendarRequest;
 import dev.usher.api.booking.v1.GetBookingPdfRequest;
+import dev.usher.api.booking.v1.GetBookingPdfRequest.Content;
 import dev.usher.auth.Role;
 import dev.usher.auth.link.BookingLink;
 import dev.usher.directory.AccountDirectoryView;
@@ -21,7 +22,10 @@ import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.TicketHolders;
+import dev.usher.seats.proto.TicketLine;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -56,8 +60,37 @@ public final class PdfRpcHandler {
             yield Paper.A4;
           }
         };
+    if (in.getContent() == Content.UNRECOGNIZED) {
+      call.fields().add("content", "is not a known content");
+    }
     return read(in.getName(), in.getLanguage(), call)
-        .thenCompose(found -> thread.run(() -> print(found, in.getName(), paper)));
+        .thenCompose(
+            found ->
+                in.getContent() == Content.CONTENT_RESERVATION
+                    ? printReservation(found, paper, call)
+                    : thread.run(() -> print(found, in, paper)));
+  }
+
+  /** A link may have been passed on, so only staff get the customer's name. */
+  private CompletionStage<BookingPdf> printReservation(
+      BookingPapers found, Paper paper, CallContext call) {
+    var refusal = Reservations.checkOpen(found.booking());
+    if (refusal.isPresent()) {
+      throw ApiErrors.refusal(refusal.get());
+    }
+    return call.readDirectory(view -> view.user(found.booking().getUserId()))
+        .thenApply(
+            user ->
+                user.filter(any -> call.has(Role.BOX_OFFICE))
+                    .map(AccountDirectoryView.User::displayName)
+                    .orElse(""))
+        .thenCompose(name -> thread.run(() -> printer.printReservation(found, name, paper)))
+        .thenApply(
+            file ->
+                BookingPdf.newBuilder()
+                    .setFileName(found.words().say("file.reservation", found.number()) + ".pdf")
+                    .setContent(file)
+                    .build());
   }
 
   CompletionStage<BookingCalendar> calendar(GetBookingCalendarRequest in, CallContext call) {
@@ -116,8 +149,14 @@ public final class PdfRpcHandler {
         language.isEmpty() ? own : language);
   }
 
-  private BookingPdf print(BookingPapers booking, String name, Paper paper) {
-    var tickets = booking.tickets();
+  private BookingPdf print(BookingPapers booking, GetBookingPdfRequest in, Paper paper) {
+    var name = in.getName();
+    boolean onlyReceipts = in.getContent() == Content.CONTENT_RECEIPTS;
+    if (onlyReceipts && booking.receipts().isEmpty()) {
+      throw ApiErrors.of(
+          ErrorReason.RESOURCE_NOT_FOUND, name + " has no receipt.", Map.of("name", name));
+    }
+    List<TicketLine> tickets = onlyReceipts ? List.of() : booking.tickets();
     if (tickets.isEmpty() && booking.receipts().isEmpty()) {
       throw ApiErrors.of(
           BookingStatus.isUnpaid(booking.booking())

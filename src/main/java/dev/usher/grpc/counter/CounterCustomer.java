@@ -25,7 +25,7 @@ import java.util.function.Predicate;
  * @param guest its id is also that of nobody
  */
 record CounterCustomer(String userId, boolean isAccount, CreateRecipient guest) {
-  private static final int MAX_NAME_LENGTH = 100;
+  static final int MAX_NAME_LENGTH = 100;
 
   static CounterCustomer parse(Customer in, String bookingId, CallContext call) {
     var name =

@@ -26,6 +26,7 @@ public final class CounterGrpcService {
     rpcs.unary(CounterServiceGrpc.getReleaseSeatsMethod(), sales::release);
     rpcs.unary(CounterServiceGrpc.getSellTicketsMethod(), sales::sell);
     rpcs.unary(CounterServiceGrpc.getReserveTicketsMethod(), sales::reserve);
+    rpcs.unary(CounterServiceGrpc.getUpdateReservationMethod(), ReservationUpdate::run);
     rpcs.unary(CounterServiceGrpc.getPayBookingMethod(), open::pay);
     rpcs.unary(CounterServiceGrpc.getRecordPayoutMethod(), open::payOut);
     rpcs.unary(CounterServiceGrpc.getListReservationsMethod(), open::reservations);

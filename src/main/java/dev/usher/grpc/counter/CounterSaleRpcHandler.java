@@ -2,7 +2,6 @@ package dev.usher.grpc.counter;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
-import com.google.protobuf.util.Timestamps;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.Hold;
 import dev.usher.api.counter.v1.HoldSeatsRequest;
@@ -13,12 +12,14 @@ import dev.usher.api.counter.v1.SeatChoice;
 import dev.usher.api.counter.v1.SellTicketsRequest;
 import dev.usher.booking.ResourceIds;
 import dev.usher.directory.AccountDirectoryView.User;
+import dev.usher.directory.proto.ReservationContact;
 import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.booking.BookingProtoMapper;
+import dev.usher.grpc.booking.ReservationLinks;
 import dev.usher.grpc.booking.SeatRequests;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.proto.CreateHold;
@@ -33,13 +34,26 @@ record CounterSaleRpcHandler(CounterLog log, Predicate<User> isUnproved) {
 
   CompletionStage<Hold> quote(QuoteSeatsRequest in, CallContext call) {
     var seats = parseChoice(in.getParent(), in.getChoice(), call);
+    var changed =
+        in.getReservation().isEmpty()
+            ? null
+            : ResourceNames.parseEventResource(
+                in.getReservation(), "bookings", "reservation", call.fields());
+    if (changed != null && !changed.eventId().equals(seats.getEventId())) {
+      call.fields().add("reservation", "must be a reservation of the same event");
+    }
     call.check();
     return SeatRequests.spell(seats, call)
         .thenCompose(
             spelled ->
                 call.read(
                     spelled.getEventId(),
-                    view -> view.counter().quote(spelled, view.revision(), view.timeMs())))
+                    view ->
+                        changed == null
+                            ? view.counter().quote(spelled, view.revision(), view.timeMs())
+                            : view.counter()
+                                .quoteChange(
+                                    changed.id(), spelled, view.revision(), view.timeMs())))
         .thenApply(
             result -> {
               if (result.hasRefusal()) {
@@ -129,13 +143,27 @@ record CounterSaleRpcHandler(CounterLog log, Predicate<User> isUnproved) {
             .setRequestId(in.getRequestId());
     var sale = parseSale(common.build(), call).setPayByMillis(0);
     var customer = CounterCustomer.parse(in.getCustomer(), sale.getBookingId(), call);
-    if (in.hasPayByTime() && !Timestamps.isValid(in.getPayByTime())) {
-      call.fields().add("pay_by_time", "is not a valid time");
-    } else if (in.hasPayByTime()) {
-      sale.setPayByMillis(Math.max(1, Timestamps.toMillis(in.getPayByTime())));
+    if (in.hasPayByTime()) {
+      sale.setPayByMillis(ReservationFields.deadlineMs(in.getPayByTime(), call.fields()));
+    }
+    var contact =
+        ReservationContact.newBuilder()
+            .setTelephone(ReservationFields.telephone(in.getTelephone(), call.fields()))
+            .setNote(ReservationFields.note(in.getNote(), call.fields()))
+            .build();
+    if (!ReservationFields.isEmpty(contact)) {
+      if (customer.isNobody()) {
+        call.fields()
+            .add("customer", "is required for a telephone number or note", ViolationCode.REQUIRED);
+      }
+      ApiErrors.requireSupported(ReservationLinks.areOn(call));
     }
     call.check();
-    return propose(sale, customer, call);
+    return complete(sale, customer, call)
+        .thenCompose(
+            command ->
+                ReservationFields.store(contact, command.getSellTickets(), call)
+                    .thenCompose(stored -> log.change(command, call)));
   }
 
   /** Reads the seats and the request id. */
@@ -170,7 +198,7 @@ record CounterSaleRpcHandler(CounterLog log, Predicate<User> isUnproved) {
   }
 
   /** Leaves out whether the shift is closed, which may differ when the request is repeated. */
-  private static SellTickets.Builder withDigest(SellTickets.Builder sale) {
+  static SellTickets.Builder withDigest(SellTickets.Builder sale) {
     var order = sale.clone();
     order.getShiftBuilder().clearClosed();
     byte[] digest = RequestIds.sha256(HexFormat.of().formatHex(order.build().toByteArray()));

@@ -12,6 +12,7 @@ import dev.usher.grpc.booking.BookingProtoMapper;
 import dev.usher.grpc.ledger.LedgerMapper;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.outbox.MailRules;
 import dev.usher.seats.proto.BookingRecord;
@@ -52,8 +53,15 @@ final class BookingHistories {
     userIds.add(buyerOf(booking));
     stored.records().forEach(record -> userIds.add(record.getStaffUserId()));
     var people = sources.people(userIds, call);
+    var contact =
+        ReportSources.read(
+            sources.directory().replica(),
+            view -> view.reservationContact(name.eventId(), Reservations.contactId(booking)),
+            call);
     var history =
         BookingHistory.newBuilder()
+            .setTelephone(contact.getTelephone())
+            .setNote(contact.getNote())
             .setBooking(
                 BookingProtoMapper.booking(stored.status())
                     .orElseThrow(() -> ApiErrors.notFound(in.getName())))

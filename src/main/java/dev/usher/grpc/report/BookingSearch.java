@@ -9,6 +9,7 @@ import dev.usher.api.report.v1.FoundBooking;
 import dev.usher.api.report.v1.FoundBooking.Match;
 import dev.usher.api.report.v1.SearchBookingsRequest;
 import dev.usher.api.report.v1.SearchBookingsResponse;
+import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.error.ViolationCode;
 import dev.usher.grpc.CallContext;
@@ -21,6 +22,7 @@ import dev.usher.grpc.report.NameQuery.Fit;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.ledger.ReceiptNumbers;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.text.Characters;
@@ -108,6 +110,7 @@ public final class BookingSearch {
     }
     hits.addAll(byName(query, call));
     hits.addAll(byReceipt(query, call));
+    TelephoneQuery.parse(query).ifPresent(number -> hits.addAll(byTelephone(number, call)));
     var names = new NameQuery(query);
     var candidates = candidates(names, call);
     boolean hasMorePeople = candidates.size() > MAX_PEOPLE;
@@ -166,6 +169,27 @@ public final class BookingSearch {
     return ResourceNames.match(query, "events", "bookings")
         .map(ids -> byId(ids.getFirst(), ids.getLast(), Match.MATCH_BOOKING, call))
         .orElse(List.of());
+  }
+
+  /** With the bookings that have paid such reservations online. */
+  private List<Hit> byTelephone(TelephoneQuery number, CallContext call) {
+    var reservations =
+        read(sources.directory().replica(), AccountDirectoryView::reservationContacts, call)
+            .reversed()
+            .stream()
+            .filter(contact -> number.matches(contact.getTelephone()))
+            .limit(MAX_RESULTS + 1)
+            .flatMap(
+                contact ->
+                    byId(contact.getEventId(), contact.getBookingId(), Match.MATCH_TELEPHONE, call)
+                        .stream())
+            .toList();
+    var hits = new ArrayList<>(reservations);
+    for (var hit : reservations) {
+      Reservations.paidBy(hit.booking())
+          .ifPresent(id -> hits.addAll(byId(hit.booking().getEventId(), id, hit.match(), call)));
+    }
+    return hits;
   }
 
   private List<Hit> byId(String eventId, String bookingId, Match match, CallContext call) {

@@ -16,6 +16,7 @@ import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Invoices;
+import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.proto.ExchangeRecord;
 import dev.usher.seats.proto.LedgerLine;
@@ -70,6 +71,8 @@ final class BookingLetters {
       case KIND_MOVED -> moved(job.getPreviousStartTimeMillis());
       case KIND_CANCELLED -> papers.stored().isReceived() ? cancelledForFriend() : cancelled();
       case KIND_MESSAGE -> notice.map(this::message);
+      case KIND_RESERVATION ->
+          status() == Status.STATUS_RESERVED ? Optional.of(reservation()) : Optional.empty();
       case KIND_RENAMED -> renamed(job.getRevision());
       case KIND_SEAT_MOVE -> newCodes("seat-move", "");
       case KIND_TRANSFER ->
@@ -121,6 +124,23 @@ final class BookingLetters {
                 number()))
         .note(papers.returnRule());
     return withTickets(letter, papers.receipts());
+  }
+
+  private Letter reservation() {
+    var lines = Reservations.lines(papers.booking());
+    return begin("reservation")
+        .paragraph(papers.reservationTerms())
+        .button(words.say("reservation.button"), link)
+        .facts(
+            List.of(
+                when(),
+                where(),
+                new Fact(
+                    words.count("reservation.seats", lines.size()),
+                    lines.stream().map(this::describe).collect(Collectors.joining("\n"))),
+                number()))
+        .note(words.say("reservation.note"))
+        .note(words.say("link.private"));
   }
 
   /** Has no text from the sender, so that a transfer is no way to send spam. */
@@ -314,7 +334,10 @@ final class BookingLetters {
       return Optional.empty();
     } else if (papers.booking().getTotalMinor() > 0) {
       letter.paragraph(
-          words.say(papers.booking().hasCounter() ? "cancelled.reserved" : "cancelled.unpaid"));
+          words.say(
+              BookingPayments.idAtProvider(papers.booking()).isEmpty()
+                  ? "cancelled.reserved"
+                  : "cancelled.unpaid"));
     }
     return Optional.of(letter.facts(List.of(number())).button(words.say("booking.button"), link));
   }

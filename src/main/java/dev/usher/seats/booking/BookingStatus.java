@@ -69,6 +69,9 @@ public record BookingStatus(
     if (isBuyer() && Exchanges.isExchanged(booking)) {
       return Status.STATUS_EXCHANGED;
     }
+    if (booking.getCounter().hasSuccessor()) {
+      return Status.STATUS_REPLACED;
+    }
     if (event.hasCancellation()) {
       return Status.STATUS_EVENT_CANCELLED;
     }

@@ -35,14 +35,15 @@ public final class SeatAssignment {
 
   /**
    * @param keepsCompanions whether the best seats follow {@code CompanionRule}
-   * @param openBlock as for {@link #named}
+   * @param openBlock as for {@link #named}; likewise {@code own}
    */
   public static Result select(
       EventTable.LiveEvent event,
       CreateHold command,
       boolean keepsCompanions,
       String openBlock,
-      int seatLimit) {
+      int seatLimit,
+      List<String> own) {
     if (command.hasBest() && command.getSeatIdsCount() + command.getStandingCount() > 0) {
       return new Unavailable(
           SeatResults.malformed("best", "exactly one of seat_ids and best is needed"));
@@ -59,7 +60,8 @@ public final class SeatAssignment {
                     command.getSeatIdsList(),
                     command.getStandingList(),
                     command.getByStaff(),
-                    openBlock));
+                    openBlock,
+                    own));
   }
 
   /** Named seats and standing places together; at most {@code Integer.MAX_VALUE / 2}. */
@@ -122,16 +124,19 @@ public final class SeatAssignment {
    * The named seats, then the first free places of each area. Call {@link #check} first.
    *
    * @param openBlock the block that the buyer's promo code opens, or empty. Its places come first.
+   * @param own the seats of a reservation that changes. They count as free, and come before all.
    */
   public static Result named(
       EventTable.LiveEvent event,
       List<String> seatIds,
       List<StandingRequest> standing,
       boolean byStaff,
-      String openBlock) {
+      String openBlock,
+      List<String> own) {
     var seats = event.seats();
     var taken =
         seats.taken(seatIds, byStaff).stream()
+            .filter(id -> !own.contains(id))
             .filter(id -> !seats.isBlockedAs(event.plan().requirePosition(id), openBlock))
             .toList();
     if (!taken.isEmpty()) {
@@ -146,10 +151,17 @@ public final class SeatAssignment {
       var block = byStaff ? request.getBlock() : "";
       var blocked =
           places(area).filter(i -> seats.isBlockedAs(i, block.isEmpty() ? openBlock : block));
+      var kept =
+          own.stream()
+              .mapToInt(event.plan()::requirePosition)
+              .filter(
+                  i ->
+                      i >= area.getFirstPosition()
+                          && i < area.getFirstPosition() + area.getCapacity());
+      var others =
+          block.isEmpty() ? IntStream.concat(blocked, places(area).filter(seats::isFree)) : blocked;
       var places =
-          (block.isEmpty()
-                  ? IntStream.concat(blocked, places(area).filter(seats::isFree))
-                  : blocked)
+          IntStream.concat(kept, others)
               .mapToObj(i -> event.plan().seat(i).getSeatId())
               .filter(id -> !seatIds.contains(id))
               .limit(request.getCount())

@@ -37,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  *   FREE → HELD → FREE | BOOKED
  *   FREE → BOOKED → FREE
+ *   BOOKED → BOOKED    from a reservation to the booking that pays it
  * </pre>
  *
  * Any other transition throws: the command should have been refused. A seat of a block is

@@ -3,9 +3,9 @@ package dev.usher.seats.counter;
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.CounterView;
 import dev.usher.seats.booking.BookingMoney;
-import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Invoices;
+import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.core.BookingTable;
 import dev.usher.seats.core.Bookkeeper;
 import dev.usher.seats.core.EventTable;
@@ -18,6 +18,7 @@ import dev.usher.seats.core.SeatResults;
 import dev.usher.seats.exchange.ExchangeSale;
 import dev.usher.seats.hold.HoldHandler;
 import dev.usher.seats.ledger.TicketLines;
+import dev.usher.seats.outbox.MailTables;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
 import dev.usher.seats.proto.CommitBooking;
@@ -62,8 +63,9 @@ final class CounterHandler implements CounterView {
   private final ShiftTotalsTable shifts;
   private final MoneyChecks checks;
   private final InvoiceHandler invoices;
+  private final ReservationHandler reservations;
 
-  CounterHandler(SeatCore core, HoldHandler holds, BookingRejections rejections) {
+  CounterHandler(SeatCore core, HoldHandler holds, BookingRejections rejections, MailTables mail) {
     this.events = core.events();
     this.bookings = core.bookings();
     this.rejections = rejections;
@@ -73,6 +75,7 @@ final class CounterHandler implements CounterView {
     this.shifts = new ShiftTotalsTable(core.tables());
     this.checks = new MoneyChecks(shifts);
     this.invoices = new InvoiceHandler(books, items);
+    this.reservations = new ReservationHandler(events, books, seats, mail);
     books.afterChange(items::update);
   }
 
@@ -86,6 +89,10 @@ final class CounterHandler implements CounterView {
 
   InvoiceHandler invoices() {
     return invoices;
+  }
+
+  ReservationHandler reservationHandler() {
+    return reservations;
   }
 
   SeatResult hold(long index, long timeMs, CreateHold command) {
@@ -134,7 +141,8 @@ final class CounterHandler implements CounterView {
     }
     seats.book(index, hold, order.getBookingId());
     if (command.hasPayByMillis()) {
-      return SeatResults.done(reserve(index, timeMs, booking, command.getPayByMillis()));
+      return SeatResults.done(
+          reservations.reserve(index, timeMs, booking, command.getPayByMillis()));
     }
     var staff =
         StaffAction.newBuilder()
@@ -176,13 +184,8 @@ final class CounterHandler implements CounterView {
             .setTotalMinor(TicketLines.left(lines))
             .setCurrency(hold.getCurrency())
             .setCounter(CounterTerms.newBuilder().setNoCustomer(command.getNoCustomer()));
-    if (hold.hasPromo() && command.getFreeReason().isEmpty()) {
-      var promo = hold.getPromo();
-      booking
-          .setPromoId(promo.getId())
-          .setPromoSpelling(promo.getSpelling())
-          .getCounterBuilder()
-          .setPromo(promo);
+    if (command.getFreeReason().isEmpty()) {
+      Reservations.setCode(booking, hold.getPromo());
     }
     return booking;
   }
@@ -213,30 +216,7 @@ final class CounterHandler implements CounterView {
     if (!items.hasRoomForReservation()) {
       return Optional.of(SeatResults.groupFull("reservations", CounterItems.MAX_RESERVATIONS));
     }
-    long latestMs = startMs(eventId) + CounterItems.MAX_DEADLINE_AFTER_START.toMillis();
-    return payByMs == 0 || (payByMs > timeMs && payByMs <= latestMs)
-        ? Optional.empty()
-        : Optional.of(
-            SeatResults.refusal(
-                ErrorReason.FIELD_INVALID,
-                "The time to pay by must be in the future, and at most a day after the event's"
-                    + " start.",
-                "field",
-                "pay_by_time"));
-  }
-
-  /**
-   * @param payByMs 0 for the default
-   */
-  private BookingRecord reserve(
-      long index, long timeMs, BookingRecord.Builder booking, long payByMs) {
-    long defaultMs = CounterItems.defaultDeadlineMs(startMs(booking.getEventId()), timeMs);
-    booking
-        .setState(State.STATE_RESERVED)
-        .getCounterBuilder()
-        .setFollowsStart(payByMs == 0)
-        .setPayByMillis(payByMs == 0 ? defaultMs : payByMs);
-    return books.put(index, timeMs, booking);
+    return reservations.checkDeadline(timeMs, eventId, payByMs);
   }
 
   private SeatResult confirm(
@@ -277,7 +257,9 @@ final class CounterHandler implements CounterView {
     return MoneyChecks.payments(payments)
         .or(
             () ->
-                days == 0 && Invoices.open(booking) > 0 ? Optional.empty() : checkReserved(booking))
+                days == 0 && Invoices.open(booking) > 0
+                    ? Optional.empty()
+                    : Reservations.checkOpen(booking))
         .or(() -> events.get(booking.getEventId()).checkNotCancelled())
         .or(() -> MoneyChecks.expected(command.getExpected(), dueMinor, booking.getCurrency()))
         .or(
@@ -305,21 +287,6 @@ final class CounterHandler implements CounterView {
     return confirm(index, timeMs, paid, command.getPaymentsList(), command.getShift(), staff);
   }
 
-  private static Optional<Refusal> checkReserved(BookingRecord booking) {
-    if (booking.getState() == State.STATE_RESERVED) {
-      return Optional.empty();
-    }
-    var state =
-        BookingStatus.hasSeats(booking)
-            ? (Invoices.open(booking) > 0
-                ? " has an invoice already."
-                : " is paid already; take no money.")
-            : (booking.getCounter().getLapsed() ? " has lapsed" : " is cancelled")
-                + "; sell the seats anew.";
-    var name = nameOf(booking);
-    return Optional.of(SeatResults.refusal(ErrorReason.NOT_RESERVED, name + state, "name", name));
-  }
-
   SeatResult fence(ShiftRef shift) {
     return SeatCommandChecks.ids("shift.till_id", shift.getTillId())
         .map(SeatResults::refused)
@@ -338,10 +305,7 @@ final class CounterHandler implements CounterView {
         return;
       }
       events.get(due.getEventId()).seats().free(due.getSeatIdsList(), due.getBookingId(), index);
-      var lapsed = due.toBuilder().setState(State.STATE_CANCELLED).clearSeatIds().clearLines();
-      for (var line : due.getLinesList()) {
-        lapsed.addSeatIds(line.getSeatId()).addLines(TicketLines.returned(line, false));
-      }
+      var lapsed = Reservations.ended(due);
       lapsed.getCounterBuilder().setLapsed(true);
       books.put(index, timeMs, lapsed);
     }
@@ -371,6 +335,11 @@ final class CounterHandler implements CounterView {
   @Override
   public List<BookingRecord> reservations(Page page) {
     return items.reservations(page).stream().map(this::booking).toList();
+  }
+
+  @Override
+  public SeatResult quoteChange(String bookingId, CreateHold choice, long revision, long nowMs) {
+    return reservations.quote(revision, nowMs, bookingId, choice);
   }
 
   @Override

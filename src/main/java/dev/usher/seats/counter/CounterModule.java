@@ -6,6 +6,7 @@ import dev.usher.seats.core.EntryHandlers;
 import dev.usher.seats.core.EntryHandlers.Stage;
 import dev.usher.seats.core.SeatCore;
 import dev.usher.seats.hold.HoldHandler;
+import dev.usher.seats.outbox.MailTables;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatCommand.CommandCase;
 import dev.usher.seats.sale.BookingRejections;
@@ -17,9 +18,10 @@ public record CounterModule(CounterView counter) {
       EntryHandlers on,
       HoldHandler holds,
       BookingRejections rejections,
-      EventUpdateHandler updates) {
+      EventUpdateHandler updates,
+      MailTables mail) {
     var books = core.books();
-    var counter = new CounterHandler(core, holds, rejections);
+    var counter = new CounterHandler(core, holds, rejections, mail);
     on.command(
         CommandCase.HOLD_AT_COUNTER,
         SeatCommand::getHoldAtCounter,
@@ -48,6 +50,11 @@ public record CounterModule(CounterView counter) {
         CommandCase.FENCE_SHIFT,
         books.needsLedger(
             (index, timeMs, command) -> counter.fence(command.getFenceShift().getShift())));
+    var reservations = counter.reservationHandler();
+    on.command(
+        CommandCase.CHANGE_RESERVATION, SeatCommand::getChangeReservation, reservations::change);
+    on.command(
+        CommandCase.REPLACE_RESERVATION, SeatCommand::getReplaceReservation, reservations::replace);
     on.step(Stage.LAPSE_RESERVATIONS, counter::lapse, timeMs -> counter.nextDeadlineMs());
     updates.afterMove(counter::followStart);
     return new CounterModule(counter);

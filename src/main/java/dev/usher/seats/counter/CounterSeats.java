@@ -14,6 +14,7 @@ import dev.usher.seats.core.SeatResourceName.ResourceKey;
 import dev.usher.seats.core.SeatResults;
 import dev.usher.seats.hold.HoldHandler;
 import dev.usher.seats.ledger.TicketLines;
+import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CreateHold;
 import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.PromoTerms;
@@ -27,6 +28,9 @@ import java.util.Optional;
  * limits of buyers and the rule for companion seats do not apply.
  */
 final class CounterSeats {
+  /** A smaller party prefers few parts to near ones. */
+  private static final int MIN_GROUP = 10;
+
   private final EventTable events;
   private final HoldHandler holds;
   private final GroupVersion version;
@@ -57,23 +61,45 @@ final class CounterSeats {
 
   /** A hold without id and deadline, or a refusal. Changes nothing. */
   SeatResult quote(long index, long timeMs, CreateHold seats) {
+    return quote(index, timeMs, seats, BookingRecord.getDefaultInstance());
+  }
+
+  /**
+   * @param reservation whose seats count as free. It keeps its code and those uses, unless {@code
+   *     seats} names another.
+   */
+  SeatResult quote(long index, long timeMs, CreateHold seats, BookingRecord reservation) {
     var closed = checkOnSale(timeMs, seats.getEventId());
     if (closed.isPresent()) {
       return SeatResults.refused(closed.get());
     }
     var event = events.get(seats.getEventId());
-    var key = version.has(ClusterFeature.TILL) ? seats.getPromoKey() : "";
-    var promo = holds.codes().terms(event.id(), key);
-    var asStaff = seats.toBuilder().setByStaff(true).build();
+    var named = version.has(ClusterFeature.TILL) ? seats.getPromoKey() : "";
+    var terms = holds.codes().terms(event.id(), named);
+    var own = reservation.getCounter().getPromo();
+    boolean keepsCode = named.isEmpty() || (own.getId() != 0 && own.getId() == terms.getId());
+    var promo = keepsCode ? own : terms;
+    int newUses = HoldHandler.wantedSeats(seats) - (keepsCode ? reservation.getSeatIdsCount() : 0);
+    var key = keepsCode ? own.getKey() : named;
+    var asStaff = seats.toBuilder().setByStaff(true);
+    if (seats.getBest().getCount() >= MIN_GROUP && version.has(ClusterFeature.TELEPHONE_ORDERS)) {
+      asStaff.getBestBuilder().setCompact(true);
+    }
     return switch (SeatAssignment.select(
-        event, asStaff, true, promo.getBlock(), SeatLimits.MAX_SEATS_PER_BOOKING)) {
+        event,
+        asStaff.build(),
+        true,
+        promo.getBlock(),
+        SeatLimits.MAX_SEATS_PER_BOOKING,
+        reservation.getSeatIdsList())) {
       case SeatAssignment.Unavailable(var refusal) -> SeatResults.refused(refusal);
       case SeatAssignment.Taken(var taken) ->
           SeatResults.refused(holds.seatsUnavailable(event, taken, index, timeMs));
       case SeatAssignment.Found(var seatIds) ->
           holds
               .codes()
-              .checkUse(event.id(), key, timeMs, seatIds.size())
+              .checkUse(event.id(), key, timeMs, newUses)
+              .filter(refusal -> newUses > 0)
               .map(SeatResults::refused)
               .orElseGet(() -> price(event, seatIds, seats.getKindIdsList(), promo));
     };

@@ -119,7 +119,8 @@ public final class HoldHandler {
         command,
         version.has(ClusterFeature.COMPANION_RULE),
         promo.getBlock(),
-        event.get().seatLimit())) {
+        event.get().seatLimit(),
+        List.of())) {
       case SeatAssignment.Unavailable(var refusal) -> SeatResults.refused(refusal);
       case SeatAssignment.Taken(var seatIds) ->
           SeatResults.refused(seatsUnavailable(event.get(), seatIds, index, timeMs));

@@ -92,6 +92,15 @@ public final class MailRules {
         .build();
   }
 
+  public static MailJob confirmation(BookingRecord reservation) {
+    return MailJob.newBuilder()
+        .setKind(Kind.KIND_RESERVATION)
+        .setRevision(reservation.getRevision())
+        .setEventId(reservation.getEventId())
+        .setBookingId(reservation.getBookingId())
+        .build();
+  }
+
   public static boolean isForWish(MailJob job) {
     return job.getForWish() || job.getKind() == Kind.KIND_OFFER;
   }

@@ -229,11 +229,15 @@ public final class SeatChooser {
   /** Uses as few blocks as possible: the longest ones whole, then a part of the next. */
   private Choice split() {
     int count = request.getCount();
-    var search = new SplitSearch(count);
+    var search =
+        new SplitSearch(request.getCompact() ? Math.max(count, GroupSeating.MAX_BLOCKS) : count);
     matchingRows().forEachRemaining(row -> visitBlocks(row, search));
     boolean maySplit = request.getAllowSplit() && !request.getAccessible();
     if (!maySplit || search.free < count) {
       return new Insufficient(search.free, search.adjacent);
+    }
+    if (request.getCompact()) {
+      return new Chosen(new GroupSeating(rows, count).choose(search.longest));
     }
     var taken = new BitSet();
     int missing = count;
@@ -252,7 +256,7 @@ public final class SeatChooser {
     return new Chosen(rest.best(missing).addTo(taken));
   }
 
-  private record Block(int from, int to, long distance) {
+  record Block(int from, int to, long distance) {
     static final Comparator<Block> LONGEST_FIRST =
         Comparator.comparingInt(Block::length)
             .reversed()

@@ -179,6 +179,10 @@ public final class SeatPlanGeometry {
     return ranks[position];
   }
 
+  PlanSeat seat(int rank) {
+    return definition.getSeats(positions[rank]);
+  }
+
   public int position(int rank) {
     return positions[rank];
   }

@@ -5,6 +5,7 @@ import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.BookingPayments;
+import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.core.BookingTable;
 import dev.usher.seats.core.Bookkeeper;
 import dev.usher.seats.core.EventTable;
@@ -31,8 +32,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Books seats or a hold, or rejects the booking. Both are recorded together with the settlement of
- * the authorization: a pending capture or a pending void (G2, docs/internals/bookings.md T4).
+ * Books seats, a hold or a reservation, or rejects the booking. Both are recorded together with the
+ * settlement of the authorization: a pending capture or a pending void (G2,
+ * docs/internals/bookings.md T4).
  */
 public final class CommitBookingHandler {
   private sealed interface Decision {}
@@ -153,6 +155,10 @@ public final class CommitBookingHandler {
       return new Rejected(SeatResults.notFound(SeatResourceName.event(command.getEventId())));
     }
     var event = found.get();
+    if (!command.getReservationId().isEmpty()) {
+      return decideReservation(event, command);
+    }
+
     var promo = promoOf(command);
     int count = SeatAssignment.count(command.getSeatIdsList(), command.getStandingList());
     var notOnSale =
@@ -171,6 +177,34 @@ public final class CommitBookingHandler {
     return command.getHoldId().isEmpty()
         ? decideSeats(index, timeMs, event, command)
         : decideHold(index, event, command);
+  }
+
+  /** The counter has promised these seats and prices, so no rule of the online sale applies. */
+  private Decision decideReservation(EventTable.LiveEvent event, CommitBooking command) {
+    var reservation = reservationOf(command).orElse(null);
+    if (reservation == null) {
+      return new Rejected(
+          SeatResults.notFound(
+              SeatResourceName.booking(new ResourceKey(event.id(), command.getReservationId()))));
+    }
+    var price =
+        new OrderPrice.Priced(
+            reservation.getPriceList(),
+            Reservations.lines(reservation),
+            PromoTerms.getDefaultInstance());
+    return event
+        .checkNotCancelled()
+        .or(() -> Reservations.checkOpen(reservation))
+        .<Decision>map(Rejected::new)
+        .orElseGet(() -> new Accepted(event, reservation.getSeatIdsList(), false, price));
+  }
+
+  private Optional<BookingRecord> reservationOf(CommitBooking command) {
+    return command.getReservationId().isEmpty()
+        ? Optional.empty()
+        : bookings
+            .find(new ResourceKey(command.getEventId(), command.getReservationId()))
+            .filter(found -> found.getUserId().equals(command.getUserId()));
   }
 
   private boolean isHonoured(EventTable.LiveEvent event, long timeMs, CommitBooking command) {
@@ -205,6 +239,11 @@ public final class CommitBookingHandler {
       return SeatCommandChecks.malformed("promo_key", "a hold has its own");
     }
     boolean hasSeats = command.getSeatIdsCount() + command.getStandingCount() > 0;
+    if (!command.getReservationId().isEmpty()) {
+      return hasSeats || !command.getHoldId().isEmpty()
+          ? SeatCommandChecks.malformed("reservation_id", "it has its own seats")
+          : SeatCommandChecks.ids("reservation_id", command.getReservationId());
+    }
     return command.getHoldId().isEmpty() != hasSeats
         ? SeatCommandChecks.malformed("seat_ids", "exactly one of seat_ids and hold_id is needed")
         : Optional.empty();
@@ -240,7 +279,7 @@ public final class CommitBookingHandler {
       return new Rejected(invalid.get());
     }
     return switch (SeatAssignment.named(
-        event, named, standing, command.getByStaff(), promoOf(command).getBlock())) {
+        event, named, standing, command.getByStaff(), promoOf(command).getBlock(), List.of())) {
       case SeatAssignment.Unavailable(var refusal) -> new Rejected(refusal);
       case SeatAssignment.Taken(var taken) ->
           new Rejected(holds.seatsUnavailable(event, taken, index, timeMs));
@@ -326,7 +365,10 @@ public final class CommitBookingHandler {
 
   private SeatResult book(long index, long timeMs, Accepted accepted, CommitBooking command) {
     var seats = accepted.event().seats();
-    if (accepted.held()) {
+    var reservation = reservationOf(command);
+    if (reservation.isPresent()) {
+      seats.bookHeld(accepted.seatIds(), command.getReservationId(), command.getBookingId(), index);
+    } else if (accepted.held()) {
       seats.bookHeld(accepted.seatIds(), command.getHoldId(), command.getBookingId(), index);
     } else {
       seats.book(accepted.seatIds(), command.getBookingId(), index);
@@ -341,6 +383,7 @@ public final class CommitBookingHandler {
             .addAllSeatIds(accepted.seatIds())
             .setPriceList(accepted.price().list())
             .addAllKindIds(accepted.price().kindIds());
+    reservation.ifPresent(paid -> replace(index, timeMs, paid, committed));
     var promo = accepted.price().promo();
     if (!promo.getKey().isEmpty()) {
       // The lines of other bookings follow from the price list.
@@ -362,8 +405,36 @@ public final class CommitBookingHandler {
     return SeatResults.done(booking);
   }
 
+  /** Ends a reservation and its other payments, and gives its terms to the booking that pays it. */
+  private void replace(
+      long index, long timeMs, BookingRecord reservation, BookingRecord.Builder booking) {
+    booking
+        .addAllLines(Reservations.lines(reservation))
+        .getCounterBuilder()
+        .setReservationId(reservation.getBookingId());
+    Reservations.setCode(booking, reservation.getCounter().getPromo());
+    var ended = Reservations.ended(reservation);
+    ended
+        .getCounterBuilder()
+        .getSuccessorBuilder()
+        .setEventId(booking.getEventId())
+        .setBookingId(booking.getBookingId());
+    var refusal = Reservations.checkOpen(books.put(index, timeMs, ended)).orElseThrow();
+    for (var rival : attempts.ofUser(booking.getUserId())) {
+      if (Reservations.isAttemptAt(rival, reservation)
+          && !rival.getOrder().getBookingId().equals(booking.getBookingId())) {
+        rejections.end(index, timeMs, rival, refusal);
+      }
+    }
+  }
+
   /** Empty when the command names too many seats to keep. */
   List<String> requestedSeats(CommitBooking command) {
+    var reservation = reservationOf(command);
+    if (reservation.isPresent()) {
+      return reservation.get().getSeatIdsList();
+    }
+
     if (command.getHoldId().isEmpty()) {
       return SeatCommandChecks.seatIds(command.getSeatIdsList()).isEmpty()
           ? command.getSeatIdsList()

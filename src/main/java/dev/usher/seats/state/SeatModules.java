@@ -51,7 +51,9 @@ final class SeatModules {
     ticket = TicketModule.declare(core, handlers, holds.companions(), outbox.mail());
     gate = GateModule.declare(core, handlers);
     exchange = ExchangeModule.declare(core, handlers, refund, ticket.transfers());
-    counter = CounterModule.declare(core, handlers, holds, sale.rejections(), catalog.updates());
+    counter =
+        CounterModule.declare(
+            core, handlers, holds, sale.rejections(), catalog.updates(), outbox.mail());
     waitlist = WaitlistModule.declare(core, handlers, hold, sale.unfinished(), outbox.mail());
     imports = ImportModule.declare(core, handlers);
     handlers.step(EntryHandlers.Stage.ARCHIVE, this::archive);

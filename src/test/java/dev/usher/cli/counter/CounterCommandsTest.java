@@ -66,6 +66,23 @@ class CounterCommandsTest {
   }
 
   @Test
+  void aTelephoneOrderIsEnlargedCorrectedMovedAndPrinted() {
+    books.open(BooksFixture.SECOND_EVENT);
+    var change =
+        "counter change "
+            + bookingIn(ok("counter reserve hamlet-1 --seats A-1 --name Ad --telephone 030/1234"));
+    assertThat(run(change).err()).contains("say what to change");
+    assertThat(ok(change + " --seats A-1,A-2 --name Ada --until 2026-01-20T18:00"))
+        .contains("A-1, A-2 for 22.00 EUR until Tue 2026-01-20 18:00");
+
+    var moved = bookingIn(ok(change + " --to " + BooksFixture.SECOND_EVENT));
+
+    assertThat(ok("counter show " + moved))
+        .contains("Ada", "030/1234", "/tickets/" + BooksFixture.SECOND_EVENT);
+    assertThat(ok("tickets " + moved + " --reservation --pdf " + home)).contains("reservation-");
+  }
+
+  @Test
   void aSchoolGetsAnInvoiceAndPaysByTransfer() throws IOException {
     var booking = bookingIn(ok("counter reserve hamlet-1 --best 30 --name Ada"));
     var create = "invoice create " + booking + " --to School --address Hill --address Leeds";

@@ -50,6 +50,9 @@ class LimitMatrixTest {
       COUNTER_HOLD    o       o     x    o    o         o    o     o      o     o     x
       COUNTER_SALE    o       o     x    o    o         o    o     o      o     o     x
       RESERVATION     o       o     x    o    o         o    o     o      o     o     x
+      NEW_SEATS       o       o     x    o    o         o    o     o      o     o     x
+      NEW_DATE        o       o     x    o    o         o    o     o      o     o     x
+      PAYMENT_BY_LINK o       o     .    o    o         o    o     o      o     .     x
       EXCHANGE        o       o     x    o    o         o    o     o      o     o     x
       MOVE            .       .     .    .    x         o    o     o      o     o     x
       TRANSFER        .       .     .    .    x         o    o     o      o     .     x
@@ -141,6 +144,10 @@ class LimitMatrixTest {
     COUNTER_HOLD,
     COUNTER_SALE,
     RESERVATION,
+    /** These three of a reservation. */
+    NEW_SEATS,
+    NEW_DATE,
+    PAYMENT_BY_LINK,
     EXCHANGE,
     MOVE,
     TRANSFER
@@ -255,9 +262,11 @@ class LimitMatrixTest {
               "parent: '$event' label: 'All' selector { category: 'Balcony' }");
           yield entrance == Entrance.OFFER ? wish() : "";
         }
-        case EXCHANGE -> {
+        case NEW_SEATS -> reserve(Order.of("a-3"));
+        case PAYMENT_BY_LINK -> reserve(order);
+        case EXCHANGE, NEW_DATE -> {
           publish("old-" + eventId);
-          var old = book(oldSeats().seats());
+          var old = entrance == Entrance.NEW_DATE ? reserve(oldSeats()) : book(oldSeats().seats());
           scene.put("$event", "events/" + eventId);
           yield old;
         }
@@ -376,6 +385,18 @@ class LimitMatrixTest {
         case COUNTER_HOLD -> call("clerk", "HoldSeats", atCounter);
         case COUNTER_SALE -> call("clerk", "SellTickets", atCounter + customer + cash);
         case RESERVATION -> call("clerk", "ReserveTickets", atCounter + customer);
+        case NEW_SEATS, NEW_DATE ->
+            call(
+                "clerk",
+                "UpdateReservation",
+                "name: '" + earlier + "' new_event: '$event' request_id: 'e$n' " + order.choice());
+        case PAYMENT_BY_LINK ->
+            call(
+                "owner",
+                "PayReservation",
+                "name: '"
+                    + earlier
+                    + "' request_id: 'e$n' provider_payment_method: 'pm_card_visa'");
         case EXCHANGE ->
             call(
                 "clerk",
@@ -405,6 +426,13 @@ class LimitMatrixTest {
 
     private static String hold(String seats) {
       return "parent: '$event' hold { " + seats + " } ";
+    }
+
+    private String reserve(Order seats) {
+      return scene.field(
+          "clerk",
+          "ReserveTickets name",
+          "parent: '$event' request_id: 'r$n' customer { user: '$user' } " + seats.choice());
     }
 
     private String guest() {

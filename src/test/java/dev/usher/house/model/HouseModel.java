@@ -250,7 +250,9 @@ public final class HouseModel {
         (first, chain) -> {
           var card = cards.getOrDefault(first.name, AtProvider.NONE);
           // A booking that ends during its capture is voided, or refunded if that is too late.
-          boolean isCharged = first.isOnline() && (first.isPaid || card.captured() > 0);
+          boolean isCharged =
+              (first.isOnline() || first.purchase.channel == Channel.LINK)
+                  && (first.isPaid || card.captured() > 0);
           Expect.equal(
               card.captured(),
               isCharged ? first.total() : 0,

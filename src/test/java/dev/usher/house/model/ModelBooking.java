@@ -1,6 +1,7 @@
 package dev.usher.house.model;
 
 import dev.usher.house.model.ModelShow.Kind;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.TreeMap;
@@ -44,7 +45,7 @@ public final class ModelBooking {
   final ModelShow show;
   final ModelPurchase purchase;
   final long soldAt;
-  final List<ModelTicket> tickets;
+  List<ModelTicket> tickets;
   final ModelMail mail;
   private final LongSupplier moments;
   private int errands;
@@ -163,6 +164,42 @@ public final class ModelBooking {
 
   public void reserved(long untilMs) {
     payByMs = untilMs;
+    mail.expectIf(
+        "reservation", () -> isReserved() && !seated(purchase.clock.getAsLong()).isEmpty());
+  }
+
+  /** Old tickets pass their prices to new ones of their category and kind. The rest are a sale. */
+  public void reseated(ModelPurchase change, List<ModelPurchase.Told> told) {
+    var added = new ArrayList<>(told);
+    for (var old : ticketsLeft()) {
+      added.stream()
+          .filter(
+              each ->
+                  each.kind().equals(old.kind)
+                      && ModelShow.categoryOf(each.seat()).equals(ModelShow.categoryOf(old.seat)))
+          .findFirst()
+          .ifPresent(
+              heir -> {
+                Expect.equal(heir.price(), old.price, "the price of %s in %s", heir, name);
+                added.remove(heir);
+              });
+    }
+    change.promo = purchase.promo;
+    change.check(name, added);
+    tickets = told.stream().map(ModelTicket::new).toList();
+  }
+
+  /** The booking has paid this reservation by card. */
+  public void replacedBy(ModelBooking next) {
+    Expect.equal(next.terms(), terms(), "what %s has taken from %s", next.name, name);
+    next.purchase.promo = purchase.promo;
+    endedUnpaid();
+  }
+
+  private List<String> terms() {
+    return ticketsLeft().stream()
+        .map(each -> each.seat + " " + each.kind + " " + each.price)
+        .toList();
   }
 
   public void paidAtCounter(long amount) {

@@ -55,6 +55,10 @@ public final class ModelMail {
     add(kind, to, () -> true);
   }
 
+  void expectIf(String kind, BooleanSupplier isDue) {
+    add(kind, buyer, isDue);
+  }
+
   public void allow(String kind, String to) {
     add(kind, to, () -> false);
   }

@@ -16,6 +16,8 @@ public final class ModelPurchase {
     OFFER,
     COUNTER,
     FREE,
+    /** A reservation that is paid by card, at its own prices. */
+    LINK,
     EXCHANGE,
     /** By another system, at its own prices, and no sale of the house's books. */
     IMPORT
@@ -29,7 +31,7 @@ public final class ModelPurchase {
   final String user;
   final String address;
   final long begunAt;
-  private final LongSupplier clock;
+  final LongSupplier clock;
   private final int firstTariff;
   private List<Tariff> tariffs = List.of();
   private boolean isPresale;
@@ -111,6 +113,7 @@ public final class ModelPurchase {
     }
     Expect.that(
         channel == Channel.EXCHANGE
+            || channel == Channel.LINK
             || tariffs.stream()
                 .anyMatch(tariff -> tickets.stream().allMatch(ticket -> costs(ticket, tariff))),
         "%s was sold (%s, %s) as %s, which fits none of %s",
@@ -152,7 +155,7 @@ public final class ModelPurchase {
     return listed >= 0
         && switch (channel) {
           case ONLINE, OFFER -> ticket.price() == listed - discount && ticket.fee() == tariff.fee();
-          case IMPORT, COUNTER, EXCHANGE ->
+          case IMPORT, COUNTER, LINK, EXCHANGE ->
               ticket.price() == listed - tariff.fee() - discount && ticket.fee() == 0;
           case FREE -> ticket.price() == 0 && ticket.fee() == 0;
         };

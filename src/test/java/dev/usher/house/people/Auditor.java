@@ -89,7 +89,20 @@ final class Auditor {
       if (model.booking(listed.getName()).isEmpty()
           && listed.getState() != Booking.State.STATE_COMMITTED) {
         var booking =
-            model.found(listed.getName(), listed.getUser(), listed.getPromoCode(), told(listed));
+            model.found(
+                listed.getName(),
+                listed.hasCounter() ? "" : listed.getUser(),
+                listed.getPromoCode(),
+                told(listed));
+        if (listed.hasCounter()) {
+          Expect.equal(
+              listed.getState(),
+              Booking.State.STATE_CANCELLED,
+              "what a refused move has left as %s",
+              listed.getName());
+          booking.mail().allow("reservation", booking.mail().buyer());
+        }
+
         house.count(Reached.BOOKING_IS_MADE_AFTER_ITS_BUYER_HAS_LEFT);
         if (listed.getReceiptsCount() > 0) {
           booking.paid();

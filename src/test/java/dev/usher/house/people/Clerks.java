@@ -84,7 +84,7 @@ final class Clerks {
     }
   }
 
-  private SeatChoice.Builder choose(ModelShow show, int count) {
+  SeatChoice.Builder choose(ModelShow show, int count) {
     var choice = SeatChoice.newBuilder();
     for (var seat : house.freeSeats(clerk, show, count, house.chance(30))) {
       choice
@@ -182,6 +182,7 @@ final class Clerks {
                 .setParent(show.name())
                 .setChoice(choice)
                 .setCustomer(Customer.newBuilder().setEmail(address).setDisplayName("By telephone"))
+                .setTelephone(TelephoneOrders.NUMBER)
                 .setPayByTime(payBy));
     house.sold(purchase, reserved).reserved(Timestamps.toMillis(payBy));
   }
@@ -201,15 +202,19 @@ final class Clerks {
             booking.paid();
             return;
           }
-          var tender = till.anyTender();
-          clerk.call(
-              PayBookingRequest.newBuilder()
-                  .setName(booking.name())
-                  .setTender(tender)
-                  .setExpectedTotal(euros(booking.total())));
-          booking.paidAtCounter(till.take(tender, booking.total()));
-          house.count(Reached.RESERVATION_IS_PAID);
+          takePayment(booking);
         });
+  }
+
+  void takePayment(ModelBooking booking) {
+    var tender = till.anyTender();
+    clerk.call(
+        PayBookingRequest.newBuilder()
+            .setName(booking.name())
+            .setTender(tender)
+            .setExpectedTotal(euros(booking.total())));
+    booking.paidAtCounter(till.take(tender, booking.total()));
+    house.count(Reached.RESERVATION_IS_PAID);
   }
 
   void takeBack() {

@@ -63,6 +63,7 @@ public final class Season {
 
   /** A new action of the product gets its line here, and its rule in the model. */
   private List<Errand> errands() {
+    var orders = new TelephoneOrders(house, clerks, boxOffice);
     return List.of(
         new Errand(shoppers::browse, 1, 1, 1),
         new Errand(shoppers::shopAsGuest, 24, 10, 4),
@@ -101,7 +102,10 @@ public final class Season {
         new Errand(clerks::sellOnInvoice, 3, 3, 2),
         new Errand(clerks::takeTheRestOfAnInvoice, 0, 1, 1),
         new Errand(statements::recordOne, 2, 2, 2),
-        new Errand(clerks::reserve, 3, 2, 2),
+        new Errand(clerks::reserve, 6, 4, 3),
+        new Errand(orders::change, 2, 2, 1),
+        new Errand(orders::move, 2, 1, 1),
+        new Errand(orders::payByLink, 3, 2, 2),
         new Errand(clerks::serveReservation, 3, 2, 2),
         new Errand(clerks::takeBack, 2, 4, 3),
         new Errand(clerks::payOut, 1, 1, 1),

@@ -293,7 +293,7 @@ final class Shoppers {
         .map(booking -> receive(buyer, purchase, booking));
   }
 
-  private static boolean isUnfinished(Booking booking) {
+  static boolean isUnfinished(Booking booking) {
     return booking.getState() == Booking.State.STATE_AUTHORIZING
         || booking.getState() == Booking.State.STATE_PAYMENT_UNKNOWN;
   }

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.usher.api.booking.v1.BookingPdf;
 import dev.usher.api.booking.v1.GetBookingPdfRequest;
+import dev.usher.api.booking.v1.GetBookingPdfRequest.Content;
 import dev.usher.api.booking.v1.Ticket;
 import dev.usher.api.house.v1.House;
 import dev.usher.api.house.v1.SetHouseLogoRequest;
@@ -30,6 +31,7 @@ import dev.usher.seats.proto.CancelEvent;
 import dev.usher.seats.proto.EventRecord;
 import dev.usher.seats.proto.ReturnTickets;
 import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.state.TestCounter;
 import dev.usher.upload.picture.TestPictures;
 import java.awt.Color;
 import java.awt.image.BufferedImage;
@@ -109,12 +111,53 @@ class BookingLettersTest {
     assertThat(TestPdfs.text(TestPdfs.attachment(mail, ".pdf")))
         .contains("Invoice ", "To the account IBAN 1")
         .doesNotContain("Paid");
+    assertThat(printed(Content.CONTENT_RECEIPTS)).contains("Invoice ").doesNotContain("Ticket 1");
+
     giveBack("F-1");
     assertThat(next("refund").text()).contains("Please transfer €32.00").doesNotContain("refund");
     cancelEvent();
     assertThat(next("cancelled").text())
         .contains("Nothing is left to pay")
         .doesNotContain("refund");
+  }
+
+  private String printed(Content content) {
+    var request =
+        GetBookingPdfRequest.newBuilder().setName(OutboxFixture.name(1)).setContent(content);
+    return TestPdfs.text(
+        box.call(PDF, request, BookingPdf.getDefaultInstance(), BOX_OFFICE).getContent());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"en, Please pay, 2 seats", "de, Bitte zahlen Sie, 2 Plätze"})
+  void aReservationIsConfirmedByMailAndOnPaperAndAgainAfterAChange(
+      String language, String request, String seats) {
+    box.propose(
+        DirectoryCommand.newBuilder()
+            .setSetContact(SetContact.newBuilder().setUserId(ALICE).setLanguage(language)));
+    drain(sender);
+    var sale = TestCounter.reserve(OutboxFixture.id(1), 0, "F-1");
+    var chosen = sale.getSellTicketsBuilder().setUserId(ALICE).getSeatsBuilder().setEventId(EVENT);
+    box.propose(sale);
+    assertThat(next("reservation").text())
+        .contains(request, "/tickets/hamlet/")
+        .containsPattern("32[.,]00");
+
+    var change = SeatCommand.newBuilder();
+    change
+        .getChangeReservationBuilder()
+        .setEventId(EVENT)
+        .setBookingId(OutboxFixture.id(1))
+        .setSeats(chosen.addSeatIds("F-2"))
+        .setConfirm(true);
+    box.propose(change);
+    drain(sender);
+
+    for (var text : List.of(server.to(TO).getLast().text(), printed(Content.CONTENT_RESERVATION))) {
+      assertThat(text)
+          .contains(request, seats, "19:00", box.booking(1).getNumber())
+          .containsPattern("64[.,]00");
+    }
   }
 
   @Test

@@ -186,6 +186,7 @@ class WhoIsToldTest {
 
   @Test
   void aMoveNamesTheNewDeadlineOfAReservation() {
+    assertThat(inbox.take("reserver@example.org").text()).contains("by Friday, 5 March");
     box.moveByAWeek();
     drain(sender);
 

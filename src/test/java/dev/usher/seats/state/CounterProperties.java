@@ -46,6 +46,7 @@ class CounterProperties {
         CommandCase.SELL_TICKETS,
         CommandCase.HOLD_AT_COUNTER,
         CommandCase.PAY_BOOKING,
+        CommandCase.CHANGE_RESERVATION,
         CommandCase.RETURN_TICKETS,
         CommandCase.RECORD_PAYOUT,
         CommandCase.RECORD_BANK_TRANSFER,
@@ -101,8 +102,14 @@ class CounterProperties {
         .isEqualTo(all.stream().filter(b -> Invoices.open(b) > 0).toList())
         .allMatch(booking -> BookingMoney.due(booking) == 0);
     assertThat(group.view().pendingSettlements(100))
-        .noneMatch(booking -> booking.hasCounter() && handBacksDue(booking) == 0);
-    all.stream().filter(BookingRecord::hasCounter).forEach(each -> checkMoney(group, each));
+        .noneMatch(booking -> isPaidAtCounter(booking) && handBacksDue(booking) == 0);
+    all.stream()
+        .filter(CounterProperties::isPaidAtCounter)
+        .forEach(each -> checkMoney(group, each));
+  }
+
+  private static boolean isPaidAtCounter(BookingRecord booking) {
+    return booking.hasCounter() && booking.getCounter().getReservationId().isEmpty();
   }
 
   private static void checkMoney(SeatGroupStateFixture group, BookingRecord booking) {

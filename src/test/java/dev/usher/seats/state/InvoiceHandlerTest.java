@@ -15,6 +15,7 @@ import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.CounterView.Page;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Invoices;
+import dev.usher.seats.counter.CounterItems;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
 import dev.usher.seats.storage.ScratchFile;
@@ -114,6 +115,41 @@ class InvoiceHandlerTest {
     group.done(bankTransfer("b1", "rest", 5000 - Invoices.MAX_PAYMENTS));
     group.refused(ErrorReason.BANK_TRANSFER_REFUSED, bankTransfer("b1", "more", 1));
     assertOpenOwedAndKept(0, 0, 5000);
+  }
+
+  @Test
+  void aGroupWithTheMostOpenInvoicesIssuesTheNextOnceOneIsPaid() {
+    var event = SeatGroupStateFixture.event("arena");
+    var plan = event.getCreateEventBuilder().getPlanBuilder();
+    var seat = plan.getSeats(0).toBuilder();
+    plan.clearSeats();
+    for (int i = 0; i < CounterItems.MAX_OPEN_INVOICES; i++) {
+      plan.addSeats(
+          seat.setSeatId("s" + i)
+              .setRow("R" + i / 100)
+              .setNumber("" + i)
+              .setCategory(plan.getCategories(i % 2))
+              .setX(i % 100)
+              .setY(Math.floorDiv(i, 100) + 50));
+    }
+    var full = SeatGroupStateFixture.withEvent();
+    full.done(event);
+    full.done(SeatGroupStateFixture.publish("arena"));
+    full.done(invoice("b0", "a-2"));
+    for (int i = 1; i < CounterItems.MAX_OPEN_INVOICES; i++) {
+      var sale = invoice("b" + i, "s" + i);
+      sale.getSellTicketsBuilder().getSeatsBuilder().setEventId("arena");
+      full.done(sale);
+    }
+
+    full.refused(ErrorReason.GROUP_FULL, invoice("refused", "a-1"));
+    full.done(bankTransfer("b0", "paid", 2500));
+    full.done(invoice("next", "a-1"));
+    full.done(bankTransfer("b0", "corrected", -2500));
+    full.restart();
+
+    assertThat(full.view().counter().openInvoices(new Page("", "", 30_000)))
+        .hasSize(CounterItems.MAX_OPEN_INVOICES + 1);
   }
 
   @Test

@@ -60,7 +60,9 @@ final class RandomChoices {
   }
 
   static List<PaymentAttempt> attempts(SeatGroupView view) {
-    return USERS.stream().flatMap(user -> view.attemptsOf(user).stream()).toList();
+    return Stream.concat(USERS.stream(), Stream.of("customer"))
+        .flatMap(user -> view.attemptsOf(user).stream())
+        .toList();
   }
 
   List<BookingRecord> bookings() {

@@ -14,6 +14,7 @@ import dev.usher.seats.booking.Corrections;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Invoices;
+import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.core.BookingTable;
 import dev.usher.seats.plan.SeatPlan;
@@ -251,6 +252,21 @@ final class RandomCommands {
       case HOLD_AT_COUNTER ->
           choose.freeSeats().map(seats -> TestCounter.hold(choose.newHoldId(), seats));
       case SELL_TICKETS -> saleOfExchange().or(this::saleAtCounter);
+      case CHANGE_RESERVATION ->
+          choose
+              .booking(Reservations::isOpen)
+              .map(
+                  booking ->
+                      TestCounter.change(
+                          booking.getBookingId(),
+                          Stream.concat(
+                                  booking.getSeatIdsList().stream().skip(random.nextInt(2)),
+                                  choose.freeSeats().stream().flatMap(Stream::of))
+                              .toArray(String[]::new)));
+      case REPLACE_RESERVATION ->
+          choose
+              .booking(Reservations::isOpen)
+              .map(booking -> TestCounter.replace(booking.getBookingId()));
       case PAY_BOOKING ->
           choose
               .booking(
@@ -499,6 +515,16 @@ final class RandomCommands {
                 buyersHold()
                     .filter(hold -> !choose.oneIn(4))
                     .map(hold -> priced(owner(hold), order -> order.setHoldId(hold.getHoldId()))))
+        .or(
+            () ->
+                choose
+                    .booking(Reservations::isOpen)
+                    .filter(any -> choose.oneIn(2))
+                    .map(
+                        reserved ->
+                            priced(
+                                reserved.getUserId(),
+                                order -> order.setReservationId(reserved.getBookingId()))))
         .or(() -> choose.freeSeats().map(List::of).map(this::orderOfSeats));
   }
 

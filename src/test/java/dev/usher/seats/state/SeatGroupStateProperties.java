@@ -180,6 +180,7 @@ class SeatGroupStateProperties {
           || command.hasCreditTickets()
           || command.hasMoveTickets()
           || command.hasReissueTickets()
+          || command.hasChangeReservation()
           || command.hasRedirectTickets()) {
         // The request table keeps these from being applied twice.
         continue;

@@ -4,6 +4,8 @@ import static dev.usher.seats.state.SeatGroupStateFixture.EUR;
 import static dev.usher.seats.state.SeatGroupStateFixture.EVENT;
 
 import com.google.protobuf.ByteString;
+import dev.usher.seats.booking.CounterMoney;
+import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.Correction;
 import dev.usher.seats.proto.CreateHold;
 import dev.usher.seats.proto.MoneyMovement;
@@ -61,6 +63,43 @@ public final class TestCounter {
 
   public static SeatCommand.Builder reserve(String bookingId, long payByMs, String... seatIds) {
     return sale(bookingId, sale -> sale.setPayByMillis(payByMs), seatIds);
+  }
+
+  static SeatCommand.Builder change(String bookingId, String... seatIds) {
+    var command = SeatCommand.newBuilder();
+    command
+        .getChangeReservationBuilder()
+        .setEventId(EVENT)
+        .setBookingId(bookingId)
+        .setSeats(seats(seatIds))
+        .setConfirm(true);
+    return command;
+  }
+
+  static SeatCommand.Builder replace(String bookingId) {
+    var command = SeatCommand.newBuilder();
+    command
+        .getReplaceReservationBuilder()
+        .setEventId(EVENT)
+        .setBookingId(bookingId)
+        .getSuccessorBuilder()
+        .setEventId("other")
+        .setBookingId("moved");
+    return command;
+  }
+
+  static SeatCommand.Builder payOnline(String bookingId, BookingRecord reservation) {
+    var command = SeatCommand.newBuilder();
+    command
+        .getCommitBookingBuilder()
+        .setEventId(EVENT)
+        .setBookingId(bookingId)
+        .setUserId(reservation.getUserId())
+        .setReservationId(reservation.getBookingId())
+        .setTotalMinor(CounterMoney.paymentDue(reservation))
+        .setCurrency(EUR)
+        .setPaymentId("pay-" + bookingId);
+    return command;
   }
 
   static SeatCommand.Builder pay(String bookingId, String requestId, long shift) {

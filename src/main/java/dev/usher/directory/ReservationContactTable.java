@@ -1,0 +1,102 @@
+package dev.usher.directory;
+
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.SetMultimap;
+import dev.usher.directory.AccountDirectoryView.User;
+import dev.usher.directory.proto.DirectoryResult;
+import dev.usher.directory.proto.ReservationContact;
+import java.util.LinkedHashMap;
+import java.util.List;
+
+/**
+ * The telephone numbers and notes of reservations. At its limit it forgets the one that changed
+ * least recently, since those of an account stay as long as the account.
+ */
+final class ReservationContactTable {
+  private final UserTable users;
+  private final LinkedHashMap<String, ReservationContact> byBooking = new LinkedHashMap<>();
+  private final SetMultimap<String, String> bookingsByUser = HashMultimap.create();
+
+  ReservationContactTable(UserTable users) {
+    this.users = users;
+  }
+
+  DirectoryResult set(ReservationContact change) {
+    var problem =
+        DirectoryResults.checkId("event_id", change.getEventId())
+            .or(() -> DirectoryResults.checkId("booking_id", change.getBookingId()))
+            .or(
+                () ->
+                    DirectoryResults.checkText(
+                        "telephone",
+                        change.getTelephone(),
+                        AccountDirectoryLimits.MAX_TELEPHONE_LENGTH))
+            .or(
+                () ->
+                    DirectoryResults.checkText(
+                        "note", change.getNote(), AccountDirectoryLimits.MAX_NOTE_LENGTH))
+            .or(
+                () ->
+                    DirectoryResults.checkText(
+                        "display_name",
+                        change.getDisplayName(),
+                        AccountDirectoryLimits.MAX_TEXT_LENGTH));
+    if (problem.isPresent()) {
+      return problem.get();
+    }
+    var user = users.find(change.getUserId()).orElse(null);
+    if (user == null) {
+      return DirectoryResults.notFound("users/" + change.getUserId());
+    }
+    if (user.guest() && !change.getDisplayName().isEmpty()) {
+      users.put(user.withDisplayName(change.getDisplayName()));
+    }
+
+    var before = get(change.getEventId(), change.getBookingId());
+    var after = before.toBuilder().mergeFrom(change).clearDisplayName().build();
+    remove(before);
+    if (!after.getTelephone().isEmpty() || !after.getNote().isEmpty()) {
+      put(after);
+    }
+    if (count() > AccountDirectoryLimits.MAX_RESERVATION_CONTACTS) {
+      remove(byBooking.firstEntry().getValue());
+    }
+    return DirectoryResults.done();
+  }
+
+  void put(ReservationContact contact) {
+    byBooking.put(keyOf(contact), contact);
+    bookingsByUser.put(contact.getUserId(), keyOf(contact));
+  }
+
+  private void remove(ReservationContact contact) {
+    byBooking.remove(keyOf(contact));
+    bookingsByUser.remove(contact.getUserId(), keyOf(contact));
+  }
+
+  void erase(String userId) {
+    bookingsByUser.removeAll(userId).forEach(byBooking::remove);
+  }
+
+  ReservationContact get(String eventId, String bookingId) {
+    return byBooking.getOrDefault(
+        User.bookingKey(eventId, bookingId), ReservationContact.getDefaultInstance());
+  }
+
+  private static String keyOf(ReservationContact contact) {
+    return User.bookingKey(contact.getEventId(), contact.getBookingId());
+  }
+
+  List<ReservationContact> all() {
+    return List.copyOf(byBooking.values());
+  }
+
+  int count() {
+    return byBooking.size();
+  }
+
+  void clear() {
+    byBooking.clear();
+    bookingsByUser.clear();
+  }
+}

@@ -1,0 +1,119 @@
+package dev.usher.grpc.booking;
+
+import dev.usher.api.booking.v1.Booking;
+import dev.usher.auth.Role;
+import dev.usher.auth.link.LinkSigner;
+import dev.usher.directory.AccountDirectoryView.User;
+import dev.usher.directory.proto.DirectoryCommand;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.raft.Bytes;
+import dev.usher.replica.ClusterFeature;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.booking.Reservations;
+import dev.usher.seats.proto.BookingRecord;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** The link of a reservation, and the way from there to the booking that replaces it. */
+public final class ReservationLinks {
+  private ReservationLinks() {}
+
+  public static boolean areOn(CallContext call) {
+    return ClusterFeature.TELEPHONE_ORDERS.isOn(call.directory().replica())
+        && ClusterFeature.TELEPHONE_ORDERS.isOn(call.seats().all());
+  }
+
+  /** Adds {@code counter.online_payment} for the customer, as yet without its link. */
+  static Booking withPayment(
+      Booking booking, BookingRecord record, SeatGroupView view, CallContext call) {
+    if (!record.hasCounter() || !record.getUserId().equals(call.userId())) {
+      return booking;
+    }
+    var payment =
+        Reservations.isOpen(record)
+            ? view.attemptsOf(call.userId()).reversed().stream()
+                .filter(attempt -> Reservations.isAttemptAt(attempt, record))
+                .findFirst()
+                .map(BookingProtoMapper::booking)
+            : Reservations.paidBy(record)
+                .map(
+                    id ->
+                        Booking.newBuilder()
+                            .setName(ResourceNames.booking(record.getEventId(), id))
+                            .build());
+    var shown = booking.toBuilder();
+    payment.ifPresent(shown.getCounterBuilder()::setOnlinePayment);
+    return shown.build();
+  }
+
+  static CompletionStage<Booking> add(
+      Booking booking, Optional<BookingRecord> found, BuyerRules buyers, CallContext call) {
+    var record =
+        found
+            .filter(each -> Reservations.isOpen(each) || booking.getCounter().hasOnlinePayment())
+            .filter(each -> call.has(Role.BOX_OFFICE) || each.getUserId().equals(call.userId()))
+            .orElse(null);
+    if (record == null || !areOn(call)) {
+      return CompletableFuture.completedStage(booking);
+    }
+    return call.readDirectory(view -> view.user(record.getUserId()))
+        .thenCombine(
+            buyers.signer(call),
+            (customer, signer) ->
+                customer.isPresent() && signer.isPresent()
+                    ? signed(booking, record, customer.get(), signer.get())
+                    : booking);
+  }
+
+  private static Booking signed(
+      Booking booking, BookingRecord record, User customer, LinkSigner signer) {
+    var shown = booking.toBuilder();
+    var counter = shown.getCounterBuilder();
+    if (Reservations.isOpen(record)) {
+      counter.setPaymentLink(signer.bookingLink(customer, record).pathAndFragment());
+    }
+    // A reissue or another address ends the new booking's link, and the reservation must not lead
+    // to the next one. So this signs only its ids, and only at the same address.
+    ResourceNames.match(counter.getOnlinePayment().getName(), "events", "bookings")
+        .map(
+            ids ->
+                BookingRecord.newBuilder()
+                    .setEventId(ids.getFirst())
+                    .setBookingId(ids.getLast())
+                    .build())
+        .filter(paying -> addressOf(customer, paying).equals(addressOf(customer, record)))
+        .ifPresent(
+            paying ->
+                counter
+                    .getOnlinePaymentBuilder()
+                    .setLink(signer.bookingLink(customer, paying).pathAndFragment()));
+    return shown.build();
+  }
+
+  /** If an open reservation has an address of its own, gives it to the booking that will follow. */
+  public static CompletionStage<Void> passAddressOn(
+      User customer,
+      BookingRecord reservation,
+      String eventId,
+      String bookingId,
+      CallContext call) {
+    var email = addressOf(customer, reservation);
+    var next = customer.addressOf(eventId, bookingId);
+    if (!Reservations.isOpen(reservation) || email.equals(next.getEmail())) {
+      return CompletableFuture.completedStage(null);
+    }
+    var command = DirectoryCommand.newBuilder();
+    command
+        .getSetBookingAddressBuilder()
+        .setUserId(customer.userId())
+        .setBooking(next.getBooking())
+        .setEmail(email);
+    return call.propose("", Bytes.EMPTY, command.build());
+  }
+
+  private static String addressOf(User customer, BookingRecord booking) {
+    return customer.addressOf(booking.getEventId(), booking.getBookingId()).getEmail();
+  }
+}

@@ -1,0 +1,74 @@
+package dev.usher.grpc.counter;
+
+import com.google.protobuf.Timestamp;
+import com.google.protobuf.util.Timestamps;
+import dev.usher.directory.AccountDirectoryLimits;
+import dev.usher.directory.proto.DirectoryCommand;
+import dev.usher.directory.proto.ReservationContact;
+import dev.usher.error.ViolationCode;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.Violations;
+import dev.usher.raft.Bytes;
+import dev.usher.seats.proto.SellTickets;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** Reads what ReserveTickets and UpdateReservation have in common. */
+final class ReservationFields {
+  private static final int MIN_DIGITS = 3;
+
+  private ReservationFields() {}
+
+  /** Never 0, which stands for the default. */
+  static long deadlineMs(Timestamp time, Violations violations) {
+    if (!Timestamps.isValid(time)) {
+      violations.add("pay_by_time", "is not a valid time");
+      return 1;
+    }
+    return Math.max(1, Timestamps.toMillis(time));
+  }
+
+  static String telephone(String typed, Violations violations) {
+    var number =
+        violations.optionalName("telephone", typed, AccountDirectoryLimits.MAX_TELEPHONE_LENGTH);
+    if (!number.isEmpty() && number.codePoints().filter(Character::isDigit).count() < MIN_DIGITS) {
+      violations.add(
+          "telephone",
+          "must have at least " + MIN_DIGITS + " digits",
+          ViolationCode.TOO_SHORT,
+          MIN_DIGITS);
+    }
+    return number;
+  }
+
+  static String note(String typed, Violations violations) {
+    return violations.lines("note", typed, AccountDirectoryLimits.MAX_NOTE_LENGTH);
+  }
+
+  static boolean isEmpty(ReservationContact contact) {
+    return contact.getTelephone().isEmpty() && contact.getNote().isEmpty();
+  }
+
+  /** Before the reservation is made. A repeated request leaves alone what was corrected since. */
+  static CompletionStage<Void> store(
+      ReservationContact contact, SellTickets sale, CallContext call) {
+    if (isEmpty(contact)) {
+      return CompletableFuture.completedStage(null);
+    }
+    var eventId = sale.getSeats().getEventId();
+    var command =
+        DirectoryCommand.newBuilder()
+            .setSetReservationContact(
+                contact.toBuilder()
+                    .setEventId(eventId)
+                    .setBookingId(sale.getBookingId())
+                    .setUserId(sale.getUserId()))
+            .build();
+    return call.read(eventId, view -> view.booking(eventId, sale.getBookingId()).isPresent())
+        .thenCompose(
+            exists ->
+                exists
+                    ? CompletableFuture.completedStage(null)
+                    : call.propose("", Bytes.EMPTY, command));
+  }
+}

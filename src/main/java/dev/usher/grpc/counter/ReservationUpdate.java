@@ -1,0 +1,199 @@
+package dev.usher.grpc.counter;
+
+import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.counter.v1.UpdateReservationRequest;
+import dev.usher.directory.AccountDirectoryView.User;
+import dev.usher.directory.proto.DirectoryCommand;
+import dev.usher.directory.proto.ReservationContact;
+import dev.usher.error.ErrorReason;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.ExceptionMapper;
+import dev.usher.grpc.RequestIds;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.Violations;
+import dev.usher.grpc.account.BuyerRpcHandler;
+import dev.usher.grpc.booking.BookingProtoMapper;
+import dev.usher.grpc.booking.ReservationLinks;
+import dev.usher.grpc.booking.SeatRequests;
+import dev.usher.raft.Bytes;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.ChangeReservation;
+import dev.usher.seats.proto.Done;
+import dev.usher.seats.proto.SeatCommand;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * One call of UpdateReservation. The seat group comes first, also if only the contact changes: it
+ * checks the etag, and may refuse. Then the system group takes the contact, and only then is a new
+ * address mailed. Each step has a request key.
+ *
+ * @param contact without ids
+ * @param email empty if it stays
+ */
+record ReservationUpdate(ReservationContact contact, String email, CallContext call) {
+  static CompletionStage<Booking> run(UpdateReservationRequest in, CallContext call) {
+    var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", call.fields());
+    var eventId =
+        in.getNewEvent().isEmpty()
+            ? name.eventId()
+            : ResourceNames.parse(in.getNewEvent(), "events", "new_event", call.fields());
+    boolean moves = !eventId.equals(name.eventId());
+    var change = parseChange(in, call.fields()).setEventId(name.eventId()).setBookingId(name.id());
+    var seats =
+        in.hasChoice() || moves ? SeatRequests.ofSale(eventId, in.getChoice(), "", call) : null;
+    var update =
+        new ReservationUpdate(
+            parseContact(in, call.fields()),
+            in.hasEmail() ? BuyerRpcHandler.email(in.getEmail()) : "",
+            call);
+    if (moves && update.needsCustomer()) {
+      call.fields().add("new_event", "change the contact in a call of its own");
+    }
+    ApiErrors.requireSupported(ReservationLinks.areOn(call));
+
+    var spelled =
+        seats == null
+            ? CompletableFuture.completedStage(change)
+            : SeatRequests.spell(seats, call).thenApply(change::setSeats);
+    return spelled
+        .thenCompose(
+            complete -> call.read(name.eventId(), view -> view.booking(name.eventId(), name.id())))
+        .thenApply(found -> found.orElseThrow(() -> ApiErrors.notFound(in.getName())))
+        .thenCompose(
+            old ->
+                moves
+                    ? new ReservationMove(old, change.build(), call).run()
+                    : update.apply(old, change.build()))
+        .thenApply(changed -> BookingProtoMapper.booking(changed).orElseThrow());
+  }
+
+  private static ChangeReservation.Builder parseChange(
+      UpdateReservationRequest in, Violations violations) {
+    violations.required("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH);
+    var change =
+        ChangeReservation.newBuilder()
+            .setConfirm((in.hasChoice() || in.hasPayByTime()) && !in.hasEmail());
+    if (in.getEtag().matches("[1-9][0-9]{0,17}")) {
+      change.setRevision(Long.parseLong(in.getEtag()));
+    } else if (!in.getEtag().isEmpty()) {
+      violations.add("etag", "must be the reservation's counter.etag");
+    }
+    if (in.hasPayByTime()) {
+      change.setPayByMillis(ReservationFields.deadlineMs(in.getPayByTime(), violations));
+    }
+    return change;
+  }
+
+  private static ReservationContact parseContact(
+      UpdateReservationRequest in, Violations violations) {
+    var contact = ReservationContact.newBuilder();
+    if (in.hasDisplayName()) {
+      contact.setDisplayName(
+          violations.name("display_name", in.getDisplayName(), CounterCustomer.MAX_NAME_LENGTH));
+    }
+    if (in.hasTelephone()) {
+      contact.setTelephone(ReservationFields.telephone(in.getTelephone(), violations));
+    }
+    if (in.hasNote()) {
+      contact.setNote(ReservationFields.note(in.getNote(), violations));
+    }
+    return contact.build();
+  }
+
+  private boolean needsCustomer() {
+    return !email.isEmpty() || !contact.equals(ReservationContact.getDefaultInstance());
+  }
+
+  private CompletionStage<BookingRecord> apply(BookingRecord old, ChangeReservation change) {
+    if (!needsCustomer()) {
+      return propose(call.requestKey(), change);
+    }
+    return call.readDirectory(view -> view.user(old.getUserId()))
+        .thenApply(this::requireEditable)
+        .thenCompose(
+            customer ->
+                propose(call.requestKey(), change)
+                    .thenCompose(
+                        changed ->
+                            storeContact(changed)
+                                .thenCompose(stored -> readdress(customer, changed))));
+  }
+
+  private User requireEditable(Optional<User> found) {
+    var customer =
+        found.orElseThrow(
+            () ->
+                ApiErrors.invalidField(
+                    ErrorReason.FIELD_INVALID,
+                    "name",
+                    "has no contact to change: its customer is unknown or erased"));
+    if (!customer.guest() && !(email.isEmpty() && contact.getDisplayName().isEmpty())) {
+      throw ApiErrors.invalidField(
+          ErrorReason.FIELD_INVALID,
+          email.isEmpty() ? "display_name" : "email",
+          "is that of an account, and only its owner changes it");
+    }
+    return customer;
+  }
+
+  private CompletionStage<Void> storeContact(BookingRecord reservation) {
+    var row =
+        contact.toBuilder()
+            .setEventId(reservation.getEventId())
+            .setBookingId(reservation.getBookingId())
+            .setUserId(reservation.getUserId());
+    var command = DirectoryCommand.newBuilder().setSetReservationContact(row).build();
+    return call.propose(
+        call.requestKey(),
+        Bytes.wrap(RequestIds.sha256(HexFormat.of().formatHex(command.toByteArray()), email)),
+        command);
+  }
+
+  private CompletionStage<BookingRecord> readdress(User guest, BookingRecord reservation) {
+    if (email.isEmpty()) {
+      return CompletableFuture.completedStage(reservation);
+    }
+    var address = guest.addressOf(reservation.getEventId(), reservation.getBookingId());
+    var command = DirectoryCommand.newBuilder();
+    if (address.getEmail().equals(guest.email())) {
+      command.getSetContactBuilder().setUserId(guest.userId()).setEmail(email).setByStaff(true);
+    } else {
+      command
+          .getSetBookingAddressBuilder()
+          .setUserId(guest.userId())
+          .setBooking(address.getBooking())
+          .setEmail(email);
+    }
+    var confirm =
+        ChangeReservation.newBuilder()
+            .setEventId(reservation.getEventId())
+            .setBookingId(reservation.getBookingId())
+            .setConfirm(true)
+            .build();
+    var key = RequestIds.idempotencyKey(call.userId(), "ConfirmReservation", call.requestId());
+    return call.propose(key, Bytes.wrap(RequestIds.sha256(email)), command.build())
+        .thenCompose(stored -> propose(key, confirm))
+        .exceptionallyCompose(
+            failure ->
+                isTooLate(failure)
+                    ? CompletableFuture.completedStage(reservation)
+                    : CompletableFuture.failedStage(failure));
+  }
+
+  private CompletionStage<BookingRecord> propose(String key, ChangeReservation change) {
+    return call.propose(key, SeatCommand.newBuilder().setChangeReservation(change).build())
+        .thenApply(Done::getBooking);
+  }
+
+  /** Whether the reservation has ended or changed, so that every repetition is refused too. */
+  static boolean isTooLate(Throwable failure) {
+    return ExceptionMapper.unwrap(failure) instanceof ApiErrors.CallException error
+        && Set.of(ErrorReason.NOT_RESERVED, ErrorReason.ETAG_MISMATCH, ErrorReason.EVENT_CANCELLED)
+            .contains(error.reason());
+  }
+}

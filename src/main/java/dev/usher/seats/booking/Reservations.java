@@ -1,0 +1,116 @@
+package dev.usher.seats.booking;
+
+import dev.usher.error.ErrorReason;
+import dev.usher.replica.statemachine.ContentEtag;
+import dev.usher.seats.ledger.TicketLines;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRef;
+import dev.usher.seats.proto.PaymentAttempt;
+import dev.usher.seats.proto.PromoTerms;
+import dev.usher.seats.proto.Refusal;
+import dev.usher.seats.proto.RefusalDetail;
+import dev.usher.seats.proto.TicketLine;
+import java.util.List;
+import java.util.Optional;
+
+/** What the counter and the online sale both need to know of a reservation. */
+public final class Reservations {
+  private Reservations() {}
+
+  public static boolean isOpen(BookingRecord booking) {
+    return booking.getState() == BookingRecord.State.STATE_RESERVED;
+  }
+
+  /** Without those that were given up. */
+  public static List<TicketLine> lines(BookingRecord reservation) {
+    return reservation.getLinesList().stream().filter(line -> !line.getReturned()).toList();
+  }
+
+  /** Cancelled, with nothing to pay. The caller frees its seats or passes them on. */
+  public static BookingRecord.Builder ended(BookingRecord reservation) {
+    var ended =
+        reservation.toBuilder()
+            .setState(BookingRecord.State.STATE_CANCELLED)
+            .clearSeatIds()
+            .clearLines();
+    for (var line : reservation.getLinesList()) {
+      ended.addSeatIds(line.getSeatId()).addLines(TicketLines.returned(line, false));
+    }
+    return ended;
+  }
+
+  /** The id of the booking that has paid it online. A move leads to another event. */
+  public static Optional<String> paidBy(BookingRecord reservation) {
+    return Optional.of(reservation.getCounter().getSuccessor())
+        .filter(successor -> successor.getEventId().equals(reservation.getEventId()))
+        .map(BookingRef::getBookingId);
+  }
+
+  /** The id under which the system group has the booking's telephone number and note. */
+  public static String contactId(BookingRecord booking) {
+    var reservationId = booking.getCounter().getReservationId();
+    return reservationId.isEmpty() ? booking.getBookingId() : reservationId;
+  }
+
+  public static boolean isAttemptAt(PaymentAttempt attempt, BookingRecord reservation) {
+    return attempt.getOrder().getReservationId().equals(reservation.getBookingId())
+        && attempt.getOrder().getEventId().equals(reservation.getEventId());
+  }
+
+  /** Does nothing for the default instance. */
+  public static void setCode(BookingRecord.Builder booking, PromoTerms promo) {
+    if (!promo.getKey().isEmpty()) {
+      booking
+          .setPromoId(promo.getId())
+          .setPromoSpelling(promo.getSpelling())
+          .getCounterBuilder()
+          .setPromo(promo);
+    }
+  }
+
+  /** Empty for a reservation that is still open. */
+  public static Optional<Refusal> checkOpen(BookingRecord booking) {
+    if (isOpen(booking)) {
+      return Optional.empty();
+    }
+    String state;
+    if (booking.getCounter().hasSuccessor()) {
+      state =
+          paidBy(booking).isPresent()
+              ? " was paid online; take no money."
+              : " was moved to another event.";
+    } else if (BookingStatus.hasSeats(booking)) {
+      state =
+          Invoices.open(booking) > 0
+              ? " has an invoice already."
+              : " is paid already; take no money.";
+    } else {
+      state =
+          (booking.getCounter().getLapsed() ? " has lapsed" : " is cancelled")
+              + "; sell the seats anew.";
+    }
+    return Optional.of(refusal(ErrorReason.NOT_RESERVED, nameOf(booking) + state, booking));
+  }
+
+  /**
+   * @param revision that it must still have; 0 for any
+   */
+  public static Optional<Refusal> checkOpen(BookingRecord booking, long revision) {
+    return isOpen(booking) && revision != 0 && revision != booking.getRevision()
+        ? Optional.of(
+            refusal(ErrorReason.ETAG_MISMATCH, ContentEtag.mismatch("The reservation"), booking))
+        : checkOpen(booking);
+  }
+
+  private static Refusal refusal(ErrorReason reason, String message, BookingRecord booking) {
+    return Refusal.newBuilder()
+        .setReason(reason.name())
+        .setMessage(message)
+        .addDetails(RefusalDetail.newBuilder().setKey("name").setValue(nameOf(booking)))
+        .build();
+  }
+
+  private static String nameOf(BookingRecord booking) {
+    return Exchanges.name(Exchanges.refOf(booking));
+  }
+}

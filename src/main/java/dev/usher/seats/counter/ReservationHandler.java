@@ -1,0 +1,184 @@
+package dev.usher.seats.counter;
+
+import dev.usher.error.ErrorReason;
+import dev.usher.seats.booking.Reservations;
+import dev.usher.seats.core.Bookkeeper;
+import dev.usher.seats.core.EventTable;
+import dev.usher.seats.core.SeatCommandChecks;
+import dev.usher.seats.core.SeatResourceName.ResourceKey;
+import dev.usher.seats.core.SeatResults;
+import dev.usher.seats.ledger.TicketLines;
+import dev.usher.seats.outbox.MailRules;
+import dev.usher.seats.outbox.MailTables;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.ChangeReservation;
+import dev.usher.seats.proto.CreateHold;
+import dev.usher.seats.proto.HoldRecord;
+import dev.usher.seats.proto.Refusal;
+import dev.usher.seats.proto.ReplaceReservation;
+import dev.usher.seats.proto.SeatResult;
+import dev.usher.seats.proto.TicketLine;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Makes and changes reservations. They are not in the ledger, so it queues their mail itself. */
+record ReservationHandler(
+    EventTable events, Bookkeeper books, CounterSeats seats, MailTables mail) {
+  /**
+   * @param payByMs 0 for the default
+   */
+  Optional<Refusal> checkDeadline(long timeMs, String eventId, long payByMs) {
+    long latestMs = startMs(eventId) + CounterItems.MAX_DEADLINE_AFTER_START.toMillis();
+    return payByMs == 0 || (payByMs > timeMs && payByMs <= latestMs)
+        ? Optional.empty()
+        : Optional.of(
+            SeatResults.refusal(
+                ErrorReason.FIELD_INVALID,
+                "The time to pay by must be in the future, and at most a day after the event's"
+                    + " start.",
+                "field",
+                "pay_by_time"));
+  }
+
+  BookingRecord reserve(long index, long timeMs, BookingRecord.Builder booking, long payByMs) {
+    setDeadline(timeMs, booking.setState(BookingRecord.State.STATE_RESERVED), payByMs);
+    return confirm(timeMs, books.put(index, timeMs, booking));
+  }
+
+  private void setDeadline(long timeMs, BookingRecord.Builder booking, long payByMs) {
+    long defaultMs = CounterItems.defaultDeadlineMs(startMs(booking.getEventId()), timeMs);
+    booking
+        .getCounterBuilder()
+        .setFollowsStart(payByMs == 0)
+        .setPayByMillis(payByMs == 0 ? defaultMs : payByMs);
+  }
+
+  private BookingRecord confirm(long timeMs, BookingRecord reservation) {
+    if (!reservation.getCounter().getNoCustomer()) {
+      mail.queueAll(timeMs, List.of(MailRules.confirmation(reservation)));
+    }
+    return reservation;
+  }
+
+  SeatResult quote(long index, long timeMs, String bookingId, CreateHold wanted) {
+    return books.withBooking(
+        new ResourceKey(wanted.getEventId(), bookingId),
+        booking ->
+            check(booking, 0)
+                .map(SeatResults::refused)
+                .orElseGet(() -> quote(index, timeMs, booking, wanted)));
+  }
+
+  private SeatResult quote(long index, long timeMs, BookingRecord booking, CreateHold wanted) {
+    var found =
+        seats.quote(
+            index, timeMs, wanted.toBuilder().setEventId(booking.getEventId()).build(), booking);
+    return found.hasRefusal()
+            || found.getDone().getHold().getPromo().getId() != booking.getPromoId()
+        ? found
+        : SeatResults.done(withPromisedPrices(found.getDone().getHold(), booking));
+  }
+
+  /** Each old ticket passes its price to a new one of its category and kind. */
+  private HoldRecord withPromisedPrices(HoldRecord today, BookingRecord booking) {
+    var event = events.get(booking.getEventId());
+    Function<TicketLine, List<String>> terms =
+        line -> List.of(line.getKindId(), event.categoryOf(line.getSeatId(), today.getPriceList()));
+    var promised =
+        Reservations.lines(booking).stream()
+            .collect(Collectors.groupingBy(terms, Collectors.toCollection(ArrayDeque::new)));
+    var hold = today.toBuilder().clearLines();
+    for (var line : today.getLinesList()) {
+      var old = promised.getOrDefault(terms.apply(line), new ArrayDeque<>()).poll();
+      hold.addLines(old == null ? line : old.toBuilder().setSeatId(line.getSeatId()).build());
+    }
+    return hold.setTotalMinor(TicketLines.left(hold.getLinesList())).build();
+  }
+
+  SeatResult change(long index, long timeMs, ChangeReservation command) {
+    return books.withBooking(
+        new ResourceKey(command.getEventId(), command.getBookingId()),
+        booking ->
+            check(booking, command.getRevision())
+                .or(() -> checkDeadline(timeMs, command.getEventId(), command.getPayByMillis()))
+                .map(SeatResults::refused)
+                .orElseGet(() -> change(index, timeMs, booking, command)));
+  }
+
+  private SeatResult change(
+      long index, long timeMs, BookingRecord booking, ChangeReservation command) {
+    var changed = booking.toBuilder();
+    if (command.hasSeats()) {
+      var found = quote(index, timeMs, booking, command.getSeats());
+      if (found.hasRefusal()) {
+        return found;
+      }
+      reseat(index, changed, found.getDone().getHold());
+    }
+    if (command.hasPayByMillis()) {
+      setDeadline(timeMs, changed, command.getPayByMillis());
+    }
+    var stored = books.put(index, timeMs, changed);
+    return SeatResults.done(command.getConfirm() ? confirm(timeMs, stored) : stored);
+  }
+
+  private void reseat(long index, BookingRecord.Builder booking, HoldRecord next) {
+    var inventory = events.get(booking.getEventId()).seats();
+    inventory.free(
+        without(booking.getSeatIdsList(), next.getSeatIdsList()), booking.getBookingId(), index);
+    inventory.book(
+        without(next.getSeatIdsList(), booking.getSeatIdsList()), booking.getBookingId(), index);
+    // Only the newest list is sure to have all these kinds and categories.
+    booking.setPriceList(next.getPriceList()).setTotalMinor(next.getTotalMinor());
+    booking.clearSeatIds().addAllSeatIds(next.getSeatIdsList());
+    booking.clearKindIds().addAllKindIds(next.getKindIdsList());
+    booking.clearLines().addAllLines(next.getLinesList());
+    Reservations.setCode(booking, next.getPromo());
+  }
+
+  private static List<String> without(List<String> seatIds, List<String> others) {
+    return seatIds.stream().filter(id -> !others.contains(id)).toList();
+  }
+
+  SeatResult replace(long index, long timeMs, ReplaceReservation command) {
+    var successor = command.getSuccessor();
+    return books.withBooking(
+        new ResourceKey(command.getEventId(), command.getBookingId()),
+        booking -> {
+          var malformed =
+              SeatCommandChecks.ids(
+                  "successor.event_id",
+                  successor.getEventId(),
+                  "successor.booking_id",
+                  successor.getBookingId());
+          if (malformed.isEmpty() && booking.getCounter().getSuccessor().equals(successor)) {
+            return SeatResults.done(booking);
+          }
+          var refusal = malformed.or(() -> check(booking, command.getRevision()));
+          if (refusal.isPresent()) {
+            return SeatResults.refused(refusal.get());
+          }
+          events
+              .get(booking.getEventId())
+              .seats()
+              .free(booking.getSeatIdsList(), booking.getBookingId(), index);
+          var ended = Reservations.ended(booking);
+          ended.getCounterBuilder().setSuccessor(successor);
+          return SeatResults.done(books.put(index, timeMs, ended));
+        });
+  }
+
+  private Optional<Refusal> check(BookingRecord booking, long revision) {
+    return events
+        .find(booking.getEventId())
+        .flatMap(EventTable.LiveEvent::checkNotCancelled)
+        .or(() -> Reservations.checkOpen(booking, revision));
+  }
+
+  private long startMs(String eventId) {
+    return events.get(eventId).row().getStartTimeMillis();
+  }
+}

@@ -1,0 +1,107 @@
+/** Changes the seats and kinds of a reservation, or moves it to another date. */
+import { exactMoney } from '../office/amounts.js';
+import { listEvents } from '../office/catalog.js';
+import { t as r } from '../office/reservation-words.js';
+import { bookingName } from '../shared/ids.js';
+import { html, useState } from '../shared/preact.js';
+import { navigate } from '../shared/router.js';
+import { useLoaded } from '../shared/store.js';
+import { api } from '../staff/api.js';
+import { Form, SelectField, TimeField, useValues } from '../staff/fields.js';
+import { Card, Loaded, PageHeader } from '../staff/layout.js';
+import { notify } from '../staff/notice.js';
+import { Performance } from '../staff/performance.js';
+import { houseZone, when } from '../staff/words.js';
+import { ChoiceFields, ChoiceTotal } from './choice-fields.js';
+import { ChoiceMap } from './choice-map.js';
+import { onOffer } from './events-page.js';
+import { UnlessUnanswered } from './frame.js';
+import { useCounterSale, useSeatChoice } from './seat-choice.js';
+import { counterPath, send } from './till.js';
+import { t } from './words.js';
+
+/** @import { BookingJson } from '@api/booking/v1/booking_service_pb.js' */
+/** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
+/** @import { Sale } from '../shared/sale.js' */
+/** @import { Wish } from './seat-choice.js' */
+
+/** @param {{ id: string, booking: string }} props */
+export function ReservationPage({ id, booking }) {
+  const loaded = useLoaded(async () => {
+    const [old, events] = await Promise.all([
+      api('booking.BookingService', 'GetBooking', { name: bookingName(id, booking) }),
+      listEvents({}),
+    ]);
+    return { old, events };
+  }, [id, booking]);
+  return html`
+    <${UnlessUnanswered}>
+      <${Loaded} state=${loaded}>${(/** @type {object} */ found) => html`<${Change} ...${found} parent="events/${id}" />`}<//>
+    <//>`;
+}
+
+/** @param {{ old: BookingJson, events: EventJson[], parent: string }} props */
+function Change({ old, events, parent }) {
+  const [event, setEvent] = useState(parent);
+  const sale = useCounterSale(event);
+  const own = events.filter(({ name }) => name === parent);
+  const offered = onOffer(events);
+  const dates = new Set([
+    ...own,
+    ...offered.filter(({ displayName }) => displayName === own[0]?.displayName),
+    ...offered,
+  ]);
+  const options = [...dates].map((each) => [each.name, `${each.displayName} · ${when(each.startTime, each.timeZone)}`]);
+  return html`
+    <${PageHeader} title=${r.title(old.number)} back=${{ href: counterPath(old), text: t.showBooking }} />
+    <div class="selling exchanging">
+      <${Card} title=${r.before(old.seats?.length, exactMoney(old.counter?.paymentDue ?? old.total))}>
+        <${SelectField} label=${r.date} name="newEvent" value=${event} onChange=${setEvent} options=${options} />
+      <//>
+      <${Loaded} state=${sale}>${(/** @type {Sale} */ live) => html`<${Seats} key=${live.name} old=${old} sale=${live} moves=${live.name !== parent} />`}<//>
+    </div>`;
+}
+
+/**
+ * The reservation's kinds and places. At another date: the same places if they are free, or else the best.
+ *
+ * @type {(old: BookingJson, sale: Sale, moves: boolean) => Wish}
+ */
+function wishOf({ lines = [] }, sale, moves) {
+  /** @type {Wish} */
+  const wish = { counts: {}, seats: [], standing: {}, kinds: new Map() };
+  let isPossible = true;
+  for (const { sold: { seat = '', kindId = '' } = {} } of lines.filter(({ returned }) => !returned)) {
+    wish.counts[kindId] = (wish.counts[kindId] ?? 0) + 1;
+    const [index = -1] = sale.indexesOf([seat.replace(/.*(?=\/seats\/)/, sale.name)]);
+    const area = sale.plan.seats[index]?.standingArea;
+    if (area) wish.standing[area] = (wish.standing[area] ?? 0) + 1;
+    else wish.seats.push(index);
+    wish.kinds?.set(index, kindId);
+    isPossible &&= index >= 0 && Boolean(!moves || area || sale.isFree(index));
+  }
+  return isPossible ? wish : { counts: wish.counts, seats: [], standing: {} };
+}
+
+/** @param {{ old: BookingJson, sale: Sale, moves: boolean }} props */
+function Seats({ old, sale, moves }) {
+  const choice = useSeatChoice(sale, wishOf(old, sale, moves), moves ? undefined : old.name);
+  const { values, field } = useValues({ payByTime: /** @type {string | undefined} */ (undefined) });
+  const save = async () => {
+    const request = { name: old.name, etag: old.counter?.etag, newEvent: sale.name, choice: choice.request, ...values };
+    navigate(counterPath(await send('UpdateReservation', request)), { replace: true });
+    notify(r.saved);
+  };
+  const deadline = html`
+    <${TimeField} label=${t.payBy} hint=${t.payByHint} zone=${sale.event.timeZone ?? houseZone()} ...${field('payByTime')} />
+    <p class="hint">${r.moveHint}</p>`;
+  return html`
+    <${Card}>
+      <${Performance} event=${sale.event} />
+      <${ChoiceFields} sale=${sale} choice=${choice} />
+      <button class="link" onClick=${choice.clear}>${r.chooseAnew}</button>
+      <${ChoiceTotal} choice=${choice} />
+      <${Form} action=${save} label=${moves ? r.move : r.save} disabled=${!choice.quote} texts=${t.problems}>${moves && deadline}<//>
+    <//>
+    ${sale.plan.numbered > 0 && html`<div class="stack new-seats"><${ChoiceMap} sale=${sale} choice=${choice} /></div>`}`;
+}

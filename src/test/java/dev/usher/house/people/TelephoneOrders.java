@@ -1,0 +1,167 @@
+package dev.usher.house.people;
+
+import static dev.usher.house.people.SimulatedHouse.told;
+
+import com.google.protobuf.util.Timestamps;
+import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.booking.v1.GetBookingRequest;
+import dev.usher.api.booking.v1.PayReservationRequest;
+import dev.usher.api.counter.v1.UpdateReservationRequest;
+import dev.usher.api.report.v1.BookingHistory;
+import dev.usher.api.report.v1.GetBookingHistoryRequest;
+import dev.usher.house.model.Expect;
+import dev.usher.house.model.ModelBooking;
+import dev.usher.house.model.ModelPurchase;
+import dev.usher.house.model.ModelPurchase.Channel;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Customers who ring again about their reservation, or pay it by its link. */
+record TelephoneOrders(SimulatedHouse house, Clerks clerks, ApiCaller clerk) {
+  static final String NUMBER = "0113 496 0000";
+
+  private void withReservation(Consumer<ModelBooking> errand) {
+    house.withBooking(
+        booking -> booking.isReserved() && !booking.ticketsLeft().isEmpty(),
+        (booking, taken) -> errand.accept(booking));
+  }
+
+  private Booking read(String name) {
+    return clerk.call(GetBookingRequest.newBuilder().setName(name));
+  }
+
+  private UpdateReservationRequest.Builder update(Booking old) {
+    return UpdateReservationRequest.newBuilder()
+        .setName(old.getName())
+        .setEtag(old.getCounter().getEtag())
+        .setPayByTime(house.in(Duration.ofHours(30)));
+  }
+
+  void change() {
+    withReservation(
+        booking -> {
+          var old = read(booking.name());
+          var choice = clerks.choose(booking.show(), 1);
+          for (var line : house.someOf(old.getLinesList())) {
+            if (!choice.getSeatsList().contains(line.getSold().getSeat())) {
+              choice.addSeats(line.getSold().getSeat()).addKindIds(line.getSold().getKindId());
+            }
+          }
+          var purchase = house.model.begin(booking.show(), Channel.COUNTER, "", "");
+          var request = update(old).setChoice(choice).setNote("Rang again");
+          Booking changed = clerk.call(request);
+          Expect.equal(
+              changed.getSeatsList(),
+              List.copyOf(choice.getSeatsList()),
+              "the seats of %s",
+              booking.name());
+          booking.reseated(purchase, told(changed));
+          booking.reserved(Timestamps.toMillis(request.getPayByTime()));
+          house.count(Reached.RESERVATION_IS_CHANGED);
+        });
+  }
+
+  void move() {
+    withReservation(
+        old -> {
+          var show = house.anyShow();
+          if (show.equals(old.show())) {
+            return;
+          }
+          var before = read(old.name());
+          if (before.getState() != Booking.State.STATE_RESERVED) {
+            return;
+          }
+          var request =
+              update(before).setNewEvent(show.name()).setChoice(clerks.choose(show, house.upTo(2)));
+          var purchase = house.model.begin(show, Channel.COUNTER, "", old.mail().buyer());
+          // If the old one ends meanwhile, the new one is made and cancelled.
+          house.model.leaveOpen(purchase);
+          Booking moved = clerk.call(request);
+          house.model.close(purchase);
+          old.endedUnpaid();
+          house.sold(purchase, moved).reserved(Timestamps.toMillis(request.getPayByTime()));
+          BookingHistory history =
+              clerk.call(GetBookingHistoryRequest.newBuilder().setName(moved.getName()));
+          Expect.equal(history.getTelephone(), NUMBER, "the number of %s", moved.getName());
+          house.count(Reached.RESERVATION_IS_MOVED);
+        });
+  }
+
+  /** In one tab or two, and now and then while somebody pays at the counter. */
+  void payByLink() {
+    withReservation(
+        reservation -> {
+          var link = read(reservation.name()).getCounter().getPaymentLink();
+          if (link.isEmpty()) {
+            return;
+          }
+          var purchase =
+              house.model.begin(reservation.show(), Channel.LINK, "", reservation.mail().buyer());
+          var booked = new ArrayList<String>();
+          var payers =
+              new ArrayList<Runnable>(
+                  Collections.nCopies(
+                      house.upTo(2), () -> booked.add(pay(reservation, link).getName())));
+          if (house.chance(30)) {
+            payers.add(
+                () -> {
+                  house.hesitate();
+                  clerks.takePayment(reservation);
+                });
+          }
+          house.together(payers);
+
+          var successor = read(reservation.name()).getCounter().getSuccessor();
+          Expect.that(
+              booked.stream().allMatch(successor::equals),
+              "%s was paid by %s, and names '%s'",
+              reservation.name(),
+              booked,
+              successor);
+          if (!successor.isEmpty()) {
+            receive(reservation, purchase, successor);
+          }
+        });
+  }
+
+  private Booking pay(ModelBooking reservation, String link) {
+    var tab = new ApiCaller(house, "caller" + house.nextNumber()).withLink(link);
+    var order =
+        PayReservationRequest.newBuilder()
+            .setName(reservation.name())
+            .setInteractive(true)
+            .setProviderPaymentMethod(
+                house.enterCard(
+                    house.loop.anyOf(
+                        List.of("visa", "visa", "threeDSecure2Required", "chargeCustomerFail"))));
+    Booking answer = tab.call(order);
+    while (Shoppers.isUnfinished(answer)) {
+      if (!answer.getNextActionUri().isEmpty()) {
+        house.cluster.provider().call("POST", answer.getNextActionUri(), "answer=approve");
+      }
+      house.sleep(Duration.ofSeconds(3));
+      answer = tab.call(order);
+    }
+    return answer;
+  }
+
+  private void receive(ModelBooking reservation, ModelPurchase purchase, String name) {
+    var told = read(name);
+    while (told.getState() == Booking.State.STATE_COMMITTED) {
+      house.sleep(Duration.ofSeconds(1));
+      told = read(name);
+    }
+    var booking = house.sold(purchase, told);
+    reservation.replacedBy(booking);
+    if (told.getState() == Booking.State.STATE_CONFIRMED || told.getReceiptsCount() > 0) {
+      booking.paid();
+      house.count(Reached.RESERVATION_IS_PAID_BY_LINK);
+    } else {
+      booking.endedUnpaid();
+    }
+  }
+}
