@@ -810,6 +810,7 @@
           <environmentVariables>
             <!-- The tests start some forty nodes, and none runs long enough for the optimizing compiler to pay for itself. -->
             <JDK_JAVA_OPTIONS>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</JDK_JAVA_OPTIONS>
+            <USHER_REHEARSAL>off</USHER_REHEARSAL>
           </environmentVariables>
           <systemPropertyVariables>
             <usher.jar>${project.build.directory}/usher.jar</usher.jar>

@@ -123,7 +123,7 @@ ensure_cache() {
 build_cache() {
   local target=$HOME_DIR/target
   [ -f "$target/usher.aot.due" ] || return 0
-  echo "usher: rehearsing a sale to make the nodes' start-up cache, once for each build; about a minute" >&2
+  echo "usher: playing a sale to make the nodes' start-up cache, once for each build; about a minute" >&2
   if ! maven exec:exec@training-run || [ ! -f "$target/usher.aot" ]; then
     echo "usher: no cache was made, so nodes start more slowly; see $target/training-run.log" >&2
   fi

@@ -46,6 +46,8 @@
   <!-- A node that waits for its majority would say three times a second that it waits; /ready says it. -->
   <logger name="org.apache.pekko.cluster.sharding.ShardRegion" level="ERROR"/>
   <logger name="io.grpc" level="WARN"/>
+  <logger name="io.netty" level="WARN"/>
+  <logger name="io.vertx" level="WARN"/>
   <!-- At DEBUG it would print requests, with the payment provider's key and cards. -->
   <logger name="org.apache.hc" level="WARN"/>
   <root level="${USHER_LOG_LEVEL:-INFO}">

@@ -15,6 +15,7 @@ import dev.usher.tools.load.LoadCommand;
 import dev.usher.tools.onsale.OnSaleBenchCommand;
 import dev.usher.tools.raftbench.RaftBenchCommand;
 import dev.usher.tools.raftbench.RaftBenchNode;
+import dev.usher.tools.rehearsal.RehearsalKeeper;
 import dev.usher.tools.simulate.SimulateCommand;
 import dev.usher.tools.statebench.StateBenchCommand;
 import java.nio.file.Path;
@@ -32,7 +33,7 @@ public final class Main {
   public static void main(String[] args) {
     var rest = args.length == 0 ? args : Arrays.copyOfRange(args, 1, args.length);
     switch (args.length == 0 ? "" : args[0]) {
-      case "node" -> Node.run(configFile("node", rest));
+      case "node" -> Node.run(configFile("node", rest), RehearsalKeeper::start);
       case "sandbox" -> {
         // `sandbox --config FILE` is the server, `sandbox fault` a command.
         if (rest.length == 0 || !rest[0].equals("--config")) {

@@ -30,7 +30,7 @@ class ThirdPartyNoticesIT {
   private static final Pattern LEGAL_FILE =
       Pattern.compile("(?i).*(licen[cs]e|notice|copying)[^/]*(?<!\\.class)");
   private static final Pattern CONTENT =
-      Pattern.compile(".*(?<!module-info)\\.class|META-INF/resources/.*");
+      Pattern.compile(".*(?<!module-info)\\.class|META-INF/(resources/.*|native/.+)");
   private static final String RULE = "=".repeat(100);
 
   private static final String INTRODUCTION =

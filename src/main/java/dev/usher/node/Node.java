@@ -34,9 +34,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -68,16 +70,29 @@ public final class Node {
 
   private final long startedAtNanos = System.nanoTime();
 
-  private Node(NodeSettings settings, Consumer<Throwable> onFatal) {
+  /** Present for a {@linkplain RunningNode#startStandIn stand-in}: those of the real node. */
+  private final Optional<Surroundings> host;
+
+  private @Nullable RunningNode running;
+
+  private Node(NodeSettings settings, Consumer<Throwable> onFatal, Optional<Surroundings> host) {
+    this.host = host;
     this.settings = settings;
     this.onFatal = onFatal;
   }
 
-  /** Runs a node until SIGTERM. Halts the process if it cannot start or fails. */
-  public static void run(Path configFile) {
+  /**
+   * Runs a node until SIGTERM. Halts the process if it cannot start or fails.
+   *
+   * @param rehearsals starts them, and returns what stops them
+   */
+  public static void run(Path configFile, Function<RunningNode, Runnable> rehearsals) {
     try {
       var settings = NodeSettings.load(configFile);
       var node = start(settings, Node::halt);
+      if (settings.rehearses()) {
+        node.stops.addLast(rehearsals.apply(node.running()));
+      }
       Runtime.getRuntime().addShutdownHook(new Thread(node::stop, "usher-shutdown"));
       log.info(
           "node={} serving clients={} peers={} operations={}",
@@ -113,7 +128,12 @@ public final class Node {
    * @throws RuntimeException with a message for the operator; nothing is left running
    */
   public static Node start(NodeSettings settings, Consumer<Throwable> onFatal) {
-    var node = new Node(settings, onFatal);
+    return start(settings, onFatal, Optional.empty());
+  }
+
+  static Node start(
+      NodeSettings settings, Consumer<Throwable> onFatal, Optional<Surroundings> host) {
+    var node = new Node(settings, onFatal, host);
     try {
       node.start();
       return node;
@@ -121,6 +141,10 @@ public final class Node {
       node.stop();
       throw e;
     }
+  }
+
+  public RunningNode running() {
+    return Objects.requireNonNull(running);
   }
 
   private void start() {
@@ -167,10 +191,12 @@ public final class Node {
             outside,
             metrics.registry());
     stops.push(services::close);
-    services.start();
     services.createOperatorAccount(operatorPassword);
-    clustered.start(system);
-    stops.push(() -> await(clustered.stop(), STOP_STEP_TIMEOUT, "the clustered system to leave"));
+    if (host.isEmpty()) {
+      services.start();
+      clustered.start(system);
+      stops.push(() -> await(clustered.stop(), STOP_STEP_TIMEOUT, "the clustered system to leave"));
+    }
 
     var audit = openAudit();
     stops.push(audit::close);
@@ -192,6 +218,16 @@ public final class Node {
     services.giveWayTo(edge::isRush);
     replication.setActiveCalls(edge::activeCalls);
     replication.drainStatus().subscribe(edge::setDraining);
+    running =
+        new RunningNode(
+            settings,
+            outside,
+            () -> readiness.notReadyReason().isEmpty(),
+            edge::requestCount,
+            replication.seats());
+    if (host.isPresent()) {
+      return;
+    }
     var operations =
         OperationsServer.start(
             settings.ports().listen().operations(),
@@ -215,8 +251,9 @@ public final class Node {
         settings.mail().transport(settings.own().client().host()),
         webhooks,
         new PasswordHasher(hashing, MAX_PENDING_PASSWORDS, environment.random()),
-        new Languages(settings.chatZone()),
-        PdfPrinter.withSystemFonts(settings.mail().fontFiles()),
+        host.map(Surroundings::languages).orElseGet(() -> new Languages(settings.chatZone())),
+        host.map(Surroundings::printer)
+            .orElseGet(() -> PdfPrinter.withSystemFonts(settings.mail().fontFiles())),
         Uploads.inChildProcesses());
   }
 

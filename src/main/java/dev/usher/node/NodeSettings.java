@@ -3,6 +3,7 @@ package dev.usher.node;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigResolveOptions;
 import dev.usher.auth.audit.AuditLog;
 import dev.usher.directory.AccountDirectoryLimits;
 import dev.usher.grpc.limit.LimitSettings;
@@ -60,7 +61,8 @@ public record NodeSettings(
     Web web,
     LimitSettings limits,
     Optional<URI> tracingEndpoint,
-    ZoneId chatZone) {
+    ZoneId chatZone,
+    boolean rehearses) {
 
   /** An entry of {@code cluster.nodes}. */
   public record Member(NodeId id, PortSettings.Ports ports) {}
@@ -103,7 +105,18 @@ public record NodeSettings(
     return ConfigReader.open(file).read(NodeSettings::from);
   }
 
-  private static NodeSettings from(Config usher) {
+  /**
+   * Only the file and the defaults. System properties would give a rehearsal the data directory or
+   * the provider of the node in whose process it runs.
+   */
+  static Config isolated(Path file) {
+    return ConfigFiles.parse(file)
+        .withFallback(ConfigFactory.parseResources("usher.conf"))
+        .resolve(ConfigResolveOptions.noSystem())
+        .getConfig("usher");
+  }
+
+  static NodeSettings from(Config usher) {
     var members = usher.getConfigList("cluster.nodes").stream().map(NodeSettings::member).toList();
     var self = new NodeId(usher.getString("node.id"));
     var seen = new HashSet<NodeId>();
@@ -153,7 +166,8 @@ public record NodeSettings(
         Optional.of(usher.getString("tracing.endpoint"))
             .filter(text -> !text.isEmpty())
             .map(text -> httpUri(text, "tracing.endpoint")),
-        zone(usher.getString("chat.zone")));
+        zone(usher.getString("chat.zone")),
+        usher.getBoolean("rehearsal.enabled"));
   }
 
   private static Member member(Config node) {

@@ -7,6 +7,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -39,6 +40,11 @@ public final class SandboxProcess {
         NodeSettings.ConfigReader.open(configFile).read(SandboxProcess::settings));
   }
 
+  /** For a rehearsal: no system property changes its settings. */
+  public static PaymentSandbox startIsolated(Path configFile) {
+    return PaymentSandbox.start(settings(NodeSettings.isolated(configFile)));
+  }
+
   private static void halt(Throwable failure) {
     System.err.println("usher sandbox halts: " + failure.getMessage());
     Runtime.getRuntime().halt(Node.EXIT_HALTED);
@@ -52,7 +58,8 @@ public final class SandboxProcess {
         Path.of(sandbox.getString("data-dir")),
         NodeSettings.secret(Path.of(sandbox.getString("secret-key-file"))),
         webhooks(sandbox.getConfigList("webhooks")),
-        sandbox.getStringList("allowed-origins"));
+        sandbox.getStringList("allowed-origins"),
+        Optional.of(sandbox.getString("webhook-ca")).filter(name -> !name.isEmpty()).map(Path::of));
   }
 
   /** Entries with the same secret and events are the servers behind one endpoint. */

@@ -178,9 +178,18 @@ public final class TlsCredentials implements AutoCloseable {
 
   /** For connections in both directions. Always uses the current files. */
   public SSLContext sslContext() {
+    return sslContext(trustManager(), keyManager());
+  }
+
+  /** For a caller without a certificate. */
+  public static SSLContext trusting(Path authorities) {
+    return sslContext(trustManager(PemFiles.certificates(authorities, PemFiles.read(authorities))));
+  }
+
+  private static SSLContext sslContext(TrustManager trust, KeyManager... keys) {
     try {
       var context = SSLContext.getInstance("TLS");
-      context.init(new KeyManager[] {keyManager()}, new TrustManager[] {trustManager()}, null);
+      context.init(keys, new TrustManager[] {trust}, null);
       return context;
     } catch (GeneralSecurityException e) {
       throw new TlsException("this Java runtime has no TLS", e);

@@ -257,6 +257,12 @@ public record ClusterLayout(
     return memberNodes().stream().map(ProcessSpec::clientAddress).toList();
   }
 
+  /** Trusts the cluster's own authority if its client ports have TLS. */
+  public ClientTls clientTls() {
+    return new ClientTls(
+        Optional.empty(), nodes.getFirst().clientAuthority(), Optional.empty(), Optional.empty());
+  }
+
   /** The sandbox and the {@link #memberNodes}, in start order. */
   public List<ProcessSpec> processes() {
     return Stream.concat(Stream.of(sandbox), memberNodes().stream()).toList();

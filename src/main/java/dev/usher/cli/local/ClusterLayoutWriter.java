@@ -129,6 +129,21 @@ public final class ClusterLayoutWriter {
     return withSettings(layout, "usher.mail.directory = " + file(layout.workDir(), "data/mail"));
   }
 
+  /**
+   * Gives the client ports TLS, also for the sandbox's webhooks. Use the layout that it returns.
+   */
+  public static ClusterLayout withClientTls(ClusterLayout layout) {
+    withSettings(layout, "usher.tls.client-port = on");
+    var sandbox = layout.sandbox().config();
+    var trust = "usher.sandbox.webhook-ca = " + file(layout.workDir(), "data/certs/ca.crt") + "\n";
+    try {
+      Files.writeString(sandbox, Files.readString(sandbox).replace("http://", "https://") + trust);
+    } catch (IOException e) {
+      throw new LocalCluster.LocalClusterException("cannot write " + sandbox, e);
+    }
+    return ClusterLayout.read(layout.workDir().resolve("conf"), layout.workDir());
+  }
+
   /** Appends HOCON to the file of every node. Call it before they start. */
   public static ClusterLayout withSettings(ClusterLayout layout, String settings) {
     for (var node : layout.nodes()) {

@@ -60,7 +60,7 @@ public record ProcessSpec(
     return List.of(isSandbox() ? SANDBOX : nodeProgram, "--config", config.toString());
   }
 
-  Path log() {
+  public Path log() {
     return runDir.resolve(isSandbox() ? "sandbox.log" : "node.log");
   }
 

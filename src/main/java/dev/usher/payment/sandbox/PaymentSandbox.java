@@ -107,7 +107,7 @@ public final class PaymentSandbox implements AutoCloseable {
             new GetRequestHandler(ledger, json, faults, clock::millis),
             json,
             settings);
-    var webhooks = new WebhookSender(ledger, settings.webhooks(), json, faults, clock::millis);
+    var webhooks = new WebhookSender(ledger, settings, json, faults, clock::millis);
     webhooks.start();
     var sandbox =
         new PaymentSandbox(settings, ledger, SandboxServer.start(listener, api), webhooks);

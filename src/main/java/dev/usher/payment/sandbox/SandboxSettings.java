@@ -3,6 +3,7 @@ package dev.usher.payment.sandbox;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -21,7 +22,8 @@ public record SandboxSettings(
     Path dataDir,
     String secretKey,
     List<WebhookEndpoint> webhooks,
-    List<String> allowedOrigins) {
+    List<String> allowedOrigins,
+    Optional<Path> webhookAuthorities) {
   private static final int MIN_SECRET_LENGTH = 16;
   private static final int MAX_WEBHOOKS = 16;
 
@@ -48,6 +50,17 @@ public record SandboxSettings(
                 + " a path");
       }
     }
+  }
+
+  /** Trusts the public authorities. */
+  public SandboxSettings(
+      String host,
+      int port,
+      Path dataDir,
+      String secretKey,
+      List<WebhookEndpoint> webhooks,
+      List<String> allowedOrigins) {
+    this(host, port, dataDir, secretKey, webhooks, allowedOrigins, Optional.empty());
   }
 
   /** Settings without webhooks. */

@@ -8,6 +8,7 @@ import dev.usher.payment.sandbox.LedgerObject.EventDelivered;
 import dev.usher.payment.sandbox.LedgerObject.WebhookEvent;
 import dev.usher.payment.sandbox.StripeApiError.ApiException;
 import dev.usher.payment.stripe.StripeWebhookHandler;
+import dev.usher.tls.TlsCredentials;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -28,6 +29,7 @@ import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
 import org.apache.hc.client5.http.impl.classic.HttpClients;
 import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
+import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
 import org.apache.hc.core5.http.ContentType;
 import org.apache.hc.core5.http.io.entity.StringEntity;
 import org.apache.hc.core5.io.CloseMode;
@@ -58,21 +60,7 @@ final class WebhookSender implements AutoCloseable {
   private final StripeJsonWriter json;
   private final FaultInjector.ActiveFaults faults;
   private final LongSupplier nowMs;
-  private final CloseableHttpClient client =
-      HttpClients.createMinimal(
-          PoolingHttpClientConnectionManagerBuilder.create()
-              .setConnectionFactory(
-                  ManagedHttpClientConnectionFactory.builder()
-                      .http1Config(SandboxServer.HTTP)
-                      .build())
-              .setMaxConnTotal(MAX_EVENTS_PER_POLL)
-              .setMaxConnPerRoute(MAX_CONNECTIONS_PER_SERVER)
-              .setDefaultConnectionConfig(
-                  ConnectionConfig.custom()
-                      .setConnectTimeout(TIMEOUT)
-                      .setSocketTimeout(TIMEOUT)
-                      .build())
-              .build());
+  private final CloseableHttpClient client;
   private final Map<String, DeliverySchedule> schedules;
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(
@@ -81,13 +69,34 @@ final class WebhookSender implements AutoCloseable {
 
   WebhookSender(
       SandboxLedger ledger,
-      List<SandboxSettings.WebhookEndpoint> endpoints,
+      SandboxSettings settings,
       StripeJsonWriter json,
       FaultInjector.ActiveFaults faults,
       LongSupplier nowMs) {
     this.ledger = ledger;
+    var connections = PoolingHttpClientConnectionManagerBuilder.create();
+    settings
+        .webhookAuthorities()
+        .map(TlsCredentials::trusting)
+        .map(DefaultClientTlsStrategy::new)
+        .ifPresent(connections::setTlsSocketStrategy);
+    this.client =
+        HttpClients.createMinimal(
+            connections
+                .setConnectionFactory(
+                    ManagedHttpClientConnectionFactory.builder()
+                        .http1Config(SandboxServer.HTTP)
+                        .build())
+                .setMaxConnTotal(MAX_EVENTS_PER_POLL)
+                .setMaxConnPerRoute(MAX_CONNECTIONS_PER_SERVER)
+                .setDefaultConnectionConfig(
+                    ConnectionConfig.custom()
+                        .setConnectTimeout(TIMEOUT)
+                        .setSocketTimeout(TIMEOUT)
+                        .build())
+                .build());
     this.endpoints =
-        endpoints.stream()
+        settings.webhooks().stream()
             .collect(
                 Collectors.toUnmodifiableMap(
                     SandboxSettings.WebhookEndpoint::address, endpoint -> endpoint));

@@ -16,6 +16,7 @@ import dev.usher.cli.term.Terminal;
 import dev.usher.node.Node;
 import dev.usher.node.NodeSettings;
 import dev.usher.node.SandboxProcess;
+import dev.usher.tls.TlsCredentials;
 import dev.usher.tools.onsale.Rush;
 import dev.usher.tools.scenario.Buyer;
 import dev.usher.tools.scenario.OrganizerClient;
@@ -29,6 +30,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.apache.hc.client5.http.impl.classic.HttpClients;
+import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
+import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
 import org.apache.hc.core5.http.ContentType;
 import org.apache.hc.core5.http.HttpResponse;
 import org.apache.hc.core5.http.io.support.ClassicRequestBuilder;
@@ -63,7 +66,9 @@ public final class AotTrainingRun {
   /** Exits the process if the run fails; the JVM then writes no cache. */
   public static void run() {
     try {
-      var layout = ClusterLayoutWriter.write(Files.createTempDirectory("usher-train-"), TIME_SCALE);
+      var layout =
+          ClusterLayoutWriter.withClientTls(
+              ClusterLayoutWriter.write(Files.createTempDirectory("usher-train-"), TIME_SCALE));
       ClusterLayoutWriter.withMailDirectory(layout);
       layout.ensureSecrets();
       var run = new AotTrainingRun(layout);
@@ -86,7 +91,7 @@ public final class AotTrainingRun {
       var node = Node.start(NodeSettings.load(spec.config()), AotTrainingRun::abort);
       stops.push(node::stop);
     }
-    try (var channels = new NodeChannels(layout.clientAddresses())) {
+    try (var channels = new NodeChannels(layout.clientAddresses(), layout.clientTls())) {
       return runBench(UsherClient.of(channels, CALL_TIMEOUT));
     }
   }
@@ -107,8 +112,13 @@ public final class AotTrainingRun {
 
   /** Plays a small on-sale, a chat and one call that is refused. */
   private void visitPage(UsherClient anonymous, OrganizerClient organizer) throws IOException {
+    var trust = TlsCredentials.trusting(layout.clientTls().authorities().orElseThrow());
     try (var seats = SeatSupply.open(organizer, Amounts.parse("10", "EUR"), 1);
-        var http = HttpClients.createMinimal()) {
+        var http =
+            HttpClients.createMinimal(
+                PoolingHttpClientConnectionManagerBuilder.create()
+                    .setTlsSocketStrategy(new DefaultClientTlsStrategy(trust))
+                    .build())) {
       var target = seats.next();
       var visitor = Buyer.createAll(anonymous, "visitor", 1, 1, TestCard.OK.card()).getFirst();
       visitor.hold(target.event(), target.seat());
@@ -122,7 +132,7 @@ public final class AotTrainingRun {
                   .setRequestId("training")
                   .build());
       playRush(target.event());
-      var node = "http://" + layout.clientAddresses().getFirst() + "/";
+      var node = "https://" + layout.clientAddresses().getFirst() + "/";
       var event = "{\"parent\":\"" + target.event() + "\"}";
       for (var request :
           List.of(

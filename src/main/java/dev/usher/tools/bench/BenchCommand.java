@@ -10,6 +10,7 @@ import dev.usher.cli.command.DurationOption;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.command.TlsOptions;
 import dev.usher.cli.local.LocalCluster;
+import dev.usher.cli.local.ProcessLauncher;
 import dev.usher.cli.term.ProgressDisplay;
 import dev.usher.tools.scenario.Buyer;
 import dev.usher.tools.scenario.LocalClusterOptions;
@@ -119,10 +120,16 @@ public final class BenchCommand implements Callable<Integer> {
   @Option(names = "--nodes", paramLabel = "HOST:PORT,…", description = "Use this running cluster.")
   Optional<String> nodes = Optional.empty();
 
+  @Option(
+      names = "--rehearse",
+      description =
+          "Let the nodes rehearse first, as idle nodes do. The time limit counts from then.")
+  boolean rehearse;
+
   @Mixin final TlsOptions tls = new TlsOptions();
 
   private final CliContext cli;
-  private final long startedNanos = System.nanoTime();
+  private long startedNanos = System.nanoTime();
 
   public BenchCommand(CliContext cli) {
     this.cli = cli;
@@ -164,8 +171,17 @@ public final class BenchCommand implements Callable<Integer> {
 
   private BenchReport measureTemporary(
       BookingBench.BenchSettings settings, ProgressDisplay progress) {
-    try (var temporary = clusterOptions.open("bench", progress)) {
+    try (var temporary =
+        clusterOptions.open(
+            "bench",
+            ProcessLauncher.ofRunningJar(),
+            progress,
+            rehearse ? layout -> layout : LocalClusterOptions::withoutRehearsal)) {
       temporary.start();
+      if (rehearse) {
+        temporary.awaitRehearsals();
+        startedNanos = System.nanoTime();
+      }
       LocalCluster cluster = temporary.cluster();
       var layout = cluster.layout();
       try (var channels = new NodeChannels(layout.clientAddresses())) {

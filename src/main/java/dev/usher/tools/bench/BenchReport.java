@@ -41,7 +41,7 @@ record BenchReport(
   /** Categories of the nodes' CPU time, derived from thread names. */
   enum CpuPart {
     /** The client port, sessions, sagas and state machines, which share the actors' threads. */
-    EDGE_AND_SAGA("edgeAndSaga", "usher-pekko.act"),
+    EDGE_AND_SAGA("edgeAndSaga", "usher-pekko.act", "vert.x-"),
     /** Virtual threads, on which the payment provider is called. */
     PROVIDER("provider", "ForkJoinPool-"),
     /** Raft, the connections between nodes, and the log. */

@@ -1,78 +1,178 @@
 package dev.usher.tools.onsale;
 
 import dev.usher.cli.client.NodeAddress;
+import io.vertx.core.Future;
+import io.vertx.core.MultiMap;
+import io.vertx.core.Promise;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClientConnection;
+import io.vertx.core.http.HttpClientRequest;
+import io.vertx.core.http.HttpClientResponse;
+import io.vertx.core.http.RequestOptions;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
+import java.io.InterruptedIOException;
+import java.net.SocketTimeoutException;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.zip.GZIPInputStream;
-import org.apache.hc.core5.http.ClassicHttpResponse;
-import org.apache.hc.core5.http.HttpException;
-import org.apache.hc.core5.http.config.Http1Config;
-import org.apache.hc.core5.http.impl.io.DefaultBHttpClientConnection;
-import org.apache.hc.core5.http.io.entity.EntityUtils;
-import org.apache.hc.core5.http.io.support.ClassicRequestBuilder;
-import org.apache.hc.core5.io.CloseMode;
-import org.apache.hc.core5.util.Timeout;
+import org.jspecify.annotations.Nullable;
 
-/** One HTTP/1.1 connection. Visitors share none, so that a node pays for each as in a real sale. */
+/**
+ * One connection: HTTP/2 over TLS, or else HTTP/1.1. Visitors share none, so that a node pays for
+ * each as in a real sale. For one thread.
+ */
 final class BrowserConnection implements AutoCloseable {
-  /** With the default buffers, ten thousand visitors fill a gigabyte. */
-  private static final Http1Config SMALL = Http1Config.custom().setBufferSize(1_024).build();
 
-  private final NodeAddress server;
-  private final DefaultBHttpClientConnection http = new DefaultBHttpClientConnection(SMALL);
+  static final int FRAME_HEADER_BYTES = 5;
 
-  BrowserConnection(NodeAddress server) {
-    this.server = server;
-  }
+  record Received(int status, MultiMap headers, Buffer body) {
 
-  /** Connects if necessary. The response's body has to be read before the next request. */
-  ClassicHttpResponse send(ClassicRequestBuilder builder, long timeoutMs) throws IOException {
-    if (!http.isOpen()) {
-      connect(timeoutMs);
-    }
-    http.setSocketTimeout(Timeout.ofMilliseconds(timeoutMs));
-    var request = builder.build();
-    request.setHeader("Host", server);
-    if (request.getEntity() != null) {
-      request.setHeader("Content-Type", request.getEntity().getContentType());
-      request.setHeader("Content-Length", request.getEntity().getContentLength());
-    }
-    try {
-      http.sendRequestHeader(request);
-      http.sendRequestEntity(request);
-      http.flush();
-      var response = http.receiveResponseHeader();
-      if (response == null) {
-        throw new IOException(server + " closed the connection");
+    byte[] unpacked() throws IOException {
+      if (!headers.contains("content-encoding")) {
+        return body.getBytes();
       }
-      http.receiveResponseEntity(response);
-      return response;
-    } catch (HttpException e) {
-      throw new IOException(e);
+      try (var plain = new GZIPInputStream(new ByteArrayInputStream(body.getBytes()))) {
+        return plain.readAllBytes();
+      }
     }
   }
 
-  private void connect(long timeoutMs) throws IOException {
-    var socket = new Socket();
-    http.bind(socket);
-    socket.setTcpNoDelay(true);
-    socket.connect(new InetSocketAddress(server.host(), server.port()), (int) timeoutMs);
+  private final BrowserNetwork network;
+  private final NodeAddress server;
+  private final boolean usesTls;
+  private volatile @Nullable Future<HttpClientConnection> connection;
+  private volatile @Nullable HttpClientRequest stream;
+
+  BrowserConnection(BrowserNetwork network, NodeAddress server, boolean usesTls) {
+    this.network = network;
+    this.server = server;
+    this.usesTls = usesTls;
   }
 
-  static byte[] body(ClassicHttpResponse response) throws IOException {
-    var bytes = EntityUtils.toByteArray(response.getEntity());
-    if (!response.containsHeader("Content-Encoding")) {
-      return bytes;
+  Received send(RequestOptions request, byte[] body, long timeoutMs) throws IOException {
+    return await(call(request, body, BrowserConnection::whole), timeoutMs);
+  }
+
+  /** Asks for all at once, and drops their bodies. Returns the highest status. */
+  int download(List<RequestOptions> requests, long timeoutMs) throws IOException {
+    var statuses =
+        requests.stream()
+            .map(
+                request ->
+                    call(
+                        request,
+                        new byte[0],
+                        response -> response.end().map(response.statusCode())))
+            .toList();
+    await(Future.all(statuses), timeoutMs);
+    return statuses.stream().mapToInt(Future::result).max().orElse(0);
+  }
+
+  /** Returns a stream's first frame. Further ones are received and dropped. */
+  Received openStream(RequestOptions request, byte[] body, long timeoutMs) throws IOException {
+    return await(
+        call(
+            request,
+            body,
+            response -> response.statusCode() == 200 ? firstFrame(response) : whole(response)),
+        timeoutMs);
+  }
+
+  private static Future<Received> whole(HttpClientResponse response) {
+    return response
+        .body()
+        .map(body -> new Received(response.statusCode(), response.headers(), body));
+  }
+
+  private Future<Received> firstFrame(HttpClientResponse response) {
+    stream = response.request();
+    var first = Promise.<Received>promise();
+    var bytes = Buffer.buffer();
+    response
+        .exceptionHandler(first::tryFail)
+        .handler(
+            part -> {
+              if (!first.future().isComplete()
+                  && bytes.appendBuffer(part).length() >= FRAME_HEADER_BYTES
+                  && bytes.length() >= FRAME_HEADER_BYTES + bytes.getInt(1)) {
+                first.complete(
+                    new Received(
+                        200,
+                        response.headers(),
+                        bytes.slice(0, FRAME_HEADER_BYTES + bytes.getInt(1))));
+              }
+            });
+    return first.future();
+  }
+
+  /** The reader is attached before the request leaves, so that it misses no byte. */
+  private <T> Future<T> call(
+      RequestOptions options, byte[] body, Function<HttpClientResponse, Future<T>> reader) {
+    options.setHost(server.host()).setPort(server.port());
+    return connect()
+        .compose(open -> open.request(options))
+        .compose(
+            request -> {
+              var result =
+                  request.exceptionHandler(failsTheResult -> {}).response().compose(reader);
+              var unused = body.length == 0 ? request.end() : request.end(Buffer.buffer(body));
+              return result;
+            });
+  }
+
+  private Future<HttpClientConnection> connect() {
+    var known = connection;
+    if (known != null) {
+      return known;
     }
-    try (var plain = new GZIPInputStream(new ByteArrayInputStream(bytes))) {
-      return plain.readAllBytes();
+    var opening = network.connect(server, usesTls);
+    connection = opening;
+    return opening.onSuccess(
+        open ->
+            open.exceptionHandler(failsItsCalls -> {})
+                .closeHandler(
+                    closed -> {
+                      if (opening.equals(connection)) {
+                        connection = null;
+                      }
+                    }));
+  }
+
+  private static <T> T await(Future<T> result, long timeoutMs) throws IOException {
+    try {
+      return result.toCompletionStage().toCompletableFuture().get(timeoutMs, TimeUnit.MILLISECONDS);
+    } catch (TimeoutException e) {
+      throw new SocketTimeoutException("no answer in " + timeoutMs + " ms");
+    } catch (ExecutionException e) {
+      throw new IOException(e.getCause());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException();
     }
   }
 
+  /** HTTP/1.1 can end a stream only with its connection. */
+  void closeStream() {
+    var open = stream;
+    stream = null;
+    if (!usesTls) {
+      close();
+    } else if (open != null) {
+      open.cancel();
+    }
+  }
+
+  /** The next request connects again. */
   @Override
   public void close() {
-    http.close(CloseMode.IMMEDIATE);
+    var open = connection;
+    connection = null;
+    if (open != null) {
+      open.onSuccess(HttpClientConnection::close);
+    }
   }
 }

@@ -4,12 +4,15 @@ import dev.usher.api.cluster.v1.ClusterServiceGrpc;
 import dev.usher.api.cluster.v1.GetClusterStatusRequest;
 import dev.usher.api.payment.v1.PaymentServiceGrpc;
 import dev.usher.api.payment.v1.ReconcilePaymentsRequest;
+import dev.usher.cli.client.NodeAddress;
 import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommonOptions;
 import dev.usher.cli.command.DurationOption;
 import dev.usher.cli.command.ExitCode;
+import dev.usher.cli.local.ClusterLayout;
 import dev.usher.cli.local.ClusterLayoutWriter;
+import dev.usher.cli.local.ProcessLauncher;
 import dev.usher.cli.term.Amounts;
 import dev.usher.cli.term.ProgressDisplay;
 import dev.usher.tools.scenario.LeaderLookup;
@@ -18,6 +21,7 @@ import dev.usher.tools.scenario.SaleClusterFixture;
 import dev.usher.tools.scenario.SeatSupply;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -30,8 +34,9 @@ import picocli.CommandLine.Option;
     header = "Measure an on-sale: a crowd of strangers at nodes that were idle.",
     description = {
       "",
-      "Starts a temporary cluster. Each visitor has an address and connections of their own, opens"
-          + " the event's page and watches the map. Buyers hold the best seats as guests, pay with"
+      "Starts a temporary cluster. Each visitor has an address and a connection of their own, with"
+          + " TLS and HTTP/2, loads the event's page with its files and watches the map."
+          + " Buyers hold the best seats as guests, pay with"
           + " a new card and get their tickets by mail. Afterwards the money is reconciled.",
       "",
       "Needs up to two open files for each visitor (ulimit -Hn)."
@@ -124,6 +129,22 @@ public final class OnSaleBenchCommand implements Callable<Integer> {
       description = "Seconds after which everybody gives up (default: ${DEFAULT-VALUE}).")
   int timeLimitSeconds = 900;
 
+  @Option(
+      names = "--plain",
+      description = "Use HTTP/1.1 without TLS, and load only the logo of the page's files.")
+  boolean plain;
+
+  @Option(names = "--cold", description = "Do not let the nodes rehearse before the sale.")
+  boolean cold;
+
+  @Option(
+      names = "--proxy-port",
+      paramLabel = "PORT",
+      description =
+          "Send the visitors to a proxy on 127.0.0.1, which you start in front of the nodes of"
+              + " --dir.")
+  Optional<Integer> proxyPort = Optional.empty();
+
   private final CliContext cli;
 
   public OnSaleBenchCommand(CliContext cli) {
@@ -135,12 +156,10 @@ public final class OnSaleBenchCommand implements Callable<Integer> {
     var plan = plan();
     var hall = SeatSupply.ArenaPlan.of(Math.ceilDiv(hallSize(), SEATS_PER_ROW), SEATS_PER_ROW);
     var progress = new ProgressDisplay(cli.terminal(), cli.terminal().err());
-    try (var temporary = clusterOptions.open("onsale", progress)) {
-      var layout = ClusterLayoutWriter.withMailDirectory(temporary.cluster().layout());
-      if (stripeLimits) {
-        ClusterLayoutWriter.withSettings(layout, STRIPE_RATES);
-      }
+    try (var temporary =
+        clusterOptions.open("onsale", ProcessLauncher.ofRunningJar(), progress, this::configure)) {
       temporary.start();
+      temporary.awaitRehearsals();
       try (var sale =
           SaleClusterFixture.open(temporary.cluster(), "arena", hall, Amounts.parse("45", "EUR"))) {
         var report = measure(plan, sale, progress);
@@ -154,7 +173,21 @@ public final class OnSaleBenchCommand implements Callable<Integer> {
     }
   }
 
+  private ClusterLayout configure(ClusterLayout layout) {
+    ClusterLayoutWriter.withMailDirectory(layout);
+    if (stripeLimits) {
+      ClusterLayoutWriter.withSettings(layout, STRIPE_RATES);
+    }
+    if (cold) {
+      LocalClusterOptions.withoutRehearsal(layout);
+    }
+    return plain ? layout : ClusterLayoutWriter.withClientTls(layout);
+  }
+
   private Rush.RushPlan plan() {
+    if (proxyPort.filter(port -> port < 1 || port > 65_535).isPresent()) {
+      throw CliException.usage("--proxy-port must be 1 to 65535");
+    }
     if (seatsEach < 1 || seatsEach > MAX_SEATS_EACH) {
       throw CliException.usage("--seats-each must be 1 to " + MAX_SEATS_EACH);
     }
@@ -189,7 +222,12 @@ public final class OnSaleBenchCommand implements Callable<Integer> {
                 RoomQueue.announce(
                     sale.operator(), event, buyers, plan.arrival().plus(ROOM_MARGIN)))
             : Optional.<RoomQueue>empty();
-    var rush = Rush.start(plan, sale.cluster().layout(), event, queue);
+    var layout = sale.cluster().layout();
+    var shop =
+        proxyPort
+            .map(port -> new VisitedShop(List.of(new NodeAddress("127.0.0.1", port)), !plain))
+            .orElse(VisitedShop.of(layout));
+    var rush = new Rush(plan, layout, shop, event, queue).start();
     try (rush) {
       follow(rush, sale, progress);
     }

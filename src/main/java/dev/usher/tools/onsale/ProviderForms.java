@@ -3,13 +3,14 @@ package dev.usher.tools.onsale;
 import dev.usher.cli.client.NodeAddress;
 import dev.usher.cli.client.TestCard;
 import dev.usher.tools.onsale.StrangerBrowser.ShownError;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.RequestOptions;
 import java.io.IOException;
 import java.net.URI;
-import org.apache.hc.core5.http.ContentType;
-import org.apache.hc.core5.http.io.support.ClassicRequestBuilder;
+import java.nio.charset.StandardCharsets;
 
 /** What a buyer does at the payment sandbox: its card form, and the bank's page. */
-record ProviderForms(NodeAddress sandbox, String key) {
+record ProviderForms(BrowserNetwork network, NodeAddress sandbox, String key) {
   private static final long TIMEOUT_MS = 60_000;
 
   /** Returns the id of the new card. */
@@ -34,17 +35,20 @@ record ProviderForms(NodeAddress sandbox, String key) {
   }
 
   private byte[] post(String path, String form) throws IOException {
-    try (var connection = new BrowserConnection(sandbox)) {
+    try (var connection = new BrowserConnection(network, sandbox, false)) {
       var response =
           connection.send(
-              ClassicRequestBuilder.post(path)
-                  .addHeader("Authorization", "Bearer " + key)
-                  .setEntity(form, ContentType.APPLICATION_FORM_URLENCODED),
+              new RequestOptions()
+                  .setMethod(HttpMethod.POST)
+                  .setURI(path)
+                  .addHeader("authorization", "Bearer " + key)
+                  .addHeader("content-type", "application/x-www-form-urlencoded"),
+              form.getBytes(StandardCharsets.UTF_8),
               TIMEOUT_MS);
-      if (response.getCode() >= 400) {
-        throw new IOException("HTTP " + response.getCode());
+      if (response.status() >= 400) {
+        throw new IOException("HTTP " + response.status());
       }
-      return BrowserConnection.body(response);
+      return response.unpacked();
     }
   }
 }

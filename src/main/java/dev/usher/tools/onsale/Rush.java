@@ -1,11 +1,10 @@
 package dev.usher.tools.onsale;
 
-import dev.usher.cli.client.NodeAddress;
 import dev.usher.cli.client.TestCard;
 import dev.usher.cli.local.ClusterLayout;
 import dev.usher.tools.onsale.StrangerBrowser.ShownError;
+import dev.usher.tools.scenario.Parallel;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -54,17 +53,25 @@ public final class Rush implements AutoCloseable {
   private final RushPlan plan;
   private final String event;
   private final Optional<RoomQueue> room;
-  private final List<NodeAddress> nodes;
+  private final BrowserNetwork network = new BrowserNetwork();
+  private final VisitedShop shop;
   private final ProviderForms provider;
   private final RushTally tally = new RushTally();
   private final ExecutorService visitors = Executors.newVirtualThreadPerTaskExecutor();
 
-  private Rush(RushPlan plan, ClusterLayout layout, String event, Optional<RoomQueue> room) {
+  /** Nobody comes yet. */
+  public Rush(
+      RushPlan plan,
+      ClusterLayout layout,
+      VisitedShop shop,
+      String event,
+      Optional<RoomQueue> room) {
     this.room = room;
     this.plan = plan;
     this.event = event;
-    this.nodes = layout.clientAddresses();
-    this.provider = new ProviderForms(layout.sandbox().clientAddress(), layout.paymentKey());
+    this.shop = shop;
+    this.provider =
+        new ProviderForms(network, layout.sandbox().clientAddress(), layout.paymentKey());
   }
 
   /**
@@ -73,9 +80,29 @@ public final class Rush implements AutoCloseable {
    */
   public static Rush start(
       RushPlan plan, ClusterLayout layout, String event, Optional<RoomQueue> room) {
-    var rush = new Rush(plan, layout, event, room);
-    rush.visitors.execute(rush::letArrive);
-    return rush;
+    return new Rush(plan, layout, VisitedShop.of(layout), event, room).start();
+  }
+
+  /** Lets everybody arrive as planned. */
+  Rush start() {
+    visitors.execute(this::letArrive);
+    return this;
+  }
+
+  /**
+   * In place of {@link #start}: lets the next visitors arrive at once, and returns when they have
+   * left.
+   */
+  public RushTally.Counts serve(int count) {
+    int first = tally.counts().arrived();
+    Parallel.map(
+        count,
+        count,
+        number -> {
+          visit(first + number);
+          return number;
+        });
+    return tally.counts();
   }
 
   public RushTally tally() {
@@ -105,7 +132,7 @@ public final class Rush implements AutoCloseable {
   private void visit(int number) {
     int buyer = number / (1 + plan.lookers());
     int position = number % (1 + plan.lookers());
-    try (var browser = new StrangerBrowser(nodes, buyer + position, number, tally)) {
+    try (var browser = new StrangerBrowser(network, shop, buyer + position, number, tally)) {
       var arrival = tally.arrive();
       var stranger = new Stranger(browser, event, provider, tally);
       // A node would close the second connection of somebody who waits in a room.
@@ -154,5 +181,6 @@ public final class Rush implements AutoCloseable {
   public void close() {
     visitors.shutdownNow();
     visitors.close();
+    network.close();
   }
 }

@@ -45,15 +45,15 @@ record Stranger(StrangerBrowser browser, String event, ProviderForms provider, R
     }
   }
 
-  void openPage(Duration arrival, boolean withFiles) throws ShownError, InterruptedException {
-    patiently(() -> browser.openPage("/" + event, withFiles));
+  void openPage(Duration arrival, boolean withLogo) throws ShownError, InterruptedException {
+    patiently(() -> browser.openPage("/" + event, withLogo));
     tally.sawPage(arrival);
-    patiently(() -> browser.call(CATALOG + "GetEvent", Map.of("name", event)));
+    patiently(() -> browser.downloadCached(CATALOG + "GetEvent", Map.of("name", event)));
   }
 
   /** Returns when the event's page can draw the map. */
   void look(Duration arrival) throws ShownError, InterruptedException {
-    var request = Map.of("parent", event, "mapOnly", true);
+    var request = Map.of("parent", event, "mapOnly", true, "allowStale", true);
     var seats = patiently(() -> browser.watch(BOOKING + "WatchSeats", request));
     var plan = Map.of("name", seats.at("/map/seatingPlan").asText());
     patiently(() -> browser.downloadCached(CATALOG + "GetSeatingPlan", plan));

@@ -4,8 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.usher.cli.client.NodeAddress;
-import java.io.DataInputStream;
+import dev.usher.tools.onsale.BrowserConnection.Received;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.RequestOptions;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.net.URLEncoder;
@@ -14,10 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
-import org.apache.hc.core5.http.ClassicHttpResponse;
-import org.apache.hc.core5.http.ContentType;
-import org.apache.hc.core5.http.io.entity.EntityUtils;
-import org.apache.hc.core5.http.io.support.ClassicRequestBuilder;
+import java.util.stream.Stream;
 
 /**
  * The browser of one visitor, with an address, a cookie and connections of its own. As the pages
@@ -40,7 +38,8 @@ final class StrangerBrowser implements AutoCloseable {
   private static final long PAGE_MS = 120_000;
 
   private static final Pattern LOGO = Pattern.compile("rel=\"icon\" href=\"([^\"]+)");
-  private static final ContentType STREAM = ContentType.create("application/connect+json");
+  private static final Pattern FILE =
+      Pattern.compile("(?:href|src)=\"(/(?:assets|pictures)/[^\"]+)");
   private static final int END_OF_STREAM = 2;
 
   /** An error that the page would show. */
@@ -78,7 +77,8 @@ final class StrangerBrowser implements AutoCloseable {
     T make(long timeoutMs) throws IOException, ShownError;
   }
 
-  private final List<NodeAddress> nodes;
+  private final BrowserNetwork network;
+  private final VisitedShop shop;
   private final String address;
   private final RushTally tally;
   private int node;
@@ -91,13 +91,20 @@ final class StrangerBrowser implements AutoCloseable {
    * @param number gives it an address in the range for benchmarks (RFC 2544), which it names as a
    *     proxy would
    */
-  StrangerBrowser(List<NodeAddress> nodes, int firstNode, int number, RushTally tally) {
-    this.nodes = nodes;
-    this.node = firstNode % nodes.size();
+  StrangerBrowser(
+      BrowserNetwork network, VisitedShop shop, int firstNode, int number, RushTally tally) {
+    this.network = network;
+    this.shop = shop;
+    this.node = firstNode % shop.servers().size();
     this.address = "198.%d.%d.%d".formatted(18 + (number >> 16), (number >> 8) & 255, number & 255);
     this.tally = tally;
-    this.calls = new BrowserConnection(nodes.get(node));
-    this.stream = new BrowserConnection(nodes.get(node));
+    aimAtNode();
+  }
+
+  private void aimAtNode() {
+    var server = shop.servers().get(node);
+    calls = new BrowserConnection(network, server, shop.usesTls());
+    stream = shop.usesTls() ? calls : new BrowserConnection(network, server, false);
   }
 
   void logIn(String token) {
@@ -106,42 +113,52 @@ final class StrangerBrowser implements AutoCloseable {
 
   JsonNode callCached(String method, Map<String, ?> message)
       throws ShownError, InterruptedException {
-    return retry(timeoutMs -> json(sendGet(calls, cached(method, message), timeoutMs + graceMs)));
+    return retry(timeoutMs -> json(sendGet(cached(method, message), timeoutMs + graceMs)));
   }
 
   /**
-   * @param withFiles a browser opens more connections for a page's files, and keeps them for later
-   *     calls. Here the logo stands for all files.
+   * Over TLS it loads every file that the page names, as a first visit does. Without, the logo
+   * stands for all files.
+   *
+   * @param withLogo it comes on a second connection, which is kept for the stream
    */
-  String openPage(String path, boolean withFiles) throws ShownError, InterruptedException {
+  int openPage(String path, boolean withLogo) throws ShownError, InterruptedException {
     return retry(
         timeoutMs -> {
-          var html = new String(BrowserConnection.body(sendGet(calls, path, PAGE_MS)), UTF_8);
-          var logo = LOGO.matcher(html);
-          if (withFiles && logo.find()) {
-            EntityUtils.consume(sendGet(stream, logo.group(1), PAGE_MS).getEntity());
-          }
-          return html;
+          var html = new String(sendGet(path, PAGE_MS).unpacked(), UTF_8);
+          var named =
+              (shop.usesTls() ? FILE : LOGO)
+                  .matcher(html)
+                  .results()
+                  .map(found -> found.group(1))
+                  .distinct();
+          var files =
+              shop.usesTls()
+                  ? Stream.concat(named, Stream.of("/page/config.json"))
+                  : named.filter(logo -> withLogo);
+          return requireOk(stream.download(files.map(this::request).toList(), PAGE_MS));
         });
   }
 
   /** Receives a response without unpacking it, which in a real sale costs the visitor's device. */
-  byte[] downloadCached(String method, Map<String, ?> message)
+  int downloadCached(String method, Map<String, ?> message)
       throws ShownError, InterruptedException {
     var path = cached(method, message);
     return retry(
-        timeoutMs ->
-            EntityUtils.toByteArray(sendGet(calls, path, timeoutMs + graceMs).getEntity()));
+        timeoutMs -> requireOk(calls.download(List.of(request(path)), timeoutMs + graceMs)));
   }
 
-  private ClassicHttpResponse sendGet(BrowserConnection connection, String path, long timeoutMs)
-      throws IOException, ShownError {
-    var response = connection.send(withHeaders(ClassicRequestBuilder.get(path)), timeoutMs);
-    if (response.getCode() != 200) {
-      EntityUtils.consume(response.getEntity());
-      throw new ShownError("HTTP " + response.getCode(), response.getCode() == 503, 0);
-    }
+  private Received sendGet(String path, long timeoutMs) throws IOException, ShownError {
+    var response = calls.send(request(path), new byte[0], timeoutMs);
+    requireOk(response.status());
     return response;
+  }
+
+  private static int requireOk(int status) throws ShownError {
+    if (status > 200) {
+      throw new ShownError("HTTP " + status, status >= 502, 0);
+    }
+    return status;
   }
 
   /** The address of a call whose response may be cached. */
@@ -157,21 +174,21 @@ final class StrangerBrowser implements AutoCloseable {
     return retry(
         timeoutMs -> {
           var request =
-              withHeaders(ClassicRequestBuilder.post(path(method)))
-                  .addHeader("connect-timeout-ms", Long.toString(timeoutMs))
-                  .setEntity(MAPPER.writeValueAsBytes(message), ContentType.APPLICATION_JSON);
-          var response = calls.send(request, timeoutMs + graceMs);
-          var setCookie = response.getFirstHeader("Set-Cookie");
+              post(method, "application/json")
+                  .addHeader("connect-timeout-ms", Long.toString(timeoutMs));
+          var response =
+              calls.send(request, MAPPER.writeValueAsBytes(message), timeoutMs + graceMs);
+          var setCookie = response.headers().get("set-cookie");
           if (setCookie != null) {
-            cookie = setCookie.getValue().substring(0, setCookie.getValue().indexOf(';'));
+            cookie = setCookie.substring(0, setCookie.indexOf(';'));
           }
           return json(response);
         });
   }
 
-  private static JsonNode json(ClassicHttpResponse response) throws IOException, ShownError {
-    var json = MAPPER.readTree(BrowserConnection.body(response));
-    if (response.getCode() != 200) {
+  private static JsonNode json(Received response) throws IOException, ShownError {
+    var json = MAPPER.readTree(response.unpacked());
+    if (response.status() != 200) {
       throw ShownError.of(json);
     }
     return json;
@@ -183,17 +200,16 @@ final class StrangerBrowser implements AutoCloseable {
         timeoutMs -> {
           var json = MAPPER.writeValueAsBytes(message);
           var frame = ByteBuffer.allocate(5 + json.length).put((byte) 0).putInt(json.length);
-          var request =
-              withHeaders(ClassicRequestBuilder.post(path(method)))
-                  .setEntity(frame.put(json).array(), STREAM);
-          var response = stream.send(request, SILENCE_MS);
-          if (response.getCode() != 200) {
+          var response =
+              stream.openStream(
+                  post(method, "application/connect+json"), frame.put(json).array(), SILENCE_MS);
+          if (response.status() != 200) {
             return json(response);
           }
-          var frames = new DataInputStream(response.getEntity().getContent());
-          int flags = frames.readByte();
-          var first = MAPPER.readTree(frames.readNBytes(frames.readInt()));
-          if (flags == END_OF_STREAM) {
+          var body = response.body();
+          var first =
+              MAPPER.readTree(body.getBytes(BrowserConnection.FRAME_HEADER_BYTES, body.length()));
+          if (body.getByte(0) == END_OF_STREAM) {
             closeStream();
             throw ShownError.of(first.path("error"));
           }
@@ -202,8 +218,7 @@ final class StrangerBrowser implements AutoCloseable {
   }
 
   void closeStream() {
-    stream.close();
-    stream = new BrowserConnection(nodes.get(node));
+    stream.closeStream();
   }
 
   private static String path(String method) {
@@ -211,12 +226,20 @@ final class StrangerBrowser implements AutoCloseable {
     return "/usher." + method.substring(0, dot) + ".v1" + method.substring(dot);
   }
 
-  private ClassicRequestBuilder withHeaders(ClassicRequestBuilder request) {
-    request
-        .addHeader("X-Forwarded-For", address)
-        .addHeader("Accept-Encoding", "gzip")
-        .addHeader("usher-page", "1");
-    return cookie.isEmpty() ? request : request.addHeader("Cookie", cookie);
+  private RequestOptions request(String path) {
+    return new RequestOptions()
+        .setURI(path)
+        .addHeader("x-forwarded-for", address)
+        .addHeader("accept-encoding", "gzip");
+  }
+
+  private RequestOptions post(String method, String type) {
+    var request =
+        request(path(method))
+            .setMethod(HttpMethod.POST)
+            .addHeader("content-type", type)
+            .addHeader("usher-page", "1");
+    return cookie.isEmpty() ? request : request.addHeader("cookie", cookie);
   }
 
   private <T> T retry(Attempt<T> attempt) throws ShownError, InterruptedException {
@@ -250,10 +273,9 @@ final class StrangerBrowser implements AutoCloseable {
       if (!error.isUnavailable) {
         throw error;
       }
-      node = (node + 1) % nodes.size();
-      calls.close();
-      calls = new BrowserConnection(nodes.get(node));
-      closeStream();
+      node = (node + 1) % shop.servers().size();
+      close();
+      aimAtNode();
       if (Duration.ofNanos(System.nanoTime() - startNanos).toMillis() > GIVE_UP_MS + moreMs) {
         throw error;
       }

@@ -8,12 +8,17 @@ import dev.usher.cli.local.ClusterLayoutWriter;
 import dev.usher.cli.local.Installation;
 import dev.usher.cli.local.LocalCluster;
 import dev.usher.cli.local.ProcessLauncher;
+import dev.usher.cli.local.ProcessSpec;
 import dev.usher.cli.term.ProgressDisplay;
+import dev.usher.node.NodeSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import picocli.CommandLine.Option;
 
 /** Options of commands that run in a temporary cluster. */
@@ -47,10 +52,22 @@ public final class LocalClusterOptions {
   }
 
   public TemporaryCluster open(String name, ProcessLauncher launcher, ProgressDisplay progress) {
+    return open(name, launcher, progress, LocalClusterOptions::withoutRehearsal);
+  }
+
+  public static ClusterLayout withoutRehearsal(ClusterLayout layout) {
+    return ClusterLayoutWriter.withSettings(layout, "usher.rehearsal.enabled = off");
+  }
+
+  public TemporaryCluster open(
+      String name,
+      ProcessLauncher launcher,
+      ProgressDisplay progress,
+      UnaryOperator<ClusterLayout> settings) {
     if (!(timeScale >= 0.1 && timeScale <= 100)) {
       throw CliException.usage("--time-scale must be 0.1 to 100");
     }
-    ClusterLayout layout = ClusterLayoutWriter.write(directory(name), timeScale);
+    ClusterLayout layout = settings.apply(ClusterLayoutWriter.write(directory(name), timeScale));
     var temporary =
         new TemporaryCluster(
             new LocalCluster(layout, launcher, LocalCluster.START_TIMEOUT),
@@ -101,6 +118,39 @@ public final class LocalClusterOptions {
       progress.done("Started three nodes and the payment sandbox");
     }
 
+    /** Waits for the nodes that rehearse, but not for long: on a busy machine they do not. */
+    public void awaitRehearsals() {
+      var nodes = cluster.layout().nodes();
+      if (!NodeSettings.load(nodes.getFirst().config()).rehearses()) {
+        return;
+      }
+      progress.begin("Letting the nodes rehearse, for a few minutes");
+      boolean haveEnded =
+          waitFor(
+                  Duration.ofMinutes(1),
+                  () -> nodes.stream().anyMatch(node -> hasLogged(node, "rehearsal=began")))
+              && waitFor(
+                  Duration.ofMinutes(10),
+                  () -> nodes.stream().allMatch(node -> hasLogged(node, "rehearsal=ended")));
+      progress.done(
+          haveEnded
+              ? "The nodes have rehearsed"
+              : "The machine is too busy for the nodes to rehearse");
+    }
+
+    private static boolean waitFor(Duration time, BooleanSupplier condition) {
+      return Poll.until(time, () -> Optional.of(condition).filter(BooleanSupplier::getAsBoolean))
+          .isPresent();
+    }
+
+    private static boolean hasLogged(ProcessSpec node, String text) {
+      try {
+        return Files.readString(node.log()).contains(text);
+      } catch (IOException beingRotated) {
+        return false;
+      }
+    }
+
     /** Allows {@link #close} to delete data and logs. They are kept after a failure. */
     public void markSucceeded() {
       succeeded = true;
@@ -139,7 +189,12 @@ public final class LocalClusterOptions {
                     + usher
                     + " nodes stop --conf %s --dir %s")
                 .formatted(
-                    NodeAddress.join(layout.clientAddresses()),
+                    NodeAddress.join(layout.clientAddresses())
+                        + layout
+                            .clientTls()
+                            .authorities()
+                            .map(file -> " USHER_CA=" + file)
+                            .orElse(""),
                     layout.operatorEmail(),
                     layout.operatorPasswordFile(),
                     layout.workDir().resolve("conf"),

@@ -48,7 +48,8 @@ public record SaleClusterFixture(
       LocalCluster cluster, String venueId, byte[] seatingPlan, Money price) {
     var layout = cluster.layout();
     var channels =
-        new NodeChannels(layout.nodes().stream().map(ProcessSpec::clientAddress).toList());
+        new NodeChannels(
+            layout.nodes().stream().map(ProcessSpec::clientAddress).toList(), layout.clientTls());
     var anonymous = UsherClient.of(channels, CALL_TIMEOUT);
     var operator =
         Buyer.logInOnceCreated(anonymous, layout.operatorEmail(), layout.operatorPassword());
