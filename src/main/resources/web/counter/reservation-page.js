@@ -94,14 +94,14 @@ function Seats({ old, sale, moves }) {
   };
   const deadline = html`
     <${TimeField} label=${t.payBy} hint=${t.payByHint} zone=${sale.event.timeZone ?? houseZone()} ...${field('payByTime')} />
-    <p class="hint">${r.moveHint}</p>`;
+    <p class="hint">${r.moveHint} ${old.promoCode && r.codeHint(old.promoCode)}</p>`;
   return html`
     <${Card}>
       <${Performance} event=${sale.event} />
       <${ChoiceFields} sale=${sale} choice=${choice} />
       <button class="link" onClick=${choice.clear}>${r.chooseAnew}</button>
       <${ChoiceTotal} choice=${choice} />
-      <${Form} action=${save} label=${moves ? r.move : r.save} disabled=${!choice.quote} texts=${t.problems}>${moves && deadline}<//>
+      <${Form} action=${save} label=${moves ? r.move : r.save} disabled=${!choice.quote} texts=${{ ...t.problems, ETAG_MISMATCH: r.stale }}>${moves && deadline}<//>
     <//>
     ${sale.plan.numbered > 0 && html`<div class="stack new-seats"><${ChoiceMap} sale=${sale} choice=${choice} /></div>`}`;
 }

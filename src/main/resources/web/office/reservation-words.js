@@ -23,6 +23,8 @@ export const t = ownWords({
     date: 'Date',
     move: 'Move to this date',
     moveHint: 'The reservation gets a new number, and the prices of this date.',
+    codeHint: (code = '') => `Enter the code ${code} again if it is to apply there.`,
+    stale: ['Somebody else has changed the reservation', 'Nothing was changed. Reload the page.'],
     chooseAnew: 'Choose all seats anew',
   },
   de: {
@@ -47,6 +49,8 @@ export const t = ownWords({
     date: 'Termin',
     move: 'Auf diesen Termin verlegen',
     moveHint: 'Die Reservierung erhält eine neue Nummer und die Preise dieses Termins.',
+    codeHint: (code = '') => `Geben Sie den Code ${code} erneut ein, wenn er dort gelten soll.`,
+    stale: ['Jemand hat die Reservierung inzwischen geändert', 'Nichts wurde geändert. Laden Sie die Seite neu.'],
     chooseAnew: 'Alle Plätze neu wählen',
   },
 });

@@ -12,7 +12,7 @@ export const counterWords = ownWords({
   en: {
     reserved: 'Reserved',
     replaced: 'Reservation replaced',
-    replacedText: 'Another booking has taken the place of this reservation. Nothing is to pay here.',
+    replacedText: 'Another booking has taken the place of this reservation. There is nothing to pay here.',
     payHere: (amount = '', time = '') =>
       `Your seats are reserved until ${time}. Please pay ${amount} here or at the box office.`,
     invoiceName: 'Invoice',

@@ -8,7 +8,6 @@ import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.CounterMoney;
-import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
 import dev.usher.seats.proto.ReversalRecord;
@@ -448,8 +447,9 @@ public final class BookingInvariantChecker {
               .sum();
       long credited =
           booking.getInLedger() ? booking.getTotalMinor() - BookingMoney.value(booking) : 0;
+      // An invoice can be overpaid, and a corrected kind can lower the total.
       long overpaid =
-          Invoices.has(booking)
+          booking.hasCounter()
               ? Math.max(0, BookingPayments.taken(booking) - booking.getTotalMinor())
               : 0;
       if (refunded > reviewed + credited + overpaid) {

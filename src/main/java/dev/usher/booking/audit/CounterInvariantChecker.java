@@ -6,6 +6,7 @@ import dev.usher.directory.proto.ShiftRecord;
 import dev.usher.directory.till.ShiftTable;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingPayments;
+import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.counter.ShiftTotalsTable;
@@ -44,6 +45,11 @@ final class CounterInvariantChecker {
           "worth %s, recorded %s, paid at the counter %s"
               .formatted(BookingMoney.value(booking), BookingPayments.taken(booking), paid);
       differences.add(new Difference(Promise.CONFIRMED_MEANS_PAID, name, description));
+    }
+    if (booking.getCounter().hasSuccessor() && (paid != 0 || BookingStatus.hasSeats(booking))) {
+      differences.add(
+          new Difference(
+              Promise.ONE_CHARGE, name, "replaced by another booking, but has seats or money"));
     }
     long paidBack =
         booking.getRefundsList().stream()

@@ -44,7 +44,10 @@ final class ReservationPages {
       y += 44;
     }
     write(String.join(" · ", papers.house().contact()), SMALL, 20);
-    write(words.say("reservation", papers.number()), new Style(22, true, INK, "H1"), 4);
+    write(
+        words.say("reservation", papers.number()),
+        new Style(isOnRoll ? 14 : 22, true, INK, "H1"),
+        4);
     write(customer, PLAIN, 14);
     write(papers.event().getDisplayName(), STRONG, 2);
     write(
@@ -60,14 +63,9 @@ final class ReservationPages {
     var lines = Reservations.lines(papers.booking());
     write(words.count("reservation.seats", lines.size()), STRONG, 4);
     for (var line : lines) {
-      write(
-          join(
-              " · ",
-              papers.seatName(line.getSeatId()),
-              papers.kind(line.getKindDisplayName()),
-              papers.money(line.getPriceMinor())),
-          PLAIN,
-          2);
+      var price =
+          papers.kind(line.getKindDisplayName()) + " · " + papers.money(line.getPriceMinor());
+      write(papers.seatName(line.getSeatId()) + (isOnRoll ? "\n" : " · ") + price, PLAIN, 2);
     }
     endPage();
   }

@@ -62,6 +62,16 @@ class BookingInvariantCheckerTest {
   }
 
   @Test
+  void aReplacedReservationThatWasSoldTooBreaksG4() {
+    var reservation = booking("show").setState(BookingRecord.State.STATE_CONFIRMED);
+    reservation.getCounterBuilder().getSuccessorBuilder().setEventId("show").setBookingId("b2");
+
+    assertThat(differences(List.of(), Set.of(), reservation))
+        .extracting(Difference::promise)
+        .containsExactly(Promise.ONE_CHARGE);
+  }
+
+  @Test
   void oneRequestWithBookingsAtTwoEventsBreaksG7() {
     assertThat(
             differences(

@@ -63,6 +63,7 @@ class CounterModulesTest {
         """
         assignKinds([...'AAB'], kinds, { child: 1, reduced: 1 }) -> full,reduced,child
         assignKinds([...'BAA'], kinds, { child: 2 }) -> child,full,full
+        assignKinds([...'BBB'], kinds, { child: 1 }, ['child', 'child']) -> child,full,full
         assignKinds([undefined, undefined], kinds, { child: 1 }) -> full,child
         """);
   }

@@ -76,6 +76,24 @@ class ReservationHandlerTest {
   }
 
   @Test
+  void itsOwnStandingPlacesCountTowardsMore() {
+    var yard =
+        SeatGroupStateFixture.withEvent(
+            TestSeats.event(TestSeats.yard(SeatGroupStateFixture.plan(), 3)));
+    yard.done(TestCounter.reserve("r", 0, "a-1"));
+    yard.done(change("r", "yard-standing-2", "yard-standing-3"));
+    var change = change("r");
+    var seats =
+        change.getChangeReservationBuilder().getSeatsBuilder().addStanding(TestSeats.places(4));
+    yard.refused(ErrorReason.NOT_ENOUGH_ADJACENT_SEATS, change);
+
+    seats.setStanding(0, TestSeats.places(3));
+
+    assertThat(yard.done(change).getBooking().getSeatIdsList())
+        .containsExactly("yard-standing-2", "yard-standing-3", "yard-standing-1");
+  }
+
+  @Test
   void itLapsesAtItsNewDeadline() {
     var later = change("r");
     later
