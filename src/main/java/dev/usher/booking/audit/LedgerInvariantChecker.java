@@ -242,7 +242,8 @@ final class LedgerInvariantChecker {
 
   /** At least: a booking does not say which tickets it gave up while it was a reservation. */
   static int usesOf(BookingRecord booking) {
-    if (booking.getCounter().getPayByMillis() == 0) {
+    if (booking.getCounter().getPayByMillis() == 0
+        && booking.getCounter().getReservationId().isEmpty()) {
       return booking.getLinesCount();
     }
     return booking.getState() == BookingRecord.State.STATE_CONFIRMED

@@ -72,6 +72,17 @@ class BookingInvariantCheckerTest {
   }
 
   @Test
+  void theCardForAReservationUsesItsCodeOnlyWithTheCapture() {
+    var paying = booking("show").addSeatIds("a-1").setState(BookingRecord.State.STATE_COMMITTED);
+    paying.addLinesBuilder().setSeatId("a-1");
+    paying.getCounterBuilder().setReservationId("r");
+    assertThat(LedgerInvariantChecker.usesOf(paying.build())).isZero();
+
+    paying.setState(BookingRecord.State.STATE_CONFIRMED);
+    assertThat(LedgerInvariantChecker.usesOf(paying.build())).isOne();
+  }
+
+  @Test
   void oneRequestWithBookingsAtTwoEventsBreaksG7() {
     assertThat(
             differences(

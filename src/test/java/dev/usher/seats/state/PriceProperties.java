@@ -5,10 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.core.BookingTable;
-import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.KindRecord;
+import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.PriceList;
 import dev.usher.seats.proto.PromoCodeRecord;
 import dev.usher.seats.proto.PromoTerms;
@@ -111,6 +112,10 @@ class PriceProperties {
       boolean isNew =
           group.view().booking(EVENT, command.getCommitBooking().getBookingId()).isEmpty();
       var result = group.propose(command.toBuilder());
+      if (result.hasDone() && (command.hasChangeReservation() || command.hasCorrectKind())) {
+        // Staff have asked for other tickets.
+        sold.remove(result.getDone().getBooking().getBookingId());
+      }
       if (toPay.isPresent() && isNew && result.hasDone()) {
         assertThat(result.getDone().getBooking().getLinesList())
             .isEqualTo(toPay.get().getLinesList());
@@ -140,11 +145,23 @@ class PriceProperties {
               .filter(hold -> hold.getPromo().getId() == id)
               .mapToInt(HoldRecord::getSeatIdsCount)
               .sum();
-      int booked =
-          RandomChoices.bookings(group.view()).stream()
-              .filter(booking -> booking.getPromoId() == id)
-              .mapToInt(BookingRecord::getLinesCount)
-              .sum();
+      int booked = 0;
+      for (var booking : RandomChoices.bookings(group.view())) {
+        if (booking.getPromoId() != id) {
+          continue;
+        }
+        if (!booking.hasCounter()) {
+          booked += booking.getLinesCount();
+        } else if (BookingStatus.isUnpaid(booking)) {
+          held += booking.getSeatIdsCount();
+        } else {
+          booked +=
+              group.view().ledger().ofBooking(EVENT, booking.getBookingId()).stream()
+                  .filter(record -> record.getType() == LedgerRecord.Type.TYPE_SALE)
+                  .mapToInt(LedgerRecord::getLinesCount)
+                  .sum();
+        }
+      }
       assertThat(List.of(heldCount, code.getSoldCount())).containsExactly(held, booked);
       if (code.getTicketLimit() > 0) {
         assertThat(held + booked).isLessThanOrEqualTo(code.getTicketLimit());
