@@ -8,6 +8,7 @@ import { readRates } from './metrics.js';
 import { call, callNode, onConnection, setNodes, stream } from '../shared/rpc.js';
 import { askForLogin, loadUser, logOut, user } from '../shared/session.js';
 import { useStore } from '../shared/store.js';
+import { wordsLoaded } from '../shared/words.js';
 
 const RATES_MS = 2_000;
 const CHANGE_MS = 60_000;
@@ -372,5 +373,5 @@ function App() {
 }
 
 setNodes((await loadConfig()).nodes);
-await loadUser();
+await Promise.all([loadUser(), wordsLoaded]);
 render(html`<${App} />`, document.querySelector('#app'));

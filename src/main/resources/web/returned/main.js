@@ -3,9 +3,10 @@
  * it leads to the purchase, which does. In the checkout's frame it only waits to be replaced.
  */
 import { siteName } from '../shared/site.js';
-import { w } from '../shared/words.js';
+import { w, wordsLoaded } from '../shared/words.js';
 import { listPurchases } from '../shop/holds.js';
 
+await wordsLoaded;
 const isFramed = window.top !== window;
 
 for (const element of document.querySelectorAll('[data-word]')) {

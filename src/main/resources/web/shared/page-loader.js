@@ -19,9 +19,9 @@ const main = /** @type {HTMLScriptElement} */ (document.querySelector('script[ty
  * @param {string} file relative to `main.js`
  */
 async function load(file) {
-  const others = site.pages.find(({ module }) => module === file)?.with ?? [];
-  const [module] = await Promise.all([import(new URL(file, main).href), ...others.map(load)]);
-  loaded.set(file, module);
+  const row = site.pages.find(({ module }) => module === file);
+  const [module] = await Promise.all([import(new URL(row?.file ?? file, main).href), ...(row?.with ?? []).map(load)]);
+  loaded.set(file, row?.file ? module.$modules[`shop/${file}`] : module);
 }
 
 /**
@@ -68,11 +68,7 @@ export async function loadPage(address) {
   if (page) await load(page.module).catch(() => {});
 }
 
-/**
- * Loads all pages, because the node that serves their files may be gone when they are needed.
- *
- * @param {string[]} others modules for `Lazy` that are not pages
- */
-export function loadAhead(others) {
-  for (const file of [...site.pages.flatMap(({ module }) => module ?? []), ...others]) load(file).catch(() => {});
+/** Loads all pages, because the node that serves their files may be gone when they are needed. */
+export function loadAhead() {
+  for (const file of site.pages.flatMap(({ module }) => module ?? [])) load(file).catch(() => {});
 }

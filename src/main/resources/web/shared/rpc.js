@@ -202,7 +202,7 @@ export async function callCached(service, method, message) {
   try {
     const address = `${nodes[current]}/usher.${service.replace('.', '.v1.')}/${method}?${query}`;
     // A reload must show a changed event.
-    const cache = method === 'GetEvent' ? 'no-cache' : 'default';
+    const cache = ['GetEvent', 'GetVenue'].includes(method) ? 'no-cache' : 'default';
     const response = await fetch(address, { credentials: 'omit', cache, signal });
     grace.reset();
     if (response.ok) return await response.json();

@@ -5,9 +5,11 @@ import { w } from './words.js';
 
 /**
  * A row of a `pages.json`. Those from `roles` on are for staff pages; docs/internals/web-pages.md explains them.
+ * The node adds `file`, the bundle that has the module.
  *
  * @typedef {{ path?: string, module?: string, component?: string, with?: string[], title?: Record<string, string>,
- *   roles?: string[], nav?: string, icon?: string, tab?: boolean, bare?: boolean, offline?: boolean, slot?: string
+ *   roles?: string[], nav?: string, icon?: string, tab?: boolean, bare?: boolean, offline?: boolean, slot?: string,
+ *   file?: string
  * }} PageRow
  */
 

@@ -3,7 +3,6 @@ const rules = new Intl.PluralRules('de');
 const count = (n, one, other) => `${n} ${rules.select(n) === 'one' ? one : other}`;
 
 export const de = {
-  languageName: 'Deutsch',
   siteName: 'Kartenverkauf',
   menu: 'Menü',
   skip: 'Zum Inhalt',

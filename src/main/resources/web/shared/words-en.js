@@ -3,7 +3,6 @@ const rules = new Intl.PluralRules('en');
 const count = (n, one, other) => `${n} ${rules.select(n) === 'one' ? one : other}`;
 
 export const en = {
-  languageName: 'English',
   siteName: 'Box office',
   menu: 'Menu',
   skip: 'Skip to the page',

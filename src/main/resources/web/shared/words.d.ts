@@ -6,10 +6,12 @@ import type { en } from './words-en.js';
 export type Money = NonNullable<HoldJson['total']>;
 type Time = string | number;
 
-export const LANGUAGES: Record<string, typeof en>;
+export const LANGUAGES: Record<string, { languageName: string }>;
 export const language: Store<string>;
 export const w: typeof en;
-export function setLanguage(code: string): void;
+export function setLanguage(code: string): Promise<void>;
+export function wordsFile(code: string): string;
+export const wordsLoaded: Promise<void>;
 export function setTimeZone(name: string): void;
 
 export function nanos(amount?: Money): number;

@@ -3,33 +3,35 @@
  *
  *   html`<h1>${w.onSale}</h1> ${money(event.prices[0].price)}`
  *
- * `w` has the texts of the current language. A language is a file like words-en.js.
+ * `w` has the texts of the current language. A language is a file like words-en.js, and is loaded when it is chosen: a
+ * page waits for `wordsLoaded` before it shows anything.
  */
-import { de } from './words-de.js';
-import { en } from './words-en.js';
 import { Store } from './store.js';
 import { translated } from './translated.js';
 
 export { translated };
 
-export const LANGUAGES = { en, de };
+export const LANGUAGES = { en: { languageName: 'English' }, de: { languageName: 'Deutsch' } };
 const KEY = 'usher.language';
 
-export const language = new Store('');
+export const language = new Store(
+  [localStorage.getItem(KEY), ...navigator.languages.map((tag) => tag.split('-')[0]), document.documentElement.lang, 'en'].find((code) =>
+    Object.hasOwn(LANGUAGES, code ?? ''),
+  ),
+);
 export const w = {};
 
-export function setLanguage(code) {
-  Object.assign(w, LANGUAGES[code]);
+/** The path also holds in a bundle, which is in another folder. */
+export const wordsFile = (code) => new URL(`../shared/words-${code}.js`, import.meta.url).pathname;
+
+export async function setLanguage(code) {
+  Object.assign(w, (await import(wordsFile(code)))[code]);
   localStorage.setItem(KEY, code);
   document.documentElement.lang = code;
   language.set(code);
 }
 
-setLanguage(
-  [localStorage.getItem(KEY), ...navigator.languages.map((tag) => tag.split('-')[0]), document.documentElement.lang, 'en'].find((code) =>
-    Object.hasOwn(LANGUAGES, code ?? ''),
-  ),
-);
+export const wordsLoaded = setLanguage(language.value);
 
 /** The reader's own locale if it is of the current language: de-AT writes amounts unlike de-DE. */
 const locale = () => navigator.languages.find((tag) => tag.split('-')[0] === language.value) ?? language.value;

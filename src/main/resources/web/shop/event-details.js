@@ -1,6 +1,6 @@
 /** The sections about an event that a buyer reads when in doubt: description, prices, returns and the venue. */
 import { html } from '../shared/preact.js';
-import { call, serverNow } from '../shared/rpc.js';
+import { callCached, serverNow } from '../shared/rpc.js';
 import { useLoaded } from '../shared/store.js';
 import { dateAndTime, isFree, list, money, nanos, number, price, translated, w } from '../shared/words.js';
 import { paidPrices } from './programme.js';
@@ -78,7 +78,7 @@ export function Returns({ event }) {
 
 /** @param {{ name: string }} props the venue's */
 export function Visit({ name }) {
-  const { value: venue } = useLoaded(() => call('catalog.CatalogService', 'GetVenue', { name }), [name]);
+  const { value: venue } = useLoaded(() => callCached('catalog.CatalogService', 'GetVenue', { name }), [name]);
   const { displayName, address = '', city = '', parking, accessibility } = venue ?? {};
   if (!address && !parking && !accessibility) return null;
   const place = address.includes(city) ? address : [address, city].filter(Boolean).join(', ');

@@ -1,7 +1,7 @@
 /** What a buyer must know about an event before anything else: whether it is on sale, has moved or is cancelled. */
 import { Note } from '../shared/parts.js';
 import { html, useEffect } from '../shared/preact.js';
-import { call, serverNow } from '../shared/rpc.js';
+import { callCached, serverNow } from '../shared/rpc.js';
 import { dateAndTime, shortDate, translated, w } from '../shared/words.js';
 
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
@@ -45,7 +45,7 @@ export function ClosedSale({ event, onChange }) {
     if (isCancelled(event)) return;
     let timer = 0;
     const check = async () => {
-      const now = await call('catalog.CatalogService', 'GetEvent', { name: event.name }).catch(() => event);
+      const now = await callCached('catalog.CatalogService', 'GetEvent', { name: event.name }).catch(() => event);
       if (now.saleState !== event.saleState || now.revision !== event.revision) onChange();
       else if (timer) checkLater();
     };

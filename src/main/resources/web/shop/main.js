@@ -16,7 +16,7 @@ import { askForLogin, isAccount, loadUser, user } from '../shared/session.js';
 import { site, siteName } from '../shared/site.js';
 import { useStore } from '../shared/store.js';
 import { awaitTranslations } from './translations.js';
-import { LANGUAGES, language, setLanguage, setTimeZone, w } from '../shared/words.js';
+import { LANGUAGES, language, setLanguage, setTimeZone, w, wordsLoaded } from '../shared/words.js';
 
 /** The other pages load after the first one has had the network and the processor to itself. */
 const LOAD_AHEAD_MS = 1_000;
@@ -70,10 +70,10 @@ loadConfig().then(
 );
 takeCodeFromAddress();
 loadUser();
-Promise.all([loadPage(path.value), awaitTranslations()]).then(() => {
+Promise.all([wordsLoaded, loadPage(path.value), awaitTranslations()]).then(() => {
   const root = document.getElementById('app');
   root.replaceChildren();
   render(html`<${App} />`, root);
-  setTimeout(() => loadAhead([ASSISTANT]), LOAD_AHEAD_MS);
-  path.subscribe(() => loadAhead([ASSISTANT]));
+  setTimeout(() => loadAhead(), LOAD_AHEAD_MS);
+  path.subscribe(() => loadAhead());
 });

@@ -1,7 +1,8 @@
 /** Keeps the files of the tickets' pages, or of the gate, on this device, for `ticket-worker.js`. */
+import { LANGUAGES, wordsFile } from '../shared/words.js';
 
 /**
- * The HTML at `shell` names every file that the pages need, except `others`: see `with` in pages.json.
+ * The HTML at `shell` names every file that the pages need, except the words and `others`: see `with` in pages.json.
  *
  * @typedef {{ scope: string, shell: string, cacheName: string, others: string[] }} Pages
  */
@@ -43,7 +44,7 @@ async function fillCache({ shell: address, cacheName, others }) {
   const text = await shell.clone().text();
   if (text === (await (await cache.match(address, { ignoreVary: true }))?.text())) return;
   const files = new Set([...text.matchAll(/<(?:link|script) [^>]*?(?:href|src)="(\/[^"]+)"/g)].map(([, file]) => file));
-  for (const file of others) files.add(file);
+  for (const file of [...others, ...Object.keys(LANGUAGES).map(wordsFile)]) files.add(file);
   await cache.addAll([...files]);
   await cache.put(address, shell);
   files.add(address);

@@ -14,7 +14,7 @@ import { setNodes } from '../shared/rpc.js';
 import { askForLogin, isAccount, loadUser, logOut, pendingLogin, user } from '../shared/session.js';
 import { site, siteName } from '../shared/site.js';
 import { useStore } from '../shared/store.js';
-import { language, setTimeZone, w } from '../shared/words.js';
+import { language, setTimeZone, w, wordsLoaded } from '../shared/words.js';
 import { maySee, staff } from './api.js';
 import { isAtCounter } from './area.js';
 import { EventFrame } from './event-frame.js';
@@ -105,7 +105,7 @@ loadConfig().then(
   () => {}, // The page goes on with this node.
 );
 const known = loadUser();
-Promise.all([loadPage(path.value), findPage(path.value)?.row.offline || known]).then(() => {
+Promise.all([wordsLoaded, loadPage(path.value), findPage(path.value)?.row.offline || known]).then(() => {
   render(html`<${App} />`, /** @type {HTMLElement} */ (document.getElementById('app')));
-  setTimeout(() => loadAhead([]), LOAD_AHEAD_MS);
+  setTimeout(() => loadAhead(), LOAD_AHEAD_MS);
 });

@@ -270,6 +270,7 @@ public final class ApplicationActors implements AutoCloseable {
         settings.payment().cardForm(),
         settings.payment().returnUrl(),
         web.allowedOrigins(),
+        web.publicUrl(),
         web.directory());
   }
 

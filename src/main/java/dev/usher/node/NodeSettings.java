@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.time.ZoneId;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -85,7 +86,8 @@ public record NodeSettings(
       Duration reconcileInterval, Duration settlementGrace, Duration orphanAuthorizationAge) {}
 
   /** The pages; see {@link WebSettings}. */
-  public record Web(Set<String> allowedOrigins, Optional<Path> directory) {}
+  public record Web(
+      Set<String> allowedOrigins, Optional<String> publicUrl, Optional<Path> directory) {}
 
   /** Where others reach this node. */
   public PortSettings.Ports own() {
@@ -157,8 +159,15 @@ public record NodeSettings(
         RoomSettings.read(usher),
         new Web(
             usher.getStringList("web.allowed-origins").stream()
-                .map(NodeSettings::origin)
+                .map(text -> origin(text, "web.allowed-origins"))
                 .collect(Collectors.toSet()),
+            Optional.of(usher.getString("web.public-url"))
+                .filter(text -> !text.isEmpty())
+                .map(
+                    text ->
+                        origin(
+                            text.toLowerCase(Locale.ROOT).replaceFirst("(:443)?/?$", ""),
+                            "web.public-url")),
             Optional.of(usher.getString("web.dir"))
                 .filter(text -> !text.isEmpty())
                 .map(NodeSettings::webDirectory)),
@@ -275,11 +284,13 @@ public record NodeSettings(
   }
 
   /** As browsers send it: scheme, host and port. */
-  private static String origin(String text) {
-    var uri = httpUri(text, "web.allowed-origins");
+  private static String origin(String text, String key) {
+    var uri = httpUri(text, key);
     if (!text.equals(uri.getScheme() + "://" + uri.getRawAuthority())) {
       throw new ConfigurationException(
-          "usher.web.allowed-origins: "
+          "usher."
+              + key
+              + ": "
               + text
               + " must end after the host or port, for example https://tickets.example.org");
     }

@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import dev.usher.tools.scenario.OrganizerClient;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /** A visitor finds a date in the programme. */
@@ -61,6 +63,23 @@ class ShopIT {
     assertThat(page.navigate(shop + "/events/no-such-event").status()).isEqualTo(404);
     page.getByText("There is no such page").waitFor();
     assertFits(page, "missing");
+  }
+
+  @Test
+  void aFirstVisitLoadsFewFilesAndTheCommonWordsOfOneLanguage(EndToEndFixture fixture) {
+    var page = fixture.browser().open("about:blank");
+    var paths = new TreeSet<String>();
+    page.onRequest(request -> paths.add(URI.create(request.url()).getPath()));
+
+    page.navigate(fixture.site() + "/" + fixture.sale().event().getName());
+    page.locator("canvas").waitFor();
+    page.waitForCondition(
+        () -> paths.stream().filter(path -> path.endsWith(".bundle.js")).count() == 4);
+
+    assertThat(paths)
+        .hasSizeLessThanOrEqualTo(16)
+        .filteredOn(path -> path.contains("words-"))
+        .hasSize(1);
   }
 
   private static void assertFits(Page page, String which) {

@@ -69,6 +69,8 @@ class NodeSettingsTest {
         "usher.auth.operator-password-file = absent | cannot read absent",
         "usher.web.dir = absent | usher.web.dir: there is no directory absent",
         "usher.web.allowed-origins = [\"https://example.org/shop\"] | must end after the host",
+        "usher.web.public-url = \"https://example.org/shop\" | web.public-url:"
+            + " https://example.org/shop must",
         "usher.auth.session-lifetime = 0 s | auth.session-lifetime must be greater than 0",
         "usher.auth.session-lifetime = 91 d | auth.session-lifetime must be at most 90 days",
         "usher.raft.hartbeat = 1 s | unknown setting usher.raft.hartbeat; did you mean"

@@ -152,7 +152,8 @@ final class ConnectProtocol {
                   ? "Call " + path.substring(1) + " with gRPC or as application/connect+proto."
                   : "Send JSON with the header 'Content-Type: application/json'."));
     }
-    if (policy.getCacheSeconds() > 0
+    // What changes by the second is read afresh for a POST.
+    if (policy.getCacheSeconds() > 1
         && policy.getSession() == Policy.Session.SESSION_IGNORED
         && encoding.get() == Encoding.JSON) {
       return router

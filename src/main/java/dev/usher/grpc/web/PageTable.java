@@ -3,10 +3,12 @@ package dev.usher.grpc.web;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /** The addresses in a {@code pages.json}. The browser routes by the same rows. */
@@ -56,13 +58,18 @@ final class PageTable {
   PageTable(WebFiles files, PageSet set) {
     var file = set.file("pages.json");
     var main = set.file("main.js");
-    try {
-      json = new ObjectMapper().readTree(files.text(file));
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException(file + " is not JSON", e);
-    }
-    frameModules = List.copyOf(files.withImports(List.of(main)));
+    json = parse(file, files::text);
+    UnaryOperator<String> fileOf = set == PageSet.SHOP ? files::bundleOf : module -> module;
+    UnaryOperator<List<String>> needed =
+        modules -> files.withImports(modules).stream().map(fileOf).distinct().toList();
+    frameModules = needed.apply(List.of(main));
     for (var row : json) {
+      if (set == PageSet.SHOP && !files.isEdited()) {
+        ((ObjectNode) row)
+            .put(
+                "file",
+                files.assets() + "/" + files.bundleOf(set.file(row.path("module").asText())));
+      }
       if (!row.has("path")) {
         continue;
       }
@@ -77,8 +84,16 @@ final class PageTable {
               path,
               Pattern.compile(path.replaceAll(":\\w+", "[\\\\w-]+")),
               row.path("public").asBoolean(),
-              List.copyOf(files.withImports(modules)),
+              needed.apply(modules),
               row.path("title")));
+    }
+  }
+
+  static JsonNode parse(String file, UnaryOperator<String> sources) {
+    try {
+      return new ObjectMapper().readTree(sources.apply(file));
+    } catch (JsonProcessingException e) {
+      throw new IllegalStateException(file + " is not JSON", e);
     }
   }
 

@@ -287,14 +287,24 @@ final class ShopPages {
         "{\"house\":%s,\"logo\":\"%s\",\"pages\":%s}".formatted(json(house), logo, table.json());
     var values =
         Map.of(
-            "assets", files.assets(),
-            "language", head.isGerman() ? "de" : "en",
-            "head", head.html(),
-            "name", escape(head.siteName()),
-            "logo", escape(logo),
-            "accent", accent + ".css",
-            "site", PageHead.escapeJson(site),
-            "preload", preloadLinks(rendering.modules()));
+            "assets",
+            files.assets(),
+            "main",
+            files.bundleOf("shop/main.js"),
+            "language",
+            head.isGerman() ? "de" : "en",
+            "head",
+            head.html(),
+            "name",
+            escape(head.siteName()),
+            "logo",
+            escape(logo),
+            "accent",
+            accent + ".css",
+            "site",
+            PageHead.escapeJson(site),
+            "preload",
+            preloadLinks(rendering.modules()));
     var html =
         PLACEHOLDER
             .matcher(files.text(rendering.template()))

@@ -4,7 +4,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.JarURLConnection;
-import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +13,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayDeque;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.zip.GZIPOutputStream;
@@ -33,8 +34,8 @@ import org.apache.pekko.util.ByteString;
  * /assets/HASH/FOLDER/…}, so browsers can cache them forever.
  *
  * <p>In HTML, {@code {{assets}}} stands for {@code /assets/HASH}. {@code shop/all.css} is made of
- * all style sheets in {@code shop}, in the order of their names, and {@code staff/all.css} of those
- * in {@code staff}, {@code office}, {@code counter} and {@code gate}.
+ * the two shared style sheets and all in {@code shop}, in the order of their names, and {@code
+ * staff/all.css} of those in {@code staff}, {@code office}, {@code counter} and {@code gate}.
  */
 public final class WebFiles {
   /**
@@ -55,11 +56,9 @@ public final class WebFiles {
   private static final Map<String, List<String>> JOINED_STYLES =
       Map.of(
           "shop/all.css",
-          List.of("shop/"),
+          List.of("shared/theme.css", "shared/page.css", "shop/"),
           "staff/all.css",
           List.of("staff/", "office/", "counter/", "gate/"));
-  private static final Pattern IMPORT =
-      Pattern.compile("(?m)^(?:import|export)\\b(?:[^;'\"]*?from)? ?['\"](\\.[^'\"]+)['\"]");
   private static final Pattern FOR_READERS =
       Pattern.compile("(?ms)^ */\\*\\*.*?\\*/|^ *// [^\n]*|^ +");
   private static final int HASH_LENGTH = 16;
@@ -67,6 +66,7 @@ public final class WebFiles {
   /** Read and compressed once for the process. */
   private static final class Packaged {
     static final Map<String, byte[]> FILES = withStyles(withLibraries(withoutComments(read())));
+    static final ShopBundles BUNDLES = addBundles(FILES);
     static final String HASH = hash(FILES);
     static final Map<String, List<String>> IMPORTS = new ConcurrentHashMap<>();
     static final Map<String, WebFile> ASSETS =
@@ -145,11 +145,7 @@ public final class WebFiles {
   }
 
   private List<String> imports(String module) {
-    return IMPORT
-        .matcher(text(module))
-        .results()
-        .map(match -> URI.create(module).resolve(match.group(1)).toString())
-        .toList();
+    return ShopBundles.imports(module, text(module));
   }
 
   static WebFile asset(String name, byte[] content) {
@@ -170,6 +166,23 @@ public final class WebFiles {
   private WebFile page(byte[] html) {
     var text = new String(html, StandardCharsets.UTF_8).replace("{{assets}}", assets());
     return new WebFile(contentType(INDEX), ByteString.fromString(text), Optional.empty());
+  }
+
+  /** The file that a browser loads for one of the shop's modules. */
+  String bundleOf(String module) {
+    return isEdited() ? module : Packaged.BUNDLES.bundleOf(module);
+  }
+
+  private static ShopBundles addBundles(Map<String, byte[]> files) {
+    UnaryOperator<String> sources =
+        name -> new String(Objects.requireNonNull(files.get(name), name), StandardCharsets.UTF_8);
+    var entries = new LinkedHashMap<>(Map.of("shop/main.js", "main"));
+    for (var row : PageTable.parse("shop/pages.json", sources)) {
+      entries.put("shop/" + row.path("module").asText(), row.path("bundle").asText("other"));
+    }
+    var bundles = new ShopBundles(sources, entries);
+    bundles.files().forEach((name, text) -> files.put(name, text.getBytes(StandardCharsets.UTF_8)));
+    return bundles;
   }
 
   private static Map<String, byte[]> withStyles(Map<String, byte[]> files) {

@@ -202,6 +202,10 @@ public final class WebRouter {
    * name, because to a browser 127.0.0.1 is another site, with cookies of its own.
    */
   private List<String> nodes(HttpRequest request) {
+    if (settings.publicUrl().isPresent() && request.getHeader("x-forwarded-for").isPresent()) {
+      // A crowd must not find its way around the proxy. The operator's page goes to the nodes.
+      return List.of(settings.publicUrl().get());
+    }
     var nodes = settings.nodes().get();
     return request.getUri().host().address().equals("localhost")
         ? nodes.stream().map(node -> node.replace("//127.0.0.1:", "//localhost:")).toList()

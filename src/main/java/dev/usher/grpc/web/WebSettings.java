@@ -16,6 +16,7 @@ import java.util.function.Supplier;
  * @param timeZone time zone of the venues, in which the pages show start times
  * @param returnUrl where banks send buyers after 3-D Secure; empty: a page of a node
  * @param allowedOrigins other addresses whose pages may call this node with a buyer's session
+ * @param publicUrl the origin of a proxy in front of all nodes
  * @param directory replaces the packaged files, see {@link WebFiles}
  */
 public record WebSettings(
@@ -25,6 +26,7 @@ public record WebSettings(
     CardForm cardForm,
     Optional<URI> returnUrl,
     Set<String> allowedOrigins,
+    Optional<String> publicUrl,
     Optional<Path> directory) {
   /** Where buyers enter their cards: at the provider, never at a node. */
   public sealed interface CardForm {

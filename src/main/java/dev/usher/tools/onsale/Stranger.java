@@ -48,7 +48,11 @@ record Stranger(StrangerBrowser browser, String event, ProviderForms provider, R
   void openPage(Duration arrival, boolean withLogo) throws ShownError, InterruptedException {
     patiently(() -> browser.openPage("/" + event, withLogo));
     tally.sawPage(arrival);
-    patiently(() -> browser.downloadCached(CATALOG + "GetEvent", Map.of("name", event)));
+    var venue =
+        patiently(() -> browser.callCached(CATALOG + "GetEvent", Map.of("name", event)))
+            .path("venue")
+            .asText();
+    patiently(() -> browser.downloadCached(CATALOG + "GetVenue", Map.of("name", venue)));
   }
 
   /** Returns when the event's page can draw the map. */

@@ -38,8 +38,7 @@ final class StrangerBrowser implements AutoCloseable {
   private static final long PAGE_MS = 120_000;
 
   private static final Pattern LOGO = Pattern.compile("rel=\"icon\" href=\"([^\"]+)");
-  private static final Pattern FILE =
-      Pattern.compile("(?:href|src)=\"(/(?:assets|pictures)/[^\"]+)");
+  private static final Pattern FILE = Pattern.compile("[=:]\"(/(?:assets|pictures)/[^\"]+)");
   private static final int END_OF_STREAM = 2;
 
   /** An error that the page would show. */
@@ -126,18 +125,25 @@ final class StrangerBrowser implements AutoCloseable {
     return retry(
         timeoutMs -> {
           var html = new String(sendGet(path, PAGE_MS).unpacked(), UTF_8);
-          var named =
-              (shop.usesTls() ? FILE : LOGO)
-                  .matcher(html)
-                  .results()
-                  .map(found -> found.group(1))
-                  .distinct();
-          var files =
-              shop.usesTls()
-                  ? Stream.concat(named, Stream.of("/page/config.json"))
-                  : named.filter(logo -> withLogo);
+          var files = shop.usesTls() ? filesOf(html) : find(LOGO, html).filter(logo -> withLogo);
           return requireOk(stream.download(files.map(this::request).toList(), PAGE_MS));
         });
+  }
+
+  /** Those that the HTML names, and those that its scripts ask for. */
+  private static Stream<String> filesOf(String html) {
+    var named = find(FILE, html).toList();
+    var words =
+        named.stream()
+            .filter(file -> file.endsWith("/old-browser.js"))
+            .map(file -> file.replace("old-browser", "words-en"));
+    return Stream.of(named.stream(), words, Stream.of("/page/config.json", "/page/programme.json"))
+        .flatMap(files -> files)
+        .distinct();
+  }
+
+  private static Stream<String> find(Pattern file, String html) {
+    return file.matcher(html).results().map(found -> found.group(1));
   }
 
   /** Receives a response without unpacking it, which in a real sale costs the visitor's device. */

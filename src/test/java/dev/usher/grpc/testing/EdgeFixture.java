@@ -129,6 +129,7 @@ public final class EdgeFixture implements AutoCloseable {
           new WebSettings.CardForm.Sandbox(URI.create("http://127.0.0.1:7500/card-form")),
           Optional.empty(),
           Set.of("https://tickets.example.org"),
+          Optional.of("https://shop.example.net"),
           Optional.empty());
 
   public final ActorTestKit kit =

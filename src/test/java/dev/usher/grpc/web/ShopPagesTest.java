@@ -142,7 +142,7 @@ class ShopPagesTest {
     var page = browser.get(path);
 
     assertThat(page.statusCode()).isEqualTo(404);
-    assertThat(page.body()).contains("shop/main.js", NOINDEX).doesNotContain("Secret");
+    assertThat(page.body()).contains("shop/main.bundle.js", NOINDEX).doesNotContain("Secret");
   }
 
   @ParameterizedTest
@@ -183,7 +183,7 @@ class ShopPagesTest {
     assertThat(page.statusCode()).isEqualTo(status);
     assertThat(page.body())
         .contains("staff/main.js", NOINDEX)
-        .doesNotContain("shop/main.js", "Secret", "{{");
+        .doesNotContain("shop/main.bundle.js", "Secret", "{{");
   }
 
   @Test

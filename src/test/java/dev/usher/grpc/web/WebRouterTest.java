@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -83,10 +84,21 @@ class WebRouterTest {
   }
 
   @Test
+  void aPageThatComesThroughTheProxyKnowsOnlyThePublicAddress() throws Exception {
+    String[] proxied = {"x-forwarded-for", "203.0.113.7"};
+
+    assertThat(Browser.json(browser.get(WebRouter.CONFIG_PATH, proxied)).get("nodes"))
+        .hasToString("[\"https://shop.example.net\"]");
+    assertThat(
+            browser.get("/", proxied).headers().firstValue("content-security-policy").orElseThrow())
+        .doesNotContain(":7101");
+  }
+
+  @Test
   void onlyThePageThatABankReturnsToMayBeFramed() throws Exception {
     var returned = browser.get(WebRouter.RETURN_PATH + "?payment_intent=pi_1");
 
-    assertThat(returned.body()).contains("page.css", "href=\"/bookings\"").doesNotContain("pi_1");
+    assertThat(returned.body()).contains("all.css", "href=\"/bookings\"").doesNotContain("pi_1");
     assertThat(returned.headers().firstValue("content-security-policy").orElseThrow())
         .contains("script-src 'self';")
         .doesNotContain("frame-ancestors");
@@ -105,6 +117,7 @@ class WebRouterTest {
             new WebSettings.CardForm.Stripe("pk_test_1", Map.of()),
             Optional.of(URI.create("https://tickets.example.org/back?from=bank")),
             Set.of(),
+            Optional.empty(),
             Optional.empty());
 
     var headers = new PagePolicy(settings).headers(List.of("https://node-1.example.org"), "/");
@@ -138,17 +151,41 @@ class WebRouterTest {
   }
 
   @Test
-  void aPagePreloadsExactlyTheModulesThatItImports() throws Exception {
+  void aPagePreloadsExactlyTheBundlesOfTheModulesThatItImports() throws Exception {
     var files = new WebFiles(Optional.empty());
     var imported = new HashSet<String>();
     for (var module : List.of("main.js", "bookings-page.js", "booking-page.js")) {
       addWithImports(files, files.assets() + "/shop/" + module, imported);
     }
 
-    assertThat(preloaded("/bookings")).containsExactlyInAnyOrderElementsOf(imported);
-    assertThat(preloaded("/")).noneMatch(module -> module.endsWith("hall.js"));
+    var bundles =
+        imported.stream()
+            .map(
+                path ->
+                    files.assets()
+                        + "/"
+                        + files.bundleOf(path.substring(files.assets().length() + 1)))
+            .distinct()
+            .toList();
+    assertThat(preloaded("/bookings")).containsExactlyInAnyOrderElementsOf(bundles);
+    assertThat(preloaded("/")).noneMatch(file -> file.endsWith(files.bundleOf("shared/hall.js")));
     assertThat(preloaded("/events/hamlet/holds/h1"))
-        .anyMatch(module -> module.endsWith("booking-page.js"));
+        .anyMatch(file -> file.endsWith(files.bundleOf("shop/booking-page.js")));
+  }
+
+  /** Without a row, it would come with second copies of all that it imports. */
+  @Test
+  void everyModuleThatTheShopLoadsByNameHasARow() {
+    var files = new WebFiles(Optional.empty());
+    var listed = PageTable.parse("shop/pages.json", files::text).findValuesAsText("module");
+    var lazy = Pattern.compile("module=\"(.+?)\"");
+
+    assertThat(
+            files.withImports(listed.stream().map(module -> "shop/" + module).toList()).stream()
+                .flatMap(module -> lazy.matcher(files.text(module)).results())
+                .map(found -> found.group(1)))
+        .isNotEmpty()
+        .isSubsetOf(listed);
   }
 
   @Test
@@ -159,7 +196,7 @@ class WebRouterTest {
         .allSatisfy(
             page ->
                 assertThat(
-                        page.modules().stream()
+                        Stream.concat(page.modules().stream(), Stream.of("shared/words-de.js"))
                             .mapToInt(name -> gzippedBytes(files, files.assets() + "/" + name))
                             .sum())
                     .as(page.path())
