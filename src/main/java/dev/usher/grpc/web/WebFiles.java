@@ -25,7 +25,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.zip.GZIPOutputStream;
+import java.util.zip.Deflater;
+import org.apache.commons.compress.compressors.gzip.GzipCompressorOutputStream;
+import org.apache.commons.compress.compressors.gzip.GzipParameters;
 import org.apache.pekko.util.ByteString;
 
 /**
@@ -154,8 +156,14 @@ public final class WebFiles {
   }
 
   static byte[] gzip(ByteString content) {
+    return gzip(content, Deflater.DEFAULT_COMPRESSION);
+  }
+
+  static byte[] gzip(ByteString content, int level) {
+    var parameters = new GzipParameters();
+    parameters.setCompressionLevel(level);
     var compressed = new ByteArrayOutputStream();
-    try (var gzip = new GZIPOutputStream(compressed)) {
+    try (var gzip = new GzipCompressorOutputStream(compressed, parameters)) {
       gzip.write(content.toArrayUnsafe());
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
+import java.util.zip.Deflater;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
@@ -47,6 +48,7 @@ public final class WebRouter {
   private final BooleanSupplier guestCheckout;
   private final PagePolicy policy;
   private final WebFiles files;
+  private final AssetResponses assets;
   private final ShopPages shop;
 
   /**
@@ -70,6 +72,7 @@ public final class WebRouter {
     this.guestCheckout = guestCheckout;
     this.policy = new PagePolicy(settings);
     this.files = new WebFiles(settings.directory());
+    this.assets = new AssetResponses(files);
     this.shop = new ShopPages(files, catalog, system.executionContext());
   }
 
@@ -81,6 +84,13 @@ public final class WebRouter {
   }
 
   private CompletionStage<HttpResponse> route(HttpRequest request) throws Exception {
+    var path = request.getUri().path();
+    // Sending such a file costs no more than refusing it.
+    var asset =
+        isRead(request) ? assets.find(path, acceptsGzip(request)) : Optional.<HttpResponse>empty();
+    if (asset.isPresent()) {
+      return CompletableFuture.completedFuture(cors.share(request, asset.get()));
+    }
     var payment = paymentRoutes.handle(request);
     if (payment.isPresent()) {
       return payment.get();
@@ -88,12 +98,11 @@ public final class WebRouter {
     if (request.method().equals(HttpMethods.OPTIONS)) {
       return CompletableFuture.completedFuture(cors.preflight(request));
     }
-    if (isRead(request) && request.getUri().path().startsWith(PictureRoute.PATH)) {
+    if (isRead(request) && path.startsWith(PictureRoute.PATH)) {
       return overLimit(request)
           .<CompletionStage<HttpResponse>>map(CompletableFuture::completedFuture)
-          .orElseGet(() -> pictures.get(request.getUri().path()));
+          .orElseGet(() -> pictures.get(path));
     }
-    var path = request.getUri().path();
     if (isRead(request) && ShopPages.serves(path) && !METHOD_PATH.matcher(path).matches()) {
       return overLimit(request)
           .<CompletionStage<HttpResponse>>map(CompletableFuture::completedFuture)
@@ -133,11 +142,6 @@ public final class WebRouter {
           "Pages can only be read. Calls have the path /package.Service/Method.\n");
     }
     var path = request.getUri().path();
-    var file = files.find(path);
-    // A page has dozens of immutable files, and sending one costs no more than refusing it.
-    if (file.filter(WebFiles.WebFile::isImmutable).isPresent()) {
-      return asset(request, file.get());
-    }
     var refusal = overLimit(request);
     if (refusal.isPresent()) {
       return refusal.get();
@@ -148,7 +152,9 @@ public final class WebRouter {
           .addHeader(RawHeader.create("Cache-Control", EncodedText.PAGE_CACHING))
           .addHeader(RawHeader.create("Vary", "Origin"));
     }
-    return file.map(found -> response(request, found))
+    return files
+        .find(path)
+        .map(found -> response(request, found))
         .orElseGet(() -> text(StatusCodes.NOT_FOUND, "There is no file " + path + ".\n"));
   }
 
@@ -172,10 +178,9 @@ public final class WebRouter {
   }
 
   private HttpResponse response(HttpRequest request, WebFiles.WebFile file) {
-    var caching = file.isImmutable() ? "public, max-age=31536000, immutable" : "no-cache";
     return HttpResponse.create()
         .withEntity(ContentTypes.parse(file.contentType()), file.content())
-        .addHeader(RawHeader.create("Cache-Control", caching))
+        .addHeader(RawHeader.create("Cache-Control", "no-cache"))
         .addHeaders(policy.headers(nodes(request), request.getUri().path()));
   }
 
@@ -216,13 +221,6 @@ public final class WebRouter {
     return settings.allowedOrigins().contains(origin) || nodes(request).contains(origin);
   }
 
-  private HttpResponse asset(HttpRequest request, WebFiles.WebFile file) {
-    var response = response(request, file).addHeader(RawHeader.create("Vary", "Accept-Encoding"));
-    return acceptsGzip(request)
-        ? gzipped(response, file.gzipped().orElseThrow().toArrayUnsafe())
-        : response;
-  }
-
   static boolean acceptsGzip(HttpRequest request) {
     return request.getHeader("accept-encoding").filter(h -> h.value().contains("gzip")).isPresent();
   }
@@ -240,7 +238,7 @@ public final class WebRouter {
             && response.entity() instanceof HttpEntity.Strict strict
             && strict.getData().size() >= MIN_GZIP_BYTES
             && strict.getContentType().mediaType().isCompressible()
-        ? gzipped(response, WebFiles.gzip(strict.getData()))
+        ? gzipped(response, WebFiles.gzip(strict.getData(), Deflater.BEST_SPEED))
         : response;
   }
 }

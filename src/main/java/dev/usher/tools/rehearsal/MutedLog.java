@@ -20,7 +20,12 @@ final class MutedLog extends TurboFilter implements AutoCloseable {
 
   private final LoggerContext loggers = (LoggerContext) LoggerFactory.getILoggerFactory();
 
+  /** grpc-java reports closed connections through the JDK's logging. */
+  private final java.util.logging.Logger connections =
+      java.util.logging.Logger.getLogger("io.grpc.netty.NettyServerTransport.connections");
+
   MutedLog() {
+    connections.setFilter(line -> isMuted.get() == null);
     isMuted.set(true);
     loggers.addTurboFilter(this);
   }
@@ -36,6 +41,7 @@ final class MutedLog extends TurboFilter implements AutoCloseable {
   @Override
   public void close() {
     loggers.getTurboFilterList().remove(this);
+    connections.setFilter(null);
     isMuted.remove();
   }
 }
