@@ -9,6 +9,7 @@ import { useLoaded, useStore } from '../shared/store.js';
 import { dateAndTime, duration, number } from '../shared/words.js';
 import { EventFrame } from './event-intro.js';
 import { NotFound } from './pages.js';
+import { isQueued, positionOf } from './room-place.js';
 import { DrawProof } from './room-proof.js';
 import { ROOMS, turnLeftMs, useRoom } from './room-watch.js';
 import { t } from './room-words.js';
@@ -93,7 +94,8 @@ function Room({ event }) {
   if (!room) return html`<div class="narrow"><${Waiting} /></div>`;
   const canChoose = entry?.state === 'STATE_TURN' && room.pace !== 'PACE_SOLD_OUT';
   if (canChoose || room.state === 'STATE_ENDED') return html`<${Forward} to="/${event.name}" />`;
-  const Stage = !entry ? Entrance : entry.state !== 'STATE_WAITING' ? AfterWaiting : entry.place ? Queue : BeforeDraw;
+  const Waits = entry && isQueued(entry) ? Queue : BeforeDraw;
+  const Stage = !entry ? Entrance : entry.state !== 'STATE_WAITING' ? AfterWaiting : Waits;
   return html`
     <div class="wide room">
       <section class="order" aria-label=${t.room}><${Stage} ...${{ event, room, entry }} onEntered=${refresh} /></section>
@@ -159,21 +161,24 @@ function BeforeDraw({ event, room, entry }) {
 }
 
 /** @param {{ event: EventJson, room: RoomJson, entry: RoomEntryJson }} props */
-function Queue({ event, room, entry: { place = 1, late } }) {
+function Queue({ event, room, entry }) {
   const { admittedCount = 0, turnsPerMinute, pace = 'PACE_UNSPECIFIED' } = room;
-  const position = Math.max(1, place - admittedCount);
-  useTitlePrefix(`${t.yourPlace} ${number(position)}`);
+  const position = Math.max(1, positionOf(room, entry));
+  const shown = entry.place ? number(position) : t.about(number(Number(position.toPrecision(3))));
+  const count = number(room.seal?.count ?? 0);
+  const drawn = entry.place ? t.drew(number(entry.place), count) : t.estimated(count);
+  useTitlePrefix(`${t.yourPlace} ${shown}`);
   const startsLater =
     pace === 'PACE_SALE_CLOSED' && event.saleState === 'SALE_STATE_NOT_STARTED' && event.saleStartTime;
   const minutes =
     turnsPerMinute && ['PACE_MOVING', 'PACE_SOLD_OUT'].includes(pace) && Math.ceil(position / turnsPerMinute);
   return html`
     <h2>${pace === 'PACE_SOLD_OUT' ? t.soldOut : t.inQueue}</h2>
-    <p class="place">${t.yourPlace} <b>${number(position)}</b></p>
-    <progress max=${place} value=${place - position} aria-label=${t.progress}></progress>
+    <p class="place">${t.yourPlace} <b>${shown}</b></p>
+    <progress max=${admittedCount + position} value=${admittedCount} aria-label=${t.progress}></progress>
     <p role="status">${startsLater ? t.saleStarts(dateAndTime(startsLater, event.timeZone)) : t.pace[pace]}</p>
     ${minutes && html`<p>${t.estimate(minutes)}</p>`}
-    <p class="hint">${late ? t.cameLate : t.drew(number(place), number(room.seal?.count ?? 0))} ${t.stay}</p>`;
+    <p class="hint">${entry.late ? t.cameLate : drawn} ${t.stay}</p>`;
 }
 
 /** @param {{ event: EventJson, room: RoomJson, entry: RoomEntryJson }} props */

@@ -1,8 +1,9 @@
-/** Follows a waiting room and the buyer's entry. The room is a cached document; the entry is read only when it changes. */
-import { useEffect, useState } from '../shared/preact.js';
+/** Follows a waiting room and the buyer's entry. The room is a cached document; the entry is read again at its turn. */
+import { useEffect, useMemo, useState } from '../shared/preact.js';
 import { call, callCached, serverNow } from '../shared/rpc.js';
 import { hasSession, user } from '../shared/session.js';
 import { useStore } from '../shared/store.js';
+import { isQueued, positionOf, withLot } from './room-place.js';
 
 /** @import { RoomEntryJson, RoomJson } from '@api/room/v1/room_service_pb.js' */
 /** @import { CallError } from '../shared/rpc.js' */
@@ -15,16 +16,17 @@ const SLOW_POLL_MS = 15_000;
 const MAX_POLL_MS = 45_000;
 const MS_PER_PLACE = 25;
 const MS_PER_ENTRY = 3;
+const MS_PER_ENTRY_AT_DRAW = 0.5;
 const NO_ENTRY = ['not_found', 'unauthenticated', 'permission_denied'];
 
 /** @param {RoomEntryJson} entry */
 export const turnLeftMs = ({ turnEndTime = '' }) => Date.parse(turnEndTime) - serverNow();
 
 /** @type {(room: RoomJson, entry: RoomEntryJson | null | undefined) => boolean} */
-function isOutdated({ randomness, admittedCount = 0 }, entry) {
+function isOutdated(room, entry) {
   if (!entry) return entry === undefined;
-  if (!entry.place) return Boolean(randomness);
-  if (entry.state === 'STATE_WAITING') return entry.place <= admittedCount;
+  if (!isQueued(entry)) return Boolean(room.randomness);
+  if (entry.state === 'STATE_WAITING') return positionOf(room, entry) <= 0;
   return entry.state === 'STATE_TURN' && turnLeftMs(entry) <= 0;
 }
 
@@ -38,10 +40,12 @@ async function read(name, known) {
   const room = await callCached(ROOMS, 'GetRoom', { name }).catch((/** @type {CallError} */ { code }) =>
     code === 'not_found' ? { state: /** @type {const} */ ('STATE_ENDED') } : known.room,
   );
-  if (!room || !isOutdated(room, known.entry)) return { ...known, room };
+  if (!room) return known;
+  const kept = known.entry && (await withLot(room, known.entry));
+  if (!isOutdated(room, kept)) return { room, entry: kept };
   if (!hasSession()) return { room, entry: null };
   const entry = await call(ROOMS, 'GetRoomEntry', { name }).catch((/** @type {CallError} */ { code }) =>
-    NO_ENTRY.includes(code) ? null : known.entry,
+    NO_ENTRY.includes(code) ? null : kept,
   );
   return { room, entry };
 }
@@ -51,13 +55,26 @@ async function read(name, known) {
  *
  * @param {Watched} watched
  */
-function pauseMs({ room, entry }) {
-  const isFar = Date.parse(room?.closeTime ?? '') - serverNow() > 2 * SLOW_POLL_MS;
-  const ahead = (entry?.place ?? 0) - (room?.admittedCount ?? 0);
-  const crowdMs = room?.randomness ? MS_PER_PLACE * ahead : MS_PER_ENTRY * (room?.entryCount ?? 0);
-  // Everybody who waits would ask in the same millisecond.
-  return Math.max(isFar ? SLOW_POLL_MS : POLL_MS, Math.min(crowdMs, MAX_POLL_MS)) * (0.75 + Math.random() / 2);
+function pauseMs({ room = {}, entry }) {
+  if (room.randomness) {
+    // At most half of the time until the turn.
+    const msPerPlace = Math.min(MS_PER_PLACE, 30_000 / (room.turnsPerMinute ?? 0));
+    return spread(entry ? positionOf(room, entry) * msPerPlace : 0);
+  }
+  const entries = room.entryCount ?? 0;
+  const isFar = Date.parse(room.closeTime ?? '') - serverNow() > 2 * SLOW_POLL_MS;
+  // Anybody may be first, so all ask soon after the draw is due, and less often the more it is overdue.
+  const toDrawMs = Math.abs(Date.parse(room.beacon?.dueTime ?? room.closeTime ?? '') - serverNow()) || 0;
+  const afterDrawMs = toDrawMs + POLL_MS + Math.random() * MS_PER_ENTRY_AT_DRAW * entries;
+  return Math.min(spread(Math.max(isFar ? SLOW_POLL_MS : 0, MS_PER_ENTRY * entries)), afterDrawMs);
 }
+
+/**
+ * Without it, everybody who waits would ask in the same millisecond.
+ *
+ * @param {number} ms
+ */
+const spread = (ms) => Math.max(POLL_MS, Math.min(ms, MAX_POLL_MS)) * (0.75 + Math.random() / 2);
 
 /** @param {string} name the room's */
 export function useRoom(name) {
@@ -65,6 +82,7 @@ export function useRoom(name) {
   const [watched, setWatched] = useState(/** @type {Watched} */ ({}));
   const [reads, setReads] = useState(0);
   const refresh = () => setReads((count) => count + 1);
+  const last = useMemo(() => /** @type {Watched} */ ({}), [name, person?.name]);
   useEffect(() => {
     let timer = 0;
     let isCurrent = true;
@@ -72,10 +90,12 @@ export function useRoom(name) {
     const poll = async (known) => {
       const next = await read(name, known);
       if (!isCurrent) return;
+      last.room = next.room;
+      last.entry = next.entry ?? undefined;
       setWatched((shown) => (next.entry === undefined ? shown : next));
       timer = setTimeout(poll, pauseMs(next), next);
     };
-    poll({});
+    poll(last);
     // Another tab may have entered, and the timers of a hidden tab are slow.
     const onVisible = () => document.hidden || refresh();
     document.addEventListener('visibilitychange', onVisible);

@@ -37,6 +37,8 @@ export const t = ownWords({
     estimate: (/** @type {number} */ minutes) =>
       minutes > 1 ? `About ${minutes} minutes to go.` : 'Less than a minute to go.',
     drew: (/** @type {string} */ place, /** @type {string} */ count) => `You drew place ${place} of ${count}.`,
+    about: (/** @type {string} */ place) => `about ${place}`,
+    estimated: (/** @type {string} */ count) => `Your place is estimated from your lot, one of ${count}.`,
     cameLate: 'You entered after the close, so you follow those who were in the draw.',
     stay: 'This page moves on by itself, and reloading keeps your place. Your turn lasts 10 minutes.',
     yourTurn: 'It is your turn',
@@ -100,6 +102,8 @@ export const t = ownWords({
     saleStarts: (time) => `Es geht mit dem Verkauf los: ${time}.`,
     estimate: (minutes) => (minutes > 1 ? `Noch etwa ${minutes} Minuten.` : 'Noch weniger als eine Minute.'),
     drew: (place, count) => `Sie haben Position ${place} von ${count} gezogen.`,
+    about: (place) => `etwa ${place}`,
+    estimated: (count) => `Ihre Position ist nach Ihrem Los geschätzt, einem von ${count}.`,
     cameLate: 'Sie sind nach dem Teilnahmeschluss gekommen und stehen deshalb hinter den Ausgelosten.',
     stay: 'Diese Seite rückt von selbst vor, und Neuladen ändert nichts. Wenn Sie an der Reihe sind, haben Sie 10 Minuten.',
     yourTurn: 'Sie sind an der Reihe',

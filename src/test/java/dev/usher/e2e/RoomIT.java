@@ -128,7 +128,11 @@ class RoomIT {
   }
 
   private Page waitInTwoTabs(Page tab) {
+    var calls = new ArrayList<String>();
+    tab.onRequest(request -> calls.add(request.url()));
+    tab.evaluate("document.dispatchEvent(new Event('visibilitychange'))");
     tab.getByText("The queue moves on when the sale is open").waitFor();
+    assertThat(calls).noneMatch(url -> url.contains("GetRoomEntry"));
     var place = tab.locator(".place b").innerText();
     assertThat(Integer.parseInt(place)).isBetween(1, 21);
 

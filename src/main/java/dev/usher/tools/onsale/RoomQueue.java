@@ -1,6 +1,5 @@
 package dev.usher.tools.onsale;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.customer.v1.CustomerServiceGrpc;
 import dev.usher.api.customer.v1.ImportCustomersRequest;
@@ -27,12 +26,6 @@ public record RoomQueue(String room, List<String> tokens) {
   private static final String ROOMS = "room.RoomService/";
   private static final int ACCOUNTS_PER_CALL = 200;
   private static final Duration IMPORT_TIMEOUT = Duration.ofMinutes(1);
-
-  // These are the times of room-watch.js.
-  private static final long POLL_MS = 2_000;
-  private static final long MAX_POLL_MS = 45_000;
-  private static final long MS_PER_PLACE = 25;
-  private static final long MS_PER_ENTRY = 3;
 
   /**
    * Creates the accounts, and then a room for the event.
@@ -73,28 +66,20 @@ public record RoomQueue(String room, List<String> tokens) {
     var name = Map.of("name", room);
     browser.logIn(tokens.get(buyer));
     var entry = stranger.patiently(() -> browser.call(ROOMS + "EnterRoom", name));
+    int number = entry.path("number").asInt();
     while (true) {
       var status = stranger.patiently(() -> browser.callCached(ROOMS + "GetRoom", name));
       if (status.path("pace").asText().equals("PACE_SOLD_OUT")) {
         return OptionalInt.empty();
       }
-      if (status.has("randomness") && ahead(entry, status) <= 0) {
+      var polled = PolledRoom.of(status);
+      if (polled.hasAdmitted(number)) {
         entry = stranger.patiently(() -> browser.call(ROOMS + "GetRoomEntry", name));
       }
       if (entry.path("state").asText().equals("STATE_TURN")) {
         return OptionalInt.of(entry.path("place").asInt());
       }
-      long pauseMs =
-          status.has("randomness")
-              ? MS_PER_PLACE * ahead(entry, status)
-              : MS_PER_ENTRY * status.path("entryCount").asInt();
-      double spread = ThreadLocalRandom.current().nextDouble(0.75, 1.25);
-      Thread.sleep((long) (Math.clamp(pauseMs, POLL_MS, MAX_POLL_MS) * spread));
+      Thread.sleep(polled.pauseMs(number, System.currentTimeMillis(), ThreadLocalRandom.current()));
     }
-  }
-
-  /** 0 or less also while the place is unknown. */
-  private static int ahead(JsonNode entry, JsonNode status) {
-    return entry.path("place").asInt() - status.path("admittedCount").asInt();
   }
 }
