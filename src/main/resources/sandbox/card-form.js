@@ -144,8 +144,10 @@ function fail(codes) {
   tell({ type: 'error', message: texts[codes[0]] ?? texts.failed });
 }
 
+const MAX_ATTEMPTS = 6;
+
 /** Saves the card at the provider, as Stripe.js does, and gives the page its id. */
-async function submit() {
+async function submit(attempt = 1) {
   const errors = findErrors();
   if (errors.length > 0) {
     fail(errors);
@@ -166,6 +168,9 @@ async function submit() {
     const answer = await response.json();
     if (response.ok) {
       tell({ type: 'payment-method', id: answer.id });
+    } else if (response.status === 429 && attempt < MAX_ATTEMPTS) {
+      await new Promise((resolve) => setTimeout(resolve, attempt * 500 * (1 + Math.random())));
+      await submit(attempt + 1);
     } else {
       fail([answer.error.code]);
     }

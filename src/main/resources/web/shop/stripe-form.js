@@ -11,7 +11,7 @@ import { language, nanos, w } from '../shared/words.js';
 /**
  * The part of Stripe.js that is used here (docs.stripe.com/js).
  *
- * @typedef {{ error?: { message?: string } }} Result
+ * @typedef {{ error?: { message?: string, type?: string, code?: string } }} Result
  * @typedef {Result & { paymentMethods?: Record<string, { available: boolean }>,
  *   billingDetails?: { email?: string }, paymentFailed(why: { reason: 'fail' }): void }} ElementEvent
  * @typedef {object} StripeElement
@@ -26,6 +26,7 @@ import { language, nanos, w } from '../shared/words.js';
 
 /** Of the same release as the API version of the nodes. */
 const SCRIPT = 'https://js.stripe.com/dahlia/stripe.js';
+const MAX_ATTEMPTS = 6;
 
 /** @type {Promise<unknown> | undefined} */
 let script;
@@ -49,13 +50,19 @@ async function loadStripe(publishableKey) {
 }
 
 /**
+ * No node paces this request, so in a rush it can exceed Stripe's rate. Then it is repeated.
+ *
  * @param {Stripe} stripe
  * @param {object} source
  */
 async function createPaymentMethod(stripe, source) {
-  const { paymentMethod, error } = await stripe.createPaymentMethod(source);
-  if (!paymentMethod) throw new Error(error?.message);
-  return paymentMethod.id;
+  for (let attempt = 1; ; attempt++) {
+    const { paymentMethod, error } = await stripe.createPaymentMethod(source);
+    if (paymentMethod) return paymentMethod.id;
+    const isLimited = error?.code === 'rate_limit' || error?.type === 'rate_limit_error';
+    if (!isLimited || attempt === MAX_ATTEMPTS) throw new Error(error?.message);
+    await new Promise((resolve) => setTimeout(resolve, attempt * 500 * (1 + Math.random())));
+  }
 }
 
 /** @param {{ publishableKey: string, onEntry: (entry: CardEntry | null) => void }} props */

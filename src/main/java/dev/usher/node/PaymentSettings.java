@@ -125,14 +125,12 @@ public record PaymentSettings(
     return new Rates(perEndpoint, totalRequestsPerSecond == 0 ? total : totalRequestsPerSecond);
   }
 
-  /** Of all nodes together, without the rounding of their shares. */
+  /** Of all nodes together. */
   Rates clusterRates(String secretKey, int nodes) {
-    var one = rates(secretKey, 1);
-    int endpointFactor = requestsPerSecond == 0 ? 1 : nodes;
-    int totalFactor = totalRequestsPerSecond == 0 ? endpointFactor : nodes;
+    var one = rates(secretKey, nodes);
     return new Rates(
-        Math.clamp((long) one.perEndpoint() * endpointFactor, 0, Integer.MAX_VALUE),
-        Math.clamp((long) one.total() * totalFactor, 0, Integer.MAX_VALUE));
+        Math.clamp((long) one.perEndpoint() * nodes, 0, Integer.MAX_VALUE),
+        Math.clamp((long) one.total() * nodes, 0, Integer.MAX_VALUE));
   }
 
   /**

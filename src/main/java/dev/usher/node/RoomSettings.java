@@ -20,15 +20,18 @@ public record RoomSettings(Optional<Beacon> beacon, int maxTurnsPerSecond) {
     return new RoomSettings(beacon, (int) NodeSettings.atLeast(usher.getInt(key), 1, key));
   }
 
-  /** Half of what the provider allows. A buyer needs an authorization and a capture. */
+  /**
+   * As many buyers as the nodes may serve. Each needs an authorization and a capture, and the
+   * provider also counts the request of its card form.
+   */
   double turnsPerSecond(PaymentSettings.Rates cluster) {
-    double buyers = 2.0 * maxTurnsPerSecond;
+    double buyers = maxTurnsPerSecond;
     if (cluster.perEndpoint() > 0) {
       buyers = Math.min(buyers, cluster.perEndpoint());
     }
     if (cluster.total() > 0) {
-      buyers = Math.min(buyers, cluster.total() / 2.0);
+      buyers = Math.min(buyers, cluster.total() / 3.0);
     }
-    return buyers / 2;
+    return buyers;
   }
 }

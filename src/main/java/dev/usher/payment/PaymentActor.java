@@ -397,11 +397,14 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
   }
 
   private void reportAuthorizationWait() {
-    var oldest = requireNonNull(lanes.get(Endpoint.AUTHORIZATIONS)).waiting.peek();
-    budget.authorizationsWaitSince(
+    var lane = requireNonNull(lanes.get(Endpoint.AUTHORIZATIONS));
+    var oldest = lane.waiting.peek();
+    budget.authorizationsWait(
         oldest == null
             ? OptionalLong.empty()
-            : OptionalLong.of(requireNonNull(pending.get(oldest)).arrivalNanos()));
+            : OptionalLong.of(requireNonNull(pending.get(oldest)).arrivalNanos()),
+        lane.waiting.size(),
+        lane.rates.getFirst());
   }
 
   /** Gives the next turn to a lane; null if none can send now. */

@@ -25,6 +25,9 @@ public final class RequestBudget {
   /** When the oldest authorization that is not sent yet arrived. */
   private volatile OptionalLong waitingSinceNanos = OptionalLong.empty();
 
+  /** How long it takes to send all authorizations that wait. */
+  private volatile long backlogNanos;
+
   /**
    * @param requestsPerSecond 0 for no limit
    */
@@ -70,14 +73,18 @@ public final class RequestBudget {
     return waitNanos;
   }
 
-  void authorizationsWaitSince(OptionalLong nanos) {
-    waitingSinceNanos = nanos;
+  void authorizationsWait(OptionalLong sinceNanos, int count, RequestBudget endpoint) {
+    waitingSinceNanos = sinceNanos;
+    backlogNanos = count * Math.max(intervalNanos, endpoint.intervalNanos);
   }
 
-  /** How long the oldest authorization has waited to be sent; zero if none waits. */
+  /**
+   * How long the oldest authorization has waited to be sent or, if that is longer, the newest will
+   * wait. Zero if none waits.
+   */
   public Duration authorizationWait() {
     long nowNanos = nanoTime.getAsLong();
-    return Duration.ofNanos(nowNanos - waitingSinceNanos.orElse(nowNanos));
+    return Duration.ofNanos(Math.max(backlogNanos, nowNanos - waitingSinceNanos.orElse(nowNanos)));
   }
 
   private void takeSlot() {

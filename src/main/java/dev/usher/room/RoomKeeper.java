@@ -23,7 +23,11 @@ import org.slf4j.LoggerFactory;
  * what a former leader proposes too late.
  */
 public final class RoomKeeper implements AutoCloseable {
-  static final Duration MAX_AUTHORIZATION_WAIT = Duration.ofSeconds(2);
+  /**
+   * At the full rate, chance alone gives one node a queue of some seconds, and a pause then leaves
+   * the shares of the others unused. A page repeats its call after eight seconds.
+   */
+  static final Duration MAX_AUTHORIZATION_WAIT = Duration.ofSeconds(6);
 
   private static final Logger log = LoggerFactory.getLogger(RoomKeeper.class);
   private static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -44,7 +48,7 @@ public final class RoomKeeper implements AutoCloseable {
 
   /**
    * @param turnsPerSecond of all rooms together
-   * @param authorizationWait how long this node's oldest authorization has waited to be sent
+   * @param authorizationWait how long this node's authorizations wait to be sent
    */
   public RoomKeeper(
       WaitingRooms rooms,

@@ -31,6 +31,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -74,6 +75,10 @@ class CheckoutIT {
         }),
         async createPaymentMethod({ card, elements, params, billing_details = params.billing_details }) {
           globalThis.billedEmail = billing_details.email;
+          if (!this.wasLimited) {
+            this.wasLimited = true;
+            return { error: { code: 'rate_limit', message: 'Too many requests.' } };
+          }
           return card?.input.value || elements?.isSubmitted
             ? { paymentMethod: { id: 'CARD_ID' } }
             : { error: { message: 'Your card number is incomplete.' } };
@@ -258,6 +263,27 @@ class CheckoutIT {
 
     tab.getByText("We have no payment for this booking").waitFor();
     assertThat(buyer.charges()).isEmpty();
+  }
+
+  @Test
+  void theCardFormRepeatsARequestAboveTheProvidersRate() {
+    var tab = buyer.reserve(event);
+    var requests = new AtomicInteger();
+    var tooMany = new Route.FulfillOptions().setStatus(429).setBody("{\"error\": {}}");
+    tab.route(
+        "**/v1/payment_methods",
+        route -> {
+          if (requests.incrementAndGet() == 1) {
+            route.fulfill(tooMany);
+          } else {
+            route.resume();
+          }
+        });
+
+    pay(tab, GOOD_CARD);
+
+    assertPaidOnce(tab);
+    assertThat(requests).hasValue(2);
   }
 
   @Test

@@ -113,13 +113,16 @@ class PaymentSettingsTest {
   }
 
   @Test
-  void waitingRoomsAdmitHalfOfWhatTheProviderAllows() {
+  void waitingRoomsAdmitAsManyBuyersAsTheNodesMayServe() {
     var rooms = new RoomSettings(Optional.empty(), 100);
 
-    assertThat(rooms.turnsPerSecond(read(STRIPE).clusterRates("sk_live_1", 3))).isEqualTo(10);
-    assertThat(rooms.turnsPerSecond(read(STRIPE).clusterRates("sk_test_1", 3))).isEqualTo(5);
+    assertThat(rooms.turnsPerSecond(read(STRIPE).clusterRates("sk_live_1", 3))).isEqualTo(18);
+    assertThat(rooms.turnsPerSecond(read(STRIPE).clusterRates("sk_live_1", 1))).isEqualTo(20);
+    assertThat(rooms.turnsPerSecond(read(STRIPE).clusterRates("sk_test_1", 3))).isEqualTo(6);
     assertThat(rooms.turnsPerSecond(read("requests-per-second = 8").clusterRates("sk_test_1", 3)))
-        .isEqualTo(12);
+        .isEqualTo(24);
+    assertThat(new RoomSettings(Optional.empty(), 7).turnsPerSecond(new Rates(18, 72)))
+        .isEqualTo(7);
     assertThat(rooms.turnsPerSecond(read().clusterRates("sk_test_1", 3))).isEqualTo(100);
   }
 

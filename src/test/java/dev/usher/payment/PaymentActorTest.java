@@ -284,6 +284,23 @@ class PaymentActorTest {
   }
 
   @Test
+  void aQueueOfAuthorizationsCountsAsWaitBeforeAnyTimeHasPassed() throws Exception {
+    long startNanos = System.nanoTime();
+    var budget = new RequestBudget(0, () -> startNanos);
+    var limits = new PaymentActor.Limits(1, 8, 2);
+    var payments =
+        KIT.spawn(
+            PaymentActor.create(new HeldProvider().provider, limits, budget, Environment.system()));
+    for (int i = 0; i < 9; i++) {
+      authorize(payments, TIMEOUT);
+    }
+    // Refused because the queue is full.
+    authorize(payments, TIMEOUT).receiveMessage(TIMEOUT);
+
+    assertThat(budget.authorizationWait()).hasSeconds(4);
+  }
+
+  @Test
   void capturesGetEveryFourthTurnWhileAuthorizationsWait() throws Exception {
     var held = new HeldProvider();
     var payments = KIT.spawn(PaymentActor.create(held.provider, new PaymentActor.Limits(1, 11, 0)));

@@ -3,6 +3,7 @@ package dev.usher.room;
 import static dev.usher.room.TurnPacer.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import dev.usher.booking.TurnCheck;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryOutcome;
@@ -41,7 +42,7 @@ public final class RoomFixture {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   public final WaitingRooms rooms;
-  Duration authorizationWait = Duration.ZERO;
+  public Duration authorizationWait = Duration.ZERO;
 
   private final List<LocalReplica<?>> replicas;
   private final InstantSource clock;
@@ -72,6 +73,11 @@ public final class RoomFixture {
     return new RoomFixture(rooms, () -> Instant.ofEpochMilli(system.time()), all);
   }
 
+  /** With replicas of its own, and no beacon. */
+  public static RoomFixture alone() {
+    return of(newSystem(), List.of(newSeats()), Optional.empty());
+  }
+
   static LocalReplica<AccountDirectoryView> newSystem() {
     return new LocalReplica<>(new GroupId("system"), new AccountDirectoryState());
   }
@@ -94,6 +100,14 @@ public final class RoomFixture {
     replicas.forEach(replica -> replica.advanceTime(time));
     keeper.draw();
     keeper.admit();
+  }
+
+  /** In place of the keeper, whose randomness differs from run to run. */
+  public void closeAndDraw(String roomId, ByteString randomness) {
+    replicas.forEach(replica -> replica.advanceTime(CLOSE));
+    var command = RoomCommand.newBuilder();
+    command.getDrawBuilder().setRoomId(roomId).setRandomness(randomness);
+    assertThat(propose(command)).isEmpty();
   }
 
   public TurnReminders reminders() {

@@ -131,15 +131,15 @@ class RoomKeeperTest {
   }
 
   @Test
-  void nobodyIsAdmittedWhileAuthorizationsWaitOverTwoSeconds() {
+  void nobodyIsAdmittedWhileAuthorizationsWaitOverSixSeconds() {
     openAndClose(100, 50);
-    node.authorizationWait = Duration.ofMillis(2_001);
+    node.authorizationWait = Duration.ofMillis(6_001);
     node.second();
     node.second();
     assertThat(node.admitted(GALA)).isEqualTo(10);
     assertThat(pace()).isEqualTo(RoomPace.ROOM_PACE_PAYMENTS_BUSY);
 
-    node.authorizationWait = Duration.ofSeconds(2);
+    node.authorizationWait = Duration.ofSeconds(6);
     node.second();
     node.second();
 
