@@ -1,16 +1,35 @@
 /** What a room's draw proves, and the files with which anybody can check it. */
+import { useAction } from '../shared/action.js';
+import { saveFile } from '../shared/download.js';
+import { Refusal } from '../shared/parts.js';
 import { html } from '../shared/preact.js';
+import { callCached } from '../shared/rpc.js';
+import { ROOMS } from './room-watch.js';
 import { t } from './room-words.js';
 
 /** @import { RoomEntryJson, RoomJson } from '@api/room/v1/room_service_pb.js' */
 
-/** @param {object} message */
-const asFile = (message) => `data:application/json,${encodeURIComponent(JSON.stringify(message, null, 2))}`;
+/** @type {(name: string, message: object) => void} */
+const save = (name, message) =>
+  saveFile(new File([JSON.stringify(message, null, 2)], name, { type: 'application/json' }));
+
+/** @param {RoomJson} room */
+async function wholeList({ name }) {
+  let text = '';
+  let pageToken = '';
+  do {
+    // Nodes of an earlier release know no token.
+    const page = await callCached(ROOMS, 'GetSealedList', pageToken ? { name, pageToken } : { name });
+    text += page.text ?? '';
+    pageToken = page.nextPageToken ?? '';
+  } while (pageToken);
+  return { text };
+}
 
 /** @param {{ room: RoomJson, entry?: RoomEntryJson | null }} props */
 export function DrawProof({ room, entry }) {
   const { beacon, seal } = room;
-  const query = new URLSearchParams({ encoding: 'json', message: JSON.stringify({ name: room.name }) });
+  const saveList = useAction(async () => save('list.json', await wholeList(room)));
   const facts = [
     [t.facts.chain, beacon?.chainHash],
     [t.facts.count, seal && String(seal.count ?? 0)],
@@ -28,10 +47,11 @@ export function DrawProof({ room, entry }) {
         <dl>${facts.map(([name, value]) => html`<dt>${name}</dt><dd><code>${value}</code></dd>`)}</dl>
         <p>${t.checkText} <code>usher draw verify --from .</code></p>
         <p class="actions">
-          <a download="room.json" href=${asFile(room)}>room.json</a>
-          ${seal && html`<a download="list.json" href="/usher.room.v1.RoomService/GetSealedList?${query}">list.json</a>`}
-          ${entry && html`<a download="stub.json" href=${asFile(entry)}>stub.json</a>`}
+          <button class="quiet" onClick=${() => save('room.json', room)}>room.json</button>
+          ${seal && html`<button class="quiet" disabled=${saveList.isBusy} onClick=${saveList.run}>list.json</button>`}
+          ${entry && html`<button class="quiet" onClick=${() => save('stub.json', entry)}>stub.json</button>`}
         </p>
+        ${saveList.error && html`<${Refusal} error=${saveList.error} />`}
       </details>
     </section>`;
 }

@@ -4,7 +4,10 @@ import java.time.Duration;
 
 /** Limits of the directory. A command above a limit is refused unless stated otherwise. */
 public final class AccountDirectoryLimits {
-  public static final int MAX_USERS = 1_000_000;
+  public static final int MAX_USERS = 2_000_000;
+
+  /** Before {@code ClusterFeature.LARGE_CROWDS}. */
+  static final int EARLIER_MAX_USERS = 1_000_000;
 
   /** Counted apart from the accounts. Another one replaces the oldest guest without an address. */
   public static final int MAX_GUESTS = 200_000;
@@ -18,8 +21,8 @@ public final class AccountDirectoryLimits {
   /** An account that expires is erased this long after its creation if it has bought nothing. */
   public static final Duration ACCOUNT_REVIEW = Duration.ofDays(7);
 
-  /** No account that expires is created once there are this many, so staff can still be added. */
-  public static final int MAX_USERS_FOR_SIGN_UP = MAX_USERS - 10_000;
+  /** No account that expires takes one of the last places, so staff can still be added. */
+  public static final int USERS_KEPT_FROM_SIGN_UP = 10_000;
 
   /** Bookings that have an address of their own: those of one user, and those of all. */
   public static final int MAX_BOOKING_ADDRESSES_PER_USER = 200;

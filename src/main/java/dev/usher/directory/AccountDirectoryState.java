@@ -224,6 +224,10 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     if (ClusterFeature.JOURNAL_LIMIT.isOn(version)) {
       journal.limitExpiring();
     }
+    if (ClusterFeature.LARGE_CROWDS.isOn(version)) {
+      users.raiseLimit();
+      rooms.raiseLimit();
+    }
     if (ClusterFeature.PROVED_ADDRESSES.isOn(version)) {
       contacts.endLinks();
       rooms.countAddresses(userId -> users.find(userId).map(AccountDirectoryView.User::email));

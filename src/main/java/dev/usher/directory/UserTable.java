@@ -56,9 +56,14 @@ final class UserTable {
   private final TreeSet<User> toReview = new TreeSet<>(GuestTable.BY_REVIEW);
 
   private final GuestTable guests;
+  private int limit = AccountDirectoryLimits.EARLIER_MAX_USERS;
 
   UserTable(GuestTable guests) {
     this.guests = guests;
+  }
+
+  void raiseLimit() {
+    limit = AccountDirectoryLimits.MAX_USERS;
   }
 
   DirectoryResult create(long timeMs, CreateUser command) {
@@ -98,9 +103,7 @@ final class UserTable {
       return DirectoryResults.notFound("users/" + command.getUserId());
     }
     int maxUsers =
-        command.getExpires()
-            ? AccountDirectoryLimits.MAX_USERS_FOR_SIGN_UP
-            : AccountDirectoryLimits.MAX_USERS;
+        command.getExpires() ? limit - AccountDirectoryLimits.USERS_KEPT_FROM_SIGN_UP : limit;
     if (users.size() >= maxUsers) {
       return DirectoryResults.refused(
           ErrorReason.DIRECTORY_FULL, "The directory is full: it has " + maxUsers + " accounts.");

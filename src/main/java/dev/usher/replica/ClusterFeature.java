@@ -78,6 +78,8 @@ public enum ClusterFeature {
   TILL(ClusterVersion.V6),
   /** Tickets that another system has sold, and money that moves there. */
   IMPORTED_TICKETS(ClusterVersion.V6),
+  /** 1,000,000 entries in a waiting room, and 2,000,000 accounts. */
+  LARGE_CROWDS(ClusterVersion.V6),
   /** With bank transfers. */
   INVOICES(ClusterVersion.V6),
   /** An update of the house can name the settings of this version, also to remove them. */

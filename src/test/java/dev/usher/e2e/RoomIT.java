@@ -25,6 +25,7 @@ import dev.usher.api.room.v1.CreateRoomRequest;
 import dev.usher.api.room.v1.EnterRoomRequest;
 import dev.usher.api.room.v1.RoomServiceGrpc;
 import dev.usher.cli.term.Amounts;
+import dev.usher.directory.draw.Lots;
 import dev.usher.mail.TestInbox;
 import dev.usher.tools.scenario.OrganizerClient;
 import java.io.IOException;
@@ -36,6 +37,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -68,6 +70,32 @@ class RoomIT {
     reserveWithoutTheFirstNode(second);
     endAndAnnounceAgain(newTab(browser, 1280));
     assertThat(scriptErrors).isEmpty();
+  }
+
+  @Test
+  void aPageOfALargeRoomEstimatesItsPlaceAndKnowsItsTurnExactly(EndToEndFixture running)
+      throws IOException {
+    var lots = new Lots("0".repeat(64), "gala");
+    var order = lots.order(10_000);
+    var module = Files.readString(Path.of("src/main/resources/web/shop/room-place.js"));
+    var script =
+        """
+        async ([number, admittedLot]) => {
+          %s
+          const room = { name: 'rooms/gala', randomness: '0'.repeat(64), seal: { count: 10000 } };
+          return positionOf({ ...room, admittedCount: 3000, admittedLot }, await withLot(room, { number }));
+        }\
+        """
+            .formatted(module.replace("export ", ""));
+    try (var tab = newTab(running.browser(), 360)) {
+      tab.navigate(running.site());
+      IntUnaryOperator positionAt =
+          place -> (int) tab.evaluate(script, List.of(order[place - 1], lots.hexOf(order[2_999])));
+
+      assertThat(positionAt.applyAsInt(3_000)).isZero();
+      assertThat(positionAt.applyAsInt(3_001)).isBetween(1, 5);
+      assertThat(positionAt.applyAsInt(8_000)).isBetween(4_900, 5_100);
+    }
   }
 
   /** With a paused sale, so that the queue stands until the test lets it move. */

@@ -49,7 +49,7 @@ final class VerifyDrawCommand extends ApiCommand {
   private static final String ROOM_FILE = "room.json";
   private static final String LIST_FILE = "list.json";
   private static final String STUB_FILE = "stub.json";
-  private static final int MAX_FILE_BYTES = 16 << 20;
+  private static final int MAX_FILE_BYTES = 64 << 20;
 
   private record Published(Room room, SealedList list, Optional<RoomEntry> stub) {}
 
@@ -96,12 +96,20 @@ final class VerifyDrawCommand extends ApiCommand {
 
   private Published fetch(UsherClient client) {
     var name = RoomCommands.name(room.orElseThrow());
-    var list =
-        client.call(
-            RoomServiceGrpc.getGetSealedListMethod(),
-            GetSealedListRequest.newBuilder().setName(name).build());
+    var list = wholeList(client, name);
     var stub = stubFile.map(VerifyDrawCommand::readStub).or(() -> ownEntry(client, name));
     return new Published(RoomCommands.get(client, name), list, stub);
+  }
+
+  private static SealedList wholeList(UsherClient client, String name) {
+    var request = GetSealedListRequest.newBuilder().setName(name);
+    var text = new StringBuilder();
+    do {
+      var page = client.call(RoomServiceGrpc.getGetSealedListMethod(), request.build());
+      text.append(page.getText());
+      request.setPageToken(page.getNextPageToken());
+    } while (!request.getPageToken().isEmpty() && text.length() < MAX_FILE_BYTES);
+    return SealedList.newBuilder().setText(text.toString()).build();
   }
 
   private static Optional<RoomEntry> ownEntry(UsherClient client, String name) {

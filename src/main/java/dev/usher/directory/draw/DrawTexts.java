@@ -29,10 +29,19 @@ public record DrawTexts(String roomId, String chainHash, long round) {
    * @param pseudonyms of the entries from number 1 on
    */
   public static String list(long[] pseudonyms) {
+    return lines(1, pseudonyms);
+  }
+
+  /** A part of the list. */
+  public static String lines(int firstNumber, long[] pseudonyms) {
     var text = new StringBuilder();
     for (int i = 0; i < pseudonyms.length; i++) {
-      text.append(i + 1).append(' ').append(pseudonym(pseudonyms[i])).append('\n');
+      text.append(line(firstNumber + i, pseudonyms[i]));
     }
     return text.toString();
+  }
+
+  public static String line(int number, long pseudonym) {
+    return number + " " + pseudonym(pseudonym) + "\n";
   }
 }

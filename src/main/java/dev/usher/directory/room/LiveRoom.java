@@ -10,6 +10,8 @@ import dev.usher.directory.proto.RoomRecord;
 import dev.usher.directory.room.RoomView.Entrant;
 import dev.usher.directory.room.RoomView.Turn;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -41,6 +43,9 @@ final class LiveRoom {
   // A hash map: never iterate over it, its order may differ between replicas.
   private final Map<String, Integer> numbers = new HashMap<>();
   private final Set<Long> usedPseudonyms = new HashSet<>();
+
+  /** Grows with the list, so that sealing a long one does not stall the group. */
+  private final MessageDigest listHash = Lots.newSha256();
 
   LiveRoom(RoomRecord row) {
     this.row = row;
@@ -83,6 +88,9 @@ final class LiveRoom {
     pseudonyms[userIds.size()] = pseudonym;
     userIds.add(userId);
     usedPseudonyms.add(pseudonym);
+    if (closeMs() != NEVER) {
+      listHash.update(DrawTexts.line(userIds.size(), pseudonym).getBytes(StandardCharsets.UTF_8));
+    }
     if (!userId.isEmpty()) {
       numbers.put(userId, userIds.size());
     }
@@ -102,8 +110,9 @@ final class LiveRoom {
         : Optional.of(userIds.get(number - 1)).filter(id -> !id.isEmpty());
   }
 
-  long[] sealedPseudonyms() {
-    return Arrays.copyOf(pseudonyms, row.getSealedCount());
+  long[] sealedPseudonyms(int skip, int limit) {
+    int end = Math.min(skip + limit, row.getSealedCount());
+    return Arrays.copyOfRange(pseudonyms, Math.min(skip, end), end);
   }
 
   void admit(long timeMs, AdmitEntries command) {
@@ -153,8 +162,7 @@ final class LiveRoom {
   /** Seals the list, and ends turns and the pause for busy payments. */
   void advance(long timeMs) {
     if (closeMs() <= timeMs) {
-      var list = DrawTexts.list(Arrays.copyOf(pseudonyms, userIds.size()));
-      var hash = ByteString.copyFrom(Lots.sha256(list));
+      var hash = ByteString.copyFrom(listHash.digest());
       change(next -> next.setSealedCount(userIds.size()).setListHash(hash));
     }
     while (firstTurnEndMs() <= timeMs) {

@@ -8,7 +8,10 @@ public final class RoomLimits {
   public static final int MAX_ROOMS = 10;
 
   /** Of one room, with latecomers. */
-  public static final int MAX_ENTRIES = 100_000;
+  public static final int MAX_ENTRIES = 1_000_000;
+
+  /** Before {@code ClusterFeature.LARGE_CROWDS}. */
+  public static final int EARLIER_MAX_ENTRIES = 100_000;
 
   public static final int MAX_EVENTS = 100;
 

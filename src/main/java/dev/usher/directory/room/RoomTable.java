@@ -26,6 +26,7 @@ public final class RoomTable implements RoomView {
   private final TreeMap<String, LiveRoom> rooms = new TreeMap<>();
   private final Function<String, Optional<String>> confirmedAccounts;
   private Function<String, Optional<String>> addresses = userId -> Optional.empty();
+  private int maxEntries = RoomLimits.EARLIER_MAX_ENTRIES;
 
   /**
    * @param confirmedAccounts gives the stored instance of a user id, to save memory; empty unless
@@ -42,6 +43,10 @@ public final class RoomTable implements RoomView {
    */
   public void countAddresses(Function<String, Optional<String>> addresses) {
     this.addresses = addresses;
+  }
+
+  public void raiseLimit() {
+    maxEntries = RoomLimits.MAX_ENTRIES;
   }
 
   /** Returns the refusal, if there is one. */
@@ -162,11 +167,11 @@ public final class RoomTable implements RoomView {
           ErrorReason.USER_EXISTS,
           "Another account has entered rooms/" + room.id() + " with this email address.");
     }
-    return room.entryCount() < RoomLimits.MAX_ENTRIES
+    return room.entryCount() < maxEntries
         ? DONE
         : refused(
             ErrorReason.ROOM_FULL,
-            "rooms/" + room.id() + " is full: it has " + RoomLimits.MAX_ENTRIES + " entries.");
+            "rooms/" + room.id() + " is full: it has " + maxEntries + " entries.");
   }
 
   private static Optional<DirectoryRefusal> draw(long timeMs, LiveRoom live, DrawLots command) {
@@ -296,8 +301,10 @@ public final class RoomTable implements RoomView {
   }
 
   @Override
-  public long[] sealedPseudonyms(String roomId) {
-    return live(roomId).map(LiveRoom::sealedPseudonyms).orElseGet(() -> new long[0]);
+  public long[] sealedPseudonyms(String roomId, int skip, int limit) {
+    return live(roomId)
+        .map(room -> room.sealedPseudonyms(skip, limit))
+        .orElseGet(() -> new long[0]);
   }
 
   /** By id, each room followed by its entries. */

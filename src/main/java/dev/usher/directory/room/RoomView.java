@@ -23,7 +23,11 @@ public interface RoomView {
   Optional<String> userId(String roomId, int number);
 
   /** Of the sealed list, from number 1 on. */
-  long[] sealedPseudonyms(String roomId);
+  default long[] sealedPseudonyms(String roomId) {
+    return sealedPseudonyms(roomId, 0, RoomLimits.MAX_ENTRIES);
+  }
+
+  long[] sealedPseudonyms(String roomId, int skip, int limit);
 
   enum Turn {
     WAITING,

@@ -42,9 +42,13 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /** Announces, enters, reads and ends waiting rooms. */
 public final class RoomGrpcService {
+  /** Callers that know no pages get every list whole that they could get before. */
+  private static final int ENTRIES_PER_PAGE = RoomLimits.EARLIER_MAX_ENTRIES;
+
   private final WaitingRooms rooms;
   private final InstantSource clock;
 
@@ -307,19 +311,37 @@ public final class RoomGrpcService {
 
   private CompletionStage<SealedList> getSealedList(GetSealedListRequest in, CallContext call) {
     return findByName(in.getName(), call)
-        .thenCompose(room -> call.inTurn(() -> sealedList(room, call)));
+        .thenCompose(room -> call.inTurn(() -> sealedList(room, in.getPageToken(), call)));
   }
 
-  private CompletionStage<SealedList> sealedList(RoomStatus room, CallContext call) {
+  private CompletionStage<SealedList> sealedList(RoomStatus room, String token, CallContext call) {
     if (!room.isSealed()) {
       throw ApiErrors.of(
           ErrorReason.ROOM_STATE,
           ResourceNames.room(room.id()) + " has not closed, so it has no list.");
     }
+    int count = room.row().getSealedCount();
+    int skip = token.isEmpty() ? 0 : parsePageToken(token, count);
+    int end = skip + ENTRIES_PER_PAGE;
+    var page = SealedList.newBuilder().setNextPageToken(end < count ? Integer.toString(end) : "");
     return rooms
-        .read(view -> view.sealedPseudonyms(room.id()), call.timeout())
+        .read(view -> view.sealedPseudonyms(room.id(), skip, ENTRIES_PER_PAGE), call.timeout())
         .thenApplyAsync(
-            pseudonyms -> SealedList.newBuilder().setText(DrawTexts.list(pseudonyms)).build(),
+            pseudonyms -> page.setText(DrawTexts.lines(skip + 1, pseudonyms)).build(),
             rooms.environment().virtualThreads());
+  }
+
+  /** A page has one token, the count of entries before it, so that caches keep it once. */
+  private static int parsePageToken(String token, int count) {
+    return IntStream.iterate(
+            ENTRIES_PER_PAGE, skip -> skip < count, skip -> skip + ENTRIES_PER_PAGE)
+        .filter(skip -> token.equals(Integer.toString(skip)))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                ApiErrors.invalidField(
+                    ErrorReason.FIELD_INVALID,
+                    "page_token",
+                    "is invalid; start again without one"));
   }
 }

@@ -17,6 +17,10 @@ import dev.usher.replica.ClusterVersion;
 import dev.usher.room.RoomFixture;
 import dev.usher.room.TestBeacon;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -141,6 +146,36 @@ class RoomCommandsTest {
         .contains("stub of entry 31", "Its lot gives it place", "exactly the lowest 4 lots");
     ok(BOB, "draw verify gala --stub " + stub);
     return saved;
+  }
+
+  @Test
+  @Tag("slow")
+  void aListAboveAHundredThousandEntriesComesInPagesAndVerifies() throws IOException {
+    ok(ORGANIZER, ANNOUNCE);
+    node.enter("gala", 1, 100_001);
+    node.pass(UNTIL_ROUND);
+    var saved = home.resolve("saved");
+
+    ok(BOB, "draw verify gala --save " + saved);
+
+    assertThat(ok(BOB, "draw verify --from " + saved)).contains("entries 1 to 100001.");
+    assertThat(listPage("")).contains("\\n100000 ", "nextPageToken").doesNotContain("\\n100001 ");
+    for (var wrong : List.of("x", "-1", "7", "200000")) {
+      assertThat(listPage(wrong)).contains("page_token", "is invalid");
+    }
+  }
+
+  private String listPage(String token) {
+    var uri = "http://127.0.0.1:%d/usher.room.v1.RoomService/GetSealedList";
+    var body = "{\"name\": \"rooms/gala\", \"pageToken\": \"" + token + "\"}";
+    var request =
+        HttpRequest.newBuilder(URI.create(uri.formatted(server.address().getPort())))
+            .version(HttpClient.Version.HTTP_1_1)
+            .header("content-type", "application/json")
+            .POST(HttpRequest.BodyPublishers.ofString(body));
+    try (var client = HttpClient.newHttpClient()) {
+      return client.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString()).join().body();
+    }
   }
 
   private static void replace(Path file, String from, String to) throws IOException {

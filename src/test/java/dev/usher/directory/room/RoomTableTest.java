@@ -3,6 +3,8 @@ package dev.usher.directory.room;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.usher.directory.draw.DrawTexts;
+import dev.usher.directory.draw.Lots;
 import dev.usher.directory.proto.DirectoryRefusal;
 import dev.usher.directory.proto.RoomCommand;
 import dev.usher.directory.room.RoomView.Turn;
@@ -86,6 +88,22 @@ class RoomTableTest {
     assertThat(gala().row().getSealedCount()).isEqualTo(2);
     assertThat(rooms.entrant("gala", "bob").orElseThrow().number()).isEqualTo(2);
     assertThat(reason(rooms.checkEntry("gala", "unconfirmed"))).isEqualTo("EMAIL_UNCONFIRMED");
+  }
+
+  @Test
+  void aRoomThatWasRestoredWhileOpenSealsItsWholeList() {
+    announce("gala", "e");
+    enter("gala", "ann", "bob");
+    rooms.erase("ann");
+    var pieces = rooms.snapshot().toList();
+    rooms.clear();
+    pieces.forEach(rooms::restore);
+    enter("gala", "cy");
+    rooms.advance(100);
+
+    var list = DrawTexts.list(rooms.sealedPseudonyms("gala"));
+    assertThat(list).hasLineCount(3);
+    assertThat(gala().row().getListHash().toByteArray()).isEqualTo(Lots.sha256(list));
   }
 
   @Test
@@ -176,5 +194,8 @@ class RoomTableTest {
     assertThat(restored.entrant("r9", "u100000")).isEqualTo(rooms.entrant("r9", "u100000"));
     assertThat(restored.userId("r3", 7)).isEmpty();
     assertThat(rooms.snapshot()).allMatch(piece -> piece.getSerializedSize() < 64 << 10);
+
+    restored.raiseLimit();
+    assertThat(restored.checkEntry("r9", "late")).isEmpty();
   }
 }
