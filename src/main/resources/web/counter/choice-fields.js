@@ -3,8 +3,10 @@ import { exactMoney } from '../office/amounts.js';
 import { t as mapWords } from '../shared/map-words.js';
 import { Note } from '../shared/parts.js';
 import { html, useEffect, useState } from '../shared/preact.js';
+import { useLoaded } from '../shared/store.js';
 import { describeSeats, sum, w } from '../shared/words.js';
-import { NumberField, SelectField } from '../staff/fields.js';
+import { api } from '../staff/api.js';
+import { NumberField, SelectField, TextField } from '../staff/fields.js';
 import { Problem } from '../staff/notice.js';
 import { FULL } from './kind-counts.js';
 import { MAX_PLACES } from './seat-choice.js';
@@ -34,9 +36,21 @@ export function ChoiceFields({ sale, choice }) {
       html`<${SelectField} label=${t.category} name="category" value=${choice.category} onChange=${choice.setCategory}
         options=${[['', t.anyCategory], ...categories.map((name) => [name, name])]} />`
     }
+    ${areas.length > 0 && html`<${BlockField} sale=${sale} choice=${choice} />`}
+    <${CodeField} choice=${choice} />
     ${choice.isBest && choice.quote && !choice.quote.adjacent && html`<p class="hint">${t.apart}</p>`}
-    ${choice.places > MAX_PLACES && html`<${Note} title=${t.tooMany(MAX_PLACES)} />`}
-    <${Problem} error=${choice.error} texts=${t.problems} />`;
+    ${choice.places > MAX_PLACES && html`<${Note} title=${t.tooMany(MAX_PLACES)} />`}`;
+}
+
+/** @param {{ choice: Choice }} props */
+function CodeField({ choice }) {
+  const discounts = (choice.quote?.ticketPrices ?? []).flatMap(({ discount }) => discount ?? []);
+  /** Enter goes back to the counts, where the next one sells. @param {KeyboardEvent} press */
+  const onKeyDown = ({ key }) =>
+    key === 'Enter' && /** @type {HTMLElement | null} */ (document.querySelector('.quoted input'))?.focus();
+  return html`
+    <${TextField} label=${t.code} name="promoCode" aria-keyshortcuts="D" maxlength="40" hint=${discounts.length > 0 && t.discount(exactMoney(sum(discounts)))}
+      value=${choice.typedCode} onChange=${choice.typeCode} onBlur=${choice.applyCode} onKeyDown=${onKeyDown} />`;
 }
 
 /** @param {Props & { kind: TicketKindJson }} props with places of the clerk's choice, the full price is what is left */
@@ -50,11 +64,20 @@ function KindLine({ sale, choice, kind: { kindId = '', displayName, needsProof }
   return html`
     <li>
       <${NumberField} label=${needsProof ? `${displayName} (${t.proof})` : displayName} name=${isFull ? 'count' : `count-${kindId}`} placeholder="0"
-        aria-keyshortcuts=${isFull ? 'N' : undefined} readonly=${isFull && !isBest} value=${isBest ? wish.counts[kindId] : kindIds.filter(isOwn).length || undefined}
+        aria-keyshortcuts=${isFull && sale.plan.numbered > 0 ? 'N' : undefined} readonly=${isFull && !isBest} value=${isBest ? wish.counts[kindId] : kindIds.filter(isOwn).length || undefined}
         onChange=${(/** @type {number} */ count) => choice.setCount(kindId, count)} />
       <span>${prices.length > 0 && exactMoney(sum(prices))}</span>
       ${seats && html`<small>${seats}</small>`}
     </li>`;
+}
+
+/** @param {Props} props blocked standing places cannot be picked on the map */
+function BlockField({ sale, choice }) {
+  const { blocks } =
+    useLoaded(() => api('booking.BookingService', 'ListBlocks', { parent: sale.name }), []).value ?? {};
+  if (!blocks || !Object.values(choice.wish.standing).some(Boolean)) return null;
+  return html`<${SelectField} label=${t.fromBlock} name="block" value=${choice.wish.block} onChange=${choice.setBlock}
+    options=${[['', t.noBlock], ...blocks.map(({ label }) => [label, label])]} />`;
 }
 
 /** @param {Props & { area: Area }} props */
@@ -64,11 +87,12 @@ function AreaLine({ sale, choice, area }) {
   return html`
     <li>
       <${NumberField} label="${area.displayName}, ${t.standing}" name="count-in-${area.areaId}" placeholder="0" value=${choice.wish.standing[area.areaId] || undefined}
-        onChange=${(/** @type {number} */ count) => choice.setStanding(area, count)} />
+        aria-keyshortcuts=${sale.plan.numbered === 0 && area === sale.plan.areas[0] ? 'N' : undefined} onChange=${(/** @type {number} */ count) => choice.setStanding(area, count)} />
       <span class="hint">${mapWords.placesLeft(left)}</span>
     </li>`;
 }
 
 /** @param {{ choice: Choice }} props */
-export const ChoiceTotal = ({ choice: { places, quote } }) => html`
+export const ChoiceTotal = ({ choice: { places, quote, error } }) => html`
+  <${Problem} error=${error} texts=${t.problems} />
   <p class="choice-total"><span>${t.tickets}: ${places}</span>${quote && html`<b>${exactMoney(quote.total)}</b>`}</p>`;

@@ -4,13 +4,13 @@ import { exactMoney } from '../office/amounts.js';
 import { listEvents } from '../office/catalog.js';
 import { bookingName, lastPart, newRequestId } from '../shared/ids.js';
 import { ownWords } from '../shared/own-words.js';
-import { html, useMemo, useState } from '../shared/preact.js';
+import { html, useLayoutEffect, useMemo, useState } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
 import { dateAndTime, difference, isFree } from '../shared/words.js';
 import { api } from '../staff/api.js';
 import { CheckList } from '../staff/check-list.js';
 import { Confirm } from '../staff/dialog.js';
-import { SelectField, Switch, useValues } from '../staff/fields.js';
+import { CheckField, SelectField } from '../staff/fields.js';
 import { Card, Facts, Loaded } from '../staff/layout.js';
 import { Problem } from '../staff/notice.js';
 import { Performance } from '../staff/performance.js';
@@ -19,7 +19,7 @@ import { ChoiceFields, ChoiceTotal } from './choice-fields.js';
 import { ChoiceMap } from './choice-map.js';
 import { onOffer } from './events-page.js';
 import { CounterFrame } from './frame.js';
-import { CashGiven, isShort, nameOfSeat, ReasonField, SlipField, tenderOf } from './parts.js';
+import { nameOfSeat, ReasonField, useTender } from './parts.js';
 import { PrintButton } from './print.js';
 import { useCounterSale, useSeatChoice } from './seat-choice.js';
 import { COUNTER, counterPath, EXCHANGE, hasUnanswered, send } from './till.js';
@@ -31,10 +31,10 @@ import { t } from './words.js';
 /** @import { ExchangeSumsJson } from '@api/exchange/v1/exchange_service_pb.js' */
 /** @import { Sale } from '../shared/sale.js' */
 /** @import { Money } from '../shared/words.js' */
-/** @import { Content, FactRows } from '../staff/layout.js' */
+/** @import { FactRows } from '../staff/layout.js' */
 
 /**
- * @typedef {{ name?: string, seats: string[], newEvent: string }} Order
+ * @typedef {{ name?: string, seats: string[], newEvent: string, keepTerms: boolean }} Order
  * @typedef {{ sold: BookingJson, sums: ExchangeSumsJson, waives: boolean, change?: Money }} Result
  */
 
@@ -52,6 +52,7 @@ const x = ownWords({
     refund: 'Goes back to the card or the earlier booking',
     even: 'Difference',
     waive: 'Waive',
+    keep: (code = '') => `Keep the discount of ${code}`,
     confirm: 'Exchange',
     held: 'The new seats are held for 15 minutes. The old tickets stop working.',
     done: (number = '') => `Exchanged: ${number}`,
@@ -82,6 +83,7 @@ const x = ownWords({
     refund: 'Geht an die Zahlungskarte oder die frühere Buchung',
     even: 'Differenz',
     waive: 'Erlassen',
+    keep: (code = '') => `Rabatt von ${code} behalten`,
     confirm: 'Umtauschen',
     held: 'Die neuen Plätze sind 15 Minuten vorgemerkt. Die alten Karten werden ungültig.',
     done: (number = '') => `Umgetauscht: ${number}`,
@@ -127,9 +129,12 @@ export function ExchangePage({ id, booking }) {
 /** @param {{ old: BookingJson, events: EventJson[], parent: string, shift: ShiftJson }} props */
 function Exchange({ old, events, parent, shift }) {
   const seatOf = (/** @type {TicketJson} */ ticket) => `${parent}/seats/${lastPart(ticket.name)}`;
+  const kindOf = (/** @type {TicketJson} */ ticket) =>
+    old.lines?.find(({ sold }) => sold?.seat === seatOf(ticket))?.sold?.kindDisplayName;
   const tickets = (old.tickets ?? []).filter((ticket) => !ticket.redeemTime && !ticket.transferred);
   const [seats, setSeats] = useState(tickets.map(seatOf));
   const [newEvent, setNewEvent] = useState('');
+  const [keepTerms, setKeepTerms] = useState(Boolean(old.promoCode));
   const [result, setResult] = useState(/** @type {Result | undefined} */ (undefined));
   if (result) return html`<${Exchanged} old=${old} ...${result} />`;
   const event = events.find(({ name }) => name === parent);
@@ -137,21 +142,23 @@ function Exchange({ old, events, parent, shift }) {
     each.name,
     `${each.displayName} · ${when(each.startTime, each.timeZone)}`,
   ]);
+  const kindIds = (old.lines ?? []).flatMap(({ sold }) => (seats.includes(sold?.seat ?? '') ? [sold?.kindId] : []));
   const oldTickets = html`
     <${Card} title=${x.title(old.number)} text=${event && `${event.displayName} · ${dateAndTime(event.startTime ?? 0, event.timeZone)}`}
       actions=${html`<a href=${counterPath(old)}>${t.showBooking}</a>`}>
-      <${CheckList} label=${x.oldValue} options=${tickets.map((ticket) => [seatOf(ticket), nameOfSeat(ticket.seat ?? {})])} value=${seats} onChange=${setSeats} />
+      <${CheckList} label=${x.oldValue} options=${tickets.map((ticket) => [seatOf(ticket), nameOfSeat(ticket.seat ?? {}), kindOf(ticket)])} value=${seats} onChange=${setSeats} />
+      ${old.promoCode && html`<${CheckField} label=${x.keep(old.promoCode)} name="keepTerms" value=${keepTerms} onChange=${setKeepTerms} />`}
       ${tickets.length > 0 ? html`<${SelectField} label=${x.newEvent} name="newEvent" value=${newEvent} onChange=${setNewEvent} options=${[['', x.choose], ...options]} />` : html`<p>${x.nothing}</p>`}
     <//>`;
   // The first card stays in place when the event changes, so that its list keeps the keyboard.
   return html`
     <div class="selling exchanging">
       ${oldTickets}
-      ${newEvent && html`<${NewEvent} key=${newEvent} order=${{ name: old.name, seats, newEvent }} shift=${shift} onDone=${setResult} />`}
+      ${newEvent && html`<${NewEvent} key=${newEvent} order=${{ name: old.name, seats, newEvent, keepTerms }} kindIds=${kindIds} shift=${shift} onDone=${setResult} />`}
     </div>`;
 }
 
-/** @typedef {{ order: Order, shift: ShiftJson, onDone: (result: Result) => void }} Props */
+/** @typedef {{ order: Order, kindIds: string[], shift: ShiftJson, onDone: (result: Result) => void }} Props */
 
 /** @param {Props} props */
 function NewEvent(props) {
@@ -161,6 +168,7 @@ function NewEvent(props) {
 /** @param {Props & { sale: Sale }} props */
 function NewSeats({ sale, ...props }) {
   const choice = useSeatChoice(sale);
+  useLayoutEffect(() => choice.askFor(props.kindIds), [props.kindIds.join()]);
   const request = choice.quote && props.order.seats.length > 0 ? { ...props.order, choice: choice.request } : undefined;
   const key = JSON.stringify([request, choice.quote?.total]);
   const preview = useLoaded(
@@ -208,17 +216,12 @@ function ExchangeDialog({ order, event, shift, sums, choice, onDone, onClose }) 
     [],
   );
   const held = useLoaded(() => holding, []);
-  const { values, field } = useValues({
-    way: 'cash',
-    slip: '',
-    reason: '',
-    given: /** @type {Money | undefined} */ (undefined),
-  });
-  const way = isFree(sums.payment) ? '' : values.way;
+  const [reason, setReason] = useState('');
+  const paying = useTender(sums.payment, { shift, others: [['waive', x.waive]] });
+  const way = isFree(sums.payment) ? '' : paying.method;
   const waives = way === 'waive';
   const exchange = async () => {
-    const tender = way && !waives ? tenderOf(shift, way === 'cash' ? undefined : values.slip) : undefined;
-    const terms = waives ? { waive: true, reason: values.reason } : { tender };
+    const terms = waives ? { waive: true, reason } : { tender: way ? paying.tender : undefined };
     const sold = await send('ExchangeTickets', {
       ...order,
       ...terms,
@@ -229,7 +232,7 @@ function ExchangeDialog({ order, event, shift, sums, choice, onDone, onClose }) 
       sold,
       sums,
       waives,
-      change: way === 'cash' && values.given ? difference(values.given, sums.payment) : undefined,
+      change: paying.change,
     });
   };
   const close = () => {
@@ -237,18 +240,12 @@ function ExchangeDialog({ order, event, shift, sums, choice, onDone, onClose }) 
     if (!hasUnanswered()) holding.then(({ name }) => api(COUNTER, 'ReleaseSeats', { name })).catch(() => {});
     onClose();
   };
-  /** @type {Record<string, Content>} */
-  const fields = {
-    cash: html`<${CashGiven} total=${sums.payment} ...${field('given')} />`,
-    terminal: html`<${SlipField} ...${field('slip')} />`,
-    waive: html`<${ReasonField} ...${field('reason')} />`,
-  };
   return html`
     <${Confirm} title=${x.confirm} label=${x.confirm} text=${held.value && x.held} sums=${rowsOf(sums, waives)} action=${exchange} onClose=${close}
-      head=${html`<${Performance} event=${event} isSale />`} texts=${problems()} disabled=${!held.value || (way === 'cash' && isShort(values.given, sums.payment))}>
+      head=${html`<${Performance} event=${event} isSale />`} texts=${problems()} disabled=${!held.value || (!waives && paying.isWrong)}>
       <${Problem} error=${held.error} texts=${problems()} />
-      ${fields[way]}
-      ${way && html`<${Switch} label=${t.method} options=${[['cash', t.cash], ['terminal', t.terminal], ['waive', x.waive]]} ...${field('way')} />`}
+      ${waives ? html`<${ReasonField} name="reason" value=${reason} onChange=${setReason} />` : way && paying.fields}
+      ${way && paying.choice}
     <//>`;
 }
 

@@ -2,7 +2,7 @@
 import { exactMoney } from '../office/amounts.js';
 import { html } from '../shared/preact.js';
 import { describeSeats, difference, nanos } from '../shared/words.js';
-import { AmountField, TextField } from '../staff/fields.js';
+import { AmountField, Switch, TextField, useValues } from '../staff/fields.js';
 import { Facts } from '../staff/layout.js';
 import { t } from './words.js';
 
@@ -12,18 +12,44 @@ import { t } from './words.js';
 /** @param {{ section?: string, row?: string, number?: string, standingArea?: string }} seat */
 export const nameOfSeat = (seat) => (seat.standingArea ? `${seat.section}, ${t.standing}` : describeSeats([seat])[0]);
 
-/** @type {(shift: ShiftJson, slipNumber?: string) => TenderJson} cash unless there is a slip */
-export const tenderOf = ({ name }, slipNumber) => ({
-  shift: name,
-  method: slipNumber === undefined ? 'METHOD_CASH' : 'METHOD_TERMINAL',
-  slipNumber,
-});
+/** @typedef {{ method: string, slip: string, given?: Money, cashPart?: Money }} Paying */
+
+/**
+ * How an amount is paid: in cash, or by terminal with or without a part in cash.
+ *
+ * @param {Money | undefined} total
+ * @param {{ shift?: ShiftJson, method?: string, givesChange?: boolean, others?: string[][] }} options `others` are more choices of `choice`
+ */
+export function useTender(total, { shift, method = 'cash', givesChange = true, others = [] }) {
+  const { values, field } = useValues(/** @type {Paying} */ ({ method, slip: '' }));
+  const { given, cashPart, slip } = values;
+  const isCash = values.method === 'cash';
+  const rest = cashPart && difference(total, cashPart);
+  const isTooMuch = Boolean(rest) && nanos(rest) <= 0;
+  /** @type {TenderJson} */
+  const tender = isCash ? { method: 'METHOD_CASH' } : { method: 'METHOD_TERMINAL', slipNumber: slip, cashPart };
+  return {
+    method: values.method,
+    tender: { ...tender, shift: shift?.name },
+    isWrong: isCash ? isShort(given, total) : isTooMuch,
+    change: isCash && given ? difference(given, total) : undefined,
+    choice: html`<${Switch} label=${t.method} options=${[['cash', t.cash], ['terminal', t.terminal], ...others]} ...${field('method')} />`,
+    fields: isCash
+      ? givesChange && html`<${CashGiven} total=${total} ...${field('given')} />`
+      : html`
+        <${TextField} label=${t.slip} required maxlength="60" ...${field('slip')} />
+        <${AmountField} label=${t.cashPart} currency=${total?.currencyCode} ...${field('cashPart')} />
+        <div class="change" role="status">
+          ${isTooMuch ? t.tooMuchCash : rest && html`<${Facts} kind="sums" rows=${[[t.byTerminal, exactMoney(rest)]]} />`}
+        </div>`,
+  };
+}
 
 /** @type {(given: Money | undefined, total: Money | undefined) => boolean} */
-export const isShort = (given, total) => Boolean(given) && nanos(given) < nanos(total);
+const isShort = (given, total) => Boolean(given) && nanos(given) < nanos(total);
 
 /** @param {{ total?: Money, value?: Money, onChange: (given?: Money) => void }} props */
-export const CashGiven = ({ total, ...field }) => html`
+const CashGiven = ({ total, ...field }) => html`
   <${AmountField} label=${t.given} hint=${t.givenHint} currency=${total?.currencyCode} ...${field} />
   <div class="change" role="status">
     ${
@@ -31,9 +57,6 @@ export const CashGiven = ({ total, ...field }) => html`
       html`<${Facts} kind="sums" rows=${[isShort(field.value, total) ? [t.missing, exactMoney(difference(total, field.value))] : [t.change, exactMoney(difference(field.value, total))]]} />`
     }
   </div>`;
-
-/** @param {object} field */
-export const SlipField = (field) => html`<${TextField} label=${t.slip} required maxlength="60" ...${field} />`;
 
 /** @param {object} field */
 export const ReasonField = (field) =>

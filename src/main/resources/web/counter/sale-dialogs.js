@@ -7,7 +7,7 @@ import { t as reservationWords } from '../office/reservation-words.js';
 import { newRequestId } from '../shared/ids.js';
 import { html, useMemo } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
-import { difference, language } from '../shared/words.js';
+import { language } from '../shared/words.js';
 import { api } from '../staff/api.js';
 import { Confirm, Dialog } from '../staff/dialog.js';
 import { CheckField, TextField, TimeField, useValues } from '../staff/fields.js';
@@ -15,7 +15,7 @@ import { Loaded } from '../staff/layout.js';
 import { Problem } from '../staff/notice.js';
 import { Performance } from '../staff/performance.js';
 import { houseZone } from '../staff/words.js';
-import { CashGiven, isShort, ReasonField, SlipField, tenderOf } from './parts.js';
+import { ReasonField, useTender } from './parts.js';
 import { COUNTER, hasUnanswered, isSending, send, terminalHold } from './till.js';
 import { t } from './words.js';
 
@@ -69,14 +69,11 @@ export function CashDialog(props) {
     choice,
     quote: { total },
   } = props;
-  const {
-    values: { given },
-    field,
-  } = useValues({ given: /** @type {Money | undefined} */ (undefined) });
+  const { tender, fields, isWrong, change } = useTender(total, { shift });
   return html`
-    <${SaleDialog} ...${props} title=${t.cashTitle} total=${total} disabled=${isShort(given, total)} change=${given && difference(given, total)}
-      request=${{ choice, tender: tenderOf(shift), expectedTotal: total }}>
-      <${CashGiven} total=${total} ...${field('given')} />
+    <${SaleDialog} ...${props} title=${t.cashTitle} total=${total} disabled=${isWrong} change=${change}
+      request=${{ choice, tender, expectedTotal: total }}>
+      ${fields}
     <//>`;
 }
 
@@ -93,8 +90,8 @@ export function TerminalDialog(props) {
     terminalHold.set(hold);
     return hold;
   }, []);
-  const { values, field } = useValues({ slip: '' });
   const hold = held.value;
+  const { tender, fields, isWrong } = useTender(hold?.total, { shift: props.shift, method: 'terminal' });
   const close = () => {
     if (terminalHold.get() && !isSending.value && !hasUnanswered()) {
       api(COUNTER, 'ReleaseSeats', { name: terminalHold.get()?.name }).catch(() => {}); // It also ends by itself.
@@ -110,8 +107,8 @@ export function TerminalDialog(props) {
   }
   return html`
     <${SaleDialog} ...${props} quote=${hold} title=${t.terminalTitle} text=${t.terminalText} total=${hold.total} onClose=${close}
-      request=${{ hold: hold.name, tender: tenderOf(props.shift, values.slip) }}>
-      <${SlipField} ...${field('slip')} />
+      request=${{ hold: hold.name, tender }} disabled=${isWrong}>
+      ${fields}
     <//>`;
 }
 

@@ -4,16 +4,16 @@ import { Sale } from '../shared/sale.js';
 import { useLoaded } from '../shared/store.js';
 import { difference, nanos } from '../shared/words.js';
 import { api } from '../staff/api.js';
-import { assignKinds } from './kind-counts.js';
+import { assignKinds, FULL } from './kind-counts.js';
 import { COUNTER } from './till.js';
 
 /** @import { SeatChoiceJson } from '@api/counter/v1/counter_service_pb.js' */
 
 /**
  * `counts` are by the id of the kind, and `standing` places by that of their area. Without places, the counts ask for the
- * best seats. `kinds` are those that seats had before.
+ * best seats. `kinds` are those that seats had before. Standing places come from `block` if it is set.
  *
- * @typedef {{ counts: Record<string, number | undefined>, seats: number[], standing: Record<string, number>, kinds?: Map<number, string> }} Wish
+ * @typedef {{ counts: Record<string, number | undefined>, seats: number[], standing: Record<string, number>, kinds?: Map<number, string>, block?: string }} Wish
  * @typedef {ReturnType<typeof useSeatChoice>} Choice
  * @typedef {{ areaId: string, displayName: string, seats: number[] }} Area
  */
@@ -21,6 +21,8 @@ import { COUNTER } from './till.js';
 export const MAX_PLACES = 100;
 /** @type {Wish} */
 const NOTHING = { counts: {}, seats: [], standing: {} };
+
+const NO_CODE = { typedCode: '', promoCode: '' };
 
 const whole = (count = 0) => Math.max(0, Math.floor(count));
 
@@ -49,7 +51,11 @@ export function useCounterSale(name) {
 export function useSeatChoice(sale, first = NOTHING, reservation = undefined) {
   const [wish, setWish] = useState(first);
   const [category, setCategory] = useState('');
-  const standing = Object.entries(wish.standing).flatMap(([areaId, count]) => (count ? [{ areaId, count }] : []));
+  // A code is quoted when it is complete, not while it is typed.
+  const [{ typedCode, promoCode }, setCode] = useState(NO_CODE);
+  const standing = Object.entries(wish.standing).flatMap(([areaId, count]) =>
+    count ? [{ areaId, count, block: wish.block }] : [],
+  );
   const { plan } = sale;
   const named = standing.reduce((all, { count }) => all + count, wish.seats.length);
   const isBest = named === 0 && plan.numbered > 0;
@@ -76,8 +82,8 @@ export function useSeatChoice(sale, first = NOTHING, reservation = undefined) {
     : [];
   /** @type {SeatChoiceJson} */
   const asked = isBest
-    ? { bestAvailable: { count: places, category, allowSplit: true }, kindIds }
-    : { seats: wish.seats.map((seat) => sale.seatName(seat)), standing, kindIds };
+    ? { bestAvailable: { count: places, category, allowSplit: true }, kindIds, promoCode }
+    : { seats: wish.seats.map((seat) => sale.seatName(seat)), standing, kindIds, promoCode };
   const key = JSON.stringify(asked);
   const loaded = useLoaded(
     async () => ({
@@ -91,14 +97,14 @@ export function useSeatChoice(sale, first = NOTHING, reservation = undefined) {
     () => (isBest ? (quote?.seats ?? []).flatMap((name) => sale.indexesOf([name])) : wish.seats),
     [wish, quote],
   );
-  /** @type {(seats: number[], standing?: Wish['standing']) => void} */
-  const choose = (seats, standing = wish.standing) =>
-    setWish(seats.length > 0 || Object.values(standing).some(Boolean) ? { ...wish, seats, standing } : NOTHING);
+  /** @type {(seats: number[]) => void} */
+  const choose = (seats) => setWish(seats.length > 0 || standing.length > 0 ? { ...wish, seats } : NOTHING);
   return {
     ...{
       wish,
       category,
       setCategory,
+      typedCode,
       isBest,
       places,
       kindIds,
@@ -110,8 +116,24 @@ export function useSeatChoice(sale, first = NOTHING, reservation = undefined) {
     own: reservation ? first.seats : [],
     canSell: isValid && !loaded.error,
     /** What was quoted: the best seats are named, so that no others are sold. */
-    request: isBest ? { seats: quote?.seats, kindIds } : asked,
-    clear: () => setWish(NOTHING),
+    request: isBest ? { seats: quote?.seats, kindIds, promoCode } : asked,
+    clear: () => {
+      setWish(NOTHING);
+      setCode(NO_CODE);
+    },
+    /** @param {string} block */
+    setBlock: (block) => setWish({ ...wish, block }),
+    /** @param {string} text */
+    typeCode: (text) => setCode({ typedCode: text, promoCode }),
+    applyCode: () => setCode((code) => ({ ...code, promoCode: code.typedCode.trim() })),
+    /** One ticket for each of these kinds; at the full price if the event has no such kind. @param {string[]} wanted */
+    askFor: (wanted) => {
+      const known = wanted.map((id) => (sale.event.ticketKinds?.some(({ kindId }) => kindId === id) ? id : FULL));
+      setWish({
+        ...wish,
+        counts: Object.fromEntries(known.map((id) => [id, known.filter((each) => each === id).length])),
+      });
+    },
     /** @type {(kindId: string, count?: number) => void} */
     setCount: (kindId, count) => setWish({ ...wish, counts: { ...wish.counts, [kindId]: count && whole(count) } }),
     /** @param {number} seat a free or a chosen one */
@@ -123,7 +145,7 @@ export function useSeatChoice(sale, first = NOTHING, reservation = undefined) {
           ? seats.filter((seat) => !swept.includes(seat))
           : [...new Set([...wish.seats, ...swept])],
       ),
-    /** @type {(area: Area, count?: number) => void} */
-    setStanding: ({ areaId }, count) => choose(seats, { ...wish.standing, [areaId]: whole(count) }),
+    /** @type {(area: Area, count?: number) => void} in place of the best seats; the counts of the kinds stay */
+    setStanding: ({ areaId }, count) => setWish({ ...wish, standing: { ...wish.standing, [areaId]: whole(count) } }),
   };
 }

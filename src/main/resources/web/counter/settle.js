@@ -1,14 +1,13 @@
 /** On a booking's page: takes what a reservation costs, or pays out what is owed. */
 import { exactMoney } from '../office/amounts.js';
+import { methodName } from '../office/report-words.js';
 import { can } from '../shared/booking-status.js';
 import { html } from '../shared/preact.js';
-import { difference } from '../shared/words.js';
 import { Confirm, Dialog } from '../staff/dialog.js';
-import { Switch, useValues } from '../staff/fields.js';
 import { useFirstControl } from '../staff/first-control.js';
 import { Loaded } from '../staff/layout.js';
 import { Performance } from '../staff/performance.js';
-import { CashGiven, isShort, SlipField, tenderOf } from './parts.js';
+import { useTender } from './parts.js';
 import { OpenShift } from './shift.js';
 import { send, useShifts } from './till.js';
 import { t } from './words.js';
@@ -35,39 +34,47 @@ export function SettleButton({ title, total, onClick }) {
 
 /** @param {DialogProps} props */
 export function SettleDialog(props) {
-  const { loaded, own } = useShifts();
   const due = dueOf(props.booking);
   if (!due) return null;
-  if (own?.state === 'STATE_OPEN') return html`<${AtTill} ...${props} ...${due} shift=${own} />`;
+  return html`<${WithShift} title=${due.title} onClose=${props.onClose}>${(/** @type {ShiftJson} */ shift) => html`<${AtTill} ...${props} ...${due} shift=${shift} />`}<//>`;
+}
+
+/** @param {{ title: string, onClose: () => void, children: (shift: ShiftJson) => unknown }} props shows its dialog once a shift is open */
+export function WithShift({ title, onClose, children }) {
+  const { loaded, own } = useShifts();
+  if (own?.state === 'STATE_OPEN') return children(own);
   return html`
-    <${Dialog} title=${due.title} onClose=${props.onClose}>
+    <${Dialog} title=${title} onClose=${onClose}>
       <${Loaded} state=${loaded}>${(/** @type {ShiftJson[]} */ shifts) => html`<${OpenShift} shifts=${shifts} onOpen=${loaded.reload} />`}<//>
     <//>`;
 }
 
+/** Such as "Cash €5.00". @param {{ method?: string, amount?: Money }} payment */
+export const paymentText = ({ method, amount }) => `${methodName(method)} ${exactMoney(amount)}`;
+
 /** @param {DialogProps & Due & { shift: ShiftJson }} props */
 function AtTill({ booking: { name, counter }, event, title, total, isPayment, shift, onDone, onClose }) {
   const wasByTerminal = counter?.payments?.some(({ method }) => method === 'terminal');
-  const { values, field } = useValues({
+  const paying = useTender(total, {
+    shift,
     method: wasByTerminal ? 'terminal' : 'cash',
-    slip: '',
-    given: /** @type {Money | undefined} */ (undefined),
+    givesChange: Boolean(isPayment),
   });
-  const isCash = values.method === 'cash';
+  const paid = !isPayment && [t.paid, counter?.payments?.map(paymentText).join(', ')];
   const record = async () => {
     await send(isPayment ? 'PayBooking' : 'RecordPayout', {
       name,
       expectedTotal: total,
-      tender: tenderOf(shift, isCash ? undefined : values.slip),
+      tender: paying.tender,
     });
-    const change = isCash && values.given ? ` ${t.change}: ${exactMoney(difference(values.given, total))}` : '';
+    const change = paying.change ? ` ${t.change}: ${exactMoney(paying.change)}` : '';
     onDone(isPayment ? t.paymentTaken + change : t.paidOut);
   };
   return html`
-    <${Confirm} title=${title} label=${title} sums=${[[t.total, exactMoney(total)]]} action=${record} onClose=${onClose} texts=${t.problems}
-      head=${html`<${Performance} event=${event} isSale=${isPayment && !counter?.invoiceDueTime} />`} disabled=${isCash && isShort(values.given, total)}>
-      ${isCash ? isPayment && html`<${CashGiven} total=${total} ...${field('given')} />` : html`<${SlipField} ...${field('slip')} />`}
-      <${Switch} label=${t.method} options=${[['cash', t.cash], ['terminal', t.terminal]]} ...${field('method')} />
+    <${Confirm} title=${title} label=${title} sums=${[paid, [t.total, exactMoney(total)]]} action=${record} onClose=${onClose} texts=${t.problems}
+      head=${html`<${Performance} event=${event} isSale=${isPayment && !counter?.invoiceDueTime} />`} disabled=${paying.isWrong}>
+      ${paying.fields}
+      ${paying.choice}
     <//>`;
 }
 

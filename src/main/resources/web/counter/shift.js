@@ -4,26 +4,27 @@ import { exactMoney } from '../office/amounts.js';
 import { idOf, listEvents } from '../office/catalog.js';
 import { html, useState } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
-import { difference, isFree } from '../shared/words.js';
+import { isFree } from '../shared/words.js';
 import { api, useRequestId } from '../staff/api.js';
 import { Confirm } from '../staff/dialog.js';
 import { AmountField, Form, SelectField, TextField, useValues } from '../staff/fields.js';
 import { Card, Facts, Loaded } from '../staff/layout.js';
 import { when } from '../staff/words.js';
-import { COUNTER, chooseTill, nameOfTill, nameTill, numberOf, ownTill, tillOf } from './till.js';
+import { COUNTER, chooseTill, counterPath, nameOfTill, numberOf, ownTill, tillOf } from './till.js';
 import { t } from './words.js';
 
 /** @import { ShiftJson } from '@api/counter/v1/counter_service_pb.js' */
 /** @import { Money } from '../shared/words.js' */
-/** @import { FactRows } from '../staff/layout.js' */
+/** @import { Content, FactRows } from '../staff/layout.js' */
 
 /** @type {(shift: ShiftJson) => FactRows} */
-const sumsOf = (shift) => [
+export const sumsOf = (shift) => [
   [t.terminalIn, exactMoney(shift.terminalIn)],
   !isFree(shift.terminalOut) && [t.terminalOut, exactMoney(shift.terminalOut)],
   [t.opening, exactMoney(shift.openingFloat)],
   [t.cashIn, exactMoney(shift.cashIn)],
   [t.cashOut, exactMoney(shift.cashOut)],
+  shift.cashToSafe && [t.toSafe, exactMoney(shift.cashToSafe)],
   [t.expected, exactMoney(shift.expectedCash)],
   shift.countedCash && [t.counted, exactMoney(shift.countedCash)],
   shift.difference && [t.difference, exactMoney(shift.difference)],
@@ -49,7 +50,7 @@ export function OpenShift({ shifts, last, onOpen }) {
         <${Loaded} state=${currencies}>${(/** @type {string[]} */ codes) => html`<${FloatForm} shifts=${shifts} currencies=${codes} onOpen=${join} />`}<//>
       <//>
       <div class="stack">
-        ${last && html`<${Card} title=${t.lastShift(nameOfTill(tillOf(last)), numberOf(last))}><${Facts} kind="sums" rows=${sumsOf(last)} /><//>`}
+        ${last && html`<${Card} title=${t.lastShift(nameOfTill(last), numberOf(last))}><${Facts} kind="sums" rows=${sumsOf(last)} /><a class="button quiet" href=${counterPath(last)}>${t.showShift}</a><//>`}
         ${
           running.length > 0 &&
           html`
@@ -57,7 +58,7 @@ export function OpenShift({ shifts, last, onOpen }) {
             ${running.map(
               (shift) => html`
               <div class="card-header">
-                <span>${t.atTill(nameOfTill(tillOf(shift)), numberOf(shift))} <small>${t.since(when(shift.openTime))}</small></span>
+                <span>${t.atTill(nameOfTill(shift), numberOf(shift))} <small>${t.since(when(shift.openTime))}</small></span>
                 <button class="quiet" onClick=${() => join(shift)}>${t.join}</button>
               </div>`,
             )}
@@ -70,16 +71,20 @@ export function OpenShift({ shifts, last, onOpen }) {
 /** @param {{ shifts: ShiftJson[], currencies: string[], onOpen: (shift: ShiftJson) => void }} props */
 function FloatForm({ shifts, currencies, onOpen }) {
   const { values, field } = useValues({
-    till: nameOfTill(ownTill()),
+    till: shifts
+      .filter((shift) => tillOf(shift) === ownTill())
+      .map(nameOfTill)
+      .join(),
     currency: currencies[0],
     cash: /** @type {Money | undefined} */ (undefined),
   });
   const once = useRequestId();
   const open = async () => {
-    const till = idOf(values.till, 'till');
-    nameTill(till, values.till.trim());
+    const tillDisplayName = values.till.trim();
+    const known = shifts.find((shift) => nameOfTill(shift) === tillDisplayName);
     const request = {
-      parent: `tills/${till}`,
+      parent: `tills/${known ? tillOf(known) : idOf(values.till, 'till')}`,
+      tillDisplayName,
       openingFloat: { ...values.cash, currencyCode: values.currency },
     };
     onOpen(await once(request, (whole) => api(COUNTER, 'OpenShift', whole)));
@@ -87,26 +92,18 @@ function FloatForm({ shifts, currencies, onOpen }) {
   return html`
     <${Form} action=${open} label=${t.open} texts=${t.problems}>
       <${TextField} label=${t.till} hint=${t.tillHint} required maxlength="40" list="tills" ...${field('till')} />
-      <datalist id="tills">${shifts.map((shift) => html`<option value=${nameOfTill(tillOf(shift))} />`)}</datalist>
+      <datalist id="tills">${shifts.map((shift) => html`<option value=${nameOfTill(shift)} />`)}</datalist>
       ${currencies.length > 1 && html`<${SelectField} label=${t.currency} options=${currencies.map((code) => [code, code])} ...${field('currency')} />`}
       <${AmountField} label=${t.float} currency=${values.currency} required ...${field('cash')} />
     <//>`;
 }
 
-/** @param {{ shift: ShiftJson, onClosed: () => void }} props */
-export function CloseShift({ shift, onClosed }) {
+/** @param {{ shift: ShiftJson, onClosed: () => void, children?: Content }} props the count is blind: no sum is shown before it */
+export function CloseShift({ shift, onClosed, children }) {
   const [counted, setCounted] = useState(/** @type {Money | undefined} */ (undefined));
   const [isAsking, setAsking] = useState(false);
   const { name } = shift;
-  /** @returns {Promise<FactRows>} */
-  const sums = async () => {
-    const { expectedCash } = await api(COUNTER, 'GetShift', { name });
-    return [
-      [t.expected, exactMoney(expectedCash)],
-      [t.counted, exactMoney(counted)],
-      [t.difference, exactMoney(difference(counted, expectedCash))],
-    ];
-  };
+  const sums = [[t.counted, counted && exactMoney(counted)]];
   const close = () => api(COUNTER, 'CloseShift', { name, countedCash: counted }).then(onClosed);
   return html`
     <div class="counter-pair">
@@ -115,9 +112,7 @@ export function CloseShift({ shift, onClosed }) {
           <${AmountField} label=${t.counted} name="counted" currency=${shift.openingFloat?.currencyCode} required value=${counted} onChange=${setCounted} />
         <//>
       <//>
-      <${Card} title=${t.atTill(nameOfTill(tillOf(shift)), numberOf(shift))} text=${t.since(when(shift.openTime))}>
-        <${Facts} kind="sums" rows=${sumsOf(shift)} />
-      <//>
+      ${children}
     </div>
     ${isAsking && html`<${Confirm} title=${t.closeTitle} text=${t.closeFinal} label=${t.close} sums=${sums} action=${close} onClose=${() => setAsking(false)} />`}`;
 }

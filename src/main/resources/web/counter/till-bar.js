@@ -8,13 +8,13 @@ import { useStore } from '../shared/store.js';
 import { w } from '../shared/words.js';
 import { staff } from '../staff/api.js';
 import { LanguageSwitch } from '../staff/navigation.js';
-import { nameOfTill, numberOf, ownShift, tillOf } from './till.js';
+import { nameOfTill, numberOf, ownShift } from './till.js';
 import { t } from './words.js';
 
 const TABS = /** @type {const} */ ([
   ['sell', '/counter', /^\/counter(\/events\/[^/]+)?\/?$/],
   ['bookings', '/counter/bookings', /^\/counter\/(bookings|search|events\/.+\/bookings)/],
-  ['shift', '/counter/shift', /^\/counter\/shift/],
+  ['shift', '/counter/shift', /^\/counter\/(shift|tills)/],
 ]);
 
 export function TillBar() {
@@ -23,7 +23,7 @@ export function TillBar() {
     <header class="till-bar">
       <img class="logo" src=${site.logo} alt="" />
       <p>
-        <b><bdi>${shift?.state === 'STATE_OPEN' ? t.atTill(nameOfTill(tillOf(shift)), numberOf(shift)) : t.counter}</bdi></b><br />
+        <b><bdi>${shift?.state === 'STATE_OPEN' ? t.atTill(nameOfTill(shift), numberOf(shift)) : t.counter}</bdi></b><br />
         <small><bdi>${staff.value?.displayName || staff.value?.email}</bdi></small>
       </p>
       <nav class="tabs" aria-label=${t.pages}>

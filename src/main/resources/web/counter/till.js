@@ -7,7 +7,7 @@ import { api, staff } from '../staff/api.js';
 /** @import { ShiftJson } from '@api/counter/v1/counter_service_pb.js' */
 /** @import { CallError } from '../shared/rpc.js' */
 
-/** @typedef {{ method: 'SellTickets' | 'ReserveTickets' | 'UpdateReservation' | 'PayBooking' | 'RecordPayout' | 'ExchangeTickets', request: object }} MoneyCall */
+/** @typedef {{ method: 'SellTickets' | 'ReserveTickets' | 'UpdateReservation' | 'PayBooking' | 'RecordPayout' | 'CorrectKind' | 'ExchangeTickets', request: object }} MoneyCall */
 
 export const COUNTER = 'counter.CounterService';
 export const EXCHANGE = 'exchange.ExchangeService';
@@ -27,13 +27,12 @@ export const ownTill = () => localStorage.getItem(TILL_KEY) ?? '';
 /** @param {string} till */
 export const chooseTill = (till) => localStorage.setItem(TILL_KEY, till);
 
-/** @type {(till: string, name: string) => void} the node knows only a till's id */
-export const nameTill = (till, name) => localStorage.setItem(`${TILL_KEY}-${till}`, name);
-
-/** As it was typed at this device, or else the words of its id. @param {string} till */
-export const nameOfTill = (till) =>
-  localStorage.getItem(`${TILL_KEY}-${till}`) ??
-  till.replaceAll('-', ' ').replace(/\b\w/g, (letter) => letter.toUpperCase());
+/** As it was typed, or else the words of its id. @param {ShiftJson} shift */
+export const nameOfTill = (shift) =>
+  shift.tillDisplayName ??
+  tillOf(shift)
+    .replaceAll('-', ' ')
+    .replace(/\b\w/g, (letter) => letter.toUpperCase());
 
 /** This browser's shift, as it was last read. */
 export const ownShift = new Store(/** @type {ShiftJson | undefined} */ (undefined));

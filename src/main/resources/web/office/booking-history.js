@@ -8,7 +8,7 @@ import { houseZone, when } from '../staff/words.js';
 import { exactMoney } from './amounts.js';
 import { nameOf, seatsText, seatText } from './booking-parts.js';
 import { b } from './booking-words.js';
-import { methodName } from './report-words.js';
+import { methodName, t } from './report-words.js';
 
 /** @import { BookingJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { HistoryEntryJson } from '@api/report/v1/report_service_pb.js' */
@@ -40,6 +40,7 @@ function joinScans(entries) {
 function Entry({ booking, record = {}, staff, holder, mailQueued }) {
   const { type = '', lines = [], money = [], actor = '', event } = record;
   const seats = lines.map(({ seat }) => seatText(booking, seat));
+  const kinds = lines.map(({ kindDisplayName }) => kindDisplayName ?? t.fullPrice);
   const value = sum(lines.flatMap(({ ticket, fee }) => [ticket?.gross ?? [], fee?.gross ?? []].flat()));
   const amount = !isFree(value)
     ? value
@@ -50,16 +51,17 @@ function Entry({ booking, record = {}, staff, holder, mailQueued }) {
   const facts = [
     when(record.createTime, houseZone()),
     staff && actor === 'staff' ? b.by(nameOf(staff)) : Reflect.get(actors, actor),
-    ...money.flatMap(({ method, reference }) => [methodName(method), method === 'bank_transfer' && reference]),
+    ...money.flatMap(({ method, reference, amount: part }) => [
+      money.length > 1 ? `${methodName(method)} ${exactMoney(part)}` : methodName(method),
+      method === 'bank_transfer' && reference,
+    ]),
     record.receipt,
   ];
   const what = [
     type === 'seat_move'
       ? seats.flatMap((seat, i) => (i % 2 ? `${seats[i - 1]} → ${seat}` : []))
-      : seatsText(
-          booking,
-          lines.map(({ seat }) => seat),
-        ),
+      : seatsText(booking, [...new Set(lines.map(({ seat }) => seat))]),
+    type === 'kind_correction' && [...new Set(kinds.flatMap((kind, i) => (i % 2 ? `${kinds[i - 1]} → ${kind}` : [])))],
     type === 'transfer' && b.sentTo(nameOf(holder)),
     type === 'event_moved' && dateAndTime(event?.startTime ?? 0, event?.timeZone),
   ].flat();

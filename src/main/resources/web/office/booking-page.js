@@ -1,5 +1,6 @@
 /** One booking, in the office and at the counter: who bought what, its money, mail and history, and what staff can do with it. */
 
+import { KindDialog, MethodDialog } from '../counter/corrections.js';
 import { UnlessUnanswered } from '../counter/frame.js';
 import { loadPdf, PrintButton, printPdf } from '../counter/print.js';
 import { dueOf, PaidElsewhereDialog, SettleButton, SettleDialog } from '../counter/settle.js';
@@ -57,6 +58,8 @@ const DIALOGS = {
   reissue: ReissueDialog,
   move: MoveDialog,
   receiptBuyer: ReceiptBuyerDialog,
+  correctMethod: MethodDialog,
+  correctKind: KindDialog,
 };
 
 const BUTTONS = /** @type {const} */ ([
@@ -232,6 +235,8 @@ function Money({ booking, buyer, open }) {
       }
       ${counter.invoiceDueTime && html`<button class="quiet" aria-busy=${invoice.isBusy} onClick=${invoice.run}>${invoiceWords.print}</button>`}
       ${documents.length > 0 && !buyer?.erased && html`<button class="link" onClick=${open('receiptBuyer')}>${buyerWords.title}</button>`}
+      ${can(booking, 'ACTION_CORRECT_METHOD') && html`<button class="link" onClick=${open('correctMethod')}>${counterWords.correctMethod}</button>`}
+      ${can(booking, 'ACTION_CORRECT_KIND') && html`<button class="link" onClick=${open('correctKind')}>${counterWords.correctKind}</button>`}
       <${Problem} error=${pdf.error ?? invoice.error} />
     <//>`;
 }

@@ -55,10 +55,11 @@ export function useLive(load, inputs) {
 }
 
 /** @param {LedgerTotalsJson} totals */
-export const figuresOf = ({ sales, fees, ticketCount = '0', paidCount = '0', freeCount = '0', kept }) => [
+export const figuresOf = ({ sales, fees, ticketCount = '0', paidCount = '0', freeCount = '0', kept, unpaid }) => [
   { label: t.sales, value: exactMoney(sales), hint: nanos(fees) !== 0 && t.withFees(exactMoney(fees)) },
   { label: t.tickets, value: number(ticketCount), hint: t.paidAndFree(number(paidCount), number(freeCount)) },
   { label: t.kept, value: exactMoney(kept), hint: t.keptHint },
+  ...(unpaid ? [{ label: t.unpaid, value: exactMoney(unpaid), hint: nanos(unpaid) < 0 && t.unpaidHint }] : []),
 ];
 
 /** @param {{ value: number, max: number }} props only a picture of the figure beside it */

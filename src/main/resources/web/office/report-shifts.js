@@ -47,9 +47,13 @@ export function ShiftsCard({ days }) {
   const columns = [
     {
       title: t.till,
-      cell: (shift) => html`${nameOfTill(tillOf(shift))}<small>${when(shift.openTime, houseZone())}</small>`,
+      cell: (shift) => html`${nameOfTill(shift)}<small>${when(shift.openTime, houseZone())}</small>`,
     },
-    { title: t.expected, kind: 'number', cell: ({ expectedCash }) => exactMoney(expectedCash) },
+    {
+      title: t.expected,
+      kind: 'number',
+      cell: ({ countedCash, expectedCash }) => countedCash && exactMoney(expectedCash),
+    },
     { title: t.counted, kind: 'number', cell: ({ countedCash }) => countedCash && exactMoney(countedCash) },
     {
       title: t.difference,
@@ -61,5 +65,5 @@ export function ShiftsCard({ days }) {
     },
   ];
   if (!error && !shifts?.length) return null;
-  return html`<${Card} title=${t.shifts}><${Table} label=${t.shifts} rows=${shifts} ...${{ columns, error, reload }} /><//>`;
+  return html`<${Card} title=${t.shifts}><${Table} label=${t.shifts} rows=${shifts} href=${(/** @type {ShiftJson} */ { name }) => `/office/${name}`} ...${{ columns, error, reload }} /><//>`;
 }

@@ -13,6 +13,8 @@ import dev.usher.api.auth.v1.CreateSessionRequest;
 import dev.usher.api.auth.v1.CreateUserRequest;
 import dev.usher.api.auth.v1.Role;
 import dev.usher.api.auth.v1.User;
+import dev.usher.api.booking.v1.BookingServiceGrpc;
+import dev.usher.api.booking.v1.CreatePromoCodeRequest;
 import dev.usher.api.catalog.v1.CatalogServiceGrpc;
 import dev.usher.api.catalog.v1.GetEventRequest;
 import dev.usher.api.catalog.v1.UpdateEventRequest;
@@ -254,6 +256,54 @@ class CounterIT {
     assertThat(counter.scriptErrors).isEmpty();
     assertThat(barriers).isEmpty();
     fixture.assertSeatsAndMoneyAgree();
+  }
+
+  @Test
+  void aCodeASplitPaymentAndCorrectionsEndInABlindCount(EndToEndFixture fixture)
+      throws IOException {
+    var token = prepare(fixture, "till", "Nora");
+    addKindForChildren(fixture, "events/till");
+    var code = CreatePromoCodeRequest.newBuilder().setParent("events/till");
+    code.getPromoCodeBuilder().setCode("HALF").getDiscountBuilder().setPercent("50");
+    fixture.sale().operator().call(BookingServiceGrpc.getCreatePromoCodeMethod(), code.build());
+    var counter = new BrowserCounter(fixture.browser(), fixture.site(), token);
+    var page = counter.page;
+    counter.openShift("Till test", "100");
+    counter.chooseEvent("nora");
+    counter.keys.type("1dhalf\n");
+    counter.begin("t", "17\t4");
+    assertThat(counter.confirm()).contains("€9.00");
+
+    page.getByText("Show booking").click();
+    counter.button("Correct the kind").click();
+    page.locator("[name=kindId]").selectOption("child");
+    page.locator("[name=reason]").fill("age");
+    page.locator("dialog[open] .primary").click();
+    page.getByText("Full price → Child").waitFor();
+    counter.button("Correct the method").click();
+    page.locator("[name=slip]").fill("18");
+    page.locator("[name=reason]").fill("two cards");
+    findBarriers(page);
+    counter.press("Enter");
+    page.getByText("Method corrected").waitFor();
+
+    page.navigate(fixture.site() + "/counter/shift");
+    counter.button("To the safe").click();
+    counter.keys.scan("40170725", TimedKeys.US);
+    page.getByText("Results for “40170725”").waitFor();
+    page.goBack();
+    counter.button("To the safe").click();
+    counter.keys.type("30\n");
+    page.getByText("To the safe: €30.00").waitFor();
+    assertThat(page.locator("main").innerText())
+        .contains("two cards", "Clerk")
+        .doesNotContain("€70");
+    findBarriers(page);
+    assertThat(counter.closeShift("70"))
+        .containsPattern("Terminal taken\\s+€9.00")
+        .containsPattern("Difference\\s+€0.00");
+    assertThat(counter.scriptErrors).isEmpty();
+    assertThat(barriers).isEmpty();
   }
 
   @Test
