@@ -15,6 +15,7 @@ const t = ownWords({
     title: 'Welcome',
     text: 'Four steps put your first event on sale. You can leave at any point, and go on here.',
     done: 'Done',
+    check: 'See what else the first sale needs',
     noBoxOffice: 'Counter and Gate need the role “Box office”, which you do not have.',
     takeRole: 'Give yourself the role under Staff',
     steps: [
@@ -28,6 +29,7 @@ const t = ownWords({
     title: 'Willkommen',
     text: 'In vier Schritten ist Ihre erste Veranstaltung im Verkauf. Sie können jederzeit unterbrechen und hier weitermachen.',
     done: 'Erledigt',
+    check: 'Was der erste Verkauf sonst noch braucht',
     noBoxOffice: 'Für Kasse und Einlass fehlt Ihnen die Rolle „Kasse“.',
     takeRole: 'Geben Sie sich die Rolle unter Team',
     steps: [
@@ -81,6 +83,7 @@ export function FirstSteps({ draft, hasVenue }) {
             </li>`;
         })}
       </ol>
+      <p class="hint"><a href="/office/checklist">${t.check}</a></p>
       ${lacksBoxOffice && html`<p class="hint">${t.noBoxOffice} <a href="/office/staff">${t.takeRole}</a>.</p>`}
     </div>`;
 }

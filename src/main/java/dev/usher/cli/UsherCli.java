@@ -25,6 +25,7 @@ import dev.usher.cli.local.LocalCluster;
 import dev.usher.cli.operations.AuditCommands;
 import dev.usher.cli.operations.CertificateCommands;
 import dev.usher.cli.operations.ClusterCommands;
+import dev.usher.cli.operations.DoctorCommand;
 import dev.usher.cli.operations.MailCommands;
 import dev.usher.cli.operations.NodesCommands;
 import dev.usher.cli.operations.SandboxCommands;
@@ -274,6 +275,7 @@ public final class UsherCli {
         List.of(
             NodesCommands.group(cli),
             CertificateCommands.group(cli),
+            new DoctorCommand(),
             ClusterCommands.group(),
             SnapshotCommands.group(cli),
             MailCommands.group(new TicketCommands.Resend()),

@@ -84,6 +84,7 @@ public final class ApplicationActors implements AutoCloseable {
   private final SeatGroups seats;
   private final NodeGroups replication;
   private final ActorRef<AuthActorMessages.Request> auth;
+  private final ProviderConnection provider;
   private final PaymentClient payments;
   private final int providerRate;
   private final DeclineLimiter declines;
@@ -114,7 +115,7 @@ public final class ApplicationActors implements AutoCloseable {
     this.environment = outside.environment();
     this.metrics = metrics;
     this.declines = new DeclineLimiter(environment::monotonicMillis);
-    var provider = new ProviderConnection(settings, outside, metrics);
+    this.provider = new ProviderConnection(settings, outside, metrics);
     this.replication = replication;
     this.directory = new AccountDirectoryClient(replication.directory());
     this.seats = new SeatGroups(replication.seats());
@@ -218,6 +219,10 @@ public final class ApplicationActors implements AutoCloseable {
     roomKeeper.close();
     webhooks.close();
     mail.close();
+  }
+
+  ProviderConnection provider() {
+    return provider;
   }
 
   /** Puts off what can wait while buyers do. */

@@ -148,14 +148,7 @@ public final class Node {
   }
 
   private void start() {
-    var secretKey = NodeSettings.secret(settings.payment().secretKeyFile());
-    settings
-        .payment()
-        .problems(
-            secretKey,
-            settings.payment().webhookSecretFile().map(NodeSettings::secret),
-            settings.own().client().host())
-        .forEach(log::warn);
+    ProviderConnection.problems(settings).forEach(log::warn);
     var operatorPassword = new Secret(NodeSettings.secret(settings.operator().passwordFile()));
     var tls = NodeTls.load(settings.ports());
     stops.push(tls::close);
@@ -202,6 +195,9 @@ public final class Node {
     stops.push(audit::close);
     var readiness = new Readiness(replication, clustered);
     metrics.observeReadiness(() -> readiness.notReadyReason().isEmpty());
+    var vitals =
+        new VitalsReader(settings.dataDir(), services.provider().check()::lastEventMs, environment);
+    replication.setVitals(vitals);
     var edge =
         edge(
             tls.clientPort(),
@@ -211,7 +207,9 @@ public final class Node {
                 new EdgeServices.ClusterBackend(
                     replication.clusterControl(),
                     replication.memberControl(),
-                    metrics::scrapeLater),
+                    metrics::scrapeLater,
+                    new SetupProbes(settings, services.provider(), outside),
+                    vitals::recordBackup),
                 new CallAudit(audit, environment),
                 tracer));
     stops.push(() -> closeEdge(edge));

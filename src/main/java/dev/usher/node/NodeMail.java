@@ -85,7 +85,7 @@ final class NodeMail implements AutoCloseable {
   }
 
   /** While the house's settings name none. */
-  private static String shopUrl(NodeSettings settings) {
+  static String shopUrl(NodeSettings settings) {
     return settings
         .payment()
         .returnUrl()

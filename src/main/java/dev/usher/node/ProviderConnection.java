@@ -1,6 +1,8 @@
 package dev.usher.node;
 
+import dev.usher.api.cluster.v1.SetupFinding;
 import dev.usher.environment.Environment;
+import dev.usher.grpc.setup.Diagnosis;
 import dev.usher.payment.PaymentActor;
 import dev.usher.payment.PaymentSetupCheck;
 import dev.usher.payment.PaymentSetupCheck.Finding;
@@ -13,6 +15,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.IntSupplier;
 import org.apache.pekko.actor.typed.Behavior;
@@ -24,6 +27,7 @@ final class ProviderConnection {
   /** Empty for the sandbox. */
   private final Optional<StripeMode> mode;
 
+  private final List<String> problems;
   private final URI returnUrl;
   private final PaymentSettings.Rates rates;
   private final PaymentSettings.Rates clusterRates;
@@ -38,6 +42,7 @@ final class ProviderConnection {
     this.environment = outside.environment();
     var ownPage = node.ports().clientUrl(node.own().client() + "/payments/returned");
     this.mode = payment.stripeMode(secretKey);
+    this.problems = problems(node);
     this.returnUrl = payment.returnUrl().orElseGet(() -> URI.create(ownPage));
     this.rates = payment.rates(secretKey, node.members().size());
     this.clusterRates = payment.clusterRates(secretKey, node.members().size());
@@ -56,6 +61,30 @@ final class ProviderConnection {
                 payment.webhookSecretFile().isPresent(),
                 payment.acceptsCardNumbers(),
                 EVENT_WAIT));
+  }
+
+  /** See {@link PaymentSettings#problems}. */
+  static List<String> problems(NodeSettings node) {
+    var payment = node.payment();
+    return payment.problems(
+        NodeSettings.secret(payment.secretKeyFile()),
+        payment.webhookSecretFile().map(NodeSettings::secret),
+        node.own().client().host());
+  }
+
+  /** Blocks for one read at the provider. */
+  SetupFinding diagnose() {
+    if (!problems.isEmpty()) {
+      return Diagnosis.PROVIDER_UNUSABLE.of(problems.getFirst() + ".");
+    }
+    for (var finding : List.of(check.checkKey(), checkReturnUrl(mode, returnUrl))) {
+      if (finding.status() != Status.OK) {
+        return Diagnosis.PROVIDER_UNUSABLE.of(finding.subject() + ": " + finding.message());
+      }
+    }
+    return mode.equals(Optional.of(StripeMode.LIVE))
+        ? Diagnosis.PROVIDER_OK.of()
+        : Diagnosis.PROVIDER_TEST_MODE.of();
   }
 
   Behavior<PaymentActor.Request> actor() {

@@ -58,6 +58,7 @@ public final class ReplicatedGroups implements NodeGroups {
   private final List<Replica<SeatGroupView>> seats;
   private volatile @Nullable ClusteredSystem clustered;
   private volatile LongSupplier activeCalls = () -> 0;
+  private volatile @Nullable VitalsReader vitals;
 
   private ReplicatedGroups(
       ActorSystem<?> system,
@@ -238,6 +239,10 @@ public final class ReplicatedGroups implements NodeGroups {
     return replicaNode.knownMembers().contains(node);
   }
 
+  void setVitals(VitalsReader reader) {
+    vitals = reader;
+  }
+
   LeadershipActor.DrainStatus drainStatus() {
     return replicaNode.drainStatus();
   }
@@ -261,7 +266,8 @@ public final class ReplicatedGroups implements NodeGroups {
                 ? "OTHER_DISK"
                 : system.membership(),
             uptimeSeconds.getAsLong(),
-            activeCalls.getAsLong());
+            activeCalls.getAsLong(),
+            Optional.ofNullable(vitals).map(VitalsReader::read));
   }
 
   private static Path logDirectory(NodeSettings settings) {

@@ -73,11 +73,30 @@ public record NodeStatus(
    * @param clusterAddress address in Pekko Cluster; empty unless the node is Up there
    * @param membership status in Pekko Cluster, for display
    * @param activeCalls client calls that the node is serving
+   * @param vitals empty while the node starts, and from older releases
    */
   public record ProcessStatus(
-      String clusterAddress, String membership, long uptimeSeconds, long activeCalls) {
+      String clusterAddress,
+      String membership,
+      long uptimeSeconds,
+      long activeCalls,
+      Optional<Vitals> vitals) {
     public static final ProcessStatus NONE = new ProcessStatus("", "", 0, 0);
+
+    public ProcessStatus(
+        String clusterAddress, String membership, long uptimeSeconds, long activeCalls) {
+      this(clusterAddress, membership, uptimeSeconds, activeCalls, Optional.empty());
+    }
   }
+
+  /**
+   * What {@code usher doctor} needs of each node. Times are by the node's wall clock; 0 is never.
+   *
+   * @param backupMs when it last exported a backup
+   * @param providerEventMs when it last got a valid webhook event, since its start
+   */
+  public record Vitals(
+      long clockMs, long diskFreeBytes, long diskTotalBytes, long backupMs, long providerEventMs) {}
 
   public NodeStatus {
     groups = List.copyOf(groups);

@@ -9,6 +9,7 @@ import io.grpc.ClientInterceptors;
 import io.grpc.Context;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
@@ -193,6 +194,20 @@ public final class UsherClient {
           var options = CallOptions.DEFAULT.withDeadlineAfter(nanos, TimeUnit.NANOSECONDS);
           return ClientCalls.blockingUnaryCall(channel, rpc, options, request);
         });
+  }
+
+  /** As {@link #call}, but passes over the nodes of older releases, which lack the method. */
+  public <Q extends Message, A extends Message> A callNewMethod(
+      MethodDescriptor<Q, A> rpc, Q request) {
+    for (int tried = 1; ; tried++) {
+      try {
+        return startingAt(tried - 1).call(rpc, request);
+      } catch (CallFailedException e) {
+        if (e.code() != Status.Code.UNIMPLEMENTED || tried == channels.nodes().size()) {
+          throw e;
+        }
+      }
+    }
   }
 
   /**

@@ -32,11 +32,14 @@ public final class SnapshotExportRpcHandler {
 
   private final ClusterControl cluster;
   private final DrainControl drainControl;
+  private final Runnable onBackup;
   private final Semaphore permits = new Semaphore(MAX_EXPORTS);
 
-  public SnapshotExportRpcHandler(ClusterControl cluster, DrainControl drainControl) {
+  public SnapshotExportRpcHandler(
+      ClusterControl cluster, DrainControl drainControl, Runnable onBackup) {
     this.cluster = cluster;
     this.drainControl = drainControl;
+    this.onBackup = onBackup;
   }
 
   Source<ExportSnapshotResponse, NotUsed> export(ExportSnapshotRequest in, CallContext call) {
@@ -59,6 +62,14 @@ public final class SnapshotExportRpcHandler {
     return Source.completionStage(state(group, call))
         .flatMapConcat(
             state -> Source.fromIterator(() -> new SnapshotExportIterator(cluster.name(), state)))
+        .map(
+            part -> {
+              // A backup saves the directory last.
+              if (part.hasEnd() && group.equals(call.directory().replica().group())) {
+                onBackup.run();
+              }
+              return part;
+            })
         .backpressureTimeout(READ_TIMEOUT)
         .mapError(
             BackpressureTimeoutException.class,

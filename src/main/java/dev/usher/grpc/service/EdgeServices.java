@@ -24,6 +24,7 @@ import dev.usher.grpc.mail.MailGrpcService;
 import dev.usher.grpc.mail.MailPage;
 import dev.usher.grpc.payment.PaymentHttpRoutes;
 import dev.usher.grpc.port.ClientPort;
+import dev.usher.grpc.setup.SetupRpcHandler;
 import dev.usher.grpc.web.PictureRoute;
 import dev.usher.grpc.web.SharedSeatMaps;
 import dev.usher.grpc.web.WebRouter;
@@ -113,9 +114,14 @@ public final class EdgeServices {
    *
    * @param metrics reads this node's metrics as text; throws RejectedExecutionException while too
    *     many reads are in progress
+   * @param onBackup called when a backup has been exported; must not block
    */
   public record ClusterBackend(
-      ClusterControl control, MemberControl members, Supplier<CompletionStage<String>> metrics) {}
+      ClusterControl control,
+      MemberControl members,
+      Supplier<CompletionStage<String>> metrics,
+      SetupRpcHandler.Probes probes,
+      Runnable onBackup) {}
 
   /**
    * Dependencies shared by all services.

@@ -52,6 +52,7 @@ import dev.usher.grpc.report.ReportGrpcService;
 import dev.usher.grpc.report.ReportSources;
 import dev.usher.grpc.room.RoomGrpcService;
 import dev.usher.grpc.service.EdgeServices.EdgeDependencies;
+import dev.usher.grpc.setup.SetupRpcHandler;
 import dev.usher.grpc.waitlist.WaitlistGrpcService;
 import dev.usher.replica.ClusterFeature;
 import java.util.concurrent.CompletableFuture;
@@ -151,6 +152,8 @@ final class ServiceHandlers {
             () -> ClusterFeature.GUESTS.isOn(directory.replica()))
         .register(rpcs);
     cluster().register(rpcs);
+    new SetupRpcHandler(deps.cluster().control(), deps.cluster().probes(), environment)
+        .register(rpcs);
     health().register(rpcs);
     rpcs.requireComplete();
     return rpcs;
@@ -191,7 +194,7 @@ final class ServiceHandlers {
     return new ClusterGrpcService(
         control,
         new MemberRpcHandler(deps.cluster().members(), control),
-        new SnapshotExportRpcHandler(control, drainControl),
+        new SnapshotExportRpcHandler(control, drainControl, deps.cluster().onBackup()),
         new ClusterWatch(
             control, ClusterWatch.Settings.DEFAULT, deps.runtime().nanoTime(), drainControl),
         deps.cluster().metrics());

@@ -72,6 +72,8 @@ public final class StripeSetupCheck implements PaymentSetupCheck {
   /** By the id of a running check: whether its event had a valid signature. */
   private final Map<String, CompletableFuture<Boolean>> events = new ConcurrentHashMap<>();
 
+  private volatile long lastEventMs;
+
   public StripeSetupCheck(StripeProvider provider, Setup setup) {
     this.provider = provider;
     this.http = provider.http();
@@ -87,6 +89,9 @@ public final class StripeSetupCheck implements PaymentSetupCheck {
   public PaymentWebhookHandler watch(PaymentWebhookHandler handler, Consumer<String> tellOthers) {
     return (signature, body) -> {
       boolean valid = handler.receive(signature, body);
+      if (valid) {
+        lastEventMs = environment.millis();
+      }
       if (valid || !events.isEmpty()) {
         var id = ID.matcher(new String(body, StandardCharsets.ISO_8859_1));
         if (id.find()) {
@@ -99,6 +104,11 @@ public final class StripeSetupCheck implements PaymentSetupCheck {
       }
       return valid;
     };
+  }
+
+  /** When this node last got an event with a valid signature; 0 if it has got none. */
+  public long lastEventMs() {
+    return lastEventMs;
   }
 
   /** Another node has accepted an event. Ignores the ids of bookings. */
@@ -190,7 +200,8 @@ public final class StripeSetupCheck implements PaymentSetupCheck {
     return setup.mode().equals(Optional.of(StripeMode.LIVE));
   }
 
-  private Finding checkKey() {
+  /** Blocks for one read. */
+  public Finding checkKey() {
     return switch (http.get(StripeQueries.INTENTS, Map.of("limit", "1")).join()) {
       case JsonResponse response when response.isSuccess() ->
           new Finding(KEY, OK, "The provider accepts it.");

@@ -16,6 +16,7 @@ import dev.usher.replica.proto.peer.ChangeMembershipRequest;
 import dev.usher.replica.proto.peer.ChangeMembershipResponse;
 import dev.usher.replica.proto.peer.GetDigestResponse;
 import dev.usher.replica.proto.peer.GroupStatus;
+import dev.usher.replica.proto.peer.NodeVitals;
 import dev.usher.replica.proto.peer.TransferLeadershipResponse;
 import dev.usher.replica.statemachine.EnvelopeCodec;
 import java.util.ArrayList;
@@ -39,6 +40,7 @@ final class NodeControlCodec {
             .setLeaderPriority(status.leaderPriority())
             .setActiveCalls(status.process().activeCalls())
             .setClusterVersion(status.clusterVersion());
+    status.process().vitals().map(NodeControlCodec::encodeVitals).ifPresent(wire::setVitals);
     for (NodeStatus.GroupStatus group : status.groups()) {
       wire.addGroups(
           GroupStatus.newBuilder()
@@ -85,7 +87,27 @@ final class NodeControlCodec {
             wire.getClusterAddress(),
             wire.getMembership(),
             wire.getUptimeSeconds(),
-            wire.getActiveCalls()));
+            wire.getActiveCalls(),
+            wire.hasVitals() ? Optional.of(decodeVitals(wire.getVitals())) : Optional.empty()));
+  }
+
+  private static NodeVitals encodeVitals(NodeStatus.Vitals vitals) {
+    return NodeVitals.newBuilder()
+        .setClockMillis(vitals.clockMs())
+        .setDiskFreeBytes(vitals.diskFreeBytes())
+        .setDiskTotalBytes(vitals.diskTotalBytes())
+        .setBackupMillis(vitals.backupMs())
+        .setProviderEventMillis(vitals.providerEventMs())
+        .build();
+  }
+
+  private static NodeStatus.Vitals decodeVitals(NodeVitals wire) {
+    return new NodeStatus.Vitals(
+        wire.getClockMillis(),
+        wire.getDiskFreeBytes(),
+        wire.getDiskTotalBytes(),
+        wire.getBackupMillis(),
+        wire.getProviderEventMillis());
   }
 
   /** Nodes that do not report a version support the first one. */

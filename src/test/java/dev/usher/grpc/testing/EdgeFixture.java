@@ -319,7 +319,9 @@ public final class EdgeFixture implements AutoCloseable {
             new EdgeServices.ClusterBackend(
                 cluster,
                 new TestMemberControl(),
-                () -> CompletableFuture.completedFuture("usher_uptime_seconds 42.0\n")),
+                () -> CompletableFuture.completedFuture("usher_uptime_seconds 42.0\n"),
+                shopUri -> CompletableFuture.completedFuture(List.of()),
+                () -> {}),
             new EdgeServices.MailBackend(
                 accountMails,
                 new MailGrpcService.LocalMail("node-1", "smtp://127.0.0.1:25", () -> ""),

@@ -81,7 +81,7 @@ public final class HouseNode implements NodeGroups, ActorPlacement {
         application.edgeDependencies(
             () -> true,
             // ClusterService is about Raft, which is not here.
-            new EdgeServices.ClusterBackend(null, null, CompletableFuture::new),
+            new EdgeServices.ClusterBackend(null, null, CompletableFuture::new, null, () -> {}),
             new CallAudit(cluster.audit(), cluster.audit(), process),
             CallTracer.OFF);
     providerEvents = dependencies.payments().webhook();

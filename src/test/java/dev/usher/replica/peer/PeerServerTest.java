@@ -88,7 +88,12 @@ class PeerServerTest {
                   false)),
           true,
           5,
-          new NodeStatus.ProcessStatus("pekko://usher@host:1", "Up", 12, 3));
+          new NodeStatus.ProcessStatus(
+              "pekko://usher@host:1",
+              "Up",
+              12,
+              3,
+              Optional.of(new NodeStatus.Vitals(1, 2, 3, 4, 5))));
 
   private static final LinkedBlockingQueue<Frame> RECEIVED = new LinkedBlockingQueue<>();
   private static final LinkedBlockingQueue<MemberAddress> ADDRESSES = new LinkedBlockingQueue<>();

@@ -1,0 +1,134 @@
+package dev.usher.grpc.setup;
+
+import static dev.usher.api.cluster.v1.SetupFinding.Status.STATUS_FAILED;
+import static dev.usher.api.cluster.v1.SetupFinding.Status.STATUS_OK;
+import static dev.usher.api.cluster.v1.SetupFinding.Status.STATUS_SKIPPED;
+import static dev.usher.api.cluster.v1.SetupFinding.Status.STATUS_WARNING;
+
+import dev.usher.api.cluster.v1.SetupFinding;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * All that the check of the set-up can find, in the order of its list. A name is the finding's code
+ * in the API, and begins with its subject. The German texts are in {@code office/setup-words.js}.
+ */
+public enum Diagnosis {
+  ADDRESS_OK(STATUS_OK, "The shop answers at %s.", ""),
+  ADDRESS_MISSING(
+      STATUS_FAILED,
+      "The shop has no public HTTPS address.",
+      "Set up the proxy and usher.web.public-url (docs/operating/going-live.md)."),
+  ADDRESS_UNREACHABLE(
+      STATUS_FAILED,
+      "The shop does not answer at %s.",
+      "Check the DNS records, the firewall and /var/log/nginx/error.log."),
+  ADDRESS_UNSEEN(STATUS_SKIPPED, "It can be checked once its certificate is trusted.", ""),
+  ADDRESS_PROXY_UNTRUSTED(
+      STATUS_WARNING,
+      "All visitors count as one, since no proxy may name them.",
+      "Add the proxies' addresses to usher.limits.trusted-networks."),
+  ADDRESS_LINKS_DIFFER(
+      STATUS_WARNING,
+      "Links in mails lead to another address, %s.",
+      "Correct the address of the shop in the office's Settings."),
+  CERTIFICATE_OK(STATUS_OK, "It is trusted, and valid until %s.", ""),
+  CERTIFICATE_EXPIRES(STATUS_WARNING, "It expires soon: %s.", "Run on that machine: certbot renew"),
+  CERTIFICATE_REFUSED(
+      STATUS_FAILED,
+      "Browsers will refuse it at %s.",
+      "Run setup-proxy on that machine (docs/operating/going-live.md)."),
+  CERTIFICATE_UNSEEN(STATUS_SKIPPED, "It can be checked once the address answers.", ""),
+  PROVIDER_OK(STATUS_OK, "Stripe accepts the live key.", ""),
+  PROVIDER_TEST_MODE(
+      STATUS_WARNING,
+      "The key is for tests: anybody gets tickets with a test card.",
+      "Enter Stripe's live keys (docs/operating/stripe.md)."),
+  PROVIDER_UNUSABLE(
+      STATUS_FAILED, "Payments will fail: %s", "Correct this, then run: usher payment check"),
+  PROVIDER_SILENT(
+      STATUS_FAILED,
+      "The provider does not answer.",
+      "Check usher.payment.base-url and the firewall."),
+  WEBHOOK_OK(STATUS_OK, "The provider's last valid event arrived %s ago.", ""),
+  WEBHOOK_UNSEEN(
+      STATUS_WARNING,
+      "No node reports a valid event of the provider since its start.",
+      "To have one sent, run: usher payment check"),
+  MAIL_OK(STATUS_OK, "The relay %s accepts this node.", ""),
+  MAIL_OFF(STATUS_WARNING, "Buyers get no mail.", "Set up a relay (docs/operating/mail.md)."),
+  MAIL_UNUSABLE(
+      STATUS_FAILED,
+      "No mail can be sent: %s.",
+      "Check the relay and usher.mail.smtp, then run: usher mail test ADDRESS"),
+  SELLER_OK(STATUS_OK, "Receipts name the seller: %s", ""),
+  SELLER_INCOMPLETE(
+      STATUS_FAILED, "Receipts lack: %s.", "Complete the office's Settings before the first sale."),
+  TEXTS_OK(STATUS_OK, "The shop has all four legal texts.", ""),
+  TEXTS_INCOMPLETE(
+      STATUS_WARNING,
+      "The shop lacks: %s.",
+      "Enter those that your law requires in the office's Settings."),
+  NODES_OK(STATUS_OK, "All answer: %s.", ""),
+  NODES_DOWN(STATUS_FAILED, "No answer, and so not checked: %s.", "Run there: journalctl -u usher"),
+  NODES_OLDER(
+      STATUS_WARNING,
+      "Starting or of an older release, and so not checked: %s.",
+      "Finish the upgrade (docs/operating/upgrade.md)."),
+  NODES_DRAINED(STATUS_WARNING, "Drained: %s.", "Run: usher cluster undrain NODE"),
+  CLOCKS_OK(STATUS_OK, "The nodes' clocks agree.", ""),
+  CLOCKS_DIFFER(
+      STATUS_FAILED, "Clocks differ: %s.", "Synchronize all machines: apt install chrony"),
+  CLOCKS_ALONE(
+      STATUS_SKIPPED,
+      "There is no second clock to compare with.",
+      "See that it is synchronized: timedatectl"),
+  DISK_OK(STATUS_OK, "Free: %s.", ""),
+  DISK_LOW(
+      STATUS_FAILED,
+      "Little is free: %s.",
+      "Free a tenth of the disk, and at least 1 GiB (docs/runbook.md)."),
+  DISK_UNSEEN(STATUS_SKIPPED, "No node has reported it.", ""),
+  BACKUP_OK(STATUS_OK, "The last was taken %s ago.", ""),
+  BACKUP_OLD(
+      STATUS_FAILED,
+      "The last was taken %s ago.",
+      "Run on the machine that takes them: journalctl -u usher-backup"),
+  BACKUP_MISSING(
+      STATUS_FAILED,
+      "No node knows of a backup.",
+      "Set up the hourly backup (docs/operating/install.md)."),
+  BACKUP_UNSEEN(
+      STATUS_WARNING,
+      "The nodes that were checked know of no recent backup.",
+      "Take one: systemctl start usher-backup");
+
+  private final SetupFinding.Status status;
+  private final String message;
+  private final String nextStep;
+
+  Diagnosis(SetupFinding.Status status, String message, String nextStep) {
+    this.status = status;
+    this.message = message;
+    this.nextStep = nextStep;
+  }
+
+  public SetupFinding of() {
+    return of("");
+  }
+
+  SetupFinding of(List<String> details) {
+    return of(String.join(", ", details));
+  }
+
+  public SetupFinding of(String detail) {
+    return SetupFinding.newBuilder()
+        .setSubject(name().substring(0, name().indexOf('_')).toLowerCase(Locale.ROOT))
+        .setStatus(status)
+        .setCode(name())
+        .setMessage(message.formatted(detail))
+        .setDetail(detail)
+        .setNextStep(nextStep)
+        .build();
+  }
+}

@@ -1,0 +1,90 @@
+/** What the house needs before its first sale: the list of `usher doctor`. */
+import { ownWords } from '../shared/own-words.js';
+import { html } from '../shared/preact.js';
+import { useLoaded } from '../shared/store.js';
+import { language } from '../shared/words.js';
+import { api } from '../staff/api.js';
+import { Badge, Card, Loaded, PageHeader } from '../staff/layout.js';
+import { inGerman } from './setup-words.js';
+
+/** @import { CheckSetupResponseJson, SetupFindingJson } from '@api/cluster/v1/cluster_service_pb.js' */
+
+/** The node waits 10 s for other servers. */
+const ATTEMPT_MS = 15_000;
+const TONES = { STATUS_OK: 'good', STATUS_WARNING: 'warn', STATUS_FAILED: 'bad' };
+const MENDED_IN_SETTINGS = ['ADDRESS_LINKS_DIFFER', 'SELLER_INCOMPLETE', 'TEXTS_INCOMPLETE'];
+
+const t = ownWords({
+  en: {
+    title: 'Checklist',
+    text: 'What the house needs before its first sale. Checking makes no payment and sends no email.',
+    again: 'Check again',
+    statuses: { STATUS_OK: 'OK', STATUS_WARNING: 'Warning', STATUS_FAILED: 'Failed', STATUS_SKIPPED: 'Not checked' },
+    subjects: {
+      address: 'Address',
+      certificate: 'Certificate',
+      provider: 'Payment provider',
+      webhook: 'Provider’s webhook',
+      mail: 'Email',
+      seller: 'Seller',
+      texts: 'Legal texts',
+      nodes: 'Nodes',
+      clocks: 'Clocks',
+      disk: 'Disk space',
+      backup: 'Backup',
+    },
+  },
+  de: {
+    title: 'Checkliste',
+    text: 'Was das Haus vor dem ersten Verkauf braucht. Die Prüfung löst keine Zahlung und keine E-Mail aus.',
+    again: 'Erneut prüfen',
+    statuses: {
+      STATUS_OK: 'In Ordnung',
+      STATUS_WARNING: 'Warnung',
+      STATUS_FAILED: 'Fehler',
+      STATUS_SKIPPED: 'Nicht geprüft',
+    },
+    subjects: {
+      address: 'Adresse',
+      certificate: 'Zertifikat',
+      provider: 'Zahlungsanbieter',
+      webhook: 'Webhook des Anbieters',
+      mail: 'E-Mail',
+      seller: 'Verkäufer',
+      texts: 'Rechtstexte',
+      nodes: 'Knoten',
+      clocks: 'Uhren',
+      disk: 'Speicherplatz',
+      backup: 'Sicherung',
+    },
+  },
+});
+
+export function SetupPage() {
+  const state = useLoaded(() => api('cluster.ClusterService', 'CheckSetup', {}, { attemptMs: ATTEMPT_MS }), []);
+  return html`
+    <${PageHeader} title=${t.title} text=${t.text}>
+      <button class="primary" onClick=${state.reload}>${t.again}</button>
+    <//>
+    <${Loaded} state=${state}>${showFindings}<//>`;
+}
+
+/** @param {CheckSetupResponseJson} response */
+function showFindings({ findings = [] }) {
+  const translated = language.value === 'de' ? findings.map(inGerman) : findings;
+  return html`<${Card}><ul class="tasks findings">${translated.map(showFinding)}</ul><//>`;
+}
+
+/** @param {SetupFindingJson} finding */
+function showFinding({ subject = '', status = 'STATUS_SKIPPED', code = '', message, nextStep }) {
+  const step = MENDED_IN_SETTINGS.includes(code) ? html`<a href="/office/house">${nextStep}</a>` : nextStep;
+  return html`
+    <li>
+      <div class="cluster">
+        <strong>${Reflect.get(t.subjects, subject) ?? subject}</strong>
+        <${Badge} tone=${Reflect.get(TONES, status)}>${Reflect.get(t.statuses, status)}<//>
+      </div>
+      <p>${message}</p>
+      ${step && html`<p class="hint">${step}</p>`}
+    </li>`;
+}

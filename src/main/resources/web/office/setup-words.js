@@ -1,0 +1,101 @@
+/** The findings of CheckSetup in German. The node sends them in English (Diagnosis.java). */
+
+/** @type {Record<string, string>} */
+const FIELDS = {
+  'legal name': 'Firma',
+  address: 'Anschrift',
+  email: 'E-Mail',
+  terms: 'AGB',
+  'privacy policy': 'Datenschutzerklärung',
+  'legal notice': 'Impressum',
+  'accessibility statement': 'Erklärung zur Barrierefreiheit',
+};
+
+/** @type {Record<string, [message: string, nextStep?: string]>} */
+const FINDINGS = {
+  ADDRESS_OK: ['Der Shop antwortet unter %s.'],
+  ADDRESS_MISSING: [
+    'Der Shop hat keine öffentliche HTTPS-Adresse.',
+    'Richten Sie den Proxy und usher.web.public-url ein (docs/operating/going-live.md).',
+  ],
+  ADDRESS_UNREACHABLE: [
+    'Der Shop antwortet nicht unter %s.',
+    'Prüfen Sie DNS-Einträge, Firewall und /var/log/nginx/error.log.',
+  ],
+  ADDRESS_UNSEEN: ['Sie lässt sich prüfen, sobald ihr Zertifikat gilt.'],
+  ADDRESS_PROXY_UNTRUSTED: [
+    'Alle Besuche zählen als einer, weil kein Proxy ihre Adressen nennen darf.',
+    'Tragen Sie die Proxys in usher.limits.trusted-networks ein.',
+  ],
+  ADDRESS_LINKS_DIFFER: [
+    'Links in E-Mails führen zu einer anderen Adresse, %s.',
+    'Korrigieren Sie die Adresse des Shops in den Einstellungen.',
+  ],
+  CERTIFICATE_OK: ['Es ist vertrauenswürdig und gilt bis %s.'],
+  CERTIFICATE_EXPIRES: ['Es läuft bald ab: %s.', 'Führen Sie auf diesem Rechner aus: certbot renew'],
+  CERTIFICATE_REFUSED: [
+    'Browser werden es ablehnen: %s.',
+    'Führen Sie setup-proxy auf diesem Rechner aus (docs/operating/going-live.md).',
+  ],
+  CERTIFICATE_UNSEEN: ['Es lässt sich prüfen, sobald die Adresse antwortet.'],
+  PROVIDER_OK: ['Stripe nimmt den Live-Schlüssel an.'],
+  PROVIDER_TEST_MODE: [
+    'Der Schlüssel ist für Tests: Mit einer Testkarte bekommen alle Tickets.',
+    'Tragen Sie die Live-Schlüssel von Stripe ein (docs/operating/stripe.md).',
+  ],
+  PROVIDER_UNUSABLE: [
+    'Zahlungen werden scheitern: %s',
+    'Beheben Sie das, und führen Sie dann aus: usher payment check',
+  ],
+  PROVIDER_SILENT: ['Der Anbieter antwortet nicht.', 'Prüfen Sie usher.payment.base-url und die Firewall.'],
+  WEBHOOK_OK: ['Die letzte gültige Nachricht des Anbieters kam vor %s.'],
+  WEBHOOK_UNSEEN: [
+    'Kein Knoten meldet seit seinem Start eine gültige Nachricht des Anbieters.',
+    'Dieser Befehl löst eine aus: usher payment check',
+  ],
+  MAIL_OK: ['Der Mailserver %s lässt diesen Knoten zu.'],
+  MAIL_OFF: ['Die Kundschaft bekommt keine E-Mails.', 'Richten Sie einen Mailserver ein (docs/operating/mail.md).'],
+  MAIL_UNUSABLE: [
+    'E-Mails lassen sich nicht senden: %s.',
+    'Prüfen Sie Mailserver und usher.mail.smtp, und dann: usher mail test ADRESSE',
+  ],
+  SELLER_OK: ['Belege nennen den Verkäufer: %s'],
+  SELLER_INCOMPLETE: ['Auf Belegen fehlt: %s.', 'Ergänzen Sie die Einstellungen vor dem ersten Verkauf.'],
+  TEXTS_OK: ['Der Shop hat alle vier Rechtstexte.'],
+  TEXTS_INCOMPLETE: ['Im Shop fehlt: %s.', 'Tragen Sie in den Einstellungen ein, was für Sie vorgeschrieben ist.'],
+  NODES_OK: ['Alle antworten: %s.'],
+  NODES_DOWN: ['Ohne Antwort und daher nicht geprüft: %s.', 'Führen Sie dort aus: journalctl -u usher'],
+  NODES_OLDER: [
+    'Im Start oder mit älterer Version und daher nicht geprüft: %s.',
+    'Schließen Sie das Upgrade ab (docs/operating/upgrade.md).',
+  ],
+  NODES_DRAINED: ['Aus dem Betrieb genommen: %s.', 'Führen Sie aus: usher cluster undrain KNOTEN'],
+  CLOCKS_OK: ['Die Uhren der Knoten stimmen überein.'],
+  CLOCKS_DIFFER: ['Uhren weichen voneinander ab: %s.', 'Synchronisieren Sie alle Rechner: apt install chrony'],
+  CLOCKS_ALONE: ['Es gibt keine zweite Uhr zum Vergleich.', 'Sehen Sie nach, ob sie synchronisiert ist: timedatectl'],
+  DISK_OK: ['Frei: %s.'],
+  DISK_LOW: ['Wenig ist frei: %s.', 'Machen Sie ein Zehntel der Platte frei, mindestens 1 GiB (docs/runbook.md).'],
+  DISK_UNSEEN: ['Kein Knoten hat ihn gemeldet.'],
+  BACKUP_OK: ['Die letzte wurde vor %s erstellt.'],
+  BACKUP_OLD: [
+    'Die letzte wurde vor %s erstellt.',
+    'Führen Sie auf dem sichernden Rechner aus: journalctl -u usher-backup',
+  ],
+  BACKUP_MISSING: [
+    'Kein Knoten weiß von einer Sicherung.',
+    'Richten Sie die stündliche Sicherung ein (docs/operating/install.md).',
+  ],
+  BACKUP_UNSEEN: [
+    'Die geprüften Knoten wissen von keiner aktuellen Sicherung.',
+    'Erstellen Sie eine: systemctl start usher-backup',
+  ],
+};
+
+/** @param {import('@api/cluster/v1/cluster_service_pb.js').SetupFindingJson} finding */
+export function inGerman(finding) {
+  const { code = '', detail = '' } = finding;
+  if (!FINDINGS[code]) return finding;
+  const [message, nextStep] = FINDINGS[code];
+  const parts = detail.split(', ').map((part) => (code.endsWith('_INCOMPLETE') && FIELDS[part]) || part);
+  return { ...finding, message: message.replace('%s', () => parts.join(', ')), nextStep };
+}
