@@ -50,6 +50,8 @@ export const isScriptError = (error) =>
 
 let nodes = [globalThis.location?.origin ?? ''];
 let current = 0;
+/** Sent as `usher-page`. A proxy keeps the page at one node until this changes. */
+let route = 1;
 let lost = false;
 let clockOffsetMs = 0;
 const listeners = new Set();
@@ -75,6 +77,7 @@ export const serverNow = () => Date.now() + clockOffsetMs;
 
 function failed(node) {
   if (nodes[current] === node) current = (current + 1) % nodes.length;
+  route += 1;
   report(true);
 }
 
@@ -106,7 +109,7 @@ const pause = (ms, signal) =>
 
 async function post(node, service, method, contentType, body, timeoutMs, signal, { link, key } = {}) {
   const sentMs = Date.now();
-  const headers = { 'content-type': contentType, ...(key ? { authorization: `Bearer ${key}` } : { 'usher-page': '1' }) };
+  const headers = { 'content-type': contentType, ...(key ? { authorization: `Bearer ${key}` } : { 'usher-page': `${route}` }) };
   if (link) headers['usher-link'] = link;
   if (timeoutMs) headers['connect-timeout-ms'] = String(timeoutMs);
   const sent = fetch(`${node}/usher.${service.replace('.', '.v1.')}/${method}`, {

@@ -23,6 +23,7 @@ import dev.usher.api.payment.v1.ReconcilePaymentsRequest;
 import dev.usher.api.payment.v1.ReconcilePaymentsResponse;
 import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.TestCard;
+import dev.usher.cli.local.ClusterLayout;
 import dev.usher.cli.local.ClusterLayoutWriter;
 import dev.usher.cli.local.LocalCluster;
 import dev.usher.cli.local.ProcessLauncher;
@@ -47,6 +48,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -135,12 +137,17 @@ public final class EndToEndFixture implements AutoCloseable {
 
   /** Starts a cluster that the caller closes. */
   public static EndToEndFixture open(int nodes, String... settings) {
+    return open(nodes, UnaryOperator.identity(), settings);
+  }
+
+  static EndToEndFixture open(int nodes, UnaryOperator<ClusterLayout> change, String... settings) {
     var mail = new TestMailServer();
     var layout = ClusterLayoutWriter.write(newDirectory(), TIME_SCALE, nodes, 0);
     ClusterLayoutWriter.withSettings(layout, mail.settings());
     ClusterLayoutWriter.withSettings(layout, TestWebhookReceiver.SETTING);
     ClusterLayoutWriter.withSettings(layout, String.join("\n", settings));
-    var cluster = new LocalCluster(layout, ProcessLauncher.ofRunningJar(), START_LIMIT);
+    var cluster =
+        new LocalCluster(change.apply(layout), ProcessLauncher.ofRunningJar(), START_LIMIT);
     var onExit = new Thread(cluster::close, "stop-nodes");
     Runtime.getRuntime().addShutdownHook(onExit);
     try {

@@ -120,13 +120,12 @@ public final class WebRouter {
    * they may. Then its CORS headers must fit the caller.
    */
   private static HttpResponse withCallHeaders(HttpResponse response) {
-    return response.addHeaders(
-        List.of(
-            response.getHeader("cache-control").isPresent()
-                ? RawHeader.create("Vary", "Origin")
-                : RawHeader.create("Cache-Control", "no-store"),
-            RawHeader.create("X-Accel-Buffering", "no"),
-            RawHeader.create("X-Content-Type-Options", "nosniff")));
+    var typed = response.addHeader(RawHeader.create("X-Content-Type-Options", "nosniff"));
+    return response.getHeader("cache-control").isPresent()
+        ? typed.addHeader(RawHeader.create("Vary", "Origin"))
+        : typed
+            .addHeader(RawHeader.create("Cache-Control", "no-store"))
+            .addHeader(RawHeader.create("X-Accel-Buffering", "no"));
   }
 
   private CompletionStage<HttpResponse> shopPage(HttpRequest request) {

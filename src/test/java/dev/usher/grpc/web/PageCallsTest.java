@@ -98,6 +98,24 @@ class PageCallsTest {
   }
 
   @Test
+  void aPageAsksItsProxyForAnotherNodeOnlyAfterAFailure() throws Exception {
+    var routes =
+        run(
+            """
+            const routes = [];
+            const toNode = fetch;
+            globalThis.fetch = async (url, options) =>
+              routes.push(options.headers['usher-page']) === 2
+                ? new Response('<h1>Bad Gateway</h1>', { status: 502 })
+                : toNode(url, options);
+            const list = () => call('booking.BookingService', 'ListSeats', { parent: 'events/hamlet' });
+            print(list().then(list).then(list).then(() => routes.join()));
+            """);
+
+    assertThat(routes.asText()).isEqualTo("1,1,2,2");
+  }
+
+  @Test
   void aCallThatGetsAPlaceInLineShowsItAndAsksAgainWithMoreTime() throws Exception {
     var place = ErrorInfo.newBuilder().setReason("OVERLOADED").putMetadata("place", "100").build();
     var seen =
