@@ -72,7 +72,7 @@ export function SetupPage() {
 /** @param {CheckSetupResponseJson} response */
 function showFindings({ findings = [] }) {
   const translated = language.value === 'de' ? findings.map(inGerman) : findings;
-  return html`<${Card}><ul class="tasks findings">${translated.map(showFinding)}</ul><//>`;
+  return html`<${Card}><ul class="tasks setup-list">${translated.map(showFinding)}</ul><//>`;
 }
 
 /** @param {SetupFindingJson} finding */
