@@ -70,6 +70,19 @@ class OfficeIT {
     aNewColleagueSeesOnlyTheirRole(office, browser.open(address + "/staff"));
   }
 
+  @Test
+  void theChecklistIsInBothLanguages(EndToEndFixture fixture) {
+    var layout = fixture.cluster().layout();
+    var page = fixture.browser().open(fixture.site() + "/office");
+    var office = BrowserOffice.logIn(page, layout.operatorEmail(), layout.operatorPassword());
+
+    office.link("Checklist").click();
+    page.getByText("The shop has no public HTTPS address.").waitFor();
+    office.assertAccessible();
+    office.button("Deutsch").click();
+    page.getByText("Der Shop hat keine öffentliche HTTPS-Adresse.").waitFor();
+  }
+
   private static void correctThePlan(BrowserOffice office, Page shop) {
     var address = office.page().url();
     shop.locator(".legend").first().waitFor();

@@ -70,11 +70,6 @@ class ReportsIT {
     office.link("Outbox").click();
     page.getByText("To be tried later").waitFor();
     office.assertAccessible();
-    office.link("Checklist").click();
-    page.getByText("The shop has no public HTTPS address.").waitFor();
-    office.assertAccessible();
-    office.button("Deutsch").click();
-    page.getByText("Der Shop hat keine öffentliche HTTPS-Adresse.").waitFor();
     assertThat(scriptErrors).isEmpty();
   }
 
