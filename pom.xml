@@ -195,6 +195,10 @@
       <artifactId>vertx-core</artifactId>
       <version>5.2.3</version>
     </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-transport-classes-epoll</artifactId>
+    </dependency>
     <!-- Where these three do not load, Netty takes the JDK's TLS and sockets. -->
     <dependency>
       <groupId>io.netty</groupId>
