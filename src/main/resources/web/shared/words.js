@@ -24,9 +24,25 @@ export const w = {};
 /** The path also holds in a bundle, which is in another folder. */
 export const wordsFile = (code) => new URL(`../shared/words-${code}.js`, import.meta.url).pathname;
 
+/**
+ * Tries until the node answers. A browser does not ask twice for a module that failed, unless its address differs.
+ *
+ * @type {(code: string, attempt?: number) => Promise<Record<string, object>>}
+ */
+const loadWords = (code, attempt = 0) =>
+  import(wordsFile(code) + (attempt ? `?${attempt}` : '')).catch(async () => {
+    await new Promise((resolve) => setTimeout(resolve, 1_000 * attempt));
+    return loadWords(code, attempt + 1);
+  });
+
+let chosen = '';
+
 export async function setLanguage(code) {
-  Object.assign(w, (await import(wordsFile(code)))[code]);
+  chosen = code;
   localStorage.setItem(KEY, code);
+  const words = await loadWords(code);
+  if (code !== chosen) return;
+  Object.assign(w, words[code]);
   document.documentElement.lang = code;
   language.set(code);
 }

@@ -266,6 +266,16 @@ class CheckoutIT {
   }
 
   @Test
+  void aLanguageThatDidNotLoadIsAskedForAgain() {
+    var tab = buyer.reserve(event);
+    tab.route("**/words-de.js", Route::abort);
+
+    tab.locator("header button[lang=de]").click();
+
+    assertThat(tab.getByText("Meine Karten").first().getAttribute("href")).isEqualTo("/bookings");
+  }
+
+  @Test
   void theCardFormRepeatsARequestAboveTheProvidersRate() {
     var tab = buyer.reserve(event);
     var requests = new AtomicInteger();
