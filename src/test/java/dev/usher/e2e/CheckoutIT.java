@@ -306,13 +306,13 @@ class CheckoutIT {
     var second = buyer.reserve(event);
     BrowserBuyer.askToSaveCard(second);
     pay(second, GOOD_CARD);
-    second.getByText("You paid").waitFor();
+    second.getByText("You paid €").waitFor();
     second.waitForCondition(() -> savedCards() == 1);
 
     var third = buyer.reserve(event);
     third.getByRole(AriaRole.RADIO).first().waitFor();
     click(third, "Pay €");
-    third.getByText("You paid").waitFor();
+    third.getByText("You paid €").waitFor();
 
     var fourth = buyer.reserve(event);
     click(fourth, "Remove Visa ending in 4242");

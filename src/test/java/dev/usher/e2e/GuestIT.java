@@ -322,7 +322,7 @@ class GuestIT {
     BrowserBuyer.askToSaveCard(tab);
     assertFits(tab);
     pay(tab, GOOD_CARD);
-    tab.getByText("You paid").waitFor();
+    tab.getByText("You paid €").waitFor();
     changeAndErase(tab);
   }
 

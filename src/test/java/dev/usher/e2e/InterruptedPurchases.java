@@ -162,7 +162,7 @@ final class InterruptedPurchases implements AutoCloseable {
       goOnUntilAllSay(UNKNOWN);
       fixture.sale().sandbox().enableFault("none", Map.of());
     }
-    goOnUntilAllSay("You paid");
+    goOnUntilAllSay("You paid €");
     // A payment that lost may still be on its way.
     fixture.startAll();
     fixture.assertSeatsAndMoneyAgree();
