@@ -1,5 +1,5 @@
 /** The field for what is typed at the gate: a code, a booking number or a name. */
-import { html, useEffect, useRef } from '../shared/preact.js';
+import { html, useLayoutEffect, useRef } from '../shared/preact.js';
 import { useScans } from '../staff/keyboard.js';
 import { looksLikeCode } from './ticket-code.js';
 import { t } from './words.js';
@@ -9,7 +9,7 @@ const MAX_LENGTH = 2_000;
 /** @param {{ onText: (text: string) => void, onScan: (readings: string[]) => void }} props */
 export function ScanInput({ onText, onScan }) {
   const input = useRef(/** @type {HTMLInputElement | null} */ (null));
-  useEffect(() => {
+  useLayoutEffect(() => {
     /** @param {KeyboardEvent} event */
     const catchTyping = ({ key, ctrlKey, metaKey, target }) => {
       if (!/^[\p{L}\d]$/u.test(key) || ctrlKey || metaKey) return;
