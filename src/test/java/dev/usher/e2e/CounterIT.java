@@ -143,8 +143,8 @@ class CounterIT {
     counter.choose(1);
     counter.begin("Enter", "");
     assertThat(page.locator("dialog.sheet").innerText()).contains("Elektra", "2042", "Not today");
-    counter.keys.scan("40170725", TimedKeys.US);
-    page.getByText("Results for “40170725”").waitFor();
+    counter.keys.scan("96385074", TimedKeys.US);
+    page.getByText("Results for “96385074”").waitFor();
     assertThat(counter.closeShift("36")).containsPattern("Difference\\s+€0.00");
 
     page.navigate(fixture.site() + "/office/events/scans/gate");
@@ -289,8 +289,8 @@ class CounterIT {
 
     page.navigate(fixture.site() + "/counter/shift");
     counter.button("To the safe").click();
-    counter.keys.scan("40170725", TimedKeys.US);
-    page.getByText("Results for “40170725”").waitFor();
+    counter.keys.scan("96385074", TimedKeys.US);
+    page.getByText("Results for “96385074”").waitFor();
     page.goBack();
     counter.button("To the safe").click();
     counter.keys.type("30\n");
