@@ -176,6 +176,8 @@ final class BrowserCounter {
 
   private void tab(String name) {
     page.locator(".tabs a", new Page.LocatorOptions().setHasText(Pattern.compile(name))).click();
+    // The router takes the focus at the next frame, also from a field that is already there.
+    page.evaluate("new Promise(requestAnimationFrame)");
   }
 
   private void awaitFocus(String inputName) {
