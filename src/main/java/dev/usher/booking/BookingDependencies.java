@@ -1,8 +1,10 @@
 package dev.usher.booking;
 
+import dev.usher.booking.tender.CardTender;
 import dev.usher.booking.tender.SeatSteps;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.environment.Environment;
+import dev.usher.payment.HouseWays;
 import dev.usher.payment.PaymentProvider;
 import dev.usher.seats.SeatGroups;
 import java.time.Duration;
@@ -17,13 +19,18 @@ public record BookingDependencies(
     AccountDirectoryClient directory,
     PaymentProvider payments,
     Duration timeout,
-    Environment environment) {
+    Environment environment,
+    HouseWays ways) {
   public BookingDependencies(
       SeatGroups seats,
       AccountDirectoryClient directory,
       PaymentProvider payments,
       Duration timeout) {
-    this(seats, directory, payments, timeout, Environment.system());
+    this(seats, directory, payments, timeout, Environment.system(), HouseWays.CARD_ONLY);
+  }
+
+  public CardTender card() {
+    return new CardTender(payments, steps(), ways, environment);
   }
 
   public SeatSteps steps() {

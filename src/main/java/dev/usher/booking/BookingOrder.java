@@ -14,6 +14,7 @@ import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.ShortenHold;
 import dev.usher.seats.proto.StandingRequest;
 import dev.usher.ticket.BookingName;
+import dev.usher.ticket.WayToPay;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -27,7 +28,8 @@ import java.util.stream.Stream;
  *
  * @param bookingId see {@link ResourceIds#bookingId}
  * @param seatIds are sorted, so that orders with the same seats are equal; none with {@code holdId}
- * @param paymentMethodId may be empty if the total is 0
+ * @param paymentMethodId a card, or a {@link WayToPay#paymentMethodId}; may be empty if the total
+ *     is 0
  * @param expectedTotalMinor if given, another price is refused with PRICE_CHANGED
  * @param kindIds one for each of {@code seatIds}, empty for a full-price ticket; none if all are
  * @param byStaff see {@code CommitBooking.by_staff}
@@ -228,6 +230,10 @@ public record BookingOrder(
     return BookingName.of(eventId, bookingId);
   }
 
+  public WayToPay way() {
+    return WayToPay.ofPaymentMethod(paymentMethodId);
+  }
+
   /** The command that books the seats, without the money. */
   CommitBooking selection(boolean hasTurn) {
     return CommitBooking.newBuilder()
@@ -256,6 +262,7 @@ public record BookingOrder(
         .setTotalMinor(price.totalMinor())
         .setCurrency(price.currency())
         .setPaymentId(intent.paymentId())
+        .setWayToPay(intent.isFree() ? "" : way().field())
         .setOrderDigest(digest(price))
         .build();
   }

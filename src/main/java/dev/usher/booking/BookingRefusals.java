@@ -4,6 +4,7 @@ import dev.usher.error.ErrorReason;
 import dev.usher.payment.stripe.StripeCurrency;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.RefusalDetail;
+import dev.usher.ticket.WayToPay;
 import java.time.Duration;
 
 /** Refusals of bookings that are decided before the log: by the preflight check or the payment. */
@@ -60,6 +61,21 @@ public final class BookingRefusals {
     return refusal;
   }
 
+  /**
+   * @param ofCard the message for a card
+   */
+  static Refusal declined(WayToPay way, String declineCode, String ofCard) {
+    return way == WayToPay.CARD
+        ? declined(declineCode, ofCard)
+        : of(
+            "PAYMENT_DECLINED",
+            "The payment with " + way.displayName() + " was not completed; use a new request_id.",
+            "declineCode",
+            declineCode,
+            "wayToPay",
+            way.id());
+  }
+
   static Refusal declined(String declineCode, String message) {
     return of("PAYMENT_DECLINED", message, "declineCode", declineCode);
   }
@@ -68,14 +84,20 @@ public final class BookingRefusals {
   static Refusal rejectedByProvider(String code, String message) {
     return of(
         "PAYMENT_REJECTED",
-        "The payment provider did not accept the payment; the card's bank was not asked. "
+        "The payment provider did not accept the payment; the buyer's bank was not asked. "
             + message,
         "code",
         code);
   }
 
-  static Refusal notAuthenticated() {
+  public static Refusal wayUnavailable(String why) {
+    return of("PAYMENT_REJECTED", why + " Pay another way.", "code", "way_to_pay_unavailable");
+  }
+
+  /** The buyer has not finished the payment. */
+  static Refusal notAuthenticated(WayToPay way) {
     return declined(
+        way,
         "authentication_required",
         "The card was not authenticated in time; book again with a new request_id.");
   }
@@ -84,7 +106,7 @@ public final class BookingRefusals {
   public static Refusal tooManyDeclines(Duration waitingTime) {
     return of(
         THROTTLED,
-        "Too many cards of this account were declined; try again in "
+        "Too many payments of this account were declined; try again in "
             + (waitingTime.toMinutes() + 1)
             + " minutes.",
         "retryAfterSeconds",
@@ -96,15 +118,15 @@ public final class BookingRefusals {
     return "The card was declined (" + declineCode + "); use a new request_id for another card.";
   }
 
-  static Refusal captureFailed() {
+  static Refusal captureFailed(WayToPay way) {
     return declined(
-        "capture_failed", "The payment could not be captured; the seats were released.");
+        way, "capture_failed", "The payment could not be captured; the seats were released.");
   }
 
   static Refusal belowMinimum(BookingOrder.Price price, long minimumMinor) {
     return of(
         ErrorReason.TOTAL_BELOW_MINIMUM.name(),
-        "The total after the discount is too small to pay by card: "
+        "The total after the discount is too small to pay online: "
             + StripeCurrency.whyNotChargeable(price.totalMinor(), price.currency()).orElseThrow()
             + ". Nothing was charged.",
         "total",

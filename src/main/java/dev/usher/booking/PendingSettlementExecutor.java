@@ -18,7 +18,7 @@ import java.util.concurrent.CompletionStage;
  */
 public record PendingSettlementExecutor(CardTender card, TicketTender tickets) {
   public PendingSettlementExecutor(BookingDependencies backend) {
-    this(new CardTender(backend.payments(), backend.steps()), new TicketTender(backend.steps()));
+    this(backend.card(), new TicketTender(backend.steps()));
   }
 
   /** Makes one pending settlement of a booking: a capture before a void before the refunds. */

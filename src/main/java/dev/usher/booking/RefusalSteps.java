@@ -158,6 +158,7 @@ final class RefusalSteps {
         BookingRecord.newBuilder()
             .setEventId(order.eventId())
             .setBookingId(order.bookingId())
+            .setWayToPay(order.way().field())
             .build();
     return steps.step(
         StepKind.VOID,

@@ -239,6 +239,13 @@ public final class SagaFlow {
       if (intent.isFree()) {
         return commit(intent);
       }
+      var unavailable =
+          backend
+              .ways()
+              .whyNot(order.way(), intent.price().totalMinor(), intent.price().currency());
+      if (unavailable.isPresent()) {
+        return refuseUnpaid(BookingRefusals.wayUnavailable(unavailable.get()));
+      }
       var waitingTime = declines.waitingTime(order.userId());
       if (waitingTime.isPresent()) {
         return refuseUnpaid(BookingRefusals.tooManyDeclines(waitingTime.get()));
@@ -368,7 +375,7 @@ public final class SagaFlow {
                 case Authorized(var paymentId) -> commit(intent.withPayment(paymentId, ""));
                 case Declined(var code, var message) -> {
                   declines.recordDecline(order.userId(), order.bookingId());
-                  var refusal = BookingRefusals.declined(code, message);
+                  var refusal = BookingRefusals.declined(order.way(), code, message);
                   // The provider repeats the decline to every attempt for 24 hours.
                   yield before == Reserved.NOTHING
                       ? refusals.restoreHoldBefore(intent, steps.end(new Refused(refusal)))
@@ -423,12 +430,12 @@ public final class SagaFlow {
           });
     }
 
-    private static Refusal refusalOf(String code, String message) {
+    private Refusal refusalOf(String code, String message) {
       if (code.equals(OTHER_ORDERS_PAYMENT)) {
         return BookingRefusals.requestIdReused();
       }
       return FAILED_ATTEMPTS.contains(code)
-          ? BookingRefusals.declined(code, message)
+          ? BookingRefusals.declined(order.way(), code, message)
           : BookingRefusals.rejectedByProvider(code, message);
     }
 
@@ -501,7 +508,9 @@ public final class SagaFlow {
       return new SagaStep(
           StepKind.AWAIT_BUYER,
           order,
-          new Authorizing(order.eventId(), order.bookingId(), intent.nextActionUri()),
+          intent.nextActionUri().isEmpty()
+              ? paymentUnknown
+              : new Authorizing(order.eventId(), order.bookingId(), intent.nextActionUri()),
           pause,
           changed -> {
             boolean isUrgent = changed || wasChanged;
@@ -557,7 +566,8 @@ public final class SagaFlow {
         case REQUIRES_ACTION -> {
           var waiting = intent.withPayment(payment.paymentId(), payment.nextActionUri().orElse(""));
           if (wallClock.getAsLong() > authenticationEndMs) {
-            yield refusals.refuse(waiting, BookingRefusals.notAuthenticated(), Reserved.MAYBE);
+            yield refusals.refuse(
+                waiting, BookingRefusals.notAuthenticated(order.way()), Reserved.MAYBE);
           }
           var wait = awaitBuyer(waiting, authenticationEndMs);
           yield intent.paymentId().equals(payment.paymentId()) ? wait : openBefore(waiting, wait);
@@ -567,12 +577,13 @@ public final class SagaFlow {
           var code = payment.declineCode().orElse("generic_decline");
           yield refusals.refuse(
               intent,
-              BookingRefusals.declined(code, BookingRefusals.declinedMessage(code)),
+              BookingRefusals.declined(order.way(), code, BookingRefusals.declinedMessage(code)),
               Reserved.NOTHING);
         }
         // If Usher voided it, the log has the reason, which wins over this one.
         case VOIDED ->
-            refusals.refuse(intent, BookingRefusals.notAuthenticated(), Reserved.NOTHING);
+            refusals.refuse(
+                intent, BookingRefusals.notAuthenticated(order.way()), Reserved.NOTHING);
         case AUTHORIZED, CAPTURED, REFUNDED -> commit(intent.withPayment(payment.paymentId(), ""));
       };
     }
@@ -644,7 +655,7 @@ public final class SagaFlow {
       return switch (booking.getState()) {
         case STATE_COMMITTED -> capture(booking);
         case STATE_CONFIRMED, STATE_CANCELLED -> steps.end(new Booked(booking));
-        case STATE_RELEASED -> steps.end(new Refused(BookingRefusals.captureFailed()));
+        case STATE_RELEASED -> steps.end(new Refused(BookingRefusals.captureFailed(order.way())));
         case STATE_FENCED, STATE_REJECTED, STATE_RESERVED, STATE_UNSPECIFIED, UNRECOGNIZED ->
             throw new IllegalStateException(
                 "the commit of "

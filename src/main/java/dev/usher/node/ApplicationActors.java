@@ -144,7 +144,12 @@ public final class ApplicationActors implements AutoCloseable {
             orphanSearches::authorizationUnknown);
     var backend =
         new BookingDependencies(
-            seats, directory, payments, settings.payment().requestTimeout(), environment);
+            seats,
+            directory,
+            payments,
+            settings.payment().requestTimeout(),
+            environment,
+            settings.payment().ways());
     var settlements = new PendingSettlementExecutor(backend);
     var pendingSagas = new PendingSagaReader(directory, backend.timeout());
     var orphans =

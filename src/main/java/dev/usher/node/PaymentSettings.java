@@ -3,12 +3,16 @@ package dev.usher.node;
 import com.typesafe.config.Config;
 import dev.usher.grpc.web.WebSettings;
 import dev.usher.node.NodeSettings.ConfigurationException;
+import dev.usher.payment.HouseWays;
 import dev.usher.payment.stripe.StripeCurrency;
 import dev.usher.payment.stripe.StripeMode;
+import dev.usher.ticket.WayToPay;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -33,7 +37,8 @@ public record PaymentSettings(
     int totalRequestsPerSecond,
     Optional<URI> returnUrl,
     Optional<String> publishableKey,
-    boolean acceptsCardNumbers) {
+    boolean acceptsCardNumbers,
+    HouseWays ways) {
 
   /** Requests a second from one node; 0 for no limit. */
   record Rates(int perEndpoint, int total) {}
@@ -78,7 +83,34 @@ public record PaymentSettings(
         optional(usher, "payment.return-url")
             .map(text -> NodeSettings.httpUri(text, "payment.return-url")),
         optional(usher, "payment.publishable-key").map(PaymentSettings::publishableKey),
-        !isStripe(url) || usher.getBoolean("payment.accept-card-numbers"));
+        !isStripe(url) || usher.getBoolean("payment.accept-card-numbers"),
+        ways(usher));
+  }
+
+  private static HouseWays ways(Config usher) {
+    var offered =
+        usher.getStringList("payment.ways").stream().map(PaymentSettings::way).distinct().toList();
+    if (!offered.contains(WayToPay.CARD)) {
+      throw new ConfigurationException("usher.payment.ways must include card");
+    }
+    var periods = new EnumMap<WayToPay, Duration>(WayToPay.class);
+    for (var way : WayToPay.values()) {
+      var key = "payment.refund-periods." + way.id();
+      if (!usher.getDuration(key).isZero()) {
+        periods.put(way, NodeSettings.positive(usher, key));
+      }
+    }
+    return new HouseWays(offered, periods);
+  }
+
+  private static WayToPay way(String id) {
+    return WayToPay.parse(id)
+        .orElseThrow(
+            () ->
+                new ConfigurationException(
+                    "usher.payment.ways has %s; choose from %s"
+                        .formatted(
+                            id, Arrays.stream(WayToPay.values()).map(WayToPay::id).toList())));
   }
 
   private static Optional<String> optional(Config usher, String key) {
@@ -168,6 +200,12 @@ public record PaymentSettings(
           webhookSecretFile.orElseThrow()
               + " (usher.payment.webhook-secret-file) must contain the signing secret of the"
               + " webhook endpoint, whsec_…; Stripe's Dashboard shows it under Webhooks");
+    }
+    if (webhookSecret.isEmpty() && !ways.besidesCard().isEmpty()) {
+      problems.add(
+          "usher.payment.webhook-secret-file is not set, so buyers who pay with "
+              + ways.besidesCard().getFirst().displayName()
+              + " wait up to 20 seconds for their tickets; add the webhook endpoint at Stripe");
     }
     if (mode == StripeMode.LIVE && returnUrl.isEmpty() && isPrivate(ownHost)) {
       problems.add(

@@ -60,7 +60,8 @@ final class ProviderConnection {
                 payment.publishableKey(),
                 payment.webhookSecretFile().isPresent(),
                 payment.acceptsCardNumbers(),
-                EVENT_WAIT));
+                EVENT_WAIT,
+                payment.ways().besidesCard()));
   }
 
   /** See {@link PaymentSettings#problems}. */

@@ -1,5 +1,6 @@
 package dev.usher.payment;
 
+import dev.usher.ticket.WayToPay;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -125,6 +126,7 @@ public interface PaymentProvider {
    *
    * @param bookingName {@code events/{event}/bookings/{booking}}, kept with the payment; empty for
    *     a payment of no booking
+   * @param paymentMethodId a card, or a {@link WayToPay#paymentMethodId} with {@link CardUse#ONCE}
    * @param interactive whether the buyer can be sent to the card issuer's page (3-D Secure); if
    *     not, cards that need it are declined
    * @param firstRequestedMs when this attempt was first made, in milliseconds since 1970: the age
@@ -197,6 +199,7 @@ public interface PaymentProvider {
 
   sealed interface AuthorizeOutcome {}
 
+  /** The money is reserved or, by a way that pays first, taken. */
   record Authorized(String paymentId) implements AuthorizeOutcome {}
 
   /**
@@ -236,6 +239,9 @@ public interface PaymentProvider {
 
     /** The code if the card was deleted, used up, or is saved for somebody else. */
     public static final String CARD_UNUSABLE = "payment_method_unexpected_state";
+
+    /** The code if a payment can never be refunded. */
+    public static final String NOT_REFUNDABLE = "charge_not_refundable";
   }
 
   /** No conclusive answer from the provider: it may or may not have done it. Query the payment. */
@@ -300,5 +306,6 @@ public interface PaymentProvider {
       long createTimeMs,
       Optional<String> declineCode,
       Optional<String> nextActionUri,
-      boolean ownCluster) {}
+      boolean ownCluster,
+      WayToPay way) {}
 }

@@ -82,6 +82,8 @@ public enum ClusterFeature {
   LARGE_CROWDS(ClusterVersion.V6),
   /** With bank transfers. */
   INVOICES(ClusterVersion.V6),
+  /** Other ways to pay than a card, and an end to the refunds through the provider. */
+  WAYS_TO_PAY(ClusterVersion.V6),
   /** An update of the house can name the settings of this version, also to remove them. */
   NEWER_SETTINGS(ClusterVersion.V6),
   /** Any booking can have several payments, not only one of the counter. */

@@ -2,6 +2,7 @@ package dev.usher.booking;
 
 import dev.usher.payment.PaymentProvider;
 import dev.usher.payment.Reversal;
+import dev.usher.ticket.WayToPay;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -179,7 +180,8 @@ public final class FakePaymentProvider implements PaymentProvider {
             clock.getAsLong(),
             state == PaymentState.DECLINED ? Optional.of("insufficient_funds") : Optional.empty(),
             state == PaymentState.REQUIRES_ACTION ? Optional.of(PAGE) : Optional.empty(),
-            true);
+            true,
+            WayToPay.CARD);
     payments.put(payment.paymentId(), payment);
     return switch (state) {
       case DECLINED -> new Declined("insufficient_funds", "no money");
@@ -264,7 +266,8 @@ public final class FakePaymentProvider implements PaymentProvider {
         payment.createTimeMs(),
         payment.declineCode(),
         payment.nextActionUri(),
-        payment.ownCluster());
+        payment.ownCluster(),
+        WayToPay.CARD);
   }
 
   private Optional<ProviderFault> begin(ProviderOperation operation, String bookingId) {
@@ -289,7 +292,8 @@ public final class FakePaymentProvider implements PaymentProvider {
                 payment.createTimeMs(),
                 payment.declineCode(),
                 payment.nextActionUri(),
-                false));
+                false,
+                WayToPay.CARD));
   }
 
   /** The provider does not know the payments any more, as with the key of another account. */

@@ -15,6 +15,7 @@ import dev.usher.house.world.SimulatedActors;
 import dev.usher.house.world.SimulatedProcess;
 import dev.usher.house.world.SimulatedRegion;
 import dev.usher.payment.DeclineLimiter;
+import dev.usher.payment.HouseWays;
 import dev.usher.payment.PaymentProvider;
 import dev.usher.payment.PaymentProvider.CardUse;
 import dev.usher.raft.NodeId;
@@ -82,7 +83,12 @@ final class SimulatedBookingNode {
     var seats = new SeatGroups(List.of(connect(system.seatReplica)));
     var backend =
         new BookingDependencies(
-            seats, directory, connect(PaymentProvider.class, system.payments), TIMEOUT, process);
+            seats,
+            directory,
+            connect(PaymentProvider.class, system.payments),
+            TIMEOUT,
+            process,
+            HouseWays.CARD_ONLY);
     var actors = SimulatedActors.startWithoutStreams(process, directory);
     var store = journal(actors);
     var settlements = new PendingSettlementExecutor(backend);

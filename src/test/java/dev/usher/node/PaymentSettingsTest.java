@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.typesafe.config.ConfigFactory;
 import dev.usher.grpc.web.WebSettings;
 import dev.usher.node.PaymentSettings.Rates;
+import dev.usher.payment.HouseWays;
 import dev.usher.payment.PaymentSetupCheck.Status;
 import dev.usher.payment.stripe.StripeCurrency;
 import dev.usher.payment.stripe.StripeMode;
+import dev.usher.ticket.WayToPay;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -172,5 +174,24 @@ class PaymentSettingsTest {
     assertThat(node.limits().trustedNetworks().contains("10.0.0.0/8"))
         .as("trusts an Ingress")
         .isEqualTo(kind.equals("kubernetes"));
+  }
+
+  @Test
+  void refundsEndFiveDaysBeforeThePeriodOrInItsMiddle() {
+    var ways = read("ways = [ideal, card]", "refund-periods.ideal = 20 s").ways();
+
+    assertThat(read().ways()).isEqualTo(HouseWays.CARD_ONLY);
+    assertThat(ways.offered()).containsExactly(WayToPay.IDEAL, WayToPay.CARD);
+    assertThat(ways.timeForRefunds(WayToPay.IDEAL)).hasSeconds(10);
+    assertThat(ways.timeForRefunds(WayToPay.PAYPAL)).hasDays(175);
+    assertThat(ways.timeForRefunds(WayToPay.CARD)).isZero();
+  }
+
+  @Test
+  void wrongWaysAreRefused() {
+    assertThatThrownBy(() -> read("ways = [card, sepa]")).hasMessageContaining("has sepa");
+    assertThatThrownBy(() -> read("ways = [paypal]")).hasMessageContaining("must include card");
+    assertThatThrownBy(() -> read("refund-periods.twint = -1 d"))
+        .hasMessageContaining("refund-periods.twint");
   }
 }

@@ -4,6 +4,7 @@ import dev.usher.payment.PaymentProvider.Payment;
 import dev.usher.payment.PaymentProvider.PaymentState;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.LedgerRecord;
+import dev.usher.ticket.WayToPay;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -168,6 +169,7 @@ final class ReconciliationSpillFile implements AutoCloseable {
     out.writeUTF(payment.currency());
     out.writeLong(payment.createTimeMs());
     out.writeBoolean(payment.ownCluster());
+    out.writeUTF(payment.way().field());
   }
 
   private static Payment readPayment(DataInputStream in) throws IOException {
@@ -195,7 +197,8 @@ final class ReconciliationSpillFile implements AutoCloseable {
         createTimeMs,
         Optional.empty(),
         Optional.empty(),
-        ownCluster);
+        ownCluster,
+        WayToPay.ofField(in.readUTF()));
   }
 
   @Override

@@ -5,7 +5,6 @@ import static java.util.stream.Collectors.toSet;
 import dev.usher.booking.BookingDependencies;
 import dev.usher.booking.PendingSagaReader;
 import dev.usher.booking.PendingSagaReader.PendingSaga;
-import dev.usher.booking.tender.CardTender;
 import dev.usher.booking.tender.ClaimRecovery;
 import dev.usher.booking.tender.ClaimRecovery.End;
 import dev.usher.payment.PaymentProvider;
@@ -64,7 +63,7 @@ public final class OrphanAuthorizationCleanup implements RecoveryTask<Payment> {
     this.schedule = schedule;
     this.seats = backend.seats();
     this.payments = backend.payments();
-    this.claims = new ClaimRecovery(new CardTender(payments, backend.steps()), backend.steps());
+    this.claims = new ClaimRecovery(backend.card(), backend.steps());
     this.sagas = sagas;
     this.timing = timing;
     this.minAge = minAge;

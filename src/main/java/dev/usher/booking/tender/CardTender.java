@@ -3,6 +3,7 @@ package dev.usher.booking.tender;
 import static dev.usher.booking.tender.SeatSteps.pending;
 
 import dev.usher.api.booking.v1.BookingPayment;
+import dev.usher.payment.HouseWays;
 import dev.usher.payment.PaymentProvider;
 import dev.usher.payment.PaymentProvider.AuthorizationRequest;
 import dev.usher.payment.PaymentProvider.AuthorizeOutcome;
@@ -13,6 +14,7 @@ import dev.usher.payment.PaymentProvider.Payment;
 import dev.usher.payment.PaymentProvider.RequestRejected;
 import dev.usher.payment.PaymentProvider.Settled;
 import dev.usher.payment.PaymentProvider.SettlementOutcome;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.proto.BookingRecord;
@@ -21,6 +23,7 @@ import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.proto.ReversalRecord;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.ticket.BookingName;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -31,11 +34,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Pays through the provider: each step calls it, then records the result in the log. A claim is an
- * authorization, known by its id. If the provider rejects a step, the payment's actual state
- * decides what is recorded. Stages never fail.
+ * Pays through the provider, by card or any other way: each step calls it, then records the result
+ * in the log. A claim is an authorization, known by its id. If the provider rejects a step, the
+ * payment's actual state decides what is recorded. Stages never fail.
  */
-public record CardTender(PaymentProvider payments, SeatSteps log)
+public record CardTender(
+    PaymentProvider payments, SeatSteps log, HouseWays ways, InstantSource clock)
     implements Tender<AuthorizationRequest, AuthorizeOutcome> {
   private static final Logger LOG = LoggerFactory.getLogger(CardTender.class);
 
@@ -56,6 +60,10 @@ public record CardTender(PaymentProvider payments, SeatSteps log)
   public CompletionStage<Optional<BookingRecord>> take(BookingRecord booking) {
     if (!BookingPayments.awaitsCapture(booking)) {
       return CompletableFuture.completedFuture(Optional.of(booking));
+    }
+    if (BookingPayments.way(booking).paysFirst()) {
+      // It was committed because the provider had reported the money.
+      return recordCapture(booking, BookingPayments.shareOfProvider(booking));
     }
     var paymentId = BookingPayments.idAtProvider(booking);
     return afterAttempt(
@@ -139,6 +147,7 @@ public record CardTender(PaymentProvider payments, SeatSteps log)
                     : new ReversalRecorder(payments, log)
                         .record(
                             booking, outcomes.stream().anyMatch(RequestRejected.class::isInstance))
+                        .thenCompose(recorded -> failRefused(recorded, due(booking), outcomes))
                         .thenCompose(
                             recorded ->
                                 afterRefund(booking, recorded, outcomes.getFirst(), mayRepeat)))
@@ -166,6 +175,31 @@ public record CardTender(PaymentProvider payments, SeatSteps log)
   private CompletionStage<SettlementOutcome> send(BookingRecord booking, long minor, int number) {
     return payments.refund(
         BookingPayments.idAtProvider(booking), booking.getBookingId(), minor, number);
+  }
+
+  /**
+   * Ends the first refund that the provider refuses for good. Stripe documents no code for a
+   * payment that is too old, so after the last day for refunds any refusal counts.
+   */
+  private CompletionStage<BookingRecord> failRefused(
+      BookingRecord booking, List<RefundRecord> sent, List<SettlementOutcome> outcomes) {
+    boolean mayFail =
+        ClusterFeature.WAYS_TO_PAY.isOn(log.seats().groupOf(booking.getEventId()))
+            && !BookingMoney.has(booking, ReversalRecord.State.STATE_DISPUTE_OPEN);
+    for (int i = 0; mayFail && i < sent.size(); i++) {
+      if (outcomes.get(i) instanceof RequestRejected(var code, var message)
+          && (code.equals(RequestRejected.NOT_REFUNDABLE)
+              || BookingPayments.isPastRefunds(booking, clock.millis()))) {
+        var command = SeatCommand.newBuilder();
+        command
+            .getRecordFailedRefundBuilder()
+            .setEventId(booking.getEventId())
+            .setBookingId(booking.getBookingId())
+            .setRefusedNumber(sent.get(i).getNumber());
+        return log.apply(command, booking.getEventId());
+      }
+    }
+    return CompletableFuture.completedStage(booking);
   }
 
   private CompletionStage<Optional<BookingRecord>> afterRefund(
@@ -259,12 +293,22 @@ public record CardTender(PaymentProvider payments, SeatSteps log)
       return pending(
           booking, "payment %s is for %s".formatted(payment.paymentId(), payment.bookingName()));
     }
+    return recordCapture(booking, payment.capturedMinor());
+  }
+
+  private CompletionStage<Optional<BookingRecord>> recordCapture(
+      BookingRecord booking, long minor) {
+    long forRefundsMs =
+        ClusterFeature.WAYS_TO_PAY.isOn(log.seats().groupOf(booking.getEventId()))
+            ? ways.timeForRefunds(BookingPayments.way(booking)).toMillis()
+            : 0;
     var command = SeatCommand.newBuilder();
     command
         .getRecordCaptureBuilder()
         .setEventId(booking.getEventId())
         .setBookingId(booking.getBookingId())
-        .setCapturedMinor(payment.capturedMinor());
+        .setCapturedMinor(minor)
+        .setTimeForRefundsMillis(forRefundsMs);
     return propose(booking, command);
   }
 

@@ -41,7 +41,8 @@ public final class ClusterLayoutWriter {
       """
       ["payment_intent.amount_capturable_updated", "payment_intent.payment_failed", \
       "payment_intent.canceled", "refund.created", "refund.updated", "refund.failed", \
-      "charge.dispute.created", "charge.dispute.updated", "charge.dispute.closed"]\
+      "charge.dispute.created", "charge.dispute.updated", "charge.dispute.closed", \
+      "payment_intent.succeeded:pays-first"]\
       """;
 
   private static final String WEBHOOK_SECRET = "data/secrets/webhook-secret";

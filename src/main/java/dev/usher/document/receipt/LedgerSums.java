@@ -6,10 +6,12 @@ import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.MoneyMovement.Method;
 import dev.usher.seats.proto.ReceiptNumber;
 import dev.usher.seats.proto.TaxedAmount;
+import dev.usher.ticket.WayToPay;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -77,6 +79,7 @@ public final class LedgerSums {
 
   private final Map<Integer, VatTotal> byRate = new TreeMap<>();
   private final Map<Method, MethodSums> byMethod = new EnumMap<>(Method.class);
+  private final Map<WayToPay, MethodSums> byWay = new EnumMap<>(WayToPay.class);
   private final Map<String, SeriesSums> bySeries = new TreeMap<>();
   private long soldCount;
   private long returnedCount;
@@ -114,6 +117,9 @@ public final class LedgerSums {
                 ? MethodSums.ofCounterEntry(money.getAmountMinor())
                 : MethodSums.of(record.getType(), money.getAmountMinor());
         byMethod.merge(money.getMethod(), sums, MethodSums::plus);
+        if (money.getMethod() == Method.METHOD_CARD) {
+          byWay.merge(WayToPay.ofField(money.getWayToPay()), sums, MethodSums::plus);
+        }
       }
     }
     if (record.hasReceipt()) {
@@ -176,6 +182,13 @@ public final class LedgerSums {
 
   public Map<Method, MethodSums> methods() {
     return Collections.unmodifiableMap(byMethod);
+  }
+
+  /** Divides the money at the provider. Empty for another method, and if all is by card. */
+  public Map<WayToPay, MethodSums> waysOf(Method method) {
+    return method != Method.METHOD_CARD || byWay.keySet().equals(Set.of(WayToPay.CARD))
+        ? Map.of()
+        : Collections.unmodifiableMap(byWay);
   }
 
   /** Ordered by series. */

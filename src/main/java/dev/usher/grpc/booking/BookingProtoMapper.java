@@ -146,6 +146,7 @@ public final class BookingProtoMapper {
         paymentUnknown(eventId, order.getBookingId(), order.getUserId()).toBuilder()
             .setTotal(MoneyCodec.toProto(order.getTotalMinor(), order.getCurrency()))
             .setHold(holdName(eventId, order.getHoldId()))
+            .setWayToPay(order.getWayToPay())
             .setCreateTime(Timestamps.fromMillis(attempt.getCreateTimeMillis()))
             .setRevision(attempt.getRevision());
     attempt.getSeatIdsList().forEach(id -> message.addSeats(ResourceNames.seat(eventId, id)));
@@ -276,6 +277,7 @@ public final class BookingProtoMapper {
             .setCreateTime(Timestamps.fromMillis(record.getCreateTimeMillis()))
             .setHold(holdName(eventId, record.getHoldId()))
             .setPromoCode(record.getPromoSpelling())
+            .setWayToPay(record.getWayToPay())
             .setRevision(record.getRevision());
     record.getSeatIdsList().forEach(id -> message.addSeats(ResourceNames.seat(eventId, id)));
     if (state == Booking.State.STATE_CONFIRMED) {
@@ -298,6 +300,9 @@ public final class BookingProtoMapper {
     }
     record.getRefundsList().forEach(refund -> message.addRefunds(refund(currency, refund)));
     record.getReceiptsList().forEach(receipt -> message.addReceipts(receipt(currency, receipt)));
+    if (record.getRefundEndMillis() > 0) {
+      message.setProviderRefundEndTime(Timestamps.fromMillis(record.getRefundEndMillis()));
+    }
     if (record.hasCounter()) {
       message.setCounter(counter(record));
     }

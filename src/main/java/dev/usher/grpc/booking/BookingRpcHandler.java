@@ -22,7 +22,7 @@ import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
 import dev.usher.grpc.account.BookingAccess.UserBooking;
-import dev.usher.payment.PaymentProvider.CardUse;
+import dev.usher.grpc.payment.PaymentChoice;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
@@ -81,6 +81,7 @@ final class BookingRpcHandler {
         CreateBookingRequest.newBuilder()
             .setParent(ResourceNames.event(name.eventId()))
             .setProviderPaymentMethod(in.getProviderPaymentMethod())
+            .setWayToPay(in.getWayToPay())
             .setInteractive(in.getInteractive())
             .setRequestId(in.getRequestId());
     if (in.hasExpectedTotal()) {
@@ -102,7 +103,7 @@ final class BookingRpcHandler {
                     request.order().bookingId(),
                     call))
         .thenCompose(passed -> place(request, order.build(), call))
-        .thenApply(result -> toBooking(result, call.userId()));
+        .thenApply(result -> toBooking(result, request.order()));
   }
 
   /** The saga knows seats only by their own ids. For a hold, the log replaces the aliases. */
@@ -148,7 +149,7 @@ final class BookingRpcHandler {
                   result instanceof BookingCoordinator.Booked(var booked)
                       ? Optional.of(booked)
                       : Optional.<BookingRecord>empty();
-              return buyers.withLink(toBooking(result, call.userId()), record, call);
+              return buyers.withLink(toBooking(result, request.order()), record, call);
             })
         .thenCompose(booking -> ticketCodes.sign(booking, call.timeout()));
   }
@@ -190,7 +191,16 @@ final class BookingRpcHandler {
         TicketKinds.parse(
             in.getKindIdsList(), names.size() + StandingRequests.count(standing), call.fields());
     var holdId = in.getHold().isEmpty() ? "" : parseHold(in.getHold(), eventId, call.fields());
-    var paymentMethod = parsePaymentMethod(in, call.fields());
+    var payment =
+        PaymentChoice.parse(
+            in.getWayToPay(),
+            in.getPaymentMethod(),
+            in.getProviderPaymentMethod(),
+            in.getSavePaymentMethod(),
+            call);
+    if (payment.way().paysFirst()) {
+      call.fields().add("way_to_pay", "takes the money at once, so only CreateOrder accepts it");
+    }
     var expected =
         in.hasExpectedTotal()
             ? MoneyCodec.parse(in.getExpectedTotal(), "expected_total", call.fields())
@@ -217,7 +227,7 @@ final class BookingRpcHandler {
             eventId,
             seatIds,
             holdId,
-            paymentMethod,
+            payment.paymentMethodId(),
             expected.map(amount -> OptionalLong.of(amount.minor())).orElse(OptionalLong.empty()),
             expected.map(MoneyCodec.Amount::currency).orElse(""),
             kindIds,
@@ -227,33 +237,7 @@ final class BookingRpcHandler {
             reservationId),
         in.getInteractive(),
         waitFor,
-        cardUse(in));
-  }
-
-  /** Required unless the total is 0, which the saga finds out. */
-  private static String parsePaymentMethod(CreateBookingRequest in, Violations violations) {
-    var newCard = in.getProviderPaymentMethod();
-    if (newCard.isEmpty()) {
-      if (in.getSavePaymentMethod()) {
-        violations.add("save_payment_method", "needs provider_payment_method");
-      }
-      return in.getPaymentMethod().isEmpty()
-          ? ""
-          : ResourceNames.parsePaymentMethod(in.getPaymentMethod(), "payment_method", violations);
-    }
-    if (!in.getPaymentMethod().isEmpty()) {
-      violations.add("payment_method", "give either payment_method or provider_payment_method");
-    } else {
-      ResourceNames.checkProviderPaymentMethod(newCard, violations);
-    }
-    return newCard;
-  }
-
-  private static CardUse cardUse(CreateBookingRequest in) {
-    if (in.getProviderPaymentMethod().isEmpty()) {
-      return CardUse.SAVED;
-    }
-    return in.getSavePaymentMethod() ? CardUse.SAVE : CardUse.ONCE;
+        payment.cardUse());
   }
 
   private static BookingRecord.State parseWaitFor(Booking.State state, Violations violations) {
@@ -304,6 +288,13 @@ final class BookingRpcHandler {
 
   private static boolean isStaff(CallContext call) {
     return call.has(Role.BOX_OFFICE) || call.has(Role.FINANCE);
+  }
+
+  private static Booking toBooking(BookingCoordinator.Result result, BookingOrder order) {
+    var booking = toBooking(result, order.userId());
+    return result instanceof BookingCoordinator.Booked
+        ? booking
+        : booking.toBuilder().setWayToPay(order.way().field()).build();
   }
 
   private static Booking toBooking(BookingCoordinator.Result result, String userId) {

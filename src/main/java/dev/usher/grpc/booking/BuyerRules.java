@@ -174,7 +174,9 @@ public final class BuyerRules {
   }
 
   private static boolean hasCard(CreateBookingRequest in) {
-    return !in.getProviderPaymentMethod().isEmpty() || !in.getPaymentMethod().isEmpty();
+    return !in.getProviderPaymentMethod().isEmpty()
+        || !in.getPaymentMethod().isEmpty()
+        || !in.getWayToPay().isEmpty();
   }
 
   private static int seatsWithoutHold(CreateBookingRequest in) {

@@ -127,10 +127,15 @@ public final class LedgerMapper {
     sums.vatTotals().forEach(total -> message.addVatTotals(taxed(total, currency)));
     sums.methods()
         .forEach(
-            (method, ofMethod) ->
-                message
-                    .addMoney(movement(method, ofMethod.keptMinor(), currency))
-                    .addMethods(methodTotals(method, ofMethod, currency)));
+            (method, ofMethod) -> {
+              var totals = methodTotals(method, ofMethod, currency);
+              sums.waysOf(method)
+                  .forEach(
+                      (way, ofWay) ->
+                          totals.addWays(
+                              methodTotals(method, ofWay, currency).setWayToPay(way.field())));
+              message.addMoney(movement(method, ofMethod.keptMinor(), currency)).addMethods(totals);
+            });
     long kept = sums.methods().values().stream().mapToLong(LedgerSums.MethodSums::keptMinor).sum();
     message.setKept(MoneyCodec.toProto(kept, currency));
     for (var series : sums.series()) {
@@ -251,6 +256,7 @@ public final class LedgerMapper {
             money ->
                 movement(money.getMethod(), money.getAmountMinor(), currency)
                     .setReference(money.getReference())
+                    .setWayToPay(money.getWayToPay())
                     .setShift(
                         money.getTillId().isEmpty()
                             ? ""

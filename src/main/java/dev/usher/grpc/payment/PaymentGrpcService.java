@@ -211,6 +211,7 @@ public final class PaymentGrpcService {
               })
           .setUser(ResourceNames.user(payment.userId()))
           .setBooking(payment.bookingName())
+          .setWayToPay(payment.way().field())
           .setAmount(MoneyCodec.toProto(payment.amountMinor(), currency))
           .setCaptured(MoneyCodec.toProto(payment.capturedMinor(), currency))
           .setRefunded(MoneyCodec.toProto(payment.refundedMinor(), currency))

@@ -129,6 +129,10 @@ final class FaultInjector {
       case REFUND_FAILS,
           REFUND_PENDING,
           SEARCH_STALE,
+          REFUND_TOO_OLD,
+          PROCESSING,
+          PAID_LATE,
+          WEBHOOK_LOST,
           WEBHOOK_LATE,
           WEBHOOK_TWICE,
           WEBHOOK_REORDERED ->
@@ -294,6 +298,17 @@ final class FaultInjector {
     REFUND_FAILS("refund-fails", SandboxFault.UNTIL_CLEARED, Duration.ofSeconds(10)),
     /** Refunds stay pending, as when the account's balance is too low. */
     REFUND_PENDING("refund-pending", SandboxFault.UNTIL_CLEARED, Duration.ofMinutes(1)),
+    /** Refuses refunds, as when the payment's time for them is over. */
+    REFUND_TOO_OLD("refund-too-old", SandboxFault.UNTIL_CLEARED, Duration.ZERO),
+    /**
+     * The buyer's answer takes effect late, and the payment cannot be cancelled meanwhile. Not for
+     * cards.
+     */
+    PROCESSING("processing", SandboxFault.UNTIL_CLEARED, Duration.ofSeconds(10)),
+    /** The bank's page still takes the money of a payment that has failed or was cancelled. */
+    PAID_LATE("paid-late", SandboxFault.UNTIL_CLEARED, Duration.ZERO),
+    /** Sends no events. */
+    WEBHOOK_LOST("webhook-lost", SandboxFault.UNTIL_CLEARED, Duration.ZERO),
     /** Sends events late. */
     WEBHOOK_LATE("webhook-late", SandboxFault.UNTIL_CLEARED, Duration.ofSeconds(10)),
     /** Sends every event twice. */
@@ -332,6 +347,10 @@ final class FaultInjector {
         case SEARCH_STALE,
             REFUND_FAILS,
             REFUND_PENDING,
+            REFUND_TOO_OLD,
+            PROCESSING,
+            PAID_LATE,
+            WEBHOOK_LOST,
             WEBHOOK_LATE,
             WEBHOOK_TWICE,
             WEBHOOK_REORDERED ->

@@ -22,7 +22,7 @@ sealed interface LedgerObject {
   String id();
 
   /**
-   * A card without its number.
+   * A card without its number, or another type of payment method, which {@code brand} names.
    *
    * @param expMonth 1 to 12
    * @param customerId the customer to whom it is attached
@@ -81,6 +81,7 @@ sealed interface LedgerObject {
    * @param returnUrl where the buyer is sent after the authentication
    * @param texts fields such as {@code description}, by Stripe's names
    * @param futureUsage {@code setup_future_usage}: the card is kept if the payment succeeds
+   * @param type of its payment method; null for a card
    */
   record PaymentIntent(
       String id,
@@ -98,7 +99,8 @@ sealed interface LedgerObject {
       @Nullable String returnUrl,
       @Nullable Map<String, String> texts,
       @Nullable String futureUsage,
-      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean disputed)
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean disputed,
+      @Nullable String type)
       implements LedgerObject {
     public PaymentIntent {
       metadata = Map.copyOf(metadata);
@@ -114,6 +116,14 @@ sealed interface LedgerObject {
 
     PaymentIntent requiresAction() {
       return with(PaymentIntentStatus.REQUIRES_ACTION, 0, 0, null);
+    }
+
+    PaymentIntent processing() {
+      return with(PaymentIntentStatus.PROCESSING, 0, 0, null);
+    }
+
+    boolean paysFirst() {
+      return StripeRules.redirect(type).filter(rules -> !rules.reserves()).isPresent();
     }
 
     PaymentIntent authorized() {
@@ -163,7 +173,8 @@ sealed interface LedgerObject {
           returnUrl,
           texts,
           futureUsage,
-          disputed);
+          disputed,
+          type);
     }
 
     private PaymentIntent with(
@@ -184,7 +195,8 @@ sealed interface LedgerObject {
           url,
           texts,
           usage,
-          isDisputed);
+          isDisputed,
+          type);
     }
   }
 
@@ -271,6 +283,7 @@ sealed interface LedgerObject {
     REQUIRES_PAYMENT_METHOD("requires_payment_method"),
     REQUIRES_CONFIRMATION("requires_confirmation"),
     REQUIRES_ACTION("requires_action"),
+    PROCESSING("processing"),
     REQUIRES_CAPTURE("requires_capture"),
     SUCCEEDED("succeeded"),
     CANCELED("canceled");

@@ -182,7 +182,9 @@ final class PostRequestHandler {
     requireCapacity(ledger);
     var currency = params.require("currency").toLowerCase(Locale.ROOT);
     long amount = StripeRules.requireChargeable(params, currency);
-    requireCards(params);
+    var type = params.find("payment_method_data[type]").filter(named -> !named.equals("card"));
+    type.ifPresent(named -> StripeRules.requireRedirect(named, params, amount, currency));
+    requireAllowed(type.orElse("card"), params);
     boolean automaticCapture =
         switch (params.find("capture_method").orElse("automatic")) {
           case "manual" -> false;
@@ -197,7 +199,10 @@ final class PostRequestHandler {
       requireCustomer(ledger, customerId);
     }
     var method =
-        params.find("payment_method").map(id -> requireUsableMethod(ledger, id, customerId, nowMs));
+        params
+            .find("payment_method")
+            .map(id -> requireUsableMethod(ledger, id, customerId, nowMs))
+            .or(() -> type.map(named -> redirectMethod(named, nowMs)));
     var methodId = method.map(StoredPaymentMethod::id).orElse(null);
     var intent =
         new PaymentIntent(
@@ -218,18 +223,24 @@ final class PostRequestHandler {
             params.find("return_url").orElse(null),
             params.texts(PAYMENT_TEXTS),
             futureUsage(params).orElse(null),
-            false);
+            false,
+            type.orElse(null));
     if (params.isTrue("confirm")) {
       return pay(intent, method.orElseThrow(PostRequestHandler::missingMethod), params);
     }
     return method.map(card -> Decision.accept(intent, card)).orElse(Decision.accept(intent));
   }
 
-  private static void requireCards(FormParams params) {
+  private StoredPaymentMethod redirectMethod(String type, long nowMs) {
+    return new StoredPaymentMethod(
+        newId.apply("pm_"), nowMs, type, "", 0, 0, TestCards.CardOutcome.AUTHENTICATE, null, false);
+  }
+
+  private static void requireAllowed(String type, FormParams params) {
     for (var name : List.of("allowed_payment_method_types", "payment_method_types")) {
       var types = params.list(name);
-      if (!types.isEmpty() && !types.contains("card")) {
-        throw StripeApiError.parameter(name, "The sandbox supports only card.").toException();
+      if (!types.isEmpty() && !types.contains(type)) {
+        throw StripeApiError.parameter(name, "Must include " + type + ".").toException();
       }
     }
   }
@@ -247,12 +258,15 @@ final class PostRequestHandler {
 
   /** {@code POST /v1/payment_intents/{id}/confirm}, optionally with another payment method. */
   Decision confirm(LedgerState ledger, String id, FormParams params, long nowMs) {
-    requireCards(params);
+    requireAllowed("card", params);
     var intent = requireIntent(ledger, id);
+    if (intent.type() != null) {
+      return Decision.refuse(unexpectedState(intent, "confirmed"));
+    }
     return switch (intent.status()) {
       case REQUIRES_PAYMENT_METHOD, REQUIRES_CONFIRMATION, REQUIRES_ACTION ->
           pay(intent, methodToConfirm(ledger, intent, params, nowMs), params);
-      case REQUIRES_CAPTURE, SUCCEEDED, CANCELED ->
+      case PROCESSING, REQUIRES_CAPTURE, SUCCEEDED, CANCELED ->
           Decision.refuse(unexpectedState(intent, "confirmed"));
     };
   }
@@ -317,11 +331,19 @@ final class PostRequestHandler {
   Decision authenticate(LedgerState ledger, String id, boolean approved) {
     var intent = requireIntent(ledger, id);
     var methodId = intent.methodId();
-    if (intent.status() != PaymentIntentStatus.REQUIRES_ACTION || methodId == null) {
+    boolean isOpen =
+        intent.status() == PaymentIntentStatus.REQUIRES_ACTION
+            || intent.status() == PaymentIntentStatus.PROCESSING;
+    if (!isOpen || methodId == null) {
       return Decision.refuse(unexpectedState(intent, "authenticated"));
     }
     if (!approved) {
-      return Decision.accept(intent.failed(StripeApiError.authenticationFailed()));
+      return Decision.accept(
+          intent.failed(
+              intent.type() == null
+                  ? StripeApiError.authenticationFailed()
+                  : StripeApiError.state(
+                      "payment_method_provider_decline", "The payment was not approved.")));
     }
     var method = requireMethod(ledger, 400, methodId);
     return method
@@ -355,7 +377,7 @@ final class PostRequestHandler {
     return switch (intent.status()) {
       case REQUIRES_CAPTURE, REQUIRES_PAYMENT_METHOD, REQUIRES_CONFIRMATION, REQUIRES_ACTION ->
           Decision.accept(intent.canceled());
-      case SUCCEEDED, CANCELED -> Decision.refuse(unexpectedState(intent, "canceled"));
+      case PROCESSING, SUCCEEDED, CANCELED -> Decision.refuse(unexpectedState(intent, "canceled"));
     };
   }
 

@@ -7,6 +7,7 @@ import dev.usher.payment.sandbox.LedgerObject.PaymentIntentStatus;
 import dev.usher.payment.sandbox.LedgerObject.Refund;
 import dev.usher.payment.sandbox.PostRequestHandler.Decision;
 import dev.usher.payment.sandbox.TestCards.CardOutcome;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Optional;
 import java.util.function.Function;
@@ -20,6 +21,10 @@ import java.util.function.Function;
  * </pre>
  */
 final class RefundsAndDisputes {
+  static final Decision TOO_OLD =
+      Decision.refuse(
+          StripeApiError.state("charge_not_refundable", "The payment is too old to be refunded."));
+
   private final Function<String, String> newId;
 
   /**
@@ -40,6 +45,12 @@ final class RefundsAndDisputes {
     var intent = requireIntent(ledger, params);
     if (intent.status() != PaymentIntentStatus.SUCCEEDED) {
       return Decision.refuse(PostRequestHandler.unexpectedState(intent, "refunded"));
+    }
+    long ageDays = Duration.ofMillis(nowMs - intent.createdMs()).toDays();
+    if (StripeRules.redirect(intent.type())
+        .filter(rules -> ageDays >= rules.refundDays())
+        .isPresent()) {
+      return TOO_OLD;
     }
     long taken = ledger.disputeOf(intent.id()).map(Dispute::takenMinor).orElse(0L);
     long refundable = intent.capturedMinor() - intent.refundedMinor() - taken;
@@ -62,7 +73,10 @@ final class RefundsAndDisputes {
           StripeApiError.state(
               "amount_too_large", "The refund is greater than the unrefunded amount."));
     }
-    boolean pending = lowBalance || wasPaidWith(ledger, intent.id(), CardOutcome.REFUND_PENDING);
+    boolean pending =
+        lowBalance
+            || intent.paysFirst()
+            || wasPaidWith(ledger, intent.id(), CardOutcome.REFUND_PENDING);
     return Decision.accept(
         new Refund(
             newId.apply("re_"),
@@ -151,6 +165,10 @@ final class RefundsAndDisputes {
     var dispute = ledger.disputeOf(intent.id());
     if (intent.status() != PaymentIntentStatus.SUCCEEDED) {
       return Decision.refuse(PostRequestHandler.unexpectedState(intent, "disputed"));
+    }
+    if (!StripeRules.redirect(intent.type()).map(StripeRules.Redirect::hasDisputes).orElse(true)) {
+      return Decision.refuse(
+          StripeApiError.parameter("payment_intent", "This type of payment has no disputes."));
     }
     if (status.equals("open")) {
       return dispute.isEmpty()

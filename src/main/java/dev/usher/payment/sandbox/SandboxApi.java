@@ -1,6 +1,7 @@
 package dev.usher.payment.sandbox;
 
 import dev.usher.payment.sandbox.FaultInjector.SandboxFault;
+import dev.usher.payment.sandbox.LedgerObject.PaymentIntentStatus;
 import dev.usher.payment.sandbox.PostRequestHandler.Decision;
 import dev.usher.payment.sandbox.SandboxLedger.Change;
 import dev.usher.payment.sandbox.StripeApiError.ApiException;
@@ -42,7 +43,7 @@ final class SandboxApi {
   static final String REFUNDS = "/v1/refunds";
   static final String DISPUTES = "/v1/disputes";
 
-  /** After this time, the refund of a test card changes its status. */
+  /** After this time, the refund of a test card or to a bank account changes its status. */
   private static final Duration TEST_CARD_DELAY = Duration.ofSeconds(10);
 
   private static final int MAX_KEY_LENGTH = 255;
@@ -297,6 +298,9 @@ final class SandboxApi {
   /** Also schedules what a fault or the test card does to the refund later. */
   private Decision refund(
       LedgerState state, FormParams params, long nowMs, CompletableFuture<Void> written) {
+    if (faults.consume(SandboxFault.REFUND_TOO_OLD).isPresent()) {
+      return RefundsAndDisputes.TOO_OLD;
+    }
     var pendingFor = faults.consume(SandboxFault.REFUND_PENDING);
     var decision = reversals.refund(state, params, pendingFor.isPresent(), nowMs);
     if (decision.error() == null
@@ -335,11 +339,38 @@ final class SandboxApi {
   }
 
   private void authenticate(String intentId, boolean approved) {
-    ledger.write(withEvents((state, now) -> commands.authenticate(state, intentId, approved)));
+    var written = new CompletableFuture<Void>();
+    ledger.write(withEvents((state, now) -> answer(state, intentId, approved, written)));
+    written.complete(null);
+  }
+
+  /** The buyer's answer at the bank, with what a fault makes of it. */
+  private Decision answer(
+      LedgerState state, String id, boolean approved, CompletableFuture<Void> written) {
+    var intent = state.intent(id).orElseThrow();
+    boolean hasEnded =
+        intent.status() == PaymentIntentStatus.CANCELED || intent.lastError() != null;
+    if (hasEnded
+        && approved
+        && intent.paysFirst()
+        && faults.consume(SandboxFault.PAID_LATE).isPresent()) {
+      return Decision.accept(intent.authorized());
+    }
+    var delay =
+        intent.type() != null && intent.status() == PaymentIntentStatus.REQUIRES_ACTION
+            ? faults.consume(SandboxFault.PROCESSING)
+            : Optional.<Duration>empty();
+    if (delay.isEmpty()) {
+      return commands.authenticate(state, id, approved);
+    }
+    var unused = written.thenRun(() -> faults.after(delay.get(), () -> authenticate(id, approved)));
+    return Decision.accept(intent.processing());
   }
 
   private Change withEvents(Change change) {
-    return (state, now) -> events.addEvents(change.decide(state, now), state, now);
+    return faults.consume(SandboxFault.WEBHOOK_LOST).isPresent()
+        ? change
+        : (state, now) -> events.addEvents(change.decide(state, now), state, now);
   }
 
   private static ApiException unknownUrl(Request request) {

@@ -74,7 +74,8 @@ public record SandboxSettings(
    * @param urls of the servers behind it, as behind a load balancer: each event goes to one of
    *     them, and to the next one if that does not accept it
    * @param secret signs the events; at least 16 characters
-   * @param events types that it receives, as Stripe's {@code enabled_events}; empty for all
+   * @param events types that it receives, as Stripe's {@code enabled_events}; empty for all. {@code
+   *     TYPE:pays-first} leaves out the payments that reserve
    */
   public record WebhookEndpoint(List<URI> urls, String secret, Set<String> events) {
     public WebhookEndpoint {
@@ -96,8 +97,10 @@ public record SandboxSettings(
       return urls.getFirst().toString();
     }
 
-    boolean isSubscribedTo(String eventType) {
-      return events.isEmpty() || events.contains(eventType);
+    boolean isSubscribedTo(String eventType, boolean paysFirst) {
+      return events.isEmpty()
+          || events.contains(eventType)
+          || (paysFirst && events.contains(eventType + ":pays-first"));
     }
 
     @Override

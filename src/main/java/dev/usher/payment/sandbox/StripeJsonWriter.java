@@ -190,6 +190,10 @@ final class StripeJsonWriter {
     node.put("created", method.createdMs() / 1000).put("livemode", false);
     node.put("customer", method.customerId());
     node.putObject("metadata");
+    if (StripeRules.redirect(method.brand()).isPresent()) {
+      node.put("type", method.brand()).putObject(method.brand());
+      return node;
+    }
     node.putObject("card")
         .put("brand", method.brand())
         .put("last4", method.last4())
@@ -219,7 +223,7 @@ final class StripeJsonWriter {
     node.put("customer", intent.customerId());
     node.put("livemode", false).put("status", intent.status().wireName());
     node.put("payment_method", intent.lastError() == null ? intent.methodId() : null);
-    node.putArray("payment_method_types").add("card");
+    node.putArray("payment_method_types").add(intent.type() == null ? "card" : intent.type());
     node.set("metadata", metadata(intent.metadata()));
     node.putNull("description").put("setup_future_usage", intent.futureUsage());
     putTexts(node, intent.texts());
@@ -246,7 +250,7 @@ final class StripeJsonWriter {
   /** Whether a payment was attempted. */
   private static boolean charged(PaymentIntent intent) {
     return switch (intent.status()) {
-      case REQUIRES_CAPTURE, SUCCEEDED -> true;
+      case PROCESSING, REQUIRES_CAPTURE, SUCCEEDED -> true;
       case CANCELED -> intent.lastError() == null;
       case REQUIRES_PAYMENT_METHOD, REQUIRES_CONFIRMATION, REQUIRES_ACTION -> false;
     };

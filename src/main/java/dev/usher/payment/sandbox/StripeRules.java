@@ -8,10 +8,13 @@ import static dev.usher.payment.sandbox.SandboxApi.REFUNDS;
 
 import dev.usher.payment.stripe.StripeCurrency;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What Stripe checks before it executes a request: the API version, the names of the parameters,
@@ -115,7 +118,62 @@ final class StripeRules {
 
   private static final Pattern DIGITS = Pattern.compile("[0-9][0-9 -]{5,}");
 
+  /**
+   * A type of payment method with a page of its own. Apart from {@code WayToPay}, so that a mistake
+   * there is refused here.
+   *
+   * @param reserves whether it allows a manual capture
+   */
+  record Redirect(
+      String name, boolean reserves, boolean hasDisputes, int refundDays, String currencies) {}
+
+  private static final Map<String, Redirect> REDIRECTS =
+      Map.of(
+          "paypal",
+              new Redirect(
+                  "PayPal",
+                  true,
+                  true,
+                  180,
+                  "aud cad chf czk dkk eur gbp hkd nok nzd pln sek sgd usd"),
+          "klarna",
+              new Redirect(
+                  "Klarna", true, true, 180, "aud cad chf czk dkk eur gbp nok nzd pln ron sek usd"),
+          "ideal", new Redirect("iDEAL", false, false, 180, "eur"),
+          "bancontact", new Redirect("Bancontact", false, false, 730, "eur"),
+          "twint", new Redirect("TWINT", false, true, 180, "chf"));
+
+  private static final long MAX_TWINT_AMOUNT = 500_000;
+
   private StripeRules() {}
+
+  /** Empty for a card. */
+  static Optional<Redirect> redirect(@Nullable String type) {
+    return Optional.ofNullable(type).map(REDIRECTS::get);
+  }
+
+  /** Checks a new payment with {@code payment_method_data[type]}. */
+  static void requireRedirect(String type, FormParams params, long amount, String currency) {
+    require(REDIRECTS.containsKey(type), "payment_method_data[type]", "Not in the sandbox.");
+    var rules = redirect(type).orElseThrow();
+    require(params.isTrue("confirm"), "confirm", "The sandbox needs it with this type.");
+    require(params.find("return_url").isPresent(), "return_url", "Required with this type.");
+    for (var name : List.of("payment_method", "error_on_requires_action", "setup_future_usage")) {
+      require(params.find(name).isEmpty(), name, "Not allowed with this type.");
+    }
+    require(rules.currencies().contains(currency), "currency", "Not supported by this type.");
+    require(!type.equals("twint") || amount <= MAX_TWINT_AMOUNT, "amount", "At most 5,000 CHF.");
+    require(
+        rules.reserves() || !params.find("capture_method").orElse("").equals("manual"),
+        "capture_method",
+        "This type cannot be captured manually.");
+  }
+
+  private static void require(boolean holds, String parameter, String message) {
+    if (!holds) {
+      throw StripeApiError.parameter(parameter, message).toException();
+    }
+  }
 
   private static Map.Entry<String, Set<String>> endpoint(String name, String parameters) {
     return Map.entry(name, words(parameters));

@@ -9,11 +9,13 @@ import java.math.BigDecimal;
 import java.net.URI;
 import java.util.Locale;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Stands in for the card issuer's 3-D Secure page: two buttons approve or fail the authentication.
- * Needs no login, as the payment's id is not guessable. Then redirects the buyer to the payment's
- * {@code return_url} with {@code payment_intent} and {@code redirect_status}, as Stripe does.
+ * Stands in for the card issuer's 3-D Secure page, and for those of the other ways to pay: two
+ * buttons approve or fail the authentication. Needs no login, as the payment's id is not guessable.
+ * Then redirects the buyer to the payment's {@code return_url} with {@code payment_intent} and
+ * {@code redirect_status}, as Stripe does.
  */
 final class ThreeDSecurePage {
   static final String PATH = "/3d-secure/";
@@ -45,7 +47,7 @@ final class ThreeDSecurePage {
     return ledger
         .read(state -> state.intent(id))
         .map(intent -> request.isPost() ? redirect(intent) : show(intent))
-        .orElseGet(() -> Response.page(404, html("There is no such payment.", "")));
+        .orElseGet(() -> Response.page(404, html(null, "There is no such payment.", "")));
   }
 
   private static boolean isApproved(Request request) {
@@ -59,15 +61,16 @@ final class ThreeDSecurePage {
 
   private static Response show(PaymentIntent intent) {
     return intent.status() == PaymentIntentStatus.REQUIRES_ACTION
-        ? Response.page(200, html("Pay " + amount(intent) + "?", BUTTONS))
+        ? Response.page(200, html(intent.type(), "Pay " + amount(intent) + "?", BUTTONS))
         : Response.page(
-            409, html("This payment needs no authentication. " + statusText(intent), ""));
+            409,
+            html(intent.type(), "This payment needs no authentication. " + statusText(intent), ""));
   }
 
   private static Response redirect(PaymentIntent intent) {
     var back = intent.returnUrl();
     if (back == null || !isWeb(back)) {
-      return Response.page(200, html(statusText(intent), ""));
+      return Response.page(200, html(intent.type(), statusText(intent), ""));
     }
     boolean failed = intent.status() == PaymentIntentStatus.REQUIRES_PAYMENT_METHOD;
     return Response.redirect(
@@ -93,7 +96,7 @@ final class ThreeDSecurePage {
       case REQUIRES_CAPTURE, SUCCEEDED -> "The payment is authorized. You can close this page.";
       case REQUIRES_PAYMENT_METHOD -> "The payment was declined. You can close this page.";
       case CANCELED -> "The payment was canceled. You can close this page.";
-      case REQUIRES_ACTION, REQUIRES_CONFIRMATION -> "The payment is not finished.";
+      case REQUIRES_ACTION, REQUIRES_CONFIRMATION, PROCESSING -> "The payment is not finished.";
     };
   }
 
@@ -104,21 +107,22 @@ final class ThreeDSecurePage {
   }
 
   /** Needs no escaping: no argument contains text from a request. */
-  private static String html(String text, String more) {
+  private static String html(@Nullable String type, String text, String more) {
+    var title = StripeRules.redirect(type).map(StripeRules.Redirect::name).orElse("3-D Secure");
     return """
     <!doctype html>
     <html lang="en" class="bank">
     <meta charset="utf-8">
     <meta name="viewport" content="width=device-width">
-    <title>3-D Secure, payment sandbox</title>
+    <title>%s, payment sandbox</title>
     <link rel="stylesheet" href="/assets/sandbox.css">
     <main>
-    <h1>3-D Secure</h1>
+    <h1>%s</h1>
     <p>%s</p>
     %s<p class="hint">Test mode: your bank's page would be here.</p>
     </main>
     </html>
     """
-        .formatted(text, more);
+        .formatted(title, title, text, more);
   }
 }

@@ -42,13 +42,13 @@ final class WebhookOutbox {
     endpoints.forEach(endpoint -> pending.put(endpoint.address(), new LinkedHashMap<>()));
   }
 
-  boolean hasSubscriber(String eventType) {
-    return endpoints.stream().anyMatch(endpoint -> endpoint.isSubscribedTo(eventType));
+  boolean hasSubscriber(String eventType, boolean paysFirst) {
+    return endpoints.stream().anyMatch(endpoint -> endpoint.isSubscribedTo(eventType, paysFirst));
   }
 
   void put(WebhookEvent event) {
     for (var endpoint : endpoints) {
-      if (endpoint.isSubscribedTo(event.type())) {
+      if (endpoint.isSubscribedTo(event.type(), event.intent().paysFirst())) {
         put(event, endpoint.address());
       }
     }
@@ -114,7 +114,9 @@ final class WebhookOutbox {
               .findFirst();
       for (var object : decision.objects()) {
         for (var type : types(object, decision, state)) {
-          if (state.outbox().hasSubscriber(type)) {
+          if (state
+              .outbox()
+              .hasSubscriber(type, changed.filter(PaymentIntent::paysFirst).isPresent())) {
             var dispute = object instanceof Dispute each ? each : null;
             var refund = object instanceof Refund each && type.startsWith("refund.") ? each : null;
             objects.add(
@@ -165,6 +167,7 @@ final class WebhookOutbox {
       switch (intent.status()) {
         case REQUIRES_ACTION -> types.add("payment_intent.requires_action");
         case REQUIRES_CAPTURE -> types.add("payment_intent.amount_capturable_updated");
+        case PROCESSING -> types.add("payment_intent.processing");
         case SUCCEEDED -> types.add("payment_intent.succeeded");
         case CANCELED -> types.add("payment_intent.canceled");
         case REQUIRES_PAYMENT_METHOD -> {

@@ -21,7 +21,10 @@ import dev.usher.payment.stripe.StripeHttpClient.HttpResult.Inconclusive;
 import dev.usher.payment.stripe.StripeHttpClient.HttpResult.JsonResponse;
 import dev.usher.payment.stripe.StripePaymentMethods.StripePaymentMethodId;
 import dev.usher.payment.stripe.StripeQueries.PaymentIntentReader;
+import dev.usher.ticket.WayToPay;
 import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -96,7 +99,9 @@ final class StripeAuthorizations {
       return done(notChargeable(request.currency()));
     }
     // Stripe refuses a saved card without its customer, so a new card's id must not name one.
-    if (request.cardUse() != CardUse.SAVED && !StripeQueries.isId(request.paymentMethodId())) {
+    if (request.cardUse() != CardUse.SAVED
+        && WayToPay.ofPaymentMethod(request.paymentMethodId()) == WayToPay.CARD
+        && !StripeQueries.isId(request.paymentMethodId())) {
       return done(NOT_A_NEW_CARD);
     }
     return request.cardUse() == CardUse.SAVE
@@ -174,21 +179,17 @@ final class StripeAuthorizations {
     var params = new LinkedHashMap<String, String>();
     params.put("amount", Long.toString(amount));
     params.put("currency", request.currency().toLowerCase(Locale.ROOT));
-    params.put("payment_method", StripePaymentMethodId.parse(request.paymentMethodId()).method());
-    if (!customer.isEmpty()) {
-      params.put("customer", customer);
-    }
-    if (request.cardUse() == CardUse.SAVE) {
-      params.put("setup_future_usage", "on_session");
-    }
-    params.put("allowed_payment_method_types[]", "card");
-    params.put("capture_method", "manual");
-    params.put("confirm", "true");
-    if (request.interactive()) {
-      params.put("return_url", returnUrl.toString());
+    var way = WayToPay.ofPaymentMethod(request.paymentMethodId());
+    if (way == WayToPay.CARD) {
+      addCard(params, request, customer);
     } else {
-      params.put("error_on_requires_action", "true");
+      params.put("payment_method_data[type]", way.id());
+      params.put("return_url", returnUrlOf(request));
+      params.put("metadata[way_to_pay]", way.id());
     }
+    params.put("allowed_payment_method_types[]", way.id());
+    params.put("capture_method", way.paysFirst() ? "automatic" : "manual");
+    params.put("confirm", "true");
     params.put("description", description(request));
     params.put("metadata[cluster]", queries.reader().clusterName());
     params.put("metadata[user]", request.userId());
@@ -201,6 +202,29 @@ final class StripeAuthorizations {
       params.put("metadata[order_digest]", request.orderDigest());
     }
     return params;
+  }
+
+  private void addCard(Map<String, String> params, AuthorizationRequest request, String customer) {
+    params.put("payment_method", StripePaymentMethodId.parse(request.paymentMethodId()).method());
+    if (!customer.isEmpty()) {
+      params.put("customer", customer);
+    }
+    if (request.cardUse() == CardUse.SAVE) {
+      params.put("setup_future_usage", "on_session");
+    }
+    if (request.interactive()) {
+      params.put("return_url", returnUrl.toString());
+    } else {
+      params.put("error_on_requires_action", "true");
+    }
+  }
+
+  /** Names the purchase, since the buyer may come back in a browser that knows nothing of it. */
+  private String returnUrlOf(AuthorizationRequest request) {
+    return returnUrl
+        + (returnUrl.getRawQuery() == null ? "?" : "&")
+        + "purchase="
+        + URLEncoder.encode(request.bookingName(), StandardCharsets.UTF_8);
   }
 
   /** Shown in Stripe's Dashboard. The ids are separate words, so that a search finds each. */

@@ -22,7 +22,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.LongFunction;
 
 /**
- * Payments through Stripe's API: one PaymentIntent per booking and attempt, captured manually.
+ * Payments through Stripe's API: one PaymentIntent per booking and attempt, captured manually
+ * unless its way pays first.
  *
  * <p>The idempotency keys are derived from the booking: {@code BOOKING/authorize/ATTEMPT} and
  * {@code BOOKING/refund/SEQUENCE}. Stripe forgets keys after 24 hours, so older attempts and

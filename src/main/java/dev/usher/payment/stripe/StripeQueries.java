@@ -10,6 +10,7 @@ import dev.usher.payment.PaymentProvider.Payment;
 import dev.usher.payment.PaymentProvider.PaymentState;
 import dev.usher.payment.stripe.StripeHttpClient.HttpResult.Inconclusive;
 import dev.usher.payment.stripe.StripeHttpClient.HttpResult.JsonResponse;
+import dev.usher.ticket.WayToPay;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -234,7 +235,8 @@ final class StripeQueries {
           // Payments of the first release name no cluster.
           metadata.has("cluster")
               ? metadata.path("cluster").asText().equals(clusterName)
-              : metadata.has("attempt"));
+              : metadata.has("attempt"),
+          WayToPay.ofField(metadata.path("way_to_pay").asText()));
     }
 
     static Optional<String> nextActionUri(JsonNode intent) {
@@ -251,13 +253,12 @@ final class StripeQueries {
     }
 
     /**
-     * A payment that is still processing may end up reserving money, so it counts as authorized and
-     * gets captured or voided. One that reserves nothing is declined only if its last attempt
-     * failed; otherwise it is unfinished.
+     * A payment that is still processing may fail, so it is unfinished. One that reserves nothing
+     * is declined only if its last attempt failed; otherwise it is unfinished.
      */
     private static PaymentState state(JsonNode intent, long captured, long refunded) {
       return switch (intent.path("status").asText()) {
-        case "requires_capture", "processing" -> PaymentState.AUTHORIZED;
+        case "requires_capture" -> PaymentState.AUTHORIZED;
         case "succeeded" ->
             refunded > 0 && refunded >= captured ? PaymentState.REFUNDED : PaymentState.CAPTURED;
         case "canceled" -> PaymentState.VOIDED;

@@ -12,12 +12,14 @@ import dev.usher.payment.PaymentProvider.AuthorizeOutcome;
 import dev.usher.payment.PaymentProvider.Authorized;
 import dev.usher.payment.PaymentProvider.CardUse;
 import dev.usher.payment.PaymentProvider.OutcomeUnknown;
+import dev.usher.payment.PaymentProvider.RequiresAction;
 import dev.usher.payment.PaymentProvider.Settled;
 import dev.usher.payment.PaymentSetupCheck;
 import dev.usher.payment.PaymentWebhookHandler;
 import dev.usher.payment.stripe.StripeHttpClient.HttpResult;
 import dev.usher.payment.stripe.StripeHttpClient.HttpResult.Inconclusive;
 import dev.usher.payment.stripe.StripeHttpClient.HttpResult.JsonResponse;
+import dev.usher.ticket.WayToPay;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,13 +37,14 @@ import java.util.regex.Pattern;
 
 /**
  * Checks the keys, the webhook and each form of request. With a live key it only reads, apart from
- * one PaymentIntent that has no card and is never confirmed. Safe for any thread.
+ * PaymentIntents that nobody pays. Safe for any thread.
  */
 public final class StripeSetupCheck implements PaymentSetupCheck {
   /**
    * What the node is set to.
    *
    * @param mode empty for the sandbox
+   * @param ways besides a card
    * @param eventWait how long a webhook event may take
    */
   public record Setup(
@@ -49,7 +52,8 @@ public final class StripeSetupCheck implements PaymentSetupCheck {
       Optional<String> publishableKey,
       boolean hasWebhookSecret,
       boolean acceptsCardNumbers,
-      Duration eventWait) {}
+      Duration eventWait,
+      List<WayToPay> ways) {}
 
   private static final String ID_PREFIX = "setup-check-";
   private static final Pattern ID = Pattern.compile(ID_PREFIX + "[0-9a-f-]{36}");
@@ -180,7 +184,42 @@ public final class StripeSetupCheck implements PaymentSetupCheck {
                 OTHER_PAYMENTS,
                 trial.payments(setup.acceptsCardNumbers()),
                 "New and saved cards, interactive or not, captures and refunds work."));
+    setup.ways().forEach(way -> findings.add(checkWay(way, request)));
     return findings;
+  }
+
+  /** Moves no money, since nobody opens the payment's page. */
+  private Finding checkWay(WayToPay way, AuthorizationRequest model) {
+    var unfit = way.whyNot(model.amountMinor(), model.currency());
+    if (unfit.isPresent()) {
+      return new Finding(way.id(), SKIPPED, unfit.get());
+    }
+    var id = model.bookingId() + "-" + way.id();
+    var request =
+        new AuthorizationRequest(
+            "",
+            id,
+            model.userId(),
+            1,
+            model.amountMinor(),
+            model.currency(),
+            way.paymentMethodId(),
+            true,
+            model.firstRequestedMs(),
+            "",
+            CardUse.ONCE);
+    var outcome = await(provider.authorize(request));
+    if (!(outcome instanceof RequiresAction(var paymentId, var page))) {
+      return new Finding(
+          way.id(),
+          FAILED,
+          "Turn it on in Stripe's Dashboard, or take it out of usher.payment.ways: "
+              + cause(outcome));
+    }
+    var cancelled = await(provider.voidAuthorization(paymentId, id));
+    return cancelled instanceof Settled
+        ? new Finding(way.id(), OK, paymentId + " got a page for the buyer, and was cancelled.")
+        : new Finding(way.id(), FAILED, paymentId + " was not cancelled: " + cause(cancelled));
   }
 
   private static Finding finding(String subject, List<String> failures, String ifNone) {

@@ -5,6 +5,7 @@ import dev.usher.seats.proto.BookingRecordOrBuilder;
 import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.MoneyMovement.Method;
 import dev.usher.seats.proto.RefundRecord;
+import dev.usher.ticket.WayToPay;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -82,6 +83,16 @@ public final class BookingPayments {
   /** Empty if the provider has no payment of the booking. */
   public static String idAtProvider(BookingRecordOrBuilder booking) {
     return booking.getPaymentId();
+  }
+
+  /** Of the payment at the provider. */
+  public static WayToPay way(BookingRecordOrBuilder booking) {
+    return WayToPay.ofField(booking.getWayToPay());
+  }
+
+  /** Whether the payment is too old for a new refund through the provider. */
+  public static boolean isPastRefunds(BookingRecordOrBuilder booking, long timeMs) {
+    return booking.getRefundEndMillis() > 0 && timeMs > booking.getRefundEndMillis();
   }
 
   /** What the provider is to take. */

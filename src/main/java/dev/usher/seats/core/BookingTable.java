@@ -158,6 +158,7 @@ public final class BookingTable {
         .setTotalMinor(order.getTotalMinor())
         .setCurrency(order.getCurrency())
         .setOrderDigest(order.getOrderDigest())
+        .setWayToPay(order.getWayToPay())
         .setCreateTimeMillis(timeMs)
         .setRevision(index);
   }

@@ -58,12 +58,12 @@ public final class BookingTransitions {
       return SeatResults.refused(SeatResults.malformed("captured_minor", "must not be negative"));
     }
     return changePaidOnline(
-        keyOf(command),
-        booking -> recordCapture(index, timeMs, booking, command.getCapturedMinor()));
+        keyOf(command), booking -> recordCapture(index, timeMs, booking, command));
   }
 
   private SeatResult recordCapture(
-      long index, long timeMs, BookingRecord booking, long capturedMinor) {
+      long index, long timeMs, BookingRecord booking, RecordCapture command) {
+    long capturedMinor = command.getCapturedMinor();
     long share = BookingPayments.shareOfProvider(booking);
     if (capturedMinor != share) {
       return SeatResults.refused(
@@ -86,10 +86,14 @@ public final class BookingTransitions {
     }
     return SeatResults.done(
         switch (booking.getState()) {
-          case STATE_COMMITTED -> books.confirm(index, timeMs, booking, Bookkeeper.byBuyer());
+          case STATE_COMMITTED ->
+              books.confirm(
+                  index, timeMs, withRefundEnd(booking, timeMs, command), Bookkeeper.byBuyer());
           // It was made before the cancellation, release or refusal was known: refund it (G9).
           case STATE_CANCELLED, STATE_RELEASED, STATE_REJECTED, STATE_FENCED -> {
-            var captured = PaymentRules.take(booking.toBuilder(), capturedMinor);
+            var captured =
+                PaymentRules.take(
+                    withRefundEnd(booking, timeMs, command).toBuilder(), capturedMinor);
             balance(captured.setRefundPending(true), timeMs, 0);
             var record = Bookkeeper.record(Type.TYPE_LATE_PAYMENT);
             Bookkeeper.addMoney(record, Method.METHOD_CARD, capturedMinor, booking.getPaymentId());
@@ -98,6 +102,12 @@ public final class BookingTransitions {
           case STATE_CONFIRMED, STATE_RESERVED, STATE_UNSPECIFIED, UNRECOGNIZED ->
               throw new IllegalStateException(nameOf(booking) + " is confirmed without a capture");
         });
+  }
+
+  private static BookingRecord withRefundEnd(
+      BookingRecord booking, long timeMs, RecordCapture capture) {
+    long forMs = capture.getTimeForRefundsMillis();
+    return forMs <= 0 ? booking : booking.toBuilder().setRefundEndMillis(timeMs + forMs).build();
   }
 
   /** Before cluster version 5 a booking has only the flags. */
@@ -212,8 +222,13 @@ public final class BookingTransitions {
 
   /** The bank has returned a refund: it is pending again, and the provider cannot make it. */
   public SeatResult recordFailedRefund(long index, long timeMs, RecordFailedRefund command) {
+    var key = new ResourceKey(command.getEventId(), command.getBookingId());
+    if (command.getRefusedNumber() != 0) {
+      return changePaidOnline(
+          key, booking -> recordRefusedRefund(index, timeMs, booking, command.getRefusedNumber()));
+    }
     return changePaidOnline(
-        new ResourceKey(command.getEventId(), command.getBookingId()),
+        key,
         booking ->
             command.getRefundedMinor() < 0
                     || booking.getReversalsCount() > 0
@@ -236,6 +251,19 @@ public final class BookingTransitions {
     balance(owing, timeMs, failed);
     var record = Bookkeeper.record(Type.TYPE_REFUND_FAILED, number, failed);
     Bookkeeper.addMoney(record, Method.METHOD_CARD, failed, "");
+    return SeatResults.done(books.put(index, timeMs, booking, owing, List.of(record)));
+  }
+
+  private SeatResult recordRefusedRefund(
+      long index, long timeMs, BookingRecord booking, int number) {
+    var owing = booking.toBuilder();
+    var refund = RefundRules.find(owing, number).filter(RefundRules::isDueAtProvider);
+    if (refund.isEmpty()) {
+      return SeatResults.done(booking);
+    }
+    long minor = refund.get().setState(RefundRecord.State.STATE_FAILED).getAmountMinor();
+    balance(owing, timeMs, 0);
+    var record = Bookkeeper.record(Type.TYPE_REFUND_FAILED, number, minor);
     return SeatResults.done(books.put(index, timeMs, booking, owing, List.of(record)));
   }
 

@@ -246,6 +246,11 @@ public final class Bookkeeper {
           .getLinesBuilderList()
           .forEach(line -> line.clearDiscountChangeMinor().clearFullyCredited());
     }
+    if (!booking.getWayToPay().isEmpty()) {
+      record.getMoneyBuilderList().stream()
+          .filter(money -> money.getMethod() == Method.METHOD_CARD)
+          .forEach(money -> money.setWayToPay(booking.getWayToPay()));
+    }
     booking.setInLedger(true);
     long gross = TicketLines.gross(record.getLinesList());
     if (gross == 0 || record.getType() == Type.TYPE_OPENING || record.getImported()) {

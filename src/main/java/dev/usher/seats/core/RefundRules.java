@@ -18,6 +18,7 @@ import java.util.stream.IntStream;
  *
  * <pre>
  *   DUE → PENDING → MADE → FAILED      as the provider reports it, by number
+ *   DUE → FAILED                       the payment is too old; a new one fails at once
  *   DUE, FAILED → WRITTEN_OFF          by finance
  *   AT_COUNTER → MADE, WRITTEN_OFF     by a payout, or by finance
  *   DUE, FAILED → REPLACED             see {@link #balance}
@@ -74,7 +75,7 @@ public final class RefundRules {
         .setRefundFailed(outstanding.stream().anyMatch(r -> r.getState() == State.STATE_FAILED));
   }
 
-  private static boolean isDueAtProvider(RefundRecord.Builder refund) {
+  static boolean isDueAtProvider(RefundRecord.Builder refund) {
     return refund.getState() == State.STATE_DUE
         && refund.getMethod() == MoneyMovement.Method.METHOD_UNSPECIFIED;
   }
@@ -123,6 +124,9 @@ public final class RefundRules {
     long minor = refund.getAmountMinor();
     if (minor <= 0) {
       return;
+    }
+    if (isDueAtProvider(refund) && BookingPayments.isPastRefunds(booking, timeMs)) {
+      refund.setState(State.STATE_FAILED);
     }
     // After a restore from a backup the provider may have numbers that the log has not given.
     int last =

@@ -134,6 +134,7 @@ public final class BookingRejections {
             .setUserId(order.getUserId())
             .setTotalMinor(order.getTotalMinor())
             .setCurrency(order.getCurrency())
+            .setWayToPay(order.getWayToPay())
             .setOrderDigest(
                 isUnpriced(existing) ? order.getOrderDigest() : existing.getOrderDigest())
             .setRevision(index);

@@ -9,6 +9,7 @@ import dev.usher.payment.PaymentProvider.Payment;
 import dev.usher.payment.PaymentProvider.PaymentState;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.ReversalRecord;
+import dev.usher.ticket.WayToPay;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -30,7 +31,8 @@ class BookingInvariantCheckerTest {
         0,
         Optional.empty(),
         Optional.empty(),
-        true);
+        true,
+        WayToPay.CARD);
   }
 
   private static BookingRecord.Builder booking(String event) {
@@ -161,7 +163,8 @@ class BookingInvariantCheckerTest {
             0,
             Optional.empty(),
             Optional.empty(),
-            true);
+            true,
+            WayToPay.CARD);
 
     assertThat(
             differences(
@@ -243,6 +246,7 @@ class BookingInvariantCheckerTest {
         0,
         Optional.empty(),
         Optional.empty(),
-        true);
+        true,
+        WayToPay.CARD);
   }
 }

@@ -7,6 +7,7 @@ import dev.usher.booking.audit.BookingInvariantChecker.AuditInput;
 import dev.usher.payment.PaymentProvider.Payment;
 import dev.usher.payment.PaymentProvider.PaymentState;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.ticket.WayToPay;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,7 +67,8 @@ class ReconciliationSpillFileTest {
         1,
         Optional.empty(),
         Optional.empty(),
-        true);
+        true,
+        WayToPay.CARD);
   }
 
   private static BookingRecord booking(String paymentId, String event, String bookingId) {

@@ -1,5 +1,7 @@
 package dev.usher.grpc.testing;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.typesafe.config.ConfigFactory;
 import dev.usher.auth.AuthActor;
 import dev.usher.auth.AuthActorMessages;
@@ -41,6 +43,7 @@ import dev.usher.grpc.web.WebSettings;
 import dev.usher.mail.AccountMails;
 import dev.usher.mail.TestInbox;
 import dev.usher.payment.DeclineLimiter;
+import dev.usher.payment.HouseWays;
 import dev.usher.payment.PaymentActor;
 import dev.usher.payment.PaymentClient;
 import dev.usher.payment.PaymentProvider;
@@ -69,6 +72,7 @@ import dev.usher.seats.proto.PublishEvent;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.state.SeatGroupState;
 import dev.usher.seats.storage.ScratchFile;
+import dev.usher.ticket.WayToPay;
 import dev.usher.upload.Uploads;
 import dev.usher.webhook.AddressRule;
 import dev.usher.webhook.WebhookPoster;
@@ -95,11 +99,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -150,6 +157,7 @@ public final class EdgeFixture implements AutoCloseable {
   private final ActorRef<AuthActorMessages.Request> auth;
   private final ActorTestKit journalKit;
   private final Map<String, String> savedCards = new ConcurrentHashMap<>();
+  private final List<SagaBookingCoordinator> coordinators = new CopyOnWriteArrayList<>();
   private final Path files = temporaryDirectory();
   public final Path auditDirectory = files.resolve("audit");
   private final AuditLogs audit = openAudit(auditDirectory);
@@ -168,6 +176,9 @@ public final class EdgeFixture implements AutoCloseable {
 
   /** Of the client ports that are bound from now on. */
   public Optional<Beacon> beacon = Optional.empty();
+
+  /** Of the client ports that are bound from now on. */
+  public HouseWays ways = new HouseWays(List.of(WayToPay.values()), Map.of());
 
   private boolean acceptsCardNumbers = true;
 
@@ -297,7 +308,14 @@ public final class EdgeFixture implements AutoCloseable {
       LimitSettings limits) {
     var payments =
         new PaymentClient(kit.spawn(PaymentActor.create(theProvider)), kit.scheduler(), TIMEOUT);
-    var backend = new BookingDependencies(theSeats, directory, payments, TIMEOUT);
+    var backend =
+        new BookingDependencies(
+            theSeats,
+            directory,
+            payments,
+            TIMEOUT,
+            Environment.system(() -> Instant.ofEpochMilli(first.time())),
+            ways);
     var declines = new DeclineLimiter(() -> 0);
     LongSupplier providerClock =
         theProvider.equals(sandbox.provider) ? first::time : System::currentTimeMillis;
@@ -360,19 +378,36 @@ public final class EdgeFixture implements AutoCloseable {
             declines,
             BookingSaga.SagaSettings.DEFAULT,
             clock);
-    return new SagaBookingCoordinator(
-        saga -> kit.system().systemActorOf(saga, "saga-" + UUID.randomUUID(), Props.empty()),
-        kit.scheduler(),
-        flow,
-        backend.seats(),
-        settlements,
-        SagaBookingCoordinator.MAX_SAGAS);
+    var coordinator =
+        new SagaBookingCoordinator(
+            saga -> kit.system().systemActorOf(saga, "saga-" + UUID.randomUUID(), Props.empty()),
+            kit.scheduler(),
+            flow,
+            backend.seats(),
+            settlements,
+            SagaBookingCoordinator.MAX_SAGAS);
+    coordinators.add(coordinator);
+    return coordinator;
+  }
+
+  /**
+   * Answers at the bank's page, and wakes the saga of a booking or order as the provider's event
+   * does.
+   */
+  public void answerAtBank(String name, String page, boolean approves) {
+    sandbox.answerAtBank(page, approves);
+    paymentChanged(name);
+  }
+
+  public void paymentChanged(String name) {
+    coordinators.forEach(each -> each.paymentChanged(name.substring(name.lastIndexOf('/') + 1)));
   }
 
   private StripeSetupCheck setupCheck() {
     return new StripeSetupCheck(
         sandbox.provider,
-        new StripeSetupCheck.Setup(Optional.empty(), Optional.empty(), false, true, TIMEOUT));
+        new StripeSetupCheck.Setup(
+            Optional.empty(), Optional.empty(), false, true, TIMEOUT, List.of()));
   }
 
   /** What the real assistant acts through. */
@@ -503,6 +538,19 @@ public final class EdgeFixture implements AutoCloseable {
       }
     }
     return text.toString();
+  }
+
+  /** Reads until the value is as expected. */
+  public <T> T awaitValue(Supplier<T> read, Predicate<T> isExpected) {
+    return kit.createTestProbe()
+        .awaitAssert(
+            TIMEOUT,
+            Duration.ofMillis(20),
+            () -> {
+              var value = read.get();
+              assertThat(value).matches(isExpected);
+              return value;
+            });
   }
 
   public static <T> T await(CompletableFuture<T> future) {

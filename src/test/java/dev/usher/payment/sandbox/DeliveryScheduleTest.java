@@ -105,7 +105,8 @@ class DeliveryScheduleTest {
             null,
             null,
             null,
-            false);
+            false,
+            null);
     return new WebhookEvent("evt-" + number, 0, "payment_intent.created", intent, null, null);
   }
 

@@ -100,6 +100,18 @@ public final class SandboxFixture implements AutoCloseable {
     }
   }
 
+  /** Presses a button on the bank's page, and returns the address to which that leads. */
+  public String answerAtBank(String page, boolean approves) {
+    try {
+      return post(URI.create(page).getPath(), "", "answer", approves ? "approve" : "fail")
+          .headers()
+          .firstValue("Location")
+          .orElseThrow();
+    } catch (Exception e) {
+      throw new AssertionError(e);
+    }
+  }
+
   public void clearFaults() {
     fault("none", "query");
   }

@@ -397,7 +397,7 @@ class StripeFailureTest {
     "requires_payment_method,null,REQUIRES_ACTION",
     "requires_confirmation,null,REQUIRES_ACTION",
     "a_status_of_the_future,null,REQUIRES_ACTION",
-    "processing,null,AUTHORIZED"
+    "processing,null,REQUIRES_ACTION"
   })
   void onlyAFailedAttemptIsADecline(String status, String error, PaymentState state) {
     willAnswer(

@@ -19,6 +19,7 @@ import dev.usher.payment.sandbox.SandboxFixture;
 import dev.usher.payment.sandbox.SandboxSettings;
 import dev.usher.payment.stripe.StripeSetupCheck.Setup;
 import dev.usher.payment.stripe.StripeTransport.Request;
+import dev.usher.ticket.WayToPay;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -123,7 +124,7 @@ class StripeSetupCheckTest {
   }
 
   private static Setup sandboxSetup(Duration eventWait) {
-    return new Setup(Optional.empty(), Optional.empty(), true, true, eventWait);
+    return new Setup(Optional.empty(), Optional.empty(), true, true, eventWait, List.of());
   }
 
   private static PaymentWebhookHandler handler(String secret) {
@@ -171,7 +172,14 @@ class StripeSetupCheckTest {
                 new SimpleMeterRegistry(),
                 RequestBudget.unlimited(),
                 request -> http.send(filter.apply(request)))) {
-      var setup = new Setup(Optional.empty(), Optional.of("pk_test_1"), false, true, SHORT);
+      var setup =
+          new Setup(
+              Optional.empty(),
+              Optional.of("pk_test_1"),
+              false,
+              true,
+              SHORT,
+              List.of(WayToPay.PAYPAL));
       return run(new StripeSetupCheck(filtered, setup), 1_000);
     }
   }
@@ -271,7 +279,8 @@ class StripeSetupCheckTest {
   @Test
   void aPublishableKeyOfAnotherAccountIsNamed() {
     var setup =
-        new Setup(Optional.of(StripeMode.TEST), Optional.of("pk_test_1"), false, true, SHORT);
+        new Setup(
+            Optional.of(StripeMode.TEST), Optional.of("pk_test_1"), false, true, SHORT, List.of());
     var findings = run(check(sandbox.baseUrl(), SandboxFixture.SECRET, setup), 1_000);
 
     assertFailed(findings.get("publishable key"), "another account");
@@ -281,7 +290,8 @@ class StripeSetupCheckTest {
   @Test
   void inLiveModeThePaymentHasNoCardAndIsNeverConfirmed() {
     var setup =
-        new Setup(Optional.of(StripeMode.LIVE), Optional.of("pk_live_1"), false, true, SHORT);
+        new Setup(
+            Optional.of(StripeMode.LIVE), Optional.of("pk_live_1"), false, true, SHORT, List.of());
     var findings = run(check(serverUrl(), "sk_live_1", setup), 1_000);
 
     assertThat(findings.values()).noneMatch(finding -> finding.status() == Status.FAILED);
@@ -290,5 +300,26 @@ class StripeSetupCheckTest {
         .noneMatch(request -> request.contains("confirm") || request.contains("payment_method="))
         .anyMatch(request -> request.contains("POST /v1/payment_intents/pi_1/cancel"))
         .contains("Bearer pk_live_1 GET /v1/payment_intents/pi_1?client_secret=pi_1_secret_1 ");
+  }
+
+  @Test
+  void eachWayThatTakesTheCurrencyIsTried() {
+    var setup =
+        new Setup(
+            Optional.empty(),
+            Optional.empty(),
+            false,
+            true,
+            SHORT,
+            List.of(WayToPay.PAYPAL, WayToPay.IDEAL, WayToPay.TWINT));
+
+    var report = run(check(sandbox.baseUrl(), SandboxFixture.SECRET, setup), 1_000);
+
+    assertThat(setup.ways())
+        .extracting(way -> report.get(way.id()).status())
+        .containsExactly(Status.OK, Status.OK, Status.SKIPPED);
+    assertThat(found(provider.list(Optional.empty(), 2, "")).payments())
+        .extracting(Payment::state)
+        .containsOnly(PaymentState.VOIDED);
   }
 }

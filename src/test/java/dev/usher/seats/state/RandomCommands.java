@@ -239,7 +239,8 @@ final class RandomCommands {
                               c.getRecordFailedRefundBuilder()
                                   .setEventId(EVENT)
                                   .setBookingId(booking.getBookingId())
-                                  .setRefundedMinor(choose.amount(0))));
+                                  .setRefundedMinor(choose.amount(0))))
+              .or(this::refuseRefund);
       case RECORD_REVERSALS -> reversals();
       case WRITE_OFF_SETTLEMENT ->
           choose
@@ -525,7 +526,14 @@ final class RandomCommands {
                             priced(
                                 reserved.getUserId(),
                                 order -> order.setReservationId(reserved.getBookingId()))))
-        .or(() -> choose.freeSeats().map(List::of).map(this::orderOfSeats));
+        .or(() -> choose.freeSeats().map(List::of).map(this::orderOfSeats))
+        .map(
+            order -> {
+              if (choose.oneIn(6)) {
+                order.getCommitBookingBuilder().setWayToPay("paypal");
+              }
+              return order;
+            });
   }
 
   private SeatCommand.Builder orderOfSeats(List<String> seatIds) {
@@ -564,8 +572,26 @@ final class RandomCommands {
   }
 
   private SeatCommand.Builder capture(BookingRecord booking) {
-    return SeatGroupStateFixture.captured(
-        booking.getBookingId(), choose.amount(booking.getTotalMinor()));
+    var command =
+        SeatGroupStateFixture.captured(
+            booking.getBookingId(), choose.amount(booking.getTotalMinor()));
+    command
+        .getRecordCaptureBuilder()
+        .setTimeForRefundsMillis(booking.getWayToPay().isEmpty() ? 0 : 300_000);
+    return command;
+  }
+
+  private Optional<SeatCommand.Builder> refuseRefund() {
+    return choose
+        .booking(booking -> booking.getRefundsCount() > 0 && !booking.getWayToPay().isEmpty())
+        .map(
+            booking ->
+                command(
+                    c ->
+                        c.getRecordFailedRefundBuilder()
+                            .setEventId(EVENT)
+                            .setBookingId(booking.getBookingId())
+                            .setRefusedNumber(choose.any(booking.getRefundsList()).getNumber())));
   }
 
   private Optional<BookingRecord> confirmed() {
