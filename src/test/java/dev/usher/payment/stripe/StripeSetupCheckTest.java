@@ -219,8 +219,8 @@ class StripeSetupCheckTest {
                 .filter(request -> request.contains("confirm="))
                 .map(request -> request.replaceAll("=[^&]*", ""))
                 .distinct())
-        .as("each use of a card, interactive and not")
-        .hasSize(2 * CardUse.values().length);
+        .as("each use of a card, interactive and not, and another way")
+        .hasSize(2 * CardUse.values().length + 1);
   }
 
   private static List<String> find(CharSequence source, String pattern) {

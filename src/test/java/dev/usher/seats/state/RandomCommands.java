@@ -583,7 +583,8 @@ final class RandomCommands {
 
   private Optional<SeatCommand.Builder> refuseRefund() {
     return choose
-        .booking(booking -> booking.getRefundsCount() > 0 && !booking.getWayToPay().isEmpty())
+        .booking(booking -> !booking.getWayToPay().isEmpty())
+        .filter(booking -> booking.getRefundsCount() > 0)
         .map(
             booking ->
                 command(
