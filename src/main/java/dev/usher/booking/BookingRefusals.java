@@ -14,7 +14,7 @@ public final class BookingRefusals {
 
   private BookingRefusals() {}
 
-  static Refusal notFound(String name) {
+  public static Refusal notFound(String name) {
     return of(ErrorReason.RESOURCE_NOT_FOUND.name(), "There is no " + name + ".", "name", name);
   }
 
@@ -118,12 +118,12 @@ public final class BookingRefusals {
     return "The card was declined (" + declineCode + "); use a new request_id for another card.";
   }
 
-  static Refusal captureFailed(WayToPay way) {
+  public static Refusal captureFailed(WayToPay way) {
     return declined(
         way, "capture_failed", "The payment could not be captured; the seats were released.");
   }
 
-  static Refusal belowMinimum(BookingOrder.Price price, long minimumMinor) {
+  public static Refusal belowMinimum(BookingOrder.Price price, long minimumMinor) {
     return of(
         ErrorReason.TOTAL_BELOW_MINIMUM.name(),
         "The total after the discount is too small to pay online: "
@@ -137,7 +137,7 @@ public final class BookingRefusals {
         price.currency());
   }
 
-  static Refusal priceChanged(BookingOrder.Price price) {
+  public static Refusal priceChanged(BookingOrder.Price price) {
     return of(
         ErrorReason.PRICE_CHANGED.name(),
         "The seats cost " + price.totalMinor() + " minor units of " + price.currency() + ".",
@@ -147,7 +147,7 @@ public final class BookingRefusals {
         price.currency());
   }
 
-  private static Refusal of(String reason, String message, String... details) {
+  public static Refusal of(String reason, String message, String... details) {
     var refusal = Refusal.newBuilder().setReason(reason).setMessage(message);
     for (int i = 0; i < details.length; i += 2) {
       refusal.addDetails(RefusalDetail.newBuilder().setKey(details[i]).setValue(details[i + 1]));

@@ -7,6 +7,7 @@ import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
+import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.RefundRecord;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -29,18 +30,27 @@ public record PendingSettlementExecutor(CardTender card, TicketTender tickets) {
     if (BookingPayments.awaitsVoid(booking)) {
       return card.release(booking, BookingPayments.idAtProvider(booking));
     }
+    if (!BookingPayments.refunds(
+            booking, MoneyMovement.Method.METHOD_VOUCHER, RefundRecord.State.STATE_DUE)
+        .isEmpty()) {
+      return tickets
+          .refundToVouchers(booking)
+          .thenCompose(made -> settle(made).thenApply(rest -> rest.or(() -> Optional.of(made))))
+          .exceptionallyCompose(
+              failure -> SeatSteps.pending(booking, String.valueOf(failure.getMessage())));
+    }
     if (Exchanges.handBacks(booking, RefundRecord.State.STATE_DUE).isEmpty()) {
       return card.refund(booking);
     }
     return tickets
         .refund(booking)
         .thenCompose(
-            refunded -> passOn(Exchanges.oldBooking(booking)).handle((old, failure) -> refunded))
+            refunded -> passOn(Exchanges.payer(booking)).handle((old, failure) -> refunded))
         .exceptionallyCompose(
             failure -> SeatSteps.pending(booking, String.valueOf(failure.getMessage())));
   }
 
-  /** Tries once to refund what the old booking of an exchange has got back. */
+  /** Tries once to refund what an order or the old booking of an exchange has got back. */
   private CompletionStage<?> passOn(BookingRef old) {
     return tickets
         .log()

@@ -38,6 +38,21 @@ public final class ResourceIds {
     return "b" + digest("exchange", userId, oldBookingId, newEventId, requestId);
   }
 
+  /** {@code o} and 32 hex digits. */
+  public static String orderId(String userId, String requestId) {
+    return "o" + digest("order", userId, requestId);
+  }
+
+  /** Of the booking that an order makes at an event. */
+  public static String partId(String orderId, String eventId) {
+    return "b" + digest("part", orderId, eventId);
+  }
+
+  /** {@code v} and 32 hex digits. */
+  public static String voucherId(String maker, String name) {
+    return "v" + digest("voucher", maker, name);
+  }
+
   /** {@code h} and 32 hex digits. */
   public static String holdId(String userId, String requestId) {
     return "h" + digest("hold", userId, requestId);

@@ -60,6 +60,18 @@ public enum ErrorReason {
   WISH_EXISTS(Code.ALREADY_EXISTS),
   /** The event or its seat group has as many wishes as it can have; name. */
   WAITLIST_FULL(Code.RESOURCE_EXHAUSTED),
+  /** No voucher has this code. */
+  VOUCHER_UNKNOWN(Code.FAILED_PRECONDITION),
+  /** Too little is left of the voucher, or an open order has reserved it; name. */
+  VOUCHER_SPENT(Code.FAILED_PRECONDITION),
+  /** The voucher's last day is over; name. */
+  VOUCHER_EXPIRED(Code.FAILED_PRECONDITION),
+  /** The payment for the voucher is disputed, or has gone back; name. */
+  VOUCHER_BLOCKED(Code.FAILED_PRECONDITION),
+  /** The holds, vouchers and amounts of an order are in different currencies. */
+  ORDER_CURRENCY(Code.FAILED_PRECONDITION),
+  /** The buyer can exchange these tickets, but not return them; name. */
+  EXCHANGE_ONLY(Code.FAILED_PRECONDITION),
   /** The payment provider does not charge so little; total, minimum, currency. */
   TOTAL_BELOW_MINIMUM(Code.FAILED_PRECONDITION),
   /** The total in the command is not the price of the seats; total, currency. */

@@ -4,6 +4,7 @@ import com.google.protobuf.Empty;
 import com.google.protobuf.Message;
 import dev.usher.auth.AuthActorMessages;
 import dev.usher.auth.Role;
+import dev.usher.booking.tender.SeatSteps;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.proto.DirectoryCommand;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -287,6 +289,15 @@ public final class CallContext {
     return directory
         .propose(key, fingerprint, command, timeout())
         .thenAccept(outcome -> ApiErrors.requireApplied(outcome, directory.replica().leader()));
+  }
+
+  /** Fails with the error of the step that a saga could not make. */
+  public <T> CompletionStage<T> stepFailed(Throwable failure) {
+    if (ExceptionMapper.unwrap(failure) instanceof SeatSteps.StepException step) {
+      // Throws, since the step was not applied.
+      ApiErrors.requireApplied(step.outcome(), seats().groupOf(step.eventId()).leader());
+    }
+    return CompletableFuture.failedStage(failure);
   }
 
   /** Runs work in the caller's turn; see {@link ExpensiveCalls}. */

@@ -141,6 +141,17 @@ public final class ResourceNames {
     return new EventResource(ids.get().get(0), ids.get().get(1));
   }
 
+  /**
+   * As {@link #parseEventResource} for a booking; or {@code orders/{order}}, with {@link
+   * BookingName#ORDERS}.
+   */
+  public static EventResource parseBookingOrOrder(
+      String name, String field, Violations violations) {
+    return match(name, "orders")
+        .map(ids -> new EventResource(BookingName.ORDERS, ids.getFirst()))
+        .orElseGet(() -> parseEventResource(name, "bookings", field, violations));
+  }
+
   /** The ids of a ticket's name; empty, with a violation, if it is invalid. */
   public static TicketResource parseTicket(String name, String field, Violations violations) {
     var ids = match(name, "events", "bookings", "tickets");

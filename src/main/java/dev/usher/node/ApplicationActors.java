@@ -14,6 +14,7 @@ import dev.usher.booking.SagaFlow;
 import dev.usher.booking.audit.PaymentReconciliation;
 import dev.usher.booking.recovery.ExchangeRecovery;
 import dev.usher.booking.recovery.GuestErasure;
+import dev.usher.booking.recovery.OrderRecovery;
 import dev.usher.booking.recovery.OrphanAuthorizationCleanup;
 import dev.usher.booking.recovery.OrphanSearchSchedule;
 import dev.usher.booking.recovery.RecoveryActor;
@@ -192,6 +193,7 @@ public final class ApplicationActors implements AutoCloseable {
                         settings.self(),
                         replication::liveNodes),
                     new ExchangeRecovery(seats, environment::millis),
+                    new OrderRecovery(seats),
                     orphans,
                     reversals,
                     new WishErasure(directory, seats),

@@ -80,6 +80,8 @@ public enum ClusterFeature {
   IMPORTED_TICKETS(ClusterVersion.V6),
   /** 1,000,000 entries in a waiting room, and 2,000,000 accounts. */
   LARGE_CROWDS(ClusterVersion.V6),
+  /** With vouchers. */
+  ORDERS(ClusterVersion.V6),
   /** With bank transfers. */
   INVOICES(ClusterVersion.V6),
   /** Other ways to pay than a card, and an end to the refunds through the provider. */

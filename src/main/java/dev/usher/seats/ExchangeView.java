@@ -10,5 +10,5 @@ public interface ExchangeView {
   List<ExchangeLock> locks();
 
   /** What a command that locks tickets would answer. */
-  SeatResult previewLock(ExchangeCommand command);
+  SeatResult previewLock(ExchangeCommand command, long nowMs);
 }

@@ -225,6 +225,8 @@ public interface SeatGroupView {
 
   ExchangeView exchanges();
 
+  OrderView orders();
+
   /** Number of rows by table, for metrics. */
   Map<String, Integer> tableSizes();
 

@@ -14,6 +14,7 @@ import dev.usher.seats.proto.RecordCaptures;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatResult;
+import dev.usher.ticket.BookingName;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -30,7 +31,7 @@ import java.util.zip.CRC32C;
 
 /**
  * The cluster's seat groups. The hash of its id assigns each venue and each event, with its seats,
- * holds and bookings, to one group.
+ * holds and bookings, to one group. Orders and vouchers are in the first.
  */
 public final class SeatGroups {
   /** Limits the size of the entry and of its result. */
@@ -75,6 +76,9 @@ public final class SeatGroups {
   }
 
   private int indexOf(String id) {
+    if (id.equals(BookingName.ORDERS)) {
+      return 0;
+    }
     var crc = new CRC32C();
     crc.update(id.getBytes(StandardCharsets.UTF_8));
     return (int) (crc.getValue() % groups.size());

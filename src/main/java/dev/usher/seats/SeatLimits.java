@@ -92,6 +92,11 @@ public final class SeatLimits {
    */
   public static final int MAX_RELEASED_PER_ENTRY = 100;
 
+  /** Spent ones count too. Above this none is sold, issued or offered as credit. */
+  public static final int MAX_VOUCHERS = 500_000;
+
+  public static final int MAX_VOUCHERS_PER_ENTRY = 200;
+
   /** Bytes of the digest of an order. */
   public static final int MAX_ORDER_DIGEST_BYTES = 16;
 

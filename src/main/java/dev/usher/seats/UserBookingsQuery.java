@@ -6,7 +6,7 @@ import java.util.Comparator;
 /**
  * Selects one page of a user's bookings, without rejected and fenced ones.
  *
- * @param eventId empty for all events
+ * @param eventId empty for all events; {@code BookingName.ORDERS} for orders
  * @param afterTimeMs with {@code afterId}: only bookings that were created after this one match
  * @param limit maximum number of bookings
  */
@@ -50,7 +50,7 @@ public record UserBookingsQuery(
   /** Checks the event and the creation time of one of the user's bookings. */
   public boolean matches(BookingRecord booking) {
     long timeMs = booking.getCreateTimeMillis();
-    return (eventId.isEmpty() || eventId.equals(booking.getEventId()))
+    return (eventId.isEmpty() ? !booking.hasOrder() : eventId.equals(booking.getEventId()))
         && (timeMs > afterTimeMs
             || (timeMs == afterTimeMs && booking.getBookingId().compareTo(afterId) > 0));
   }

@@ -1,20 +1,26 @@
 package dev.usher.ticket;
 
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The resource name of a booking (AIP-122), which every layer needs. */
+/** The resource name of a booking or an order (AIP-122), which every layer needs. */
 public record BookingName(String eventId, String bookingId) {
-  private static final Pattern PATTERN = Pattern.compile("events/([^/]+)/bookings/([^/]+)");
+  /** Stands for the event of an order, which has none. No request can name it as an event. */
+  public static final String ORDERS = "$orders";
+
+  private static final Pattern PATTERN =
+      Pattern.compile("(?:events/([^/]+)/bookings|orders)/([^/]+)");
 
   public static String of(String eventId, String bookingId) {
-    return "events/" + eventId + "/bookings/" + bookingId;
+    return (eventId.equals(ORDERS) ? "orders/" : "events/" + eventId + "/bookings/") + bookingId;
   }
 
   public static Optional<BookingName> parse(String name) {
     var ids = PATTERN.matcher(name);
     return ids.matches()
-        ? Optional.of(new BookingName(ids.group(1), ids.group(2)))
+        ? Optional.of(
+            new BookingName(Objects.requireNonNullElse(ids.group(1), ORDERS), ids.group(2)))
         : Optional.empty();
   }
 }

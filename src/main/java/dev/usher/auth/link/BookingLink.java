@@ -1,14 +1,16 @@
 package dev.usher.auth.link;
 
+import dev.usher.seats.booking.Orders;
+
 /**
  * The link that opens one booking for one user, without a login.
  *
- * @param path {@code /tickets/EVENT/BOOKING}
+ * @param path {@code /tickets/EVENT/BOOKING} or {@code /orders/ORDER}
  * @param token goes into the fragment, which browsers send to no server
  */
 public record BookingLink(String path, String token) {
   public static String path(String eventId, String bookingId) {
-    return "/tickets/" + eventId + "/" + bookingId;
+    return (Orders.isOrder(eventId) ? "/orders/" : "/tickets/" + eventId + "/") + bookingId;
   }
 
   /** To be appended to the shop's address. */

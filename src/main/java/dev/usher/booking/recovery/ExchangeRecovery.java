@@ -6,6 +6,7 @@ import dev.usher.booking.tender.TicketTender;
 import dev.usher.environment.Backoff;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Orders;
 import dev.usher.seats.proto.ExchangeLock;
 import dev.usher.seats.refund.ExchangeLocks;
 import java.time.Duration;
@@ -57,6 +58,8 @@ public final class ExchangeRecovery implements RecoveryTask<ExchangeLock> {
         seats,
         view ->
             view.exchanges().locks().stream()
+                // OrderRecovery ends the others, since an order may stay open for longer.
+                .filter(lock -> !Orders.isOrder(lock.getNewBooking().getEventId()))
                 .filter(lock -> !waiting.contains(key(lock)))
                 .toList());
   }

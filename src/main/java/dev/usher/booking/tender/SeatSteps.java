@@ -4,6 +4,7 @@ import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatOutcome;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.Done;
 import dev.usher.seats.proto.SeatCommand;
 import java.time.Duration;
 import java.util.Optional;
@@ -43,12 +44,19 @@ public record SeatSteps(SeatGroups seats, Duration timeout) {
 
   /** Completes with the booking afterwards, or fails with a {@link StepException}. */
   public CompletionStage<BookingRecord> apply(SeatCommand.Builder command, String eventId) {
-    return seats
-        .propose("", command.build(), timeout)
+    return propose(command, eventId).thenApply(Done::getBooking);
+  }
+
+  /** The same with the whole result. */
+  public CompletionStage<Done> propose(SeatCommand.Builder command, String eventId) {
+    var built = command.build();
+    return (built.hasIssueVouchers()
+            ? seats.proposeTo(seats.groupOf(eventId), built, timeout)
+            : seats.propose("", built, timeout))
         .thenApply(
             outcome -> {
               if (outcome instanceof SeatOutcome.Applied applied) {
-                return applied.done().getBooking();
+                return applied.done();
               }
               throw new StepException(outcome, eventId);
             });

@@ -3,6 +3,8 @@ package dev.usher.booking.tender;
 import dev.usher.api.booking.v1.BookingPayment;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Orders;
+import dev.usher.seats.booking.VoucherStatus;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.EndLock;
@@ -10,8 +12,10 @@ import dev.usher.seats.proto.ExchangeCommand;
 import dev.usher.seats.proto.MoneyMovement.Method;
 import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.proto.VoucherRecord;
 import dev.usher.ticket.BookingName;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -45,12 +49,15 @@ public record TicketTender(SeatSteps log) implements Tender<ExchangeCommand, Boo
   }
 
   /**
-   * Hands value back to the old booking, which then owes it to the buyer. Ends the lock first, in
-   * case the exchange stopped after its sale.
+   * Hands value back to the old booking or the order, which then owes it to the buyer. Ends the
+   * lock first, in case the exchange stopped after its sale.
    */
   @Override
   public CompletionStage<Optional<BookingRecord>> refund(BookingRecord booking) {
-    var refunded = take(booking).thenApply(old -> booking);
+    var refunded =
+        Orders.isPart(booking)
+            ? CompletableFuture.completedStage(booking)
+            : take(booking).thenApply(old -> booking);
     for (var refund : Exchanges.handBacks(booking, RefundRecord.State.STATE_DUE)) {
       refunded = refunded.thenCompose(before -> handBack(booking, refund));
     }
@@ -63,11 +70,41 @@ public record TicketTender(SeatSteps log) implements Tender<ExchangeCommand, Boo
         .getAcceptHandBackBuilder()
         .setNewBooking(Exchanges.refOf(booking))
         .setRefundNumber(refund.getNumber())
-        .setAmountMinor(refund.getAmountMinor());
+        .setAmountMinor(refund.getAmountMinor())
+        .setAsCredit(refund.getAsCredit());
+    return apply(Exchanges.payer(booking), accept).thenCompose(old -> recordMade(booking, refund));
+  }
+
+  /**
+   * Makes the refunds that are due to vouchers. An order changes its vouchers in its own entry; a
+   * booking's credit is issued first.
+   */
+  public CompletionStage<BookingRecord> refundToVouchers(BookingRecord booking) {
+    var refunded = CompletableFuture.completedStage(booking);
+    for (var refund :
+        BookingPayments.refunds(booking, Method.METHOD_VOUCHER, RefundRecord.State.STATE_DUE)) {
+      var issue = SeatCommand.newBuilder();
+      issue
+          .getIssueVouchersBuilder()
+          .addVouchers(
+              VoucherStatus.draft(
+                  booking,
+                  refund.getVoucherId(),
+                  refund.getAmountMinor(),
+                  VoucherRecord.Origin.ORIGIN_CREDIT));
+      var issued =
+          booking.hasOrder()
+              ? refunded
+              : refunded.thenCompose(before -> log.apply(issue, BookingName.ORDERS));
+      refunded = issued.thenCompose(before -> recordMade(booking, refund));
+    }
+    return refunded;
+  }
+
+  private CompletionStage<BookingRecord> recordMade(BookingRecord booking, RefundRecord refund) {
     var made = ExchangeCommand.newBuilder();
     made.getRecordHandBackBuilder().setRefundNumber(refund.getNumber());
-    return apply(Exchanges.oldBooking(booking), accept)
-        .thenCompose(old -> apply(Exchanges.refOf(booking), made));
+    return apply(Exchanges.refOf(booking), made);
   }
 
   @Override

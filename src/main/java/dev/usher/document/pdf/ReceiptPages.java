@@ -182,6 +182,8 @@ final class ReceiptPages {
             case METHOD_CASH -> "paid.cash";
             case METHOD_EXCHANGE -> "paid.exchange";
             case METHOD_BANK_TRANSFER,
+                METHOD_ORDER,
+                METHOD_VOUCHER,
                 METHOD_OTHER,
                 METHOD_ELSEWHERE,
                 METHOD_UNSPECIFIED,

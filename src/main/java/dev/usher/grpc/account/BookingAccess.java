@@ -16,14 +16,17 @@ import dev.usher.seats.SeatGroups;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.ticket.BookingName;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -41,7 +44,7 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory)
 
   private static final int MAX_TOKEN_LENGTH = 512;
   private static final Pattern BOOKING_NAME =
-      Pattern.compile("events/([^/]+)/bookings/([^/]+)(/.*)?");
+      Pattern.compile("(?:events/([^/]+)/bookings|orders)/([^/]+)(/.*)?");
 
   /** A booking with the user who reads it. */
   public record UserBooking(User user, BookingStatus status) {
@@ -55,14 +58,14 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory)
     var ids = BOOKING_NAME.matcher(name);
     if (token.isEmpty()) {
       return ids.matches()
-          ? byAddress(call, ids.group(1), ids.group(2))
+          ? byAddress(call, eventOf(ids), ids.group(2))
           : CompletableFuture.completedStage(call);
     }
     if (!ids.matches() || token.length() > MAX_TOKEN_LENGTH) {
       throw ApiErrors.of(
           ErrorReason.LINK_INVALID, "This is not the link of a booking; copy all of it.");
     }
-    return read(ids.group(1), ids.group(2), call)
+    return read(eventOf(ids), ids.group(2), call)
         .thenCompose(
             booking ->
                 call.readDirectory(
@@ -79,6 +82,10 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory)
                                 ErrorReason.LINK_INVALID,
                                 "This link is incomplete or no longer valid; ask for a new one.")),
                     call));
+  }
+
+  private static String eventOf(Matcher ids) {
+    return Objects.requireNonNullElse(ids.group(1), BookingName.ORDERS);
   }
 
   /** With only its ids if there is none, as while its payment is unfinished. */

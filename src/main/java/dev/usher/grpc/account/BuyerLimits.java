@@ -8,7 +8,9 @@ import dev.usher.grpc.CallContext;
 import dev.usher.grpc.limit.CallLimiter;
 import dev.usher.grpc.limit.ClientAddress;
 import dev.usher.grpc.limit.GuestLimiter;
+import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.OrderPart;
 import java.util.Optional;
 
 /**
@@ -71,8 +73,14 @@ public record BuyerLimits(GuestLimiter guests, LinkMailer links) {
 
   /** Free seats stay counted: nothing else limits them and their mails. */
   public void sold(CallContext call, BookingRecord booking, boolean withSavedCard) {
-    if (bind(call) && booking.getTotalMinor() > 0) {
-      int held = booking.getHoldId().isEmpty() ? 0 : booking.getSeatIdsCount();
+    if (bind(call) && BookingPayments.sum(booking, any -> true) > 0) {
+      int held =
+          booking.getHoldId().isEmpty()
+              ? booking.getOrder().getPartsList().stream()
+                  .filter(part -> part.getAmountMinor() > 0)
+                  .mapToInt(OrderPart::getSeatCount)
+                  .sum()
+              : booking.getSeatIdsCount();
       guests.orderPaid(call.client(), booking.getBookingId(), held, withSavedCard);
     }
   }

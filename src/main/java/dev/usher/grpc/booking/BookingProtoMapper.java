@@ -27,6 +27,8 @@ import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Invoices;
+import dev.usher.seats.booking.Orders;
+import dev.usher.seats.booking.VoucherStatus;
 import dev.usher.seats.ledger.ReceiptNumbers;
 import dev.usher.seats.proto.BookingReceipt;
 import dev.usher.seats.proto.BookingRecord;
@@ -129,7 +131,7 @@ public final class BookingProtoMapper {
     };
   }
 
-  private static Hold.Refusal refusal(Refusal refusal) {
+  public static Hold.Refusal refusal(Refusal refusal) {
     var message =
         Hold.Refusal.newBuilder().setReason(refusal.getReason()).setMessage(refusal.getMessage());
     refusal
@@ -139,7 +141,7 @@ public final class BookingProtoMapper {
   }
 
   /** A booking whose payment is unfinished. */
-  static Booking booking(PaymentAttempt attempt) {
+  public static Booking booking(PaymentAttempt attempt) {
     var order = attempt.getOrder();
     var eventId = order.getEventId();
     var message =
@@ -175,6 +177,9 @@ public final class BookingProtoMapper {
             .setAdjacent(hold.getAdjacent());
     for (var line : hold.getLinesList()) {
       message.addTicketPrices(TicketKinds.toProto(hold.getEventId(), hold.getCurrency(), line));
+    }
+    if (hold.hasLock()) {
+      message.setState(Hold.State.STATE_PAYING).setOrder(Orders.name(hold.getLock().getOrderId()));
     }
     if (hold.hasLastRefusal()) {
       message.setLastRefusal(refusal(hold.getLastRefusal()));
@@ -306,6 +311,9 @@ public final class BookingProtoMapper {
     if (record.hasCounter()) {
       message.setCounter(counter(record));
     }
+    if (Orders.isPart(record)) {
+      message.setOrder(Orders.name(record.getOrderId()));
+    }
     if (record.getCounter().hasOrigin()) {
       message.setExchangedFrom(Exchanges.name(Exchanges.oldBooking(record)));
     }
@@ -397,6 +405,9 @@ public final class BookingProtoMapper {
                   case STATE_REPLACED -> Refund.State.STATE_REPLACED;
                   case STATE_UNSPECIFIED, UNRECOGNIZED -> Refund.State.STATE_UNSPECIFIED;
                 });
+    if (!refund.getVoucherId().isEmpty()) {
+      message.setVoucher(VoucherStatus.name(refund.getVoucherId()));
+    }
     if (refund.getCreateTimeMillis() > 0) {
       message.setCreateTime(Timestamps.fromMillis(refund.getCreateTimeMillis()));
     }

@@ -44,7 +44,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Creates, cancels and reads bookings. */
-final class BookingRpcHandler {
+public final class BookingRpcHandler {
 
   /** See {@link OwnListing#position(long, String)}. */
   private static final Pattern POSITION = Pattern.compile("([0-7][0-9a-f]{15})(.+)");
@@ -168,7 +168,7 @@ final class BookingRpcHandler {
   }
 
   /** The mark comes first, because long metadata is cut. */
-  private static Refusal markedFinal(Refusal refusal) {
+  public static Refusal markedFinal(Refusal refusal) {
     return refusal.toBuilder()
         .addDetails(0, RefusalDetail.newBuilder().setKey("final").setValue("true"))
         .build();

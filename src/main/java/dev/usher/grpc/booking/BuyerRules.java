@@ -18,6 +18,7 @@ import dev.usher.grpc.account.BookingAccess;
 import dev.usher.grpc.account.BuyerLimits;
 import dev.usher.grpc.limit.CallLimiter;
 import dev.usher.seats.SeatLimits;
+import dev.usher.seats.booking.Orders;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CreateHold;
 import dev.usher.text.PromoCodeKeys;
@@ -138,14 +139,14 @@ public final class BuyerRules {
   }
 
   /** Places an order, or throws if the caller may not, and counts its outcome. */
-  CompletionStage<BookingCoordinator.Result> order(
+  public CompletionStage<BookingCoordinator.Result> order(
       CreateBookingRequest in,
       BookingOrder order,
       CallContext call,
       Supplier<CompletionStage<BookingCoordinator.Result>> book) {
     var bookingId = order.bookingId();
     if (call.isGuest() && order.reservationId().isEmpty()) {
-      checkGuestOrder(in, call);
+      checkGuestOrder(in, order, call);
     }
     boolean isNew = !limits.isUnfinished(bookingId);
     if (isNew && hasCard(in)) {
@@ -190,9 +191,10 @@ public final class BuyerRules {
             && booking.getTotalMinor() == 0);
   }
 
-  private static void checkGuestOrder(CreateBookingRequest in, CallContext call) {
+  private static void checkGuestOrder(
+      CreateBookingRequest in, BookingOrder order, CallContext call) {
     // The limits for guests are those of holds.
-    if (in.getHold().isEmpty()) {
+    if (in.getHold().isEmpty() && !Orders.isOrder(order.eventId())) {
       throw ApiErrors.invalidField(
           ErrorReason.FIELD_INVALID, "hold", "is required for a guest; call CreateHold first");
     }

@@ -26,12 +26,14 @@ import dev.usher.seats.proto.Done;
 import dev.usher.seats.proto.ReturnTickets;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.StaffAction;
+import dev.usher.ticket.BookingName;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Returns and credits tickets. */
-final class CreditRpcHandler {
+public final class CreditRpcHandler {
   private final BookingCoordinator bookings;
   private final Environment environment;
 
@@ -48,7 +50,8 @@ final class CreditRpcHandler {
             .setBookingId(name.id())
             .setUserId(call.userId())
             .addAllSeatIds(parseSeats(in.getSeatsList(), name.eventId(), call.fields()))
-            .setKeepFee(in.getKeepFee());
+            .setKeepFee(in.getKeepFee())
+            .setAsCredit(in.getAsCredit());
     call.requestId(); // its violation comes before those of the reason
     var reason = call.fields().lines("reason", in.getReason(), SeatLimits.MAX_TEXT_LENGTH);
     if (reason.isEmpty() && !call.has(Role.CUSTOMER)) {
@@ -141,7 +144,12 @@ final class CreditRpcHandler {
                 return result.getDone();
               });
     }
-    return call.propose(command)
+    var allowed =
+        command.getReturnTickets().getAsCredit()
+            ? requireRoomForCredit(call)
+            : CompletableFuture.<Void>completedStage(null);
+    return allowed
+        .thenCompose(room -> call.propose(command))
         .thenCompose(
             done ->
                 settle(done.getBooking(), call)
@@ -161,6 +169,20 @@ final class CreditRpcHandler {
             .thenCompose(current -> bookings.refund(current.orElseThrow()))
             .exceptionally(failure -> changed);
     return environment.orElseAfter(refunded, timeout, changed);
+  }
+
+  /** Once credit is due its voucher cannot be refused, so the limit is checked before. */
+  public static CompletionStage<Void> requireRoomForCredit(CallContext call) {
+    ApiErrors.requireSupported(ClusterFeature.ORDERS.isOn(call.seats().all()));
+    return call.seats()
+        .groupOf(BookingName.ORDERS)
+        .readStale(view -> view.orders().checkRoomForVoucher())
+        .thenAccept(
+            full -> {
+              if (full.isPresent()) {
+                throw ApiErrors.refusal(full.get());
+              }
+            });
   }
 
   private static Booking booking(Done done) {

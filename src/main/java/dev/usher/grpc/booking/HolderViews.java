@@ -10,6 +10,7 @@ import dev.usher.api.booking.v1.TicketPrice;
 import dev.usher.api.counter.v1.CounterService;
 import dev.usher.api.exchange.v1.ExchangeService;
 import dev.usher.api.mail.v1.MailService;
+import dev.usher.api.order.v1.OrderService;
 import dev.usher.auth.Role;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
@@ -25,10 +26,18 @@ import java.util.Optional;
 public final class HolderViews {
   private static final Map<Action, MethodPolicy> OF_HOLDERS =
       Map.of(
-          Action.ACTION_CANCEL, policy(BookingService.name, "CancelBooking"),
-          Action.ACTION_RETURN, policy(BookingService.name, "ReturnTickets"),
-          Action.ACTION_SEND_ON, policy(BookingService.name, "TransferTicket"),
-          Action.ACTION_PRINT, policy(BookingService.name, "GetBookingPdf"));
+          Action.ACTION_CANCEL,
+          policy(BookingService.name, "CancelBooking"),
+          Action.ACTION_RETURN,
+          policy(BookingService.name, "ReturnTickets"),
+          Action.ACTION_EXCHANGE_ONLINE,
+          policy(OrderService.name, "CreateOrder"),
+          Action.ACTION_TAKE_CREDIT,
+          policy(OrderService.name, "TakeCredit"),
+          Action.ACTION_SEND_ON,
+          policy(BookingService.name, "TransferTicket"),
+          Action.ACTION_PRINT,
+          policy(BookingService.name, "GetBookingPdf"));
   private static final Map<Action, MethodPolicy> OF_STAFF =
       Map.ofEntries(
           Map.entry(Action.ACTION_PRINT, policy(BookingService.name, "GetBookingPdf")),
@@ -37,6 +46,7 @@ public final class HolderViews {
           Map.entry(Action.ACTION_MOVE, policy(ExchangeService.name, "MoveTicket")),
           Map.entry(Action.ACTION_EXCHANGE, policy(ExchangeService.name, "ExchangeTickets")),
           Map.entry(Action.ACTION_CREDIT, policy(BookingService.name, "CreditTickets")),
+          Map.entry(Action.ACTION_TAKE_CREDIT, policy(OrderService.name, "TakeCredit")),
           Map.entry(Action.ACTION_PAY, policy(CounterService.name, "PayBooking")),
           Map.entry(Action.ACTION_PAY_OUT, policy(CounterService.name, "RecordPayout")),
           Map.entry(Action.ACTION_BANK_TRANSFER, policy(CounterService.name, "RecordBankTransfer")),

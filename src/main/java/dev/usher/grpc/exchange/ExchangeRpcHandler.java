@@ -12,7 +12,6 @@ import dev.usher.booking.ResourceIds;
 import dev.usher.booking.exchange.ExchangeOrder;
 import dev.usher.booking.exchange.ExchangeSaga;
 import dev.usher.booking.exchange.ExchangeSaga.Exchanged;
-import dev.usher.booking.tender.SeatSteps;
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.environment.Environment;
@@ -184,7 +183,7 @@ public record ExchangeRpcHandler(
   private CompletionStage<ExchangeTicketsResponse> preview(ExchangeOrder order, CallContext call) {
     return read(
             order.oldBooking().getEventId(),
-            view -> view.exchanges().previewLock(order.lock()),
+            view -> view.exchanges().previewLock(order.lock(), view.timeMs()),
             call)
         .thenCompose(locked -> preview(locked.getBooking(), order.sale(locked.getBooking()), call))
         .thenApply(sums -> ExchangeTicketsResponse.newBuilder().setSums(sums).build());
@@ -223,20 +222,12 @@ public record ExchangeRpcHandler(
   private CompletionStage<ExchangeTicketsResponse> run(ExchangeOrder order, CallContext call) {
     return new ExchangeSaga(call.seats(), call.timeout().dividedBy(2))
         .run(order)
-        .exceptionallyCompose(failure -> asApiError(failure, call))
+        .exceptionallyCompose(call::stepFailed)
         .thenCompose(
             both ->
                 refund(both.oldBooking(), call)
                     .thenApply(old -> new Exchanged(old, both.newBooking())))
         .thenCompose(both -> answer(both, call));
-  }
-
-  private CompletionStage<Exchanged> asApiError(Throwable failure, CallContext call) {
-    if (failure.getCause() instanceof SeatSteps.StepException step) {
-      // Throws, since the step was not applied.
-      ApiErrors.requireApplied(step.outcome(), call.seats().groupOf(step.eventId()).leader());
-    }
-    return CompletableFuture.failedStage(failure);
   }
 
   /** Tries the refund of a surplus once, and leaves it to recovery if that takes long. */

@@ -17,6 +17,7 @@ import dev.usher.api.house.v1.HouseService;
 import dev.usher.api.imports.v1.ImportService;
 import dev.usher.api.ledger.v1.LedgerService;
 import dev.usher.api.mail.v1.MailService;
+import dev.usher.api.order.v1.OrderService;
 import dev.usher.api.payment.v1.PaymentService;
 import dev.usher.api.policy.v1.Policy;
 import dev.usher.api.policy.v1.PolicyProto;
@@ -54,6 +55,7 @@ public record MethodPolicy(
           BookingService.description,
           CounterService.description,
           ExchangeService.description,
+          OrderService.description,
           GateService.description,
           LedgerService.description,
           ReportService.description,

@@ -42,6 +42,8 @@ import dev.usher.grpc.ledger.LedgerGrpcService;
 import dev.usher.grpc.ledger.ScanPool;
 import dev.usher.grpc.limit.CallLimiter;
 import dev.usher.grpc.mail.MailGrpcService;
+import dev.usher.grpc.order.OrderRpcHandler;
+import dev.usher.grpc.order.VoucherLookup;
 import dev.usher.grpc.payment.NonBookingPaymentRpcHandler;
 import dev.usher.grpc.payment.PaymentGrpcService;
 import dev.usher.grpc.payment.PaymentMethodRpcHandler;
@@ -132,6 +134,9 @@ final class ServiceHandlers {
             clock.getZone(), uploads, new TranslationRpcHandler(deps.seats(), directory, clock))
         .register(rpcs);
     registerBookings(rpcs, watchSettings);
+    new OrderRpcHandler(
+            deps.bookings(), buyerRules(), new VoucherLookup(signers, limits), environment)
+        .register(rpcs);
     new ImportGrpcService(scans, uploads, clock.getZone()).register(rpcs);
     CounterGrpcService.register(rpcs, links::isUnproved, ticketCodes, clock);
     new ExchangeRpcHandler(deps.bookings(), ticketCodes, environment).register(rpcs);

@@ -30,8 +30,14 @@ public final class BookingMoney {
     return booking.getReversalsList().stream().anyMatch(reversal -> reversal.getState() == state);
   }
 
-  /** What the seller keeps once all refunds are made: the prices less what was credited. */
+  /**
+   * What the seller keeps once all refunds are made: the prices less what was credited, or an
+   * order's donation.
+   */
   public static long value(BookingRecordOrBuilder booking) {
+    if (booking.hasOrder()) {
+      return BookingStatus.hasTickets(booking) ? booking.getOrder().getDonationMinor() : 0;
+    }
     if (booking.getLinesCount() > 0) {
       return TicketLines.left(booking.getLinesList());
     }
@@ -79,6 +85,7 @@ public final class BookingMoney {
     return BookingPayments.taken(booking)
         - refunded(booking)
         - writtenOff(booking)
+        - Orders.giftsMinor(booking)
         - Exchanges.carriedOut(booking)
         - sum(booking, State.STATE_DISPUTE_LOST);
   }
@@ -109,6 +116,16 @@ public final class BookingMoney {
                     || refund.getState() == RefundRecord.State.STATE_AT_COUNTER
                     || refund.getState() == RefundRecord.State.STATE_FAILED)
         .toList();
+  }
+
+  /** Those that the buyer can take as a voucher: none of them may have been sent. */
+  public static List<RefundRecord> creditable(BookingRecordOrBuilder booking) {
+    boolean wasSold = booking.getLinesCount() > 0 || Orders.isPaid(booking);
+    return !wasSold || has(booking, State.STATE_DISPUTE_OPEN)
+        ? List.of()
+        : outstanding(booking).stream()
+            .filter(refund -> refund.getState() != RefundRecord.State.STATE_DUE)
+            .toList();
   }
 
   private static long outstandingMinor(BookingRecordOrBuilder booking) {

@@ -9,6 +9,7 @@ import dev.usher.ticket.WayToPay;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The payments of a booking as rows, whichever release has stored them. At most one is at the
@@ -147,12 +148,16 @@ public final class BookingPayments {
   }
 
   /**
-   * Divides an amount that becomes due among the ways by which the booking was paid: old tickets
-   * first, then the till, then the provider. The refunds have no numbers yet, and some no amount.
+   * Divides an amount that becomes due among the ways by which the booking was paid: its order or
+   * old tickets first, then the till, then the provider, then vouchers. The refunds have no numbers
+   * yet, and some no amount.
    */
   public static List<RefundRecord.Builder> divide(BookingRecordOrBuilder booking, long minor) {
-    long toTickets = Math.min(minor, notRefunded(booking, Method.METHOD_EXCHANGE::equals));
-    long rest = minor - toTickets;
+    var byPayer = Exchanges.methodOfPayer(booking);
+    long toPayer = Math.min(minor, notRefunded(booking, byPayer::equals));
+    var toVouchers = Orders.toVouchers(booking, minor - toPayer);
+    long rest =
+        minor - toPayer - toVouchers.stream().mapToLong(RefundRecord.Builder::getAmountMinor).sum();
     long atTill =
         takenAtProvider(booking) == 0
             ? rest
@@ -162,11 +167,16 @@ public final class BookingPayments {
             .map(MoneyMovement::getMethod)
             .filter(CounterMoney::isAtTill)
             .findFirst()
-            .orElse(Invoices.has(booking) ? Method.METHOD_BANK_TRANSFER : Method.METHOD_CASH);
-    return List.of(
-        due(toTickets).setMethod(Method.METHOD_EXCHANGE),
-        due(atTill).setMethod(till).setState(RefundRecord.State.STATE_AT_COUNTER),
-        due(rest - atTill));
+            .orElse(
+                Invoices.has(booking) || booking.hasOrder()
+                    ? Method.METHOD_BANK_TRANSFER
+                    : Method.METHOD_CASH);
+    var first =
+        Stream.of(
+            due(toPayer).setMethod(byPayer),
+            due(atTill).setMethod(till).setState(RefundRecord.State.STATE_AT_COUNTER),
+            due(rest - atTill));
+    return Stream.concat(first, toVouchers.stream()).toList();
   }
 
   private static long notRefunded(BookingRecordOrBuilder booking, Predicate<Method> methods) {
@@ -184,7 +194,7 @@ public final class BookingPayments {
             .sum();
   }
 
-  private static RefundRecord.Builder due(long minor) {
+  static RefundRecord.Builder due(long minor) {
     return RefundRecord.newBuilder().setAmountMinor(minor).setState(RefundRecord.State.STATE_DUE);
   }
 }

@@ -8,6 +8,7 @@ import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.AttemptEnd;
 import dev.usher.seats.proto.BookingRecord.State;
+import dev.usher.seats.proto.BookingRecordOrBuilder;
 import dev.usher.seats.proto.EventRecord;
 import dev.usher.seats.proto.TicketLine;
 import java.util.function.Predicate;
@@ -36,7 +37,7 @@ public record BookingStatus(
   }
 
   /** Whether it is paid or invoiced, or its capture is pending. */
-  public static boolean hasTickets(BookingRecord booking) {
+  public static boolean hasTickets(BookingRecordOrBuilder booking) {
     return booking.getState() == State.STATE_CONFIRMED
         || booking.getState() == State.STATE_COMMITTED;
   }
@@ -53,6 +54,13 @@ public record BookingStatus(
     return booking.getState() == State.STATE_RESERVED
         || timeMs < EventRows.refundEndMs(event)
         || EventRows.isReturnableAfterMove(event, booking.getCreateTimeMillis(), timeMs);
+  }
+
+  /** For the buyer. Tickets that cannot be returned are exchanged until their event starts. */
+  public static boolean isInExchangePeriod(BookingRecord booking, EventRecord event, long timeMs) {
+    return booking.getNoReturn()
+        ? timeMs < event.getStartTimeMillis()
+        : isInReturnPeriod(booking, event, timeMs);
   }
 
   public static boolean hasRoomForRefund(BookingRecord booking) {
@@ -112,7 +120,8 @@ public record BookingStatus(
       return false;
     }
 
-    boolean mayReturn = isBuyer() && isInReturnPeriod(booking, event, timeMs);
+    boolean mayReturn =
+        isBuyer() && !booking.getNoReturn() && isInReturnPeriod(booking, event, timeMs);
     boolean isPaid = booking.getState() == State.STATE_CONFIRMED;
     boolean isOpen = isPaid && !isArchived && !event.hasCancellation();
     boolean admits = isPaid && BookingMoney.ticketBlock(booking).isEmpty();
@@ -135,6 +144,11 @@ public record BookingStatus(
               && Invoices.open(booking) == 0
               && canGiveUp(
                   own.and(id -> BookingMoney.surplus(booking) >= 0 || !hasValue(id::equals)));
+      case ACTION_EXCHANGE_ONLINE ->
+          isBuyer()
+              && isInExchangePeriod(booking, event, timeMs)
+              && allows(Action.ACTION_EXCHANGE, timeMs);
+      case ACTION_TAKE_CREDIT -> isBuyer() && !BookingMoney.creditable(booking).isEmpty();
       case ACTION_CREDIT -> !isUnpaid(booking) && hasRoomForRefund(booking) && hasValue(unlocked);
       case ACTION_PAY ->
           status() == Status.STATUS_RESERVED

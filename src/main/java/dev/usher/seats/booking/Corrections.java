@@ -26,6 +26,7 @@ public final class Corrections {
         && booking.hasCounter()
         && !booking.getCounter().getImported()
         && !booking.getCounter().hasOrigin()
+        && !Orders.isPart(booking)
         && BookingPayments.takenAtProvider(booking) == 0
         && !Exchanges.isLocked(booking, seatId)
         && booking.getLinesList().stream()

@@ -29,7 +29,22 @@ public final class Exchanges {
 
   /** Without ids unless an exchange has made the booking. */
   public static BookingRef oldBooking(BookingRecordOrBuilder booking) {
-    return booking.getCounter().getOrigin().getOldBooking();
+    return booking.hasOrder() && BookingStatus.hasTickets(booking)
+        ? booking.getOrder().getOldTickets().getBooking()
+        : booking.getCounter().getOrigin().getOldBooking();
+  }
+
+  /**
+   * The order or old booking that has paid for a booking, and to which its refunds are handed back.
+   */
+  public static BookingRef payer(BookingRecordOrBuilder booking) {
+    return Orders.isPart(booking) ? Orders.ref(booking.getOrderId()) : oldBooking(booking);
+  }
+
+  public static MoneyMovement.Method methodOfPayer(BookingRecordOrBuilder booking) {
+    return Orders.isPart(booking)
+        ? MoneyMovement.Method.METHOD_ORDER
+        : MoneyMovement.Method.METHOD_EXCHANGE;
   }
 
   public static String name(BookingRef booking) {
@@ -84,9 +99,9 @@ public final class Exchanges {
     return BookingPayments.sum(booking, MoneyMovement.Method.METHOD_EXCHANGE::equals);
   }
 
-  /** A new booking's refunds to the old one that are in this state. */
+  /** A booking's refunds to its {@link #payer} that are in this state. */
   public static List<RefundRecord> handBacks(
       BookingRecordOrBuilder booking, RefundRecord.State state) {
-    return BookingPayments.refunds(booking, MoneyMovement.Method.METHOD_EXCHANGE, state);
+    return BookingPayments.refunds(booking, methodOfPayer(booking), state);
   }
 }

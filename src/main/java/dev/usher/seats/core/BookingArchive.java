@@ -8,6 +8,7 @@ import dev.usher.raft.Bytes;
 import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.seats.SeatGroupView.SoldBooking;
 import dev.usher.seats.UserBookingsQuery;
+import dev.usher.seats.booking.Orders;
 import dev.usher.seats.core.SeatResourceName.ResourceKey;
 import dev.usher.seats.proto.ArchivedBooking;
 import dev.usher.seats.proto.ArchivedBookings;
@@ -110,9 +111,14 @@ public final class BookingArchive {
   }
 
   /** Adds a block of settled bookings of one event. */
-  void add(EventTable.LiveEvent event, List<Sold> settled) {
-    var block = ArchivedBookings.newBuilder().setEventId(event.id());
-    settled.forEach(sold -> block.addBookings(Codec.encode(event, sold)));
+  void add(String eventId, List<Sold> settled) {
+    var block = ArchivedBookings.newBuilder().setEventId(eventId);
+    settled.forEach(
+        sold ->
+            block.addBookings(
+                Orders.isOrder(eventId)
+                    ? Codec.encodeOrder(sold)
+                    : Codec.encode(events.get(eventId), sold)));
     var piece = SeatSnapshotPiece.newBuilder().setArchivedBookings(block).build();
     addPiece(Bytes.wrap(piece.toByteArray()), piece.getArchivedBookings());
     flush();
@@ -123,9 +129,10 @@ public final class BookingArchive {
     if (block.getBookingsCount() > MAX_BLOCK_BOOKINGS) {
       throw new IllegalArgumentException(block.getBookingsCount() + " bookings in a block");
     }
-    var event = events.get(block.getEventId());
+    var eventId = events.sharedId(block.getEventId());
+    boolean hasSeats = !Orders.isOrder(eventId) && !events.get(eventId).isArchived();
     int address = blocks.append(piece);
-    byEvent.add(event.id().hashCode(), address);
+    byEvent.add(eventId.hashCode(), address);
     for (var booking : block.getBookingsList()) {
       byId.add(booking.getBookingId().hashCode(), address);
       int day = dayOf(booking.getCreateTimeMillis());
@@ -133,11 +140,11 @@ public final class BookingArchive {
       recipients(booking).forEach(id -> byUser.add(userHash(Codec.encodeId(id)) + day, address));
       firstDay = Math.min(firstDay, day);
       lastDay = Math.max(lastDay, day);
-      if (!event.isArchived()) {
-        booking.getSeatsList().forEach(seat -> bySeat.add(seatHash(event.id(), seat), address));
+      if (hasSeats) {
+        booking.getSeatsList().forEach(seat -> bySeat.add(seatHash(eventId, seat), address));
       }
     }
-    eventIds.add(event.id());
+    eventIds.add(eventId);
     digest = new StateDigest().add(digest).add(piece).finish();
     count += block.getBookingsCount();
   }
@@ -161,7 +168,7 @@ public final class BookingArchive {
   public Stream<BookingRecord> withReversals(ArchivedBookings block) {
     return block.getBookingsList().stream()
         .filter(booking -> booking.getReversalsCount() > 0)
-        .map(booking -> Codec.decode(events.get(block.getEventId()), booking).booking());
+        .map(booking -> decode(block.getEventId(), booking).booking());
   }
 
   /** Similar event ids are far apart, and the seats of one event share few pages of the index. */
@@ -265,7 +272,7 @@ public final class BookingArchive {
       var block = readBlock(address);
       block.getBookingsList().stream()
           .filter(matches)
-          .map(booking -> Codec.decode(events.get(block.getEventId()), booking))
+          .map(booking -> decode(block.getEventId(), booking))
           .forEach(sold -> found.put(sold.key(), sold));
     }
     return found.values().stream();
@@ -288,7 +295,7 @@ public final class BookingArchive {
                 page.pollLastEntry();
               }
             });
-    return page.values().stream().map(booking -> Codec.decode(events.get(key.eventId()), booking));
+    return page.values().stream().map(booking -> decode(key.eventId(), booking));
   }
 
   /** Reads the blocks lazily and uses no other state, so another thread may use the stream. */
@@ -322,6 +329,12 @@ public final class BookingArchive {
   /** The first event from this one on that has archived bookings. */
   Optional<String> nextEvent(String eventId) {
     return Optional.ofNullable(eventIds.ceiling(eventId));
+  }
+
+  private Sold decode(String eventId, ArchivedBooking archived) {
+    return archived.hasWholeOrder()
+        ? new Sold(archived.getWholeOrder(), archived.getSoldRevision())
+        : Codec.decode(events.get(eventId), archived);
   }
 
   private ArchivedBookings readBlock(int address) {
@@ -380,7 +393,7 @@ public final class BookingArchive {
      */
     private static final Set<String> NOT_COPIED =
         Set.of(
-            ("event_id booking_id user_id hold_id state seat_ids lines redemptions currency"
+            ("event_id booking_id user_id hold_id state seat_ids lines redemptions currency order"
                     + " captured_minor capture_pending void_pending refund_pending attempt_end")
                 .split(" "));
 
@@ -405,6 +418,18 @@ public final class BookingArchive {
       if (source.isRepeated() ? from.getRepeatedFieldCount(source) > 0 : from.hasField(source)) {
         to.setField(target, from.getField(source));
       }
+    }
+
+    static ArchivedBooking encodeOrder(Sold sold) {
+      var order = sold.booking();
+      return ArchivedBooking.newBuilder()
+          .setWholeOrder(order)
+          .setBookingId(encodeId(order.getBookingId()))
+          .setUserId(encodeId(order.getUserId()))
+          .setCreateTimeMillis(order.getCreateTimeMillis())
+          .setSoldRevision(sold.soldRevision())
+          .addAllReversals(order.getReversalsList())
+          .build();
     }
 
     static ArchivedBooking encode(EventTable.LiveEvent event, Sold sold) {

@@ -360,7 +360,7 @@ public final class BookingTable {
 
   /** Adds or replaces a booking at log time {@code timeMs}. */
   public void put(BookingRecord booking, long timeMs) {
-    put(booking, refusal(keyOf(booking)), timeMs);
+    put(booking, isSold(booking) ? Optional.empty() : refusal(keyOf(booking)), timeMs);
   }
 
   public void putRejected(BookingRecord booking, Refusal refusal, long timeMs) {
@@ -472,7 +472,7 @@ public final class BookingTable {
       }
     }
     if (!settled.isEmpty()) {
-      moveToArchive(event, settled);
+      moveToArchive(event.id(), settled);
     } else if (isPending) {
       events.postponeArchive(event, timeMs + SeatLimits.ARCHIVE_RETRY.toMillis());
     } else {
@@ -491,23 +491,25 @@ public final class BookingTable {
     var oldest =
         Collections.min(
             settledByEvent.values(), Comparator.comparing(TreeSet::first, BY_LAST_CHANGE));
-    var event = events.get(oldest.first().key().eventId());
+    var eventId = oldest.first().key().eventId();
     moveToArchive(
-        event, oldest.stream().limit(BookingArchive.MAX_BLOCK_BOOKINGS).map(Row::sold).toList());
+        eventId, oldest.stream().limit(BookingArchive.MAX_BLOCK_BOOKINGS).map(Row::sold).toList());
     if (oldest.isEmpty()) {
-      event.seats().compactIfIdle();
+      events.find(eventId).ifPresent(event -> event.seats().compactIfIdle());
     }
   }
 
-  private void moveToArchive(EventTable.LiveEvent event, List<Sold> settled) {
-    archive.add(event, settled);
+  private void moveToArchive(String eventId, List<Sold> settled) {
+    archive.add(eventId, settled);
     for (var sold : settled) {
       var row = Objects.requireNonNull(rows.remove(sold.key()));
       removeSettled(row);
       removeSold(sold.booking().getUserId(), row);
       removeRecipients(sold);
-      if (BookingStatus.hasSeats(sold.booking()) && !row.isInArchive()) {
-        event.seats().forgetHolder(sold.booking().getSeatIdsList(), row.key().id());
+      if (BookingStatus.hasSeats(sold.booking())
+          && !row.isInArchive()
+          && !sold.booking().hasOrder()) {
+        events.get(eventId).seats().forgetHolder(sold.booking().getSeatIdsList(), row.key().id());
       }
     }
   }

@@ -278,7 +278,7 @@ public final class BookingTransitions {
               return reviewed.get();
             }
           }
-          if (!booking.getVoidPending() && !booking.getRefundPending()) {
+          if (!booking.getVoidPending() && (!booking.getRefundPending() || books.hasLedger())) {
             return isRepeated(booking, command.getStaff())
                 ? SeatResults.done(booking)
                 : SeatResults.refused(
@@ -356,7 +356,7 @@ public final class BookingTransitions {
   }
 
   private SeatResult change(ResourceKey key, Function<BookingRecord, SeatResult> change) {
-    return books.withBooking(key, change);
+    return books.withBookingOrOrder(key, change);
   }
 
   /** Refuses a booking of the counter of which the provider has no payment. */
@@ -370,10 +370,12 @@ public final class BookingTransitions {
   }
 
   private SeatResult release(long index, long timeMs, BookingRecord booking) {
-    events
-        .get(booking.getEventId())
-        .seats()
-        .free(booking.getSeatIdsList(), booking.getBookingId(), index);
+    if (!booking.hasOrder()) {
+      events
+          .get(booking.getEventId())
+          .seats()
+          .free(booking.getSeatIdsList(), booking.getBookingId(), index);
+    }
     var released =
         booking.toBuilder().setState(State.STATE_RELEASED).setCapturePending(false).clearLines();
     booking.getLinesList().forEach(line -> released.addLines(TicketLines.returned(line, false)));

@@ -8,6 +8,7 @@ import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Invoices;
+import dev.usher.seats.booking.Orders;
 import dev.usher.seats.core.SeatResourceName.ResourceKey;
 import dev.usher.seats.ledger.Ledger;
 import dev.usher.seats.ledger.TicketLines;
@@ -95,6 +96,12 @@ public final class Bookkeeper {
 
   /** Passes the {@linkplain #upgraded upgraded} booking to a command, or refuses the command. */
   public SeatResult withBooking(ResourceKey key, Function<BookingRecord, SeatResult> command) {
+    return Orders.isOrder(key.eventId()) ? notFound(key) : withBookingOrOrder(key, command);
+  }
+
+  /** The same for a command that is only about money. */
+  public SeatResult withBookingOrOrder(
+      ResourceKey key, Function<BookingRecord, SeatResult> command) {
     return bookings.find(key).map(this::upgraded).map(command).orElseGet(() -> notFound(key));
   }
 
@@ -104,7 +111,8 @@ public final class Bookkeeper {
 
   /** Adds the lines and the pending refund that a booking from before the ledger lacks. */
   public BookingRecord upgraded(BookingRecord booking) {
-    boolean lacksLines = booking.getLinesCount() == 0 && BookingTable.isSold(booking);
+    boolean lacksLines =
+        booking.getLinesCount() == 0 && !booking.hasOrder() && BookingTable.isSold(booking);
     boolean lacksRefund = booking.getRefundsCount() == 0 && booking.getRefundPending();
     if (!hasLedger() || !(lacksLines || lacksRefund)) {
       return booking;
@@ -168,10 +176,30 @@ public final class Bookkeeper {
         .addAllLines(saleLines(booking))
         .setInvoiceDueMillis(Invoices.dueMs(booking))
         .addAllMoney(payments);
-    if (booking.getCounter().hasOrigin()) {
+    if (booking.hasOrder()) {
+      carryOut(paid, cause.setType(Type.TYPE_ORDER));
+    }
+    if (booking.getCounter().hasOrigin() || booking.getOrder().hasOldTickets()) {
       cause.setExchangeBooking(Exchanges.name(Exchanges.oldBooking(booking)));
     }
     return put(index, timeMs, booking, paid.setState(State.STATE_CONFIRMED), List.of(cause));
+  }
+
+  /** An order keeps only its donation. The rest goes to its parts and its gifts (G25). */
+  private static void carryOut(BookingRecord.Builder order, LedgerRecord.Builder record) {
+    var terms = order.getOrder();
+    for (var part : terms.getPartsList()) {
+      order
+          .addExchangesBuilder()
+          .setNewBooking(part.getBooking())
+          .setValueMinor(part.getAmountMinor())
+          .setCarriedMinor(part.getAmountMinor());
+    }
+    addMoney(record, Method.METHOD_ORDER, -Orders.ticketsMinor(terms), "");
+    for (var gift : terms.getGiftsList()) {
+      addMoney(record, Method.METHOD_VOUCHER, -gift.getAmountMinor(), gift.getVoucherId());
+    }
+    record.setDonationMinor(terms.getDonationMinor());
   }
 
   /** Stores a change that the ledger does not record. */
@@ -223,7 +251,7 @@ public final class Bookkeeper {
 
   private void append(
       long index, long timeMs, BookingRecord.Builder booking, LedgerRecord.Builder record) {
-    // A fenced booking may name an event that does not exist.
+    // An order has no event, and a fenced booking may name one that does not exist.
     var event =
         events
             .find(booking.getEventId())
@@ -237,6 +265,7 @@ public final class Bookkeeper {
     record
         .setEvent(event)
         .setBookingId(booking.getBookingId())
+        .setOrderId(booking.getOrderId())
         .setImported(booking.getCounter().getImported());
     if (record.getLinesCount() > 0 && record.getType() != Type.TYPE_REDEMPTION) {
       record.setPriceList(booking.getPriceList());

@@ -1,14 +1,17 @@
 package dev.usher.seats.core;
 
+import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.CounterMoney;
+import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.proto.RefundRecord.State;
 import dev.usher.seats.proto.ReversalRecord;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -78,6 +81,53 @@ public final class RefundRules {
   static boolean isDueAtProvider(RefundRecord.Builder refund) {
     return refund.getState() == State.STATE_DUE
         && refund.getMethod() == MoneyMovement.Method.METHOD_UNSPECIFIED;
+  }
+
+  /**
+   * Whether Usher will make the refund without anybody's help, so that it cannot be written off.
+   */
+  static boolean isCertain(BookingRecord booking, RefundRecord refund) {
+    return refund.getMethod() == MoneyMovement.Method.METHOD_ORDER
+        || refund.getMethod() == MoneyMovement.Method.METHOD_VOUCHER
+        || (booking.hasOrder() && refund.getMethod() == MoneyMovement.Method.METHOD_EXCHANGE);
+  }
+
+  /**
+   * Makes vouchers of the refunds of money that this entry has added. During a dispute they stay
+   * money, which waits for the decision.
+   *
+   * @param first the position of the first new refund
+   */
+  public static void asCredit(BookingRecord.Builder booking, long timeMs, int first) {
+    for (int i = first; i < booking.getRefundsCount(); i++) {
+      var refund = booking.getRefundsBuilder(i);
+      if (refund.getMethod() == Exchanges.methodOfPayer(booking)) {
+        refund.setAsCredit(true);
+      } else if (refund.getVoucherId().isEmpty()
+          && !BookingMoney.has(booking, ReversalRecord.State.STATE_DISPUTE_OPEN)) {
+        var id =
+            new StateDigest()
+                .add(booking.getEventId())
+                .add(booking.getBookingId())
+                .add(refund.getNumber())
+                .finish();
+        refund
+            .setState(State.STATE_DUE)
+            .setMethod(MoneyMovement.Method.METHOD_VOUCHER)
+            .setVoucherId("v" + HexFormat.of().formatHex(id.unsafeArray(), 0, 16));
+      }
+    }
+    balance(booking, timeMs, 0);
+  }
+
+  /** Replaces all {@link BookingMoney#creditable} refunds with one voucher. */
+  public static void takeCredit(BookingRecord.Builder booking, long timeMs) {
+    for (var owed : BookingMoney.creditable(booking)) {
+      find(booking, owed.getNumber()).orElseThrow().setState(State.STATE_REPLACED);
+    }
+    int first = booking.getRefundsCount();
+    add(booking, timeMs, RefundRecord.newBuilder().setAmountMinor(BookingMoney.surplus(booking)));
+    asCredit(booking, timeMs, first);
   }
 
   /** Marks one of the booking's refunds as made without the provider, and returns its record. */

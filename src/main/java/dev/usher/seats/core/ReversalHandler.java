@@ -53,7 +53,7 @@ public final class ReversalHandler {
     if (!books.hasLedger()) {
       return Bookkeeper.noLedger();
     }
-    return books.withBooking(
+    return books.withBookingOrOrder(
         new ResourceKey(command.getEventId(), command.getBookingId()),
         booking ->
             check(booking, command)
@@ -210,6 +210,7 @@ public final class ReversalHandler {
     var refunds =
         BookingMoney.outstanding(booking).stream()
             .filter(refund -> number == 0 || refund.getNumber() == number)
+            .filter(refund -> !RefundRules.isCertain(booking, refund))
             .toList();
     if (refunds.isEmpty() && number != 0) {
       return Optional.of(notOutstanding(booking, number));

@@ -2,6 +2,7 @@ package dev.usher.seats.core;
 
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Orders;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.Done;
 import dev.usher.seats.proto.HoldRecord;
@@ -204,5 +205,18 @@ public final class SeatResults {
         "This seat group is full: it has " + limit + " " + things + ".",
         "limit",
         Integer.toString(limit));
+  }
+
+  public static Refusal holdLocked(HoldRecord hold) {
+    var name =
+        SeatResourceName.hold(
+            new SeatResourceName.ResourceKey(hold.getEventId(), hold.getHoldId()));
+    return refusal(
+        ErrorReason.HOLD_PAYING,
+        "The order that has " + name + " is unfinished; finish or cancel it first.",
+        "name",
+        name,
+        "order",
+        Orders.name(hold.getLock().getOrderId()));
   }
 }

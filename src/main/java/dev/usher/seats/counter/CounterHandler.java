@@ -87,6 +87,10 @@ final class CounterHandler implements CounterView {
     return new CorrectionHandler(events, books, shifts);
   }
 
+  TillMoney till() {
+    return new TillMoney(shifts);
+  }
+
   InvoiceHandler invoices() {
     return invoices;
   }

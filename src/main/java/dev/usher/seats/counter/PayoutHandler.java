@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /** Pays what a booking is owed at the counter. */
 record PayoutHandler(Bookkeeper books, ShiftTotalsTable shifts, GroupVersion version) {
   SeatResult payOut(long index, long timeMs, RecordPayout command) {
-    return books.withBooking(
+    return books.withBookingOrOrder(
         new ResourceKey(command.getEventId(), command.getBookingId()),
         booking -> {
           var malformed = MoneyChecks.request(command.getStaffUserId(), command.getRequestId());

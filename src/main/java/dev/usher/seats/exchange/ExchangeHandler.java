@@ -4,24 +4,22 @@ import dev.usher.error.ErrorReason;
 import dev.usher.seats.ExchangeView;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.BookingPayments;
-import dev.usher.seats.booking.BookingStatus;
-import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Invoices;
+import dev.usher.seats.core.BookingTable;
 import dev.usher.seats.core.Bookkeeper;
+import dev.usher.seats.core.HandBacks;
 import dev.usher.seats.core.RefundRules;
 import dev.usher.seats.core.SeatCommandChecks;
 import dev.usher.seats.core.SeatResourceName.ResourceKey;
 import dev.usher.seats.core.SeatResults;
 import dev.usher.seats.proto.AcceptHandBack;
 import dev.usher.seats.proto.BookingRecord;
-import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.EndLock;
 import dev.usher.seats.proto.ExchangeCommand;
 import dev.usher.seats.proto.ExchangeLock;
 import dev.usher.seats.proto.ExchangeRecord;
 import dev.usher.seats.proto.LedgerRecord;
-import dev.usher.seats.proto.LedgerRecord.Type;
 import dev.usher.seats.proto.LockTickets;
 import dev.usher.seats.proto.MoneyMovement.Method;
 import dev.usher.seats.proto.RefundRecord;
@@ -37,6 +35,7 @@ import dev.usher.seats.ticket.TransferHandler;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The steps of an exchange apart from its sale, which {@code CounterHandler} makes (G16). A lock is
@@ -76,22 +75,24 @@ record ExchangeHandler(
   }
 
   @Override
-  public SeatResult previewLock(ExchangeCommand command) {
+  public SeatResult previewLock(ExchangeCommand command, long nowMs) {
     return withBooking(
         command,
-        booking -> decide(booking, command.getLock(), locked -> SeatResults.done(locked.build())));
+        booking ->
+            decide(nowMs, booking, command.getLock(), locked -> SeatResults.done(locked.build())));
   }
 
   private SeatResult withBooking(
       ExchangeCommand command, Function<BookingRecord, SeatResult> then) {
     var ref = command.getBooking();
     return books.hasLedger()
-        ? books.withBooking(new ResourceKey(ref.getEventId(), ref.getBookingId()), then)
+        ? books.withBookingOrOrder(new ResourceKey(ref.getEventId(), ref.getBookingId()), then)
         : Bookkeeper.noLedger();
   }
 
   private SeatResult lock(long index, long timeMs, BookingRecord booking, LockTickets command) {
     return decide(
+        timeMs,
         booking,
         command,
         locked -> {
@@ -101,9 +102,14 @@ record ExchangeHandler(
   }
 
   private SeatResult decide(
+      long timeMs,
       BookingRecord booking,
       LockTickets command,
       Function<BookingRecord.Builder, SeatResult> then) {
+    boolean isByBuyer = !command.getUserId().isEmpty();
+    if (booking.hasOrder() || (isByBuyer && !command.getUserId().equals(booking.getUserId()))) {
+      return Bookkeeper.notFound(BookingTable.keyOf(booking));
+    }
     var earlier = Exchanges.find(booking, command.getNewBooking());
     if (earlier.isPresent()) {
       return earlier.get().getOrderDigest().equals(command.getOrderDigest())
@@ -132,6 +138,9 @@ record ExchangeHandler(
             .or(() -> TransferHandler.checkNotBlocked(booking))
             .or(() -> CreditHandler.checkNotSent(booking, seatIds))
             .or(() -> checkPaid(booking))
+            .or(
+                () ->
+                    isByBuyer ? credits.checkExchange(timeMs, booking, seatIds) : Optional.empty())
             .or(
                 () ->
                     credit.getRefundMinor() < credit.getAmountMinor()
@@ -163,7 +172,8 @@ record ExchangeHandler(
     return SeatCommandChecks.ids(
             "new_booking.event_id", command.getNewBooking().getEventId(),
             "new_booking.booking_id", command.getNewBooking().getBookingId(),
-            "staff_user_id", command.getStaffUserId())
+            "staff_user_id",
+                command.getUserId().isEmpty() ? command.getStaffUserId() : command.getUserId())
         .or(() -> SeatCommandChecks.text("reason", command.getReason()));
   }
 
@@ -210,13 +220,16 @@ record ExchangeHandler(
       changed.getExchangesBuilder(position).clearLocked().setCarriedMinor(carried);
       var staff =
           StaffAction.newBuilder().setUserId(lock.getStaffUserId()).setReason(lock.getReason());
+      boolean isOnline = lock.getStaffUserId().isEmpty();
       var record =
-          withValue(
-              Bookkeeper.byStaff(LedgerRecord.newBuilder(), staff.build()),
-              lock.getNewBooking(),
-              -carried);
+          isOnline
+              ? Bookkeeper.byBuyer()
+              : Bookkeeper.byStaff(LedgerRecord.newBuilder(), staff.build());
+      Bookkeeper.addMoney(record, Method.METHOD_EXCHANGE, -carried, "")
+          .setExchangeBooking(Exchanges.name(lock.getNewBooking()));
       ended =
-          credits.returnExchanged(index, timeMs, changed.build(), lock.getSeatIdsList(), record);
+          credits.returnExchanged(
+              index, timeMs, changed.build(), lock.getSeatIdsList(), record, isOnline);
     } else {
       ended = books.put(index, timeMs, changed.removeExchanges(position));
     }
@@ -236,29 +249,15 @@ record ExchangeHandler(
       return malformed("amount_minor", "more than the exchange has carried");
     }
     var changed = booking.toBuilder();
-    changed
-        .getExchangesBuilder(booking.getExchangesList().indexOf(exchange))
-        .addRefundNumbers(command.getRefundNumber())
-        .setHandedBackMinor(exchange.getHandedBackMinor() + minor);
-    // It cannot be refused, so finance pays what the provider's page of refunds has no room for.
-    boolean isFull =
-        BookingPayments.takenAtProvider(booking) > 0 && !BookingStatus.hasRoomForRefund(booking);
-    RefundRules.balance(changed, timeMs, isFull ? minor : 0);
-    var record = Bookkeeper.record(Type.TYPE_HAND_BACK);
-    for (var due :
-        changed.getRefundsList().subList(booking.getRefundsCount(), changed.getRefundsCount())) {
-      var refund = record.getRefundBuilder();
-      refund
-          .setNumber(due.getNumber())
-          .setAmountMinor(refund.getAmountMinor() + due.getAmountMinor())
-          .setPayoutMinor(CounterMoney.payoutDue(changed) - CounterMoney.payoutDue(booking));
-    }
-    withValue(record, command.getNewBooking(), minor);
+    var record = HandBacks.accept(changed, timeMs, command);
     return SeatResults.done(books.put(index, timeMs, booking, changed, List.of(record)));
   }
 
   private SeatResult recordHandBack(long index, long timeMs, BookingRecord booking, int number) {
-    if (Exchanges.handBacks(booking, RefundRecord.State.STATE_DUE).stream()
+    if (Stream.concat(
+            Exchanges.handBacks(booking, RefundRecord.State.STATE_DUE).stream(),
+            BookingPayments.refunds(booking, Method.METHOD_VOUCHER, RefundRecord.State.STATE_DUE)
+                .stream())
         .noneMatch(refund -> refund.getNumber() == number)) {
       return SeatResults.done(booking);
     }
@@ -266,15 +265,12 @@ record ExchangeHandler(
     var refund = RefundRules.find(changed, number).orElseThrow();
     var record = RefundRules.make(changed, refund);
     RefundRules.balance(changed, timeMs, 0);
-    withValue(record, Exchanges.oldBooking(booking), -refund.getAmountMinor());
+    Bookkeeper.addMoney(
+        record, refund.getMethod(), -refund.getAmountMinor(), refund.getVoucherId());
+    if (refund.getMethod() == Method.METHOD_EXCHANGE) {
+      record.setExchangeBooking(Exchanges.name(Exchanges.oldBooking(booking)));
+    }
     return SeatResults.done(books.put(index, timeMs, booking, changed, List.of(record)));
-  }
-
-  /** Adds value that comes from the other booking of an exchange, or goes there. */
-  private static LedgerRecord.Builder withValue(
-      LedgerRecord.Builder record, BookingRef other, long minor) {
-    return Bookkeeper.addMoney(record, Method.METHOD_EXCHANGE, minor, "")
-        .setExchangeBooking(Exchanges.name(other));
   }
 
   private static SeatResult malformed(String field, String problem) {

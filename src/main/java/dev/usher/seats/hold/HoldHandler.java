@@ -159,6 +159,9 @@ public final class HoldHandler {
     if (!hold.getUserId().equals(command.getUserId()) || hold.getAtCounter()) {
       return SeatResults.refused(SeatResults.notFound(SeatResourceName.hold(key)));
     }
+    if (hold.hasLock()) {
+      return SeatResults.refused(SeatResults.holdLocked(hold));
+    }
     var event = events.get(key.eventId());
     if (CompanionRule.appliesTo(hold) && !command.getByStaff()) {
       var alone = companions.checkHold(event, hold.getUserId(), hold.getSeatIdsList());
@@ -419,6 +422,11 @@ public final class HoldHandler {
         hold -> Math.max(hold.getExpireTimeMillis(), Math.min(latestMs, latestEndMs(hold, maxMs))));
   }
 
+  /** Whether the hold has outlived every extension, by the minutes that follow a failed payment. */
+  public static boolean isOverdue(HoldRecord hold, long timeMs) {
+    return timeMs >= latestEndMs(hold, SeatLimits.MAX_HOLD_TTL.toMillis());
+  }
+
   private static long latestEndMs(HoldRecord hold, long maxTtlMs) {
     return hold.getOfferEndTimeMillis() == 0
         ? hold.getCreateTimeMillis() + maxTtlMs
@@ -455,7 +463,7 @@ public final class HoldHandler {
       return SeatResults.refused(SeatResults.notFound(SeatResourceName.hold(key)));
     }
     long expireMs = newExpireMs.applyAsLong(hold);
-    if (expireMs == hold.getExpireTimeMillis()) {
+    if (expireMs == hold.getExpireTimeMillis() || hold.hasLock()) {
       return SeatResults.done(hold);
     }
     var moved = hold.toBuilder().setExpireTimeMillis(expireMs).setRevision(index).build();
@@ -482,6 +490,9 @@ public final class HoldHandler {
     if (!hold.getUserId().equals(command.getUserId())) {
       return SeatResults.refused(SeatResults.notFound(SeatResourceName.hold(key)));
     }
+    if (hold.hasLock()) {
+      return SeatResults.refused(SeatResults.holdLocked(hold));
+    }
     event.get().seats().free(hold.getSeatIdsList(), key.id(), index);
     countUnused(hold, timeMs);
     if (version.has(ClusterFeature.FINAL_REFUSALS)) {
@@ -492,9 +503,12 @@ public final class HoldHandler {
     return SeatResults.done();
   }
 
-  /** Ends the live holds of an event and frees their seats. */
+  /** Ends the live holds of an event and frees their seats, except for locked ones. */
   public void endAll(long index, long timeMs, String eventId) {
     for (var hold : holds.ofEvent(eventId)) {
+      if (hold.hasLock()) {
+        continue;
+      }
       events.get(eventId).seats().free(hold.getSeatIdsList(), hold.getHoldId(), index);
       holds.end(hold.toBuilder().setExpireTimeMillis(timeMs).setRevision(index).build());
     }

@@ -10,13 +10,18 @@ import dev.usher.seats.table.Tables;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * The holds of the group. One that ends without a booking is kept for {@link
  * SeatLimits#EXPIRED_HOLD_RETENTION}. Callers change the seats; {@link HoldHandler} has the rules.
  */
 public final class HoldTable {
+  private static final long NEVER = Long.MAX_VALUE;
+
   private final RowTable<ResourceKey, HoldRecord> live;
+  private final RowTable<ResourceKey, HoldRecord>.Index<Boolean> locked;
+  private final RowTable<ResourceKey, HoldRecord>.Sums<String> locksByEvent;
   private final RowTable<ResourceKey, HoldRecord>.Index<String> byUser;
   private final RowTable<ResourceKey, HoldRecord>.Index<String> byEvent;
   private final RowTable<ResourceKey, HoldRecord>.Index<ResourceKey> byEventAndUser;
@@ -36,7 +41,9 @@ public final class HoldTable {
     byUser = live.index(HoldRecord::getUserId);
     byEvent = live.index(HoldRecord::getEventId);
     byEventAndUser = live.index(hold -> new ResourceKey(hold.getEventId(), hold.getUserId()));
-    expiries = live.deadlines(HoldRecord::getExpireTimeMillis);
+    expiries = live.deadlines(hold -> hold.hasLock() ? NEVER : hold.getExpireTimeMillis());
+    locked = live.index(HoldRecord::hasLock);
+    locksByEvent = live.sums(HoldRecord::getEventId, hold -> hold.hasLock() ? 1 : 0);
     guestSeats =
         live.sums(HoldRecord::getEventId, hold -> hold.getGuest() ? hold.getSeatIdsCount() : 0);
     promoSeats =
@@ -96,6 +103,15 @@ public final class HoldTable {
         .anyMatch(hold -> hold.getSeatIdsList().contains(seatId));
   }
 
+  /** Those that orders have locked. */
+  public Stream<HoldRecord> locked() {
+    return locked.find(true);
+  }
+
+  public boolean hasLocks(String eventId) {
+    return locksByEvent.of(eventId) > 0;
+  }
+
   public boolean hasRoomFor(HoldRecord hold) {
     return live.hasRoomFor(hold);
   }
@@ -134,7 +150,8 @@ public final class HoldTable {
 
   /** Log time of the next deadline. Purges are not included: they can wait for the next entry. */
   public OptionalLong nextExpiryMs() {
-    return expiries.nextMs();
+    var next = expiries.nextMs();
+    return next.orElse(NEVER) == NEVER ? OptionalLong.empty() : next;
   }
 
   /** Forgets the holds that ended long ago, or first if there are too many. */

@@ -33,6 +33,7 @@ import dev.usher.seats.proto.ReturnTickets;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.StaffAction;
+import dev.usher.seats.proto.TakeCredit;
 import dev.usher.seats.proto.TicketLine;
 import java.util.ArrayList;
 import java.util.List;
@@ -104,6 +105,28 @@ public final class CreditHandler {
         });
   }
 
+  SeatResult takeCredit(long index, long timeMs, TakeCredit command) {
+    var key =
+        new ResourceKey(command.getBooking().getEventId(), command.getBooking().getBookingId());
+    return books.withBookingOrOrder(
+        key,
+        booking -> {
+          if (!command.getUserId().isEmpty() && !command.getUserId().equals(booking.getUserId())) {
+            return Bookkeeper.notFound(key);
+          }
+          if (BookingMoney.creditable(booking).isEmpty()) {
+            return SeatResults.refused(
+                refusal(
+                    ErrorReason.NO_PAYOUT_DUE,
+                    nameOf(booking),
+                    " is owed nothing that can become a voucher."));
+          }
+          var changed = booking.toBuilder();
+          RefundRules.takeCredit(changed, timeMs);
+          return SeatResults.done(books.put(index, timeMs, booking, changed, List.of()));
+        });
+  }
+
   /** What {@link #apply} would answer, with the booking as it is and without a credit note. */
   public SeatResult preview(long timeMs, SeatCommand command) {
     return decide(timeMs, command, plan -> done(plan.before(), plan.summary()));
@@ -131,8 +154,22 @@ public final class CreditHandler {
       long timeMs,
       BookingRecord booking,
       List<String> seatIds,
-      LedgerRecord.Builder record) {
-    return execute(index, timeMs, plan(timeMs, booking, returning(seatIds, false), record));
+      LedgerRecord.Builder record,
+      boolean asCredit) {
+    return execute(
+        index, timeMs, plan(timeMs, booking, returning(seatIds, false), record, asCredit));
+  }
+
+  /** What keeps the buyer, but not staff, from exchanging tickets. */
+  public Optional<Refusal> checkExchange(long timeMs, BookingRecord booking, List<String> seatIds) {
+    var event = events.get(booking.getEventId());
+    return BookingStatus.isInExchangePeriod(booking, event.row(), timeMs)
+        ? companions.checkReturn(event, booking, seatIds)
+        : Optional.of(
+            refusal(
+                ErrorReason.REFUND_WINDOW_CLOSED,
+                nameOf(booking),
+                " can no longer be exchanged online; ask the box office."));
   }
 
   private static UnaryOperator<TicketLine> returning(List<String> seatIds, boolean keepsFee) {
@@ -149,7 +186,8 @@ public final class CreditHandler {
         timeMs,
         books.upgraded(booking),
         line -> TicketLines.returned(line, false),
-        byStaff(staff).setActor(Actor.ACTOR_EVENT_CANCELLATION));
+        byStaff(staff).setActor(Actor.ACTOR_EVENT_CANCELLATION),
+        false);
   }
 
   private static SeatResult done(BookingRecord booking, CreditSummary summary) {
@@ -180,7 +218,7 @@ public final class CreditHandler {
           }
           var cause = command.hasStaff() ? byStaff(command.getStaff()) : Bookkeeper.byBuyer();
           if (command.getSeatIdsCount() == 0 && !BookingStatus.hasSeats(booking)) {
-            return then.apply(plan(timeMs, booking, line -> line, cause));
+            return then.apply(plan(timeMs, booking, line -> line, cause, false));
           }
           List<String> seatIds =
               command.getSeatIdsCount() == 0 ? booking.getSeatIdsList() : command.getSeatIdsList();
@@ -204,7 +242,8 @@ public final class CreditHandler {
           boolean keepsFee =
               booking.getState() == State.STATE_CONFIRMED
                   && (command.hasStaff() ? command.getKeepFee() : buyerLosesFee(timeMs, booking));
-          return then.apply(plan(timeMs, booking, returning(seatIds, keepsFee), cause));
+          return then.apply(
+              plan(timeMs, booking, returning(seatIds, keepsFee), cause, command.getAsCredit()));
         });
   }
 
@@ -281,7 +320,13 @@ public final class CreditHandler {
   private Optional<Refusal> checkInTime(long timeMs, BookingRecord booking, boolean isStaff) {
     var event = events.get(booking.getEventId());
     if (!isStaff) {
-      return event.checkRefundable(booking, timeMs);
+      return booking.getNoReturn()
+          ? Optional.of(
+              refusal(
+                  ErrorReason.EXCHANGE_ONLY,
+                  nameOf(booking),
+                  " belongs to a subscription; exchange its tickets for others."))
+          : event.checkRefundable(booking, timeMs);
     }
     return !event.isArchived()
         ? Optional.empty()
@@ -357,7 +402,8 @@ public final class CreditHandler {
                       seatIds.contains(line.getSeatId())
                           ? TicketLines.credited(line, each > 0 ? each : TicketLines.left(line))
                           : line,
-                  byStaff(command.getStaff())));
+                  byStaff(command.getStaff()),
+                  false));
         });
   }
 
@@ -403,7 +449,8 @@ public final class CreditHandler {
       long timeMs,
       BookingRecord before,
       UnaryOperator<TicketLine> change,
-      LedgerRecord.Builder record) {
+      LedgerRecord.Builder record,
+      boolean asCredit) {
     var after = before.toBuilder();
     var summary = CreditSummary.newBuilder();
     var freed = new ArrayList<String>();
@@ -434,6 +481,10 @@ public final class CreditHandler {
       RefundRules.balance(after, timeMs, 0);
     }
     if (after.getRefundsCount() > before.getRefundsCount()) {
+      if (asCredit) {
+        RefundRules.asCredit(after, timeMs, before.getRefundsCount());
+      }
+
       // There may be one for each way to pay.
       var last = after.getRefundsList().getLast();
       long minor =

@@ -138,9 +138,11 @@ public final class EventCancellationHandler {
     return walks.size() > 0;
   }
 
-  /** Whether a walk or an exchange will still credit bookings of the event. */
+  /** Whether a walk, an exchange or an order will still credit bookings of the event. */
   public boolean isCrediting(String eventId) {
-    return walks.find(eventId).isPresent() || locks.hasAny(eventId);
+    return walks.find(eventId).isPresent()
+        || locks.hasAny(eventId)
+        || unfinished.hasLockedHolds(eventId);
   }
 
   /** Takes one step of the first walk, if there is one. */
@@ -167,6 +169,18 @@ public final class EventCancellationHandler {
     var key = BookingTable.keyOf(booking);
     credit(index, timeMs, key.eventId(), List.of(key));
     return bookings.get(key);
+  }
+
+  /** Call it when the lock of a hold has ended without a booking. */
+  public void afterRelease(long index, long timeMs, String eventId) {
+    events
+        .get(eventId)
+        .checkNotCancelled()
+        .ifPresent(
+            refusal -> {
+              unfinished.endAll(index, timeMs, eventId, refusal);
+              credit(index, timeMs, eventId, List.of());
+            });
   }
 
   private void credit(long index, long timeMs, String eventId, List<ResourceKey> keys) {

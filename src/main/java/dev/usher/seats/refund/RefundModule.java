@@ -30,6 +30,7 @@ public record RefundModule(CreditHandler credits, EventCancellationHandler cance
             credits);
     on.command(CommandCase.RETURN_TICKETS, credits::apply);
     on.command(CommandCase.CREDIT_TICKETS, credits::apply);
+    on.command(CommandCase.TAKE_CREDIT, SeatCommand::getTakeCredit, credits::takeCredit);
     on.command(
         CommandCase.CANCEL_BOOKING,
         SeatCommand::getCancelBooking,

@@ -167,7 +167,7 @@ public final class AttemptHandler {
   }
 
   /** A refusal can repeat whatever seats its caller named, and costs the caller no payment. */
-  private static Refusal bounded(Refusal refusal) {
+  public static Refusal bounded(Refusal refusal) {
     return refusal.getSerializedSize() <= SeatLimits.MAX_REFUSAL_BYTES
         ? refusal
         : Refusal.newBuilder()
@@ -252,12 +252,18 @@ public final class AttemptHandler {
   /** The provider has been asked for the total of a hold with an attempt, so that total stays. */
   SeatResult updateHold(long index, long timeMs, UpdateHold command) {
     var key = new ResourceKey(command.getEventId(), command.getHoldId());
-    var open = attempts.ofHold(key, command.getUserId());
+    return checkNotPaying(key, command.getUserId())
+        .map(SeatResults::refused)
+        .orElseGet(() -> holds.update(index, timeMs, command));
+  }
+
+  public Optional<Refusal> checkNotPaying(ResourceKey key, String userId) {
+    var open = attempts.ofHold(key, userId);
     if (open.isEmpty()) {
-      return holds.update(index, timeMs, command);
+      return Optional.empty();
     }
     var name = SeatResourceName.hold(key);
-    return SeatResults.refused(
+    return Optional.of(
         SeatResults.refusal(
             ErrorReason.HOLD_PAYING,
             "A payment of " + name + " is unfinished; finish or cancel it first.",
@@ -271,6 +277,10 @@ public final class AttemptHandler {
   public void endAll(long index, long timeMs, String eventId, Refusal refusal) {
     attempts.ofEvent(eventId).forEach(attempt -> rejections.end(index, timeMs, attempt, refusal));
     holds.endAll(index, timeMs, eventId);
+  }
+
+  public boolean hasLockedHolds(String eventId) {
+    return holds.table().hasLocks(eventId);
   }
 
   /** A hold outlives its attempts, so one that has an attempt is not shortened. */

@@ -74,11 +74,11 @@ public final class AttemptTable {
         .toList();
   }
 
-  boolean hasRoomFor(PaymentAttempt attempt) {
+  public boolean hasRoomFor(PaymentAttempt attempt) {
     return rows.hasRoomFor(attempt);
   }
 
-  void put(PaymentAttempt attempt) {
+  public void put(PaymentAttempt attempt) {
     rows.put(attempt);
   }
 

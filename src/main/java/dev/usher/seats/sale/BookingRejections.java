@@ -54,7 +54,7 @@ public final class BookingRejections {
     return attempts.find(AttemptTable.keyOf(order)).isPresent();
   }
 
-  static Refusal fenced(ResourceKey key) {
+  public static Refusal fenced(ResourceKey key) {
     var name = SeatResourceName.booking(key);
     return SeatResults.refusal(
         ErrorReason.BOOKING_FENCED,
@@ -64,7 +64,7 @@ public final class BookingRejections {
   }
 
   /** Rejects an attempt; its payment, if the log knows it, is voided. */
-  BookingRecord end(long index, long timeMs, PaymentAttempt attempt, Refusal refusal) {
+  public BookingRecord end(long index, long timeMs, PaymentAttempt attempt, Refusal refusal) {
     return reject(index, timeMs, attempt.getOrder(), attempt.getSeatIdsList(), refusal);
   }
 
@@ -86,6 +86,13 @@ public final class BookingRejections {
     attempt.ifPresent(
         ended -> {
           record.setHoldId(ended.getOrder().getHoldId());
+          if (ended.hasTerms()) {
+            record
+                .setOrder(ended.getTerms())
+                .setTotalMinor(ended.getOrder().getTotalMinor())
+                .setCurrency(ended.getOrder().getCurrency())
+                .clearOrderDigest();
+          }
           releaseHold(index, timeMs, ended, refusal);
         });
     var booking = record.build();

@@ -5,6 +5,7 @@ import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.BookingPayments;
+import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.core.BookingTable;
 import dev.usher.seats.core.Bookkeeper;
@@ -55,11 +56,13 @@ public final class CommitBookingHandler {
   private final AttemptTable attempts;
   private final BookingRejections rejections;
   private final Bookkeeper books;
+  private final OrderCommit orders;
 
   CommitBookingHandler(
       SeatCore core, HoldHandler holds, AttemptTable attempts, BookingRejections rejections) {
     this.version = core.version();
     this.books = core.books();
+    this.orders = new OrderCommit(attempts, rejections, books);
     this.attempts = attempts;
     this.rejections = rejections;
     this.events = core.events();
@@ -75,6 +78,9 @@ public final class CommitBookingHandler {
     var existing = bookings.find(new ResourceKey(command.getEventId(), command.getBookingId()));
     if (existing.isPresent()) {
       return repeat(index, timeMs, existing.get(), command);
+    }
+    if (Orders.isOrder(command.getEventId())) {
+      return orders.commit(index, timeMs, command);
     }
     return switch (decide(index, timeMs, command)) {
       case Accepted accepted -> book(index, timeMs, accepted, command);
@@ -128,6 +134,9 @@ public final class CommitBookingHandler {
   }
 
   public SeatGroupView.Quote quote(long index, long timeMs, CommitBooking command) {
+    if (Orders.isOrder(command.getEventId())) {
+      return orders.quote(command);
+    }
     var malformed = checkSelection(command);
     if (malformed.isPresent()) {
       return new SeatGroupView.Refused(malformed.get());
@@ -341,6 +350,9 @@ public final class CommitBookingHandler {
     }
     if (!hold.get().getUserId().equals(command.getUserId()) || hold.get().getAtCounter()) {
       return new Rejected(SeatResults.notFound(SeatResourceName.hold(key)));
+    }
+    if (hold.get().hasLock()) {
+      return new Rejected(SeatResults.holdLocked(hold.get()));
     }
     List<String> seatIds = hold.get().getSeatIdsList();
     if (live.isPresent()) {

@@ -115,6 +115,7 @@ final class GuestHolds {
     for (var hold : holds.table().ofUser(command.getGuestId())) {
       var key = new ResourceKey(command.getEventId(), hold.getHoldId());
       if (!hold.getGuest()
+          || hold.hasLock()
           || (command.getStayInShare() && hold.getUserId().equals(command.getUserId()))
           || !hold.getEventId().equals(key.eventId())
           || !attempts.ofHold(key, command.getGuestId()).isEmpty()) {

@@ -6,6 +6,7 @@ import dev.usher.seats.EventSeatList;
 import dev.usher.seats.ExchangeView;
 import dev.usher.seats.ImportView;
 import dev.usher.seats.MailView;
+import dev.usher.seats.OrderView;
 import dev.usher.seats.ScanView;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
@@ -200,7 +201,9 @@ final class SeatGroupReader implements SeatGroupView {
 
   @Override
   public List<PaymentAttempt> attemptsOf(String userId) {
-    return modules.sale.attempts().ofUser(userId);
+    return modules.sale.attempts().ofUser(userId).stream()
+        .filter(each -> !each.hasTerms())
+        .toList();
   }
 
   @Override
@@ -319,6 +322,11 @@ final class SeatGroupReader implements SeatGroupView {
   @Override
   public ExchangeView exchanges() {
     return modules.exchange.view();
+  }
+
+  @Override
+  public OrderView orders() {
+    return modules.order.view();
   }
 
   @Override

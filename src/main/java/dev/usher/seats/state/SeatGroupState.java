@@ -247,6 +247,9 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     var booking = state.getBooking();
     var archived = core.bookings().archive().find(BookingTable.keyOf(booking));
     core.bookings().restore(state, archived.isPresent());
+    if (booking.hasOrder()) {
+      return;
+    }
     if (archived.isEmpty()) {
       restoreSeats(booking);
     } else if (isOldSnapshot

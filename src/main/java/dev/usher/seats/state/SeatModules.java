@@ -11,6 +11,7 @@ import dev.usher.seats.exchange.ExchangeModule;
 import dev.usher.seats.gate.GateModule;
 import dev.usher.seats.hold.HoldModule;
 import dev.usher.seats.imports.ImportModule;
+import dev.usher.seats.order.OrderModule;
 import dev.usher.seats.outbox.OutboxModule;
 import dev.usher.seats.promo.PromoModule;
 import dev.usher.seats.refund.RefundModule;
@@ -34,6 +35,7 @@ final class SeatModules {
   final CounterModule counter;
   final WaitlistModule waitlist;
   final ImportModule imports;
+  final OrderModule order;
   private final int maxSettledBookings;
 
   SeatModules(SeatCore core, int maxSettledBookings) {
@@ -56,6 +58,8 @@ final class SeatModules {
             core, handlers, holds, sale.rejections(), catalog.updates(), outbox.mail());
     waitlist = WaitlistModule.declare(core, handlers, hold, sale.unfinished(), outbox.mail());
     imports = ImportModule.declare(core, handlers);
+    order =
+        OrderModule.declare(core, handlers, holds, sale, refund.cancellations(), counter.till());
     handlers.step(EntryHandlers.Stage.ARCHIVE, this::archive);
     handlers.requireComplete();
   }

@@ -11,6 +11,7 @@ import dev.usher.seats.EventSeatList;
 import dev.usher.seats.ExchangeView;
 import dev.usher.seats.ImportView;
 import dev.usher.seats.MailView;
+import dev.usher.seats.OrderView;
 import dev.usher.seats.ScanView;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
@@ -170,6 +171,11 @@ record LaggingReplica(Replica<SeatGroupView> origin, long knownFrom)
     @Override
     public ExchangeView exchanges() {
       return now.exchanges();
+    }
+
+    @Override
+    public OrderView orders() {
+      return now.orders();
     }
 
     @Override

@@ -7,12 +7,14 @@ import dev.usher.api.booking.v1.Booking.Action;
 import dev.usher.seats.SeatGroupView.SeatState;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.ScannedTickets;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatCommand.CommandCase;
+import dev.usher.seats.proto.TakeCredit;
 import dev.usher.seats.proto.TicketLine;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -138,6 +140,20 @@ class BookingStatusProperties {
           seats.flatMap(
               seat -> freeSeats(booking).limit(1).map(to -> TestTransfers.move(id, seat, to)));
       case ACTION_EXCHANGE -> seats.map(seat -> ExchangeHandlerTest.lock(id, seat, "new"));
+      case ACTION_EXCHANGE_ONLINE ->
+          seats.map(
+              seat -> {
+                var lock = ExchangeHandlerTest.lock(id, seat, "new");
+                lock.getExchangeBuilder().getLockBuilder().clearStaffUserId().setUserId(reader);
+                return lock;
+              });
+      case ACTION_TAKE_CREDIT ->
+          Stream.of(
+              SeatCommand.newBuilder()
+                  .setTakeCredit(
+                      TakeCredit.newBuilder()
+                          .setBooking(Exchanges.refOf(booking))
+                          .setUserId(reader)));
       case ACTION_CREDIT -> seats.map(seat -> TestCredits.credit(id, 0, seat));
       case ACTION_PAY -> Stream.of(TestCounter.pay(id, "new", OPEN_SHIFT));
       case ACTION_BANK_TRANSFER ->

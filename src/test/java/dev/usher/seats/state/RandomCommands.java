@@ -62,12 +62,14 @@ final class RandomCommands {
   private final SeatGroupView view;
   private final Random random;
   private final RandomChoices choose;
+  private final RandomOrders orders;
   private final SeatGroupView.Event event;
 
   RandomCommands(SeatGroupView view, Random random) {
     this.view = view;
     this.random = random;
     this.choose = new RandomChoices(view, random);
+    this.orders = new RandomOrders(view, random, choose);
     this.event = view.event(EVENT).orElseThrow();
   }
 
@@ -90,7 +92,7 @@ final class RandomCommands {
   /** High for the steps that others depend on, and for those that are seldom possible. */
   private static int weight(CommandCase kind) {
     return switch (kind) {
-      case COMMIT_BOOKING, RECORD_CAPTURE, RECORD_REVERSALS, EXCHANGE -> 10;
+      case COMMIT_BOOKING, RECORD_CAPTURE, RECORD_REVERSALS, EXCHANGE, ORDER -> 10;
       case CREATE_HOLD, SELL_TICKETS, RETURN_TICKETS, UPDATE_HOLD, ADOPT_HOLDS, PAY_BOOKING -> 6;
       case RECORD_REFUND, RECORD_FAILED_REFUND, LEAVE_WAITLIST -> 4;
       case MAIL -> 7;
@@ -183,6 +185,10 @@ final class RandomCommands {
                   });
 
       case COMMIT_BOOKING -> order();
+      case ORDER -> orders.step();
+      case ISSUE_VOUCHERS -> always(orders.issue());
+      case CHANGE_VOUCHER -> orders.changeVoucher();
+      case TAKE_CREDIT -> orders.takeCredit();
       case IMPORT_BOOKINGS -> choose.freeSeats().map(this::importBookings);
       case RECORD_ATTEMPT ->
           order()

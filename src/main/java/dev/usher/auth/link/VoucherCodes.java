@@ -1,0 +1,66 @@
+package dev.usher.auth.link;
+
+import dev.usher.seats.OrderView;
+import dev.usher.seats.booking.VoucherStatus;
+import dev.usher.seats.proto.VoucherRecord;
+import dev.usher.text.PromoCodeKeys;
+import java.nio.ByteBuffer;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.Optional;
+
+/**
+ * Makes and reads the codes of vouchers, such as {@code 7KQ2-M9XD-4TB0-000C}: 55 bits of a MAC of
+ * the voucher's id, then its number, in Crockford's base 32. An imported voucher also keeps its old
+ * code, whose MAC is its id. So no code is in the log.
+ */
+public record VoucherCodes(LinkSigner signer) {
+  private static final String DIGITS = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
+  private static final int BITS_PER_DIGIT = 5;
+  private static final int MAC_DIGITS = 11;
+  private static final int NUMBER_DIGITS = 5;
+
+  public String of(VoucherRecord voucher) {
+    return digits(voucher).replaceAll("(.{4})(?!$)", "$1-");
+  }
+
+  private String digits(VoucherRecord voucher) {
+    return encode(ByteBuffer.wrap(mac("VOUCHER", voucher.getVoucherId())).getLong(), MAC_DIGITS)
+        + encode(voucher.getNumber(), NUMBER_DIGITS);
+  }
+
+  private static String encode(long bits, int length) {
+    var digits = new StringBuilder();
+    for (int i = length - 1; i >= 0; i--) {
+      digits.append(DIGITS.charAt((int) (bits >>> (i * BITS_PER_DIGIT)) & (DIGITS.length() - 1)));
+    }
+    return digits.toString();
+  }
+
+  /** The same for spellings that differ in case, spaces, dashes and the punctuation around them. */
+  public String idOfImported(String code) {
+    return "v" + HexFormat.of().formatHex(mac("IMPORTED_VOUCHER", keyOf(code)));
+  }
+
+  /** Also reads O as 0, and I and L as 1. */
+  public Optional<VoucherStatus> find(String typed, OrderView vouchers) {
+    var digits = keyOf(typed).replace('O', '0').replace('I', '1').replace('L', '1');
+    int number =
+        digits
+            .chars()
+            .skip(MAC_DIGITS)
+            .reduce(0, (sum, digit) -> sum * DIGITS.length() + DIGITS.indexOf(digit));
+    return vouchers
+        .voucher(number)
+        .filter(found -> LinkSigner.isEqual(digits, digits(found.record())))
+        .or(() -> vouchers.voucher(idOfImported(typed)));
+  }
+
+  private static String keyOf(String typed) {
+    return PromoCodeKeys.loose(PromoCodeKeys.of(typed));
+  }
+
+  private byte[] mac(String purpose, String text) {
+    return Base64.getUrlDecoder().decode(signer.mac(purpose, text));
+  }
+}

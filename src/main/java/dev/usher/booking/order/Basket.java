@@ -1,0 +1,48 @@
+package dev.usher.booking.order;
+
+import dev.usher.seats.proto.ExpectedAmount;
+import dev.usher.seats.proto.OpenOrder;
+import dev.usher.seats.proto.OrderTerms;
+import dev.usher.seats.proto.Refusal;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * What somebody orders.
+ *
+ * @param wanted the terms without what the log says: parts and old tickets have no amounts
+ * @param currency of the gifts and the donation; empty without them
+ * @param voucherIds in the order in which they are spent
+ * @param expected what is to be paid in money
+ * @param ttl how long the order can stay unpaid
+ */
+public record Basket(
+    String orderId,
+    String userId,
+    OrderTerms wanted,
+    String currency,
+    List<String> voucherIds,
+    ExpectedAmount expected,
+    Duration ttl) {
+  boolean isOnline() {
+    return wanted.getStaffUserId().isEmpty();
+  }
+
+  OpenOrder.Builder draft() {
+    return OpenOrder.newBuilder()
+        .setUserId(userId)
+        .setCurrency(currency)
+        .setTerms(wanted)
+        .setTtlMillis(ttl.toMillis());
+  }
+
+  OpenOrder refused(Refusal refusal) {
+    return draft()
+        .setTerms(
+            OrderTerms.newBuilder()
+                .setRequestDigest(wanted.getRequestDigest())
+                .setStaffUserId(wanted.getStaffUserId()))
+        .setRefusal(refusal)
+        .build();
+  }
+}

@@ -1,0 +1,170 @@
+package dev.usher.booking.order;
+
+import dev.usher.booking.BookingOrder;
+import dev.usher.booking.BookingRefusals;
+import dev.usher.booking.tender.SeatSteps;
+import dev.usher.error.ErrorReason;
+import dev.usher.payment.stripe.StripeCurrency;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.booking.CounterMoney;
+import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Orders;
+import dev.usher.seats.booking.VoucherStatus;
+import dev.usher.seats.proto.MoneyMovement.Method;
+import dev.usher.seats.proto.OpenOrder;
+import dev.usher.seats.proto.OrderPart;
+import dev.usher.seats.proto.OrderTerms;
+import dev.usher.seats.proto.Refusal;
+import dev.usher.ticket.BookingName;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+
+/**
+ * Prices a basket, and decides what pays for it: old tickets, then vouchers, then money. It only
+ * reads, so the log checks each amount again.
+ */
+public final class OrderQuote {
+  private final Basket basket;
+
+  private final OpenOrder.Builder order;
+  private final OrderTerms.Builder terms;
+
+  private OrderQuote(Basket basket) {
+    this.basket = basket;
+
+    this.order = basket.draft();
+    this.terms = order.getTermsBuilder();
+  }
+
+  /** The command that opens the order, or that records why it cannot be made. */
+  public static CompletionStage<OpenOrder> of(Basket basket, SeatSteps log) {
+    var wanted = basket.wanted();
+    var quote = new OrderQuote(basket);
+    var refusal = CompletableFuture.completedStage(Optional.<Refusal>empty());
+    for (var part : quote.terms.getPartsBuilderList()) {
+      refusal =
+          orRead(refusal, log, part.getBooking().getEventId(), view -> quote.price(part, view));
+    }
+    if (wanted.hasOldTickets()) {
+      refusal =
+          orRead(
+              refusal, log, wanted.getOldTickets().getBooking().getEventId(), quote::spendTickets);
+    }
+    if (!basket.voucherIds().isEmpty()) {
+      refusal = orRead(refusal, log, BookingName.ORDERS, quote::spendVouchers);
+    }
+    return refusal.thenApply(
+        found -> found.or(quote::checkMoney).map(basket::refused).orElseGet(quote.order::build));
+  }
+
+  /** One read after the other, since each adds to the same builder. */
+  private static CompletionStage<Optional<Refusal>> orRead(
+      CompletionStage<Optional<Refusal>> before,
+      SeatSteps log,
+      String eventId,
+      Function<SeatGroupView, Optional<Refusal>> step) {
+    return before.thenCompose(
+        refusal ->
+            refusal.isPresent() ? before : log.seats().groupOf(eventId).read(step, log.timeout()));
+  }
+
+  private Optional<Refusal> price(OrderPart.Builder part, SeatGroupView view) {
+    var lock = OrderSaga.lockOf(basket.orderId(), basket.userId(), basket.wanted(), part.build());
+    var found = view.orders().previewLock(lock.build(), view.revision(), view.timeMs());
+    if (found.hasRefusal()) {
+      return Optional.of(OrderSaga.naming(part.build(), found.getRefusal()));
+    }
+    var hold = found.getDone().getHold();
+    part.setAmountMinor(hold.getTotalMinor()).setSeatCount(hold.getSeatIdsCount());
+    return takeCurrency(hold.getCurrency());
+  }
+
+  private Optional<Refusal> takeCurrency(String currency) {
+    if (order.getCurrency().isEmpty()) {
+      order.setCurrency(currency);
+    }
+    return order.getCurrency().equals(currency)
+        ? Optional.empty()
+        : Optional.of(
+            BookingRefusals.of(
+                ErrorReason.ORDER_CURRENCY.name(),
+                "One order cannot have "
+                    + order.getCurrency()
+                    + " and "
+                    + currency
+                    + "; pay them separately."));
+  }
+
+  private Optional<Refusal> spendTickets(SeatGroupView view) {
+    var found =
+        view.exchanges()
+            .previewLock(
+                OrderSaga.lockOfTickets(basket.orderId(), basket.userId(), basket.wanted()),
+                view.timeMs());
+    if (found.hasRefusal()) {
+      return Optional.of(found.getRefusal());
+    }
+    var old = found.getDone().getBooking();
+    var exchange = Exchanges.find(old, Orders.ref(basket.orderId())).orElseThrow();
+    terms
+        .getOldTicketsBuilder()
+        .clearSeatIds()
+        .addAllSeatIds(exchange.getSeatIdsList())
+        .setValueMinor(exchange.getValueMinor());
+    // Or an exchange and a return would do what a return may not.
+    terms
+        .getPartsBuilderList()
+        .forEach(part -> part.setNoReturn(part.getNoReturn() || old.getNoReturn()));
+    spend(Method.METHOD_EXCHANGE, "", exchange.getValueMinor());
+    return takeCurrency(old.getCurrency());
+  }
+
+  private Optional<Refusal> spendVouchers(SeatGroupView view) {
+    for (var id : basket.voucherIds()) {
+      var voucher = view.orders().voucher(id).orElse(null);
+      if (voucher == null) {
+        return Optional.of(BookingRefusals.notFound(VoucherStatus.name(id)));
+      }
+      var refusal = voucher.check(1, order.getCurrency(), view.timeMs());
+      if (refusal.isPresent()) {
+        return refusal;
+      }
+      spend(Method.METHOD_VOUCHER, id, voucher.availableMinor());
+    }
+    return Optional.empty();
+  }
+
+  private void spend(Method method, String reference, long availableMinor) {
+    long minor =
+        Math.min(
+            availableMinor, Orders.ticketsMinor(terms) - CounterMoney.sum(terms.getPrepaidList()));
+    if (minor > 0) {
+      terms.addPrepaidBuilder().setMethod(method).setReference(reference).setAmountMinor(minor);
+    }
+  }
+
+  private Optional<Refusal> checkMoney() {
+    var currency = order.getCurrency();
+    long minimum =
+        basket.isOnline() && Orders.moneyMinor(terms) > 0
+            ? StripeCurrency.minimumMinor(currency)
+            : 0;
+    while (Orders.moneyMinor(terms) < minimum && terms.getPrepaidCount() > 0) {
+      var last = terms.getPrepaidList().getLast();
+      long shortfall = minimum - Orders.moneyMinor(terms);
+      terms.removePrepaid(terms.getPrepaidCount() - 1);
+      spend(last.getMethod(), last.getReference(), last.getAmountMinor() - shortfall);
+    }
+    var price = new BookingOrder.Price(Orders.moneyMinor(terms), currency);
+    if (price.totalMinor() < minimum) {
+      return Optional.of(BookingRefusals.belowMinimum(price, minimum));
+    }
+    var expected = basket.expected();
+    return expected.getCurrency().isEmpty()
+            || price.equals(new BookingOrder.Price(expected.getMinor(), expected.getCurrency()))
+        ? Optional.empty()
+        : Optional.of(BookingRefusals.priceChanged(price));
+  }
+}

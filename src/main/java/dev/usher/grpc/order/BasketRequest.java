@@ -1,0 +1,138 @@
+package dev.usher.grpc.order;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import com.google.type.Money;
+import dev.usher.api.order.v1.OrderItems;
+import dev.usher.booking.ResourceIds;
+import dev.usher.booking.order.Basket;
+import dev.usher.error.ViolationCode;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.MoneyCodec;
+import dev.usher.grpc.RequestIds;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.Violations;
+import dev.usher.replica.ClusterFeature;
+import dev.usher.seats.SeatLimits;
+import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Orders;
+import dev.usher.seats.proto.ExpectedAmount;
+import dev.usher.seats.proto.OrderTerms;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+
+/** The {@link OrderItems} of a request, before its vouchers are looked up. */
+record BasketRequest(
+    String orderId, OrderTerms.Builder wanted, String currency, List<String> codes) {
+
+  static BasketRequest parse(OrderItems in, String orderId, Violations fields) {
+    atMost("items.holds", in.getHoldsCount(), Orders.MAX_PARTS, fields);
+    atMost("items.gifts", in.getGiftsCount(), Orders.MAX_GIFTS, fields);
+    atMost("items.voucher_codes", in.getVoucherCodesCount(), Orders.MAX_VOUCHERS, fields);
+    fields.check();
+    var terms = OrderTerms.newBuilder();
+    var events = new HashSet<String>();
+    for (var name : in.getHoldsList()) {
+      var field = "items.holds[" + terms.getPartsCount() + "]";
+      var hold = ResourceNames.parseEventResource(name, "holds", field, fields);
+      if (!hold.id().isEmpty() && !events.add(hold.eventId())) {
+        fields.add(
+            field,
+            "is the second of its event; hold those seats together",
+            ViolationCode.DUPLICATE);
+      }
+      terms
+          .addPartsBuilder()
+          .setHoldId(hold.id())
+          .setBooking(Exchanges.ref(hold.eventId(), ResourceIds.partId(orderId, hold.eventId())));
+    }
+    var currencies = new HashSet<String>();
+    for (var gift : in.getGiftsList()) {
+      var field = "items.gifts[" + terms.getGiftsCount() + "]";
+      var id = ResourceIds.voucherId(orderId, Integer.toString(terms.getGiftsCount()));
+      terms
+          .addGiftsBuilder()
+          .setVoucherId(id)
+          .setAmountMinor(amount(gift, field, currencies, fields));
+    }
+    if (in.hasDonation()) {
+      terms.setDonationMinor(amount(in.getDonation(), "items.donation", currencies, fields));
+    }
+    if (in.getHoldsCount() + in.getGiftsCount() == 0 && !in.hasDonation()) {
+      fields.add("items", "needs a hold, a gift or a donation", ViolationCode.REQUIRED);
+    }
+    parseExchange(in, terms, fields);
+    in.getVoucherCodesList()
+        .forEach(
+            code -> fields.required("items.voucher_codes", code, VoucherLookup.MAX_CODE_LENGTH));
+    return new BasketRequest(
+        orderId, terms, currencies.stream().findAny().orElse(""), in.getVoucherCodesList());
+  }
+
+  private static void parseExchange(OrderItems in, OrderTerms.Builder terms, Violations fields) {
+    if (in.getExchange().isEmpty() && in.getExchangeSeatsCount() == 0) {
+      return;
+    }
+    var old =
+        ResourceNames.parseEventResource(in.getExchange(), "bookings", "items.exchange", fields);
+    var tickets = terms.getOldTicketsBuilder().setBooking(Exchanges.ref(old.eventId(), old.id()));
+    if (in.getExchangeSeatsCount() > 0) {
+      tickets.addAllSeatIds(
+          ResourceNames.parseSeats(
+              in.getExchangeSeatsList(), old.eventId(), "items.exchange_seats", fields));
+    }
+    if (in.getGiftsCount() > 0 || in.hasDonation()) {
+      fields.add("items.exchange", "pays only for tickets; order gifts and a donation separately");
+    }
+  }
+
+  private static void atMost(String field, int count, int limit, Violations fields) {
+    if (count > limit) {
+      fields.add(field, "must be at most " + limit, ViolationCode.OUT_OF_RANGE, 0, limit);
+    }
+  }
+
+  private static long amount(Money money, String field, Set<String> currencies, Violations fields) {
+    var amount = MoneyCodec.parse(money, field, fields).orElse(null);
+    if (amount == null) {
+      return 0;
+    }
+    if (amount.minor() <= 0 || amount.minor() > SeatLimits.MAX_PRICE_MINOR) {
+      fields.add(field, amount.minor() <= 0 ? "must be above 0" : "is too large");
+    } else if (currencies.add(amount.currency()) && currencies.size() > 1) {
+      fields.add(field, "must have the currency of the other amounts");
+    }
+    return amount.minor();
+  }
+
+  /**
+   * @param request tells a repetition from another order; without the codes, which are secret
+   */
+  CompletionStage<Basket> resolve(
+      String userId,
+      Message request,
+      ExpectedAmount expected,
+      Duration ttl,
+      VoucherLookup vouchers,
+      CallContext call) {
+    ApiErrors.requireSupported(ClusterFeature.ORDERS.isOn(call.seats().all()));
+    return vouchers
+        .find(codes, call)
+        .thenApply(
+            found -> {
+              var ids =
+                  found.stream().map(each -> each.record().getVoucherId()).distinct().toList();
+              byte[] digest =
+                  RequestIds.sha256(
+                      HexFormat.of().formatHex(request.toByteArray()), String.join(" ", ids));
+              wanted.setRequestDigest(
+                  ByteString.copyFrom(digest, 0, SeatLimits.MAX_ORDER_DIGEST_BYTES));
+              return new Basket(orderId, userId, wanted.build(), currency, ids, expected, ttl);
+            });
+  }
+}

@@ -1,0 +1,203 @@
+package dev.usher.grpc.order;
+
+import com.google.protobuf.util.Timestamps;
+import com.google.type.Money;
+import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.order.v1.Order;
+import dev.usher.api.order.v1.Voucher;
+import dev.usher.auth.link.VoucherCodes;
+import dev.usher.booking.BookingRefusals;
+import dev.usher.directory.AccountDirectoryView.User;
+import dev.usher.grpc.MoneyCodec;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.booking.BookingProtoMapper;
+import dev.usher.seats.OrderView;
+import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.BookingPayments;
+import dev.usher.seats.booking.CounterMoney;
+import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Orders;
+import dev.usher.seats.booking.StoredOrder;
+import dev.usher.seats.booking.VoucherStatus;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRef;
+import dev.usher.seats.proto.OrderTerms;
+import dev.usher.seats.proto.RefundRecord;
+import dev.usher.seats.proto.Refusal;
+import dev.usher.ticket.BookingName;
+import dev.usher.ticket.BookingNumber;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.LongFunction;
+
+/**
+ * Converts orders and vouchers to messages of the public API, in a read of the first seat group.
+ *
+ * @param reader gets the links and codes of its own orders
+ */
+record OrderProtoMapper(OrderView view, VoucherCodes codes, Optional<User> reader, long nowMs) {
+
+  static Voucher.Builder voucher(VoucherStatus status, long nowMs) {
+    var record = status.record();
+    var currency = record.getCurrency();
+    var message =
+        Voucher.newBuilder()
+            .setName(VoucherStatus.name(record.getVoucherId()))
+            .setNumber(record.getNumber())
+            .setOrigin(record.getOrigin().name().replace("ORIGIN_", "").toLowerCase(Locale.ROOT))
+            .setInitial(MoneyCodec.toProto(record.getInitialMinor(), currency))
+            .setBalance(MoneyCodec.toProto(record.getBalanceMinor(), currency))
+            .setReserved(MoneyCodec.toProto(status.reservedMinor(), currency))
+            .setExpired(status.isExpired(nowMs))
+            .setBlocked(status.isBlocked())
+            .setCreateTime(Timestamps.fromMillis(record.getCreateTimeMillis()));
+    return record.getExpireTimeMillis() == 0
+        ? message
+        : message.setExpireTime(Timestamps.fromMillis(record.getExpireTimeMillis()));
+  }
+
+  Voucher withCode(VoucherStatus status) {
+    return voucher(status, nowMs).setCode(codes.of(status.record())).build();
+  }
+
+  /** The items and the sums. */
+  Order.Builder quote(OrderTerms terms, String currency) {
+    LongFunction<Money> money = minor -> MoneyCodec.toProto(minor, currency);
+    var message =
+        Order.newBuilder()
+            .setTotal(money.apply(Orders.totalMinor(terms)))
+            .setMoney(money.apply(Orders.moneyMinor(terms)))
+            .setDonation(money.apply(terms.getDonationMinor()));
+    for (var part : terms.getPartsList()) {
+      var eventId = part.getBooking().getEventId();
+      message
+          .addPartsBuilder()
+          .setEvent(ResourceNames.event(eventId))
+          .setHold(ResourceNames.hold(eventId, part.getHoldId()))
+          .setTicketCount(part.getSeatCount())
+          .setAmount(money.apply(part.getAmountMinor()));
+    }
+    for (var gift : terms.getGiftsList()) {
+      message
+          .addGiftsBuilder()
+          .setAmount(money.apply(gift.getAmountMinor()))
+          .setReturned(gift.getReturned());
+    }
+    for (var payment : Orders.byVoucher(terms)) {
+      var spent =
+          message.addSpentVouchersBuilder().setAmount(money.apply(payment.getAmountMinor()));
+      view.voucher(payment.getReference())
+          .ifPresent(found -> spent.setVoucher(voucher(found, nowMs)));
+    }
+    if (terms.hasOldTickets()) {
+      long minor =
+          CounterMoney.sum(terms.getPrepaidList()) - CounterMoney.sum(Orders.byVoucher(terms));
+      message
+          .setExchange(Exchanges.name(terms.getOldTickets().getBooking()))
+          .setExchanged(money.apply(minor))
+          .setSurplus(money.apply(terms.getOldTickets().getValueMinor() - minor));
+    }
+    return message;
+  }
+
+  Order order(StoredOrder order) {
+    var record = order.record();
+    var paid =
+        order
+            .attempt()
+            .map(BookingProtoMapper::booking)
+            .or(() -> BookingProtoMapper.booking(record))
+            .orElse(Booking.newBuilder().setState(Booking.State.STATE_PAYMENT_FAILED).build());
+    var message =
+        (record.getCurrency().isEmpty()
+                ? Order.newBuilder()
+                : quote(order.terms(), record.getCurrency()))
+            .setName(Orders.name(order.id()))
+            .setNumber(BookingNumber.of(BookingName.ORDERS, order.id()))
+            .setState(state(order, paid))
+            .setUser(paid.getUser())
+            .setCreateTime(Timestamps.fromMillis(record.getCreateTimeMillis()));
+    addMoney(message, paid, record);
+    order
+        .attempt()
+        .ifPresent(
+            open -> message.setExpireTime(Timestamps.fromMillis(open.getExpireTimeMillis())));
+    refusalOf(order).map(BookingProtoMapper::refusal).ifPresent(message::setRefusal);
+    var buyer = reader.filter(user -> user.userId().equals(record.getUserId()));
+    buyer.ifPresent(
+        user ->
+            message
+                .setLink(codes.signer().bookingLink(user, record).pathAndFragment())
+                .setNextActionUri(paid.getNextActionUri()));
+    if (order.terms().getDelivered()) {
+      addGoods(message, record, buyer);
+    }
+    return message.build();
+  }
+
+  /** Empty unless the order has ended without buying anything. */
+  static Optional<Refusal> refusalOf(StoredOrder order) {
+    return order.record().getState() == BookingRecord.State.STATE_RELEASED
+        ? Optional.of(BookingRefusals.captureFailed(BookingPayments.way(order.record())))
+        : order.refusal();
+  }
+
+  private static Booking.State state(StoredOrder order, Booking paid) {
+    if (order.isOpen() && !order.terms().getStaffUserId().isEmpty()) {
+      return Booking.State.STATE_RESERVED;
+    }
+    return order.isPaid() && !order.terms().getDelivered()
+        ? Booking.State.STATE_COMMITTED
+        : paid.getState();
+  }
+
+  private static void addMoney(Order.Builder message, Booking paid, BookingRecord record) {
+    message
+        .addAllPayments(paid.getPaymentsList())
+        .addAllRefunds(paid.getRefundsList())
+        .setRefundFailed(paid.getRefundFailed())
+        .setDispute(paid.getDispute())
+        .setPayment(paid.getPayment());
+    if (paid.hasRefunded()) {
+      message.setRefunded(paid.getRefunded());
+    }
+    if (paid.hasRefundPending()) {
+      message.setRefundPending(paid.getRefundPending());
+    }
+    long creditable =
+        BookingMoney.creditable(record).stream().mapToLong(RefundRecord::getAmountMinor).sum();
+    if (creditable > 0) {
+      message.setCreditable(MoneyCodec.toProto(creditable, record.getCurrency()));
+    }
+  }
+
+  private void addGoods(Order.Builder message, BookingRecord order, Optional<User> buyer) {
+    for (int i = 0; i < message.getPartsCount(); i++) {
+      var booking = order.getOrder().getParts(i).getBooking();
+      message
+          .getPartsBuilder(i)
+          .setBooking(Exchanges.name(booking))
+          .setLink(buyer.flatMap(user -> firstLink(user, order, booking)).orElse(""));
+    }
+    for (int i = 0; i < message.getGiftsCount(); i++) {
+      var voucher = view.voucher(order.getOrder().getGifts(i).getVoucherId()).orElseThrow();
+      message
+          .getGiftsBuilder(i)
+          .setVoucher(buyer.isPresent() ? withCode(voucher) : voucher(voucher, nowMs).build())
+          .setReturnable(voucher.isUnused() && Orders.isInGiftReturnPeriod(order, nowMs));
+    }
+  }
+
+  /** The order's link must not lead to one that has replaced a lost link of the booking. */
+  private Optional<String> firstLink(User buyer, BookingRecord order, BookingRef part) {
+    var asSold =
+        BookingRecord.newBuilder()
+            .setEventId(part.getEventId())
+            .setBookingId(part.getBookingId())
+            .build();
+    return buyer.addressOf(part.getEventId(), part.getBookingId()).getLinkVersion()
+            == buyer.addressOf(order.getEventId(), order.getBookingId()).getLinkVersion()
+        ? Optional.of(codes.signer().bookingLink(buyer, asSold).pathAndFragment())
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,102 @@
+package dev.usher.grpc.order;
+
+import dev.usher.api.order.v1.Order;
+import dev.usher.auth.Role;
+import dev.usher.booking.order.Basket;
+import dev.usher.booking.order.OrderQuote;
+import dev.usher.booking.order.OrderSaga;
+import dev.usher.booking.tender.SeatSteps;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.booking.BookingRpcHandler;
+import dev.usher.seats.booking.StoredOrder;
+import dev.usher.seats.proto.OpenOrder;
+import dev.usher.ticket.BookingName;
+import java.time.InstantSource;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+
+/** Reads orders and vouchers for a caller. */
+record OrderReads(VoucherLookup vouchers, InstantSource clock) {
+  static OrderSaga saga(CallContext call) {
+    return new OrderSaga(new SeatSteps(call.seats(), call.timeout()));
+  }
+
+  static boolean isStaff(CallContext call) {
+    return call.has(Role.BOX_OFFICE) || call.has(Role.FINANCE);
+  }
+
+  /** Fails with NOT_FOUND unless the order is the caller's, or the caller is staff. */
+  static CompletionStage<StoredOrder> find(String name, CallContext call) {
+    var id = ResourceNames.parse(name, "orders", "name", call.fields());
+    return saga(call)
+        .read(id)
+        .thenApply(
+            found ->
+                found
+                    .filter(
+                        order -> isStaff(call) || order.record().getUserId().equals(call.userId()))
+                    .orElseThrow(() -> ApiErrors.notFound(name)));
+  }
+
+  /** Linearizable. */
+  <T> CompletionStage<T> read(CallContext call, Function<OrderProtoMapper, T> query) {
+    return vouchers
+        .codes(call)
+        .thenCompose(
+            codes ->
+                call.read(
+                    BookingName.ORDERS,
+                    view ->
+                        query.apply(
+                            new OrderProtoMapper(
+                                view.orders(),
+                                codes,
+                                call.user(),
+                                Math.max(view.timeMs(), clock.millis())))));
+  }
+
+  CompletionStage<Order> show(StoredOrder order, CallContext call) {
+    return read(call, mapper -> mapper.order(order));
+  }
+
+  /** Answers a write. What cannot be finished now is left to recovery. */
+  CompletionStage<Order> finish(StoredOrder order, CallContext call) {
+    return ApiErrors.readBack(
+        new OrderSaga(new SeatSteps(call.seats(), call.timeout().dividedBy(2)))
+            .finish(order)
+            .exceptionally(failure -> order)
+            .thenCompose(finished -> show(finished, call)));
+  }
+
+  /** The same, but an order that has ended fails with its refusal. */
+  CompletionStage<Order> outcome(StoredOrder order, CallContext call) {
+    return finish(order, call)
+        .thenApply(
+            message -> {
+              OrderProtoMapper.refusalOf(order)
+                  .ifPresent(
+                      refusal -> {
+                        throw ApiErrors.refusal(BookingRpcHandler.markedFinal(refusal));
+                      });
+              return message;
+            });
+  }
+
+  CompletionStage<OpenOrder> price(Basket basket, CallContext call) {
+    return OrderQuote.of(basket, saga(call).log());
+  }
+
+  CompletionStage<Order> quote(Basket basket, CallContext call) {
+    return price(basket, call)
+        .thenCompose(
+            priced -> {
+              if (priced.hasRefusal()) {
+                throw ApiErrors.refusal(priced.getRefusal());
+              }
+              return read(
+                  call, mapper -> mapper.quote(priced.getTerms(), priced.getCurrency()).build());
+            });
+  }
+}

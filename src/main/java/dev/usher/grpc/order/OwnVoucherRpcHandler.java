@@ -1,0 +1,117 @@
+package dev.usher.grpc.order;
+
+import dev.usher.api.order.v1.CheckVoucherRequest;
+import dev.usher.api.order.v1.ListCreditRequest;
+import dev.usher.api.order.v1.ListCreditResponse;
+import dev.usher.api.order.v1.Order;
+import dev.usher.api.order.v1.ReturnVoucherRequest;
+import dev.usher.api.order.v1.TakeCreditRequest;
+import dev.usher.api.order.v1.Voucher;
+import dev.usher.booking.BookingCoordinator;
+import dev.usher.booking.tender.TicketTender;
+import dev.usher.environment.Environment;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.booking.CreditRpcHandler;
+import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.StoredOrder;
+import dev.usher.seats.proto.Done;
+import dev.usher.seats.proto.OrderCommand;
+import dev.usher.seats.proto.ReturnGift;
+import dev.usher.seats.proto.SeatCommand;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/** What buyers do with vouchers, apart from buying and spending them. */
+record OwnVoucherRpcHandler(
+    BookingCoordinator bookings, OrderReads reads, Environment environment) {
+  private static final int MAX_LISTED = 100;
+
+  CompletionStage<Voucher> check(CheckVoucherRequest in, CallContext call) {
+    var code = call.fields().required("code", in.getCode(), VoucherLookup.MAX_CODE_LENGTH);
+    return reads
+        .vouchers()
+        .find(List.of(code), call)
+        .thenApply(
+            found -> OrderProtoMapper.voucher(found.getFirst(), environment.millis()).build());
+  }
+
+  CompletionStage<ListCreditResponse> listCredit(ListCreditRequest in, CallContext call) {
+    var name = in.getName();
+    if (!name.isEmpty()) {
+      ResourceNames.parseBookingOrOrder(name, "name", call.fields());
+    }
+    return reads
+        .read(
+            call,
+            mapper ->
+                mapper
+                    .view()
+                    .vouchersOf(call.userId())
+                    .filter(
+                        each ->
+                            name.isEmpty()
+                                ? each.record().getBalanceMinor() > 0
+                                : Exchanges.name(each.record().getSource()).equals(name))
+                    .limit(MAX_LISTED)
+                    .map(mapper::withCode)
+                    .sorted(Comparator.comparingInt(Voucher::getNumber))
+                    .toList())
+        .thenApply(found -> ListCreditResponse.newBuilder().addAllVouchers(found).build());
+  }
+
+  /** Staff get the code too, which they hand to the customer. */
+  CompletionStage<Voucher> takeCredit(TakeCreditRequest in, CallContext call) {
+    var name = ResourceNames.parseBookingOrOrder(in.getName(), "name", call.fields());
+    call.checkWithRequestId();
+    var command = SeatCommand.newBuilder();
+    command
+        .getTakeCreditBuilder()
+        .setBooking(Exchanges.ref(name.eventId(), name.id()))
+        .setUserId(OrderReads.isStaff(call) ? "" : call.userId());
+    return CreditRpcHandler.requireRoomForCredit(call)
+        .thenCompose(room -> call.propose(command.build()))
+        .thenApply(Done::getBooking)
+        .thenCompose(
+            changed ->
+                ApiErrors.readBack(
+                    new TicketTender(OrderReads.saga(call).log())
+                        .refundToVouchers(changed)
+                        .exceptionally(
+                            failure -> {
+                              throw ApiErrors.outcomeUnknown();
+                            })
+                        .thenCompose(
+                            made ->
+                                reads.read(
+                                    call,
+                                    mapper ->
+                                        mapper
+                                            .view()
+                                            .voucher(
+                                                changed.getRefundsList().getLast().getVoucherId())
+                                            .map(mapper::withCode)))))
+        .thenApply(Optional::orElseThrow);
+  }
+
+  CompletionStage<Order> returnGift(ReturnVoucherRequest in, CallContext call) {
+    var id = ResourceNames.parse(in.getName(), "orders", "name", call.fields());
+    var command =
+        ReturnGift.newBuilder()
+            .setVoucherId(
+                ResourceNames.parse(in.getVoucher(), "vouchers", "voucher", call.fields()))
+            .setUserId(call.userId())
+            .setStaffUserId(OrderReads.isStaff(call) ? call.userId() : "");
+    return OrderReads.saga(call)
+        .change(id, OrderCommand.newBuilder().setReturnGift(command))
+        .thenCompose(
+            order ->
+                environment.orElseAfter(
+                    bookings.refund(order.record()), call.timeout().dividedBy(2), order.record()))
+        .thenCompose(refunded -> reads.finish(StoredOrder.ofSold(refunded), call))
+        .exceptionallyCompose(call::stepFailed);
+  }
+}

@@ -1,0 +1,62 @@
+package dev.usher.grpc.order;
+
+import dev.usher.auth.AuthActorMessages.Principal;
+import dev.usher.auth.link.LinkSigners;
+import dev.usher.auth.link.VoucherCodes;
+import dev.usher.error.ErrorReason;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.limit.CallLimiter;
+import dev.usher.replica.ClusterFeature;
+import dev.usher.seats.booking.VoucherStatus;
+import dev.usher.ticket.BookingName;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** Finds vouchers by their codes. Every entrance passes here, so that wrong ones are counted. */
+public record VoucherLookup(LinkSigners signers, CallLimiter limits) {
+  static final int MAX_CODE_LENGTH = 100;
+
+  CompletionStage<VoucherCodes> codes(CallContext call) {
+    ApiErrors.requireSupported(ClusterFeature.GUESTS.isOn(call.directory().replica()));
+    return signers
+        .get(call.timeout())
+        .thenApply(
+            signer ->
+                new VoucherCodes(
+                    signer.orElseThrow(
+                        () -> ApiErrors.noLeader(call.directory().replica().leader()))));
+  }
+
+  /** Fails with VOUCHER_UNKNOWN at the first wrong code. */
+  CompletionStage<List<VoucherStatus>> find(List<String> typed, CallContext call) {
+    if (typed.isEmpty()) {
+      return CompletableFuture.completedStage(List.of());
+    }
+    var userId = call.caller().map(Principal::userId);
+    return codes(call)
+        .thenCompose(
+            codes ->
+                call.read(
+                    BookingName.ORDERS,
+                    view -> typed.stream().map(code -> codes.find(code, view.orders())).toList()))
+        .thenApply(
+            found -> {
+              // After the read, so that guesses which are sent together are limited too.
+              limits
+                  .checkWrongCodes(call.client(), userId)
+                  .ifPresent(
+                      refusal -> {
+                        throw ApiErrors.rateLimited(refusal, "wrongCodes");
+                      });
+              if (found.stream().anyMatch(Optional::isEmpty)) {
+                limits.countWrongCode(call.client(), userId);
+                throw ApiErrors.of(
+                    ErrorReason.VOUCHER_UNKNOWN, "No voucher has this code; check it.");
+              }
+              return found.stream().map(Optional::orElseThrow).toList();
+            });
+  }
+}

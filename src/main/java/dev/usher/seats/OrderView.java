@@ -1,0 +1,46 @@
+package dev.usher.seats;
+
+import dev.usher.seats.booking.StoredOrder;
+import dev.usher.seats.booking.VoucherStatus;
+import dev.usher.seats.proto.HoldLock;
+import dev.usher.seats.proto.Refusal;
+import dev.usher.seats.proto.SeatResult;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Orders and vouchers. Only the first group has any, but each has its locked holds. */
+public interface OrderView {
+  Optional<StoredOrder> find(String orderId);
+
+  /** Oldest first. {@link UserBookingsQuery} finds the paid ones. */
+  List<StoredOrder> openOf(String userId);
+
+  /** By id. */
+  List<StoredOrder> open();
+
+  /** The ids of the paid orders whose delivery is not recorded. */
+  List<String> undelivered();
+
+  List<HoldLock> locks();
+
+  /** Whether the event of one of the {@link #locks} is. */
+  boolean isCancelled(HoldLock lock);
+
+  /** The hold, if it could be locked at its own price; or the refusal. */
+  SeatResult previewLock(HoldLock lock, long revision, long nowMs);
+
+  Optional<VoucherStatus> voucher(String voucherId);
+
+  /**
+   * @param number from 1 to {@link #voucherCount}
+   */
+  Optional<VoucherStatus> voucher(int number);
+
+  /** By id. */
+  Stream<VoucherStatus> vouchersOf(String ownerId);
+
+  int voucherCount();
+
+  Optional<Refusal> checkRoomForVoucher();
+}

@@ -1,0 +1,29 @@
+package dev.usher.seats.counter;
+
+import dev.usher.seats.booking.CounterMoney;
+import dev.usher.seats.core.SeatCommandChecks;
+import dev.usher.seats.proto.MoneyMovement;
+import dev.usher.seats.proto.Refusal;
+import dev.usher.seats.proto.ShiftRef;
+import java.util.List;
+import java.util.Optional;
+
+/** The shifts of this group, for a sale of another module. */
+public record TillMoney(ShiftTotalsTable shifts) {
+  /** Allows the payments of {@code SellTickets}, or one bank transfer. */
+  public Optional<Refusal> check(
+      long dueMinor, String currency, List<MoneyMovement> offered, ShiftRef shift) {
+    boolean isTransfer =
+        offered.size() == 1
+            && offered.getFirst().getMethod() == MoneyMovement.Method.METHOD_BANK_TRANSFER;
+    return (isTransfer
+            ? SeatCommandChecks.text("reference", offered.getFirst().getReference())
+            : MoneyChecks.payments(offered))
+        .or(() -> new MoneyChecks(shifts).paid(dueMinor, currency, offered, shift));
+  }
+
+  /** Counts checked payments in their shift (G17), and returns them with their amounts. */
+  public List<MoneyMovement> take(long dueMinor, List<MoneyMovement> offered, ShiftRef shift) {
+    return shifts.count(shift, CounterMoney.completed(offered, dueMinor));
+  }
+}

@@ -1,0 +1,75 @@
+package dev.usher.seats.order;
+
+import dev.usher.seats.SeatLimits;
+import dev.usher.seats.booking.CounterMoney;
+import dev.usher.seats.booking.Orders;
+import dev.usher.seats.core.SeatCommandChecks;
+import dev.usher.seats.proto.GiftRecord;
+import dev.usher.seats.proto.MoneyMovement;
+import dev.usher.seats.proto.MoneyMovement.Method;
+import dev.usher.seats.proto.OpenOrder;
+import dev.usher.seats.proto.OrderTerms;
+import dev.usher.seats.proto.Refusal;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The stateless checks of a new order. The edge makes them with better messages. */
+final class OrderChecks {
+  private static final long MAX_MINOR =
+      SeatLimits.MAX_PRICE_MINOR * SeatLimits.MAX_SEATS_PER_BOOKING;
+  private static final int MAX_BYTES = 64 << 10;
+
+  private OrderChecks() {}
+
+  static Optional<Refusal> check(OpenOrder command) {
+    var terms = command.getTerms();
+    if (command.getTtlMillis() <= 0 || command.getTtlMillis() > Orders.MAX_TTL.toMillis()) {
+      return SeatCommandChecks.malformed(
+          "ttl_millis", "at most " + Orders.MAX_TTL.toDays() + " days");
+    }
+    return command.getSerializedSize() <= MAX_BYTES
+            && !command.getCurrency().isEmpty()
+            && !terms.getDelivered()
+            && buysSomething(terms)
+            && isPrepaid(terms)
+        ? Optional.empty()
+        : SeatCommandChecks.malformed("terms", "no valid order");
+  }
+
+  private static boolean buysSomething(OrderTerms terms) {
+    return areDistinct(
+            terms.getPartsList(), part -> part.getBooking().getEventId(), Orders.MAX_PARTS)
+        && areDistinct(terms.getGiftsList(), GiftRecord::getVoucherId, Orders.MAX_GIFTS)
+        && terms.getPartsList().stream().allMatch(part -> isAmount(part.getAmountMinor(), 0))
+        && terms.getGiftsList().stream()
+            .allMatch(gift -> isAmount(gift.getAmountMinor(), 1) && !gift.getReturned())
+        && isAmount(terms.getDonationMinor(), 0)
+        && (terms.getPartsCount() > 0 || Orders.totalMinor(terms) > 0);
+  }
+
+  private static boolean isPrepaid(OrderTerms terms) {
+    var vouchers = Orders.byVoucher(terms);
+    long tickets = Orders.ticketsMinor(terms);
+    long prepaid = CounterMoney.sum(terms.getPrepaidList());
+    return areDistinct(vouchers, MoneyMovement::getReference, Orders.MAX_VOUCHERS)
+        && terms.getPrepaidList().stream()
+            .allMatch(
+                each ->
+                    isAmount(each.getAmountMinor(), 1)
+                        && (each.getMethod() == Method.METHOD_VOUCHER
+                            || each.getMethod() == Method.METHOD_EXCHANGE))
+        && prepaid <= tickets
+        && prepaid - CounterMoney.sum(vouchers) <= terms.getOldTickets().getValueMinor()
+        && (!terms.hasOldTickets() || Orders.totalMinor(terms) == tickets);
+  }
+
+  static boolean isAmount(long minor, long min) {
+    return minor >= min && minor <= MAX_MINOR;
+  }
+
+  private static <T> boolean areDistinct(List<T> all, Function<T, String> id, int limit) {
+    return all.size() <= limit
+        && all.stream().map(id).filter(each -> !each.isEmpty()).distinct().count() == all.size();
+  }
+}

@@ -1,0 +1,243 @@
+package dev.usher.seats.order;
+
+import dev.usher.error.ErrorReason;
+import dev.usher.seats.SeatLimits;
+import dev.usher.seats.booking.Orders;
+import dev.usher.seats.booking.StoredOrder;
+import dev.usher.seats.booking.VoucherStatus;
+import dev.usher.seats.core.BookingTable;
+import dev.usher.seats.core.Bookkeeper;
+import dev.usher.seats.core.HandBacks;
+import dev.usher.seats.core.SeatCommandChecks;
+import dev.usher.seats.core.SeatResults;
+import dev.usher.seats.counter.TillMoney;
+import dev.usher.seats.proto.AcceptHandBack;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.CommitBooking;
+import dev.usher.seats.proto.Done;
+import dev.usher.seats.proto.LedgerRecord;
+import dev.usher.seats.proto.MoneyMovement;
+import dev.usher.seats.proto.OpenOrder;
+import dev.usher.seats.proto.PayOrderAtCounter;
+import dev.usher.seats.proto.PaymentAttempt;
+import dev.usher.seats.proto.RecordDelivery;
+import dev.usher.seats.proto.Refusal;
+import dev.usher.seats.proto.ReturnGift;
+import dev.usher.seats.proto.SeatResult;
+import dev.usher.seats.proto.StaffAction;
+import dev.usher.seats.sale.AttemptHandler;
+import dev.usher.seats.sale.OrderCommit;
+import dev.usher.seats.sale.SaleModule;
+import dev.usher.ticket.BookingName;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The commands of an order in the first group, apart from those of its payment at the provider.
+ *
+ * <pre>
+ *   open → COMMITTED → CONFIRMED → delivered
+ *     │        └─────→ RELEASED     the capture has failed
+ *     └──────────────→ REJECTED     refused, cancelled, fenced or late
+ * </pre>
+ */
+record OrderHandler(
+    OrderTable orders, VoucherTable vouchers, SaleModule sale, Bookkeeper books, TillMoney till) {
+
+  SeatResult open(long index, long timeMs, String id, OpenOrder command) {
+    var terms = command.getTerms();
+    var known = orders.find(id).orElse(null);
+    if (known != null) {
+      return !known.record().hasOrder()
+              || known.terms().getRequestDigest().equals(terms.getRequestDigest())
+          ? current(id)
+          : SeatResults.refused(
+              ErrorReason.REQUEST_ID_REUSED,
+              Orders.name(id),
+              "This request id has made another order; use a new one.");
+    }
+    var order =
+        CommitBooking.newBuilder()
+            .setEventId(BookingName.ORDERS)
+            .setBookingId(id)
+            .setUserId(command.getUserId())
+            .setCurrency(command.getCurrency());
+    var malformed =
+        SeatCommandChecks.order(order.build())
+            .or(() -> command.hasRefusal() ? Optional.empty() : OrderChecks.check(command));
+    if (malformed.isPresent()) {
+      return SeatResults.refused(malformed.get());
+    }
+    var attempt =
+        PaymentAttempt.newBuilder()
+            .setOrder(order.setTotalMinor(Orders.moneyMinor(terms)))
+            .setTerms(terms)
+            .setCreateTimeMillis(timeMs)
+            .setExpireTimeMillis(timeMs + command.getTtlMillis())
+            .setRevision(index)
+            .build();
+    var refusal = command.hasRefusal() ? Optional.of(command.getRefusal()) : check(timeMs, attempt);
+    sale.attempts().put(attempt);
+    if (refusal.isPresent()) {
+      return refuse(index, timeMs, id, refusal.get());
+    }
+    vouchers.reserve(id, terms);
+    return current(id);
+  }
+
+  private Optional<Refusal> check(long timeMs, PaymentAttempt attempt) {
+    if (!sale.attempts().hasRoomFor(attempt)) {
+      return Optional.of(SeatResults.groupFull("unfinished payments", SeatLimits.MAX_ATTEMPTS));
+    }
+    return orders.isFull()
+        ? Optional.of(SeatResults.groupFull("undelivered orders", OrderTable.MAX_UNDELIVERED))
+        : vouchers.check(timeMs, attempt.getTerms(), attempt.getOrder().getCurrency());
+  }
+
+  SeatResult refuse(long index, long timeMs, String id, Refusal refusal) {
+    orders
+        .find(id)
+        .flatMap(StoredOrder::attempt)
+        .ifPresent(
+            open -> sale.rejections().end(index, timeMs, open, AttemptHandler.bounded(refusal)));
+    return current(id);
+  }
+
+  SeatResult pay(long index, long timeMs, String id, PayOrderAtCounter command) {
+    var order =
+        orders.find(id).filter(found -> !found.terms().getStaffUserId().isEmpty()).orElse(null);
+    if (order == null) {
+      return notFound(id);
+    }
+    if (!order.isOpen()) {
+      return !order.isPaid()
+              || order.record().getCounter().getRequestId().equals(command.getRequestId())
+          ? current(id)
+          : SeatResults.refused(
+              ErrorReason.NOT_RESERVED,
+              Orders.name(id),
+              Orders.name(id) + " is paid already; take no money.");
+    }
+    var due = order.attempt().orElseThrow().getOrder();
+    var refusal =
+        SeatCommandChecks.ids(
+                "staff_user_id", command.getStaffUserId(), "request_id", command.getRequestId())
+            .or(
+                () ->
+                    till.check(
+                        due.getTotalMinor(),
+                        due.getCurrency(),
+                        command.getPaymentsList(),
+                        command.getShift()));
+    if (refusal.isPresent()) {
+      return SeatResults.refused(refusal.get());
+    }
+    var draft = BookingTable.newRecord(index, timeMs, due);
+    draft
+        .getCounterBuilder()
+        .setNoCustomer(order.terms().getNoCustomer())
+        .setRequestId(command.getRequestId());
+    var money = till.take(due.getTotalMinor(), command.getPaymentsList(), command.getShift());
+    return SeatResults.done(
+        new OrderCommit(sale.attempts(), sale.rejections(), books)
+            .sell(index, timeMs, draft, money, by(command.getStaffUserId())));
+  }
+
+  SeatResult recordDelivery(long index, long timeMs, String id, RecordDelivery command) {
+    var order = findPaid(id).filter(paid -> !paid.getOrder().getDelivered()).orElse(null);
+    if (order == null) {
+      return current(id);
+    }
+    var delivered = order.toBuilder();
+    delivered.getOrderBuilder().setDelivered(true);
+    var records = new ArrayList<LedgerRecord.Builder>();
+    for (var part : order.getExchangesList()) {
+      if (command.getMissingList().contains(part.getNewBooking())) {
+        var all =
+            AcceptHandBack.newBuilder()
+                .setNewBooking(part.getNewBooking())
+                .setAmountMinor(part.getCarriedMinor() - part.getHandedBackMinor());
+        records.add(HandBacks.accept(delivered, timeMs, all.build()));
+      }
+    }
+    records.add(Bookkeeper.record(LedgerRecord.Type.TYPE_DELIVERY));
+    return SeatResults.done(books.put(index, timeMs, order, delivered, records));
+  }
+
+  SeatResult returnGift(long index, long timeMs, String id, ReturnGift command) {
+    boolean isStaff = !command.getStaffUserId().isEmpty();
+    var order =
+        findPaid(id)
+            .filter(paid -> isStaff || paid.getUserId().equals(command.getUserId()))
+            .orElse(null);
+    if (order == null) {
+      return notFound(id);
+    }
+    var changed = order.toBuilder();
+    var name = VoucherStatus.name(command.getVoucherId());
+    var gift =
+        changed.getOrderBuilder().getGiftsBuilderList().stream()
+            .filter(each -> each.getVoucherId().equals(command.getVoucherId()))
+            .findFirst()
+            .orElse(null);
+    if (gift == null) {
+      return SeatResults.refused(SeatResults.notFound(name));
+    }
+    if (gift.getReturned()) {
+      return current(id);
+    }
+    if (!isStaff && !Orders.isInGiftReturnPeriod(order, timeMs)) {
+      return SeatResults.refused(
+          ErrorReason.REFUND_WINDOW_CLOSED,
+          name,
+          "A voucher can be returned for "
+              + Orders.GIFT_RETURN_PERIOD.toDays()
+              + " days; ask the box office.");
+    }
+    var voucher = vouchers.find(gift.getVoucherId()).orElseThrow();
+    if (!voucher.isUnused()) {
+      return SeatResults.refused(voucher.spent());
+    }
+    gift.setReturned(true);
+    var record =
+        HandBacks.makeDue(changed, timeMs, gift.getAmountMinor(), false)
+            .mergeFrom(by(command.getStaffUserId()).build());
+    Bookkeeper.addMoney(
+        record, MoneyMovement.Method.METHOD_VOUCHER, gift.getAmountMinor(), gift.getVoucherId());
+    return SeatResults.done(books.put(index, timeMs, order, changed, List.of(record)));
+  }
+
+  /**
+   * @param staffUserId empty for the buyer
+   */
+  static LedgerRecord.Builder by(String staffUserId) {
+    return staffUserId.isEmpty()
+        ? Bookkeeper.byBuyer()
+        : Bookkeeper.byStaff(
+            LedgerRecord.newBuilder(), StaffAction.newBuilder().setUserId(staffUserId).build());
+  }
+
+  private Optional<BookingRecord> findPaid(String id) {
+    return orders.find(id).filter(StoredOrder::isPaid).map(StoredOrder::record);
+  }
+
+  private SeatResult current(String id) {
+    return orders
+        .find(id)
+        .map(
+            order -> {
+              var done = Done.newBuilder();
+              order
+                  .attempt()
+                  .ifPresentOrElse(done::setAttempt, () -> done.setBooking(order.record()));
+              order.refusal().ifPresent(done::setRefusal);
+              return SeatResult.newBuilder().setDone(done).build();
+            })
+        .orElseGet(() -> notFound(id));
+  }
+
+  private static SeatResult notFound(String id) {
+    return SeatResults.refused(SeatResults.notFound(Orders.name(id)));
+  }
+}

@@ -1,0 +1,61 @@
+package dev.usher.seats.order;
+
+import dev.usher.seats.OrderView;
+import dev.usher.seats.core.EntryHandlers;
+import dev.usher.seats.core.SeatCommandChecks;
+import dev.usher.seats.core.SeatCore;
+import dev.usher.seats.core.SeatResults;
+import dev.usher.seats.counter.TillMoney;
+import dev.usher.seats.hold.HoldHandler;
+import dev.usher.seats.proto.OrderCommand;
+import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.proto.SeatCommand.CommandCase;
+import dev.usher.seats.proto.SeatResult;
+import dev.usher.seats.refund.EventCancellationHandler;
+import dev.usher.seats.sale.SaleModule;
+
+/** Orders and vouchers (docs/internals/orders.md). */
+public record OrderModule(OrderView view) {
+  public static OrderModule declare(
+      SeatCore core,
+      EntryHandlers on,
+      HoldHandler holds,
+      SaleModule sale,
+      EventCancellationHandler cancellations,
+      TillMoney till) {
+    var table = new OrderTable(core, sale);
+    var vouchers = new VoucherTable(core, table);
+    var locks = new HoldLockHandler(core, holds, sale, cancellations);
+    var orders = new OrderHandler(table, vouchers, sale, core.books(), till);
+    on.command(
+        CommandCase.ORDER,
+        SeatCommand::getOrder,
+        core.books()
+            .needsLedger(
+                (index, timeMs, command) ->
+                    SeatCommandChecks.ids("order_id", command.getOrderId())
+                        .map(SeatResults::refused)
+                        .orElseGet(() -> apply(index, timeMs, command, orders, locks))));
+    on.command(
+        CommandCase.ISSUE_VOUCHERS,
+        SeatCommand::getIssueVouchers,
+        core.books().needsLedger(vouchers::issue));
+    on.command(CommandCase.CHANGE_VOUCHER, SeatCommand::getChangeVoucher, vouchers::change);
+    return new OrderModule(new OrderReader(table, vouchers, locks));
+  }
+
+  private static SeatResult apply(
+      long index, long timeMs, OrderCommand command, OrderHandler orders, HoldLockHandler locks) {
+    var id = command.getOrderId();
+    return switch (command.getCommandCase()) {
+      case OPEN -> orders.open(index, timeMs, id, command.getOpen());
+      case REFUSE -> orders.refuse(index, timeMs, id, command.getRefuse());
+      case LOCK -> locks.lock(index, timeMs, command.getLock());
+      case PAY -> orders.pay(index, timeMs, id, command.getPay());
+      case END_LOCK -> locks.end(index, timeMs, id, command.getEndLock());
+      case RECORD_DELIVERY -> orders.recordDelivery(index, timeMs, id, command.getRecordDelivery());
+      case RETURN_GIFT -> orders.returnGift(index, timeMs, id, command.getReturnGift());
+      case COMMAND_NOT_SET -> SeatResults.refused(SeatResults.malformed("order", "missing"));
+    };
+  }
+}

@@ -1,0 +1,88 @@
+package dev.usher.seats.order;
+
+import dev.usher.seats.OrderView;
+import dev.usher.seats.booking.StoredOrder;
+import dev.usher.seats.booking.VoucherStatus;
+import dev.usher.seats.proto.HoldLock;
+import dev.usher.seats.proto.HoldRecord;
+import dev.usher.seats.proto.PaymentAttempt;
+import dev.usher.seats.proto.Refusal;
+import dev.usher.seats.proto.SeatResult;
+import dev.usher.ticket.BookingName;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Answers the queries about orders and vouchers. */
+record OrderReader(OrderTable orders, VoucherTable vouchers, HoldLockHandler holds)
+    implements OrderView {
+  @Override
+  public Optional<StoredOrder> find(String orderId) {
+    return orders.find(orderId);
+  }
+
+  @Override
+  public List<StoredOrder> openOf(String userId) {
+    return holds.sale().attempts().ofUser(userId).stream()
+        .filter(PaymentAttempt::hasTerms)
+        .map(StoredOrder::of)
+        .toList();
+  }
+
+  @Override
+  public List<StoredOrder> open() {
+    return holds.sale().attempts().ofEvent(BookingName.ORDERS).stream()
+        .map(StoredOrder::of)
+        .toList();
+  }
+
+  @Override
+  public List<String> undelivered() {
+    return orders.undelivered();
+  }
+
+  @Override
+  public List<HoldLock> locks() {
+    return holds.holds().table().locked().map(HoldRecord::getLock).toList();
+  }
+
+  @Override
+  public SeatResult previewLock(HoldLock lock, long revision, long nowMs) {
+    return holds.preview(revision, nowMs, lock);
+  }
+
+  @Override
+  public Optional<VoucherStatus> voucher(String voucherId) {
+    return vouchers.find(voucherId);
+  }
+
+  @Override
+  public Optional<VoucherStatus> voucher(int number) {
+    return vouchers.find(number);
+  }
+
+  @Override
+  public Stream<VoucherStatus> vouchersOf(String ownerId) {
+    return vouchers.ofOwner(ownerId);
+  }
+
+  @Override
+  public int voucherCount() {
+    return vouchers.size();
+  }
+
+  @Override
+  public boolean isCancelled(HoldLock lock) {
+    return holds
+        .core()
+        .events()
+        .get(lock.getPart().getBooking().getEventId())
+        .row()
+        .hasCancellation();
+  }
+
+  @Override
+  public Optional<Refusal> checkRoomForVoucher() {
+    return vouchers.checkRoom(1);
+  }
+}

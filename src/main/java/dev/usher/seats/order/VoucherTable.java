@@ -1,0 +1,276 @@
+package dev.usher.seats.order;
+
+import dev.usher.seats.SeatLimits;
+import dev.usher.seats.booking.Orders;
+import dev.usher.seats.booking.StoredOrder;
+import dev.usher.seats.booking.VoucherStatus;
+import dev.usher.seats.core.Bookkeeper;
+import dev.usher.seats.core.SeatCommandChecks;
+import dev.usher.seats.core.SeatCore;
+import dev.usher.seats.core.SeatResults;
+import dev.usher.seats.ledger.Ledger;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.ChangeVoucher;
+import dev.usher.seats.proto.IssueVouchers;
+import dev.usher.seats.proto.LedgerRecord;
+import dev.usher.seats.proto.MoneyMovement;
+import dev.usher.seats.proto.MoneyMovement.Method;
+import dev.usher.seats.proto.OrderTerms;
+import dev.usher.seats.proto.Refusal;
+import dev.usher.seats.proto.SeatResult;
+import dev.usher.seats.proto.VoucherRecord;
+import dev.usher.seats.proto.VoucherRecord.Origin;
+import dev.usher.seats.table.RowTable;
+import dev.usher.seats.table.Tables;
+import dev.usher.ticket.BookingName;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The vouchers (G26). A balance follows the money in the records of orders, in the same entry. What
+ * is reserved is read from the undecided orders, so no end of an order has to give it back.
+ */
+final class VoucherTable {
+  private static final int MAX_OPEN_ORDERS = 20;
+
+  /** A voucher that gets a refund is valid for at least this long. */
+  private static final Duration RENEWAL = Duration.ofDays(365);
+
+  private final OrderTable orders;
+  private final Ledger ledger;
+  private final RowTable<String, VoucherRecord> rows;
+  private final RowTable<String, VoucherRecord>.Index<Integer> byNumber;
+  private final RowTable<String, VoucherRecord>.Index<String> byOwner;
+
+  VoucherTable(SeatCore core, OrderTable orders) {
+    this.orders = orders;
+    this.ledger = core.ledger();
+    this.rows =
+        core.tables()
+            .declare(
+                "vouchers",
+                VoucherRecord.parser(),
+                VoucherRecord::getVoucherId,
+                Tables.Limit.ofRows(SeatLimits.MAX_VOUCHERS));
+    this.byNumber = rows.index(VoucherRecord::getNumber);
+    this.byOwner = rows.index(VoucherRecord::getOwnerId);
+    core.books().afterRecord((timeMs, record, before, after) -> follow(timeMs, record, after));
+  }
+
+  Optional<VoucherStatus> find(String id) {
+    return rows.find(id).map(this::status);
+  }
+
+  Optional<VoucherStatus> find(int number) {
+    return byNumber.find(number).findFirst().map(this::status);
+  }
+
+  Stream<VoucherStatus> ofOwner(String ownerId) {
+    return byOwner.find(ownerId).map(this::status);
+  }
+
+  int size() {
+    return rows.size();
+  }
+
+  private VoucherStatus status(VoucherRecord voucher) {
+    long reserved =
+        claimants(voucher)
+            .flatMap(order -> Orders.byVoucher(order.terms()).stream())
+            .filter(each -> each.getReference().equals(voucher.getVoucherId()))
+            .mapToLong(MoneyMovement::getAmountMinor)
+            .sum();
+    boolean isBlocked =
+        Orders.isOrder(voucher.getSource().getEventId())
+            && orders
+                .find(voucher.getSource().getBookingId())
+                .map(StoredOrder::record)
+                .filter(Orders::blocksVouchers)
+                .isPresent();
+    return new VoucherStatus(voucher, reserved, isBlocked);
+  }
+
+  private Stream<StoredOrder> claimants(VoucherRecord voucher) {
+    return voucher.getOrderIdsList().stream()
+        .flatMap(id -> orders.find(id).stream())
+        .filter(StoredOrder::isUndecided);
+  }
+
+  /** Whether a new order can spend and buy its vouchers. */
+  Optional<Refusal> check(long timeMs, OrderTerms terms, String currency) {
+    for (var payment : Orders.byVoucher(terms)) {
+      var voucher = find(payment.getReference()).orElse(null);
+      if (voucher == null) {
+        return Optional.of(SeatResults.notFound(VoucherStatus.name(payment.getReference())));
+      }
+      var refusal =
+          claimants(voucher.record()).count() < MAX_OPEN_ORDERS
+              ? voucher.check(payment.getAmountMinor(), currency, timeMs)
+              : Optional.of(voucher.spent());
+      if (refusal.isPresent()) {
+        return refusal;
+      }
+    }
+    return checkRoom(terms.getGiftsCount());
+  }
+
+  Optional<Refusal> checkRoom(long count) {
+    return count == 0 || rows.size() + count <= SeatLimits.MAX_VOUCHERS
+        ? Optional.empty()
+        : Optional.of(SeatResults.groupFull("vouchers", SeatLimits.MAX_VOUCHERS));
+  }
+
+  void reserve(String orderId, OrderTerms terms) {
+    for (var payment : Orders.byVoucher(terms)) {
+      var voucher = rows.get(payment.getReference());
+      var ids =
+          Stream.concat(claimants(voucher).map(StoredOrder::id), Stream.of(orderId))
+              .distinct()
+              .toList();
+      rows.put(voucher.toBuilder().clearOrderIds().addAllOrderIds(ids).build());
+    }
+  }
+
+  private void follow(long timeMs, LedgerRecord record, BookingRecord order) {
+    if (!order.hasOrder()) {
+      return;
+    }
+    boolean isRefund = record.getType() == LedgerRecord.Type.TYPE_REFUND_MADE;
+    for (var money : record.getMoneyList()) {
+      if (money.getMethod() != Method.METHOD_VOUCHER) {
+        continue;
+      }
+      var voucher =
+          rows.find(money.getReference())
+              .map(VoucherRecord::toBuilder)
+              .orElseGet(
+                  () ->
+                      VoucherStatus.draft(
+                          order,
+                          money.getReference(),
+                          -money.getAmountMinor(),
+                          isRefund ? Origin.ORIGIN_CREDIT : Origin.ORIGIN_GIFT));
+      if (isRefund && voucher.getExpireTimeMillis() != 0) {
+        voucher.setExpireTimeMillis(
+            Math.max(voucher.getExpireTimeMillis(), timeMs + RENEWAL.toMillis()));
+      }
+      add(
+          record.getRevision(),
+          timeMs,
+          voucher,
+          -money.getAmountMinor(),
+          LedgerRecord.newBuilder().setOrderId(order.getBookingId()));
+    }
+  }
+
+  /** Credit is due already, so it is made beyond the limit too. */
+  SeatResult issue(long index, long timeMs, IssueVouchers command) {
+    var all = command.getVouchersList();
+    var refusal =
+        all.size() > SeatLimits.MAX_VOUCHERS_PER_ENTRY
+                || !all.stream().allMatch(VoucherTable::isDraft)
+            ? SeatCommandChecks.malformed(
+                "vouchers", "too many, or one without id, origin or amount")
+            : SeatCommandChecks.text("reason", command.getReason())
+                .or(
+                    () ->
+                        checkRoom(
+                            all.stream()
+                                .filter(
+                                    each -> each.getOrigin() != Origin.ORIGIN_CREDIT && isNew(each))
+                                .count()));
+    if (refusal.isPresent()) {
+      return SeatResults.refused(refusal.get());
+    }
+    for (var voucher : all) {
+      if (!isNew(voucher)) {
+        continue;
+      }
+      var record = OrderHandler.by(command.getStaffUserId()).setReason(command.getReason());
+      if (voucher.getOrigin() != Origin.ORIGIN_CREDIT) {
+        withMoney(
+            record,
+            voucher,
+            voucher.getInitialMinor(),
+            voucher.getOrigin() == Origin.ORIGIN_IMPORTED
+                ? Method.METHOD_ELSEWHERE
+                : Method.METHOD_OTHER);
+      }
+      add(
+          index,
+          timeMs,
+          voucher.toBuilder().clearNumber().clearBalanceMinor().clearOrderIds(),
+          voucher.getInitialMinor(),
+          record);
+    }
+    return SeatResults.done();
+  }
+
+  private boolean isNew(VoucherRecord voucher) {
+    return rows.find(voucher.getVoucherId()).isEmpty();
+  }
+
+  private static boolean isDraft(VoucherRecord voucher) {
+    return SeatCommandChecks.ids(
+                "voucher_id", voucher.getVoucherId(), "currency", voucher.getCurrency())
+            .isEmpty()
+        && EnumSet.of(Origin.ORIGIN_CREDIT, Origin.ORIGIN_ISSUED, Origin.ORIGIN_IMPORTED)
+            .contains(voucher.getOrigin())
+        && OrderChecks.isAmount(voucher.getInitialMinor(), 1);
+  }
+
+  SeatResult change(long index, long timeMs, ChangeVoucher command) {
+    var status = find(command.getVoucherId()).orElse(null);
+    if (status == null) {
+      return SeatResults.refused(SeatResults.notFound(VoucherStatus.name(command.getVoucherId())));
+    }
+    var refusal =
+        command.getVoided() && status.reservedMinor() > 0
+            ? Optional.of(status.spent())
+            : SeatCommandChecks.text("reason", command.getReason());
+    if (refusal.isPresent()) {
+      return SeatResults.refused(refusal.get());
+    }
+    var voucher = status.record().toBuilder();
+    if (command.hasExpireTimeMillis()) {
+      voucher.setExpireTimeMillis(command.getExpireTimeMillis());
+    }
+    long minor = command.getVoided() ? -voucher.getBalanceMinor() : 0;
+    if (minor != 0 || !voucher.build().equals(status.record())) {
+      var record = OrderHandler.by(command.getStaffUserId()).setReason(command.getReason());
+      withMoney(record, status.record(), minor, Method.METHOD_OTHER);
+      add(index, timeMs, voucher, minor, record);
+    }
+    return SeatResults.done();
+  }
+
+  private static void withMoney(
+      LedgerRecord.Builder record, VoucherRecord voucher, long minor, Method from) {
+    Bookkeeper.addMoney(record, from, minor, "");
+    Bookkeeper.addMoney(record, Method.METHOD_VOUCHER, -minor, voucher.getVoucherId());
+  }
+
+  /** Every change of a balance passes here. A voucher without a number is new. */
+  private void add(
+      long index,
+      long timeMs,
+      VoucherRecord.Builder voucher,
+      long minor,
+      LedgerRecord.Builder record) {
+    if (voucher.getNumber() == 0) {
+      voucher.setNumber(rows.size() + 1).setCreateTimeMillis(timeMs);
+      record.setNewVoucher(true);
+    }
+    rows.put(voucher.setBalanceMinor(voucher.getBalanceMinor() + minor).build());
+    record.getEventBuilder().setEventId(BookingName.ORDERS).setCurrency(voucher.getCurrency());
+    ledger.append(
+        index,
+        timeMs,
+        record
+            .setType(LedgerRecord.Type.TYPE_VOUCHER)
+            .setBookingId(voucher.getVoucherId())
+            .setVoucherChangeMinor(minor));
+  }
+}

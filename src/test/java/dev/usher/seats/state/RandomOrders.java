@@ -1,0 +1,313 @@
+package dev.usher.seats.state;
+
+import static dev.usher.seats.state.SeatGroupStateFixture.EVENT;
+import static dev.usher.ticket.BookingName.ORDERS;
+
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Orders;
+import dev.usher.seats.booking.StoredOrder;
+import dev.usher.seats.booking.VoucherStatus;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.ChangeVoucher;
+import dev.usher.seats.proto.HoldLock;
+import dev.usher.seats.proto.MoneyMovement.Method;
+import dev.usher.seats.proto.OpenOrder;
+import dev.usher.seats.proto.OrderCommand;
+import dev.usher.seats.proto.RefundRecord;
+import dev.usher.seats.proto.ReversalRecord;
+import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.proto.TakeCredit;
+import dev.usher.seats.proto.VoucherRecord;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * The commands of orders and vouchers for {@link RandomCommands}: any step that a node may take
+ * next.
+ */
+record RandomOrders(SeatGroupView view, Random random, RandomChoices choose) {
+
+  Optional<SeatCommand.Builder> step() {
+    var steps =
+        Stream.of(
+                view.orders().open().stream().map(this::whileOpen),
+                view.orders().locks().stream().flatMap(this::endLock),
+                bookings().filter(BookingRecord::hasOrder).flatMap(this::afterCommit),
+                bookings().flatMap(this::refunds))
+            .flatMap(each -> each)
+            .toList();
+    return Optional.of(steps.isEmpty() || choose.oneIn(6) ? open() : choose.any(steps));
+  }
+
+  private Stream<BookingRecord> bookings() {
+    return view.bookingsAfter("", "", 1000).stream();
+  }
+
+  private String currency() {
+    return view.event(EVENT).orElseThrow().currency();
+  }
+
+  private Optional<VoucherStatus> voucher() {
+    return view.orders().voucher(1 + random.nextInt(view.orders().voucherCount() + 1));
+  }
+
+  private static SeatCommand.Builder step(String id, Consumer<OrderCommand.Builder> fill) {
+    var command = SeatCommand.newBuilder();
+    fill.accept(command.getOrderBuilder().setEventId(ORDERS).setOrderId(id));
+    return command;
+  }
+
+  private SeatCommand.Builder open() {
+    var id = "o" + view.revision();
+    var open =
+        OpenOrder.newBuilder()
+            .setUserId("ann")
+            .setCurrency(currency())
+            .setTtlMillis(Duration.ofMinutes(10 + random.nextInt(50)).toMillis());
+    var terms = open.getTermsBuilder().setDonationMinor(500L * random.nextInt(2));
+    choose
+        .hold(any -> true)
+        .ifPresent(
+            hold -> {
+              open.setUserId(hold.getUserId());
+              terms
+                  .setStaffUserId(hold.getAtCounter() ? hold.getUserId() : "")
+                  .addPartsBuilder()
+                  .setBooking(Exchanges.ref(EVENT, "of-" + id))
+                  .setHoldId(hold.getHoldId())
+                  .setAmountMinor(hold.getTotalMinor())
+                  .setNoReturn(choose.oneIn(5));
+              // By the balance, as a node would whose read is overtaken by another order.
+              voucher()
+                  .map(VoucherStatus::record)
+                  .ifPresent(
+                      spent ->
+                          terms
+                              .addPrepaidBuilder()
+                              .setMethod(Method.METHOD_VOUCHER)
+                              .setReference(spent.getVoucherId())
+                              .setAmountMinor(
+                                  Math.min(spent.getBalanceMinor(), hold.getTotalMinor())));
+            });
+    if (terms.getPartsCount() == 0 || choose.oneIn(3)) {
+      terms.addGiftsBuilder().setVoucherId("v-" + id).setAmountMinor(2000);
+    }
+    return step(id, command -> command.setOpen(open));
+  }
+
+  private boolean hasLock(String id) {
+    return view.orders().locks().stream().anyMatch(lock -> lock.getOrderId().equals(id));
+  }
+
+  private SeatCommand.Builder whileOpen(StoredOrder order) {
+    var terms = order.terms();
+    if (choose.oneIn(6)) {
+      return step(order.id(), command -> command.getRefuseBuilder().setReason("PAYMENT_DECLINED"));
+    }
+    if (terms.getPartsCount() > 0 && !hasLock(order.id())) {
+      return step(
+          order.id(),
+          command ->
+              command
+                  .setEventId(EVENT)
+                  .getLockBuilder()
+                  .setOrderId(order.id())
+                  .setPart(terms.getParts(0))
+                  .setUserId(order.record().getUserId())
+                  .setCurrency(currency())
+                  .setStaffUserId(terms.getStaffUserId()));
+    }
+    if (!terms.getStaffUserId().isEmpty()) {
+      var cash =
+          TestCounter.pay("", "r1", 1 + random.nextInt(RandomCommands.SHIFTS)).getPayBooking();
+      return step(
+          order.id(),
+          command ->
+              command
+                  .getPayBuilder()
+                  .setStaffUserId(cash.getStaffUserId())
+                  .setRequestId("r1")
+                  .addAllPayments(cash.getPaymentsList())
+                  .setShift(cash.getShift()));
+    }
+    var due = order.attempt().orElseThrow().getOrder().toBuilder();
+    return SeatCommand.newBuilder()
+        .setCommitBooking(due.setPaymentId(due.getTotalMinor() == 0 ? "" : "pi-" + order.id()));
+  }
+
+  private Stream<SeatCommand.Builder> endLock(HoldLock lock) {
+    return view
+        .orders()
+        .find(lock.getOrderId())
+        .filter(order -> !order.isUndecided())
+        .map(
+            order ->
+                step(
+                    order.id(),
+                    command ->
+                        command
+                            .setEventId(EVENT)
+                            .getEndLockBuilder()
+                            .setPart(lock.getPart())
+                            .setPaid(order.isPaid())))
+        .stream();
+  }
+
+  private Stream<SeatCommand.Builder> afterCommit(BookingRecord order) {
+    var id = order.getBookingId();
+    var command = SeatCommand.newBuilder();
+    if (order.getCapturePending() && choose.oneIn(6)) {
+      command.getReleaseUnpaidBuilder().setEventId(ORDERS).setBookingId(id);
+    } else if (order.getCapturePending()
+        || (order.getState() == BookingRecord.State.STATE_RELEASED
+            && order.getCapturedMinor() == 0)) {
+      command
+          .getRecordCaptureBuilder()
+          .setEventId(ORDERS)
+          .setBookingId(id)
+          .setCapturedMinor(order.getTotalMinor());
+    } else if (view.orders().undelivered().contains(id) && !hasLock(id)) {
+      return Stream.of(step(id, OrderCommand.Builder::getRecordDeliveryBuilder));
+    } else if (!choose.oneIn(8)) {
+      return Stream.empty();
+    } else if (choose.oneIn(2)) {
+      return Stream.of(
+          step(
+              id,
+              each ->
+                  each.getReturnGiftBuilder()
+                      .setVoucherId("v-" + id)
+                      .setUserId(order.getUserId())));
+    } else {
+      return Stream.of(
+          reversal(
+              order,
+              0,
+              order.getTotalMinor(),
+              choose.any(
+                  List.of(
+                      ReversalRecord.State.STATE_DISPUTE_OPEN,
+                      ReversalRecord.State.STATE_DISPUTE_LOST,
+                      ReversalRecord.State.STATE_DISPUTE_WON))));
+    }
+    return Stream.of(command);
+  }
+
+  private static SeatCommand.Builder reversal(
+      BookingRecord order, int number, long minor, ReversalRecord.State state) {
+    var command = SeatCommand.newBuilder();
+    command
+        .getRecordReversalsBuilder()
+        .setEventId(ORDERS)
+        .setBookingId(order.getBookingId())
+        .setPaymentId(order.getPaymentId())
+        .addReversalsBuilder()
+        .setId(order.getBookingId() + "-" + number)
+        .setNumber(number)
+        .setAmountMinor(minor)
+        .setState(state);
+    return command;
+  }
+
+  private Stream<SeatCommand.Builder> refunds(BookingRecord booking) {
+    return booking.getRefundsList().stream()
+        .filter(refund -> refund.getState() == RefundRecord.State.STATE_DUE)
+        .filter(
+            refund ->
+                booking.hasOrder()
+                    || Orders.isPart(booking)
+                    || refund.getMethod() == Method.METHOD_VOUCHER)
+        .map(refund -> refund(booking, refund));
+  }
+
+  private SeatCommand.Builder refund(BookingRecord booking, RefundRecord refund) {
+    var command = SeatCommand.newBuilder();
+    var ref = Exchanges.refOf(booking);
+    if (refund.getMethod() == Method.METHOD_UNSPECIFIED) {
+      return reversal(
+          booking,
+          refund.getNumber(),
+          refund.getAmountMinor(),
+          choose.oneIn(3)
+              ? ReversalRecord.State.STATE_REFUND_FAILED
+              : ReversalRecord.State.STATE_REFUND_SUCCEEDED);
+    }
+    if (Orders.isPart(booking)
+        && !Exchanges.find(view.booking(ORDERS, booking.getOrderId()).orElseThrow(), ref)
+            .orElseThrow()
+            .getRefundNumbersList()
+            .contains(refund.getNumber())) {
+      command
+          .getExchangeBuilder()
+          .setBooking(Exchanges.payer(booking))
+          .getAcceptHandBackBuilder()
+          .setNewBooking(ref)
+          .setRefundNumber(refund.getNumber())
+          .setAmountMinor(refund.getAmountMinor())
+          .setAsCredit(refund.getAsCredit());
+    } else if (!booking.hasOrder()
+        && !Orders.isPart(booking)
+        && view.orders().voucher(refund.getVoucherId()).isEmpty()) {
+      command
+          .getIssueVouchersBuilder()
+          .addVouchers(
+              VoucherStatus.draft(
+                  booking,
+                  refund.getVoucherId(),
+                  refund.getAmountMinor(),
+                  VoucherRecord.Origin.ORIGIN_CREDIT));
+    } else {
+      command
+          .getExchangeBuilder()
+          .setBooking(ref)
+          .getRecordHandBackBuilder()
+          .setRefundNumber(refund.getNumber());
+    }
+    return command;
+  }
+
+  SeatCommand.Builder issue() {
+    var command = SeatCommand.newBuilder();
+    command
+        .getIssueVouchersBuilder()
+        .setStaffUserId("finance")
+        .addVouchersBuilder()
+        .setVoucherId("v" + random.nextInt(4))
+        .setCurrency(currency())
+        .setInitialMinor(1500L * (1 + random.nextInt(6)))
+        .setOrigin(
+            choose.oneIn(2)
+                ? VoucherRecord.Origin.ORIGIN_ISSUED
+                : VoucherRecord.Origin.ORIGIN_IMPORTED);
+    return command;
+  }
+
+  Optional<SeatCommand.Builder> changeVoucher() {
+    return voucher()
+        .map(
+            found ->
+                SeatCommand.newBuilder()
+                    .setChangeVoucher(
+                        ChangeVoucher.newBuilder()
+                            .setVoucherId(found.record().getVoucherId())
+                            .setStaffUserId("finance")
+                            .setVoided(choose.oneIn(3))
+                            .setExpireTimeMillis(view.timeMs() + 60_000L * random.nextInt(30))));
+  }
+
+  Optional<SeatCommand.Builder> takeCredit() {
+    return bookings()
+        .filter(booking -> !BookingMoney.creditable(booking).isEmpty())
+        .findFirst()
+        .map(
+            booking ->
+                SeatCommand.newBuilder()
+                    .setTakeCredit(TakeCredit.newBuilder().setBooking(Exchanges.refOf(booking))));
+  }
+}
