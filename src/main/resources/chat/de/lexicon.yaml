@@ -170,7 +170,7 @@ cues:
   place_leads: [in, im, zu, an, über, während, um, bei, von]
   intents:
     pay: [geht es weiter, geht's weiter, gehts weiter, geht es jetzt weiter, und jetzt, was nun, muss ich jetzt tun, nächste schritt, wie bezahle ich, wo bezahle ich, wo zahle ich, wo kann ich bezahlen, zur kasse, wie + abschließen]
-    payment_methods: [paypal, apple pay, google pay, überweisung, lastschrift, bar zahlen, bar bezahlen, klarna, ec karte, girocard, auf rechnung]
+    payment_methods: [paypal, apple pay, google pay, überweisung, lastschrift, bar zahlen, bar bezahlen, klarna, mit ideal, per ideal, bancontact, twint, ec karte, girocard, auf rechnung]
     change_booking: [umtauschen, umbuchen, tauschen, umtausch, gebucht + ändern, gekauft + ändern, gebucht + wechseln, gekauft + wechseln, gebucht + falschen, gekauft + falschen, karten + verschieben]
     cancellation_policy: [wenn ich krank, wenn wir krank, wenn ich nicht kann, stornofrist, frist, nicht kommen + was, krank + was, verhindert + was, bis wann geht das, bis wann kann ich, bekomme ich alles zurück, bekommen wir alles zurück, vollen betrag zurück]
     find_events: [was empfehlen sie, können sie empfehlen, könnt ihr empfehlen, eine empfehlung, was für jugendliche, etwas für jugendliche, und danach, was lohnt sich, was sollte + ansehen]

@@ -7,12 +7,13 @@ replies:
   help: >-
     Ich sage Ihnen, was läuft („Was läuft am Wochenende?“), sehe nach freien Plätzen („Gibt es noch Karten für …?“) und Preisen, buche Karten
     („Zwei Karten für …“), zeige Ihre Buchungen und storniere eine. Vor jeder Buchung lese ich sie Ihnen vor; mit „Stopp“ lassen wir fallen, was gerade läuft.
-  cancellation_policy: "Bis zur Frist der Veranstaltung können Sie unbenutzte Karten zurückgeben: einzelne mit „Diese Karte zurückgeben“ auf der Seite der Buchung, oder alle, wenn Sie „Buchung stornieren“ sagen. Was Sie bezahlt haben, geht auf die Karte zurück, ohne die Gebühren, falls die Veranstaltung sie behält; die Summe sehen Sie vorher."
+  cancellation_policy: "Bis zur Frist der Veranstaltung können Sie unbenutzte Karten zurückgeben: einzelne mit „Diese Karte zurückgeben“ auf der Seite der Buchung, oder alle, wenn Sie „Buchung stornieren“ sagen. Was Sie bezahlt haben, geht auf demselben Weg zurück, ohne die Gebühren, falls die Veranstaltung sie behält; die Summe sehen Sie vorher."
   change_booking: "Ändern kann ich eine Buchung nicht, aber die Theaterkasse kann Karten umtauschen. Oder Sie buchen erst die neuen Plätze und geben die alten bis zur Frist der Veranstaltung auf der Seite der Buchung zurück."
   transfer_or_sell: "Sie können eine Karte weitergeben: Wählen Sie auf der Seite der Buchung darunter „An jemanden senden“. Die Person bekommt sie per E-Mail mit einem neuen Code, und Ihrer gilt nicht mehr. Einen Weiterverkauf gibt es nicht, aber bis zur Frist der Veranstaltung können Sie Karten dort zurückgeben."
   transfer_without_mail: "Dieser Shop verschickt keine E-Mails und kann eine Karte deshalb nicht weitersenden. Bitte fragen Sie die Theaterkasse."
   pay: "Bezahlt wird beim Buchen, nie für sich allein: Sagen Sie, was Sie möchten, zum Beispiel „Zwei Karten für …“, und ich nenne Ihnen die Summe, bevor etwas abgebucht wird."
   payment_methods: "Mit Kredit- und Debitkarte. Wählen Sie eine, wenn Sie das Gespräch beginnen (`usher chat --card` oder das Feld `payment_method` der Nachricht); was abgebucht wird, lese ich Ihnen immer vorher vor. Für kostenlose Karten brauchen Sie keine."
+  other_ways_to_pay: "Im Shop können Sie außerdem bezahlen mit: {ways}."
   delivery: "Ihre Karten stehen im Shop auf der Seite der Buchung, und `usher tickets` gibt sie aus. Am Einlass zeigen Sie den Code jeder Karte."
   delivery_by_mail: "Die Karten kommen per E-Mail und stehen auf der Seite der Buchung, unter „Meine Karten“. Zeigen Sie jeden Code am Einlass, auf dem Handy oder auf Papier. Ist keine E-Mail gekommen, sehen Sie im Spam-Ordner nach, und prüfen Sie die Adresse auf dieser Seite."
   wrong_address: "Öffnen Sie die Buchung in dem Browser, in dem Sie gekauft haben, und wählen Sie „Falsche Adresse?“: Die Karten werden neu gesendet, und der alte Link gilt nicht mehr. Sehen Sie das nicht, kann die Theaterkasse die Adresse berichtigen."
@@ -223,7 +224,7 @@ replies:
   state_payment_unknown: "noch nicht gebucht, die Zahlung hat noch kein Ergebnis"
   nothing_to_cancel: "Sie haben keine Buchung, die sich stornieren ließe."
   which_booking: "Welche davon soll ich stornieren?\n{lines}"
-  confirm_cancellation: "{event}, {date}, {seats} stornieren? Die Plätze würden sofort frei, und {total} gehen auf Ihre Karte zurück."
+  confirm_cancellation: "{event}, {date}, {seats} stornieren? Die Plätze würden sofort frei, und {total} gehen an Sie zurück."
   confirm_free_cancellation: "{event}, {date}, {seats} stornieren? Die Plätze würden sofort frei; zu erstatten ist nichts."
   confirm_cancellation_again: "Storniert ist noch nichts. Soll ich die ganze Buchung für {event}, {seats}, stornieren? {refund} Bitte sagen Sie „Ja“ oder „Nein“."
   cancellation_paused: "Das eilt nicht. Ihre Buchung bleibt, wie sie ist. Wenn Sie sie stornieren möchten, sagen Sie „Ja“ oder „Stornieren“."
@@ -234,20 +235,20 @@ replies:
   whole_booking_only: "Storniert ist nichts: Ich kann nur eine ganze Buchung stornieren. Einzelne Karten von {seats} geben Sie so zurück: `usher return {booking} PLATZ`, mit einem oder mehreren von {seat_ids}. Für alle sagen Sie „Buchung stornieren“."
   fee_kept: "Gebühren von {fee} werden nicht erstattet."
   cancelled: "Ihre Buchung für {event}, {seats}, ist storniert. {refund}"
-  refund_under_way: "{total} sind auf dem Weg zurück auf Ihre Karte."
+  refund_under_way: "{total} sind auf dem Weg zurück zu Ihnen."
   refund_at_counter: "{total} können Sie an der Theaterkasse abholen."
-  refund_made: "{total} wurden auf Ihre Karte zurückgegeben."
+  refund_made: "{total} wurden an Sie zurückgegeben."
   refund_failed: "Die Erstattung ist fehlgeschlagen; bitte fragen Sie die Theaterkasse."
   refund_disputed: "Die Zahlung wurde bei Ihrer Bank angefochten, deshalb kann ich sie nicht erstatten. Bitte fragen Sie die Theaterkasse."
-  refund_unknown: "Was von Ihrer Karte abgebucht wurde, geht dorthin zurück; unter „Meine Buchungen“ sehen Sie, wie weit das ist."
+  refund_unknown: "Was abgebucht wurde, geht an Sie zurück; unter „Meine Buchungen“ sehen Sie, wie weit das ist."
   booking_kept: "Gut, Ihre Buchung bleibt, wie sie ist."
 
   password_forgotten: "Wählen Sie im Shop „Anmelden“ und dann „Passwort vergessen?“. Hilft das nicht, fragen Sie bitte die Theaterkasse."
   account_optional: "Ein Konto brauchen Sie nur, wenn eine Veranstaltung es verlangt: Sie können als Gast kaufen, und der Link zu Ihren Karten öffnet die Buchung ohne Anmeldung."
   admission: "Jede Karte gilt für eine Person, die am Einlass ihren Code zeigt. Verlangt die Kartenart einen Nachweis, bringen Sie ihn mit. Alles Weitere weiß die Theaterkasse."
-  refund_time: "Eine Erstattung geht von selbst auf die Karte, mit der bezahlt wurde. Bis die Bank sie zeigt, können einige Tage vergehen; den Stand sehen Sie auf der Seite der Buchung."
+  refund_time: "Eine Erstattung geht von selbst auf dem Weg zurück, auf dem bezahlt wurde. Bis die Bank sie zeigt, können einige Tage vergehen; den Stand sehen Sie auf der Seite der Buchung."
   no_vouchers: "Geschenkgutscheine verkauft und nimmt dieser Shop nicht. Bitte fragen Sie die Theaterkasse, ob es dort welche gibt."
-  pay_later: "Hier bezahlen Sie gleich beim Buchen mit Karte, und ich kann Plätze nur einige Minuten freihalten. Ob Sie reservieren und später zahlen können, weiß die Theaterkasse."
+  pay_later: "Hier bezahlen Sie gleich beim Buchen, und ich kann Plätze nur einige Minuten freihalten. Ob Sie reservieren und später zahlen können, weiß die Theaterkasse."
   if_cancelled: "Wird eine Veranstaltung abgesagt, werden ihre Buchungen voll erstattet, ohne dass jemand danach fragen muss."
   seat_map: "Sie können die Plätze selbst im Saalplan auf der Seite der Veranstaltung wählen oder sie hier nennen, zum Beispiel „Reihe F, Plätze 7 und 8“."
   receipt: "Den Beleg finden Sie im Shop auf der Seite der Buchung, und `usher receipt` gibt ihn aus."
@@ -289,7 +290,7 @@ in_page:
   cancellation_paused: "Das eilt nicht. Ihre Buchung bleibt, wie sie ist, solange Sie nicht die Schaltfläche drücken."
   bookings_need_session: "Ohne Anmeldung sehe ich Ihre Buchungen hier nicht. Auf der Seite einer Buchung können Sie einzelne oder alle Karten zurückgeben, eine weitersenden und den Beleg holen."
   no_bookings: "Ich sehe hier keine Buchungen von Ihnen."
-  pay: "Sie bezahlen mit Karte an der Kasse, sobald ich Plätze für Sie freihalte. Sagen Sie, was Sie möchten, zum Beispiel „Zwei Karten für …“."
+  pay: "Sie bezahlen an der Kasse, sobald ich Plätze für Sie freihalte. Sagen Sie, was Sie möchten, zum Beispiel „Zwei Karten für …“."
 
 # Warum eine Buchung oder Stornierung fehlgeschlagen ist, und was dann zu tun ist.
 refusals:
@@ -352,7 +353,7 @@ declines:
   incorrect_number: "Die Kartennummer stimmt nicht."
   processing_error: "Der Herausgeber der Karte hatte eine technische Störung; dieselbe Karte geht vielleicht etwas später."
   authentication_required: "Die Zahlung wurde bei Ihrer Bank nicht bestätigt."
-  OTHER: "Der Herausgeber der Karte hat Nein gesagt, ohne uns den Grund zu nennen."
+  OTHER: "Die Bank hat Nein gesagt, ohne uns den Grund zu nennen."
 
 # Nachrichten, die der Benutzer als Nächstes senden kann.
 suggestions:

@@ -7,12 +7,13 @@ replies:
   help: >-
     I can tell you what's on ("What's on this weekend?"), check seats ("Any seats left for …?") and prices, book tickets
     ("Two tickets for …"), show your bookings and cancel one. I always read a booking back before I make it; "stop" drops what we are doing.
-  cancellation_policy: "Until its event's deadline you can return unused tickets: single ones with \"Return this ticket\" on the booking's page, or all if you say \"cancel my booking\". What you paid goes back to the card, less the fees if the event keeps them; you see the sum first."
+  cancellation_policy: "Until its event's deadline you can return unused tickets: single ones with \"Return this ticket\" on the booking's page, or all if you say \"cancel my booking\". What you paid goes back the same way, less the fees if the event keeps them; you see the sum first."
   change_booking: "I can't change a booking, but the people at the box office can exchange tickets. Or book the new seats first, and return the old ones on the booking's page before the event's deadline."
   transfer_or_sell: "You can pass a ticket on: choose \"Send to a friend\" below it on the booking's page. They get it by email with a new code, and yours stops working. We don't resell tickets, but you can return them there until the event's deadline."
   transfer_without_mail: "This shop sends no email, so it can't send a ticket on. Please ask the people at the box office."
   pay: "You pay when you book, never separately: say what you would like, for example \"two tickets for …\", and I read the total back before anything is charged."
   payment_methods: "Credit and debit cards. Choose one when you start the chat (`usher chat --card`, or the `payment_method` field of the message); I always read back what will be charged. Free tickets need no card."
+  other_ways_to_pay: "The shop's checkout also takes: {ways}."
   delivery: "Your tickets are on the booking's page in the shop, and `usher tickets` prints them. At the entrance, show each ticket's code."
   delivery_by_mail: "Tickets come by email, and are on the booking's page under \"My tickets\". Show each code at the entrance, on your phone or on paper. If no email has come, look in the spam folder, and check the address on that page."
   wrong_address: "Open the booking in the browser in which you bought it, and choose \"Wrong address?\": the tickets are sent again, and the old link stops working. If you don't see that, the people at the box office can correct the address."
@@ -223,7 +224,7 @@ replies:
   state_payment_unknown: "not booked yet, the payment has no outcome so far"
   nothing_to_cancel: "You have no booking that could be cancelled."
   which_booking: "Which of these shall I cancel?\n{lines}"
-  confirm_cancellation: "Cancel {event}, {date}, {seats}? The seats would be freed at once and {total} goes back to your card."
+  confirm_cancellation: "Cancel {event}, {date}, {seats}? The seats would be freed at once and {total} goes back to you."
   confirm_free_cancellation: "Cancel {event}, {date}, {seats}? The seats would be freed at once; there is no money to give back."
   confirm_cancellation_again: "Nothing is cancelled yet. Shall I cancel the whole booking for {event}, {seats}? {refund} Please say \"yes\" or \"no\"."
   cancellation_paused: "No hurry. Your booking stays as it is. If you want to cancel it, say \"yes\" or \"cancel it\"."
@@ -234,20 +235,20 @@ replies:
   whole_booking_only: "Nothing is cancelled: I can cancel only a whole booking. To return single tickets of {seats}: `usher return {booking} SEAT`, with one or more of {seat_ids}. To give up all of them, say \"cancel my booking\"."
   fee_kept: "Fees of {fee} are not refunded."
   cancelled: "Your booking for {event}, {seats}, is cancelled. {refund}"
-  refund_under_way: "{total} is on its way back to your card."
+  refund_under_way: "{total} is on its way back to you."
   refund_at_counter: "You can collect {total} at the box office."
-  refund_made: "{total} was given back to your card."
+  refund_made: "{total} was given back the way you paid."
   refund_failed: "The refund has failed; please ask the people at the box office."
   refund_disputed: "The payment is disputed at your bank, so I can't refund it. Please ask the people at the box office."
-  refund_unknown: "Any amount that was taken from your card goes back to it; \"my bookings\" shows how far that is."
+  refund_unknown: "Any amount that was taken goes back to you; \"my bookings\" shows how far that is."
   booking_kept: "Fine, your booking stays as it is."
 
   password_forgotten: "In the shop, choose \"Log in\" and then \"Forgot your password?\". If that doesn't help, please ask the people at the box office."
   account_optional: "You need no account unless an event asks for one: you can buy as a guest, and the link to your tickets opens the booking without a login."
   admission: "Each ticket admits one person, who shows its code at the entrance. If its kind needs proof, bring that too. For anything beyond that, please ask the people at the box office."
-  refund_time: "A refund goes to the card that paid, without your asking again. Banks can take several days to show it; the booking's page says how far it is."
+  refund_time: "A refund goes back the way you paid, without your asking again. Banks can take several days to show it; the booking's page says how far it is."
   no_vouchers: "This shop neither sells nor takes gift vouchers. Please ask the people at the box office whether they do."
-  pay_later: "Here you pay by card when you book, and I can hold seats for a few minutes only. To reserve seats and pay later, please ask the box office."
+  pay_later: "Here you pay when you book, and I can hold seats for a few minutes only. To reserve seats and pay later, please ask the box office."
   if_cancelled: "If an event is cancelled, its bookings are refunded in full, without anybody having to ask."
   seat_map: "You can choose seats yourself on the map on the event's page, or name them here, for example \"row F, seats 7 and 8\"."
   receipt: "The receipt is on the booking's page in the shop, and `usher receipt` prints it."
@@ -289,7 +290,7 @@ in_page:
   choose_kinds: "{tickets} for {event}, {date}: {seats}, {total} as they stand. Nothing is booked yet, and I'm holding the seats until {until}. Besides the full price there are:\n{lines}\nYou choose the kind of each ticket at the checkout."
   bookings_need_session: "I can't see your bookings here unless you log in. On a booking's page you can return single tickets or all, send one to a friend, and get the receipt."
   no_bookings: "I see no bookings of yours here."
-  pay: "You pay by card at the checkout, once I hold seats for you. Say what you would like, for example \"two tickets for …\"."
+  pay: "You pay at the checkout, once I hold seats for you. Say what you would like, for example \"two tickets for …\"."
 
 # Why a booking or cancellation failed, and what to do next.
 refusals:
@@ -352,7 +353,7 @@ declines:
   incorrect_number: "the card number is not right."
   processing_error: "the card's issuer had a technical fault; the same card may work in a while."
   authentication_required: "the payment was not confirmed at your bank."
-  OTHER: "the card's issuer said no, without telling us why."
+  OTHER: "the bank said no, without telling us why."
 
 # Messages that the user may send next.
 suggestions:

@@ -51,8 +51,8 @@ function Entry({ booking, record = {}, staff, holder, mailQueued }) {
   const facts = [
     when(record.createTime, houseZone()),
     staff && actor === 'staff' ? b.by(nameOf(staff)) : Reflect.get(actors, actor),
-    ...money.flatMap(({ method, reference, amount: part }) => [
-      money.length > 1 ? `${methodName(method)} ${exactMoney(part)}` : methodName(method),
+    ...money.flatMap(({ method, wayToPay, reference, amount: part }) => [
+      money.length > 1 ? `${methodName(method, wayToPay)} ${exactMoney(part)}` : methodName(method, wayToPay),
       method === 'bank_transfer' && reference,
     ]),
     record.receipt,

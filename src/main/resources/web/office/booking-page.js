@@ -208,6 +208,7 @@ function Money({ booking, buyer, open }) {
   const invoice = useAction(async () => printPdf(await loadPdf(name, undefined, 'CONTENT_RECEIPTS')));
   /** @param {typeof total} amount */
   const unlessZero = (amount) => !isFree(amount) && exactMoney(amount);
+  const payments = booking.wayToPay ? booking.payments : counter.payments;
   const documents = receipts.map(({ number, creditNote, amount }) => [
     `${creditNote ? b.creditNote : counter.invoiceDueTime ? invoiceWords.invoice : b.receipt} ${number}`,
     `${creditNote ? '−' : ''}${exactMoney(amount)}`,
@@ -218,7 +219,10 @@ function Money({ booking, buyer, open }) {
         [b.total, total && exactMoney(total)],
         [b.promoCode, promoCode],
         [b.paid, unlessZero(captured)],
-        [counterWords.method, [...new Set(counter.payments?.map(({ method }) => methodName(method)))].join(', ')],
+        [
+          counterWords.method,
+          [...new Set(payments?.map(({ method }) => methodName(method, booking.wayToPay)))].join(', '),
+        ],
         [b.paidBack, unlessZero(refunded)],
         [b.stillOwed, unlessZero(refundPending)],
         [counter.invoiceDueTime ? invoiceWords.open : b.toPay, unlessZero(counter.paymentDue)],

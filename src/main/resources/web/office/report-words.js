@@ -1,5 +1,6 @@
 /** The texts of live sales, reports and money owed. */
 import { ownWords } from '../shared/own-words.js';
+import { wayName } from '../shared/way-names.js';
 
 export const t = ownWords({
   en: {
@@ -98,7 +99,7 @@ export const t = ownWords({
     why: 'Why',
     kinds: {
       KIND_PENDING: 'Refund under way',
-      KIND_RETURNED_BY_BANK: 'Returned by the bank',
+      KIND_RETURNED_BY_BANK: 'Refund failed',
       KIND_AT_COUNTER: 'At the counter',
     },
     kindHints: {
@@ -213,7 +214,7 @@ export const t = ownWords({
     why: 'Grund',
     kinds: {
       KIND_PENDING: 'Erstattung läuft',
-      KIND_RETURNED_BY_BANK: 'Von der Bank zurück',
+      KIND_RETURNED_BY_BANK: 'Erstattung gescheitert',
       KIND_AT_COUNTER: 'An der Kasse',
     },
     kindHints: {
@@ -235,4 +236,5 @@ export const t = ownWords({
 });
 
 /** @param {string} [method] as the ledger names it */
-export const methodName = (method = '') => Reflect.get(t.methodNames, method) ?? method;
+export const methodName = (method = '', wayToPay = '') =>
+  (method === 'card' && wayName(wayToPay)) || (Reflect.get(t.methodNames, method) ?? method);

@@ -118,7 +118,7 @@ function MethodTable({ totals: { methods = [], kept } }) {
   const counted = (amount, count = '0') => html`${exactMoney(amount)}<small>${number(count)} ×</small>`;
   /** @type {(Column<MethodTotalsJson> | false)[]} */
   const columns = [
-    { title: t.method, cell: ({ method }) => methodName(method), total: t.total },
+    { title: t.method, cell: ({ method, wayToPay }) => methodName(method, wayToPay), total: t.total },
     { title: t.received, kind: 'number', cell: (row) => counted(row.received, row.paymentCount) },
     { title: t.refunded, kind: 'number', cell: (row) => counted(row.refunded, row.refundCount) },
     methods.some(({ disputed }) => nanos(disputed) !== 0) && {
@@ -128,7 +128,8 @@ function MethodTable({ totals: { methods = [], kept } }) {
     },
     { title: t.kept, kind: 'number', cell: (row) => exactMoney(row.kept), total: exactMoney(kept) },
   ];
-  return html`<${Table} label="${t.methods}, ${kept?.currencyCode}" rows=${methods} columns=${columns} />`;
+  const rows = methods.flatMap((method) => method.ways ?? method);
+  return html`<${Table} label="${t.methods}, ${kept?.currencyCode}" rows=${rows} columns=${columns} />`;
 }
 
 /** @param {{ totals: LedgerTotalsJson }} props */

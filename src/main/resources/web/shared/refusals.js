@@ -6,11 +6,13 @@
  */
 import { isScriptError } from './rpc.js';
 import { SessionDeclined } from './session.js';
+import { wayName } from './way-names.js';
 import { w } from './words.js';
 
 export function explain(error) {
   if (isScriptError(error)) return w.pageFault;
   const { reason, code, metadata = {} } = error;
+  if (metadata.wayToPay) return { title: w.declined.way(wayName(metadata.wayToPay)), text: w.refusals.PAYMENT_CANCELLED.text };
   if (reason === 'PAYMENT_DECLINED') {
     return { title: w.declined.title, text: [w.declined[metadata.declineCode], w.declined.next].filter(Boolean).join(' ') };
   }

@@ -157,7 +157,7 @@ export const de = {
     text: 'Bestätigen Sie die Adresse Ihres Kontos, um sofort zu reservieren, oder versuchen Sie es in einigen Minuten noch einmal.',
   },
   guestDeclines: {
-    title: 'Aus Ihrem Netzwerk wurden viele Karten abgelehnt, darum müssen wir eine Minute warten',
+    title: 'Aus Ihrem Netzwerk wurden viele Zahlungen abgelehnt, darum müssen wir eine Minute warten',
     text: 'Versuchen Sie es in einer Minute noch einmal. Ein Konto mit bestätigter Adresse muss nicht warten.',
   },
 
@@ -268,6 +268,7 @@ export const de = {
 
   declined: {
     title: 'Ihre Bank hat die Karte abgelehnt',
+    way: (way) => `Die Zahlung mit ${way} wurde nicht abgeschlossen`,
     insufficient_funds: 'Das Guthaben reicht nicht.',
     expired_card: 'Sie ist abgelaufen.',
     incorrect_cvc: 'Die Prüfnummer stimmt nicht.',
@@ -288,11 +289,11 @@ export const de = {
     },
     PAYMENT_REJECTED: {
       title: 'Wir können diese Zahlung nicht annehmen',
-      text: 'Das liegt an uns, nicht an Ihrer Karte. Bitte sagen Sie der Theaterkasse Bescheid.',
+      text: 'Das liegt an uns, nicht an Ihnen. Bitte sagen Sie der Theaterkasse Bescheid.',
     },
     PAYMENT_CANCELLED: {
       title: 'Die Zahlung wurde abgebrochen',
-      text: 'Sie können noch einmal bezahlen, auch mit einer anderen Karte.',
+      text: 'Sie können noch einmal bezahlen, auch auf anderem Weg.',
     },
     PAYMENT_TIMED_OUT: {
       title: 'Die Zahlung wurde nicht rechtzeitig abgeschlossen',
@@ -332,7 +333,7 @@ export const de = {
       text: 'Bitte behalten Sie den Code oder wählen Sie andere Plätze.',
     },
     TOTAL_BELOW_MINIMUM: {
-      title: 'Dieser Betrag ist für eine Kartenzahlung zu klein',
+      title: 'Dieser Betrag ist für eine Online-Zahlung zu klein',
       text: 'Abgebucht wurde nichts. Bitte nehmen Sie eine Karte dazu oder fragen Sie an der Kasse.',
     },
     KIND_NOT_SOLD: {
@@ -417,7 +418,7 @@ export const de = {
       text: 'Entfernen Sie eine, oder bezahlen Sie, ohne diese zu speichern.',
     },
     PAYMENT_THROTTLED: {
-      title: 'Zu viele Karten wurden abgelehnt',
+      title: 'Zu viele Zahlungen wurden abgelehnt',
       text: 'Versuchen Sie es später, oder fragen Sie Ihre Bank.',
     },
     CREDENTIALS_INVALID: {

@@ -157,7 +157,7 @@ export const en = {
     text: 'Confirm your account’s address to reserve now, or try again in a few minutes.',
   },
   guestDeclines: {
-    title: 'Many cards from your network were declined, so we have to wait a minute',
+    title: 'Many payments from your network were declined, so we have to wait a minute',
     text: 'Try again in a minute. An account with a confirmed address need not wait.',
   },
 
@@ -265,6 +265,7 @@ export const en = {
 
   declined: {
     title: 'Your bank declined the card',
+    way: (way) => `The payment with ${way} was not completed`,
     insufficient_funds: 'There is not enough money on it.',
     expired_card: 'It has expired.',
     incorrect_cvc: 'The security code is wrong.',
@@ -285,9 +286,9 @@ export const en = {
     },
     PAYMENT_REJECTED: {
       title: 'We cannot take this payment',
-      text: 'The cause is on our side, not your card. Please tell the box office.',
+      text: 'The cause is on our side, not yours. Please tell the box office.',
     },
-    PAYMENT_CANCELLED: { title: 'The payment was cancelled', text: 'You can pay again, also with another card.' },
+    PAYMENT_CANCELLED: { title: 'The payment was cancelled', text: 'You can pay again, also in another way.' },
     PAYMENT_TIMED_OUT: { title: 'The payment was not completed in time', text: 'Please try again.' },
     BOOKING_FENCED: { title: 'The payment was interrupted', text: 'Please try again.' },
     SEAT_UNAVAILABLE: {
@@ -320,7 +321,7 @@ export const en = {
       text: 'Please keep the code, or choose other seats.',
     },
     TOTAL_BELOW_MINIMUM: {
-      title: 'This amount is too small to pay by card',
+      title: 'This amount is too small to pay online',
       text: 'Nothing was charged. Please add a ticket, or ask the box office.',
     },
     KIND_NOT_SOLD: {
@@ -384,7 +385,7 @@ export const en = {
     TICKET_UNPAID: { title: 'The payment is still being taken', text: 'Please try again in a moment.' },
     PAYMENT_METHOD_LIMIT: { title: 'You have saved many cards', text: 'Remove one, or pay without saving this one.' },
     PAYMENT_THROTTLED: {
-      title: 'Too many cards were declined',
+      title: 'Too many payments were declined',
       text: 'Please try again later, or ask your bank.',
     },
     CREDENTIALS_INVALID: { title: 'Email or password is wrong', text: 'Please check both, or create an account.' },

@@ -1,4 +1,4 @@
-/** The order of a hold: the address, and a wallet, a saved card, a new card, or none if the seats are free of charge. */
+/** The order of a hold: the address, and a way to pay, or none if the seats are free of charge. */
 import { useAction } from '../shared/action.js';
 import { loadConfig } from '../shared/config.js';
 import { Note, Refusal, Waiting } from '../shared/parts.js';
@@ -6,6 +6,7 @@ import { html, useRef, useState } from '../shared/preact.js';
 import { CallError, isScriptError } from '../shared/rpc.js';
 import { isAccount } from '../shared/session.js';
 import { useLoaded } from '../shared/store.js';
+import { wayName } from '../shared/way-names.js';
 import { isFree, money, w } from '../shared/words.js';
 import { SandboxForm } from './card-form.js';
 import { Contact, useContact } from './contact.js';
@@ -14,12 +15,14 @@ import { returnRule } from './return-rule.js';
 import { listCards, removeCard } from './saved-cards.js';
 import { StripeCard, StripeWallets } from './stripe-form.js';
 import { Included } from './ticket-kinds.js';
+import { leaveForNextPayment, takes, WayChoice, wayWords } from './ways-to-pay.js';
 
 /** @import { ComponentChildren } from '../shared/preact.js' */
 /** @import { HoldJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
 /** @import { PaymentMethodJson } from '@api/payment/v1/payment_service_pb.js' */
 /** @import { Method } from './purchase.js' */
+/** @import { Way } from './ways-to-pay.js' */
 
 /**
  * What a provider's card form offers once it has loaded.
@@ -35,12 +38,13 @@ import { Included } from './ticket-kinds.js';
  * @property {HoldJson} hold
  * @property {boolean} isOrdering
  * @property {boolean} [isByLink] a link names the customer, whoever is logged in: no address is asked, and no card kept
+ * @property {boolean} [mayPayFirst] `onPay` makes an order, so iDEAL and the like are offered too
  * @property {(method: Method) => void} onPay
  * @property {ComponentChildren} children what is known about the last attempt
  */
 
 /** @param {Props} props */
-export function PaymentForm({ event, hold, isOrdering, isByLink, onPay, children }) {
+export function PaymentForm({ event, hold, isOrdering, isByLink, mayPayFirst, onPay, children }) {
   const form = useRef(/** @type {HTMLFormElement | null} */ (null));
   const config = useLoaded(loadConfig, []);
   const contact = useContact();
@@ -51,6 +55,12 @@ export function PaymentForm({ event, hold, isOrdering, isByLink, onPay, children
   const [picked, setPicked] = useState(/** @type {string | null} */ (null));
   const [entry, setEntry] = useState(/** @type {CardEntry | null} */ (null));
   const [isSaving, setSaving] = useState(false);
+  const [wayId, setWayId] = useState('');
+  /** @type {Way[]} */
+  const offered = config.value?.waysToPay ?? [];
+  const usable = offered.filter((each) => takes(each, hold.total) && (mayPayFirst || !each.paysFirst));
+  const way = usable.find(({ id }) => id === wayId) ?? usable[0];
+  const wayToPay = way?.id === 'card' ? undefined : way?.id;
   const saved = cards.value ?? [];
   const selected = picked ?? saved[0]?.name ?? '';
   const provider = config.value?.cardForm;
@@ -62,12 +72,15 @@ export function PaymentForm({ event, hold, isOrdering, isByLink, onPay, children
   const pay = useAction(async () => {
     const email = await saveEmail();
     if (!needsCard) onPay({});
-    else if (selected) onPay({ paymentMethod: selected });
+    else if (wayToPay) {
+      leaveForNextPayment();
+      onPay({ wayToPay });
+    } else if (selected) onPay({ paymentMethod: selected });
     else if (entry)
       onPay({ providerPaymentMethod: await entry.submit(email), savePaymentMethod: mayKeepCards && isSaving });
   });
   const isBusy = isOrdering || pay.isBusy;
-  const canPay = !isBusy && Boolean(!needsCard || selected || entry);
+  const canPay = !isBusy && Boolean(!needsCard || wayToPay || selected || entry);
   // Stripe's element submits the form around it when the buyer presses Enter.
   const submit = (/** @type {Event} */ submitted) => {
     submitted.preventDefault();
@@ -87,8 +100,7 @@ export function PaymentForm({ event, hold, isOrdering, isByLink, onPay, children
       onEnter=${() => form.current?.requestSubmit()} />
     ${mayKeepCards && saveCard}`;
   const newCard = takesNewCards ? cardForm : html`<${Note}><p>${w.noNewCards}</p><//>`;
-  const ways = html`
-    <h2>${w.payment}</h2>
+  const byCard = html`
     ${
       saved.length > 0 &&
       html`<${SavedCards} cards=${saved} selected=${selected} isBusy=${isBusy} onSelect=${setPicked}
@@ -96,6 +108,10 @@ export function PaymentForm({ event, hold, isOrdering, isByLink, onPay, children
     }
     ${!selected && config.error && html`<${Refusal} error=${config.error} retry=${config.reload} />`}
     ${!selected && !config.error && (isLoaded && provider ? newCard : html`<${Waiting} lines=${2} />`)}`;
+  const ways = html`
+    <h2>${w.payment}</h2>
+    ${usable.length > 1 && html`<${WayChoice} ways=${usable} selected=${way} isBusy=${isBusy} onSelect=${setWayId} />`}
+    ${wayToPay ? html`<p class="hint">${wayWords.next(wayName(wayToPay))}</p>` : byCard}`;
   const due = html`
     <p class="due"><span>${w.total}</span><b>${money(hold.total)}</b></p>
     <${Included} hold=${hold} />`;
@@ -123,7 +139,7 @@ export function PaymentForm({ event, hold, isOrdering, isByLink, onPay, children
         ${needsCard ? (isBusy ? w.paying : w.pay(money(hold.total))) : w.getTickets}
       </button>
       ${needsCard && isStripe && takesNewCards && wallets}
-      <p class="hint assurance">${needsCard ? w.chargedOnce : w.noCardNeeded}</p>
+      <p class="hint assurance">${needsCard ? (way?.paysFirst ? wayWords.paysFirst : w.chargedOnce) : w.noCardNeeded}</p>
     </form>`;
 }
 

@@ -4,7 +4,9 @@ import { ownWords } from '../shared/own-words.js';
 import { announce, Note, Refusal } from '../shared/parts.js';
 import { html, useEffect } from '../shared/preact.js';
 import { explain } from '../shared/refusals.js';
+import { wayName } from '../shared/way-names.js';
 import { dateAndTime, difference, isFree, money, w } from '../shared/words.js';
+import { WayOut, wayWords } from './ways-to-pay.js';
 
 /** @import { BookingJson, Hold_RefusalJson } from '@api/booking/v1/booking_service_pb.js' */
 
@@ -42,16 +44,19 @@ export const counterWords = ownWords({
 });
 
 /**
- * A payment that waits for the buyer's bank (3-D Secure) or for the provider. The page around it watches the outcome,
+ * A payment that waits for the buyer's bank or for the provider. The page around it watches the outcome,
  * wherever the bank's page leads.
  *
- * @param {{ payment: BookingJson, cancelLabel: string, onCancel: () => Promise<unknown> }} props
+ * @param {{ payment: Pick<BookingJson, 'name' | 'nextActionUri' | 'wayToPay'>, cancelLabel: string, onCancel: () => Promise<unknown> }} props
  */
 export function UnfinishedPayment({ payment, cancelLabel, onCancel }) {
   const uri = payment.nextActionUri;
-  const title = uri ? w.bankAsks : w.outcomeUnknown;
+  const way = wayName(payment.wayToPay);
+  const title = uri ? (way ? wayWords.unfinished(way) : w.bankAsks) : w.outcomeUnknown;
   useEffect(() => announce(title), [title]);
-  const bank = html`
+  const bank = way
+    ? html`<${WayOut} ...${payment} />`
+    : html`
     <iframe class="bank" src=${uri} title=${w.bankPage}></iframe>
     <p class="hint">${w.bankHint} <a href=${uri} target="_blank" rel="noreferrer">${w.openBank}</a></p>`;
   return html`

@@ -17,7 +17,7 @@ import { cancelPayment, eventOf, readHold, releaseHold, timeLeftMs } from './hol
 /** @import { BookingJson, CreateBookingRequestJson, HoldJson, Hold_RefusalJson } from '@api/booking/v1/booking_service_pb.js' */
 
 /**
- * @typedef {Pick<CreateBookingRequestJson, 'paymentMethod' | 'providerPaymentMethod' | 'savePaymentMethod'>} Method
+ * @typedef {Pick<CreateBookingRequestJson, 'paymentMethod' | 'providerPaymentMethod' | 'savePaymentMethod' | 'wayToPay'>} Method
  *
  * @typedef {object} PurchaseState
  * @property {HoldJson} [hold] unset until it is read, and while `error` is set

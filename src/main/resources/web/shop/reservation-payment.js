@@ -1,4 +1,4 @@
-/** On the page of a reservation that the box office has made: its seats, and their payment by card. */
+/** On the page of a reservation that the box office has made: its seats, and their payment. */
 import { Refusal, Waiting } from '../shared/parts.js';
 import { html, useEffect, useMemo } from '../shared/preact.js';
 import { call } from '../shared/rpc.js';

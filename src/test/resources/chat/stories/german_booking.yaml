@@ -126,7 +126,7 @@ eine Frage, während nach der Anzahl gefragt wird:
   language: de
   steps:
     - { say: "Ich möchte Karten für The Tempest", hear: ["Wie viele Karten"], missing: [quantity] }
-    - { say: "Wie sind die Erstattungsregeln?", intent: refund_policy, hear: ["geht auf die Karte zurück", "Wie viele Karten"], missing: [quantity] }
+    - { say: "Wie sind die Erstattungsregeln?", intent: refund_policy, hear: ["geht auf demselben Weg zurück", "Wie viele Karten"], missing: [quantity] }
     - { say: "zu zweit", hear: ["2 Karten für The Tempest"] }
 
 ein Ja, nachdem die Zeit um ist:

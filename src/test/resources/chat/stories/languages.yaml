@@ -44,7 +44,7 @@ a language that is not spoken is not chosen:
 
 chosen while something is asked, which is asked again in it:
   - { say: "book tickets for the Tempest", language: en, hear: ["How many tickets"] }
-  - { say: "Wie sind die Erstattungsregeln?", code: de, language: de, hear: ["geht auf die Karte zurück", "Wie viele Karten möchten Sie?"], missing: [quantity] }
+  - { say: "Wie sind die Erstattungsregeln?", code: de, language: de, hear: ["geht auf demselben Weg zurück", "Wie viele Karten möchten Sie?"], missing: [quantity] }
   - { say: "zwei", language: de, hear: ["2 Karten"] }
 
 two things it may mean, in English:

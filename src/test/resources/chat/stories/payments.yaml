@@ -80,3 +80,8 @@ a disputed payment:
   - { say: "yes" }
   - { say: "my bookings", provider: DISPUTE_OPEN, hear: ["disputed", "not valid"], never: ["confirmed"] }
   - { say: "cancel my booking", hear: ["can't refund"], never: ["goes back"] }
+
+the ways to pay are those of the house:
+  - { say: "can I pay with PayPal?", hear: ["also takes: PayPal, iDEAL"] }
+  - { say: "do you take iDEAL?", hear: ["also takes: PayPal, iDEAL"] }
+  - { say: "can I pay with TWINT?", hear: ["debit cards"], never: ["TWINT"] }

@@ -46,6 +46,7 @@ import dev.usher.seats.proto.RefusalDetail;
 import dev.usher.seats.proto.ReturnTickets;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.text.PromoCodeKeys;
+import dev.usher.ticket.WayToPay;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -67,12 +68,14 @@ import org.jspecify.annotations.Nullable;
  * for any thread.
  *
  * @param sendsMail without mail there are no waiting lists
+ * @param otherWays what the checkout takes besides cards
  */
 public record ActionExecutor(
     SeatGroups seats,
     AccountDirectoryClient directory,
     BookingCoordinator bookings,
-    boolean sendsMail) {
+    boolean sendsMail,
+    List<WayToPay> otherWays) {
   /** Long enough to read the reply, ask another question and find a card. */
   private static final Duration HOLD_TTL = Duration.ofMinutes(10);
 
@@ -187,7 +190,8 @@ public record ActionExecutor(
         new EventCatalog(events, sections, ImmutableListMultimap.copyOf(translated.toList()));
     var contact = house.map(ActionExecutor::contactOf).orElse("");
     var page = new ShownPage(nullToEmpty(turn.eventId()), nullToEmpty(turn.bookingId()));
-    var facts = new TurnFacts(turn.caller(), page, plans, contact, hasMail, translations);
+    var facts =
+        new TurnFacts(turn.caller(), page, plans, contact, hasMail, translations, otherWays);
     return new Offer(catalog, facts);
   }
 

@@ -283,7 +283,8 @@ public final class ApplicationActors implements AutoCloseable {
         settings.payment().returnUrl(),
         web.allowedOrigins(),
         web.publicUrl(),
-        web.directory());
+        web.directory(),
+        settings.payment().ways().offered());
   }
 
   /**
@@ -354,7 +355,12 @@ public final class ApplicationActors implements AutoCloseable {
             languages,
             settings.chatZone(),
             environment,
-            new ActionExecutor(seats, directory, bookings, mail.backend().accounts().isOn()));
+            new ActionExecutor(
+                seats,
+                directory,
+                bookings,
+                mail.backend().accounts().isOn(),
+                settings.payment().ways().besidesCard()));
     var conversations =
         placement.<ChatbotActor.Command>entities(
             ChatbotActor.KEY,

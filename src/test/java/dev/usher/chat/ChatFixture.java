@@ -27,6 +27,7 @@ import dev.usher.seats.proto.SeatAccess;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.VisitorInfo;
 import dev.usher.seats.state.SeatGroupState;
+import dev.usher.ticket.WayToPay;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -72,7 +73,12 @@ final class ChatFixture {
             LANGUAGES,
             LONDON,
             () -> Instant.ofEpochMilli(replica.time()),
-            new ActionExecutor(seats, directory.directory, bookings, true));
+            new ActionExecutor(
+                seats,
+                directory.directory,
+                bookings,
+                true,
+                List.of(WayToPay.PAYPAL, WayToPay.IDEAL)));
     if (season) {
       ChatSeason.addTo(this);
       return;

@@ -173,7 +173,11 @@ class ChatbotActorTest {
     unavailable.setAvailable(false);
     var actions =
         new ActionExecutor(
-            fixture.seats, new AccountDirectoryClient(unavailable), fixture.bookings, false);
+            fixture.seats,
+            new AccountDirectoryClient(unavailable),
+            fixture.bookings,
+            false,
+            List.of());
     var chat = KIT.spawn(ChatbotActor.create(id, with(actions, fixture.deps.idleTimeout())));
     chat.tell(say("what's on", "1"));
     chat.tell(say("two tickets for the jazz evening", "2"));

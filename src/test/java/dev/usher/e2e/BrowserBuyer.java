@@ -159,7 +159,7 @@ final class BrowserBuyer implements AutoCloseable {
   static void askToSaveCard(Page tab) {
     tab.locator(".card-form[aria-busy=false]").waitFor();
     tab.getByLabel("Save this card").press("Space");
-    tab.locator("label.check :checked").waitFor();
+    tab.locator("label.check [type=checkbox]:checked").waitFor();
   }
 
   static void pay(Page tab, String cardNumber) {

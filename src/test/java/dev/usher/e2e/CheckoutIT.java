@@ -137,6 +137,35 @@ class CheckoutIT {
   }
 
   @Test
+  void payPalTakesTheWholePageAndLeadsBackToTheTickets(EndToEndFixture fixture) {
+    var tab = buyer.reserve(event);
+    tab.getByLabel("PayPal").check();
+    assertThat(tab.locator(".ways-to-pay").innerText()).as("only for CHF").doesNotContain("TWINT");
+    click(tab, "Pay €");
+    click(tab, "Fail");
+    tab.getByText("The payment with PayPal was not completed").waitFor();
+
+    tab.getByLabel("PayPal").check();
+    click(tab, "Pay €");
+    tab.getByText("Approve").waitFor();
+    var bank = tab.url();
+    tab.goBack();
+    tab.getByText("Continue to PayPal").click();
+    try (var other = fixture.browser().newWindow(new Browser.NewContextOptions())) {
+      var app = other.newPage();
+      app.navigate(bank);
+      click(app, "Approve");
+      app.getByText("your payment has arrived").waitFor();
+      assertThat(Chromium.barriers(app)).isEmpty();
+
+      tab.navigate(app.url());
+    }
+
+    tab.getByText("You paid €").waitFor();
+    assertThat(buyer.charges()).hasSize(1);
+  }
+
+  @Test
   void chosenSeatsSurviveAReload() {
     var tab = buyer.openTab(event);
     click(tab, "Find the best seats");
@@ -310,7 +339,7 @@ class CheckoutIT {
     second.waitForCondition(() -> savedCards() == 1);
 
     var third = buyer.reserve(event);
-    third.getByRole(AriaRole.RADIO).first().waitFor();
+    third.locator(".saved-card").waitFor();
     click(third, "Pay €");
     third.getByText("You paid €").waitFor();
 

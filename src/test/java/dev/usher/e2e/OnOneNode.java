@@ -24,7 +24,9 @@ import org.junit.jupiter.api.parallel.ResourceLock;
     @Override
     EndToEndFixture start() {
       return EndToEndFixture.open(
-          1, "usher.booking { reconcile-interval = 500 ms, settlement-grace = 1 s }");
+          1,
+          "usher.booking { reconcile-interval = 500 ms, settlement-grace = 1 s }",
+          "usher.payment.ways = [card, paypal, ideal, twint]");
     }
   }
 }

@@ -2,6 +2,8 @@ package dev.usher.chat.conversation;
 
 import dev.usher.directory.HouseTranslations;
 import dev.usher.seats.plan.SeatPlan;
+import dev.usher.ticket.WayToPay;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -9,6 +11,7 @@ import java.util.Map;
  *
  * @param plans by event id
  * @param contact how buyers reach the box office; empty if the house has not said
+ * @param otherWays what the checkout takes besides cards
  */
 public record TurnFacts(
     Caller caller,
@@ -16,9 +19,11 @@ public record TurnFacts(
     Map<String, SeatPlan> plans,
     String contact,
     boolean hasMail,
-    HouseTranslations translations) {
+    HouseTranslations translations,
+    List<WayToPay> otherWays) {
   public static final TurnFacts NONE =
-      new TurnFacts(Caller.ACCOUNT, ShownPage.NONE, Map.of(), "", false, HouseTranslations.NONE);
+      new TurnFacts(
+          Caller.ACCOUNT, ShownPage.NONE, Map.of(), "", false, HouseTranslations.NONE, List.of());
 
   /** Who sends a message. */
   public enum Caller {

@@ -534,7 +534,7 @@ public final class DialogueManager {
           outcomes
               .openPayment(conversation, input)
               .orElseGet(() -> respond(conversation, ReplyId.PAY));
-      case PAYMENT_METHODS -> respond(conversation, ReplyId.PAYMENT_METHODS);
+      case PAYMENT_METHODS -> new Respond(conversation, formatter.waysToPay());
       case PAYMENT_ISSUE ->
           outcomes
               .openPayment(conversation, input)

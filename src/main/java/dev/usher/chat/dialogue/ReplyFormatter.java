@@ -15,6 +15,7 @@ import dev.usher.error.ErrorReason;
 import dev.usher.seats.SeatGroupView.Event;
 import dev.usher.seats.proto.KindRecord;
 import dev.usher.text.MoneyDecimals;
+import dev.usher.ticket.WayToPay;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -70,6 +71,14 @@ record ReplyFormatter(Language language, ZoneId zone, boolean inPage, TurnFacts 
     var plain =
         new DialogueReply(reply, text(reply, values), List.of(), suggestions, "", List.of());
     return TICKETS_NOT_HERE.contains(reply) ? withFindTickets(plain) : plain;
+  }
+
+  DialogueReply waysToPay() {
+    var cards = reply(ReplyId.PAYMENT_METHODS);
+    var others = facts.otherWays().stream().map(WayToPay::displayName).toList();
+    return others.isEmpty()
+        ? cards
+        : cards.withSuffix(text(ReplyId.OTHER_WAYS_TO_PAY, String.join(", ", others)));
   }
 
   DialogueReply withFindTickets(DialogueReply reply) {

@@ -10,6 +10,7 @@ import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Table;
 import dev.usher.cli.term.Times;
 import dev.usher.document.sheet.Cells;
+import dev.usher.ticket.WayToPay;
 import java.math.BigDecimal;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -78,9 +79,20 @@ final class LedgerText {
                   totals.getReceiptCount(),
                   totals.getCreditNoteCount()));
       for (var money : totals.getMoneyList()) {
-        text.append(
-            "Received less paid back, %s: %s\n"
-                .formatted(money.getMethod(), Amounts.text(money.getAmount())));
+        var line = "Received less paid back, %s: %s\n";
+        var ways =
+            totals.getMethodsList().stream()
+                .filter(each -> each.getMethod().equals(money.getMethod()))
+                .flatMap(each -> each.getWaysList().stream())
+                .toList();
+        if (ways.isEmpty()) {
+          text.append(line.formatted(money.getMethod(), Amounts.text(money.getAmount())));
+        }
+        for (var way : ways) {
+          text.append(
+              line.formatted(
+                  WayToPay.ofField(way.getWayToPay()).id(), Amounts.text(way.getKept())));
+        }
       }
       if (totals.hasImported()) {
         text.append(

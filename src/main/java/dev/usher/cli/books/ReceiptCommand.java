@@ -123,7 +123,7 @@ public final class ReceiptCommand extends ApiCommand {
       lines.add("At 0 %: " + receipt.getTaxExemption());
     }
     for (var payment : receipt.getPaymentsList()) {
-      lines.add("Paid by " + payment.getMethod() + ": " + Amounts.text(payment.getAmount()));
+      lines.add("Paid by " + ShortNames.method(payment) + ": " + Amounts.text(payment.getAmount()));
     }
     if (receipt.hasDueTime()) {
       lines.add("Pay by " + time(receipt.getDueTime(), zone) + " to " + receipt.getBankAccount());

@@ -110,7 +110,7 @@ final class CancelEventCommand extends ApiCommand {
 
   private static String sums(CancelEventResponse sums) {
     var text =
-        "Bookings: %s\nTickets: %s\nRefunds to cards: %s"
+        "Bookings: %s\nTickets: %s\nRefunds of online payments: %s"
             .formatted(
                 sums.getBookingCount(), sums.getTicketCount(), Amounts.text(sums.getRefund()));
     if (Amounts.minor(sums.getPayout()) > 0) {

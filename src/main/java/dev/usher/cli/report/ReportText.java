@@ -126,7 +126,7 @@ final class ReportText {
           joined(record.getLinesList().stream().map(LedgerLine::getSeat).map(ShortNames::id)),
           joined(
               record.getMoneyList().stream()
-                  .map(money -> Amounts.text(money.getAmount()) + " " + money.getMethod())),
+                  .map(money -> Amounts.text(money.getAmount()) + " " + ShortNames.method(money))),
           cell(record.getReceipt()),
           note(entry));
     }

@@ -2,6 +2,7 @@ package dev.usher.cli.term;
 
 import com.google.protobuf.ProtocolMessageEnum;
 import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.ledger.v1.MoneyMovement;
 import java.util.Comparator;
 import java.util.Locale;
 
@@ -89,5 +90,10 @@ public final class ShortNames {
     return left.length() != right.length()
         ? Integer.compare(left.length(), right.length())
         : left.compareTo(right);
+  }
+
+  /** The method {@code card} stands for all ways to pay through the provider. */
+  public static String method(MoneyMovement money) {
+    return money.getWayToPay().isEmpty() ? money.getMethod() : money.getWayToPay();
   }
 }

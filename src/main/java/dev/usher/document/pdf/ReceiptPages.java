@@ -18,6 +18,7 @@ import dev.usher.document.pdf.PdfSheet.Style;
 import dev.usher.document.receipt.ReceiptDocument;
 import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.TaxedAmount;
+import dev.usher.ticket.WayToPay;
 import java.io.IOException;
 import java.util.function.Supplier;
 import org.apache.pdfbox.pdmodel.documentinterchange.logicalstructure.PDStructureElement;
@@ -192,6 +193,9 @@ final class ReceiptPages {
           };
       boolean hasSlip = payment.getMethod() == MoneyMovement.Method.METHOD_TERMINAL;
       var text = hasSlip ? words.say(method, payment.getReference()) : words.say(method);
+      if (!payment.getWayToPay().isEmpty()) {
+        text = words.say("paid.way", WayToPay.ofField(payment.getWayToPay()).displayName());
+      }
       row(text, "", money(payment.getAmountMinor()), PLAIN);
     }
     if (receipt.refundMinor() > 0) {

@@ -23,7 +23,7 @@ public final class LedgerRows {
           seat category kind tickets currency \
           ticket_gross ticket_vat_percent ticket_vat fee_gross fee_vat_percent fee_vat \
           method money reference actor staff_user reason booking promo_code discount \
-          imported_tickets imported_gross money_elsewhere till shift clerk\
+          imported_tickets imported_gross money_elsewhere till shift clerk way_to_pay\
           """);
 
   private final ZoneId zone;
@@ -57,7 +57,9 @@ public final class LedgerRows {
         money.getMethod().equals("elsewhere") ? "money_elsewhere" : "money",
         money.getAmount(),
         "reference",
-        money.getReference());
+        money.getReference(),
+        "way_to_pay",
+        money.getWayToPay());
   }
 
   private static Map<String, Object> cells(LedgerLine line, boolean isImported) {

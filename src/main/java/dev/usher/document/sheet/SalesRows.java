@@ -2,6 +2,7 @@ package dev.usher.document.sheet;
 
 import com.google.type.Money;
 import dev.usher.api.ledger.v1.LedgerTotals;
+import dev.usher.api.ledger.v1.MethodTotals;
 import dev.usher.api.ledger.v1.MoneyMovement;
 import dev.usher.api.ledger.v1.TaxedAmount;
 import dev.usher.api.report.v1.CurrencyReport;
@@ -156,9 +157,11 @@ public final class SalesRows {
   public static void methods(SalesReport report, SheetWriter sheet) {
     sheet.row(
         Cells.columns(
-            "currency method payments received refunds refunded disputed kept " + ENDS_COLUMN));
+            "currency method payments received refunds refunded disputed kept "
+                + ENDS_COLUMN
+                + " way_to_pay"));
     for (var currency : report.getCurrenciesList()) {
-      for (var method : currency.getTotals().getMethodsList()) {
+      for (var method : byWay(currency.getTotals().getMethodsList())) {
         sheet.row(
             List.of(
                 currency.getCurrencyCode(),
@@ -169,9 +172,17 @@ public final class SalesRows {
                 method.getRefunded(),
                 method.getDisputed(),
                 method.getKept(),
-                Cells.ends(report.getEndsList())));
+                Cells.ends(report.getEndsList()),
+                method.getWayToPay()));
       }
     }
+  }
+
+  /** With the provider's money in a row for each way to pay. */
+  private static List<MethodTotals> byWay(List<MethodTotals> methods) {
+    return methods.stream()
+        .flatMap(each -> each.getWaysCount() == 0 ? Stream.of(each) : each.getWaysList().stream())
+        .toList();
   }
 
   public static void vat(SalesReport report, SheetWriter sheet) {

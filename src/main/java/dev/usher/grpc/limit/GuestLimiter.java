@@ -96,7 +96,7 @@ public final class GuestLimiter {
   public Optional<Refusal> checkDeclines(ClientAddress client) {
     return client.isLimited()
         ? CallLimiter.refusal(
-            declines.peek(client.network()), "declined cards of guests from your network")
+            declines.peek(client.network()), "declined payments of guests from your network")
         : Optional.empty();
   }
 

@@ -69,6 +69,7 @@ public final class PaymentGrpcService {
     rpcs.unary(PaymentServiceGrpc.getListPaymentMethodsMethod(), methods::list);
     rpcs.unary(PaymentServiceGrpc.getDeletePaymentMethodMethod(), methods::delete);
     rpcs.unary(PaymentServiceGrpc.getGetPaymentMethod(), this::getPayment);
+    rpcs.unary(PaymentServiceGrpc.getGetPaymentOutcomeMethod(), PaymentOutcomes::get);
     rpcs.unary(PaymentServiceGrpc.getListPaymentsMethod(), this::listPayments);
     rpcs.unary(PaymentServiceGrpc.getCreatePaymentMethod(), calls::create);
     rpcs.unary(PaymentServiceGrpc.getCapturePaymentMethod(), calls::capture);

@@ -30,7 +30,7 @@ import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 public final class WebRouter {
   static final String CONFIG_PATH = "/page/config.json";
 
-  /** Where a bank sends the buyer after 3-D Secure, also within the checkout's frame. */
+  /** Where a bank sends the buyer back, for 3-D Secure also within the checkout's frame. */
   static final String RETURN_PATH = "/payments/returned";
 
   /** {@code /package.Service/Method}. */
@@ -189,6 +189,12 @@ public final class WebRouter {
     nodes.forEach(config.putArray("nodes")::add);
     config.put("timeZone", settings.timeZone().getId());
     config.put("guestCheckout", guestCheckout.getAsBoolean());
+    var ways = config.putArray("waysToPay");
+    for (var way : settings.waysToPay()) {
+      var entry = ways.addObject().put("id", way.id()).put("paysFirst", way.paysFirst());
+      way.currencies().forEach(entry.putArray("currencies")::add);
+      way.maxMinor().ifPresent(max -> entry.put("maxMinor", max));
+    }
     var cardForm = config.putObject("cardForm");
     switch (settings.cardForm()) {
       case WebSettings.CardForm.Sandbox sandbox ->

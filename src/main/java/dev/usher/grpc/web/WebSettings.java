@@ -1,5 +1,6 @@
 package dev.usher.grpc.web;
 
+import dev.usher.ticket.WayToPay;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.ZoneId;
@@ -27,7 +28,8 @@ public record WebSettings(
     Optional<URI> returnUrl,
     Set<String> allowedOrigins,
     Optional<String> publicUrl,
-    Optional<Path> directory) {
+    Optional<Path> directory,
+    List<WayToPay> waysToPay) {
   /** Where buyers enter their cards: at the provider, never at a node. */
   public sealed interface CardForm {
     /** A page of the payment sandbox, shown in a frame. */

@@ -24,6 +24,7 @@ import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.MailJob;
 import dev.usher.seats.proto.MailNotice;
 import dev.usher.seats.proto.TicketLine;
+import dev.usher.ticket.WayToPay;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -366,10 +367,23 @@ final class BookingLetters {
     return letter.attach(file.name(), file.mediaType(), ByteString.copyFromUtf8(file.content()));
   }
 
+  private String refundText(String amount, LedgerRecord credit) {
+    var booking = papers.booking();
+    if (booking.getCounter().hasOrigin()) {
+      return words.say("refund.exchange", amount);
+    }
+    if (BookingPayments.isPastRefunds(booking, credit.getTimeMillis())) {
+      return words.say("refund.owed", amount);
+    }
+    var way = BookingPayments.way(booking);
+    return way == WayToPay.CARD
+        ? words.say("refund.card", amount)
+        : words.say("refund.way", amount, way.displayName());
+  }
+
   private Letter withCredit(Letter letter, LedgerRecord credit) {
     long payout = credit.getRefund().getPayoutMinor();
     long refund = credit.getRefund().getAmountMinor() - payout;
-    var way = papers.booking().getCounter().hasOrigin() ? "refund.exchange" : "refund.card";
     var notes =
         papers.receipts().stream()
             .filter(receipt -> receipt.record().getNumber() == credit.getNumber())
@@ -377,7 +391,7 @@ final class BookingLetters {
     letter.paragraph(
         join(
             " ",
-            refund == 0 ? "" : words.say(way, papers.money(refund)),
+            refund == 0 ? "" : refundText(papers.money(refund), credit),
             payout == 0 ? "" : words.say("refund.counter", papers.money(payout)),
             notes.isEmpty() ? "" : words.say("refund.note")));
     letter.paragraph(invoice());

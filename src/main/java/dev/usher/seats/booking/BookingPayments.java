@@ -1,6 +1,7 @@
 package dev.usher.seats.booking;
 
 import dev.usher.api.booking.v1.BookingPayment.State;
+import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecordOrBuilder;
 import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.MoneyMovement.Method;
@@ -89,6 +90,13 @@ public final class BookingPayments {
   /** Of the payment at the provider. */
   public static WayToPay way(BookingRecordOrBuilder booking) {
     return WayToPay.ofField(booking.getWayToPay());
+  }
+
+  /** Whether the provider has taken money for a booking that had failed. */
+  public static boolean isPaidLate(BookingRecordOrBuilder booking) {
+    return takenAtProvider(booking) > 0
+        && booking.getState() != BookingRecord.State.STATE_CONFIRMED
+        && booking.getState() != BookingRecord.State.STATE_CANCELLED;
   }
 
   /** Whether the payment is too old for a new refund through the provider. */

@@ -2,6 +2,7 @@ package dev.usher.grpc.payment;
 
 import static dev.usher.grpc.testing.TestAccounts.ALICE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import com.google.protobuf.Message;
@@ -11,6 +12,8 @@ import dev.usher.api.booking.v1.CreateBookingRequest;
 import dev.usher.api.booking.v1.GetBookingRequest;
 import dev.usher.api.booking.v1.Refund;
 import dev.usher.api.ledger.v1.MethodTotals;
+import dev.usher.api.payment.v1.GetPaymentOutcomeRequest;
+import dev.usher.api.payment.v1.PaymentOutcome;
 import dev.usher.api.report.v1.GetSalesReportRequest;
 import dev.usher.api.report.v1.SalesReport;
 import dev.usher.grpc.testing.EdgeFixture;
@@ -123,6 +126,29 @@ class WaysToPayTest {
 
     edge.awaitValue(() -> atProvider(lost).state(), PaymentState.VOIDED::equals);
     assertThat(atProvider(lost).capturedMinor()).isZero();
+  }
+
+  @Test
+  void anybodyLearnsTheOutcomeButNotOfACard() {
+    var open = call("CreateBooking", order("paypal", 1));
+    var byCard =
+        call("CreateBooking", order("", 3).setProviderPaymentMethod(EdgeFixture.GOOD_CARD));
+
+    assertThat(outcome(open)).isEqualTo(PaymentOutcome.State.STATE_PAYING);
+    assertThat(outcome(answer(open, false, Booking.State.STATE_PAYMENT_FAILED)))
+        .isEqualTo(PaymentOutcome.State.STATE_NOT_PAID);
+    assertThat(outcome(buy(2))).isEqualTo(PaymentOutcome.State.STATE_PAID);
+    assertThatThrownBy(() -> outcome(byCard)).hasMessageContaining("NOT_FOUND");
+  }
+
+  private PaymentOutcome.State outcome(Booking booking) {
+    return client
+        .call(
+            "usher.payment.v1.PaymentService/GetPaymentOutcome",
+            GetPaymentOutcomeRequest.newBuilder().setPurchase(booking.getName()).build(),
+            PaymentOutcome.getDefaultInstance(),
+            "")
+        .getState();
   }
 
   @Test

@@ -137,7 +137,8 @@ public final class EdgeFixture implements AutoCloseable {
           Optional.empty(),
           Set.of("https://tickets.example.org"),
           Optional.of("https://shop.example.net"),
-          Optional.empty());
+          Optional.empty(),
+          List.of(WayToPay.CARD));
 
   public final ActorTestKit kit =
       ActorTestKit.create(
@@ -416,7 +417,11 @@ public final class EdgeFixture implements AutoCloseable {
         new PaymentClient(kit.spawn(PaymentActor.create(provider)), kit.scheduler(), TIMEOUT);
     var backend = new BookingDependencies(seats, directory, payments, TIMEOUT);
     return new ActionExecutor(
-        seats, directory, bookings(backend, new DeclineLimiter(() -> 0), first::time), true);
+        seats,
+        directory,
+        bookings(backend, new DeclineLimiter(() -> 0), first::time),
+        true,
+        List.of());
   }
 
   /** The snapshots of all groups, without their first pieces: the log's index and time. */

@@ -8,6 +8,7 @@ import com.typesafe.config.ConfigFactory;
 import dev.usher.api.booking.v1.BookingService;
 import dev.usher.grpc.limit.LimitSettings;
 import dev.usher.grpc.testing.EdgeFixture;
+import dev.usher.ticket.WayToPay;
 import java.io.ByteArrayInputStream;
 import java.net.URI;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -118,7 +119,8 @@ class WebRouterTest {
             Optional.of(URI.create("https://tickets.example.org/back?from=bank")),
             Set.of(),
             Optional.empty(),
-            Optional.empty());
+            Optional.empty(),
+            List.of(WayToPay.CARD));
 
     var headers = new PagePolicy(settings).headers(List.of("https://node-1.example.org"), "/");
 

@@ -40,6 +40,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.Bidi;
+import java.time.Duration;
 import java.util.List;
 import javax.imageio.ImageIO;
 import org.apache.pdfbox.Loader;
@@ -296,6 +297,30 @@ class BookingLettersTest {
         .contains("Receipt")
         .doesNotContain("Ticket 1 of");
     assertThat(server.to(TO)).as("tickets and refund; nothing was left to cancel").hasSize(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, will go back to you through PayPal", "3, can no longer send it back"})
+  void papersNameTheWayToPayAndPromiseNoRefundAfterItsEnd(int days, String refund) {
+    box.propose(
+        SeatCommand.newBuilder()
+            .setCommitBooking(
+                OutboxFixture.order(ALICE, 1).setTotalMinor(3350).setWayToPay("paypal")));
+    var capture = SeatCommand.newBuilder();
+    capture
+        .getRecordCaptureBuilder()
+        .setEventId(EVENT)
+        .setBookingId(OutboxFixture.id(1))
+        .setCapturedMinor(3350)
+        .setTimeForRefundsMillis(Duration.ofDays(2).toMillis());
+    box.propose(capture);
+    assertThat(TestPdfs.text(TestPdfs.attachment(next("tickets"), ".pdf")))
+        .contains("Paid with PayPal");
+
+    box.group.advanceTime(Duration.ofDays(days));
+    giveBack();
+
+    assertThat(next("refund").text()).contains(refund).doesNotContain("card");
   }
 
   @Test
