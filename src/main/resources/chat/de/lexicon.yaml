@@ -180,6 +180,7 @@ cues:
     ask_price: [begleitung + zahlen, begleitperson + zahlen, begleitung + kostenlos, begleitperson + kostenlos, begleitperson + frei, preisunterschied, was macht das, was kostet xxx, was kosten + xxx, wie teuer]
     event_info: [findet + statt, kürzeste, kürzesten, längste, xxx + abgesagt, fällt + xxx + aus, wann + vorverkauf, wann + verkauf, wird da gespielt]
   answers:
+    newsletter: [einen newsletter, keinen newsletter, den newsletter, euren newsletter, ihren newsletter, zum newsletter, newsletter + abonnieren, newsletter + abbestellen, newsletter + abmelden, newsletter + anmelden, newsletter + kündigen, melde + newsletter]
     password_forgotten: [passwort, kennwort, nicht anmelden, nicht einloggen, nicht mehr anmelden, nicht mehr einloggen]
     account_optional: [ein konto, kein konto, ohne konto, kundenkonto, registrieren, als gast, ohne anmeldung, muss + mich + anmelden]
     admission: [eigene karte, eigenes ticket, ausweis, personalausweis, studentenausweis, schoß, nachweis, personalisiert, personengebunden, muss + mitbringen, karte + geschenkt bekommen, karten + geschenkt bekommen]

@@ -112,6 +112,7 @@ replies:
   kinds_exist: "Das sind Karten zum vollen Preis; sagen Sie mir, wie viele eine andere Art haben sollen ({kinds})."
   kinds_held: "Wie gewünscht ist {kinds} dabei."
   code_how: "Einen Rabatt- oder Vorverkaufscode schreiben Sie hinter das Wort „Code“, etwa „Code ABC123“, oder geben ihn an der Kasse unter „Sie haben einen Code?“ ein."
+  newsletter: "Wenn wir einen Newsletter anbieten, können Sie ihn an der Kasse und in Ihrem Konto ankreuzen. Abbestellen können Sie ihn über den Link im Newsletter, in Ihrem Konto oder bei der Theaterkasse. Ich selbst kann beides nicht."
   code_meant: "Wenn das Ihr Code ist, senden Sie bitte „Code {code}“."
   code_noted: "Den Code {code} probiere ich, sobald ich Plätze für Sie freihalte."
   code_applied: "Der Code {code} ist eingelöst."

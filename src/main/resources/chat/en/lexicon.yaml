@@ -180,6 +180,7 @@ cues:
     ask_price: [companion + pay, carer + pay, companion + free, carer + free, price range, price difference, the total, how much is xxx, how much are + xxx, how much for, how much would]
     event_info: [going ahead, shortest, longest, xxx + been cancelled, xxx + is cancelled, xxx cancelled, xxx + was cancelled, xxx + called off, when + on sale, when + sale + start, when + sale + open]
   answers:
+    newsletter: [a newsletter, mailing list, unsubscribe, subscribe + newsletter, sign + newsletter, join + newsletter, stop + newsletter, get the newsletter, get your newsletter, want the newsletter, want your newsletter, cancel the newsletter, cancel my newsletter]
     password_forgotten: [password, can't log in, cannot log in, can't login, can't sign in, cannot sign in, locked out, can't get into my account]
     account_optional: [an account, no account, to register, to sign up, as a guest, without registering, need to log in, have to log in]
     admission: [own ticket, need + id, bring + id, show + id, passport, my lap, our lap, what proof, need proof, bring proof, name on the ticket, name on the tickets, babies need, baby need, student card, need to bring, have to bring, should i bring, been sent + ticket, sent me + ticket + friend, been given + ticket]

@@ -112,6 +112,7 @@ replies:
   kinds_exist: "These are full-price tickets; tell me how many should be of another kind ({kinds})."
   kinds_held: "This includes {kinds}, as you asked."
   code_how: "To use a discount or presale code, write it after the word \"code\", as in \"code ABC123\", or enter it under \"Have a code?\" at the checkout."
+  newsletter: "If we offer a newsletter, the checkout and your account page have a box to tick for it. To unsubscribe, use the link in a newsletter or your account page, or tell the box office. I can't do either for you."
   code_meant: "If that is your code, please send \"Code {code}\"."
   code_noted: "I'll try the code {code} when I hold seats for you."
   code_applied: "The code {code} is applied."

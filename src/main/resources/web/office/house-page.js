@@ -35,6 +35,7 @@ const labels = ownWords({
     boxOfficeHours: 'Hours of the box office',
     shopUri: 'Address of the shop',
     mailSender: 'Sender of emails',
+    newsletterWording: 'Wording of the consent',
     terms: 'Terms',
     privacyPolicy: 'Privacy policy',
     legalNotice: 'Legal notice',
@@ -57,6 +58,7 @@ const labels = ownWords({
     boxOfficeHours: 'Öffnungszeiten der Kasse',
     shopUri: 'Adresse des Shops',
     mailSender: 'Absender der E-Mails',
+    newsletterWording: 'Wortlaut der Einwilligung',
     terms: 'AGB',
     privacyPolicy: 'Datenschutzerklärung',
     legalNotice: 'Impressum',
@@ -82,6 +84,9 @@ const t = ownWords({
     contactText: 'How buyers reach you.',
     mail: 'Email',
     mailText: 'Links in emails begin with the address of the shop. Only an operator can change these two.',
+    newsletter: 'Newsletter',
+    newsletterText:
+      'Stands at an unticked box in the checkout. Say who writes about what, and that one can withdraw. Empty: no box.',
     texts: 'Legal texts',
     textsText: 'Plain text, with an empty line between paragraphs. Each gets a page in the shop.',
   },
@@ -102,6 +107,9 @@ const t = ownWords({
     contactText: 'Wie Ihr Publikum Sie erreicht.',
     mail: 'E-Mail',
     mailText: 'Links in E-Mails beginnen mit der Adresse des Shops. Nur die Administration kann beides ändern.',
+    newsletter: 'Newsletter',
+    newsletterText:
+      'Steht beim Kauf an einem leeren Kästchen. Nennen Sie Absender, Themen und das Recht auf Widerruf. Leer: kein Kästchen.',
     texts: 'Rechtstexte',
     textsText: 'Reiner Text, mit einer Leerzeile zwischen Absätzen. Jeder bekommt eine Seite im Shop.',
   },
@@ -219,6 +227,9 @@ function HouseForm({ house }) {
         <//>
         <${FormSection} title=${t.mail} text=${t.mailText}>
           <div class="pairs">${text('shopUri', forOperator)}${text('mailSender', forOperator)}</div>
+        <//>
+        <${FormSection} title=${t.newsletter} text=${t.newsletterText}>
+          ${text('newsletterWording', { rows: 3, maxlength: 500 })}
         <//>
         <${FormSection} title=${t.texts} text=${t.textsText}>
           ${text('terms', long)}${text('privacyPolicy', long)}${text('legalNotice', long)}${text('accessibilityStatement', long)}

@@ -12,6 +12,7 @@ import type { HouseService } from '@api/house/v1/house_service_pb.js';
 import type { ImportService } from '@api/imports/v1/import_service_pb.js';
 import type { LedgerService } from '@api/ledger/v1/ledger_service_pb.js';
 import type { MailService } from '@api/mail/v1/mail_service_pb.js';
+import type { NewsletterService } from '@api/newsletter/v1/newsletter_service_pb.js';
 import type { OrderService } from '@api/order/v1/order_service_pb.js';
 import type { PaymentService } from '@api/payment/v1/payment_service_pb.js';
 import type { ReportService } from '@api/report/v1/report_service_pb.js';
@@ -34,6 +35,7 @@ interface Services {
   'imports.ImportService': typeof ImportService;
   'ledger.LedgerService': typeof LedgerService;
   'mail.MailService': typeof MailService;
+  'newsletter.NewsletterService': typeof NewsletterService;
   'order.OrderService': typeof OrderService;
   'payment.PaymentService': typeof PaymentService;
   'report.ReportService': typeof ReportService;

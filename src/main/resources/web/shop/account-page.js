@@ -22,6 +22,7 @@ import { LANGUAGES, w } from '../shared/words.js';
 import { AccountForm } from './account-form.js';
 import { t } from './account-words.js';
 import { Notice } from './link-pages.js';
+import { NewsletterSection } from './newsletter-pages.js';
 import { listCards, removeCard } from './saved-cards.js';
 
 /** @import { UpdateContactRequestJson, UserJson } from '@api/auth/v1/auth_service_pb.js' */
@@ -57,6 +58,7 @@ export function AccountPage() {
           <p>${person.email && t.guestMails(person.email)} ${t.guestSignUp}</p>
           <p class="actions">${entrances}</p>
         </section>
+        ${person.email && html`<${NewsletterSection} key=${person.email} />`}
         <section>${leaving}<p class="hint">${t.forgetText}</p></section>
       </div>`;
   }
@@ -67,6 +69,7 @@ export function AccountPage() {
         ${leaving}
       </header>
       <${Address} person=${person} canMail=${canMail} />
+      <${NewsletterSection} key=${person.email} />
       <${Cards} />
       <${Password} person=${person} />
       <${Erasure} person=${person} onErased=${() => setErased(true)} />

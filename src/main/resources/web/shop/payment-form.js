@@ -10,6 +10,7 @@ import { wayName } from '../shared/way-names.js';
 import { isFree, money, w } from '../shared/words.js';
 import { SandboxForm } from './card-form.js';
 import { Contact, useContact } from './contact.js';
+import { NewsletterBox } from './newsletter-box.js';
 import { OrderTerms } from './order-terms.js';
 import { returnRule } from './return-rule.js';
 import { listCards, removeCard } from './saved-cards.js';
@@ -130,6 +131,7 @@ export function PaymentForm({ event, hold, isOrdering, isByLink, mayPayFirst, on
   return html`
     <form class="payment" ref=${form} onSubmit=${submit}>
       ${!isByLink && address}
+      ${!isByLink && html`<${NewsletterBox} isOrdering=${isOrdering} />`}
       ${needsCard && ways}
       ${children}
       ${!isAboutEmail && problem}

@@ -71,6 +71,8 @@ Regeln und Auskünfte:
     - { say: "Kann ich meine Karten verkaufen?", intent: transfer_or_sell, hear: ["Einen Weiterverkauf gibt es nicht"] }
     - { say: "Wie bekomme ich meine Karten?", intent: delivery, hear: ["kommen per E-Mail"] }
     - { say: "Was macht ihr mit meinen Daten?", intent: privacy_policy, hear: ["Kartennummern sehe ich nie"] }
+    - { say: "Gibt es einen Newsletter?", hear: ["Link im Newsletter"] }
+    - { say: "Ich möchte den Newsletter abbestellen", hear: ["Link im Newsletter"] }
     - { say: "Welche Zahlungsarten gibt es?", intent: payment_methods, hear: ["Kredit- und Debitkarte"] }
     - { say: "Meine Zahlung wurde abgelehnt", intent: payment_issue, hear: ["keine offene Zahlung"] }
     - { say: "Ich möchte bezahlen", intent: pay, hear: ["Bezahlt wird beim Buchen"] }

@@ -25,6 +25,9 @@ delivery:
 
 privacy:
   - { say: "What is your privacy policy?", hear: ["I never see card numbers"], intent: privacy_policy }
+  - { say: "Do you have a newsletter?", hear: ["To unsubscribe"] }
+  - { say: "I want to sign up for the newsletter", hear: ["To unsubscribe"] }
+  - { say: "How do I unsubscribe?", hear: ["To unsubscribe"] }
 
 a person:
   - { say: "I want to talk to a person", hear: ["people at the box office"], intent: human_agent }

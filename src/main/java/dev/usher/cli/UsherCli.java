@@ -30,6 +30,7 @@ import dev.usher.cli.operations.MailCommands;
 import dev.usher.cli.operations.NodesCommands;
 import dev.usher.cli.operations.SandboxCommands;
 import dev.usher.cli.operations.SnapshotCommands;
+import dev.usher.cli.report.NewsletterCommands;
 import dev.usher.cli.report.ReportCommands;
 import dev.usher.cli.report.SearchCommand;
 import dev.usher.cli.room.RoomCommands;
@@ -267,6 +268,7 @@ public final class UsherCli {
             new CreditCommands.CreditTickets(),
             new SearchCommand(),
             ReportCommands.group(),
+            NewsletterCommands.group(),
             new LedgerCommand(),
             PaymentCommands.settlementGroup(),
             new PaymentCommands.Reconcile()));

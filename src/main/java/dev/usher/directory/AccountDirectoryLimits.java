@@ -36,6 +36,18 @@ public final class AccountDirectoryLimits {
   public static final int MAX_TELEPHONE_LENGTH = 40;
   public static final int MAX_NOTE_LENGTH = 500;
 
+  /** Addresses that have consented to the newsletter, with those that have withdrawn. */
+  public static final int MAX_CONSENTS = 500_000;
+
+  /** Different texts that people have consented to. None is dropped. */
+  public static final int MAX_CONSENT_WORDINGS = 1_000;
+
+  /** A translation may be three times as long as the setting. */
+  public static final int MAX_CONSENT_WORDING_LENGTH = 3 * HouseSettings.MAX_SETTING_LENGTH;
+
+  /** How long a withdrawn consent remains as proof. */
+  public static final Duration WITHDRAWN_CONSENT_RETENTION = Duration.ofDays(3 * 365);
+
   /** Characters in such a name, and in its postal address. */
   public static final int MAX_BUYER_NAME_LENGTH = 200;
 

@@ -18,6 +18,7 @@ import dev.usher.directory.proto.DirectorySnapshotPiece;
 import dev.usher.directory.proto.EraseUser;
 import dev.usher.directory.proto.ReceiptBuyer;
 import dev.usher.directory.proto.ReservationContact;
+import dev.usher.directory.proto.SetContact;
 import dev.usher.directory.proto.SetPassword;
 import dev.usher.directory.proto.UpdateUser;
 import dev.usher.directory.proto.WebhookState;
@@ -57,6 +58,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
   private final JournalTable journal = new JournalTable();
   private final TicketKeyTable ticketKeys = new TicketKeyTable();
   private final HouseTable house = new HouseTable();
+  private final ConsentTable consents = new ConsentTable(AccountDirectoryLimits.MAX_CONSENTS);
   private final ShiftTable shifts = new ShiftTable();
   private final ApiKeyTable apiKeys = new ApiKeyTable();
   private final WebhookTable webhooks = new WebhookTable();
@@ -93,6 +95,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     journal.expire(timeMs);
     ticketKeys.expire(timeMs);
     apiKeys.expire(timeMs);
+    consents.expire(timeMs);
     rooms.advance(timeMs);
   }
 
@@ -118,7 +121,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
       case CREATE_GUEST -> contacts.createGuest(timeMs, command.getCreateGuest());
       case CREATE_RECIPIENT -> contacts.createRecipient(timeMs, command.getCreateRecipient());
       case CREATE_RECIPIENTS -> contacts.createRecipients(timeMs, command.getCreateRecipients());
-      case SET_CONTACT -> contacts.setContact(command.getSetContact());
+      case SET_CONTACT -> setContact(command.getSetContact());
       case SET_BOOKING_ADDRESS -> contacts.setBookingAddress(command.getSetBookingAddress());
       case SET_RECEIPT_BUYER -> receiptBuyers.set(command.getSetReceiptBuyer());
       case SET_RESERVATION_CONTACT -> reservationContacts.set(command.getSetReservationContact());
@@ -150,6 +153,8 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
       case WEBHOOK ->
           DirectoryResults.of(webhooks.apply(timeMs, command.getWebhook(), clusterVersion));
       case UPDATE_HOUSE -> house.update(timeMs, command.getUpdateHouse(), clusterVersion);
+      case RECORD_CONSENT -> consents.record(timeMs, command.getRecordConsent(), house.get());
+      case END_CONSENT -> consents.end(timeMs, command.getEndConsent());
       case ROOM -> DirectoryResults.of(rooms.apply(timeMs, command.getRoom()));
       case COMMAND_NOT_SET -> DirectoryResults.malformed("command: missing");
     };
@@ -202,12 +207,27 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     return result;
   }
 
+  private DirectoryResult setContact(SetContact command) {
+    var leaving =
+        users
+            .findAccount(command.getUserId())
+            .filter(
+                user -> !command.getEmail().isEmpty() && !command.getEmail().equals(user.email()));
+    var result = contacts.setContact(command);
+    if (result.hasDone()) {
+      leaving.ifPresent(before -> consents.addressChanged(timeMs, before));
+    }
+    return result;
+  }
+
   private DirectoryResult eraseUser(EraseUser command) {
+    var before = users.find(command.getUserId());
     var result = users.erase(command);
     if (result.hasDone()) {
       sessions.endAll(command.getUserId(), "");
       paymentMethods.removeAll(command.getUserId());
       rooms.erase(command.getUserId());
+      consents.erasedOnRequest(timeMs, before.orElseThrow());
       eraseBookingDetails(command.getUserId());
     }
     return result;
@@ -242,6 +262,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
             users.nextLockoutEndMs(),
             journal.nextExpiryMs(),
             apiKeys.nextExpiryMs(),
+            consents.nextExpiryMs(),
             rooms.nextDeadlineMs(),
             ticketKeys.nextExpiryMs())
         .flatMapToLong(OptionalLong::stream)
@@ -272,6 +293,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
             journal.snapshot(),
             ticketKeys.snapshot(),
             house.snapshot(),
+            consents.snapshot(),
             receiptBuyers.all().stream()
                 .map(buyer -> DirectorySnapshotPiece.newBuilder().setReceiptBuyer(buyer).build()),
             reservationContacts.all().stream()
@@ -300,6 +322,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     linkSecret = Optional.empty();
     ticketKeys.clear();
     house.clear();
+    consents.clear();
     receiptBuyers.clear();
     reservationContacts.clear();
     shifts.clear();
@@ -329,6 +352,8 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
         case RECEIPT_BUYER -> receiptBuyers.put(piece.getReceiptBuyer());
         case RESERVATION_CONTACT -> reservationContacts.put(piece.getReservationContact());
         case SELLER -> house.restore(piece.getSeller());
+        case CONSENT_WORDING -> consents.restoreWording(piece.getConsentWording());
+        case CONSENT -> consents.put(piece.getConsent());
         case ROOM -> rooms.restore(piece.getRoom());
         case PIECE_NOT_SET ->
             throw new IllegalArgumentException("an empty piece of a directory snapshot");
@@ -358,6 +383,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     linkSecret.ifPresent(digest::add);
     ticketKeys.digest(digest);
     house.digest(digest);
+    consents.snapshot().forEachOrdered(digest::add);
     receiptBuyers.all().forEach(digest::add);
     reservationContacts.all().forEach(digest::add);
     shifts.all().forEach(digest::add);
@@ -464,6 +490,11 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     }
 
     @Override
+    public ConsentView consents() {
+      return consents;
+    }
+
+    @Override
     public ShiftView shifts() {
       return shifts;
     }
@@ -525,6 +556,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
         TableSize.estimate("booking_addresses", guests.addresses().count(), 400),
         TableSize.estimate("receipt_buyers", receiptBuyers.all().size(), 500),
         TableSize.estimate("reservation_contacts", reservationContacts.count(), 600),
+        TableSize.estimate("consents", consents.count(), 600),
         TableSize.estimate("sessions", sessions.count(), 700),
         TableSize.estimate("payment_methods", paymentMethods.count(), 600),
         TableSize.estimate("ticket_keys", ticketKeys.count(), 200),

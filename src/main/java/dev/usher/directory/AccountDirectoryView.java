@@ -101,6 +101,8 @@ public interface AccountDirectoryView {
 
   ShiftView shifts();
 
+  ConsentView consents();
+
   ApiKeyView apiKeys();
 
   /** They have secrets, and must not be logged. */

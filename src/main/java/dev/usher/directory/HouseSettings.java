@@ -26,7 +26,7 @@ public record HouseSettings(HouseState state) {
 
   /** The settings that nodes and clients from before cluster version 6 do not know. */
   public static final Set<String> SINCE_V6 =
-      Set.of("accessibility_statement", "tax_exemption", "bank_account");
+      Set.of("accessibility_statement", "tax_exemption", "bank_account", "newsletter_wording");
 
   private static final Set<String> LONG_TEXTS =
       Set.of("terms", "privacy_policy", "legal_notice", "accessibility_statement");
@@ -59,6 +59,13 @@ public record HouseSettings(HouseState state) {
 
   public HouseTranslations translations() {
     return new HouseTranslations(state.getTranslationsList());
+  }
+
+  /** Whether the shop now shows this text at the newsletter's box to a reader of that language. */
+  public boolean isNewsletterWording(String text, String languageTag) {
+    var original = current().getNewsletterWording();
+    var translated = translations().find(languageTag.split("-", 2)[0], original);
+    return !original.isEmpty() && (text.equals(original) || translated.equals(Optional.of(text)));
   }
 
   public Optional<HouseLogo> logo() {

@@ -98,6 +98,10 @@ public final class AccountMails implements AutoCloseable {
     return sendLink("reset", to, link, validFor);
   }
 
+  public CompletionStage<Delivery> confirmConsent(Addressee to, String link, Duration validFor) {
+    return sendLink("newsletter", to, link, validFor);
+  }
+
   public CompletionStage<Delivery> joinWaitlist(
       Addressee to, String eventName, ZonedDateTime start, String link, Duration validFor) {
     return send(

@@ -147,6 +147,20 @@ public final class RandomDirectoryCommands {
                       .setBookingId("b" + random.nextInt(3))
                       .setUserId(userId)
                       .setDisplayName(random.nextInt(4) == 0 ? "" : "School " + number));
+      case RECORD_CONSENT ->
+          command(
+              c ->
+                  c.getRecordConsentBuilder()
+                      .setWording(view.house().current().getNewsletterWording())
+                      .getTickBuilder()
+                      .setUserId(userId)
+                      .setEmail(account.map(User::email).orElse("")));
+      case END_CONSENT ->
+          command(
+              c ->
+                  c.getEndConsentBuilder()
+                      .setEmailSha256(ConsentView.hash(account.map(User::email).orElse("")))
+                      .setErase(random.nextBoolean()));
       case CONFIRM_EMAIL ->
           command(
               c ->
@@ -210,7 +224,9 @@ public final class RandomDirectoryCommands {
                               .setOriginal("Row " + number % 3)
                               .setText("Reihe".repeat(number % 2)))
                       .addFields("legal_name")
+                      .addFields(number % 2 == 0 ? "newsletter_wording" : "telephone")
                       .getValuesBuilder()
+                      .setNewsletterWording("Write to me " + number % 3)
                       .setLegalName("House " + number));
       case START_SHIFT ->
           command(

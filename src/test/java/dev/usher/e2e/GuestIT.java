@@ -26,6 +26,11 @@ import dev.usher.api.booking.v1.SeatSelector;
 import dev.usher.api.catalog.v1.CatalogServiceGrpc;
 import dev.usher.api.catalog.v1.Event;
 import dev.usher.api.catalog.v1.UpdateEventRequest;
+import dev.usher.api.house.v1.HouseServiceGrpc;
+import dev.usher.api.house.v1.UpdateHouseRequest;
+import dev.usher.api.newsletter.v1.Consent;
+import dev.usher.api.newsletter.v1.GetConsentRequest;
+import dev.usher.api.newsletter.v1.NewsletterServiceGrpc;
 import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.term.Amounts;
@@ -103,6 +108,52 @@ class GuestIT {
     elsewhere.getByText("the links are on their way").waitFor();
     assertFits(elsewhere);
     assertThat(mailedLink(email, "find")).isEqualTo(mailedLink(email, "tickets"));
+  }
+
+  @Test
+  void aGuestTicksTheNewsletterAndOnlyTheButtonsOfItsLinksAct() throws IOException {
+    var wording = "Send me <b>news</b> & offers.";
+    setNewsletterWording(wording);
+    try {
+      var tab = open("/" + publish("news", "The Front Page", "45"));
+      reserve(tab);
+      tab.locator(".contact input").fill(email);
+      assertThat(tab.getByLabel(wording).isChecked()).isFalse();
+      tab.getByLabel(wording).check();
+      BrowserBuyer.enterCard(tab, GOOD_CARD);
+      assertFits(tab);
+      click(tab, "Pay €90");
+      tab.locator(".ticket").nth(1).waitFor();
+
+      var mailed = open(mailedLink(email, "newsletter"));
+      mailed.getByText(wording).waitFor();
+      assertThat(consent().getState()).isEqualTo(Consent.State.STATE_UNSPECIFIED);
+      click(mailed, "Subscribe");
+      mailed.getByText("You have subscribed").first().waitFor();
+      assertThat(consent().getWording()).isEqualTo(wording);
+
+      mailed.navigate(site() + consent().getWithdrawalLink() + "?utm_source=tool");
+      mailed.getByText("No more newsletters?").first().waitFor();
+      assertFits(mailed);
+      assertThat(consent().getState()).isEqualTo(Consent.State.STATE_GIVEN);
+      click(mailed, "Unsubscribe");
+      mailed.getByText("You have unsubscribed").first().waitFor();
+      assertThat(consent().getState()).isEqualTo(Consent.State.STATE_WITHDRAWN);
+    } finally {
+      setNewsletterWording("");
+    }
+  }
+
+  private void setNewsletterWording(String text) {
+    var request = UpdateHouseRequest.newBuilder();
+    request.getHouseBuilder().setNewsletterWording(text);
+    request.getUpdateMaskBuilder().addPaths("newsletter_wording");
+    fixture.sale().operator().call(HouseServiceGrpc.getUpdateHouseMethod(), request.build());
+  }
+
+  private Consent consent() {
+    var request = GetConsentRequest.newBuilder().setEmail(email).build();
+    return fixture.sale().operator().call(NewsletterServiceGrpc.getGetConsentMethod(), request);
   }
 
   @Test

@@ -126,6 +126,7 @@ public enum ReplyId {
   CATEGORY_PRICE("category", "price"),
   PRICE_FROM("price"),
   CODE_HOW,
+  NEWSLETTER,
   CODE_MEANT("code"),
   CODE_NOTED("code"),
   CODE_APPLIED("code"),

@@ -96,6 +96,12 @@ public final class HouseCommands {
         description = "Where invoices are paid to, such as holder and IBAN.")
     Optional<String> bankAccount = Optional.empty();
 
+    @Option(
+        names = "--newsletter",
+        paramLabel = "TEXT",
+        description = "What buyers agree to with the newsletter's box. Without it there is no box.")
+    Optional<String> newsletter = Optional.empty();
+
     @Option(names = "--email", paramLabel = "ADDRESS", description = "Where buyers can write to.")
     Optional<String> email = Optional.empty();
 
@@ -202,6 +208,7 @@ public final class HouseCommands {
       settings.put("vat_id", vatId);
       settings.put("tax_exemption", taxExemption);
       settings.put("bank_account", bankAccount);
+      settings.put("newsletter_wording", newsletter);
       settings.put("contact_email", email);
       settings.put("telephone", telephone);
       settings.put("box_office_hours", lines(hours));
@@ -247,6 +254,7 @@ public final class HouseCommands {
     rows.put("Email", house.getContactEmail());
     rows.put("Telephone", house.getTelephone());
     rows.put("Hours", house.getBoxOfficeHours());
+    rows.put("Newsletter", house.getNewsletterWording());
     rows.put("Website", house.getWebsiteUri());
     rows.put("Shop URL", house.getShopUri());
     rows.put("Colour", house.getAccentColor());

@@ -5,6 +5,7 @@ import dev.usher.api.auth.v1.SendBookingLinksRequest;
 import dev.usher.api.auth.v1.SendPasswordLinkRequest;
 import dev.usher.auth.CredentialFormat;
 import dev.usher.auth.Role;
+import dev.usher.auth.link.ConsentTokens;
 import dev.usher.auth.link.LinkSigner;
 import dev.usher.auth.link.LinkSigner.Purpose;
 import dev.usher.auth.link.LinkSigners;
@@ -12,6 +13,7 @@ import dev.usher.auth.link.WaitlistTokens;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.AccountDirectoryView.User;
+import dev.usher.directory.proto.ConsentTick;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
@@ -134,6 +136,19 @@ public final class LinkMailer {
           var unused =
               mails.joinWaitlist(
                   to, event.displayName(), start, link, WaitlistTokens.INVITATION_LIFETIME);
+          return ACCEPTED;
+        });
+  }
+
+  CompletionStage<Empty> sendConsentLink(ConsentTick tick, String language, CallContext call) {
+    var to = new AccountMails.Addressee(mailbox(tick.getEmail()), language);
+    return start(
+        call,
+        "newsletter",
+        to.address(),
+        signer -> {
+          var link = new ConsentTokens(signer).confirmationLink(tick);
+          var unused = mails.confirmConsent(to, link, ConsentTokens.CONFIRMATION_LIFETIME);
           return ACCEPTED;
         });
   }

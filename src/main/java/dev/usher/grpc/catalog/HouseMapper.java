@@ -66,6 +66,10 @@ final class HouseMapper {
       if (path.equals("postal_address") || path.equals("box_office_hours")) {
         return violations.limited(field, Names.readLines(typed), HouseSettings.MAX_SETTING_LENGTH);
       }
+      if (path.equals("newsletter_wording")) {
+        return violations.limited(
+            field, Names.readLines(typed).replace('\n', ' '), HouseSettings.MAX_SETTING_LENGTH);
+      }
       var line = Names.readOptional(typed);
       boolean isParsed = !line.isEmpty() && line.length() <= MAX_LINE_LENGTH;
       return violations.limited(

@@ -126,7 +126,9 @@ public record TranslationRpcHandler(
                 venue ->
                     Stream.of(
                         venue.getDisplayName(), venue.getAccessibility(), venue.getParking())));
-    add.accept(Subject.SUBJECT_HOUSE, Stream.of(house.current().getBoxOfficeHours()));
+    add.accept(
+        Subject.SUBJECT_HOUSE,
+        Stream.of(house.current().getBoxOfficeHours(), house.current().getNewsletterWording()));
     add.accept(
         Subject.SUBJECT_LEGAL,
         house.current().getAllFields().entrySet().stream()

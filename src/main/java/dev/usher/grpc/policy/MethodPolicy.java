@@ -17,6 +17,7 @@ import dev.usher.api.house.v1.HouseService;
 import dev.usher.api.imports.v1.ImportService;
 import dev.usher.api.ledger.v1.LedgerService;
 import dev.usher.api.mail.v1.MailService;
+import dev.usher.api.newsletter.v1.NewsletterService;
 import dev.usher.api.order.v1.OrderService;
 import dev.usher.api.payment.v1.PaymentService;
 import dev.usher.api.policy.v1.Policy;
@@ -62,6 +63,7 @@ public record MethodPolicy(
           PaymentService.description,
           RoomService.description,
           CustomerService.description,
+          NewsletterService.description,
           ImportService.description,
           MailService.description,
           WaitlistService.description,

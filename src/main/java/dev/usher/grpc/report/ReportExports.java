@@ -4,11 +4,14 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.ledger.v1.ListEventBookingsRequest;
 import dev.usher.api.ledger.v1.ListLedgerRecordsRequest;
+import dev.usher.api.newsletter.v1.Consent;
 import dev.usher.api.report.v1.ExportReportRequest;
 import dev.usher.api.report.v1.ExportReportResponse;
 import dev.usher.api.report.v1.GetSalesReportRequest;
 import dev.usher.auth.Role;
+import dev.usher.directory.AccountDirectoryView;
 import dev.usher.document.sheet.BookingRows;
+import dev.usher.document.sheet.ConsentRows;
 import dev.usher.document.sheet.CsvSheetWriter;
 import dev.usher.document.sheet.CsvSheetWriter.Dialect;
 import dev.usher.document.sheet.LedgerRows;
@@ -20,6 +23,7 @@ import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
+import dev.usher.grpc.account.ConsentMapper;
 import dev.usher.grpc.ledger.EventBookingScan;
 import dev.usher.grpc.ledger.LedgerNames;
 import dev.usher.grpc.ledger.LedgerScan;
@@ -35,6 +39,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.NotUsed;
@@ -64,10 +69,12 @@ final class ReportExports {
 
   private final ReportSources sources;
   private final ScanPool scans;
+  private final String defaultShopUrl;
 
-  ReportExports(ReportSources sources, ScanPool scans) {
+  ReportExports(ReportSources sources, ScanPool scans, String defaultShopUrl) {
     this.sources = sources;
     this.scans = scans;
+    this.defaultShopUrl = defaultShopUrl;
   }
 
   Source<ExportReportResponse, NotUsed> export(ExportReportRequest in, CallContext call) {
@@ -183,6 +190,10 @@ final class ReportExports {
         var eventId = eventId(in.getBookings(), "bookings");
         yield new Job("bookings-" + eventId, bookings(eventId));
       }
+      case NEWSLETTER -> {
+        require(caller, Role.BOX_OFFICE);
+        yield new Job("newsletter", consents());
+      }
       case REPORT_NOT_SET ->
           throw ApiErrors.invalidField(
               ErrorReason.FIELD_INVALID, "report", "must be set, for example `sales`");
@@ -297,6 +308,36 @@ final class ReportExports {
                   return next(page.getNextPageToken())
                       .map(t -> bookingsPage(request.toBuilder().setPageToken(t).build(), zone));
                 });
+  }
+
+  private Step consents() {
+    return (sheet, call) ->
+        scans.run(
+            () -> {
+              var house =
+                  ReportSources.read(
+                      sources.directory().replica(), AccountDirectoryView::house, call);
+              var shopUrl = house.current().getShopUri();
+              sheet.row(ConsentRows.COLUMNS);
+              return Optional.of(consentsAfter("", shopUrl.isEmpty() ? defaultShopUrl : shopUrl));
+            });
+  }
+
+  private Step consentsAfter(String hash, String shopUrl) {
+    Function<AccountDirectoryView, List<Consent>> query =
+        view ->
+            view.consents().after(hash, PAGE_SIZE).stream()
+                .map(row -> ConsentMapper.toProto(row, view))
+                .toList();
+    return (sheet, call) ->
+        scans.run(
+            () -> {
+              var page = ReportSources.readAgain(sources.directory().replica(), query, call);
+              page.forEach(consent -> sheet.row(ConsentRows.row(consent, shopUrl)));
+              return page.isEmpty()
+                  ? Optional.empty()
+                  : Optional.of(consentsAfter(page.getLast().getEmailSha256(), shopUrl));
+            });
   }
 
   private static Optional<String> next(String pageToken) {

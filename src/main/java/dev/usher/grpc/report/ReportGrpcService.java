@@ -20,7 +20,8 @@ public final class ReportGrpcService {
       ScanPool scans,
       TicketCodeService codes,
       DrainControl drainControl,
-      Environment environment) {
+      Environment environment,
+      String defaultShopUrl) {
     // Somebody waits on the telephone, so a search does not queue behind a year's report.
     var lookUps = new ScanPool(environment, "search", MAX_WAITING_LOOK_UPS);
     var search = new BookingSearch(sources, codes);
@@ -50,6 +51,8 @@ public final class ReportGrpcService {
     rpcs.stream(
         ReportServiceGrpc.getExportReportMethod(),
         (in, call) ->
-            new ReportExports(sources, scans).export(in, call).via(drainControl.untilShutdown()));
+            new ReportExports(sources, scans, defaultShopUrl)
+                .export(in, call)
+                .via(drainControl.untilShutdown()));
   }
 }

@@ -18,6 +18,7 @@ import dev.usher.grpc.account.BuyerLimits;
 import dev.usher.grpc.account.BuyerRpcHandler;
 import dev.usher.grpc.account.CustomerGrpcService;
 import dev.usher.grpc.account.LinkMailer;
+import dev.usher.grpc.account.NewsletterGrpcService;
 import dev.usher.grpc.admission.Admission;
 import dev.usher.grpc.booking.BookingGrpcService;
 import dev.usher.grpc.booking.BuyerRules;
@@ -129,6 +130,7 @@ final class ServiceHandlers {
     new ApiKeyGrpcService(environment.random()).register(rpcs);
     new WebhookGrpcService(deps.webhooks(), environment).register(rpcs);
     new CustomerGrpcService(directory, environment.random()).register(rpcs);
+    new NewsletterGrpcService(links, signers, clock).register(rpcs);
     CatalogGrpcService.register(rpcs, clock, ticketCodes, uploads);
     new HouseGrpcService(
             clock.getZone(), uploads, new TranslationRpcHandler(deps.seats(), directory, clock))
@@ -143,7 +145,13 @@ final class ServiceHandlers {
     new GateGrpcService(deps.seats(), ticketCodes, environment).register(rpcs);
     LedgerGrpcService.register(rpcs, deps.seats(), directory, scans, clock.getZone());
     ReportGrpcService.register(
-        rpcs, reportSources(), scans, ticketCodes, drainControl, environment);
+        rpcs,
+        reportSources(),
+        scans,
+        ticketCodes,
+        drainControl,
+        environment,
+        deps.mail().papers().defaults().shopUrl());
     payments(cards).register(rpcs);
     new RoomGrpcService(deps.rooms(), clock).register(rpcs);
     new MailGrpcService(deps.mail().accounts(), deps.mail().local(), environment).register(rpcs);

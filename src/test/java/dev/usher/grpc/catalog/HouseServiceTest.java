@@ -128,7 +128,7 @@ class HouseServiceTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"accessibility_statement", "tax_exemption"})
+  @CsvSource({"accessibility_statement", "tax_exemption", "newsletter_wording"})
   void aClientThatDoesNotKnowASettingDoesNotRemoveIt(String name) {
     var field = House.getDescriptor().findFieldByName(name);
     var known = call("UpdateHouse", set(name, "A text."), ORGANIZER).toBuilder().clearField(field);

@@ -132,6 +132,8 @@ public final class ApiScene {
       }
       case "$mailedToken" -> mailedToken(get("$email"), "/account/");
       case "$invitationToken" -> mailedToken(fill("waits-$n@example.org"), "/waitlist#join");
+      case "$consentToken" -> mailedToken(get("$email"), "/newsletter/");
+      case "$withdrawalToken" -> tokenOf(get("$withdrawalLink"));
       case "$totpCode" -> TestTotp.codeAt(get("$totpSecret"), edge.system.time());
       default ->
           make(

@@ -89,6 +89,7 @@ final class Operators {
         House.newBuilder()
             .setDisplayName("The Playhouse")
             .setBankAccount("IBAN 1")
+            .setNewsletterWording(NewsletterReaders.WORDING)
             .setShopUri("https://tickets.example.org");
     operator.call(
         UpdateHouseRequest.newBuilder()
@@ -97,6 +98,7 @@ final class Operators {
                 FieldMask.newBuilder()
                     .addPaths("display_name")
                     .addPaths("shop_uri")
+                    .addPaths("newsletter_wording")
                     .addPaths("bank_account")));
     endpoints.add(addEndpoint("all", List.of()));
     endpoints.add(addEndpoint("money", List.of("sale", "refund_made")));
