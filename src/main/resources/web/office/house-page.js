@@ -36,6 +36,10 @@ const labels = ownWords({
     shopUri: 'Address of the shop',
     mailSender: 'Sender of emails',
     newsletterWording: 'Wording of the consent',
+    giftLimit: 'Largest gift voucher',
+    giftAmounts: 'Suggested vouchers',
+    donationPurpose: 'Purpose of donations',
+    donationAmounts: 'Suggested donations',
     terms: 'Terms',
     privacyPolicy: 'Privacy policy',
     legalNotice: 'Legal notice',
@@ -59,6 +63,10 @@ const labels = ownWords({
     shopUri: 'Adresse des Shops',
     mailSender: 'Absender der E-Mails',
     newsletterWording: 'Wortlaut der Einwilligung',
+    giftLimit: 'Größter Gutschein',
+    giftAmounts: 'Vorgeschlagene Gutscheine',
+    donationPurpose: 'Zweck der Spenden',
+    donationAmounts: 'Vorgeschlagene Spenden',
     terms: 'AGB',
     privacyPolicy: 'Datenschutzerklärung',
     legalNotice: 'Impressum',
@@ -87,6 +95,10 @@ const t = ownWords({
     newsletter: 'Newsletter',
     newsletterText:
       'Stands at an unticked box in the checkout. Say who writes about what, and that one can withdraw. Empty: no box.',
+    gifts: 'Gift vouchers and donations',
+    giftsText: 'The shop sells vouchers once you name the largest, and takes donations once you name their purpose.',
+    limitHint: 'With its currency, such as 250 EUR.',
+    amountsHint: 'Up to six whole amounts, such as 10 25 50.',
     texts: 'Legal texts',
     textsText: 'Plain text, with an empty line between paragraphs. Each gets a page in the shop.',
   },
@@ -110,6 +122,10 @@ const t = ownWords({
     newsletter: 'Newsletter',
     newsletterText:
       'Steht beim Kauf an einem leeren Kästchen. Nennen Sie Absender, Themen und das Recht auf Widerruf. Leer: kein Kästchen.',
+    gifts: 'Gutscheine und Spenden',
+    giftsText: 'Der Shop verkauft Gutscheine, sobald Sie den größten nennen, und nimmt Spenden an, sobald ihr Zweck dasteht.',
+    limitHint: 'Mit Währung, etwa 250 EUR.',
+    amountsHint: 'Bis zu sechs ganze Beträge, etwa 10 25 50.',
     texts: 'Rechtstexte',
     textsText: 'Reiner Text, mit einer Leerzeile zwischen Absätzen. Jeder bekommt eine Seite im Shop.',
   },
@@ -230,6 +246,12 @@ function HouseForm({ house }) {
         <//>
         <${FormSection} title=${t.newsletter} text=${t.newsletterText}>
           ${text('newsletterWording', { rows: 3, maxlength: 500 })}
+        <//>
+        <${FormSection} title=${t.gifts} text=${t.giftsText}>
+          <div class="pairs">
+            ${text('giftLimit', { hint: t.limitHint })}${text('giftAmounts', { hint: t.amountsHint })}
+            ${text('donationPurpose')}${text('donationAmounts', { hint: t.amountsHint })}
+          </div>
         <//>
         <${FormSection} title=${t.texts} text=${t.textsText}>
           ${text('terms', long)}${text('privacyPolicy', long)}${text('legalNotice', long)}${text('accessibilityStatement', long)}

@@ -26,7 +26,15 @@ public record HouseSettings(HouseState state) {
 
   /** The settings that nodes and clients from before cluster version 6 do not know. */
   public static final Set<String> SINCE_V6 =
-      Set.of("accessibility_statement", "tax_exemption", "bank_account", "newsletter_wording");
+      Set.of(
+          "accessibility_statement",
+          "tax_exemption",
+          "bank_account",
+          "newsletter_wording",
+          "gift_limit",
+          "gift_amounts",
+          "donation_purpose",
+          "donation_amounts");
 
   private static final Set<String> LONG_TEXTS =
       Set.of("terms", "privacy_policy", "legal_notice", "accessibility_statement");

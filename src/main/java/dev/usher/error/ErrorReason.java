@@ -70,6 +70,8 @@ public enum ErrorReason {
   VOUCHER_BLOCKED(Code.FAILED_PRECONDITION),
   /** The holds, vouchers and amounts of an order are in different currencies. */
   ORDER_CURRENCY(Code.FAILED_PRECONDITION),
+  /** The house's settings do not allow this gift or donation. */
+  NOT_SOLD_ONLINE(Code.FAILED_PRECONDITION),
   /** The buyer can exchange these tickets, but not return them; name. */
   EXCHANGE_ONLY(Code.FAILED_PRECONDITION),
   /** The payment provider does not charge so little; total, minimum, currency. */

@@ -41,6 +41,10 @@ class ViolationCodeTest {
           BlockSeats | parent: "$event" label: "a\\nb" | LINE_BREAK
           BlockSeats | parent: "$event" label: "a" selector { row: "A" } release_time { seconds: 1 } | NOT_IN_FUTURE
           UpdateHouse | house { contact_email: "nobody" } | NOT_EMAIL
+          UpdateHouse | house { gift_limit: "250" } | INVALID
+          UpdateHouse | house { gift_limit: "0 EUR" } | NOT_POSITIVE
+          UpdateHouse | house { gift_limit: "999999999999999 EUR" } | AMOUNT_TOO_HIGH
+          UpdateHouse | house { donation_amounts: "2,50 5" } | INVALID
           CreateEvent | event_id: "old" event { $terms start_time { seconds: 1 } } | NOT_IN_FUTURE
           UpdateEvent | event { name: "$event" doors_open_time { $soon } } | DAY_BEFORE_START
           UpdateEvent | event { name: "$event" fee { currency_code: "EUR" units: 99 } } | FEE_ABOVE_PRICE

@@ -24,7 +24,7 @@ public record Basket(
     List<String> voucherIds,
     ExpectedAmount expected,
     Duration ttl) {
-  boolean isOnline() {
+  public boolean isOnline() {
     return wanted.getStaffUserId().isEmpty();
   }
 
@@ -36,7 +36,7 @@ public record Basket(
         .setTtlMillis(ttl.toMillis());
   }
 
-  OpenOrder refused(Refusal refusal) {
+  public OpenOrder refused(Refusal refusal) {
     return draft()
         .setTerms(
             OrderTerms.newBuilder()

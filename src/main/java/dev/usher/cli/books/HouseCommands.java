@@ -102,6 +102,30 @@ public final class HouseCommands {
         description = "What buyers agree to with the newsletter's box. Without it there is no box.")
     Optional<String> newsletter = Optional.empty();
 
+    @Option(
+        names = "--gift-limit",
+        paramLabel = "AMOUNT",
+        description = "Sell gift vouchers online, up to an amount such as '250 EUR'.")
+    Optional<String> giftLimit = Optional.empty();
+
+    @Option(
+        names = "--gift-amounts",
+        paramLabel = "AMOUNTS",
+        description = "Suggested gift vouchers, such as '25 50 100'.")
+    Optional<String> giftAmounts = Optional.empty();
+
+    @Option(
+        names = "--donation-purpose",
+        paramLabel = "TEXT",
+        description = "Take donations online, and say what they are for.")
+    Optional<String> donationPurpose = Optional.empty();
+
+    @Option(
+        names = "--donation-amounts",
+        paramLabel = "AMOUNTS",
+        description = "Suggested donations, such as '2 5 10'.")
+    Optional<String> donationAmounts = Optional.empty();
+
     @Option(names = "--email", paramLabel = "ADDRESS", description = "Where buyers can write to.")
     Optional<String> email = Optional.empty();
 
@@ -209,6 +233,10 @@ public final class HouseCommands {
       settings.put("tax_exemption", taxExemption);
       settings.put("bank_account", bankAccount);
       settings.put("newsletter_wording", newsletter);
+      settings.put("gift_limit", giftLimit);
+      settings.put("gift_amounts", giftAmounts);
+      settings.put("donation_purpose", donationPurpose);
+      settings.put("donation_amounts", donationAmounts);
       settings.put("contact_email", email);
       settings.put("telephone", telephone);
       settings.put("box_office_hours", lines(hours));
@@ -255,6 +283,10 @@ public final class HouseCommands {
     rows.put("Telephone", house.getTelephone());
     rows.put("Hours", house.getBoxOfficeHours());
     rows.put("Newsletter", house.getNewsletterWording());
+    rows.put("Gifts up to", house.getGiftLimit());
+    rows.put("Gifts of", house.getGiftAmounts());
+    rows.put("Donations for", house.getDonationPurpose());
+    rows.put("Donations of", house.getDonationAmounts());
     rows.put("Website", house.getWebsiteUri());
     rows.put("Shop URL", house.getShopUri());
     rows.put("Colour", house.getAccentColor());

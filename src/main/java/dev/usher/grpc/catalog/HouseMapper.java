@@ -7,8 +7,11 @@ import dev.usher.directory.proto.HouseRecord;
 import dev.usher.error.ViolationCode;
 import dev.usher.grpc.Violations;
 import dev.usher.grpc.web.PictureRoute;
+import dev.usher.seats.SeatLimits;
+import dev.usher.text.AmountReader;
 import dev.usher.text.EmailAddresses;
 import dev.usher.text.InvalidTextException;
+import dev.usher.text.MoneyDecimals;
 import dev.usher.text.Names;
 import java.net.IDN;
 import java.net.URI;
@@ -28,6 +31,10 @@ final class HouseMapper {
 
   private static final Pattern COLOR = Pattern.compile("#?([0-9a-f]{6}|[0-9a-f]{3})");
   private static final Pattern LANGUAGE = Pattern.compile("(en|de)([-_][a-z]{2})?");
+
+  /** A comma needs a space after it, since 2,50 is one amount. */
+  private static final Pattern AMOUNTS =
+      Pattern.compile("([1-9]\\d{0,6}(?:[,;]? [1-9]\\d{0,6}){0,5})");
 
   private HouseMapper() {}
 
@@ -105,8 +112,30 @@ final class HouseMapper {
       case "language_code" ->
           require(firstGroup(LANGUAGE, lower), "must be en or de", ViolationCode.INVALID);
       case "time_zone" -> VenueMapper.parseZone("house.time_zone", text, violations);
+      case "gift_limit" -> giftLimit(text);
+      case "gift_amounts", "donation_amounts" ->
+          require(
+              firstGroup(AMOUNTS, text).map(amounts -> amounts.replaceAll("\\D+", " ")),
+              "must be up to 6 whole amounts with spaces between them, such as 25 50 100",
+              ViolationCode.INVALID);
       default -> text;
     };
+  }
+
+  private static String giftLimit(String text) {
+    var currency =
+        require(
+            AmountReader.currencyOf(text),
+            "must be an amount with its currency, such as 250 EUR",
+            ViolationCode.INVALID);
+    var amount = MoneyDecimals.of(AmountReader.read(text, currency));
+    if (amount.signum() == 0) {
+      throw new InvalidTextException("must be above 0", ViolationCode.NOT_POSITIVE);
+    }
+    if (amount.unscaledValue().doubleValue() > SeatLimits.MAX_PRICE_MINOR) {
+      throw new InvalidTextException("is too large", ViolationCode.AMOUNT_TOO_HIGH);
+    }
+    return amount.toPlainString() + " " + currency;
   }
 
   private static Optional<String> firstGroup(Pattern pattern, String text) {

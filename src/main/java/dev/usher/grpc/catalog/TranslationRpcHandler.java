@@ -128,7 +128,10 @@ public record TranslationRpcHandler(
                         venue.getDisplayName(), venue.getAccessibility(), venue.getParking())));
     add.accept(
         Subject.SUBJECT_HOUSE,
-        Stream.of(house.current().getBoxOfficeHours(), house.current().getNewsletterWording()));
+        Stream.of(
+            house.current().getBoxOfficeHours(),
+            house.current().getNewsletterWording(),
+            house.current().getDonationPurpose()));
     add.accept(
         Subject.SUBJECT_LEGAL,
         house.current().getAllFields().entrySet().stream()

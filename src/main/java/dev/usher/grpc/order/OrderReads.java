@@ -14,6 +14,7 @@ import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.proto.OpenOrder;
 import dev.usher.ticket.BookingName;
 import java.time.InstantSource;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
@@ -84,8 +85,17 @@ record OrderReads(VoucherLookup vouchers, InstantSource clock) {
             });
   }
 
+  /** A refusal goes through the log, so a repeated request still finds its order. */
   CompletionStage<OpenOrder> price(Basket basket, CallContext call) {
-    return OrderQuote.of(basket, saga(call).log());
+    if (!basket.isOnline() || basket.currency().isEmpty()) {
+      return OrderQuote.of(basket, saga(call).log());
+    }
+    return call.readDirectory(view -> OnlineOffer.check(basket, view.house().current()))
+        .thenCompose(
+            refusal ->
+                refusal.isPresent()
+                    ? CompletableFuture.completedStage(basket.refused(refusal.get()))
+                    : OrderQuote.of(basket, saga(call).log()));
   }
 
   CompletionStage<Order> quote(Basket basket, CallContext call) {

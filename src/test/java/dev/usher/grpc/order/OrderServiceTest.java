@@ -22,6 +22,7 @@ import dev.usher.api.booking.v1.ListBookingsResponse;
 import dev.usher.api.booking.v1.Refund;
 import dev.usher.api.booking.v1.ReturnTicketsRequest;
 import dev.usher.api.booking.v1.ReturnTicketsResponse;
+import dev.usher.api.house.v1.House;
 import dev.usher.api.order.v1.CancelOrderRequest;
 import dev.usher.api.order.v1.CheckVoucherRequest;
 import dev.usher.api.order.v1.GetOrderRequest;
@@ -91,6 +92,23 @@ class OrderServiceTest {
         byCard(items)
             .setProviderPaymentMethod("pm_card_authenticationRequiredOnSetup")
             .setInteractive(true));
+  }
+
+  @Test
+  void giftsAndDonationsNeedTheirSettingsExceptInARepeatedRequest() {
+    var gift = byCard(items().addGifts(eur(5000)));
+    var francs = eur(1000).toBuilder().setCurrencyCode("CHF");
+    assertThat(List.of(items().addGifts(eur(5000)), items(first).setDonation(eur(500))))
+        .allMatch(items -> alice.refusal("CreateOrder", byCard(items)).equals("NOT_SOLD_ONLINE"));
+
+    books.update(House.newBuilder().setGiftLimit("50,- €"));
+    var bought = alice.call("CreateOrder", gift, Order.getDefaultInstance());
+    books.update(House.newBuilder().setGiftLimit("49.99 EUR"));
+
+    assertThat(List.of(items().addGifts(eur(5000)), items().addGifts(francs)))
+        .allMatch(items -> alice.refusal("CreateOrder", byCard(items)).equals("NOT_SOLD_ONLINE"));
+    assertThat(alice.call("CreateOrder", gift, bought).getGiftsList())
+        .isEqualTo(bought.getGiftsList());
   }
 
   @Test

@@ -8,6 +8,7 @@ import dev.usher.api.booking.v1.BookingService;
 import dev.usher.api.booking.v1.CreateHoldRequest;
 import dev.usher.api.booking.v1.GetBookingRequest;
 import dev.usher.api.booking.v1.Hold;
+import dev.usher.api.house.v1.House;
 import dev.usher.api.order.v1.CheckVoucherRequest;
 import dev.usher.api.order.v1.CreateOrderRequest;
 import dev.usher.api.order.v1.GetOrderRequest;
@@ -43,7 +44,11 @@ public record OrderFixture(BooksFixture books, String buyer) {
     return create(byCard(items));
   }
 
+  /** Switches gifts and donations on if the order has any. */
   public Order create(CreateOrderRequest.Builder request) {
+    if (request.getItems().getGiftsCount() > 0 || request.getItems().hasDonation()) {
+      books.update(House.newBuilder().setGiftLimit("1000 EUR").setDonationPurpose("The roof"));
+    }
     return call("CreateOrder", request, Order.getDefaultInstance());
   }
 

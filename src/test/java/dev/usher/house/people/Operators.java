@@ -89,6 +89,8 @@ final class Operators {
         House.newBuilder()
             .setDisplayName("The Playhouse")
             .setBankAccount("IBAN 1")
+            .setGiftLimit("1000 EUR")
+            .setDonationPurpose("The roof")
             .setNewsletterWording(NewsletterReaders.WORDING)
             .setShopUri("https://tickets.example.org");
     operator.call(
@@ -99,6 +101,8 @@ final class Operators {
                     .addPaths("display_name")
                     .addPaths("shop_uri")
                     .addPaths("newsletter_wording")
+                    .addPaths("gift_limit")
+                    .addPaths("donation_purpose")
                     .addPaths("bank_account")));
     endpoints.add(addEndpoint("all", List.of()));
     endpoints.add(addEndpoint("money", List.of("sale", "refund_made")));
