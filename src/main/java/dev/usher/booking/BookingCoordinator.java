@@ -1,9 +1,11 @@
 package dev.usher.booking;
 
 import dev.usher.auth.AuthActorMessages.Principal;
+import dev.usher.booking.BookingCoordinator.Result;
 import dev.usher.payment.PaymentProvider.CardUse;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CancelBooking;
+import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.StaffAction;
@@ -33,6 +35,16 @@ public interface BookingCoordinator {
    */
   default CompletionStage<BookingRecord> refund(BookingRecord booking) {
     return CompletableFuture.completedFuture(booking);
+  }
+
+  /**
+   * Call this before an open order is cancelled. A payment that pays first is cancelled at the
+   * provider; if that has the money already, the order is paid instead.
+   *
+   * @return false if the payment may still succeed
+   */
+  default CompletionStage<Boolean> stopPayment(PaymentAttempt attempt) {
+    return CompletableFuture.completedFuture(true);
   }
 
   /**

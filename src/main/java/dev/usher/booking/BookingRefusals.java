@@ -102,6 +102,19 @@ public final class BookingRefusals {
         "The card was not authenticated in time; book again with a new request_id.");
   }
 
+  public static Refusal orderCancelled(String name) {
+    return of(ErrorReason.PAYMENT_CANCELLED.name(), "The order was cancelled.", "name", name);
+  }
+
+  /** Only after the provider has confirmed the cancellation. */
+  static Refusal timedOut(String name) {
+    return of(
+        ErrorReason.PAYMENT_TIMED_OUT.name(),
+        "The payment of " + name + " did not finish in time, and was cancelled.",
+        "name",
+        name);
+  }
+
   /** For an account with too many declined cards. */
   public static Refusal tooManyDeclines(Duration waitingTime) {
     return of(

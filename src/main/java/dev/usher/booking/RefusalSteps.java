@@ -149,7 +149,8 @@ final class RefusalSteps {
 
   private static boolean isOpen(Payment payment) {
     return payment.state() == PaymentState.AUTHORIZED
-        || payment.state() == PaymentState.REQUIRES_ACTION;
+        || payment.state() == PaymentState.REQUIRES_ACTION
+        || (payment.way().paysFirst() && payment.state() == PaymentState.CAPTURED);
   }
 
   /** As for a capture, recovery makes the void if this attempt fails. */

@@ -1,17 +1,24 @@
 package dev.usher.booking;
 
+import dev.usher.booking.BookingCoordinator.Authorizing;
 import dev.usher.booking.BookingCoordinator.Booked;
+import dev.usher.booking.BookingCoordinator.BookingRequest;
 import dev.usher.booking.BookingCoordinator.CancellationRequest;
+import dev.usher.booking.BookingCoordinator.PaymentUnknown;
 import dev.usher.booking.BookingCoordinator.Refused;
 import dev.usher.booking.BookingCoordinator.Result;
 import dev.usher.booking.BookingCoordinator.Unavailable;
 import dev.usher.booking.BookingOrder.BookingIntent;
+import dev.usher.booking.tender.CardTender;
 import dev.usher.environment.trace.TraceContext;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatOutcome;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.PaymentAttempt;
+import dev.usher.seats.proto.SeatCommand;
+import dev.usher.ticket.WayToPay;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -218,6 +225,25 @@ public final class SagaBookingCoordinator implements BookingCoordinator {
     return BookingPayments.awaitsVoid(booking) || BookingPayments.awaitsRefund(booking)
         ? settlements.settle(booking).thenApply(settled -> settled.orElse(booking))
         : CompletableFuture.completedFuture(booking);
+  }
+
+  @Override
+  public CompletionStage<Boolean> stopPayment(PaymentAttempt attempt) {
+    var order = attempt.getOrder();
+    // Buyers get their bank's page only after the log knows the payment.
+    if (order.getPaymentId().isEmpty() || !WayToPay.ofField(order.getWayToPay()).paysFirst()) {
+      return CompletableFuture.completedFuture(true);
+    }
+    var card = settlements.card();
+    return card.stop(order.getPaymentId(), order.getBookingId())
+        .thenCompose(
+            stop ->
+                stop == CardTender.Stop.PAID
+                    ? card.log()
+                        .apply(SeatCommand.newBuilder().setCommitBooking(order), order.getEventId())
+                        .thenCompose(card::take)
+                        .thenApply(paid -> true)
+                    : CompletableFuture.completedFuture(stop == CardTender.Stop.CANCELLED));
   }
 
   private static CompletionStage<Result> done(Result result) {

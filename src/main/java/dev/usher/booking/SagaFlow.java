@@ -49,8 +49,9 @@ import java.util.function.Supplier;
 
 /**
  * The steps of a saga and their order (docs/internals/bookings.md). Each step returns the next one;
- * {@link BookingSaga} executes them. Money is captured only after the seats are committed. A
- * declined card never leads to a commit. An unknown outcome is queried.
+ * {@link BookingSaga} executes them. Money is captured only after the seats are committed or, by a
+ * way that pays first, locked. A declined card never leads to a commit. An unknown outcome is
+ * queried.
  *
  * <pre>
  * check ─→ authorize ─→ commit ─→ capture ─→ end       a card that answers promptly
@@ -566,8 +567,10 @@ public final class SagaFlow {
         case REQUIRES_ACTION -> {
           var waiting = intent.withPayment(payment.paymentId(), payment.nextActionUri().orElse(""));
           if (wallClock.getAsLong() > authenticationEndMs) {
-            yield refusals.refuse(
-                waiting, BookingRefusals.notAuthenticated(order.way()), Reserved.MAYBE);
+            yield order.way().paysFirst()
+                ? giveUp(waiting, Duration.ZERO)
+                : refusals.refuse(
+                    waiting, BookingRefusals.notAuthenticated(order.way()), Reserved.MAYBE);
           }
           var wait = awaitBuyer(waiting, authenticationEndMs);
           yield intent.paymentId().equals(payment.paymentId()) ? wait : openBefore(waiting, wait);
@@ -580,12 +583,41 @@ public final class SagaFlow {
               BookingRefusals.declined(order.way(), code, BookingRefusals.declinedMessage(code)),
               Reserved.NOTHING);
         }
-        // If Usher voided it, the log has the reason, which wins over this one.
+        // A reason that the log has wins over this one. CancelOrder may not have given its own yet.
         case VOIDED ->
             refusals.refuse(
-                intent, BookingRefusals.notAuthenticated(order.way()), Reserved.NOTHING);
+                intent,
+                order.way().paysFirst()
+                    ? BookingRefusals.orderCancelled(order.name())
+                    : BookingRefusals.notAuthenticated(order.way()),
+                Reserved.NOTHING);
         case AUTHORIZED, CAPTURED, REFUNDED -> commit(intent.withPayment(payment.paymentId(), ""));
       };
+    }
+
+    /**
+     * The buyer may pay at any moment, so the provider decides before the log. Repeated until the
+     * order's deadline.
+     */
+    private SagaStep giveUp(BookingIntent intent, Duration pause) {
+      return steps.step(
+          StepKind.VOID,
+          paymentUnknown,
+          pause,
+          () -> card.stop(intent.paymentId(), order.bookingId()),
+          stop ->
+              switch (stop) {
+                case PAID -> commit(intent);
+                case CANCELLED ->
+                    refusals.refuse(
+                        intent, BookingRefusals.timedOut(order.name()), Reserved.NOTHING);
+                case UNDECIDED ->
+                    recheck(
+                        intent,
+                        Reserved.MAYBE,
+                        Duration.ZERO,
+                        giveUp(intent, settings.backoff().next(pause)));
+              });
     }
 
     private SagaStep commit(BookingIntent intent) {

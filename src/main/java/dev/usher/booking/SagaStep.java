@@ -65,7 +65,7 @@ record SagaStep(StepKind kind, BookingOrder order, Result interim, Duration paus
     COMMIT,
     /** Captures the payment and records it (T5, T6). */
     CAPTURE,
-    /** Voids the authorization of a refused order. */
+    /** Voids the authorization of a refused order, or cancels a payment whose time is up. */
     VOID,
     /** Stores a new card for the buyer, who asked for that. */
     KEEP_CARD,

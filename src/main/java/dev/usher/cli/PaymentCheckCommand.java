@@ -19,8 +19,8 @@ import picocli.CommandLine.Option;
     description = {
       "",
       "Checks the settings of the node that answers: keys, webhook, return address and rate limits."
-          + " It tries each form of request. With a live key it only reads, and makes one payment"
-          + " without a card, so no money moves.",
+          + " It tries each form of request and each way to pay. With a live key nobody finishes"
+          + " its payments, so no money moves.",
       "",
       "Requires the role finance or operator. Exit code 3: something failed."
     })

@@ -14,6 +14,7 @@ import dev.usher.booking.SagaFlow;
 import dev.usher.booking.audit.PaymentReconciliation;
 import dev.usher.booking.recovery.ExchangeRecovery;
 import dev.usher.booking.recovery.GuestErasure;
+import dev.usher.booking.recovery.LatePaymentRecovery;
 import dev.usher.booking.recovery.OrderRecovery;
 import dev.usher.booking.recovery.OrphanAuthorizationCleanup;
 import dev.usher.booking.recovery.OrphanSearchSchedule;
@@ -91,6 +92,7 @@ public final class ApplicationActors implements AutoCloseable {
   private final DeclineLimiter declines;
   private final AtomicLong sagaCount = new AtomicLong();
   private final ReversalRecovery reversals;
+  private final LatePaymentRecovery latePayments;
   private final ActorRef<RecoveryActor.Command> recovery;
   private final PaymentWebhookHandler webhook;
   private final PaymentSetupCheck setupCheck;
@@ -180,6 +182,7 @@ public final class ApplicationActors implements AutoCloseable {
             settlements,
             SagaBookingCoordinator.MAX_SAGAS);
     this.reversals = new ReversalRecovery(backend, environment::millis);
+    this.latePayments = new LatePaymentRecovery(backend);
     this.recovery =
         spawn(
             RecoveryActor.create(
@@ -196,6 +199,7 @@ public final class ApplicationActors implements AutoCloseable {
                     new OrderRecovery(seats),
                     orphans,
                     reversals,
+                    latePayments,
                     new WishErasure(directory, seats),
                     new GuestErasure(
                         directory, seats, environment::millis, mail.backend().accounts().isOn())),
@@ -261,7 +265,8 @@ public final class ApplicationActors implements AutoCloseable {
             providerRate,
             webhook,
             setupCheck,
-            reconciliation),
+            reconciliation,
+            settings.payment().ways()),
         new EdgeServices.ChatBackend(chats, seed -> settings.self() + "~" + seed),
         cluster,
         mail.backend(),
@@ -321,6 +326,11 @@ public final class ApplicationActors implements AutoCloseable {
       public void paymentReversed(String paymentId) {
         reversals.paymentReversed(paymentId);
         recovery.tell(new RecoveryActor.Check(reversals));
+      }
+
+      @Override
+      public void paidFirst(String bookingName, String paymentId) {
+        latePayments.paidFirst(bookingName, paymentId);
       }
 
       @Override

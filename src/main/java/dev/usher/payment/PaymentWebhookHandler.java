@@ -25,6 +25,9 @@ public interface PaymentWebhookHandler {
     /** A payment's refunds or disputes may have changed. Called under the same conditions. */
     default void paymentReversed(String paymentId) {}
 
+    /** A way that pays first may have taken the money. Called under the same conditions. */
+    default void paidFirst(String bookingName, String paymentId) {}
+
     /** Whether other events are of interest now; otherwise it is not even read. */
     default CompletionStage<Boolean> isWaiting() {
       return CompletableFuture.completedFuture(true);

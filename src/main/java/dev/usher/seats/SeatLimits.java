@@ -132,6 +132,9 @@ public final class SeatLimits {
    */
   public static final Duration REFUSED_BOOKING_RETENTION = Duration.ofDays(7);
 
+  /** The same after a late payment: its refund can stay pending, and fail weeks later. */
+  public static final Duration LATE_PAYMENT_RETENTION = Duration.ofDays(60);
+
   /** Above this, the rejected or fenced booking that changed least recently is purged early. */
   public static final int MAX_REFUSED_BOOKINGS = 50_000;
 

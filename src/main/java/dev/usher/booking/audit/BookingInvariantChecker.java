@@ -52,6 +52,7 @@ public final class BookingInvariantChecker {
     NO_WAY_ROUND_THE_ROOM("G22", "an event of a room needs no turn, or a sealed list has changed"),
     REPORTS_AGREE("G20", "a sales report has other figures in another grouping"),
     NO_WEBHOOK_IS_LOST("G23", "an endpoint has passed records that it did not get"),
+    LATE_MONEY_GOES_BACK("G28", "money has bought nothing, and is neither refunded nor owed"),
     NO_MAIL_IS_LOST(
         "G19", "the mails that were dealt with are not those that the ledger calls for");
 
@@ -185,6 +186,10 @@ public final class BookingInvariantChecker {
   }
 
   private void checkCaptured(Payment payment, Optional<BookingRecord> booking) {
+    if (payment.way().paysFirst()) {
+      checkPaidFirst(payment, booking);
+      return;
+    }
     boolean everSold =
         booking
             .filter(
@@ -207,6 +212,24 @@ public final class BookingInvariantChecker {
           payment.bookingName(),
           payment.paymentId() + " is captured");
     }
+  }
+
+  /** Once the log has the money, G9 sees to its refund. */
+  private void checkPaidFirst(Payment payment, Optional<BookingRecord> order) {
+    boolean isKnown =
+        order
+            .map(
+                found ->
+                    BookingPayments.idAtProvider(found).equals(payment.paymentId())
+                        && (BookingPayments.isUndecided(found)
+                            || BookingPayments.takenAtProvider(found) == payment.capturedMinor()))
+            .orElse(input.pendingSagas().contains(payment.bookingId()));
+    if (!isKnown && payment.capturedMinor() > payment.refundedMinor()) {
+      add(Promise.LATE_MONEY_GOES_BACK, payment.bookingName(), payment.paymentId() + " is paid");
+    }
+    order
+        .filter(BookingPayments::isPaidLate)
+        .ifPresent(late -> checkCancelled(payment.bookingName(), late, Optional.of(payment)));
   }
 
   private void checkAuthorized(Payment payment, Optional<BookingRecord> booking) {

@@ -111,7 +111,7 @@ public final class ReversalRecovery implements RecoveryTask<String> {
   }
 
   /** Also after the clock was set back. */
-  private static boolean hasPassed(Duration time, long sinceMs, long nowMs) {
+  static boolean hasPassed(Duration time, long sinceMs, long nowMs) {
     return Math.abs(nowMs - sinceMs) >= time.toMillis();
   }
 

@@ -85,6 +85,73 @@ public record CardTender(
             });
   }
 
+  /** What the attempt to stop a payment has shown. */
+  public enum Stop {
+    CANCELLED,
+    PAID,
+    UNDECIDED
+  }
+
+  /** Cancels a payment that pays first, before its order ends. Records nothing. */
+  public CompletionStage<Stop> stop(String paymentId, String bookingId) {
+    return payments
+        .voidAuthorization(paymentId, bookingId)
+        .thenCompose(
+            outcome ->
+                outcome instanceof Settled
+                    ? CompletableFuture.completedStage(Stop.CANCELLED)
+                    : findPaid(paymentId)
+                        .thenApply(paid -> paid.isPresent() ? Stop.PAID : Stop.UNDECIDED));
+  }
+
+  private CompletionStage<Optional<Payment>> findPaid(String paymentId) {
+    return payments
+        .find(paymentId)
+        .thenApply(
+            lookup ->
+                lookup instanceof Found<Optional<Payment>>(var payment)
+                    ? payment.filter(found -> found.capturedMinor() > 0)
+                    : Optional.empty());
+  }
+
+  /** Records money that came after its order was refused, which makes its refund due (G28). */
+  public CompletionStage<Optional<BookingRecord>> takeLate(
+      BookingRecord refused, String paymentId) {
+    return findPaid(paymentId)
+        .thenCompose(
+            paid ->
+                paid.map(payment -> takeLate(refused, payment))
+                    .orElseGet(
+                        () -> pending(refused, "cannot read the late payment " + paymentId)));
+  }
+
+  /** The log may not know the payment. Refusing the order again tells it. */
+  private CompletionStage<Optional<BookingRecord>> takeLate(
+      BookingRecord refused, Payment payment) {
+    if (!payment.ownCluster() || !payment.bookingName().equals(nameOf(refused))) {
+      return CompletableFuture.completedStage(Optional.of(refused));
+    }
+    var command = SeatCommand.newBuilder();
+    command
+        .getRefuseBookingBuilder()
+        .getOrderBuilder()
+        .setEventId(refused.getEventId())
+        .setBookingId(refused.getBookingId())
+        .setUserId(payment.userId())
+        .setTotalMinor(payment.amountMinor())
+        .setCurrency(payment.currency())
+        .setPaymentId(payment.paymentId())
+        .setWayToPay(payment.way().field());
+    return propose(refused, command)
+        .thenCompose(
+            told ->
+                told.filter(
+                        booking ->
+                            BookingPayments.idAtProvider(booking).equals(payment.paymentId()))
+                    .map(booking -> recordCapture(booking, payment))
+                    .orElseGet(() -> pending(refused, "the late payment is not recorded")));
+  }
+
   /** Records the void only if the log waits for it. */
   @Override
   public CompletionStage<Optional<BookingRecord>> release(BookingRecord booking, String claim) {

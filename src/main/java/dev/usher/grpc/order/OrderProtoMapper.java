@@ -157,7 +157,11 @@ record OrderProtoMapper(OrderView view, VoucherCodes codes, Optional<User> reade
         .addAllRefunds(paid.getRefundsList())
         .setRefundFailed(paid.getRefundFailed())
         .setDispute(paid.getDispute())
+        .setWayToPay(paid.getWayToPay())
         .setPayment(paid.getPayment());
+    if (paid.hasProviderRefundEndTime()) {
+      message.setProviderRefundEndTime(paid.getProviderRefundEndTime());
+    }
     if (paid.hasRefunded()) {
       message.setRefunded(paid.getRefunded());
     }

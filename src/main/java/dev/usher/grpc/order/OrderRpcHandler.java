@@ -23,11 +23,13 @@ import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.RpcRegistry;
 import dev.usher.grpc.booking.BuyerRules;
 import dev.usher.grpc.payment.PaymentChoice;
+import dev.usher.payment.HouseWays;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.ExpectedAmount;
 import dev.usher.ticket.BookingName;
+import dev.usher.ticket.WayToPay;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -48,12 +50,15 @@ public final class OrderRpcHandler {
   private final BuyerRules buyers;
   private final OrderReads reads;
   private final Environment environment;
+  private final HouseWays ways;
 
   public OrderRpcHandler(
       BookingCoordinator bookings,
       BuyerRules buyers,
       VoucherLookup vouchers,
-      Environment environment) {
+      Environment environment,
+      HouseWays ways) {
+    this.ways = ways;
     this.bookings = bookings;
     this.buyers = buyers;
     this.reads = new OrderReads(vouchers, environment);
@@ -77,6 +82,7 @@ public final class OrderRpcHandler {
   }
 
   private CompletionStage<Order> quote(QuoteOrderRequest in, CallContext call) {
+    var way = PaymentChoice.parseWay(in.getWayToPay(), call);
     return BasketRequest.parse(in.getItems(), "quote", call.fields())
         .resolve(
             call.userId(),
@@ -85,7 +91,19 @@ public final class OrderRpcHandler {
             TTL,
             reads.vouchers(),
             call)
-        .thenCompose(basket -> reads.quote(basket, call));
+        .thenCompose(basket -> reads.quote(basket, call))
+        .thenApply(quote -> requirePayable(quote, way, call));
+  }
+
+  private Order requirePayable(Order quote, WayToPay way, CallContext call) {
+    var why =
+        MoneyCodec.parse(quote.getMoney(), "items", call.fields())
+            .filter(money -> money.minor() > 0)
+            .flatMap(money -> ways.whyNot(way, money.minor(), money.currency()));
+    if (why.isPresent()) {
+      throw ApiErrors.refusal(BookingRefusals.wayUnavailable(why.get()));
+    }
+    return quote;
   }
 
   private CompletionStage<Order> create(CreateOrderRequest in, CallContext call) {
@@ -104,6 +122,7 @@ public final class OrderRpcHandler {
             .setPaymentMethod(in.getPaymentMethod())
             .setProviderPaymentMethod(in.getProviderPaymentMethod())
             .setSavePaymentMethod(in.getSavePaymentMethod())
+            .setWayToPay(in.getWayToPay())
             .setInteractive(in.getInteractive())
             .build();
     var payment = parsePayment(how, id, call);
@@ -177,10 +196,9 @@ public final class OrderRpcHandler {
   }
 
   private CompletionStage<Order> cancel(CancelOrderRequest in, CallContext call) {
-    var cancelled =
-        BookingRefusals.of(
-            ErrorReason.PAYMENT_CANCELLED.name(), "The order was cancelled.", "name", in.getName());
+    var cancelled = BookingRefusals.orderCancelled(in.getName());
     return OrderReads.find(in.getName(), call)
+        .thenCompose(order -> stopPayment(order, call))
         .thenCompose(order -> OrderReads.saga(call).refuse(order.id(), cancelled))
         .thenCompose(
             order ->
@@ -192,6 +210,25 @@ public final class OrderRpcHandler {
                     .thenApply(voided -> new StoredOrder(voided, order.attempt(), order.refusal())))
         .thenCompose(order -> reads.finish(order, call))
         .exceptionallyCompose(call::stepFailed);
+  }
+
+  private CompletionStage<StoredOrder> stopPayment(StoredOrder order, CallContext call) {
+    return order
+        .attempt()
+        .map(
+            open ->
+                environment.orElseAfter(
+                    bookings.stopPayment(open), call.timeout().dividedBy(2), false))
+        .orElse(CompletableFuture.completedFuture(true))
+        .thenApply(
+            isDecided -> {
+              if (!isDecided) {
+                throw ApiErrors.of(
+                    ErrorReason.PROVIDER_UNAVAILABLE,
+                    "The payment may still go through, so the order stays open; try again.");
+              }
+              return order;
+            });
   }
 
   private CompletionStage<ListOrdersResponse> list(CallContext call) {

@@ -31,6 +31,7 @@ import dev.usher.grpc.web.WebRouter;
 import dev.usher.grpc.web.WebSettings;
 import dev.usher.mail.AccountMails;
 import dev.usher.payment.DeclineLimiter;
+import dev.usher.payment.HouseWays;
 import dev.usher.payment.PaymentClient;
 import dev.usher.payment.PaymentSetupCheck;
 import dev.usher.payment.PaymentWebhookHandler;
@@ -87,7 +88,8 @@ public final class EdgeServices {
       int requestsPerSecond,
       PaymentWebhookHandler webhook,
       PaymentSetupCheck setupCheck,
-      PaymentReconciliation reconciliation) {}
+      PaymentReconciliation reconciliation,
+      HouseWays ways) {}
 
   /**
    * For the calls that send mail or print documents.

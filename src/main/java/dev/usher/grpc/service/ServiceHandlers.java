@@ -137,7 +137,11 @@ final class ServiceHandlers {
         .register(rpcs);
     registerBookings(rpcs, watchSettings);
     new OrderRpcHandler(
-            deps.bookings(), buyerRules(), new VoucherLookup(signers, limits), environment)
+            deps.bookings(),
+            buyerRules(),
+            new VoucherLookup(signers, limits),
+            environment,
+            deps.payments().ways())
         .register(rpcs);
     new ImportGrpcService(scans, uploads, clock.getZone()).register(rpcs);
     CounterGrpcService.register(rpcs, links::isUnproved, ticketCodes, clock);

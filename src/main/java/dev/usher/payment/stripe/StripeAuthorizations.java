@@ -230,6 +230,9 @@ final class StripeAuthorizations {
   /** Shown in Stripe's Dashboard. The ids are separate words, so that a search finds each. */
   private static String description(AuthorizationRequest request) {
     var name = request.bookingName().split("/", -1);
+    if (name[0].equals("orders")) {
+      return "Order " + request.bookingId();
+    }
     return name.length > 1
         ? "Tickets for " + name[1] + ", booking " + request.bookingId()
         : "Payment without a booking, " + request.bookingId();

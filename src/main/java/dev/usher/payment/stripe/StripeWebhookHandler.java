@@ -3,6 +3,7 @@ package dev.usher.payment.stripe;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.usher.payment.PaymentWebhookHandler;
+import dev.usher.ticket.WayToPay;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -75,7 +76,11 @@ public final class StripeWebhookHandler implements PaymentWebhookHandler {
       logRefusal(status);
       return false;
     }
-    if (REVERSAL.matcher(new String(body, StandardCharsets.UTF_8)).find()) {
+    var text = new String(body, StandardCharsets.UTF_8);
+    if (text.contains("\"payment_intent.succeeded\"") && text.contains("\"way_to_pay\"")) {
+      readSuccess(parse(body).path("data").path("object"));
+    }
+    if (REVERSAL.matcher(text).find()) {
       read(body, StripeWebhookHandler::paymentId, listener::paymentReversed);
     } else {
       listener
@@ -88,6 +93,14 @@ public final class StripeWebhookHandler implements PaymentWebhookHandler {
               });
     }
     return true;
+  }
+
+  /** Its order may have ended, so that no saga waits for it. */
+  private void readSuccess(JsonNode intent) {
+    var metadata = intent.path("metadata");
+    if (WayToPay.ofField(metadata.path("way_to_pay").asText()).paysFirst()) {
+      listener.paidFirst(metadata.path("booking").asText(), intent.path("id").asText());
+    }
   }
 
   private void read(byte[] body, Function<JsonNode, String> subject, Consumer<String> notify) {

@@ -92,6 +92,13 @@ public final class BookingPayments {
     return WayToPay.ofField(booking.getWayToPay());
   }
 
+  /** Whether the booking was refused, and the log knows of no money for it. */
+  public static boolean isRefusedUnpaid(BookingRecordOrBuilder booking) {
+    return taken(booking) == 0
+        && (booking.getState() == BookingRecord.State.STATE_REJECTED
+            || booking.getState() == BookingRecord.State.STATE_FENCED);
+  }
+
   /** Whether the provider has taken money for a booking that had failed. */
   public static boolean isPaidLate(BookingRecordOrBuilder booking) {
     return takenAtProvider(booking) > 0

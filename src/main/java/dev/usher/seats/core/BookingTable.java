@@ -20,6 +20,7 @@ import dev.usher.seats.proto.CommitBooking;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatSnapshotPiece;
 import dev.usher.seats.storage.ScratchFile;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -376,7 +377,7 @@ public final class BookingTable {
     long purgeMs =
         isSold(booking) || BookingPayments.hasPendingSettlement(booking)
             ? NEVER
-            : timeMs + SeatLimits.REFUSED_BOOKING_RETENTION.toMillis();
+            : timeMs + retention(booking).toMillis();
     var openBefore = before == null ? OpenState.NONE : before.open();
     long soldRevision = before == null ? 0 : before.soldRevision();
     long pendingSince = openBefore.pendingSinceRevision();
@@ -406,6 +407,12 @@ public final class BookingTable {
       addSold(booking.getUserId(), row);
     }
     settlements.indexPending(Math.max(pendingSince, open.pendingSinceRevision()), key, booking);
+  }
+
+  private static Duration retention(BookingRecord refused) {
+    return BookingPayments.isPaidLate(refused) && BookingPayments.way(refused).paysFirst()
+        ? SeatLimits.LATE_PAYMENT_RETENTION
+        : SeatLimits.REFUSED_BOOKING_RETENTION;
   }
 
   private ResourceKey sharedKeyOf(BookingRecord booking) {

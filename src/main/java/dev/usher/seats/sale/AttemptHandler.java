@@ -4,6 +4,7 @@ import dev.usher.error.ErrorReason;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroupView.HoldStatus;
 import dev.usher.seats.SeatLimits;
+import dev.usher.seats.booking.Orders;
 import dev.usher.seats.core.BookingTable;
 import dev.usher.seats.core.SeatCommandChecks;
 import dev.usher.seats.core.SeatResourceName;
@@ -140,7 +141,10 @@ public final class AttemptHandler {
     }
     return put(
         known.toBuilder()
-            .setOrder(known.getOrder().toBuilder().setPaymentId(paymentId))
+            .setOrder(
+                known.getOrder().toBuilder()
+                    .setPaymentId(paymentId)
+                    .setWayToPay(command.getOrder().getWayToPay()))
             .setNextActionUri(uriOf(command))
             .setRevision(index));
   }
@@ -295,10 +299,14 @@ public final class AttemptHandler {
   void expire(long index, long timeMs) {
     for (var due = attempts.firstDue(timeMs); due.isPresent(); due = attempts.firstDue(timeMs)) {
       var name = SeatResourceName.booking(AttemptTable.keyOf(due.get().getOrder()));
+      var money =
+          Orders.isOrder(due.get().getOrder().getEventId())
+              ? "any money that was taken is refunded."
+              : "it is not charged.";
       var refusal =
           SeatResults.refusal(
               ErrorReason.PAYMENT_TIMED_OUT,
-              "The payment of " + name + " did not finish in time; it is not charged.",
+              "The payment of " + name + " did not finish in time; " + money,
               "name",
               name);
       rejections.end(index, timeMs, due.get(), refusal);

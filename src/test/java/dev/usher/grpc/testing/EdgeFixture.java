@@ -181,6 +181,9 @@ public final class EdgeFixture implements AutoCloseable {
   /** Of the client ports that are bound from now on. */
   public HouseWays ways = new HouseWays(List.of(WayToPay.values()), Map.of());
 
+  /** Of the client port that was bound last, for tests that play recovery. */
+  public BookingDependencies backend;
+
   private boolean acceptsCardNumbers = true;
 
   public EdgeFixture() {
@@ -317,6 +320,7 @@ public final class EdgeFixture implements AutoCloseable {
             TIMEOUT,
             Environment.system(() -> Instant.ofEpochMilli(first.time())),
             ways);
+    this.backend = backend;
     var declines = new DeclineLimiter(() -> 0);
     LongSupplier providerClock =
         theProvider.equals(sandbox.provider) ? first::time : System::currentTimeMillis;
@@ -333,7 +337,8 @@ public final class EdgeFixture implements AutoCloseable {
                 0,
                 webhook,
                 setupCheck()::run,
-                reconciliation(backend)),
+                reconciliation(backend),
+                ways),
             new EdgeServices.ChatBackend(new TestChatClient(), seed -> "node-1~" + seed),
             new EdgeServices.ClusterBackend(
                 cluster,

@@ -112,6 +112,15 @@ public final class SandboxFixture implements AutoCloseable {
     }
   }
 
+  /** The active ones, as JSON. */
+  public String faults() {
+    try {
+      return get("/usher/faults").body();
+    } catch (Exception e) {
+      throw new AssertionError(e);
+    }
+  }
+
   public void clearFaults() {
     fault("none", "query");
   }

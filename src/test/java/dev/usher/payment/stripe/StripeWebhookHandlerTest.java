@@ -59,6 +59,30 @@ class StripeWebhookHandlerTest {
   }
 
   @Test
+  void aSuccessOfAWayThatPaysFirstIsReportedWithItsPayment() throws Exception {
+    var listener =
+        new PaymentWebhookHandler.PaymentListener() {
+          @Override
+          public void paymentChanged(String bookingId) {}
+
+          @Override
+          public void paidFirst(String bookingName, String paymentId) {
+            news.add(bookingName + " " + paymentId);
+          }
+        };
+
+    for (var way : List.of("paypal", "ideal")) {
+      var body =
+          event("evt_1")
+              .replace("\"b1\"", "\"b1\",\"booking\":\"orders/b1\",\"way_to_pay\":\"" + way + "\"");
+      new StripeWebhookHandler(SECRET, clock, listener)
+          .receive(signed(body), body.getBytes(StandardCharsets.UTF_8));
+    }
+
+    assertThat(news).containsExactly("orders/b1 pi_1");
+  }
+
+  @Test
   void anEventForNobodyIsAcceptedUnreadAndNotCountedAsSeen() throws Exception {
     var waiting = new AtomicBoolean();
     var listener =
