@@ -97,6 +97,8 @@ export const q = ownWords({
       capacity: 'Number of places',
       code: 'Code',
       limit: 'Most tickets',
+      balance: 'Balance',
+      expiry: 'Valid until',
     },
   },
   de: {
@@ -193,6 +195,8 @@ export const q = ownWords({
       companion: 'Begleitplatz',
       capacity: 'Anzahl der Plätze',
       code: 'Code',
+      balance: 'Guthaben',
+      expiry: 'Gültig bis',
       limit: 'Höchstzahl der Karten',
     },
   },

@@ -101,6 +101,14 @@ const WORDS = {
     en: 'This must be in the future, and after the code’s start.',
     de: 'Das muss in der Zukunft liegen, und nach „Gültig ab“.',
   },
+  ORDER_DUE_OUT_OF_RANGE: {
+    en: 'This must be within the next 90 days, and not after the first performance starts.',
+    de: 'Das muss in den nächsten 90 Tagen liegen, spätestens zum Beginn der ersten Vorstellung.',
+  },
+  EXPIRES_SOONER: {
+    en: 'The voucher is valid for longer already.',
+    de: 'Der Gutschein gilt schon länger.',
+  },
   PAY_BY_OUT_OF_RANGE: {
     en: 'This must be in the future, and at most a day after the start.',
     de: 'Das muss in der Zukunft liegen, höchstens einen Tag nach dem Beginn.',

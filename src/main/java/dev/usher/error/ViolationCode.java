@@ -47,6 +47,8 @@ public enum ViolationCode {
   END_BEFORE_START,
   CODE_ENDS_TOO_EARLY,
   PAY_BY_OUT_OF_RANGE,
+  ORDER_DUE_OUT_OF_RANGE,
+  EXPIRES_SOONER,
   /** Any other fault; only the description says which. */
   INVALID;
 

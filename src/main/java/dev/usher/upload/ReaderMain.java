@@ -2,6 +2,7 @@ package dev.usher.upload;
 
 import dev.usher.text.InvalidTextException;
 import dev.usher.upload.codes.CodeFile;
+import dev.usher.upload.codes.VoucherFile;
 import dev.usher.upload.picture.PictureConverter;
 import dev.usher.upload.picture.PictureUse;
 import dev.usher.upload.planfile.PlanImport;
@@ -59,6 +60,11 @@ final class ReaderMain {
       if (job.hasTickets()) {
         return UploadResult.newBuilder()
             .setTickets(TicketFile.read(job.getFile().toByteArray(), job.getTickets()))
+            .build();
+      }
+      if (job.hasVouchers()) {
+        return UploadResult.newBuilder()
+            .setVouchers(VoucherFile.read(job.getFile().toByteArray(), job.getVouchers()))
             .build();
       }
       if (job.hasCodes()) {

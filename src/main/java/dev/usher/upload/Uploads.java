@@ -6,11 +6,14 @@ import dev.usher.api.catalog.v1.PlanOptions;
 import dev.usher.api.imports.v1.ReadSoldTicketsResponse;
 import dev.usher.text.InvalidTextException;
 import dev.usher.upload.codes.CodeFile;
+import dev.usher.upload.codes.VoucherFile;
 import dev.usher.upload.picture.PictureUse;
 import dev.usher.upload.planfile.PlanImport;
+import dev.usher.upload.proto.OldVouchers;
 import dev.usher.upload.proto.TicketsJob;
 import dev.usher.upload.proto.UploadJob;
 import dev.usher.upload.proto.UploadResult;
+import dev.usher.upload.proto.VouchersJob;
 import dev.usher.upload.tickets.TicketFile;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -93,6 +96,13 @@ public final class Uploads {
     var job = UploadJob.newBuilder().setFile(file);
     job.getCodesBuilder().putAllAnswers(answers);
     return reader.apply(job.build()).thenApply(result -> withoutFault(result).getCodes());
+  }
+
+  /** See {@link VoucherFile#read}. */
+  public CompletionStage<OldVouchers> vouchers(ByteString file, VouchersJob job) {
+    return reader
+        .apply(UploadJob.newBuilder().setFile(file).setVouchers(job).build())
+        .thenApply(result -> withoutFault(result).getVouchers());
   }
 
   private static UploadResult withoutFault(UploadResult result) {

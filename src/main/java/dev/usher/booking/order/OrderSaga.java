@@ -20,6 +20,7 @@ import dev.usher.seats.proto.OpenOrder;
 import dev.usher.seats.proto.OrderCommand;
 import dev.usher.seats.proto.OrderPart;
 import dev.usher.seats.proto.OrderTerms;
+import dev.usher.seats.proto.PayOrderAtCounter;
 import dev.usher.seats.proto.RecordDelivery;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.RefusalDetail;
@@ -96,6 +97,29 @@ public record OrderSaga(SeatSteps log) {
             && step.outcome() instanceof SeatOutcome.Refused refused
         ? CompletableFuture.completedStage(Optional.of(refused.refusal()))
         : CompletableFuture.failedStage(failure);
+  }
+
+  /**
+   * Takes the money of an order that {@link #lockAll} has returned. One that has ended stays so.
+   */
+  public CompletionStage<StoredOrder> pay(StoredOrder order, PayOrderAtCounter payment) {
+    return order.refusal().isPresent()
+        ? CompletableFuture.completedStage(order)
+        : change(order.id(), OrderCommand.newBuilder().setPay(payment));
+  }
+
+  /** The same, but money that is refused ends the order, unless somebody else has paid it. */
+  public CompletionStage<StoredOrder> payOrEnd(StoredOrder order, PayOrderAtCounter payment) {
+    return pay(order, payment)
+        .exceptionallyCompose(
+            failure ->
+                refusalIn(failure)
+                    .thenCompose(refusal -> refuse(order.id(), refusal.orElseThrow()))
+                    .thenCompose(
+                        ended ->
+                            ended.isPaid()
+                                ? CompletableFuture.failedStage(failure)
+                                : CompletableFuture.completedStage(ended)));
   }
 
   /** Has no effect unless the order is open. {@link #finish} it afterwards. */

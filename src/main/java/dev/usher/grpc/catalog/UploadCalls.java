@@ -13,7 +13,9 @@ import dev.usher.upload.Uploads;
 import dev.usher.upload.picture.PictureFormat;
 import dev.usher.upload.picture.PictureUse;
 import dev.usher.upload.planfile.PlanImport;
+import dev.usher.upload.proto.OldVouchers;
 import dev.usher.upload.proto.TicketsJob;
+import dev.usher.upload.proto.VouchersJob;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Map;
@@ -46,6 +48,10 @@ public record UploadCalls(Uploads uploads) {
 
   CompletionStage<ImportPromoCodesResponse> codes(ByteString file, Map<String, String> answers) {
     return uploads.codes(file, answers).exceptionally(failure -> fail("file", failure));
+  }
+
+  public CompletionStage<OldVouchers> vouchers(ByteString file, VouchersJob job) {
+    return uploads.vouchers(file, job).exceptionally(failure -> fail("file", failure));
   }
 
   /** Finds the faults that need no reader. */

@@ -7,6 +7,7 @@ import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.booking.BookingProtoMapper;
+import dev.usher.seats.booking.Orders;
 import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.RecordBankTransfer;
 import dev.usher.seats.proto.RecordPayout;
@@ -16,7 +17,6 @@ import java.util.concurrent.CompletionStage;
 
 /** Records what the house's bank statement says about a booking. */
 final class BankTransferRpcHandler {
-  private static final int MAX_REFERENCE_LENGTH = 60;
 
   private BankTransferRpcHandler() {}
 
@@ -38,7 +38,12 @@ final class BankTransferRpcHandler {
   }
 
   private static RecordBankTransfer.Builder parse(RecordBankTransferRequest in, CallContext call) {
-    var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", call.fields());
+    var name = ResourceNames.parseBookingOrOrder(in.getName(), "name", call.fields());
+    if (Orders.isOrder(name.eventId())
+        && in.getKind() != RecordBankTransferRequest.Kind.KIND_PAID_BACK) {
+      call.fields()
+          .add("kind", "must be KIND_PAID_BACK for an order; PayOrder records its payment");
+    }
     var amount =
         MoneyCodec.parse(in.getAmount(), "amount", call.fields()).map(MoneyCodec.Amount::minor);
     if (amount.equals(Optional.of(0L))) {
@@ -52,7 +57,8 @@ final class BankTransferRpcHandler {
         .setAmountMinor(amount.orElse(0L))
         .setCurrency(in.getAmount().getCurrencyCode())
         .setReference(
-            call.fields().optionalName("reference", in.getReference(), MAX_REFERENCE_LENGTH))
+            call.fields()
+                .optionalName("reference", in.getReference(), TillPayment.MAX_REFERENCE_LENGTH))
         .setExpected(TillPayment.expected(in.getExpectedTotal(), call.fields()));
   }
 

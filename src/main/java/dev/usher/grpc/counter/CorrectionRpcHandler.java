@@ -71,7 +71,7 @@ record CorrectionRpcHandler(CounterLog log) {
   }
 
   private static Correction.Builder parseName(String booking, CallContext call) {
-    var name = ResourceNames.parseEventResource(booking, "bookings", "name", call.fields());
+    var name = ResourceNames.parseBookingOrOrder(booking, "name", call.fields());
     return Correction.newBuilder().setEventId(name.eventId()).setBookingId(name.id());
   }
 

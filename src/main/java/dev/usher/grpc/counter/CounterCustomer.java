@@ -24,10 +24,10 @@ import java.util.function.Predicate;
  * @param userId empty unless the request names a user
  * @param guest its id is also that of nobody
  */
-record CounterCustomer(String userId, boolean isAccount, CreateRecipient guest) {
+public record CounterCustomer(String userId, boolean isAccount, CreateRecipient guest) {
   static final int MAX_NAME_LENGTH = 100;
 
-  static CounterCustomer parse(Customer in, String bookingId, CallContext call) {
+  public static CounterCustomer parse(Customer in, String bookingId, CallContext call) {
     var name =
         call.fields().optionalName("customer.display_name", in.getDisplayName(), MAX_NAME_LENGTH);
     var guest =
@@ -51,7 +51,7 @@ record CounterCustomer(String userId, boolean isAccount, CreateRecipient guest) 
     return new CounterCustomer(userId, false, guest);
   }
 
-  boolean isNobody() {
+  public boolean isNobody() {
     return userId.isEmpty() && guest.getEmail().isEmpty() && guest.getDisplayName().isEmpty();
   }
 
@@ -60,7 +60,7 @@ record CounterCustomer(String userId, boolean isAccount, CreateRecipient guest) 
    * of an account whose address is unproved it takes a guest with that address: the tickets go to
    * the mailbox, and the account shows them once it is confirmed.
    */
-  CompletionStage<String> resolve(Predicate<User> isUnproved, CallContext call) {
+  public CompletionStage<String> resolve(Predicate<User> isUnproved, CallContext call) {
     if (isNobody()) {
       return CompletableFuture.completedStage(guest.getUserId());
     }

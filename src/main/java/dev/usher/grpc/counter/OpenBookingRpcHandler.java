@@ -72,7 +72,7 @@ record OpenBookingRpcHandler(CounterLog log, Clock clock) {
   }
 
   CompletionStage<Booking> payOut(RecordPayoutRequest in, CallContext call) {
-    var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", call.fields());
+    var name = ResourceNames.parseBookingOrOrder(in.getName(), "name", call.fields());
     var command = SeatCommand.newBuilder();
     RecordPayout.Builder payout =
         command

@@ -14,13 +14,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Reads what ReserveTickets and UpdateReservation have in common. */
-final class ReservationFields {
+public final class ReservationFields {
   private static final int MIN_DIGITS = 3;
 
   private ReservationFields() {}
 
   /** Never 0, which stands for the default. */
-  static long deadlineMs(Timestamp time, Violations violations) {
+  public static long deadlineMs(Timestamp time, Violations violations) {
     if (!Timestamps.isValid(time)) {
       violations.add("pay_by_time", "is not a valid time");
       return 1;

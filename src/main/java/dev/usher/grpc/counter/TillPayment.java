@@ -20,7 +20,8 @@ import java.util.concurrent.CompletionStage;
  * @param cashPart paid beside {@code money}; 0 and without a currency if there is none
  */
 public record TillPayment(MoneyMovement money, MoneyCodec.Amount cashPart, ShiftName shift) {
-  private static final int MAX_SLIP_LENGTH = 60;
+  /** Of the number of a slip or a bank statement. */
+  public static final int MAX_REFERENCE_LENGTH = 60;
 
   public static TillPayment parse(Tender tender, Violations violations) {
     return new TillPayment(
@@ -40,7 +41,7 @@ public record TillPayment(MoneyMovement money, MoneyCodec.Amount cashPart, Shift
 
   private static MoneyMovement parseMethod(Tender tender, Violations violations) {
     var slip =
-        violations.optionalName("tender.slip_number", tender.getSlipNumber(), MAX_SLIP_LENGTH);
+        violations.optionalName("tender.slip_number", tender.getSlipNumber(), MAX_REFERENCE_LENGTH);
     var money = MoneyMovement.newBuilder().setReference(slip);
     switch (tender.getMethod()) {
       case METHOD_CASH -> {
@@ -86,9 +87,13 @@ public record TillPayment(MoneyMovement money, MoneyCodec.Amount cashPart, Shift
 
   /** The {@code expected_total} of a request; any amount if it has none. */
   static ExpectedAmount expected(Money total, Violations violations) {
+    return expected(total, "expected_total", violations);
+  }
+
+  public static ExpectedAmount expected(Money total, String field, Violations violations) {
     var expected = ExpectedAmount.newBuilder();
     if (!total.equals(Money.getDefaultInstance())) {
-      MoneyCodec.parse(total, "expected_total", violations)
+      MoneyCodec.parse(total, field, violations)
           .ifPresent(amount -> expected.setMinor(amount.minor()).setCurrency(amount.currency()));
     }
     return expected.build();

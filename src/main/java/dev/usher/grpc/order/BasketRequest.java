@@ -97,13 +97,16 @@ record BasketRequest(
     }
   }
 
-  private static long amount(Money money, String field, Set<String> currencies, Violations fields) {
+  static long amount(Money money, String field, Set<String> currencies, Violations fields) {
     var amount = MoneyCodec.parse(money, field, fields).orElse(null);
     if (amount == null) {
       return 0;
     }
     if (amount.minor() <= 0 || amount.minor() > SeatLimits.MAX_PRICE_MINOR) {
-      fields.add(field, amount.minor() <= 0 ? "must be above 0" : "is too large");
+      fields.add(
+          field,
+          amount.minor() <= 0 ? "must be above 0" : "is too large",
+          amount.minor() <= 0 ? ViolationCode.NOT_POSITIVE : ViolationCode.AMOUNT_TOO_HIGH);
     } else if (currencies.add(amount.currency()) && currencies.size() > 1) {
       fields.add(field, "must have the currency of the other amounts");
     }

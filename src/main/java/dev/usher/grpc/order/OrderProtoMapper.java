@@ -35,7 +35,8 @@ import java.util.function.LongFunction;
  *
  * @param reader gets the links and codes of its own orders
  */
-record OrderProtoMapper(OrderView view, VoucherCodes codes, Optional<User> reader, long nowMs) {
+public record OrderProtoMapper(
+    OrderView view, VoucherCodes codes, Optional<User> reader, long nowMs) {
 
   static Voucher.Builder voucher(VoucherStatus status, long nowMs) {
     var record = status.record();
@@ -102,19 +103,14 @@ record OrderProtoMapper(OrderView view, VoucherCodes codes, Optional<User> reade
 
   Order order(StoredOrder order) {
     var record = order.record();
-    var paid =
-        order
-            .attempt()
-            .map(BookingProtoMapper::booking)
-            .or(() -> BookingProtoMapper.booking(record))
-            .orElse(Booking.newBuilder().setState(Booking.State.STATE_PAYMENT_FAILED).build());
+    var paid = asBooking(order);
     var message =
         (record.getCurrency().isEmpty()
                 ? Order.newBuilder()
                 : quote(order.terms(), record.getCurrency()))
             .setName(Orders.name(order.id()))
             .setNumber(BookingNumber.of(BookingName.ORDERS, order.id()))
-            .setState(state(order, paid))
+            .setState(paid.getState())
             .setUser(paid.getUser())
             .setCreateTime(Timestamps.fromMillis(record.getCreateTimeMillis()));
     addMoney(message, paid, record);
@@ -135,6 +131,20 @@ record OrderProtoMapper(OrderView view, VoucherCodes codes, Optional<User> reade
     return message.build();
   }
 
+  /** Its state, its user and its money. */
+  public static Booking asBooking(StoredOrder order) {
+    var paid =
+        order
+            .attempt()
+            .map(BookingProtoMapper::booking)
+            .or(() -> BookingProtoMapper.booking(order.record()))
+            .orElse(Booking.newBuilder().setState(Booking.State.STATE_PAYMENT_FAILED).build());
+    return paid.toBuilder()
+        .setState(state(order, paid))
+        .setUser(order.terms().getNoCustomer() ? "" : paid.getUser())
+        .build();
+  }
+
   /** Empty unless the order has ended without buying anything. */
   static Optional<Refusal> refusalOf(StoredOrder order) {
     return order.record().getState() == BookingRecord.State.STATE_RELEASED
@@ -143,7 +153,7 @@ record OrderProtoMapper(OrderView view, VoucherCodes codes, Optional<User> reade
   }
 
   private static Booking.State state(StoredOrder order, Booking paid) {
-    if (order.isOpen() && !order.terms().getStaffUserId().isEmpty()) {
+    if (order.waitsAtCounter()) {
       return Booking.State.STATE_RESERVED;
     }
     return order.isPaid() && !order.terms().getDelivered()

@@ -1,5 +1,5 @@
 /**
- * OrderService: orders and the vouchers of buyers. Start with {@link
+ * OrderService, CounterOrderService and VoucherService. Start with {@link
  * dev.usher.grpc.order.OrderRpcHandler}.
  */
 @NullMarked

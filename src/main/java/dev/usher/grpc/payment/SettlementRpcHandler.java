@@ -120,8 +120,7 @@ public final class SettlementRpcHandler {
   }
 
   CompletionStage<Empty> writeOff(WriteOffSettlementRequest in, CallContext call) {
-    var name =
-        ResourceNames.parseEventResource(in.getBooking(), "bookings", "booking", call.fields());
+    var name = ResourceNames.parseBookingOrOrder(in.getBooking(), "booking", call.fields());
     var reason = call.fields().requiredLines("reason", in.getReason(), SeatLimits.MAX_TEXT_LENGTH);
     if (in.getRefundNumber() < 0) {
       call.fields().add("refund_number", "must not be negative", ViolationCode.NEGATIVE);

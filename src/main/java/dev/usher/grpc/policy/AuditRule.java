@@ -31,8 +31,8 @@ public enum AuditRule {
   private static final Set<String> NO_ACCOUNT_CHANGE =
       Set.of("CreateGuestSession", "SendConfirmationLink", "SendPasswordLink", "SendBookingLinks");
 
-  /** Its hold has no booking, and the counter calls it for each click. */
-  private static final String QUOTE = "QuoteSeats";
+  /** A quote has no booking and no link, and the counter asks for one at each click. */
+  private static final Set<String> QUOTES = Set.of("QuoteSeats", "QuoteCounterOrder");
 
   /** Full names of fields with a person's name or address, or with what admits or opens tickets. */
   private static final Pattern PERSONAL =
@@ -58,7 +58,7 @@ public enum AuditRule {
     // A method that is not for staff shows its caller's own data.
     boolean isForStaff = roles.stream().anyMatch(role -> role != Role.CUSTOMER);
     return isForStaff
-            && !method.getName().equals(QUOTE)
+            && !QUOTES.contains(method.getName())
             && hasPersonalData(method.getOutputType(), new HashSet<>())
         ? STAFF_READS
         : NOBODY;

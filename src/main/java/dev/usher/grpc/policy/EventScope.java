@@ -3,9 +3,11 @@ package dev.usher.grpc.policy;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import dev.usher.api.policy.v1.Policy;
+import dev.usher.ticket.BookingName;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -16,6 +18,10 @@ import java.util.stream.Stream;
  */
 public record EventScope(Set<String> eventIds) {
   private static final String PREFIX = "events/";
+
+  /** These belong to no single event, so no such key sees them. */
+  private static final Pattern ORDER_OR_VOUCHER =
+      Pattern.compile("(orders/o|vouchers/v)[0-9a-f]{32,}");
 
   /** The fields that say to which event a part of a response belongs. */
   private static final List<String> OWNER_FIELDS = List.of("name", "parent", "event", "event.name");
@@ -82,6 +88,9 @@ public record EventScope(Set<String> eventIds) {
   }
 
   private static Optional<String> eventOf(String name) {
+    if (ORDER_OR_VOUCHER.matcher(name).matches()) {
+      return Optional.of(BookingName.ORDERS);
+    }
     return name.startsWith(PREFIX) ? Optional.of(name.split("/", 3)[1]) : Optional.empty();
   }
 

@@ -18,7 +18,9 @@ import dev.usher.api.imports.v1.ImportService;
 import dev.usher.api.ledger.v1.LedgerService;
 import dev.usher.api.mail.v1.MailService;
 import dev.usher.api.newsletter.v1.NewsletterService;
+import dev.usher.api.order.v1.CounterOrderService;
 import dev.usher.api.order.v1.OrderService;
+import dev.usher.api.order.v1.VoucherService;
 import dev.usher.api.payment.v1.PaymentService;
 import dev.usher.api.policy.v1.Policy;
 import dev.usher.api.policy.v1.PolicyProto;
@@ -57,6 +59,8 @@ public record MethodPolicy(
           CounterService.description,
           ExchangeService.description,
           OrderService.description,
+          CounterOrderService.description,
+          VoucherService.description,
           GateService.description,
           LedgerService.description,
           ReportService.description,

@@ -2,6 +2,7 @@ package dev.usher.grpc.report;
 
 import static dev.usher.grpc.report.ReportSources.buyerOf;
 
+import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.ledger.v1.RecordedEvent;
 import dev.usher.api.report.v1.BookingHistory;
 import dev.usher.api.report.v1.GetBookingHistoryRequest;
@@ -10,8 +11,9 @@ import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.booking.BookingProtoMapper;
 import dev.usher.grpc.ledger.LedgerMapper;
+import dev.usher.grpc.order.OrderProtoMapper;
 import dev.usher.seats.SeatGroupView;
-import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.outbox.MailRules;
@@ -22,15 +24,20 @@ import dev.usher.seats.proto.MailCursor;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Tells what has happened to a booking, from the ledger. */
+/** Tells what has happened to a booking or an order, from the ledger. */
 final class BookingHistories {
   /**
    * @param mailedNumber records up to this one need no more mail
    */
   private record Stored(
-      BookingStatus status, RecordedEvent event, List<LedgerRecord> records, long mailedNumber) {}
+      BookingRecord booking,
+      Booking message,
+      RecordedEvent event,
+      List<LedgerRecord> records,
+      long mailedNumber) {}
 
   private final ReportSources sources;
 
@@ -39,16 +46,13 @@ final class BookingHistories {
   }
 
   BookingHistory history(GetBookingHistoryRequest in, CallContext call) {
-    var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", call.fields());
+    var name = ResourceNames.parseBookingOrOrder(in.getName(), "name", call.fields());
     call.check();
     var group = sources.seats().groupOf(name.eventId());
     var stored =
-        ReportSources.read(
-                group,
-                view -> view.booking(name.eventId(), name.id()).map(found -> stored(view, found)),
-                call)
+        ReportSources.read(group, view -> find(view, name), call)
             .orElseThrow(() -> ApiErrors.notFound(in.getName()));
-    var booking = stored.status().booking();
+    var booking = stored.booking();
     var userIds = new ArrayList<>(TicketHolders.recipients(booking));
     userIds.add(buyerOf(booking));
     stored.records().forEach(record -> userIds.add(record.getStaffUserId()));
@@ -62,11 +66,11 @@ final class BookingHistories {
         BookingHistory.newBuilder()
             .setTelephone(contact.getTelephone())
             .setNote(contact.getNote())
-            .setBooking(
-                BookingProtoMapper.booking(stored.status())
-                    .orElseThrow(() -> ApiErrors.notFound(in.getName())))
-            .setEvent(stored.event())
+            .setBooking(stored.message())
             .setBuyer(people.of(booking, buyerOf(booking)));
+    if (!Orders.isOrder(name.eventId())) {
+      history.setEvent(stored.event());
+    }
     for (var record : stored.records()) {
       var entry =
           history
@@ -88,7 +92,20 @@ final class BookingHistories {
     return history.build();
   }
 
-  private Stored stored(SeatGroupView view, BookingRecord booking) {
+  private Optional<Stored> find(SeatGroupView view, ResourceNames.EventResource name) {
+    if (Orders.isOrder(name.eventId())) {
+      return view.orders()
+          .find(name.id())
+          .map(order -> stored(view, order.record(), OrderProtoMapper.asBooking(order)));
+    }
+    return view.booking(name.eventId(), name.id())
+        .flatMap(
+            found ->
+                BookingProtoMapper.booking(view.status(found))
+                    .map(message -> stored(view, found, message)));
+  }
+
+  private Stored stored(SeatGroupView view, BookingRecord booking, Booking message) {
     var eventId = booking.getEventId();
     var own = view.ledger().ofBooking(eventId, booking.getBookingId());
     var ofEvent =
@@ -99,7 +116,8 @@ final class BookingHistories {
                         || record.getType() == Type.TYPE_EVENT_CANCELLED)
             .filter(record -> record.getTimeMillis() >= booking.getCreateTimeMillis());
     return new Stored(
-        view.status(booking),
+        booking,
+        message,
         sources.event(view, eventId),
         Stream.concat(own.stream(), ofEvent)
             .sorted(Comparator.comparingLong(LedgerRecord::getNumber))

@@ -114,12 +114,21 @@ public final class BookingSearch {
     var names = new NameQuery(query);
     var candidates = candidates(names, call);
     boolean hasMorePeople = candidates.size() > MAX_PEOPLE;
-    candidates.stream()
-        .limit(MAX_PEOPLE)
-        .forEach(person -> hits.addAll(of(person.user(), names, call)));
+    var orders = new OrderSearch(sources, call);
+    ResourceNames.match(query, "orders").ifPresent(ids -> orders.addById(ids.getFirst()));
+    for (var person : candidates.stream().limit(MAX_PEOPLE).toList()) {
+      hits.addAll(of(person.user(), names, call));
+      orders.addOf(person.user(), names);
+    }
     // Names such as Hoffmann can be read as a number, and one that does not exist is the slowest.
-    if (hits.isEmpty() || query.chars().anyMatch(Character::isDigit)) {
-      BookingNumber.parse(query).ifPresent(number -> hits.addAll(byNumber(number, call)));
+    var number = BookingNumber.parse(query);
+    if (number.isPresent()
+        && ((hits.isEmpty() && orders.isEmpty()) || query.chars().anyMatch(Character::isDigit))) {
+      var numbered = byNumber(number.get(), call);
+      hits.addAll(numbered);
+      if (numbered.isEmpty()) {
+        orders.addByNumber(number.get());
+      }
     }
     var seen = new HashSet<String>();
     var best =
@@ -128,9 +137,9 @@ public final class BookingSearch {
             .sorted(BEST_FIRST)
             .filter(hit -> seen.add(hit.event().getName() + '/' + hit.booking().getBookingId()))
             .toList();
-    return response(best.subList(0, Math.min(best.size(), MAX_RESULTS)), call)
-        .setIncomplete(hasMorePeople || best.size() > MAX_RESULTS)
-        .build();
+    return orders.addTo(
+        response(best.subList(0, Math.min(best.size(), MAX_RESULTS)), call)
+            .setIncomplete(hasMorePeople || best.size() > MAX_RESULTS));
   }
 
   private SearchBookingsResponse.Builder response(List<Hit> hits, CallContext call) {

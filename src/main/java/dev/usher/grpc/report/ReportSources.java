@@ -71,7 +71,8 @@ public record ReportSources(
 
   /** The same for a holder of one of the booking's tickets. */
   static String known(BookingRecord booking, String userId) {
-    return booking.getCounter().getNoCustomer() && userId.equals(booking.getUserId()) ? "" : userId;
+    boolean isNobody = booking.getCounter().getNoCustomer() || booking.getOrder().getNoCustomer();
+    return isNobody && userId.equals(booking.getUserId()) ? "" : userId;
   }
 
   /** Looks up these users. Call it last, so that nobody is named who was erased meanwhile. */

@@ -43,8 +43,10 @@ import dev.usher.grpc.ledger.LedgerGrpcService;
 import dev.usher.grpc.ledger.ScanPool;
 import dev.usher.grpc.limit.CallLimiter;
 import dev.usher.grpc.mail.MailGrpcService;
+import dev.usher.grpc.order.CounterOrderRpcHandler;
 import dev.usher.grpc.order.OrderRpcHandler;
 import dev.usher.grpc.order.VoucherLookup;
+import dev.usher.grpc.order.VoucherRpcHandler;
 import dev.usher.grpc.payment.NonBookingPaymentRpcHandler;
 import dev.usher.grpc.payment.PaymentGrpcService;
 import dev.usher.grpc.payment.PaymentMethodRpcHandler;
@@ -136,12 +138,11 @@ final class ServiceHandlers {
             clock.getZone(), uploads, new TranslationRpcHandler(deps.seats(), directory, clock))
         .register(rpcs);
     registerBookings(rpcs, watchSettings);
+    var vouchers = new VoucherLookup(signers, limits);
+    new CounterOrderRpcHandler(vouchers, links::isUnproved, environment).register(rpcs);
+    new VoucherRpcHandler(vouchers, uploads, scans, clock).register(rpcs);
     new OrderRpcHandler(
-            deps.bookings(),
-            buyerRules(),
-            new VoucherLookup(signers, limits),
-            environment,
-            deps.payments().ways())
+            deps.bookings(), buyerRules(), vouchers, environment, deps.payments().ways())
         .register(rpcs);
     new ImportGrpcService(scans, uploads, clock.getZone()).register(rpcs);
     CounterGrpcService.register(rpcs, links::isUnproved, ticketCodes, clock);

@@ -86,7 +86,7 @@ public record BookingStatus(
     return switch (booking.getState()) {
       case STATE_COMMITTED -> Status.STATUS_CHARGING;
       case STATE_RESERVED -> Status.STATUS_RESERVED;
-      case STATE_CONFIRMED -> statusOfPaid();
+      case STATE_CONFIRMED -> booking.hasOrder() ? Status.STATUS_CONFIRMED : statusOfPaid();
       case STATE_CANCELLED ->
           booking.getCounter().getLapsed() ? Status.STATUS_LAPSED : Status.STATUS_CANCELLED;
       case STATE_RELEASED, STATE_REJECTED, STATE_FENCED, STATE_UNSPECIFIED, UNRECOGNIZED ->

@@ -27,6 +27,9 @@ public final class Orders {
   /** How long an order of the counter can wait for its payment. */
   public static final Duration MAX_TTL = Duration.ofDays(90);
 
+  /** Of such orders, so that they leave room for the unfinished payments of buyers. */
+  public static final int MAX_WAITING = 5_000;
+
   public static final Duration GIFT_RETURN_PERIOD = Duration.ofDays(14);
 
   private Orders() {}

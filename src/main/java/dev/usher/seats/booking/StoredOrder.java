@@ -60,6 +60,10 @@ public record StoredOrder(
     return attempt.isPresent();
   }
 
+  public boolean waitsAtCounter() {
+    return isOpen() && !terms().getStaffUserId().isEmpty();
+  }
+
   /** Open, or committed with its capture pending. Its locks and its claims on vouchers stay. */
   public boolean isUndecided() {
     return isOpen() || BookingPayments.awaitsCapture(record);

@@ -250,7 +250,7 @@ record CorrectionHandler(EventTable events, Bookkeeper books, ShiftTotalsTable s
     if (malformed.isPresent()) {
       return SeatResults.refused(malformed.get());
     }
-    return books.withBooking(
+    return books.withBookingOrOrder(
         keyOf(correction),
         booking -> {
           if (booking.getCounter().getCorrectionIdsList().contains(correction.getRequestId())) {

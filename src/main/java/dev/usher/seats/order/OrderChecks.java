@@ -1,9 +1,11 @@
 package dev.usher.seats.order;
 
+import dev.usher.error.ErrorReason;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.core.SeatCommandChecks;
+import dev.usher.seats.core.SeatResults;
 import dev.usher.seats.proto.GiftRecord;
 import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.MoneyMovement.Method;
@@ -22,8 +24,19 @@ final class OrderChecks {
 
   private OrderChecks() {}
 
-  static Optional<Refusal> check(OpenOrder command) {
+  static Optional<Refusal> check(OpenOrder command, long timeMs) {
     var terms = command.getTerms();
+    long payByMs = command.getPayByMillis();
+    if (payByMs != 0 && (payByMs <= timeMs || payByMs > timeMs + Orders.MAX_TTL.toMillis())) {
+      return Optional.of(
+          SeatResults.refusal(
+              ErrorReason.FIELD_INVALID,
+              "An order must be due in the future, and within "
+                  + Orders.MAX_TTL.toDays()
+                  + " days.",
+              "field",
+              "pay_by_time"));
+    }
     if (command.getTtlMillis() <= 0 || command.getTtlMillis() > Orders.MAX_TTL.toMillis()) {
       return SeatCommandChecks.malformed(
           "ttl_millis", "at most " + Orders.MAX_TTL.toDays() + " days");

@@ -65,7 +65,7 @@ record OrderHandler(
             .setCurrency(command.getCurrency());
     var malformed =
         SeatCommandChecks.order(order.build())
-            .or(() -> command.hasRefusal() ? Optional.empty() : OrderChecks.check(command));
+            .or(() -> command.hasRefusal() ? Optional.empty() : OrderChecks.check(command, timeMs));
     if (malformed.isPresent()) {
       return SeatResults.refused(malformed.get());
     }
@@ -74,10 +74,16 @@ record OrderHandler(
             .setOrder(order.setTotalMinor(Orders.moneyMinor(terms)))
             .setTerms(terms)
             .setCreateTimeMillis(timeMs)
-            .setExpireTimeMillis(timeMs + command.getTtlMillis())
+            .setExpireTimeMillis(
+                command.getPayByMillis() == 0
+                    ? timeMs + command.getTtlMillis()
+                    : command.getPayByMillis())
             .setRevision(index)
             .build();
-    var refusal = command.hasRefusal() ? Optional.of(command.getRefusal()) : check(timeMs, attempt);
+    var refusal =
+        command.hasRefusal()
+            ? Optional.of(command.getRefusal())
+            : check(timeMs, attempt).or(() -> checkWaiting(command));
     sale.attempts().put(attempt);
     if (refusal.isPresent()) {
       return refuse(index, timeMs, id, refusal.get());
@@ -93,6 +99,16 @@ record OrderHandler(
     return orders.isFull()
         ? Optional.of(SeatResults.groupFull("undelivered orders", OrderTable.MAX_UNDELIVERED))
         : vouchers.check(timeMs, attempt.getTerms(), attempt.getOrder().getCurrency());
+  }
+
+  private Optional<Refusal> checkWaiting(OpenOrder command) {
+    return command.getPayByMillis() == 0
+            || sale.attempts().ofEvent(BookingName.ORDERS).stream()
+                    .filter(open -> !open.getTerms().getStaffUserId().isEmpty())
+                    .count()
+                < Orders.MAX_WAITING
+        ? Optional.empty()
+        : Optional.of(SeatResults.groupFull("open orders", Orders.MAX_WAITING));
   }
 
   SeatResult refuse(long index, long timeMs, String id, Refusal refusal) {

@@ -79,7 +79,7 @@ public final class CodeFile {
     questions.requireAnswers();
     for (var line : table.lines()) {
       var filled = indexes.stream().filter(index -> !line.text(index).isEmpty()).toList();
-      if (!filled.isEmpty() && isTaken(line)) {
+      if (!filled.isEmpty() && isTaken(table, questions, line, STATUS)) {
         filled.forEach(index -> spellings(line, index).forEach(spelling -> add(line, spelling)));
       }
     }
@@ -117,9 +117,10 @@ public final class CodeFile {
         > 1;
   }
 
-  private boolean isTaken(TableLine line) {
+  static boolean isTaken(
+      ImportTable table, Questions questions, TableLine line, TableColumn status) {
     boolean isTaken = true;
-    for (int index : table.indexes(STATUS)) {
+    for (int index : table.indexes(status)) {
       var text = line.text(index).replaceFirst("^\\d{1,4}[-./]\\d{1,2}[-./]\\d.*", "date");
       var what = text.isEmpty() ? "an empty cell" : Characters.quote(line.text(index));
       var question =
@@ -134,12 +135,19 @@ public final class CodeFile {
     return isTaken;
   }
 
-  private List<String> spellings(TableLine line, int index) {
-    var cell = line.cell(index);
-    var text = Characters.singleSpaced(cell.text()).replaceFirst("^=\"(.*)\"$", "$1");
-    if (SPOILT.matcher(text).matches()
+  static String textOf(TableLine.Cell cell) {
+    return Characters.singleSpaced(cell.text()).replaceFirst("^=\"(.*)\"$", "$1");
+  }
+
+  static boolean isSpoilt(TableLine.Cell cell) {
+    return SPOILT.matcher(textOf(cell)).matches()
         || cell.type() == TableLine.Type.DATE
-        || (cell.type() == TableLine.Type.NUMBER && text.length() > EXACT_DIGITS)) {
+        || (cell.type() == TableLine.Type.NUMBER && cell.text().length() > EXACT_DIGITS);
+  }
+
+  private List<String> spellings(TableLine line, int index) {
+    var text = textOf(line.cell(index));
+    if (isSpoilt(line.cell(index))) {
       throw fault(
           line,
           "a spreadsheet has turned a code into %s; format the column as text, and enter it again"

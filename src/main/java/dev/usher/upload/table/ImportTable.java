@@ -10,9 +10,11 @@ import dev.usher.text.Names;
 import dev.usher.upload.table.TableLine.Cell;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -22,6 +24,9 @@ import java.util.stream.IntStream;
  */
 public final class ImportTable {
   public static final String SHEET_KEY = "sheet";
+
+  private static final Pattern TWO_MEANINGS =
+      Pattern.compile("(?<![\\d/-])(0?[1-9]|1[0-2])[/-](0?[1-9]|1[0-2])[/-](\\d{4}|\\d{2})\\b");
 
   private final TableSheet sheet;
   private final TableHeader header;
@@ -228,6 +233,23 @@ public final class ImportTable {
     questions.leaveOpen(in(index, question));
   }
 
+  /** Asks what a date such as 01/02/2030 means, and gives it one meaning. */
+  public String withDayFirst(TableLine line, TableColumn column, String when) {
+    var parts = TWO_MEANINGS.matcher(when);
+    if (!parts.find()) {
+      return when;
+    }
+    var question =
+        Questions.of(
+            "DATE_ORDER",
+            "dates",
+            "What comes first in " + Characters.quote(when) + "?",
+            "day",
+            "month");
+    var first = questions.require(at(line, column, question));
+    return parts.replaceFirst(first.equals("day") ? "$1.$2.$3" : "$2.$1.$3");
+  }
+
   private String examples(int index) {
     return lines.stream()
         .map(line -> line.text(index))
@@ -325,6 +347,16 @@ public final class ImportTable {
 
   public String heading(int index) {
     return hasHeadings ? header.line().text(index) : "";
+  }
+
+  /** The heading, or else the letter, of each field's column. */
+  public Map<String, String> headings() {
+    var byKey = new LinkedHashMap<String, String>();
+    for (var column : header.columns().stream().filter(this::has).toList()) {
+      var heading = heading(index(column));
+      byKey.put(column.key(), heading.isEmpty() ? TableSheet.columnName(index(column)) : heading);
+    }
+    return byKey;
   }
 
   public List<Integer> filledColumns() {

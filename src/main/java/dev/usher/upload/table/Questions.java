@@ -86,7 +86,7 @@ public final class Questions {
   }
 
   /** Printable, and cut. */
-  static String shown(String text) {
+  public static String shown(String text) {
     var quoted = Characters.quote(text);
     return quoted.substring(1, quoted.length() - 1);
   }

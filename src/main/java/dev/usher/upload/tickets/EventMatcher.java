@@ -16,13 +16,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /** Finds the event of a line: first the show by its name, then the date among those of the show. */
 final class EventMatcher {
-  private static final Pattern TWO_MEANINGS =
-      Pattern.compile("(?<![\\d/-])(0?[1-9]|1[0-2])[/-](0?[1-9]|1[0-2])[/-](\\d{4}|\\d{2})\\b");
-
   private final ImportTable table;
   private final Questions questions;
   private final List<KnownEvent> events;
@@ -50,7 +46,7 @@ final class EventMatcher {
     }
     var label = TicketFile.joined(name, when);
     var key = label.isEmpty() ? "event" : Questions.key("event", label);
-    var date = withDayFirst(line, when);
+    var date = table.withDayFirst(line, TicketColumns.DATE, when);
     var fitting = dates.stream().filter(event -> when.isEmpty() || startsAt(event, date)).toList();
     if (fitting.size() == 1 && !label.isEmpty() && questions.given(key).isEmpty()) {
       return Optional.of(fitting.getFirst());
@@ -68,22 +64,6 @@ final class EventMatcher {
     }
     var answer = ask(line, question);
     return dates.stream().filter(event -> event.getEventId().equals(answer)).findFirst();
-  }
-
-  private String withDayFirst(TableLine line, String when) {
-    var parts = TWO_MEANINGS.matcher(when);
-    if (!parts.find()) {
-      return when;
-    }
-    var question =
-        Questions.of(
-            "DATE_ORDER",
-            "dates",
-            "What comes first in " + Characters.quote(when) + "?",
-            "day",
-            "month");
-    var first = questions.require(table.at(line, TicketColumns.DATE, question));
-    return parts.replaceFirst(first.equals("day") ? "$1.$2.$3" : "$2.$1.$3");
   }
 
   private List<KnownEvent> datesOfShow(TableLine line, String name) {

@@ -12,7 +12,6 @@ import dev.usher.upload.table.ImportTable;
 import dev.usher.upload.table.Questions;
 import dev.usher.upload.table.TableColumn;
 import dev.usher.upload.table.TableLine;
-import dev.usher.upload.table.TableSheet;
 import dev.usher.upload.table.WordList;
 import java.math.BigDecimal;
 import java.util.HexFormat;
@@ -79,12 +78,7 @@ public final class TicketFile {
     questions.requireAnswers();
     var result = new TicketFile(table, questions).sort(events);
     questions.requireAnswers();
-    for (var column : TicketColumns.ALL.stream().filter(table::has).toList()) {
-      var heading = table.heading(table.index(column));
-      result.putColumns(
-          column.key(), heading.isEmpty() ? TableSheet.columnName(table.index(column)) : heading);
-    }
-    return result.build();
+    return result.putAllColumns(table.headings()).build();
   }
 
   private ReadSoldTicketsResponse.Builder sort(List<KnownEvent> events) {

@@ -1,0 +1,216 @@
+package dev.usher.grpc.order;
+
+import com.google.protobuf.Timestamp;
+import com.google.protobuf.util.Timestamps;
+import dev.usher.api.order.v1.ExtendVoucherRequest;
+import dev.usher.api.order.v1.IssueVoucherRequest;
+import dev.usher.api.order.v1.ListVouchersRequest;
+import dev.usher.api.order.v1.ListVouchersResponse;
+import dev.usher.api.order.v1.Voucher;
+import dev.usher.api.order.v1.VoucherServiceGrpc;
+import dev.usher.booking.ResourceIds;
+import dev.usher.error.ErrorReason;
+import dev.usher.error.ViolationCode;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.Paginator;
+import dev.usher.grpc.RequestIds;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.RpcRegistry;
+import dev.usher.grpc.catalog.UploadCalls;
+import dev.usher.grpc.ledger.ScanPool;
+import dev.usher.replica.ClusterFeature;
+import dev.usher.seats.OrderView;
+import dev.usher.seats.SeatLimits;
+import dev.usher.seats.booking.VoucherStatus;
+import dev.usher.seats.proto.ChangeVoucher;
+import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.proto.VoucherRecord;
+import dev.usher.text.Characters;
+import dev.usher.ticket.BookingName;
+import java.time.Clock;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/** What staff do with vouchers. */
+public final class VoucherRpcHandler {
+  private static final Paginator PAGES = new Paginator("ListVouchers", 50, 500);
+
+  /** Every code is longer. */
+  private static final Pattern NUMBER = Pattern.compile("#?([0-9]{1,7})");
+
+  private final OrderReads reads;
+  private final VoucherImport imports;
+
+  public VoucherRpcHandler(
+      VoucherLookup vouchers, UploadCalls uploads, ScanPool pool, Clock clock) {
+    this.reads = new OrderReads(vouchers, clock);
+    this.imports = new VoucherImport(vouchers, uploads, pool, clock);
+  }
+
+  public void register(RpcRegistry rpcs) {
+    rpcs.unary(VoucherServiceGrpc.getListVouchersMethod(), this::list);
+    rpcs.unary(
+        VoucherServiceGrpc.getGetVoucherHistoryMethod(),
+        (in, call) ->
+            find(parseName(in.getName(), call), call)
+                .thenCompose(
+                    voucher -> VoucherHistories.of(voucher, reads.clock().millis(), call)));
+    rpcs.unary(
+        VoucherServiceGrpc.getShowVoucherCodeMethod(),
+        (in, call) -> withCode(parseName(in.getName(), call), call));
+    var writes =
+        rpcs.requiring(
+            call -> ApiErrors.requireSupported(ClusterFeature.ORDERS.isOn(call.seats().all())));
+    writes.unary(VoucherServiceGrpc.getIssueVoucherMethod(), this::issue);
+    writes.unary(VoucherServiceGrpc.getExtendVoucherMethod(), this::extend);
+    writes.unary(
+        VoucherServiceGrpc.getVoidVoucherMethod(),
+        (in, call) -> change(newChange(in.getName(), in.getReason(), call).setVoided(true), call));
+    writes.unary(VoucherServiceGrpc.getImportVouchersMethod(), imports::run);
+  }
+
+  private CompletionStage<ListVouchersResponse> list(ListVouchersRequest in, CallContext call) {
+    var query =
+        Characters.trim(
+            call.fields().limited("query", in.getQuery(), VoucherLookup.MAX_CODE_LENGTH));
+    var window = PAGES.window(in.getPageSize(), in.getPageToken(), call.fields());
+    if (!window.after().matches("[0-9]{0,9}")) {
+      call.fields().add("page_token", "is invalid; start again without one");
+    }
+    var found =
+        query.isEmpty()
+            ? call.read(BookingName.ORDERS, view -> newest(view.orders(), window))
+            : search(query, call);
+    return found
+        .thenApply(
+            next ->
+                PAGES.pageOfNext(
+                    next.stream().map(this::show).toList(),
+                    window,
+                    voucher -> Integer.toString(voucher.getNumber())))
+        .thenApply(
+            page ->
+                ListVouchersResponse.newBuilder()
+                    .addAllVouchers(page.items())
+                    .setNextPageToken(page.nextToken())
+                    .build());
+  }
+
+  private static List<VoucherStatus> newest(OrderView view, Paginator.Window window) {
+    int first =
+        window.after().isEmpty() ? view.voucherCount() : Integer.parseInt(window.after()) - 1;
+    return IntStream.rangeClosed(0, window.size())
+        .mapToObj(i -> view.voucher(first - i))
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  private CompletionStage<List<VoucherStatus>> search(String query, CallContext call) {
+    var number = NUMBER.matcher(query);
+    return number.matches()
+        ? call.read(
+            BookingName.ORDERS,
+            view -> view.orders().voucher(Integer.parseInt(number.group(1))).stream().toList())
+        : reads.vouchers().find(List.of(query), call);
+  }
+
+  private CompletionStage<Voucher> issue(IssueVoucherRequest in, CallContext call) {
+    var id =
+        ResourceIds.voucherId(
+            call.userId(),
+            call.fields().required("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH));
+    var command = SeatCommand.newBuilder();
+    command
+        .getIssueVouchersBuilder()
+        .setStaffUserId(call.userId())
+        .setReason(parseReason(in.getReason(), call))
+        .addVouchersBuilder()
+        .setVoucherId(id)
+        .setOrigin(VoucherRecord.Origin.ORIGIN_ISSUED)
+        .setInitialMinor(
+            BasketRequest.amount(in.getAmount(), "amount", new HashSet<>(), call.fields()))
+        .setCurrency(in.getAmount().getCurrencyCode())
+        .setExpireTimeMillis(in.hasExpireTime() ? parseExpiry(in.getExpireTime(), call) : 0);
+    return call.propose(call.seats().groupOf(BookingName.ORDERS), "", command.build())
+        .thenCompose(done -> ApiErrors.readBack(withCode(id, call)))
+        .thenApply(
+            voucher -> {
+              if (!voucher.getInitial().equals(in.getAmount())) {
+                throw ApiErrors.invalidField(
+                    ErrorReason.REQUEST_ID_REUSED,
+                    "request_id",
+                    "was used before with another amount; use a new id");
+              }
+              return voucher;
+            });
+  }
+
+  /** An earlier expiry would let the box office do what only finance may. */
+  private CompletionStage<Voucher> extend(ExtendVoucherRequest in, CallContext call) {
+    long expiryMs = in.hasExpireTime() ? parseExpiry(in.getExpireTime(), call) : 0;
+    var change = newChange(in.getName(), in.getReason(), call).setExpireTimeMillis(expiryMs);
+    return find(change.getVoucherId(), call)
+        .thenCompose(
+            voucher -> {
+              if (expiryMs != 0 && !voucher.isExpired(expiryMs)) {
+                call.fields()
+                    .add(
+                        "expire_time",
+                        "is too early: the voucher is valid for longer already",
+                        ViolationCode.EXPIRES_SOONER);
+              }
+              return change(change, call);
+            });
+  }
+
+  private static ChangeVoucher.Builder newChange(String name, String reason, CallContext call) {
+    return ChangeVoucher.newBuilder()
+        .setVoucherId(parseName(name, call))
+        .setStaffUserId(call.userId())
+        .setReason(parseReason(reason, call));
+  }
+
+  private CompletionStage<Voucher> change(ChangeVoucher.Builder change, CallContext call) {
+    return call.propose(
+            call.seats().groupOf(BookingName.ORDERS),
+            call.requestKey(),
+            SeatCommand.newBuilder().setChangeVoucher(change).build())
+        .thenCompose(done -> ApiErrors.readBack(find(change.getVoucherId(), call)))
+        .thenApply(this::show);
+  }
+
+  private static CompletionStage<VoucherStatus> find(String id, CallContext call) {
+    return call.read(BookingName.ORDERS, view -> view.orders().voucher(id))
+        .thenApply(found -> found.orElseThrow(() -> ApiErrors.notFound(VoucherStatus.name(id))));
+  }
+
+  private Voucher show(VoucherStatus voucher) {
+    return OrderProtoMapper.voucher(voucher, reads.clock().millis()).build();
+  }
+
+  private CompletionStage<Voucher> withCode(String id, CallContext call) {
+    return find(id, call)
+        .thenCompose(voucher -> reads.read(call, mapper -> mapper.withCode(voucher)));
+  }
+
+  private static String parseName(String name, CallContext call) {
+    return ResourceNames.parse(name, "vouchers", "name", call.fields());
+  }
+
+  private static String parseReason(String reason, CallContext call) {
+    return call.fields().requiredLines("reason", reason, SeatLimits.MAX_TEXT_LENGTH);
+  }
+
+  private long parseExpiry(Timestamp time, CallContext call) {
+    long timeMs = Timestamps.isValid(time) ? Timestamps.toMillis(time) : 0;
+    if (timeMs <= reads.clock().millis()) {
+      call.fields().add("expire_time", "must be in the future", ViolationCode.NOT_IN_FUTURE);
+    }
+    return timeMs;
+  }
+}

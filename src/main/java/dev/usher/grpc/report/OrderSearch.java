@@ -1,0 +1,104 @@
+package dev.usher.grpc.report;
+
+import static dev.usher.grpc.report.BookingSearch.MAX_RESULTS;
+
+import com.google.protobuf.util.Timestamps;
+import dev.usher.api.report.v1.FoundBooking.Match;
+import dev.usher.api.report.v1.SearchBookingsResponse;
+import dev.usher.directory.AccountDirectoryView.User;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.MoneyCodec;
+import dev.usher.grpc.order.OrderProtoMapper;
+import dev.usher.replica.Replica;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.UserBookingsQuery;
+import dev.usher.seats.booking.Orders;
+import dev.usher.seats.booking.StoredOrder;
+import dev.usher.ticket.BookingName;
+import dev.usher.ticket.BookingNumber;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The orders of one {@link BookingSearch}, in the order in which they are found. */
+final class OrderSearch {
+  private final ReportSources sources;
+  private final CallContext call;
+  private final Map<StoredOrder, Match> hits = new LinkedHashMap<>();
+
+  OrderSearch(ReportSources sources, CallContext call) {
+    this.sources = sources;
+    this.call = call;
+  }
+
+  boolean isEmpty() {
+    return hits.isEmpty();
+  }
+
+  void addById(String id) {
+    ReportSources.read(group(), view -> view.orders().find(id), call)
+        .ifPresent(order -> hits.put(order, Match.MATCH_BOOKING));
+  }
+
+  /** A number is a hash without an index. */
+  void addByNumber(String number) {
+    var open = ReportSources.read(group(), view -> view.orders().open(), call);
+    var sold =
+        ReportSources.readAgain(group(), view -> view.soldBookings(BookingName.ORDERS), call);
+    Stream.concat(
+            open.stream().map(StoredOrder::id), sold.map(SeatGroupView.SoldBooking::bookingId))
+        .filter(id -> BookingNumber.of(BookingName.ORDERS, id).equals(number))
+        .findFirst()
+        .ifPresent(this::addById);
+  }
+
+  /** Those of the user's orders whose own address fits. */
+  void addOf(User user, NameQuery query) {
+    var newest =
+        UserBookingsQuery.newest(user.userId(), MAX_RESULTS + 1).atEvent(BookingName.ORDERS);
+    ReportSources.readAgain(
+            group(),
+            view ->
+                Stream.concat(
+                        view.orders().openOf(user.userId()).stream(),
+                        view.bookingsOf(newest).stream().map(StoredOrder::ofSold))
+                    .toList(),
+            call)
+        .stream()
+        .filter(
+            order ->
+                query.fit(
+                        user.displayName(),
+                        user.addressOf(BookingName.ORDERS, order.id()).getEmail())
+                    != NameQuery.Fit.NONE)
+        .forEach(order -> hits.putIfAbsent(order, Match.MATCH_BUYER));
+  }
+
+  SearchBookingsResponse addTo(SearchBookingsResponse.Builder response) {
+    var first =
+        hits.keySet().stream()
+            .filter(order -> !order.record().getCurrency().isEmpty())
+            .limit(MAX_RESULTS)
+            .toList();
+    var people =
+        sources.people(
+            first.stream().map(order -> ReportSources.buyerOf(order.record())).toList(), call);
+    for (var order : first) {
+      var record = order.record();
+      response
+          .addOrdersBuilder()
+          .setName(Orders.name(order.id()))
+          .setNumber(BookingNumber.of(BookingName.ORDERS, order.id()))
+          .setState(OrderProtoMapper.asBooking(order).getState())
+          .setTotal(MoneyCodec.toProto(Orders.totalMinor(order.terms()), record.getCurrency()))
+          .setCreateTime(Timestamps.fromMillis(record.getCreateTimeMillis()))
+          .setBuyer(people.of(record, ReportSources.buyerOf(record)))
+          .setMatch(hits.get(order));
+    }
+    return response.setIncomplete(response.getIncomplete() || hits.size() > MAX_RESULTS).build();
+  }
+
+  private Replica<SeatGroupView> group() {
+    return sources.seats().groupOf(BookingName.ORDERS);
+  }
+}

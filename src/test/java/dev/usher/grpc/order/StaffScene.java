@@ -1,0 +1,56 @@
+package dev.usher.grpc.order;
+
+import com.google.protobuf.Internal;
+import com.google.protobuf.Message;
+import dev.usher.api.order.v1.Voucher;
+import dev.usher.grpc.testing.ApiScene;
+import dev.usher.grpc.testing.EdgeFixture;
+import java.time.Duration;
+import java.util.List;
+
+/** An {@link ApiScene} with typed answers. A ticket costs 12.50. */
+final class StaffScene implements AutoCloseable {
+  final EdgeFixture edge = new EdgeFixture();
+  final ApiScene things;
+
+  StaffScene() {
+    ApiScene.prepare(edge);
+    things = new ApiScene(edge);
+  }
+
+  <A extends Message> A call(Class<A> type, String caller, String method, String request) {
+    var policy = ApiScene.policyOf(method);
+    return edge.client.call(
+        policy.name(),
+        things.request(policy, request),
+        Internal.getDefaultInstance(type),
+        things.headersOf(caller));
+  }
+
+  /** Makes a thing for later requests out of a field of the clerk's answer. */
+  void keep(String thing, String path, String request) {
+    things.put(thing, things.field("clerk", path, request));
+  }
+
+  String refusal(String caller, String method, String request) {
+    var policy = ApiScene.policyOf(method);
+    return edge.client
+        .callExpectingError(
+            policy.name(), things.request(policy, request), things.headersOf(caller))
+        .reason();
+  }
+
+  Voucher voucher(String code) {
+    return call(Voucher.class, "anonymous", "CheckVoucher", "code: '" + code + "'");
+  }
+
+  void advanceTime(Duration step) {
+    List.of(edge.system, edge.first, edge.second).forEach(log -> log.advanceTime(step));
+    edge.accounts.logInAgain();
+  }
+
+  @Override
+  public void close() {
+    edge.close();
+  }
+}

@@ -1,0 +1,211 @@
+package dev.usher.grpc.order;
+
+import static dev.usher.grpc.testing.BooksFixture.eur;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.TextFormat;
+import com.google.protobuf.util.Timestamps;
+import dev.usher.api.imports.v1.LineProblem;
+import dev.usher.api.order.v1.ImportVouchersResponse;
+import dev.usher.api.order.v1.ListVouchersResponse;
+import dev.usher.api.order.v1.Order;
+import dev.usher.api.order.v1.Voucher;
+import dev.usher.api.order.v1.VoucherHistory;
+import dev.usher.api.table.v1.ImportQuestion;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class VoucherServiceTest {
+  private static final String ISSUE =
+      "amount { currency_code: 'EUR' units: 20 } expire_time { $soon } reason: 'Raffle' request_id:"
+          + " 'v'";
+
+  @AutoClose private final StaffScene scene = new StaffScene();
+
+  private Voucher issue() {
+    var voucher = scene.call(Voucher.class, "clerk", "IssueVoucher", ISSUE);
+    scene.things.put("$voucher", voucher.getName()).put("$voucherCode", voucher.getCode());
+    return voucher;
+  }
+
+  private ListVouchersResponse list(String request) {
+    return scene.call(ListVouchersResponse.class, "clerk", "ListVouchers", request);
+  }
+
+  private ImportVouchersResponse importFile(String file, String more) {
+    return scene.call(
+        ImportVouchersResponse.class,
+        "FINANCE",
+        "ImportVouchers",
+        "currency_code: 'EUR' file: '"
+            + TextFormat.escapeBytes(ByteString.copyFromUtf8(file))
+            + "' "
+            + more);
+  }
+
+  @Test
+  void aVoucherIsIssuedOnceAndItsCodeIsShownOnlyWithARecord() throws IOException {
+    var voucher = issue();
+
+    assertThat(issue()).isEqualTo(voucher);
+    assertThat(scene.refusal("clerk", "IssueVoucher", ISSUE.replace("20", "30")))
+        .isEqualTo("REQUEST_ID_REUSED");
+    for (var query : List.of("", " 1", voucher.getCode().toLowerCase(Locale.ROOT))) {
+      assertThat(list("query: '" + query + "'").getVouchersList())
+          .containsExactly(voucher.toBuilder().clearCode().build());
+    }
+    assertThat(scene.things.call("clerk", "ShowVoucherCode", "name: '$voucher'"))
+        .isEqualTo(voucher);
+    assertThat(scene.edge.auditLog().lines().toList().getLast())
+        .contains("users/clerk", "ShowVoucherCode", voucher.getName());
+    assertThat(scene.edge.auditLog()).doesNotContain(voucher.getCode());
+  }
+
+  @Test
+  void theHistoryExplainsTheBalanceAndARepeatedVoidTakesNoLaterRefund() {
+    issue();
+    var order =
+        scene.call(
+            Order.class,
+            "clerk",
+            "SellOrder",
+            "items { holds: '$counterHold' voucher_codes: '$voucherCode' } $cash request_id: 'a'");
+    scene.things.call("clerk", "ExtendVoucher", "name: '$voucher' reason: 'Ill'");
+    var stolen = "name: '$voucher' reason: 'Stolen' request_id: 'a'";
+    scene.things.call("FINANCE", "VoidVoucher", stolen);
+    scene.things.call(
+        "clerk", "ReturnTickets", "name: '" + order.getParts(0).getBooking() + "' reason: 'Ill'");
+    scene.things.call("FINANCE", "VoidVoucher", stolen);
+
+    var history =
+        scene.call(VoucherHistory.class, "clerk", "GetVoucherHistory", "name: '$voucher'");
+
+    assertThat(history.getEntriesList())
+        .extracting(
+            VoucherHistory.Entry::getType,
+            VoucherHistory.Entry::getChange,
+            entry -> entry.getReason() + entry.getSource())
+        .containsExactly(
+            tuple("created", eur(2000), "Raffle"),
+            tuple("spent", eur(-1250), order.getName()),
+            tuple("extended", eur(0), "Ill"),
+            tuple("voided", eur(-750), "Stolen"),
+            tuple("refunded", eur(1250), order.getName()));
+    assertThat(history.getVoucher().getBalance()).isEqualTo(eur(1250));
+    assertThat(
+            scene.refusal(
+                "clerk",
+                "ExtendVoucher",
+                "name: '$voucher' expire_time { $soon } reason: 'Sooner'"))
+        .isEqualTo("FIELD_INVALID");
+  }
+
+  @Test
+  void anImportKeepsCodesAndLastDaysAndCanBeRepeated() {
+    var file =
+        """
+        Gutscheine 2025
+
+        Gutschein-Nr.;Käufer;Wert;Restwert;Gültig bis
+        GS-4711-AB;Lind;50,00 €;27,80 €;31.12.2090
+        0012345678;Ott;2.000,00;1.200,50;
+        GS-0815-CD;Ott;10;10;1.3.2020
+        17;Ott;10;0,00;
+        Summe;;;1.238,30;
+        """;
+    var preview = importFile(file, "validate_only: true");
+    assertThat(list("").getVouchersList()).isEmpty();
+
+    assertThat(importFile(file, "")).isEqualTo(preview.toBuilder().setImported(true).build());
+    var again = importFile(file.replace("27,80", "0"), "");
+
+    assertThat(List.of(preview, again))
+        .extracting(
+            ImportVouchersResponse::getNewCount,
+            ImportVouchersResponse::getKnownCount,
+            ImportVouchersResponse::getSkippedCount,
+            ImportVouchersResponse::getExpiredCount,
+            ImportVouchersResponse::getTotal)
+        .containsExactly(tuple(3, 0, 2, 1, eur(123830)), tuple(0, 3, 2, 0, eur(0)));
+    assertThat(again.getProblemsList())
+        .extracting(LineProblem::getLine, LineProblem::getCode)
+        .containsExactly(tuple(4, "BALANCE_CHANGED"));
+    assertThat(scene.voucher("gs 4711 ab").getBalance()).isEqualTo(eur(2780));
+    assertThat(Timestamps.toString(scene.voucher("GS4711AB").getExpireTime()))
+        .isEqualTo("2090-12-31T22:59:59Z");
+  }
+
+  @Test
+  void faultyLinesAreNamedAndNothingIsImported() {
+    var report =
+        importFile(
+            """
+            code,balance,currency,expires
+            GOOD-CODE,5,EUR,
+            good code,5,,
+            A-1-2-3-4,5,,
+            4.00638E+12,5,,
+            12345678.0,5,,
+            MINUS-CODE,-5,,
+            SWISS-CODE,5,CHF,
+            DATED-CODE,5,,soon
+            """,
+            "");
+
+    assertThat(report.getProblemsList())
+        .map(each -> each.getLine() + " " + each.getCode())
+        .containsExactly(
+            "3 CODE_TWICE",
+            "4 CODE_LENGTH",
+            "5 CODE_SPOILT",
+            "6 CODE_SPOILT",
+            "7 BALANCE_INVALID",
+            "8 BALANCE_INVALID",
+            "9 EXPIRY_INVALID");
+    assertThat(report.getImported()).isFalse();
+    assertThat(list("").getVouchersList()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Open, 2, column.balance, C, 200",
+    "Status, void, status.void, skip, 0",
+    "Expires, 01/02/2090, dates, day, 500"
+  })
+  void whatCouldChangeAVoucherIsAskedAbout(
+      String heading, String cell, String key, String answer, long minor) {
+    var file = "Code,Value,%s\nGOOD-CODE,5,%s".formatted(heading, cell);
+
+    assertThat(importFile(file, "").getQuestionsList())
+        .extracting(ImportQuestion::getKey)
+        .containsExactly(key);
+    assertThat(
+            importFile(file, "answers { key: '%s' value: '%s' }".formatted(key, answer)).getTotal())
+        .isEqualTo(eur(minor));
+  }
+
+  @Test
+  void aLongFileTakesSeveralEntriesAndPages() {
+    importFile(
+        IntStream.range(0, 450)
+            .mapToObj(i -> "OLD-CODE-" + i + ",1\n")
+            .collect(Collectors.joining("", "code,balance\n", "")),
+        "");
+
+    var first = list("page_size: 448");
+    var rest = list("page_token: '" + first.getNextPageToken() + "'");
+
+    assertThat(first.getVouchers(0).getNumber()).isEqualTo(450);
+    assertThat(rest.getVouchersList()).extracting(Voucher::getNumber).containsExactly(2, 1);
+    assertThat(rest.getNextPageToken()).isEmpty();
+  }
+}
