@@ -2,6 +2,7 @@ package dev.usher.booking.audit;
 
 import dev.usher.booking.audit.BookingInvariantChecker.Difference;
 import dev.usher.booking.audit.BookingInvariantChecker.Promise;
+import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
@@ -35,7 +36,9 @@ public final class ExchangeInvariantChecker {
   private final List<Difference> differences = new ArrayList<>();
 
   public void add(BookingRecord booking) {
-    for (var exchange : booking.getExchangesList()) {
+    // Those of an order are its parts, which OrderInvariantChecker compares.
+    for (var exchange :
+        booking.hasOrder() ? List.<ExchangeRecord>of() : booking.getExchangesList()) {
       var pair = new Pair(Exchanges.refOf(booking), exchange.getNewBooking());
       if (!exchange.getLocked()
           && !Exchanges.lines(booking, exchange).stream().allMatch(TicketLine::getReturned)) {
@@ -44,16 +47,18 @@ public final class ExchangeInvariantChecker {
       given.put(pair, exchange);
       match(pair);
     }
-    if (booking.getCounter().hasOrigin()) {
+    if (!Exchanges.oldBooking(booking).getBookingId().isEmpty()) {
       var pair = new Pair(Exchanges.oldBooking(booking), Exchanges.refOf(booking));
-      received.put(
-          pair,
-          new Received(
-              Exchanges.carriedIn(booking),
-              sum(booking, RefundRecord.State.STATE_MADE),
-              sum(booking, RefundRecord.State.STATE_DUE)));
+      received.put(pair, receivedBy(booking));
       match(pair);
     }
+  }
+
+  private static Received receivedBy(BookingRecord booking) {
+    return new Received(
+        BookingPayments.sum(booking, Exchanges.methodOfPayer(booking)::equals),
+        sum(booking, RefundRecord.State.STATE_MADE),
+        sum(booking, RefundRecord.State.STATE_DUE));
   }
 
   private static long sum(BookingRecord booking, RefundRecord.State state) {
@@ -70,6 +75,10 @@ public final class ExchangeInvariantChecker {
       received.remove(pair);
       compare(out, in).ifPresent(problem -> report(pair, problem));
     }
+  }
+
+  static Optional<String> compare(ExchangeRecord out, BookingRecord part) {
+    return compare(out, receivedBy(part));
   }
 
   private static Optional<String> compare(ExchangeRecord out, Received in) {

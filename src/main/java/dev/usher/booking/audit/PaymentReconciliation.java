@@ -23,6 +23,7 @@ import dev.usher.seats.SeatGroups;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.KeptScan;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.MailCursor;
@@ -50,6 +51,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Reads payments, pending sagas, ledgers, bookings and seats page by page and compares them with
@@ -66,6 +68,7 @@ public final class PaymentReconciliation {
   private static final int BOOKINGS_PER_READ = 2_000;
 
   private static final int RECORDS_PER_READ = 1_000;
+  private static final int VOUCHERS_PER_READ = 200;
 
   private static final int MAX_SAGAS = 100_000;
 
@@ -278,6 +281,8 @@ public final class PaymentReconciliation {
     private final Set<String> changed = new HashSet<>();
 
     private final ExchangeInvariantChecker exchanges = new ExchangeInvariantChecker();
+    private final VoucherInvariantChecker vouchers = new VoucherInvariantChecker();
+    private final Set<BookingRef> locked = new HashSet<>();
     private int paymentCount;
     private int bookingCount;
     private int bookedSeatCount;
@@ -321,6 +326,8 @@ public final class PaymentReconciliation {
     void readGroup(int number, BooleanSupplier isExpired) {
       var group = seats.all().get(number);
       long ledgerRevision = readLedger(group, number, isExpired);
+      await(group.read(view -> view.orders().locks(), timeout))
+          .forEach(lock -> locked.add(lock.getPart().getBooking()));
       var eventsWithoutBookings = new TreeSet<String>();
       var creditedEvents = new HashSet<String>();
       for (var event : await(group.read(SeatGroupView::events, timeout))) {
@@ -356,7 +363,7 @@ public final class PaymentReconciliation {
           if (creditedEvents.contains(booking.getEventId())) {
             addDifferences(LedgerInvariantChecker.checkCredited(booking));
           }
-          if (BookingStatus.hasSeats(booking)) {
+          if (BookingStatus.hasSeats(booking) && !booking.hasOrder()) {
             sold.add(booking);
           }
           last = booking;
@@ -408,6 +415,7 @@ public final class PaymentReconciliation {
           webhooks.forEach(endpoint -> endpoint.add(record));
           scans.add(record);
           shifts.add(record);
+          vouchers.add(record);
           if (!record.getBookingId().isEmpty()
               && (record.getType() != LedgerRecord.Type.TYPE_REDEMPTION
                   || record.hasScan()
@@ -435,6 +443,7 @@ public final class PaymentReconciliation {
     private void addBooking(BookingRecord booking) {
       file.add(booking);
       exchanges.add(booking);
+      vouchers.add(booking);
       bookingCount++;
       if (BookingPayments.hasPendingSettlement(booking)) {
         pendingSettlementCount++;
@@ -474,6 +483,7 @@ public final class PaymentReconciliation {
       addDifferences(shifts.end());
       addDifferences(rooms.checkSeals());
       addDifferences(exchanges.end());
+      compareVouchers();
       file.parts().forEach(part -> comparePart(part, pendingSagas, sinceMs));
       return new Report(
           paymentCount,
@@ -485,6 +495,24 @@ public final class PaymentReconciliation {
           omittedCount);
     }
 
+    private void compareVouchers() {
+      var group = seats.groupOf(BookingName.ORDERS);
+      int count = await(group.read(view -> view.orders().voucherCount(), timeout));
+      for (int next = 1; next <= count; next += VOUCHERS_PER_READ) {
+        int first = next;
+        await(
+                group.read(
+                    view ->
+                        IntStream.range(first, first + VOUCHERS_PER_READ)
+                            .mapToObj(view.orders()::voucher)
+                            .flatMap(Optional::stream)
+                            .toList(),
+                    timeout))
+            .forEach(voucher -> addDifferences(vouchers.check(voucher)));
+      }
+      addDifferences(vouchers.end());
+    }
+
     private void comparePart(
         ReconciliationSpillFile.Part part, Set<String> pendingSagas, long sinceMs) {
       var input = new AuditInput(part.payments(), pendingSagas, part.bookings(), Set.of(), sinceMs);
@@ -493,6 +521,7 @@ public final class PaymentReconciliation {
               .filter(each -> !isExplained(each))
               .toList());
       addDifferences(LedgerInvariantChecker.checkRecords(part.bookings(), part.records(), changed));
+      addDifferences(OrderInvariantChecker.check(part.bookings(), part.ofOrders(), locked));
     }
 
     private void addDifferences(List<Difference> found) {

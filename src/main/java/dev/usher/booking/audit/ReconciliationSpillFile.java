@@ -2,6 +2,7 @@ package dev.usher.booking.audit;
 
 import dev.usher.payment.PaymentProvider.Payment;
 import dev.usher.payment.PaymentProvider.PaymentState;
+import dev.usher.seats.booking.Orders;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.ticket.WayToPay;
@@ -36,9 +37,14 @@ final class ReconciliationSpillFile implements AutoCloseable {
   private static final int PAYMENT = 1;
   private static final int BOOKING = 2;
   private static final int RECORD = 3;
+  private static final int OF_ORDER = 4;
 
-  /** All that was added for some booking ids, in that order. */
-  record Part(List<Payment> payments, List<BookingRecord> bookings, List<LedgerRecord> records) {}
+  /** All that was added for some booking ids, in that order, with the bookings of its orders. */
+  record Part(
+      List<Payment> payments,
+      List<BookingRecord> bookings,
+      List<LedgerRecord> records,
+      List<BookingRecord> ofOrders) {}
 
   private record Block(long position, int size) {}
 
@@ -87,6 +93,14 @@ final class ReconciliationSpillFile implements AutoCloseable {
           out.writeByte(BOOKING);
           booking.writeDelimitedTo(out);
         });
+    if (Orders.isPart(booking)) {
+      add(
+          booking.getOrderId(),
+          out -> {
+            out.writeByte(OF_ORDER);
+            booking.writeDelimitedTo(out);
+          });
+    }
   }
 
   void add(LedgerRecord record) {
@@ -126,7 +140,7 @@ final class ReconciliationSpillFile implements AutoCloseable {
   }
 
   private Part read(PartWriter written) {
-    var part = new Part(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+    var part = new Part(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     try {
       for (var block : written.blocks) {
         var bytes = ByteBuffer.allocate(block.size());
@@ -150,6 +164,7 @@ final class ReconciliationSpillFile implements AutoCloseable {
       switch (in.readByte()) {
         case PAYMENT -> part.payments().add(readPayment(in));
         case BOOKING -> part.bookings().add(BookingRecord.parseDelimitedFrom(in));
+        case OF_ORDER -> part.ofOrders().add(BookingRecord.parseDelimitedFrom(in));
         case RECORD -> part.records().add(LedgerRecord.parseDelimitedFrom(in));
         default -> throw new IOException("the temporary file is damaged");
       }

@@ -225,7 +225,7 @@ public final class BookingMoney {
     return booking.getRefundsList().stream()
         .anyMatch(
             own ->
-                own.getNumber() == refund.getNumber()
+                own.getMethod() == MoneyMovement.Method.METHOD_UNSPECIFIED && own.getNumber() == refund.getNumber()
                     && own.getAmountMinor() == refund.getAmountMinor());
   }
 

@@ -32,6 +32,9 @@ public final class Orders {
 
   public static final Duration GIFT_RETURN_PERIOD = Duration.ofDays(14);
 
+  /** The refund number under which an order takes back a part that has got no booking. */
+  public static final int REFUND_OF_MISSING_PART = 0;
+
   private Orders() {}
 
   public static boolean isOrder(String eventId) {

@@ -459,7 +459,7 @@ public final class BookingTable {
 
   /**
    * Archives one block of a past event's settled bookings, or its seats if no booking is left.
-   * Postpones the rest while settlements are pending.
+   * Postpones the rest while settlements are pending or seats are held.
    */
   public void archivePast(EventTable.LiveEvent event, long timeMs) {
     var settled = new ArrayList<Sold>();
@@ -480,7 +480,7 @@ public final class BookingTable {
     }
     if (!settled.isEmpty()) {
       moveToArchive(event.id(), settled);
-    } else if (isPending) {
+    } else if (isPending || !event.seats().map().held().isEmpty()) {
       events.postponeArchive(event, timeMs + SeatLimits.ARCHIVE_RETRY.toMillis());
     } else {
       events.archiveSeats(event);

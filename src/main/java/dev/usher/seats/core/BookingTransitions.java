@@ -174,7 +174,7 @@ public final class BookingTransitions {
     if (refundedMinor > booking.getCapturedMinor()) {
       return SeatResults.refused(refundExceedsCapture(booking, refundedMinor));
     }
-    if (refundedMinor <= booking.getRefundedMinor() || booking.getReversalsCount() > 0) {
+    if (refundedMinor <= booking.getRefundedMinor() || needsNumbers(booking)) {
       return SeatResults.done(booking);
     }
     if (!booking.getRefundPending()) {
@@ -204,6 +204,13 @@ public final class BookingTransitions {
     return SeatResults.done(books.put(index, timeMs, booking, refunded, List.of(record)));
   }
 
+  /** Whether a sum says too little about the booking's refunds. */
+  private static boolean needsNumbers(BookingRecord booking) {
+    return booking.getReversalsCount() > 0
+        || booking.getRefundsList().stream()
+            .anyMatch(refund -> RefundRules.isCertain(booking, refund));
+  }
+
   static Refusal refundExceedsCapture(BookingRecord booking, long refundedMinor) {
     return SeatResults.refusal(
         ErrorReason.REFUND_EXCEEDS_CAPTURE,
@@ -231,7 +238,7 @@ public final class BookingTransitions {
         key,
         booking ->
             command.getRefundedMinor() < 0
-                    || booking.getReversalsCount() > 0
+                    || needsNumbers(booking)
                     || command.getRefundedMinor() >= booking.getRefundedMinor()
                 ? SeatResults.done(booking)
                 : recordFailedRefund(index, timeMs, booking, command.getRefundedMinor()));

@@ -173,6 +173,7 @@ record OrderHandler(
         var all =
             AcceptHandBack.newBuilder()
                 .setNewBooking(part.getNewBooking())
+                .setRefundNumber(Orders.REFUND_OF_MISSING_PART)
                 .setAmountMinor(part.getCarriedMinor() - part.getHandedBackMinor());
         records.add(HandBacks.accept(delivered, timeMs, all.build()));
       }

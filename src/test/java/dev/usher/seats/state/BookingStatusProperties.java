@@ -82,7 +82,7 @@ class BookingStatusProperties {
   private void checkBookings() {
     group.idle();
     trial.resetTo(group);
-    for (var booking : group.view().bookingsAfter("", "", 100)) {
+    for (var booking : RandomChoices.bookings(group.view())) {
       var status = group.view().status(booking);
       IN_LOG.forEach(action -> check(status, action));
       for (var friend : TicketHolders.recipients(booking)) {

@@ -14,10 +14,12 @@ import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Invoices;
+import dev.usher.seats.booking.Orders;
 import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
 import dev.usher.seats.proto.LedgerRecord;
+import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.proto.SeatCommand.CommandCase;
 import dev.usher.seats.proto.ShiftTotals;
@@ -25,6 +27,7 @@ import dev.usher.seats.storage.ScratchFile;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
@@ -114,20 +117,31 @@ class CounterProperties {
 
   private static void checkMoney(SeatGroupStateFixture group, BookingRecord booking) {
     long value = booking.getState() == State.STATE_RESERVED ? 0 : BookingMoney.value(booking);
+    boolean hasTakenCredit =
+        booking.getRefundsList().stream().anyMatch(each -> !each.getVoucherId().isEmpty());
     long refunds =
         booking.getRefundsList().stream()
             .filter(
                 each ->
-                    !Invoices.has(booking) || each.getState() != RefundRecord.State.STATE_REPLACED)
+                    (!Invoices.has(booking) && !hasTakenCredit)
+                        || each.getState() != RefundRecord.State.STATE_REPLACED)
             .mapToLong(RefundRecord::getAmountMinor)
             .sum();
     assertThat(CounterMoney.sum(BookingPayments.of(booking)))
         .isEqualTo(booking.getCapturedMinor())
-        .isEqualTo(value - Invoices.open(booking) + refunds + Exchanges.carriedOut(booking));
-    var records = group.view().ledger().ofBooking(EVENT, booking.getBookingId());
+        .isEqualTo(
+            value
+                - Invoices.open(booking)
+                + refunds
+                + Exchanges.carriedOut(booking)
+                + Orders.giftsMinor(booking));
+    var records = group.view().ledger().ofBooking(booking.getEventId(), booking.getBookingId());
     assertThat(records.stream().mapToLong(LedgerRecord::getUnpaidChangeMinor).sum())
         .isEqualTo(Invoices.open(booking));
-    assertThat(records.stream().mapToLong(each -> TicketLines.gross(each.getLinesList())).sum())
+    assertThat(
+            records.stream()
+                .mapToLong(each -> TicketLines.gross(each.getLinesList()) + each.getDonationMinor())
+                .sum())
         .isEqualTo(value);
     assertThat(records.stream().mapToLong(each -> CounterMoney.sum(each.getMoneyList())).sum())
         .isEqualTo(
@@ -138,7 +152,11 @@ class CounterProperties {
   }
 
   private static long handBacksDue(BookingRecord booking) {
-    return Exchanges.handBacks(booking, RefundRecord.State.STATE_DUE).stream()
+    return Stream.concat(
+            Exchanges.handBacks(booking, RefundRecord.State.STATE_DUE).stream(),
+            BookingPayments.refunds(
+                booking, MoneyMovement.Method.METHOD_VOUCHER, RefundRecord.State.STATE_DUE)
+                .stream())
         .mapToLong(RefundRecord::getAmountMinor)
         .sum();
   }

@@ -55,6 +55,8 @@ class EventCancellationProperties {
       var unlock = RandomCommands.endLock(steady.view(), lock);
       both.forEach(group -> group.done(unlock));
     }
+    RandomOrders.endAll(steady.view())
+        .forEach(command -> both.forEach(group -> group.done(command)));
     both.forEach(SeatGroupStateFixture::idle);
 
     assertThat(restarting.model.digest()).isEqualTo(steady.model.digest());
@@ -67,7 +69,7 @@ class EventCancellationProperties {
     assertThat(restarting.model.nextDeadlineMs())
         .as("only blocks are left to wait for")
         .isEqualTo(releases.filter(releaseMs -> releaseMs > 0).min());
-    assertThat(view.bookingsAfter("", "", 1000))
+    assertThat(RandomChoices.bookings(view))
         .noneMatch(BookingStatus::hasSeats)
         .allMatch(booking -> BookingMoney.value(booking) == 0)
         .allMatch(booking -> BookingMoney.surplus(booking) <= 0);

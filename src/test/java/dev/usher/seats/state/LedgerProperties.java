@@ -3,11 +3,15 @@ package dev.usher.seats.state;
 import static dev.usher.seats.state.SeatGroupStateFixture.EVENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.booking.audit.OrderInvariantChecker;
+import dev.usher.booking.audit.VoucherInvariantChecker;
 import dev.usher.replica.ClusterVersion;
+import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Invoices;
+import dev.usher.seats.booking.Orders;
 import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.price.TicketPrice;
 import dev.usher.seats.proto.BookingRecord;
@@ -18,12 +22,14 @@ import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.proto.ReversalRecord;
 import dev.usher.seats.proto.ReversalRecord.State;
 import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.proto.SeatCommand.CommandCase;
 import dev.usher.seats.proto.TaxedAmount;
 import dev.usher.seats.storage.ScratchFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import net.jqwik.api.Arbitraries;
@@ -36,8 +42,8 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.Tag;
 
 /**
- * G9 and G13 after every entry. One replica restarts from its snapshot at random points and keeps
- * one settled booking out of the archive; it must stay equal to one that never restarts.
+ * G9, G13 and G24 to G26 after every entry. One replica restarts from its snapshot at random points
+ * and keeps one settled booking out of the archive; it must stay equal to one that never restarts.
  */
 @Tag("slow")
 class LedgerProperties {
@@ -63,7 +69,15 @@ class LedgerProperties {
 
   @Provide
   Arbitrary<List<RandomLogEntry>> logs() {
-    return RandomLogEntry.logs();
+    return Arbitraries.oneOf(
+        RandomLogEntry.logs(),
+        RandomLogEntry.logs(
+            CommandCase.ORDER,
+            CommandCase.ORDER,
+            CommandCase.ORDER,
+            CommandCase.ORDER,
+            CommandCase.CREATE_HOLD,
+            CommandCase.RETURN_TICKETS));
   }
 
   @Provide
@@ -151,8 +165,9 @@ class LedgerProperties {
               .filter(LedgerRecord::hasReceipt)
               .map(record -> record.getReceipt().getNumber())
               .toList());
+      assertOrdersAddUp(group.view(), all);
       for (var booking : group.view().bookingsAfter("", "", 100)) {
-        var records = group.view().ledger().ofBooking(EVENT, booking.getBookingId());
+        var records = group.view().ledger().ofBooking(booking.getEventId(), booking.getBookingId());
         assertThat(booking.getInLedger()).isEqualTo(!records.isEmpty());
         if (booking.getInLedger()) {
           assertMoneyAddsUp(booking);
@@ -160,6 +175,25 @@ class LedgerProperties {
         }
       }
     }
+  }
+
+  private static void assertOrdersAddUp(SeatGroupView view, List<LedgerRecord> records) {
+    var bookings = view.bookingsAfter("", "", 1000);
+    var locked =
+        view.orders().locks().stream()
+            .map(lock -> lock.getPart().getBooking())
+            .collect(Collectors.toSet());
+    assertThat(
+            OrderInvariantChecker.check(
+                bookings, bookings.stream().filter(Orders::isPart).toList(), locked))
+        .isEmpty();
+    var vouchers = new VoucherInvariantChecker();
+    records.forEach(vouchers::add);
+    bookings.forEach(vouchers::add);
+    for (int number = 1; number <= view.orders().voucherCount(); number++) {
+      assertThat(vouchers.check(view.orders().voucher(number).orElseThrow())).isEmpty();
+    }
+    assertThat(vouchers.end()).isEmpty();
   }
 
   private static void assertNumbered(List<Long> numbers) {
@@ -177,6 +211,9 @@ class LedgerProperties {
             + BookingMoney.sum(booking, State.STATE_DISPUTE_LOST)
             + booking.getWrittenOffMinor()
             + Exchanges.carriedOut(booking)
+            + (Orders.isPaid(booking)
+                ? Orders.giftsMinor(booking) + booking.getOrder().getDonationMinor()
+                : 0)
             + outstanding
             - Invoices.open(booking);
     if (booking.getReversalsList().stream().allMatch(each -> BookingMoney.isOwn(booking, each))
@@ -229,6 +266,7 @@ class LedgerProperties {
                 - booking.getRefundedMinor()
                 - BookingMoney.sum(booking, State.STATE_DISPUTE_LOST)
                 - Exchanges.carriedOut(booking)
+                - Orders.giftsMinor(booking)
                 - booking.getWrittenOffMinor());
     assertThat(booking.getReceiptsList().stream().map(receipt -> receipt.getNumber()).toList())
         .isEqualTo(

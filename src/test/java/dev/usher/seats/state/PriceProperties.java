@@ -204,6 +204,11 @@ class PriceProperties {
       var order = SeatGroupStateFixture.commitHold("new", hold.getUserId(), 0, hold.getHoldId());
 
       assertThat(hold.getTotalMinor()).isEqualTo(total);
+      if (hold.hasLock()) {
+        assertThat(group.view().quote(order.getCommitBooking()))
+            .isInstanceOf(SeatGroupView.Refused.class);
+        return;
+      }
       assertThat(group.view().quote(order.getCommitBooking()))
           .isEqualTo(new SeatGroupView.Offer(total, "EUR", hold.getExpireTimeMillis()));
     }

@@ -35,7 +35,8 @@ final class RandomChoices {
     this.view = view;
     this.random = random;
     this.careless = random.nextInt(6) == 0;
-    // Those of exchanges have ids with an x. Bookings that a test adds in bulk are left out.
+    // Those of exchanges and orders have ids with an x. Bookings that a test adds in bulk are left
+    // out.
     this.bookings =
         Stream.concat(
                 BOOKING_IDS.stream().flatMap(id -> view.booking(EVENT, id).stream()),
@@ -47,9 +48,11 @@ final class RandomChoices {
     return IntStream.range(0, count).mapToObj(i -> prefix + i).toList();
   }
 
-  /** In any state. */
+  /** In any state, without orders. */
   static List<BookingRecord> bookings(SeatGroupView view) {
-    return view.bookingsAfter("", "", 1000);
+    return view.bookingsAfter("", "", 1000).stream()
+        .filter(booking -> !booking.hasOrder())
+        .toList();
   }
 
   /** The live ones, also those of the counter and the waiting list's offers. */

@@ -218,7 +218,14 @@ final class RandomCommands {
               .booking(BookingRecord::getVoidPending)
               .map(booking -> SeatGroupStateFixture.voided(booking.getBookingId()));
       case CANCEL_BOOKING -> cancel();
-      case RETURN_TICKETS -> confirmed().map(this::giveBack);
+      case RETURN_TICKETS ->
+          confirmed()
+              .map(this::giveBack)
+              .map(
+                  command -> {
+                    command.getReturnTicketsBuilder().setAsCredit(choose.oneIn(4));
+                    return command;
+                  });
       case CREDIT_TICKETS ->
           confirmed()
               .map(
@@ -792,11 +799,11 @@ final class RandomCommands {
   }
 
   private Stream<SeatCommand.Builder> handBacks(BookingRecord booking) {
-    var oldRef = booking.getCounter().getOrigin().getOldBooking();
+    var oldRef = Exchanges.payer(booking);
     return Exchanges.handBacks(booking, RefundRecord.State.STATE_DUE).stream()
         .flatMap(
             refund -> {
-              var old = view.booking(EVENT, oldRef.getBookingId()).orElseThrow();
+              var old = view.booking(oldRef.getEventId(), oldRef.getBookingId()).orElseThrow();
               var exchange = Exchanges.find(old, Exchanges.refOf(booking)).orElseThrow();
               var command = SeatCommand.newBuilder();
               var step = command.getExchangeBuilder();
@@ -809,7 +816,8 @@ final class RandomCommands {
                     .getAcceptHandBackBuilder()
                     .setNewBooking(Exchanges.refOf(booking))
                     .setRefundNumber(refund.getNumber())
-                    .setAmountMinor(refund.getAmountMinor());
+                    .setAmountMinor(refund.getAmountMinor())
+                    .setAsCredit(refund.getAsCredit());
               }
               return exchange.getLocked() ? Stream.empty() : Stream.of(command);
             });

@@ -5,8 +5,8 @@ import static dev.usher.ticket.BookingName.ORDERS;
 
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Exchanges;
-import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.booking.VoucherStatus;
 import dev.usher.seats.proto.BookingRecord;
@@ -15,12 +15,14 @@ import dev.usher.seats.proto.HoldLock;
 import dev.usher.seats.proto.MoneyMovement.Method;
 import dev.usher.seats.proto.OpenOrder;
 import dev.usher.seats.proto.OrderCommand;
+import dev.usher.seats.proto.RecordCapture;
 import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.proto.ReversalRecord;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.TakeCredit;
 import dev.usher.seats.proto.VoucherRecord;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -79,7 +81,7 @@ record RandomOrders(SeatGroupView view, Random random, RandomChoices choose) {
               terms
                   .setStaffUserId(hold.getAtCounter() ? hold.getUserId() : "")
                   .addPartsBuilder()
-                  .setBooking(Exchanges.ref(EVENT, "of-" + id))
+                  .setBooking(Exchanges.ref(EVENT, "x-of-" + id))
                   .setHoldId(hold.getHoldId())
                   .setAmountMinor(hold.getTotalMinor())
                   .setNoReturn(choose.oneIn(5));
@@ -218,11 +220,7 @@ record RandomOrders(SeatGroupView view, Random random, RandomChoices choose) {
   private Stream<SeatCommand.Builder> refunds(BookingRecord booking) {
     return booking.getRefundsList().stream()
         .filter(refund -> refund.getState() == RefundRecord.State.STATE_DUE)
-        .filter(
-            refund ->
-                booking.hasOrder()
-                    || Orders.isPart(booking)
-                    || refund.getMethod() == Method.METHOD_VOUCHER)
+        .filter(refund -> booking.hasOrder() || refund.getMethod() == Method.METHOD_VOUCHER)
         .map(refund -> refund(booking, refund));
   }
 
@@ -238,22 +236,8 @@ record RandomOrders(SeatGroupView view, Random random, RandomChoices choose) {
               ? ReversalRecord.State.STATE_REFUND_FAILED
               : ReversalRecord.State.STATE_REFUND_SUCCEEDED);
     }
-    if (Orders.isPart(booking)
-        && !Exchanges.find(view.booking(ORDERS, booking.getOrderId()).orElseThrow(), ref)
-            .orElseThrow()
-            .getRefundNumbersList()
-            .contains(refund.getNumber())) {
-      command
-          .getExchangeBuilder()
-          .setBooking(Exchanges.payer(booking))
-          .getAcceptHandBackBuilder()
-          .setNewBooking(ref)
-          .setRefundNumber(refund.getNumber())
-          .setAmountMinor(refund.getAmountMinor())
-          .setAsCredit(refund.getAsCredit());
-    } else if (!booking.hasOrder()
-        && !Orders.isPart(booking)
-        && view.orders().voucher(refund.getVoucherId()).isEmpty()) {
+    if (!booking.hasOrder() && view.orders().voucher(refund.getVoucherId()).isEmpty()) {
+
       command
           .getIssueVouchersBuilder()
           .addVouchers(
@@ -270,6 +254,40 @@ record RandomOrders(SeatGroupView view, Random random, RandomChoices choose) {
           .setRefundNumber(refund.getNumber());
     }
     return command;
+  }
+
+  /** What recovery does for a cancelled event: it decides each order, and ends its lock. */
+  static List<SeatCommand.Builder> endAll(SeatGroupView view) {
+    var commands = new ArrayList<SeatCommand.Builder>();
+    view.orders()
+        .open()
+        .forEach(
+            order ->
+                commands.add(
+                    step(
+                        order.id(),
+                        command -> command.getRefuseBuilder().setReason("EVENT_CANCELLED"))));
+    for (var lock : view.orders().locks()) {
+      var order = view.orders().find(lock.getOrderId()).orElseThrow().record();
+      if (order.getCapturePending()) {
+        commands.add(
+            SeatCommand.newBuilder()
+                .setRecordCapture(
+                    RecordCapture.newBuilder()
+                        .setEventId(ORDERS)
+                        .setBookingId(lock.getOrderId())
+                        .setCapturedMinor(order.getTotalMinor())));
+      }
+      commands.add(
+          step(
+              lock.getOrderId(),
+              command ->
+                  command
+                      .getEndLockBuilder()
+                      .setPart(lock.getPart())
+                      .setPaid(BookingStatus.hasTickets(order))));
+    }
+    return commands;
   }
 
   SeatCommand.Builder issue() {

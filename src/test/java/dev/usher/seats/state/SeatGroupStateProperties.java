@@ -16,6 +16,7 @@ import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Invoices;
+import dev.usher.seats.booking.Orders;
 import dev.usher.seats.core.BookingTable;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
@@ -144,7 +145,11 @@ class SeatGroupStateProperties {
       finishWork(group);
       var ends =
           Stream.of(
-                  holds(group).stream().mapToLong(HoldRecord::getExpireTimeMillis),
+                  holds(group).stream()
+                      .filter(hold -> !hold.hasLock())
+                      .mapToLong(HoldRecord::getExpireTimeMillis),
+                  group.view().orders().open().stream()
+                      .mapToLong(order -> order.attempt().orElseThrow().getExpireTimeMillis()),
                   attempts(group).stream().mapToLong(PaymentAttempt::getExpireTimeMillis),
                   bookings(group).stream()
                       .filter(booking -> booking.getState() == State.STATE_RESERVED)
@@ -178,6 +183,7 @@ class SeatGroupStateProperties {
       var first = group.play(step);
       if (command.hasReturnTickets()
           || command.hasCreditTickets()
+          || command.hasTakeCredit()
           || command.hasMoveTickets()
           || command.hasReissueTickets()
           || command.hasChangeReservation()
@@ -204,7 +210,7 @@ class SeatGroupStateProperties {
       boolean isHold =
           switch (command.getCommandCase()) {
             case CREATE_HOLD, HOLD_AT_COUNTER, UPDATE_HOLD, EXTEND_HOLD, SHORTEN_HOLD -> true;
-            default -> false;
+            default -> command.getOrder().hasLock();
           };
       // A repeated deletion finds nothing; the request table has its first result.
       boolean isDeletion =
@@ -296,7 +302,7 @@ class SeatGroupStateProperties {
   }
 
   private static List<BookingRecord> bookings(SeatGroupStateFixture group) {
-    return RandomChoices.bookings(group.view());
+    return group.view().bookingsAfter("", "", 1000);
   }
 
   private static List<HoldRecord> holds(SeatGroupStateFixture group) {
@@ -352,7 +358,12 @@ class SeatGroupStateProperties {
           .isEqualTo(BookingMoney.value(booking));
     }
     if (hasFullPrice) {
-      assertThat(captured).isIn(0L, booking.getTotalMinor());
+      assertThat(captured)
+          .isIn(
+              0L,
+              Orders.isPaid(booking)
+                  ? Orders.totalMinor(booking.getOrder())
+                  : booking.getTotalMinor());
     }
     assertThat(refunded).isBetween(0L, captured);
     assertThat(booking.getCapturePending()).isEqualTo(booking.getState() == State.STATE_COMMITTED);
@@ -369,6 +380,7 @@ class SeatGroupStateProperties {
             + lost
             + booking.getWrittenOffMinor()
             + Exchanges.carriedOut(booking)
+            + Orders.giftsMinor(booking)
             + CounterMoney.payoutDue(booking);
     if (captured > explained) {
       assertThat(booking.getRefundPending()).isTrue();
@@ -382,10 +394,12 @@ class SeatGroupStateProperties {
     // G3: for a confirmed booking the full price was captured.
     if (kept && hasFullPrice) {
       assertThat(captured)
-          .isEqualTo(booking.getLinesList().stream().mapToLong(TicketLine::getPriceMinor).sum());
+          .isEqualTo(
+              booking.getLinesList().stream().mapToLong(TicketLine::getPriceMinor).sum()
+                  + Orders.totalMinor(booking.getOrder()));
     }
     if (booking.getReversalsCount() > 0) {
-      assertThat(refunded)
+      assertThat(BookingMoney.refundedAtProvider(booking))
           .isEqualTo(BookingMoney.sum(booking, ReversalRecord.State.STATE_REFUND_SUCCEEDED));
     }
   }

@@ -1,0 +1,67 @@
+package dev.usher.booking.audit;
+
+import dev.usher.booking.audit.BookingInvariantChecker.Difference;
+import dev.usher.booking.audit.BookingInvariantChecker.Promise;
+import dev.usher.seats.booking.BookingPayments;
+import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Orders;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRef;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Checks that orders agree with their parts and locks (G24, G25). Pure functions. Amounts in the
+ * descriptions are in minor units.
+ */
+public final class OrderInvariantChecker {
+  private OrderInvariantChecker() {}
+
+  /**
+   * @param bookings has the orders among others
+   * @param parts all that name one of these orders
+   * @param locked the bookings that locked holds will become
+   */
+  public static List<Difference> check(
+      List<BookingRecord> bookings, List<BookingRecord> parts, Set<BookingRef> locked) {
+    var unpaid = new LinkedHashMap<BookingRef, BookingRecord>();
+    parts.forEach(part -> unpaid.put(Exchanges.refOf(part), part));
+    var differences = new ArrayList<Difference>();
+    for (var order : bookings.stream().filter(Orders::isPaid).toList()) {
+      var name = Orders.name(order.getBookingId());
+      long total = Orders.totalMinor(order.getOrder());
+      if (total != BookingPayments.taken(order)) {
+        differences.add(
+            new Difference(
+                Promise.ORDERS_ADD_UP,
+                name,
+                "total %s, taken %s".formatted(total, BookingPayments.taken(order))));
+      }
+      for (var carried : order.getExchangesList()) {
+        var partName = Exchanges.name(carried.getNewBooking());
+        var part = unpaid.remove(carried.getNewBooking());
+        if (part != null) {
+          ExchangeInvariantChecker.compare(carried, part)
+              .ifPresent(
+                  problem ->
+                      differences.add(
+                          new Difference(Promise.ORDERS_ADD_UP, name, partName + ": " + problem)));
+        } else if (!locked.contains(carried.getNewBooking())
+            && !carried.getRefundNumbersList().contains(Orders.REFUND_OF_MISSING_PART)) {
+          differences.add(
+              new Difference(Promise.ALL_PARTS_OR_NONE, name, "paid, but there is no " + partName));
+        }
+      }
+    }
+    unpaid.forEach(
+        (ref, part) ->
+            differences.add(
+                new Difference(
+                    Promise.ALL_PARTS_OR_NONE,
+                    Orders.name(part.getOrderId()),
+                    "not paid, but it has " + Exchanges.name(ref))));
+    return differences;
+  }
+}
