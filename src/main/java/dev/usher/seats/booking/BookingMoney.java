@@ -225,7 +225,8 @@ public final class BookingMoney {
     return booking.getRefundsList().stream()
         .anyMatch(
             own ->
-                own.getMethod() == MoneyMovement.Method.METHOD_UNSPECIFIED && own.getNumber() == refund.getNumber()
+                own.getMethod() == MoneyMovement.Method.METHOD_UNSPECIFIED
+                    && own.getNumber() == refund.getNumber()
                     && own.getAmountMinor() == refund.getAmountMinor());
   }
 

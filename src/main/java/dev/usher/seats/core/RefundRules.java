@@ -217,7 +217,10 @@ public final class RefundRules {
 
   private static void follow(BookingRecord.Builder booking, ReversalRecord reversal, State state) {
     int number = reversal.getNumber();
-    var refund = find(booking, number).filter(own -> own.getMethod() == MoneyMovement.Method.METHOD_UNSPECIFIED).orElse(null);
+    var refund =
+        find(booking, number)
+            .filter(own -> own.getMethod() == MoneyMovement.Method.METHOD_UNSPECIFIED)
+            .orElse(null);
     if (refund == null) {
       if (number > 0
           && number < FIRST_NUMBER

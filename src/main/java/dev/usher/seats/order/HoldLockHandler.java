@@ -10,7 +10,6 @@ import dev.usher.seats.core.SeatResults;
 import dev.usher.seats.hold.HoldHandler;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CommitBooking;
-import dev.usher.seats.proto.DeleteHold;
 import dev.usher.seats.proto.EndHoldLock;
 import dev.usher.seats.proto.HoldLock;
 import dev.usher.seats.proto.HoldRecord;

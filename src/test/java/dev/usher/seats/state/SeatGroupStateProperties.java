@@ -365,14 +365,17 @@ class SeatGroupStateProperties {
                   ? Orders.totalMinor(booking.getOrder())
                   : booking.getTotalMinor());
     }
-    assertThat(refunded).isBetween(0L, captured);
+    // Staff can refund at the provider what has become a voucher. Reconciliation names that.
+    long unknownToProvider =
+        booking.getReversalsCount() == 0 ? 0 : refunded - BookingMoney.refundedAtProvider(booking);
+    assertThat(refunded).isBetween(0L, captured + unknownToProvider);
     assertThat(booking.getCapturePending()).isEqualTo(booking.getState() == State.STATE_COMMITTED);
     boolean kept = booking.getState() == State.STATE_CONFIRMED;
     // G9: captured money is the price of a confirmed booking, was refunded or exchanged, or is
     // to be refunded.
     long pending = BookingMoney.sum(booking, ReversalRecord.State.STATE_REFUND_PENDING);
     long lost = BookingMoney.sum(booking, ReversalRecord.State.STATE_DISPUTE_LOST);
-    assertThat(refunded + pending).isLessThanOrEqualTo(captured);
+    assertThat(refunded + pending).isLessThanOrEqualTo(captured + unknownToProvider);
     long explained =
         BookingMoney.value(booking)
             + refunded
