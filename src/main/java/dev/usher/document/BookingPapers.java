@@ -191,6 +191,9 @@ public record BookingPapers(
     if (stored.isReceived()) {
       return words.say("return.received");
     }
+    if (booking().getNoReturn()) {
+      return words.say("return.exchange-only");
+    }
     long nowMs = stored.timeMs();
     if (EventRows.isReturnableAfterMove(event(), booking().getCreateTimeMillis(), nowMs)) {
       return words.say("return.moved", words.dayAndTime(at(event().getMoveReturnEndTimeMillis())));

@@ -30,20 +30,25 @@ public record PapersReader(
   /** A query for the event's seat group. Empty unless the booking was sold. */
   public static Optional<BookingPapers.Stored> find(
       SeatGroupView view, String eventId, String bookingId) {
-    var event = view.event(eventId).orElse(null);
-    var booking = view.booking(eventId, bookingId).orElse(null);
-    if (event == null || booking == null || booking.getLinesCount() == 0) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        new BookingPapers.Stored(
-            event.row(),
-            booking,
-            view.planOfEvent(eventId).orElseThrow().history(),
-            view.ledger().ofBooking(eventId, bookingId),
-            view.ledger().lastReceipt().getSeries(),
-            view.timeMs(),
-            booking.getUserId()));
+    return view.booking(eventId, bookingId)
+        .filter(booking -> booking.getLinesCount() > 0)
+        .flatMap(booking -> stored(view, booking));
+  }
+
+  /** Empty without its event. */
+  static Optional<BookingPapers.Stored> stored(SeatGroupView view, BookingRecord booking) {
+    var eventId = booking.getEventId();
+    return view.event(eventId)
+        .map(
+            event ->
+                new BookingPapers.Stored(
+                    event.row(),
+                    booking,
+                    view.planOfEvent(eventId).orElseThrow().history(),
+                    view.ledger().ofBooking(eventId, booking.getBookingId()),
+                    view.ledger().lastReceipt().getSeries(),
+                    view.timeMs(),
+                    booking.getUserId()));
   }
 
   /** Never fails. The first call for a logo takes seconds. */
@@ -56,22 +61,30 @@ public record PapersReader(
    */
   public CompletionStage<BookingPapers> complete(
       BookingPapers.Stored stored, ReceiptParties parties, String language, Duration timeout) {
-    var event = stored.event();
-    var zone = event.getTimeZone().isEmpty() ? event.getVenue().getTimeZone() : event.getTimeZone();
     return signer
         .codes(stored.booking(), timeout)
         .thenCombine(
             letterhead(parties.house()),
-            (codes, letterhead) ->
-                new BookingPapers(
-                    letterhead,
-                    letterhead.wordsFor(language),
-                    stored,
-                    zone.isEmpty() ? clusterZone : ZoneId.of(zone),
-                    event.hasCancellation() ? Map.of() : ofReader(codes, stored),
-                    stored.isReceived()
-                        ? List.of()
-                        : ReceiptDocument.allOf(stored.records(), parties, clusterZone)));
+            (codes, letterhead) -> papers(stored, parties, letterhead, language, codes));
+  }
+
+  BookingPapers papers(
+      BookingPapers.Stored stored,
+      ReceiptParties parties,
+      Letterhead letterhead,
+      String language,
+      Map<String, String> codes) {
+    var event = stored.event();
+    var zone = event.getTimeZone().isEmpty() ? event.getVenue().getTimeZone() : event.getTimeZone();
+    return new BookingPapers(
+        letterhead,
+        letterhead.wordsFor(language),
+        stored,
+        zone.isEmpty() ? clusterZone : ZoneId.of(zone),
+        event.hasCancellation() ? Map.of() : ofReader(codes, stored),
+        stored.isReceived()
+            ? List.of()
+            : ReceiptDocument.allOf(stored.records(), parties, clusterZone));
   }
 
   private static Map<String, String> ofReader(

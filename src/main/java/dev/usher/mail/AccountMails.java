@@ -51,7 +51,14 @@ public final class AccountMails implements AutoCloseable {
    * @param number the booking's short number
    */
   public record FoundBooking(
-      String eventName, ZonedDateTime start, String venueName, String number, String link) {}
+      String eventName, ZonedDateTime start, String venueName, String number, String link)
+      implements Found {}
+
+  /** An order with gifts, or a booking or order that has given credit. */
+  public record FoundVouchers(String number, String link) implements Found {}
+
+  /** An item of a mail with links. */
+  public sealed interface Found {}
 
   /** What has happened to an account. */
   public enum Change {
@@ -132,12 +139,12 @@ public final class AccountMails implements AutoCloseable {
   }
 
   /** Lists the first {@link #MAX_BOOKINGS}, or says that there is none. */
-  public CompletionStage<Delivery> findMyTickets(Addressee to, List<FoundBooking> bookings) {
+  public CompletionStage<Delivery> findMyTickets(Addressee to, List<? extends Found> bookings) {
     return sendBookings("find", to, bookings);
   }
 
   /** As {@link #findMyTickets}, after the earlier links of these bookings were ended. */
-  public CompletionStage<Delivery> newLinks(Addressee to, List<FoundBooking> bookings) {
+  public CompletionStage<Delivery> newLinks(Addressee to, List<? extends Found> bookings) {
     return sendBookings("links", to, bookings);
   }
 
@@ -154,7 +161,7 @@ public final class AccountMails implements AutoCloseable {
   }
 
   private CompletionStage<Delivery> sendBookings(
-      String kind, Addressee to, List<FoundBooking> bookings) {
+      String kind, Addressee to, List<? extends Found> bookings) {
     var listed = bookings.stream().limit(MAX_BOOKINGS).toList();
     return send(
         kind,
@@ -166,14 +173,21 @@ public final class AccountMails implements AutoCloseable {
             return letter.paragraph(words.say("find.none"));
           }
           letter.paragraph(words.say(kind + ".text"));
-          for (var booking : listed) {
-            letter
-                .subheading(words.translated(booking.eventName()))
-                .paragraph(
-                    words.dayAndTime(booking.start())
-                        + "\n"
-                        + words.translated(booking.venueName()))
-                .button(words.say("find.button", booking.number()), booking.link());
+          for (var found : listed) {
+            switch (found) {
+              case FoundVouchers(var number, var link) ->
+                  letter
+                      .subheading(words.say("find.vouchers"))
+                      .button(words.say("find.vouchers.button", number), link);
+              case FoundBooking booking ->
+                  letter
+                      .subheading(words.translated(booking.eventName()))
+                      .paragraph(
+                          words.dayAndTime(booking.start())
+                              + "\n"
+                              + words.translated(booking.venueName()))
+                      .button(words.say("find.button", booking.number()), booking.link());
+            }
           }
           return letter.note(words.say("link.private"));
         });

@@ -1,6 +1,7 @@
 package dev.usher.seats;
 
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.ticket.BookingName;
 import java.util.Comparator;
 
 /**
@@ -33,6 +34,10 @@ public record UserBookingsQuery(
 
   public static UserBookingsQuery newest(String userId, int limit) {
     return new UserBookingsQuery(userId, "", 0, "", Order.NEWEST_FIRST, limit);
+  }
+
+  public static UserBookingsQuery newestOrders(String userId, int limit) {
+    return newest(userId, limit).atEvent(BookingName.ORDERS);
   }
 
   public UserBookingsQuery ofUser(String id, int newLimit) {

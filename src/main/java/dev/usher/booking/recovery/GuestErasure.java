@@ -16,7 +16,10 @@ import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.Invoices;
+import dev.usher.seats.booking.Orders;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.MoneyMovement;
+import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.proto.ReversalRecord;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,6 +30,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Erases the guests that are no longer needed, and the unproved accounts that have bought nothing,
@@ -34,7 +39,7 @@ import java.util.function.LongSupplier;
  * after a day, and then whenever its time seems to be over. An item is a batch of user ids.
  */
 public final class GuestErasure implements RecoveryTask<List<String>> {
-  /** After the guest's last event. */
+  /** After the guest's last event, order, or refund to a voucher. */
   static final Duration RETENTION = Duration.ofDays(180);
 
   /** Between two reviews while money is open, or the guest is on a waiting list. */
@@ -101,7 +106,7 @@ public final class GuestErasure implements RecoveryTask<List<String>> {
   public CompletionStage<Boolean> complete(List<String> userIds) {
     return seats
         .readAll(
-            view -> userIds.stream().map(userId -> review(view, userId)).toList(),
+            view -> review(view, userIds),
             Comparator.comparingLong(GuestReview::getKeepUntilMillis),
             TIMEOUT)
         .thenCompose(
@@ -118,14 +123,40 @@ public final class GuestErasure implements RecoveryTask<List<String>> {
         .thenApply(AccountDirectoryOutcome.Applied.class::isInstance);
   }
 
-  private GuestReview review(SeatGroupView view, String userId) {
+  /** An order that was refused is not listed to its buyer, but its money may come late. */
+  private List<GuestReview> review(SeatGroupView view, List<String> userIds) {
+    var orders = Orders.name("");
+    var unsettled =
+        Stream.concat(
+                view
+                    .pendingSettlements(name -> !name.startsWith(orders), Integer.MAX_VALUE)
+                    .stream(),
+                view.withOpenReversals(Integer.MAX_VALUE).stream())
+            .filter(GuestErasure::isMoneyOpen)
+            .map(BookingRecord::getUserId)
+            .collect(Collectors.toSet());
+    return userIds.stream().map(id -> review(view, id, unsettled.contains(id))).toList();
+  }
+
+  private GuestReview review(SeatGroupView view, String userId, boolean isUnsettled) {
     long recheckMs = Math.max(nowMs.getAsLong(), view.timeMs()) + RECHECK.toMillis();
     long untilMs =
-        view.attemptsOf(userId).isEmpty() && view.waitlist().ofUser(userId).isEmpty()
+        !isUnsettled
+                && view.orders().openOf(userId).isEmpty()
+                && view.attemptsOf(userId).isEmpty()
+                && view.waitlist().ofUser(userId).isEmpty()
             ? 0
             : recheckMs;
-    for (var booking : view.bookingsOf(UserBookingsQuery.newest(userId, Integer.MAX_VALUE))) {
-      if (isMoneyOpen(booking)) {
+    var bought =
+        new ArrayList<>(view.bookingsOf(UserBookingsQuery.newest(userId, Integer.MAX_VALUE)));
+    bought.addAll(view.bookingsOf(UserBookingsQuery.newestOrders(userId, Integer.MAX_VALUE)));
+    for (var booking : bought) {
+      for (var refund :
+          BookingPayments.refunds(
+              booking, MoneyMovement.Method.METHOD_VOUCHER, RefundRecord.State.STATE_MADE)) {
+        untilMs = Math.max(untilMs, refund.getCreateTimeMillis() + RETENTION.toMillis());
+      }
+      if (isMoneyOpen(booking) || (Orders.isPaid(booking) && !booking.getOrder().getDelivered())) {
         untilMs = Math.max(untilMs, recheckMs);
       }
       if (booking.getState() != BookingRecord.State.STATE_RELEASED) {

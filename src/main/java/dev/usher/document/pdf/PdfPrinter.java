@@ -3,6 +3,9 @@ package dev.usher.document.pdf;
 import com.google.common.xml.XmlEscapers;
 import com.google.protobuf.ByteString;
 import dev.usher.document.BookingPapers;
+import dev.usher.document.Letterhead;
+import dev.usher.document.OrderPapers;
+import dev.usher.document.VoucherPaper;
 import dev.usher.document.Wording;
 import dev.usher.document.receipt.ReceiptDocument;
 import dev.usher.seats.proto.TicketLine;
@@ -25,8 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Prints tickets and receipts. It prints one file at a time, since fonts cannot be shared between
- * threads, and its calls block.
+ * Prints tickets, receipts, confirmations and vouchers. It prints one file at a time, since fonts
+ * cannot be shared between threads, and its calls block.
  */
 public final class PdfPrinter {
   public enum Paper {
@@ -83,7 +86,7 @@ public final class PdfPrinter {
   public ByteString print(
       BookingPapers papers, List<TicketLine> tickets, List<ReceiptDocument> receipts, Paper paper) {
     return render(
-        papers,
+        Cover.of(papers),
         sheet -> {
           for (int i = 0; i < tickets.size(); i++) {
             var ticket = tickets.get(i);
@@ -104,29 +107,54 @@ public final class PdfPrinter {
   /** The confirmation of an open reservation; on A4 unless the paper is a roll. */
   public ByteString printReservation(BookingPapers papers, String customer, Paper paper) {
     return render(
-        papers, sheet -> new ReservationPages(sheet, papers, paper == Paper.ROLL).draw(customer));
+        Cover.of(papers),
+        sheet -> new ReservationPages(sheet, papers, paper == Paper.ROLL).draw(customer));
+  }
+
+  /** On A4 unless the paper is a roll. */
+  public ByteString printOrder(OrderPapers order, Paper paper) {
+    return render(
+        new Cover(order.house(), order.words(), order.title()),
+        sheet -> new OrderPages(new TextPages(sheet, paper == Paper.ROLL)).draw(order));
+  }
+
+  /** On A4 unless the paper is a roll. */
+  public ByteString printVoucher(VoucherPaper voucher, String dedication, Paper paper) {
+    return render(
+        new Cover(voucher.house(), voucher.words(), voucher.title()),
+        sheet ->
+            new OrderPages(new TextPages(sheet, paper == Paper.ROLL)).draw(voucher, dedication));
+  }
+
+  private record Cover(Letterhead house, Wording words, String title) {
+    static Cover of(BookingPapers papers) {
+      return new Cover(
+          papers.house(),
+          papers.words(),
+          Wording.oneLine(papers.event().getDisplayName()) + " · " + papers.number());
+    }
   }
 
   private interface Pages {
     void drawOn(PdfSheet sheet) throws IOException;
   }
 
-  private synchronized ByteString render(BookingPapers papers, Pages pages) {
+  private synchronized ByteString render(Cover cover, Pages pages) {
     if (fonts == null) {
       fonts = new PdfFonts(fontPlaces);
     }
     try {
-      return render(papers, pages, fonts);
+      return render(cover, pages, fonts);
     } catch (UncheckedIOException | IllegalArgumentException | IndexOutOfBoundsException e) {
       log.warn("printing again without other fonts: cause={}", e.getClass().getName());
-      return render(papers, pages, new PdfFonts(List.of()));
+      return render(cover, pages, new PdfFonts(List.of()));
     }
   }
 
-  private ByteString render(BookingPapers papers, Pages pages, PdfFonts usable) {
+  private ByteString render(Cover cover, Pages pages, PdfFonts usable) {
     try (var document = new PDDocument()) {
-      describe(document, papers);
-      try (var sheet = new PdfSheet(document, usable, logo(document, papers.house().logo()))) {
+      describe(document, cover);
+      try (var sheet = new PdfSheet(document, usable, logo(document, cover.house().logo()))) {
         pages.drawOn(sheet);
       }
       var file = ByteString.newOutput();
@@ -138,16 +166,16 @@ public final class PdfPrinter {
   }
 
   /** Title and language, where PDF/UA asks for them. */
-  private static void describe(PDDocument document, BookingPapers papers) throws IOException {
-    var title = Wording.oneLine(papers.event().getDisplayName()) + " · " + papers.number();
+  private static void describe(PDDocument document, Cover cover) throws IOException {
+    var title = cover.title();
     var info = document.getDocumentInformation();
     info.setTitle(title);
-    info.setAuthor(Wording.oneLine(papers.house().name()));
+    info.setAuthor(Wording.oneLine(cover.house().name()));
     var xmp = XMP.replace("TITLE", XmlEscapers.xmlContentEscaper().escape(title));
     var preferences = new PDViewerPreferences();
     preferences.setDisplayDocTitle(true);
     var catalog = document.getDocumentCatalog();
-    catalog.setLanguage(papers.words().language());
+    catalog.setLanguage(cover.words().language());
     catalog.setMetadata(new PDMetadata(document, ByteString.copyFromUtf8(xmp).newInput()));
     catalog.setViewerPreferences(preferences);
   }

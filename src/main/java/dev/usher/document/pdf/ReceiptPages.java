@@ -11,13 +11,16 @@ import static dev.usher.document.pdf.PdfSheet.ROLL_WIDTH;
 import static dev.usher.document.pdf.PdfSheet.TOP;
 
 import dev.usher.document.BookingPapers;
+import dev.usher.document.OrderPapers;
 import dev.usher.document.Wording;
 import dev.usher.document.pdf.PdfPrinter.Paper;
 import dev.usher.document.pdf.PdfSheet.Box;
 import dev.usher.document.pdf.PdfSheet.Style;
 import dev.usher.document.receipt.ReceiptDocument;
-import dev.usher.seats.proto.MoneyMovement;
+import dev.usher.seats.booking.Orders;
 import dev.usher.seats.proto.TaxedAmount;
+import dev.usher.ticket.BookingName;
+import dev.usher.ticket.BookingNumber;
 import dev.usher.ticket.WayToPay;
 import java.io.IOException;
 import java.util.function.Supplier;
@@ -135,6 +138,9 @@ final class ReceiptPages {
     }
     fact("receipt.corrects", receipt.correctedNumber());
     fact("booking", receipt.bookingNumber());
+    if (Orders.isPart(papers.booking())) {
+      fact("receipt.order", BookingNumber.of(BookingName.ORDERS, papers.booking().getOrderId()));
+    }
     fact("event", receipt.event().getDisplayName());
     fact("receipt.event-date", words.dayAndTime(receipt.eventStart()));
     y += 20;
@@ -176,26 +182,7 @@ final class ReceiptPages {
     }
     y += 12;
     for (var payment : receipt.payments()) {
-      var method =
-          switch (payment.getMethod()) {
-            case METHOD_CARD -> "paid.card";
-            case METHOD_TERMINAL -> "paid.terminal";
-            case METHOD_CASH -> "paid.cash";
-            case METHOD_EXCHANGE -> "paid.exchange";
-            case METHOD_BANK_TRANSFER,
-                METHOD_ORDER,
-                METHOD_VOUCHER,
-                METHOD_OTHER,
-                METHOD_ELSEWHERE,
-                METHOD_UNSPECIFIED,
-                UNRECOGNIZED ->
-                "paid";
-          };
-      boolean hasSlip = payment.getMethod() == MoneyMovement.Method.METHOD_TERMINAL;
-      var text = hasSlip ? words.say(method, payment.getReference()) : words.say(method);
-      if (!payment.getWayToPay().isEmpty()) {
-        text = words.say("paid.way", WayToPay.ofField(payment.getWayToPay()).displayName());
-      }
+      var text = OrderPapers.paidWith(words, payment, WayToPay.ofField(payment.getWayToPay()));
       row(text, "", money(payment.getAmountMinor()), PLAIN);
     }
     if (receipt.refundMinor() > 0) {

@@ -15,9 +15,16 @@ import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Orders;
+import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRef;
+import dev.usher.seats.proto.OrderPart;
+import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.ticket.BookingName;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -26,6 +33,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -90,7 +98,12 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory)
 
   /** With only its ids if there is none, as while its payment is unfinished. */
   private CompletionStage<BookingRecord> read(String eventId, String bookingId, CallContext call) {
-    return call.read(eventId, view -> view.booking(eventId, bookingId))
+    return call.read(
+            eventId,
+            view ->
+                Orders.isOrder(eventId)
+                    ? view.orders().find(bookingId).map(StoredOrder::record)
+                    : view.booking(eventId, bookingId))
         .thenApply(
             found ->
                 found.orElseGet(
@@ -126,7 +139,10 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory)
                                                 .filter(
                                                     buyer ->
                                                         isGuestBooking(
-                                                            buyer, booking, email, call))))
+                                                            buyer,
+                                                            Exchanges.refOf(booking),
+                                                            email,
+                                                            call))))
                         .thenApply(buyer -> buyer.map(user -> as(user, call)).orElse(call)));
   }
 
@@ -145,7 +161,7 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory)
 
   /** Whether somebody other than the caller has made the booking as a guest, with this address. */
   private static boolean isGuestBooking(
-      User buyer, BookingRecord booking, String email, CallContext call) {
+      User buyer, BookingRef booking, String email, CallContext call) {
     return !buyer.userId().equals(call.userId())
         && !buyer.account().getDisabled()
         && buyer.isGuestOf(booking.getEventId(), booking.getBookingId())
@@ -157,6 +173,31 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory)
    * address.
    */
   public CompletionStage<List<UserBooking>> ofGuests(UserBookingsQuery page, CallContext call) {
+    return ofGuests(
+        (view, guest) ->
+            view
+                .bookingsOf(
+                    page.ofUser(
+                        guest.userId(), page.limit() + guest.account().getBookingAddressesCount()))
+                .stream()
+                .map(booking -> new UserBooking(guest, view.status(booking))),
+        found -> Exchanges.refOf(found.booking()),
+        Comparator.comparing(UserBooking::booking, page.order()),
+        page.limit(),
+        call);
+  }
+
+  /**
+   * The same for anything that belongs to a booking or an order.
+   *
+   * @param source that booking or order, whose address counts
+   */
+  public <T> CompletionStage<List<T>> ofGuests(
+      BiFunction<SeatGroupView, User, Stream<T>> query,
+      Function<T, BookingRef> source,
+      Comparator<T> order,
+      int limit,
+      CallContext call) {
     var email = confirmedAddress(call).orElse(null);
     if (email == null) {
       return CompletableFuture.completedStage(List.of());
@@ -169,16 +210,12 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory)
                 first(
                     guests,
                     (view, guest) ->
-                        view
-                            .bookingsOf(
-                                page.ofUser(
-                                    guest.userId(),
-                                    page.limit() + guest.account().getBookingAddressesCount()))
-                            .stream()
-                            .filter(booking -> isGuestBooking(guest, booking, email, call))
-                            .map(booking -> new UserBooking(guest, view.status(booking))),
-                    Comparator.comparing(UserBooking::booking, page.order()),
-                    page.limit(),
+                        query
+                            .apply(view, guest)
+                            .filter(
+                                found -> isGuestBooking(guest, source.apply(found), email, call)),
+                    order,
+                    limit,
                     call.timeout()));
   }
 
@@ -211,8 +248,8 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory)
   }
 
   /**
-   * The bookings and unfinished payments that stay at their address if the caller is a guest, and
-   * gives this one.
+   * The bookings, unfinished payments, orders and coming parts that stay at their address if the
+   * caller is a guest, and gives this one.
    */
   CompletionStage<List<String>> keptBookings(CallContext call, String email) {
     var guest = call.user().filter(user -> user.guest() && !user.email().isEmpty()).orElse(null);
@@ -228,18 +265,26 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory)
             guest.userId(), AccountDirectoryLimits.MAX_BOOKING_ADDRESSES_PER_USER + 1);
     return call.readAll(
         view ->
-            Stream.concat(
-                    view.bookingsOf(query).stream()
-                        .map(
-                            booking ->
-                                User.bookingKey(booking.getEventId(), booking.getBookingId())),
-                    view.attemptsOf(guest.userId()).stream()
-                        .map(
-                            attempt ->
-                                User.bookingKey(
-                                    attempt.getOrder().getEventId(),
-                                    attempt.getOrder().getBookingId())))
+            purchases(view, query)
+                .map(ref -> User.bookingKey(ref.getEventId(), ref.getBookingId()))
+                .distinct()
+                .limit(query.limit())
                 .toList(),
         Comparator.<String>naturalOrder());
+  }
+
+  private static Stream<BookingRef> purchases(SeatGroupView view, UserBookingsQuery query) {
+    var all = new ArrayList<>(view.bookingsOf(query));
+    all.addAll(view.bookingsOf(query.atEvent(BookingName.ORDERS)));
+    view.orders().openOf(query.userId()).forEach(open -> all.add(open.record()));
+    return Stream.of(
+            all.stream().map(Exchanges::refOf),
+            all.stream()
+                .flatMap(each -> each.getOrder().getPartsList().stream())
+                .map(OrderPart::getBooking),
+            view.attemptsOf(query.userId()).stream()
+                .map(PaymentAttempt::getOrder)
+                .map(paying -> Exchanges.ref(paying.getEventId(), paying.getBookingId())))
+        .flatMap(refs -> refs);
   }
 }

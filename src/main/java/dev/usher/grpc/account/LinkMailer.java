@@ -25,9 +25,12 @@ import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.booking.Orders;
+import dev.usher.seats.booking.RefundTrail;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.text.EmailAddresses;
+import dev.usher.ticket.BookingName;
 import dev.usher.ticket.BookingNumber;
 import java.time.Clock;
 import java.time.Duration;
@@ -58,13 +61,17 @@ public final class LinkMailer {
   private static final Duration AFTER_START = Duration.ofHours(12);
 
   private static final Comparator<Upcoming> SOONEST_FIRST =
-      Comparator.<Upcoming>comparingLong(found -> found.event().startTimeMs())
+      Comparator.<Upcoming>comparingLong(
+              found -> found.event().map(SeatGroupView.Event::startTimeMs).orElse(Long.MAX_VALUE))
           .thenComparing(found -> found.booking().getBookingId());
   private static final CompletionStage<Empty> ACCEPTED =
       CompletableFuture.completedStage(Empty.getDefaultInstance());
   private static final Logger log = LoggerFactory.getLogger(LinkMailer.class);
 
-  private record Upcoming(User user, SeatGroupView.Event event, BookingRecord booking) {}
+  /**
+   * @param event empty for a booking or order that is listed for its vouchers
+   */
+  private record Upcoming(User user, Optional<SeatGroupView.Event> event, BookingRecord booking) {}
 
   private final AccountMails mails;
   private final AccountDirectoryClient directory;
@@ -325,12 +332,13 @@ public final class LinkMailer {
     return bookings.first(
         users,
         (view, user) ->
-            upcoming(view, user, fromMs)
+            Stream.concat(upcoming(view, user, fromMs), withVouchers(view, user))
                 .filter(
                     found ->
                         mailbox(
                                 user.addressOf(
-                                        found.event().eventId(), found.booking().getBookingId())
+                                        found.booking().getEventId(),
+                                        found.booking().getBookingId())
                                     .getEmail())
                             .equals(wanted)),
         SOONEST_FIRST,
@@ -350,22 +358,39 @@ public final class LinkMailer {
                 view
                     .event(booking.getEventId())
                     .filter(event -> event.startTimeMs() >= fromMs)
-                    .map(event -> new Upcoming(user, event, booking))
+                    .map(event -> new Upcoming(user, Optional.of(event), booking))
                     .stream());
   }
 
-  private List<AccountMails.FoundBooking> describe(List<Upcoming> all, LinkSigner signer) {
+  private static Stream<Upcoming> withVouchers(SeatGroupView view, User user) {
+    var newest = UserBookingsQuery.newest(user.userId(), MAX_BOOKINGS_PER_USER);
+    return Stream.of(newest, newest.atEvent(BookingName.ORDERS))
+        .flatMap(query -> view.bookingsOf(query).stream())
+        .filter(
+            each ->
+                Orders.giftsMinor(each) > 0
+                    || RefundTrail.alone(each)
+                            .sum(share -> share.destination() == RefundTrail.Destination.CREDIT)
+                        > 0)
+        .map(each -> new Upcoming(user, Optional.empty(), each));
+  }
+
+  private List<AccountMails.Found> describe(List<Upcoming> all, LinkSigner signer) {
     return all.stream().map(found -> describe(found, signer)).toList();
   }
 
-  private AccountMails.FoundBooking describe(Upcoming found, LinkSigner signer) {
-    var event = found.event();
-    return new AccountMails.FoundBooking(
-        event.displayName(),
-        Instant.ofEpochMilli(event.startTimeMs()).atZone(event.zone(clock.getZone())),
-        event.venueDisplayName(),
-        BookingNumber.of(event.eventId(), found.booking().getBookingId()),
-        signer.bookingLink(found.user(), found.booking()).pathAndFragment());
+  private AccountMails.Found describe(Upcoming found, LinkSigner signer) {
+    var number = BookingNumber.of(found.booking().getEventId(), found.booking().getBookingId());
+    var link = signer.bookingLink(found.user(), found.booking()).pathAndFragment();
+    var event = found.event().orElse(null);
+    return event == null
+        ? new AccountMails.FoundVouchers(number, link)
+        : new AccountMails.FoundBooking(
+            event.displayName(),
+            Instant.ofEpochMilli(event.startTimeMs()).atZone(event.zone(clock.getZone())),
+            event.venueDisplayName(),
+            number,
+            link);
   }
 
   /** Checks the limits, and starts the work without waiting for it. */

@@ -100,6 +100,7 @@ public final class BookingGrpcService {
         (in, call) ->
             bookings
                 .get(in, call)
+                .thenCompose(found -> PartRefunds.add(found, call))
                 .thenCompose(booking -> transfers.withRecipients(booking, call))
                 .thenCompose(
                     booking ->
@@ -109,8 +110,12 @@ public final class BookingGrpcService {
     rpcs.unary(BookingServiceGrpc.getRedirectBookingMethod(), addresses::redirect);
     rpcs.unary(BookingServiceGrpc.getGetBookingPdfMethod(), pdfs::get);
     rpcs.unary(BookingServiceGrpc.getGetBookingCalendarMethod(), pdfs::calendar);
-    rpcs.unary(BookingServiceGrpc.getListBookingsMethod(), bookings::list);
-    rpcs.unary(BookingServiceGrpc.getCancelBookingMethod(), bookings::cancel);
+    rpcs.unary(
+        BookingServiceGrpc.getListBookingsMethod(),
+        (in, call) -> bookings.list(in, call).thenCompose(found -> PartRefunds.add(found, call)));
+    rpcs.unary(
+        BookingServiceGrpc.getCancelBookingMethod(),
+        (in, call) -> bookings.cancel(in, call).thenCompose(found -> PartRefunds.add(found, call)));
     rpcs.unary(BookingServiceGrpc.getReturnTicketsMethod(), credits::returnTickets);
     rpcs.unary(BookingServiceGrpc.getCreditTicketsMethod(), credits::creditTickets);
     rpcs.unary(BookingServiceGrpc.getTransferTicketMethod(), transfers::transfer);

@@ -28,6 +28,7 @@ import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
+import dev.usher.seats.booking.RefundTrail;
 import dev.usher.seats.booking.VoucherStatus;
 import dev.usher.seats.ledger.ReceiptNumbers;
 import dev.usher.seats.proto.BookingReceipt;
@@ -322,7 +323,26 @@ public final class BookingProtoMapper {
     if (record.getCounter().getNoCustomer()) {
       message.clearUser();
     }
-    return withReversals(message, record);
+    withReversals(message, record);
+    return Orders.isPart(record) ? withOrderRefunds(message, RefundTrail.alone(record)) : message;
+  }
+
+  static Booking.Builder withOrderRefunds(Booking.Builder part, RefundTrail trail) {
+    var currency = trail.booking().getCurrency();
+    part.clearOrderRefunds().clearRefundPending();
+    for (var share : trail.all()) {
+      part.addOrderRefunds(
+          refund(currency, share.refund()).toBuilder()
+              .setAmount(MoneyCodec.toProto(share.minor(), currency))
+              .setPayer(Exchanges.name(Exchanges.refOf(share.payer())))
+              .setWayToPay(share.payer().getWayToPay())
+              .setSpentVoucher(share.destination() == RefundTrail.Destination.SPENT_VOUCHER));
+    }
+    if (trail.dueMinor() > 0) {
+      part.setRefundPending(MoneyCodec.toProto(trail.dueMinor(), currency));
+    }
+    return part.setRefunded(MoneyCodec.toProto(trail.refundedMinor(), currency))
+        .setRefundFailed(trail.hasFailed());
   }
 
   private static CounterDetails counter(BookingRecord record) {

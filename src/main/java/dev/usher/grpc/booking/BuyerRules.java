@@ -54,7 +54,7 @@ public final class BuyerRules {
     return turns;
   }
 
-  BookingAccess access() {
+  public BookingAccess access() {
     return access;
   }
 

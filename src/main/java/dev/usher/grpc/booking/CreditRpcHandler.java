@@ -75,12 +75,15 @@ public final class CreditRpcHandler {
             SeatCommand.newBuilder().setReturnTickets(command).build(),
             in.getValidateOnly(),
             call)
-        .thenApply(
+        .thenCompose(
             done ->
-                ReturnTicketsResponse.newBuilder()
-                    .setBooking(booking(done))
-                    .setCredit(credit(done))
-                    .build());
+                booking(done, call)
+                    .thenApply(
+                        booking ->
+                            ReturnTicketsResponse.newBuilder()
+                                .setBooking(booking)
+                                .setCredit(credit(done))
+                                .build()));
   }
 
   CompletionStage<CreditTicketsResponse> creditTickets(CreditTicketsRequest in, CallContext call) {
@@ -112,12 +115,15 @@ public final class CreditRpcHandler {
             SeatCommand.newBuilder().setCreditTickets(command).build(),
             in.getValidateOnly(),
             call)
-        .thenApply(
+        .thenCompose(
             done ->
-                CreditTicketsResponse.newBuilder()
-                    .setBooking(booking(done))
-                    .setCredit(credit(done))
-                    .build());
+                booking(done, call)
+                    .thenApply(
+                        booking ->
+                            CreditTicketsResponse.newBuilder()
+                                .setBooking(booking)
+                                .setCredit(credit(done))
+                                .build()));
   }
 
   private static List<String> parseSeats(
@@ -185,8 +191,8 @@ public final class CreditRpcHandler {
             });
   }
 
-  private static Booking booking(Done done) {
-    return BookingProtoMapper.booking(done.getBooking()).orElseThrow();
+  private static CompletionStage<Booking> booking(Done done, CallContext call) {
+    return PartRefunds.add(BookingProtoMapper.booking(done.getBooking()).orElseThrow(), call);
   }
 
   private static Credit credit(Done done) {

@@ -1,5 +1,6 @@
 package dev.usher.grpc.booking;
 
+import com.google.protobuf.ByteString;
 import dev.usher.api.booking.v1.BookingCalendar;
 import dev.usher.api.booking.v1.BookingPdf;
 import dev.usher.api.booking.v1.GetBookingCalendarRequest;
@@ -29,13 +30,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /** Prints bookings, on one thread of its own, and writes their calendar files. */
 public final class PdfRpcHandler {
   /** Above this, calls fail with OVERLOADED. */
   private static final int MAX_WAITING = 32;
 
-  private static final int MAX_LANGUAGE_LENGTH = 35;
+  public static final int MAX_LANGUAGE_LENGTH = 35;
 
   private final PapersReader papers;
   private final PdfPrinter printer;
@@ -50,16 +52,7 @@ public final class PdfRpcHandler {
   private record Reader(ReceiptParties parties, String language) {}
 
   CompletionStage<BookingPdf> get(GetBookingPdfRequest in, CallContext call) {
-    var paper =
-        switch (in.getPaper()) {
-          case PAPER_UNSPECIFIED -> Paper.A4;
-          case PAPER_TICKET -> Paper.TICKET;
-          case PAPER_ROLL -> Paper.ROLL;
-          case UNRECOGNIZED -> {
-            call.fields().add("paper", "is not a known paper");
-            yield Paper.A4;
-          }
-        };
+    var paper = parsePaper(in.getPaper(), call);
     if (in.getContent() == Content.UNRECOGNIZED) {
       call.fields().add("content", "is not a known content");
     }
@@ -69,6 +62,23 @@ public final class PdfRpcHandler {
                 in.getContent() == Content.CONTENT_RESERVATION
                     ? printReservation(found, paper, call)
                     : thread.run(() -> print(found, in, paper)));
+  }
+
+  public static Paper parsePaper(GetBookingPdfRequest.Paper paper, CallContext call) {
+    return switch (paper) {
+      case PAPER_UNSPECIFIED -> Paper.A4;
+      case PAPER_TICKET -> Paper.TICKET;
+      case PAPER_ROLL -> Paper.ROLL;
+      case UNRECOGNIZED -> {
+        call.fields().add("paper", "is not a known paper");
+        yield Paper.A4;
+      }
+    };
+  }
+
+  public CompletionStage<BookingPdf> file(String name, Function<PdfPrinter, ByteString> print) {
+    return thread.run(
+        () -> BookingPdf.newBuilder().setFileName(name).setContent(print.apply(printer)).build());
   }
 
   /** A link may have been passed on, so only staff get the customer's name. */
@@ -84,13 +94,11 @@ public final class PdfRpcHandler {
                 user.filter(any -> call.has(Role.BOX_OFFICE))
                     .map(AccountDirectoryView.User::displayName)
                     .orElse(""))
-        .thenCompose(name -> thread.run(() -> printer.printReservation(found, name, paper)))
-        .thenApply(
-            file ->
-                BookingPdf.newBuilder()
-                    .setFileName(found.words().say("file.reservation", found.number()) + ".pdf")
-                    .setContent(file)
-                    .build());
+        .thenCompose(
+            name ->
+                file(
+                    found.words().say("file.reservation", found.number()) + ".pdf",
+                    on -> on.printReservation(found, name, paper)));
   }
 
   CompletionStage<BookingCalendar> calendar(GetBookingCalendarRequest in, CallContext call) {

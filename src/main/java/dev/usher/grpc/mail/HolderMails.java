@@ -15,6 +15,7 @@ import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.Replica;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.outbox.MailRules;
 import dev.usher.seats.outbox.MailTables;
@@ -36,7 +37,7 @@ final class HolderMails {
   private static final int MAX_LISTED = 100;
 
   CompletionStage<ResendTicketsResponse> resend(ResendTicketsRequest in, CallContext call) {
-    var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", call.fields());
+    var name = ResourceNames.parseBookingOrOrder(in.getName(), "name", call.fields());
     call.checkWithRequestId();
     var group = call.seats().groupOf(name.eventId());
     var command =
@@ -66,6 +67,12 @@ final class HolderMails {
   }
 
   private static BookingRecord requireTickets(BookingRecord booking, String name) {
+    if (Orders.isOrder(booking.getEventId())) {
+      if (!booking.getOrder().getDelivered()) {
+        throw ApiErrors.of(ErrorReason.TICKET_UNPAID, name + " is not paid.", Map.of("name", name));
+      }
+      return booking;
+    }
     var reason =
         switch (BookingStatus.withoutEvent(booking).status()) {
           case STATUS_CONFIRMED, STATUS_PARTLY_RETURNED -> null;

@@ -57,8 +57,16 @@ public record OrderProtoMapper(
         : message.setExpireTime(Timestamps.fromMillis(record.getExpireTimeMillis()));
   }
 
+  OrderProtoMapper readBy(User user) {
+    return new OrderProtoMapper(view, codes, Optional.of(user), nowMs);
+  }
+
   Voucher withCode(VoucherStatus status) {
-    return voucher(status, nowMs).setCode(codes.of(status.record())).build();
+    var record = status.record();
+    return voucher(status, nowMs)
+        .setCode(codes.of(record))
+        .setSource(record.hasSource() ? Exchanges.name(record.getSource()) : "")
+        .build();
   }
 
   /** The items and the sums. */
@@ -209,8 +217,10 @@ public record OrderProtoMapper(
             .setEventId(part.getEventId())
             .setBookingId(part.getBookingId())
             .build();
-    return buyer.addressOf(part.getEventId(), part.getBookingId()).getLinkVersion()
-            == buyer.addressOf(order.getEventId(), order.getBookingId()).getLinkVersion()
+    var ofPart = buyer.addressOf(part.getEventId(), part.getBookingId());
+    var ofOrder = buyer.addressOf(order.getEventId(), order.getBookingId());
+    return ofPart.getLinkVersion() == ofOrder.getLinkVersion()
+            && ofPart.getEmail().equals(ofOrder.getEmail())
         ? Optional.of(codes.signer().bookingLink(buyer, asSold).pathAndFragment())
         : Optional.empty();
   }

@@ -14,6 +14,7 @@ import dev.usher.booking.BookingRefusals;
 import dev.usher.booking.BookingSaga;
 import dev.usher.booking.ResourceIds;
 import dev.usher.booking.order.Basket;
+import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.environment.Environment;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
@@ -24,18 +25,22 @@ import dev.usher.grpc.RpcRegistry;
 import dev.usher.grpc.booking.BuyerRules;
 import dev.usher.grpc.payment.PaymentChoice;
 import dev.usher.payment.HouseWays;
+import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
+import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.ExpectedAmount;
 import dev.usher.ticket.BookingName;
 import dev.usher.ticket.WayToPay;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /** The orders of buyers. */
@@ -66,7 +71,7 @@ public final class OrderRpcHandler {
   }
 
   public void register(RpcRegistry rpcs) {
-    var vouchers = new OwnVoucherRpcHandler(bookings, reads, environment);
+    var vouchers = new OwnVoucherRpcHandler(bookings, reads, buyers.access(), environment);
     rpcs.unary(OrderServiceGrpc.getQuoteOrderMethod(), this::quote);
     rpcs.unary(OrderServiceGrpc.getCreateOrderMethod(), this::create);
     rpcs.unary(
@@ -232,19 +237,37 @@ public final class OrderRpcHandler {
   }
 
   private CompletionStage<ListOrdersResponse> list(CallContext call) {
-    var newest = UserBookingsQuery.newest(call.userId(), MAX_LISTED).atEvent(BookingName.ORDERS);
+    record Listed(User buyer, StoredOrder order) {}
+    var newest = UserBookingsQuery.newestOrders(call.userId(), MAX_LISTED);
+    BiFunction<SeatGroupView, User, Stream<Listed>> query =
+        (view, user) ->
+            Stream.concat(
+                    view.orders().openOf(user.userId()).stream().limit(MAX_LISTED),
+                    view.bookingsOf(newest.ofUser(user.userId(), MAX_LISTED)).stream()
+                        .map(StoredOrder::ofSold))
+                .map(order -> new Listed(user, order));
+    var openFirst =
+        Comparator.<Listed, Boolean>comparing(each -> !each.order().isOpen())
+            .thenComparing(each -> each.order().record(), newest.order());
     return call.read(
-            BookingName.ORDERS,
-            view ->
-                Stream.concat(
-                        view.orders().openOf(call.userId()).stream().limit(MAX_LISTED),
-                        view.bookingsOf(newest).stream().map(StoredOrder::ofSold))
-                    .toList())
+            BookingName.ORDERS, view -> query.apply(view, call.user().orElseThrow()).toList())
+        .thenCombine(
+            buyers
+                .access()
+                .ofGuests(
+                    query, each -> Orders.ref(each.order().id()), openFirst, MAX_LISTED, call),
+            (own, ofGuests) ->
+                Stream.concat(own.stream(), ofGuests.stream()).sorted(openFirst).toList())
         .thenCompose(
             orders ->
                 orders.isEmpty()
                     ? CompletableFuture.completedStage(List.<Order>of())
-                    : reads.read(call, mapper -> orders.stream().map(mapper::order).toList()))
+                    : reads.read(
+                        call,
+                        mapper ->
+                            orders.stream()
+                                .map(each -> mapper.readBy(each.buyer()).order(each.order()))
+                                .toList()))
         .thenApply(orders -> ListOrdersResponse.newBuilder().addAllOrders(orders).build());
   }
 }

@@ -13,9 +13,11 @@ import dev.usher.environment.Environment;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.account.BookingAccess;
 import dev.usher.grpc.booking.CreditRpcHandler;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.StoredOrder;
+import dev.usher.seats.booking.VoucherStatus;
 import dev.usher.seats.proto.Done;
 import dev.usher.seats.proto.OrderCommand;
 import dev.usher.seats.proto.ReturnGift;
@@ -24,10 +26,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** What buyers do with vouchers, apart from buying and spending them. */
 record OwnVoucherRpcHandler(
-    BookingCoordinator bookings, OrderReads reads, Environment environment) {
+    BookingCoordinator bookings, OrderReads reads, BookingAccess access, Environment environment) {
   private static final int MAX_LISTED = 100;
 
   CompletionStage<Voucher> check(CheckVoucherRequest in, CallContext call) {
@@ -44,22 +48,31 @@ record OwnVoucherRpcHandler(
     if (!name.isEmpty()) {
       ResourceNames.parseBookingOrOrder(name, "name", call.fields());
     }
-    return reads
-        .read(
-            call,
-            mapper ->
-                mapper
-                    .view()
-                    .vouchersOf(call.userId())
-                    .filter(
-                        each ->
-                            name.isEmpty()
-                                ? each.record().getBalanceMinor() > 0
-                                : Exchanges.name(each.record().getSource()).equals(name))
-                    .limit(MAX_LISTED)
-                    .map(mapper::withCode)
-                    .sorted(Comparator.comparingInt(Voucher::getNumber))
-                    .toList())
+    Predicate<VoucherStatus> isWanted =
+        each ->
+            name.isEmpty()
+                ? each.record().getBalanceMinor() > 0
+                : Exchanges.name(each.record().getSource()).equals(name);
+    var byNumber = Comparator.<VoucherStatus>comparingInt(each -> each.record().getNumber());
+    return access
+        .ofGuests(
+            (view, guest) -> view.orders().vouchersOf(guest.userId()).filter(isWanted),
+            each -> each.record().getSource(),
+            byNumber,
+            MAX_LISTED,
+            call)
+        .thenCompose(
+            ofGuests ->
+                reads.read(
+                    call,
+                    mapper ->
+                        Stream.concat(
+                                mapper.view().vouchersOf(call.userId()).filter(isWanted),
+                                ofGuests.stream())
+                            .limit(MAX_LISTED)
+                            .sorted(byNumber)
+                            .map(mapper::withCode)
+                            .toList()))
         .thenApply(found -> ListCreditResponse.newBuilder().addAllVouchers(found).build());
   }
 

@@ -10,7 +10,9 @@ import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.booking.BookingProtoMapper;
+import dev.usher.grpc.booking.PartRefunds;
 import dev.usher.grpc.ledger.LedgerMapper;
+import dev.usher.grpc.ledger.ScanPool;
 import dev.usher.grpc.order.OrderProtoMapper;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.Orders;
@@ -66,7 +68,7 @@ final class BookingHistories {
         BookingHistory.newBuilder()
             .setTelephone(contact.getTelephone())
             .setNote(contact.getNote())
-            .setBooking(stored.message())
+            .setBooking(ScanPool.await(PartRefunds.add(stored.message(), call)))
             .setBuyer(people.of(booking, buyerOf(booking)));
     if (!Orders.isOrder(name.eventId())) {
       history.setEvent(stored.event());

@@ -44,6 +44,7 @@ import dev.usher.grpc.ledger.ScanPool;
 import dev.usher.grpc.limit.CallLimiter;
 import dev.usher.grpc.mail.MailGrpcService;
 import dev.usher.grpc.order.CounterOrderRpcHandler;
+import dev.usher.grpc.order.OrderPdfRpcHandler;
 import dev.usher.grpc.order.OrderRpcHandler;
 import dev.usher.grpc.order.VoucherLookup;
 import dev.usher.grpc.order.VoucherRpcHandler;
@@ -187,6 +188,9 @@ final class ServiceHandlers {
     var pdfs = new PdfRpcHandler(deps.mail().papers(), deps.mail().printer(), environment);
     new BookingGrpcService(ticketCodes, watchSettings, admission::isRush, drainControl)
         .register(rpcs, deps.bookings(), buyerRules(), links, pdfs, environment);
+    new OrderPdfRpcHandler(
+            deps.mail().papers(), pdfs, new VoucherLookup(signers, limits), environment)
+        .register(rpcs);
   }
 
   private ReportSources reportSources() {

@@ -70,7 +70,9 @@ record WishOwners(SeatGroups seats, AccountDirectoryClient directory) {
         .setLanguage(address.language());
     return seats
         .readEach(
-            (group, view) -> view.bookingsOf(UserBookingsQuery.newest(id, 1)).isEmpty(),
+            (group, view) ->
+                view.bookingsOf(UserBookingsQuery.newest(id, 1)).isEmpty()
+                    && view.bookingsOf(UserBookingsQuery.newestOrders(id, 1)).isEmpty(),
             call.timeout())
         .thenCompose(
             isUnused ->

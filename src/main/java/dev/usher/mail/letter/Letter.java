@@ -139,6 +139,10 @@ public final class Letter {
     return this;
   }
 
+  public long attachedBytes() {
+    return attachments.stream().mapToLong(file -> file.content().size()).sum();
+  }
+
   /**
    * @param id see {@link Mail#id}
    */

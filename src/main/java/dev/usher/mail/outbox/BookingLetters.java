@@ -16,6 +16,7 @@ import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Invoices;
+import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.proto.ExchangeRecord;
@@ -24,7 +25,6 @@ import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.MailJob;
 import dev.usher.seats.proto.MailNotice;
 import dev.usher.seats.proto.TicketLine;
-import dev.usher.ticket.WayToPay;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
 
 /** Writes the mails about one booking. */
 final class BookingLetters {
-  private static final String PDF = "application/pdf";
+  static final String PDF = "application/pdf";
 
   private final BookingPapers papers;
   private final Wording words;
@@ -44,12 +44,18 @@ final class BookingLetters {
 
   private final PdfPrinter printer;
   private final Supplier<ByteString> picture;
+  private final RefundParagraphs refunds;
 
   /**
    * @param picture the event's; may be empty
    */
   BookingLetters(
-      BookingPapers papers, BookingLink link, PdfPrinter printer, Supplier<ByteString> picture) {
+      BookingPapers papers,
+      BookingLink link,
+      PdfPrinter printer,
+      Supplier<ByteString> picture,
+      RefundParagraphs refunds) {
+    this.refunds = refunds;
     this.papers = papers;
     this.words = papers.words();
     this.link = link.pathAndFragment();
@@ -81,7 +87,8 @@ final class BookingLetters {
       case KIND_SENT -> Optional.of(sent(job.getIssue(), otherParty));
       case KIND_WITHDRAWN -> Optional.of(withdrawn());
       case KIND_REISSUE -> newCodes("reissue", "");
-      case KIND_OFFER, KIND_WISH, KIND_UNSPECIFIED, UNRECOGNIZED -> Optional.empty();
+      case KIND_CREDIT, KIND_OWED, KIND_OFFER, KIND_WISH, KIND_UNSPECIFIED, UNRECOGNIZED ->
+          Optional.empty();
     };
   }
 
@@ -267,7 +274,11 @@ final class BookingLetters {
   }
 
   private String exchanged(List<ExchangeRecord> exchanges) {
-    return words.say("tickets.exchanged", Exchanges.newNumbers(exchanges));
+    return words.say(
+        Orders.isOrder(exchanges.getLast().getNewBooking().getEventId())
+            ? "tickets.exchanged.online"
+            : "tickets.exchanged",
+        Exchanges.newNumbers(exchanges));
   }
 
   private Letter refund(LedgerRecord credit) {
@@ -367,33 +378,12 @@ final class BookingLetters {
     return letter.attach(file.name(), file.mediaType(), ByteString.copyFromUtf8(file.content()));
   }
 
-  private String refundText(String amount, LedgerRecord credit) {
-    var booking = papers.booking();
-    if (booking.getCounter().hasOrigin()) {
-      return words.say("refund.exchange", amount);
-    }
-    if (BookingPayments.isPastRefunds(booking, credit.getTimeMillis())) {
-      return words.say("refund.owed", amount);
-    }
-    var way = BookingPayments.way(booking);
-    return way == WayToPay.CARD
-        ? words.say("refund.card", amount)
-        : words.say("refund.way", amount, way.displayName());
-  }
-
   private Letter withCredit(Letter letter, LedgerRecord credit) {
-    long payout = credit.getRefund().getPayoutMinor();
-    long refund = credit.getRefund().getAmountMinor() - payout;
     var notes =
         papers.receipts().stream()
             .filter(receipt -> receipt.record().getNumber() == credit.getNumber())
             .toList();
-    letter.paragraph(
-        join(
-            " ",
-            refund == 0 ? "" : refundText(papers.money(refund), credit),
-            payout == 0 ? "" : words.say("refund.counter", papers.money(payout)),
-            notes.isEmpty() ? "" : words.say("refund.note")));
+    refunds.addTo(letter, words, credit).paragraph(notes.isEmpty() ? "" : words.say("refund.note"));
     letter.paragraph(invoice());
     return notes.isEmpty()
         ? letter

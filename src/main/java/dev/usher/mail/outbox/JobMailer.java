@@ -7,6 +7,7 @@ import dev.usher.auth.link.WaitlistTokens;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.AccountDirectoryView.User;
+import dev.usher.document.BookingPapers;
 import dev.usher.document.PapersReader;
 import dev.usher.document.pdf.PdfPrinter;
 import dev.usher.document.receipt.ReceiptParties;
@@ -14,6 +15,8 @@ import dev.usher.environment.Environment;
 import dev.usher.mail.transport.Mail;
 import dev.usher.replica.Replica;
 import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.SeatGroups;
+import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.outbox.MailRules;
 import dev.usher.seats.proto.BookingRecord;
@@ -76,6 +79,9 @@ public record JobMailer(
     if (job.getForWish()) {
       return view.waitlist().find(job.getEventId(), job.getBookingId()).map(WishRecord::getUserId);
     }
+    if (Orders.isOrder(job.getEventId())) {
+      return view.orders().find(job.getBookingId()).map(order -> order.record().getUserId());
+    }
     return job.getKind() == MailJob.Kind.KIND_OFFER
         ? view.hold(job.getEventId(), job.getBookingId()).map(HoldRecord::getUserId)
         : view.booking(job.getEventId(), job.getBookingId())
@@ -91,9 +97,17 @@ public record JobMailer(
    *
    * @return writes the mail, which is empty if there is nothing left to say
    */
-  Supplier<Optional<Mail>> prepare(Replica<SeatGroupView> group, MailJob job, User recipient) {
+  Supplier<Optional<Mail>> prepare(
+      SeatGroups seats, Replica<SeatGroupView> group, MailJob job, User recipient) {
     if (MailRules.isForWish(job)) {
       return prepareForWish(group, job, recipient);
+    }
+    var orders = new OrderMailer(this, seats, job);
+    if (OrderMailer.writes(job)) {
+      var series = await(group.readStale(view -> view.ledger().lastReceipt().getSeries()));
+      var writer = orders.prepare(recipient);
+      return () ->
+          writer.get().map(letter -> letter.to(addressOf(recipient, job), id(job, series)));
     }
     var stored =
         await(
@@ -111,13 +125,8 @@ public record JobMailer(
     }
     var to = current.get();
     var notice = await(group.readStale(view -> view.mail().notice(job.getRevision())));
-    var parties =
-        await(
-            directory
-                .replica()
-                .readStale(view -> ReceiptParties.of(view, job.getEventId(), job.getBookingId())));
-    var booking =
-        await(papers.complete(stored.get().readBy(to.userId()), parties, to.language(), TIMEOUT));
+    var booking = complete(stored.get(), to);
+    var refunds = orders.refunds(booking.booking(), to);
     var link = signer().bookingLink(to, stored.get().booking());
     var other = otherParty(job, booking.booking());
     var pictureId = booking.event().getPictureId();
@@ -127,9 +136,21 @@ public record JobMailer(
                 booking,
                 link,
                 printer,
-                () -> picture.map(file -> pictures.of(pictureId, file)).orElse(ByteString.EMPTY))
+                () -> picture.map(file -> pictures.of(pictureId, file)).orElse(ByteString.EMPTY),
+                refunds)
             .write(job, notice, other)
             .map(letter -> letter.to(addressOf(to, job), id(job, stored.get().series())));
+  }
+
+  BookingPapers complete(BookingPapers.Stored stored, User to) {
+    var booking = stored.booking();
+    var parties =
+        await(
+            directory
+                .replica()
+                .readStale(
+                    view -> ReceiptParties.of(view, booking.getEventId(), booking.getBookingId())));
+    return await(papers.complete(stored.readBy(to.userId()), parties, to.language(), TIMEOUT));
   }
 
   /** The address at the other end of a transfer; empty for other jobs, and if there is none. */
@@ -177,12 +198,12 @@ public record JobMailer(
     return WaitlistTokens.link(job.getEventId(), new WaitlistTokens(signer()).of(wish));
   }
 
-  private LinkSigner signer() {
+  LinkSigner signer() {
     return await(links.get(TIMEOUT))
         .orElseThrow(() -> new IllegalStateException("the secret for links is not ready"));
   }
 
-  private static String addressOf(User user, MailJob job) {
+  static String addressOf(User user, MailJob job) {
     var email = user.addressOf(job.getEventId(), job.getBookingId()).getEmail();
     return EmailAddresses.find(email).orElse(email);
   }

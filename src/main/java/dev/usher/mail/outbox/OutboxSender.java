@@ -58,6 +58,7 @@ public final class OutboxSender implements AutoCloseable {
   private final JobMailer mailer;
   private final BackgroundLoop loop;
   private final SeatGroups seats;
+  private final Environment environment;
   private final int maxPerMinute;
   private final RelayPause pause;
   private final RushPause rush;
@@ -81,6 +82,7 @@ public final class OutboxSender implements AutoCloseable {
       int maxPerMinute,
       Environment environment) {
     this.seats = seats;
+    this.environment = environment;
     this.maxPerMinute = maxPerMinute;
     this.pause = new RelayPause(environment);
     this.rush = new RushPause(() -> isRush.getAsBoolean(), environment::nanoTime);
@@ -205,12 +207,16 @@ public final class OutboxSender implements AutoCloseable {
         var to = recipients.get(outcomes.size());
         if (to.isEmpty()) {
           outcomes.add(outcome(job, Result.RESULT_NO_RECIPIENT, ""));
-        } else if (sent >= guard.batchSize() || !maySend(sent) || !group.isLeader()) {
+        } else if (sent >= guard.batchSize()
+            || !maySend(sent)
+            || !group.isLeader()
+            || new OrderMailer(mailer, seats, job).isEarly(environment.millis())) {
           break;
         } else {
           var relay = connect();
           var outcome =
-              guard.run(job, () -> deliver(job, mailer.prepare(group, job, to.get()), relay));
+              guard.run(
+                  job, () -> deliver(job, mailer.prepare(seats, group, job, to.get()), relay));
           outcomes.add(knownTo(group, outcome));
           sent++;
           rest();

@@ -3,8 +3,8 @@
  * dev.usher.mail.outbox.OutboxSender}.
  *
  * <p>A new kind of mail, such as a transfer or an offer, needs a {@code MailJob.Kind}, a case in
- * {@code MailRules} for its ledger record, and one in {@code BookingLetters}. {@code
- * JobMailer.recipients} says who gets it.
+ * {@code MailRules} for its ledger record, and one in {@code BookingLetters} or {@code
+ * OrderMailer}. {@code JobMailer.recipients} says who gets it.
  */
 @NullMarked
 package dev.usher.mail.outbox;

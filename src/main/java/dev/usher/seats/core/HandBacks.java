@@ -4,6 +4,7 @@ import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Orders;
 import dev.usher.seats.proto.AcceptHandBack;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.LedgerRecord;
@@ -25,10 +26,14 @@ public final class HandBacks {
         .setHandedBackMinor(exchange.getHandedBackMinor() + minor);
     int first = payer.getRefundsCount();
     var record = makeDue(payer, timeMs, minor, command.getAsCredit());
-    if (payer.hasOrder()) {
+    if (payer.hasOrder() || Orders.isOrder(command.getNewBooking().getEventId())) {
       payer.getRefundsBuilderList().stream()
           .skip(first)
-          .forEach(refund -> refund.setPartId(command.getNewBooking().getBookingId()));
+          .forEach(
+              refund ->
+                  refund
+                      .setPartId(command.getNewBooking().getBookingId())
+                      .setPartRefundNumber(command.getRefundNumber()));
     }
     return Bookkeeper.addMoney(
             record, payer.hasOrder() ? Method.METHOD_ORDER : Method.METHOD_EXCHANGE, minor, "")

@@ -14,6 +14,7 @@ import dev.usher.seats.proto.ReversalRecord;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -67,15 +68,28 @@ public final class RefundRules {
         failed += refund.getAmountMinor();
       }
     }
+    int first = booking.getRefundsCount();
     var notSent = RefundRecord.newBuilder().setState(State.STATE_FAILED);
     add(booking, timeMs, notSent.setAmountMinor(Math.min(failed, BookingMoney.surplus(booking))));
     long due = Math.max(0, BookingMoney.surplus(booking));
     BookingPayments.divide(booking, due).forEach(refund -> add(booking, timeMs, refund));
+    nameSuccessor(booking, first, refund -> booking.hasOrder() || !refund.getPartId().isEmpty());
     var outstanding = BookingMoney.outstanding(booking);
     booking
         .setRefundPending(
             outstanding.stream().anyMatch(r -> r.getState() != State.STATE_AT_COUNTER))
         .setRefundFailed(outstanding.stream().anyMatch(r -> r.getState() == State.STATE_FAILED));
+  }
+
+  /** Lets {@code RefundTrail} follow replaced refunds to the one at a position, if there is one. */
+  private static void nameSuccessor(
+      BookingRecord.Builder booking, int position, Predicate<RefundRecord.Builder> isFollowed) {
+    int number =
+        position < booking.getRefundsCount() ? booking.getRefunds(position).getNumber() : 0;
+    booking.getRefundsBuilderList().stream()
+        .filter(refund -> refund.getState() == State.STATE_REPLACED && !refund.hasSuccessor())
+        .filter(isFollowed)
+        .forEach(refund -> refund.setSuccessor(number));
   }
 
   static boolean isDueAtProvider(RefundRecord.Builder refund) {
@@ -127,6 +141,7 @@ public final class RefundRules {
     }
     int first = booking.getRefundsCount();
     add(booking, timeMs, RefundRecord.newBuilder().setAmountMinor(BookingMoney.surplus(booking)));
+    nameSuccessor(booking, first, refund -> true);
     asCredit(booking, timeMs, first);
   }
 

@@ -11,6 +11,8 @@ import dev.usher.seats.core.HandBacks;
 import dev.usher.seats.core.SeatCommandChecks;
 import dev.usher.seats.core.SeatResults;
 import dev.usher.seats.counter.TillMoney;
+import dev.usher.seats.outbox.MailRules;
+import dev.usher.seats.outbox.MailTables;
 import dev.usher.seats.proto.AcceptHandBack;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CommitBooking;
@@ -43,7 +45,12 @@ import java.util.Optional;
  * </pre>
  */
 record OrderHandler(
-    OrderTable orders, VoucherTable vouchers, SaleModule sale, Bookkeeper books, TillMoney till) {
+    OrderTable orders,
+    VoucherTable vouchers,
+    SaleModule sale,
+    Bookkeeper books,
+    TillMoney till,
+    MailTables mail) {
 
   SeatResult open(long index, long timeMs, String id, OpenOrder command) {
     var terms = command.getTerms();
@@ -89,6 +96,9 @@ record OrderHandler(
       return refuse(index, timeMs, id, refusal.get());
     }
     vouchers.reserve(id, terms);
+    if (command.getPayByMillis() != 0 && !terms.getNoCustomer()) {
+      mail.queueAll(timeMs, List.of(MailRules.confirmation(StoredOrder.of(attempt).record())));
+    }
     return current(id);
   }
 

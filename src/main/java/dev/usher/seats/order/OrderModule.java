@@ -7,6 +7,7 @@ import dev.usher.seats.core.SeatCore;
 import dev.usher.seats.core.SeatResults;
 import dev.usher.seats.counter.TillMoney;
 import dev.usher.seats.hold.HoldHandler;
+import dev.usher.seats.outbox.MailTables;
 import dev.usher.seats.proto.OrderCommand;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatCommand.CommandCase;
@@ -22,11 +23,12 @@ public record OrderModule(OrderView view) {
       HoldHandler holds,
       SaleModule sale,
       EventCancellationHandler cancellations,
-      TillMoney till) {
+      TillMoney till,
+      MailTables mail) {
     var table = new OrderTable(core, sale);
     var vouchers = new VoucherTable(core, table);
     var locks = new HoldLockHandler(core, holds, sale, cancellations);
-    var orders = new OrderHandler(table, vouchers, sale, core.books(), till);
+    var orders = new OrderHandler(table, vouchers, sale, core.books(), till, mail);
     on.command(
         CommandCase.ORDER,
         SeatCommand::getOrder,

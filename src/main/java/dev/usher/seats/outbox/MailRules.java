@@ -1,6 +1,8 @@
 package dev.usher.seats.outbox;
 
+import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.plan.PlanCorrections;
 import dev.usher.seats.proto.BookingRecord;
@@ -9,6 +11,8 @@ import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.MailJob;
 import dev.usher.seats.proto.MailJob.Kind;
 import dev.usher.seats.proto.MailNotice;
+import dev.usher.seats.proto.MoneyMovement;
+import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.proto.WishRecord;
 import java.util.List;
 import java.util.Optional;
@@ -24,11 +28,11 @@ public final class MailRules {
     if (record.getActor() == LedgerRecord.Actor.ACTOR_EVENT_CANCELLATION) {
       return Optional.empty();
     }
-    if (isExchangeWithoutRefund(record)) {
+    if (isExchangeWithoutRefund(record) || isToldByOrder(record)) {
       return Optional.empty();
     }
     return switch (record.getType()) {
-      case TYPE_SALE -> Optional.of(job(Kind.KIND_TICKETS, record));
+      case TYPE_SALE, TYPE_DELIVERY -> Optional.of(job(Kind.KIND_TICKETS, record));
       case TYPE_IMPORT ->
           Optional.of(job(Kind.KIND_TICKETS, record)).filter(any -> record.getMailsTickets());
       case TYPE_SEAT_MOVE -> Optional.of(job(Kind.KIND_SEAT_MOVE, record));
@@ -39,8 +43,58 @@ public final class MailRules {
       case TYPE_REISSUE ->
           record.getRedirected() ? Optional.empty() : Optional.of(job(Kind.KIND_REISSUE, record));
       case TYPE_RETURN, TYPE_CREDIT -> Optional.of(job(Kind.KIND_REFUND, record));
+      case TYPE_LATE_PAYMENT ->
+          Optional.of(job(Kind.KIND_REFUND, record))
+              .filter(job -> Orders.isOrder(job.getEventId()));
+      case TYPE_HAND_BACK -> voucherOf(record).map(returnedGift -> job(Kind.KIND_REFUND, record));
+      case TYPE_REFUND_MADE -> voucherOf(record).map(id -> job(Kind.KIND_CREDIT, record));
       default -> Optional.empty();
     };
+  }
+
+  /** The id of the voucher that a record's money comes from or goes to. */
+  public static Optional<String> voucherOf(LedgerRecord record) {
+    return record.getMoneyList().stream()
+        .filter(money -> money.getMethod() == MoneyMovement.Method.METHOD_VOUCHER)
+        .map(MoneyMovement::getReference)
+        .findFirst();
+  }
+
+  private static boolean isToldByOrder(LedgerRecord record) {
+    return switch (record.getType()) {
+      case TYPE_SALE -> !record.getOrderId().isEmpty();
+      case TYPE_RETURN -> isExchangeWithOrder(record);
+      default -> false;
+    };
+  }
+
+  private static boolean isExchangeWithOrder(LedgerRecord record) {
+    return record.getExchangeBooking().startsWith(Orders.name(""));
+  }
+
+  /**
+   * The mail about a refund that fails after it was announced. The record's entry queues it, since
+   * older cursors have counted no mail for such records.
+   */
+  public static List<MailJob> aboutFailure(
+      LedgerRecord record, BookingRecord before, BookingRecord after) {
+    boolean isNews =
+        switch (record.getType()) {
+          case TYPE_REFUND_FAILED -> true;
+          // The mail of a part follows its refund to the end; that of the counter's exchange does
+          // not.
+          case TYPE_HAND_BACK -> !after.hasOrder() && !isExchangeWithOrder(record);
+          default -> false;
+        };
+    return isNews && failedCount(after) > failedCount(before)
+        ? List.of(job(Kind.KIND_OWED, record))
+        : List.of();
+  }
+
+  private static int failedCount(BookingRecord booking) {
+    return BookingPayments.refunds(
+            booking, MoneyMovement.Method.METHOD_CARD, RefundRecord.State.STATE_FAILED)
+        .size();
   }
 
   private static boolean isExchangeWithoutRefund(LedgerRecord record) {
@@ -55,7 +109,7 @@ public final class MailRules {
    */
   public static List<MailJob> toFormerHolders(
       LedgerRecord record, BookingRecord before, BookingRecord after) {
-    if (record.getActor() == LedgerRecord.Actor.ACTOR_EVENT_CANCELLATION) {
+    if (record.getActor() == LedgerRecord.Actor.ACTOR_EVENT_CANCELLATION || isToldByOrder(record)) {
       return List.of();
     }
     if (isExchangeWithoutRefund(record)) {

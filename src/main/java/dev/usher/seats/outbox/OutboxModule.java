@@ -19,8 +19,10 @@ public record OutboxModule(MailTables mail, WebhookCursors webhooks) {
             core.books().ifLedger(() -> webhooks.apply(command.getWebhookCursor())));
     core.books()
         .afterRecord(
-            (timeMs, record, before, after) ->
-                mail.queueAll(timeMs, MailRules.toFormerHolders(record, before, after)));
+            (timeMs, record, before, after) -> {
+              mail.queueAll(timeMs, MailRules.toFormerHolders(record, before, after));
+              mail.queueAll(timeMs, MailRules.aboutFailure(record, before, after));
+            });
     return new OutboxModule(mail, webhooks);
   }
 }

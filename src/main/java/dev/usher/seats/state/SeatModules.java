@@ -59,7 +59,8 @@ final class SeatModules {
     waitlist = WaitlistModule.declare(core, handlers, hold, sale.unfinished(), outbox.mail());
     imports = ImportModule.declare(core, handlers);
     order =
-        OrderModule.declare(core, handlers, holds, sale, refund.cancellations(), counter.till());
+        OrderModule.declare(
+            core, handlers, holds, sale, refund.cancellations(), counter.till(), outbox.mail());
     handlers.step(EntryHandlers.Stage.ARCHIVE, this::archive);
     handlers.requireComplete();
   }

@@ -15,16 +15,22 @@ import dev.usher.replica.statemachine.LocalReplica;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatOutcome;
+import dev.usher.seats.proto.MoneyMovement;
+import dev.usher.seats.proto.OrderCommand;
+import dev.usher.seats.proto.RecordDelivery;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.state.SeatGroupState;
 import dev.usher.seats.state.SeatGroupStateFixture;
 import dev.usher.seats.state.TestTransfers;
+import dev.usher.ticket.BookingName;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The event is on day 30. */
 class GuestErasureTest {
@@ -108,6 +114,34 @@ class GuestErasureTest {
     assertThat(existsOnDay(1)).isTrue();
     assertThat(existsOnDay(209)).isTrue();
     assertThat(existsOnDay(210)).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, 180", "300, 301"})
+  void theBuyerOfAGiftStaysUntilItsDeliveryAndFor180Days(int deliveryDay, int erasureDay) {
+    var step = OrderCommand.newBuilder();
+    step.getOpenBuilder()
+        .setUserId(GUEST)
+        .setCurrency("EUR")
+        .setTtlMillis(60_000)
+        .getTermsBuilder()
+        .setStaffUserId("clerk")
+        .addGiftsBuilder()
+        .setVoucherId("v")
+        .setAmountMinor(5000);
+    order(step);
+    assertThat(existsOnDay(1)).isTrue();
+    step.getPayBuilder()
+        .setStaffUserId("clerk")
+        .setRequestId("r")
+        .addPaymentsBuilder()
+        .setMethod(MoneyMovement.Method.METHOD_BANK_TRANSFER);
+    order(step);
+    assertThat(existsOnDay(deliveryDay)).isTrue();
+    order(step.setRecordDelivery(RecordDelivery.getDefaultInstance()));
+
+    assertThat(existsOnDay(erasureDay - 1)).isTrue();
+    assertThat(existsOnDay(erasureDay)).isFalse();
   }
 
   @Test
@@ -196,5 +230,9 @@ class GuestErasureTest {
 
   private static <T> T join(CompletionStage<T> stage) {
     return stage.toCompletableFuture().join();
+  }
+
+  private void order(OrderCommand.Builder step) {
+    apply(SeatCommand.newBuilder().setOrder(step.setEventId(BookingName.ORDERS).setOrderId("o")));
   }
 }

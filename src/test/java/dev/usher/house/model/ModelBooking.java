@@ -233,6 +233,10 @@ public final class ModelBooking {
     paidBackOtherwise += amount;
   }
 
+  boolean mayHaveFailedRefund() {
+    return paidBackOtherwise > 0 || !isUntouchedAtProvider();
+  }
+
   public void takenAtProvider(long amount) {
     takenAtProvider += amount;
   }

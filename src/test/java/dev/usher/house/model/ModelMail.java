@@ -124,6 +124,7 @@ public final class ModelMail {
     }
     var got =
         mailed.stream()
+            .filter(mail -> !mail.kind().equals("owed") || !booking.mayHaveFailedRefund())
             .distinct()
             .collect(
                 Collectors.groupingBy(

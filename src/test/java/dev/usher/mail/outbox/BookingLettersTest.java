@@ -324,6 +324,25 @@ class BookingLettersTest {
   }
 
   @Test
+  void aRefundThatFailsAfterItsMailIsOfferedAsAVoucher() {
+    box.sell(ALICE, 1);
+    next("tickets");
+    giveBack();
+    assertThat(next("refund").text()).doesNotContain("voucher");
+    var failed = SeatCommand.newBuilder();
+    failed
+        .getRecordFailedRefundBuilder()
+        .setEventId(EVENT)
+        .setBookingId(OutboxFixture.id(1))
+        .setRefusedNumber(3);
+
+    box.propose(failed);
+    box.propose(failed);
+
+    assertThat(next("owed").text()).contains("We owe you €33.50", "Take a voucher", "/tickets/");
+  }
+
+  @Test
   void aBuyerWhoseCaptureWasPendingLearnsOfTheCancellation() {
     box.propose(
         SeatCommand.newBuilder()

@@ -1,0 +1,226 @@
+package dev.usher.document;
+
+import static dev.usher.document.BookingPapers.join;
+
+import dev.usher.directory.HouseSettings;
+import dev.usher.directory.proto.ReceiptBuyer;
+import dev.usher.document.receipt.ReceiptParties;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.SeatGroups;
+import dev.usher.seats.booking.BookingPayments;
+import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.booking.Orders;
+import dev.usher.seats.booking.StoredOrder;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.MoneyMovement;
+import dev.usher.seats.proto.OrderPart;
+import dev.usher.ticket.BookingName;
+import dev.usher.ticket.BookingNumber;
+import dev.usher.ticket.WayToPay;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * What the mail and the confirmation of an order both say.
+ *
+ * @param zone the house's
+ * @param parts by start, without codes. One that has no booking has the lines of its locked hold,
+ *     or none
+ */
+public record OrderPapers(
+    Letterhead house,
+    Wording words,
+    ZoneId zone,
+    String bankAccount,
+    StoredOrder order,
+    List<BookingPapers> parts) {
+  /** A part with more only has their number. */
+  private static final int MAX_LISTED_SEATS = 10;
+
+  /** An amount with its label. */
+  public record Sum(String label, String amount) {}
+
+  /** Reads the parts one after the other, and linearizably. */
+  public static CompletionStage<OrderPapers> read(
+      StoredOrder order,
+      HouseSettings settings,
+      String language,
+      PapersReader reader,
+      SeatGroups seats,
+      Duration timeout) {
+    var found = new ArrayList<BookingPapers.Stored>();
+    CompletionStage<?> reads = CompletableFuture.completedStage(found);
+    for (var part : order.terms().getPartsList()) {
+      var group = seats.groupOf(part.getBooking().getEventId());
+      reads =
+          reads
+              .thenCompose(before -> group.read(view -> find(view, order, part), timeout))
+              .thenAccept(stored -> stored.ifPresent(found::add));
+    }
+    var parties = new ReceiptParties(settings, ReceiptBuyer.getDefaultInstance());
+    return reads.thenCombine(
+        reader.letterhead(settings),
+        (all, house) -> {
+          var parts =
+              found.stream()
+                  .map(stored -> reader.papers(stored, parties, house, language, Map.of()))
+                  .sorted(Comparator.comparing(BookingPapers::start))
+                  .toList();
+          return new OrderPapers(
+              house,
+              house.wordsFor(language),
+              settings.zone(reader.clusterZone()),
+              settings.current().getBankAccount(),
+              order,
+              parts);
+        });
+  }
+
+  private static Optional<BookingPapers.Stored> find(
+      SeatGroupView view, StoredOrder order, OrderPart part) {
+    var ref = part.getBooking();
+    var unbooked =
+        BookingRecord.newBuilder()
+            .setEventId(ref.getEventId())
+            .setBookingId(ref.getBookingId())
+            .setCurrency(order.record().getCurrency())
+            .setTotalMinor(part.getAmountMinor());
+    view.hold(ref.getEventId(), part.getHoldId())
+        .filter(hold -> hold.getLock().getOrderId().equals(order.id()))
+        .ifPresent(hold -> unbooked.addAllLines(hold.getLinesList()));
+    return PapersReader.find(view, ref.getEventId(), ref.getBookingId())
+        .or(() -> PapersReader.stored(view, unbooked.build()));
+  }
+
+  public String number() {
+    return BookingNumber.of(BookingName.ORDERS, order.id());
+  }
+
+  public String title() {
+    return words.say("order", number());
+  }
+
+  public String fileName() {
+    return words.say("file.order", number()) + ".pdf";
+  }
+
+  public String money(long minor) {
+    return words.money(minor, order.record().getCurrency());
+  }
+
+  public String date() {
+    return words.date(Instant.ofEpochMilli(order.record().getCreateTimeMillis()).atZone(zone));
+  }
+
+  /** Time, place, price and seats, line by line. */
+  public String describe(BookingPapers part) {
+    var booking = part.booking();
+    var seats =
+        booking.getLinesList().stream()
+            .filter(line -> !line.getReturned())
+            .map(line -> part.seatName(line.getSeatId()))
+            .toList();
+    return join(
+        "\n",
+        words.dayAndTime(part.start()),
+        join(", ", part.event().getVenue().getDisplayName(), part.venueAddress()),
+        join(
+            " · ",
+            booking.getLinesCount() == 0
+                ? ""
+                : words.count("reservation.seats", booking.getLinesCount()),
+            money(booking.getTotalMinor()),
+            Orders.isPart(booking) ? words.say("booking") + " " + part.number() : ""),
+        seats.size() > MAX_LISTED_SEATS ? "" : String.join("\n", seats));
+  }
+
+  /** Why the buyer has fewer tickets than were ordered; otherwise empty. */
+  public String loss(BookingPapers part) {
+    if (!order.terms().getDelivered()) {
+      return "";
+    }
+    if (!Orders.isPart(part.booking())) {
+      return words.say("order.part.missing");
+    }
+    return switch (new BookingStatus(part.booking(), part.stored().event()).status()) {
+      case STATUS_CONFIRMED -> "";
+      case STATUS_PARTLY_RETURNED -> words.say("order.part.returned");
+      case STATUS_EVENT_CANCELLED -> words.say("order.part.cancelled");
+      case STATUS_SENT_ON -> words.say("tickets.sent");
+      default -> words.say("tickets.gone");
+    };
+  }
+
+  /** The items, their total, and what pays it. */
+  public List<Sum> sums() {
+    var terms = order.terms();
+    var sums = new ArrayList<Sum>();
+    if (terms.getPartsCount() > 0) {
+      sums.add(sum("tickets.many", Orders.ticketsMinor(terms)));
+    }
+    for (var gift : terms.getGiftsList()) {
+      sums.add(
+          sum(gift.getReturned() ? "order.gift.returned" : "order.gift", gift.getAmountMinor()));
+    }
+    if (terms.getDonationMinor() > 0) {
+      sums.add(sum("order.donation", terms.getDonationMinor()));
+    }
+    sums.add(sum("total", Orders.totalMinor(terms)));
+    for (var payment :
+        order.isOpen() ? terms.getPrepaidList() : BookingPayments.of(order.record())) {
+      sums.add(
+          new Sum(
+              paidWith(words, payment, BookingPayments.way(order.record())),
+              money(payment.getAmountMinor())));
+    }
+    if (order.isOpen()) {
+      sums.add(sum("order.due", Orders.moneyMinor(terms)));
+    }
+    return sums;
+  }
+
+  private Sum sum(String key, long minor) {
+    return new Sum(words.say(key), money(minor));
+  }
+
+  /**
+   * Such as "Paid in cash"; also for receipts.
+   *
+   * @param way for a payment at the provider
+   */
+  public static String paidWith(Wording words, MoneyMovement payment, WayToPay way) {
+    return switch (payment.getMethod()) {
+      case METHOD_CARD ->
+          way == WayToPay.CARD ? words.say("paid.card") : words.say("paid.way", way.displayName());
+      case METHOD_TERMINAL -> words.say("paid.terminal", payment.getReference());
+      case METHOD_CASH -> words.say("paid.cash");
+      case METHOD_EXCHANGE -> words.say("paid.exchange");
+      case METHOD_BANK_TRANSFER -> words.say("paid.transfer");
+      case METHOD_ORDER -> words.say("paid.order");
+      case METHOD_VOUCHER -> words.say("paid.voucher");
+      case METHOD_OTHER, METHOD_ELSEWHERE, METHOD_UNSPECIFIED, UNRECOGNIZED -> words.say("paid");
+    };
+  }
+
+  /** For an open order: how much to pay, by when, and where. */
+  public String paymentRequest() {
+    long due = Orders.moneyMinor(order.terms());
+    var payBy =
+        words.dayAndTime(
+            Instant.ofEpochMilli(order.attempt().orElseThrow().getExpireTimeMillis()).atZone(zone));
+    return due == 0
+        ? words.say("order.open.free", payBy)
+        : join(
+            "\n",
+            words.say("order.open.text", money(due), payBy),
+            bankAccount.isEmpty() ? "" : words.say("order.open.transfer", number(), bankAccount));
+  }
+}

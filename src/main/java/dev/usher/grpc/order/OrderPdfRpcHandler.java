@@ -1,0 +1,158 @@
+package dev.usher.grpc.order;
+
+import dev.usher.api.booking.v1.BookingPdf;
+import dev.usher.api.order.v1.GetOrderPdfRequest;
+import dev.usher.api.order.v1.GetVoucherPdfRequest;
+import dev.usher.api.order.v1.OrderServiceGrpc;
+import dev.usher.directory.AccountDirectoryView.User;
+import dev.usher.directory.HouseSettings;
+import dev.usher.document.OrderPapers;
+import dev.usher.document.PapersReader;
+import dev.usher.document.VoucherPaper;
+import dev.usher.error.ErrorReason;
+import dev.usher.error.ViolationCode;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.RpcRegistry;
+import dev.usher.grpc.booking.PdfRpcHandler;
+import dev.usher.seats.OrderView;
+import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Orders;
+import dev.usher.seats.booking.StoredOrder;
+import dev.usher.seats.booking.VoucherStatus;
+import dev.usher.seats.proto.VoucherRecord;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/** Prints orders and vouchers. */
+public record OrderPdfRpcHandler(
+    PapersReader papers, PdfRpcHandler pdfs, VoucherLookup vouchers, InstantSource clock) {
+  private static final int MAX_DEDICATION_LENGTH = 200;
+  private static final int MAX_DEDICATION_LINES = 6;
+
+  private record Reader(HouseSettings house, String language) {}
+
+  /**
+   * @param userId its buyer or owner; may be empty
+   */
+  private record Found(VoucherStatus status, String code, String userId) {}
+
+  public void register(RpcRegistry rpcs) {
+    rpcs.unary(OrderServiceGrpc.getGetOrderPdfMethod(), this::order);
+    rpcs.unary(OrderServiceGrpc.getGetVoucherPdfMethod(), this::voucher);
+  }
+
+  private CompletionStage<BookingPdf> order(GetOrderPdfRequest in, CallContext call) {
+    var paper = PdfRpcHandler.parsePaper(in.getPaper(), call);
+    var language =
+        call.fields().limited("language", in.getLanguage(), PdfRpcHandler.MAX_LANGUAGE_LENGTH);
+    return OrderReads.find(in.getName(), call)
+        .thenCompose(order -> read(order, language, call))
+        .thenCompose(
+            found -> pdfs.file(found.fileName(), printer -> printer.printOrder(found, paper)));
+  }
+
+  private CompletionStage<OrderPapers> read(StoredOrder order, String language, CallContext call) {
+    if (!order.isPaid() && !order.waitsAtCounter()) {
+      var name = Orders.name(order.id());
+      throw ApiErrors.of(
+          ErrorReason.TICKET_UNPAID, name + " is neither paid nor reserved.", Map.of("name", name));
+    }
+    return reader(order.record().getUserId(), language, call)
+        .thenCompose(
+            reader ->
+                OrderPapers.read(
+                    order,
+                    reader.house(),
+                    reader.language(),
+                    papers,
+                    call.seats(),
+                    call.timeout()));
+  }
+
+  private CompletionStage<BookingPdf> voucher(GetVoucherPdfRequest in, CallContext call) {
+    var id = ResourceNames.parse(in.getName(), "vouchers", "name", call.fields());
+    if (!in.getSource().isEmpty()) {
+      ResourceNames.parseBookingOrOrder(in.getSource(), "source", call.fields());
+    }
+    var paper = PdfRpcHandler.parsePaper(in.getPaper(), call);
+    var language =
+        call.fields().limited("language", in.getLanguage(), PdfRpcHandler.MAX_LANGUAGE_LENGTH);
+    var dedication = call.fields().lines("dedication", in.getDedication(), MAX_DEDICATION_LENGTH);
+    if (dedication.lines().count() > MAX_DEDICATION_LINES) {
+      call.fields()
+          .add(
+              "dedication",
+              "must have at most " + MAX_DEDICATION_LINES + " lines",
+              ViolationCode.TOO_MANY_LINES,
+              MAX_DEDICATION_LINES);
+    }
+    return new OrderReads(vouchers, clock)
+        .read(call, mapper -> find(mapper, id, in.getSource()))
+        .thenApply(
+            found ->
+                found
+                    .filter(each -> OrderReads.isStaff(call) || each.userId().equals(call.userId()))
+                    .orElseThrow(() -> ApiErrors.notFound(in.getName())))
+        .thenCompose(found -> read(found, language, call))
+        .thenCompose(
+            found ->
+                pdfs.file(
+                    found.fileName(), printer -> printer.printVoucher(found, dedication, paper)));
+  }
+
+  /** A link opens only the vouchers of its own booking or order. */
+  private static Optional<Found> find(OrderProtoMapper mapper, String id, String source) {
+    return mapper
+        .view()
+        .voucher(id)
+        .filter(
+            found -> source.isEmpty() || source.equals(Exchanges.name(found.record().getSource())))
+        .map(
+            found ->
+                new Found(
+                    found,
+                    mapper.codes().of(found.record()),
+                    userOf(found.record(), mapper.view())));
+  }
+
+  private static String userOf(VoucherRecord voucher, OrderView view) {
+    return voucher.getOrigin() == VoucherRecord.Origin.ORIGIN_GIFT
+        ? view.find(voucher.getSource().getBookingId())
+            .map(order -> order.record().getUserId())
+            .orElse("")
+        : voucher.getOwnerId();
+  }
+
+  private CompletionStage<VoucherPaper> read(Found found, String language, CallContext call) {
+    var voucher = found.status().record();
+    var refusal = found.status().check(1, voucher.getCurrency(), clock.millis());
+    if (refusal.isPresent()) {
+      throw ApiErrors.refusal(refusal.get());
+    }
+    return reader(found.userId(), language, call)
+        .thenCompose(
+            reader ->
+                papers
+                    .letterhead(reader.house())
+                    .thenApply(
+                        house ->
+                            new VoucherPaper(
+                                house,
+                                house.wordsFor(reader.language()),
+                                reader.house().zone(papers.clusterZone()),
+                                voucher,
+                                found.code())));
+  }
+
+  private static CompletionStage<Reader> reader(String userId, String language, CallContext call) {
+    return call.readDirectory(
+        view ->
+            new Reader(
+                view.house(),
+                language.isEmpty() ? view.user(userId).map(User::language).orElse("") : language));
+  }
+}

@@ -1,0 +1,173 @@
+package dev.usher.mail.outbox;
+
+import static dev.usher.mail.outbox.BookingLetters.PDF;
+
+import com.google.protobuf.ByteString;
+import dev.usher.auth.link.BookingLink;
+import dev.usher.document.BookingPapers;
+import dev.usher.document.CalendarFile;
+import dev.usher.document.OrderPapers;
+import dev.usher.document.VoucherPaper;
+import dev.usher.document.Wording;
+import dev.usher.document.pdf.PdfPrinter;
+import dev.usher.document.pdf.PdfPrinter.Paper;
+import dev.usher.mail.letter.Letter;
+import dev.usher.seats.booking.Orders;
+import dev.usher.seats.proto.LedgerRecord;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Writes the one mail of a paid order, or the request to pay an open one. */
+final class OrderLetter {
+  /** No further part is attached once the files are this large. Each PDF has the logo and fonts. */
+  private static final int MAX_ATTACHED_BYTES = 3 << 20;
+
+  /** The tickets that have paid for the order, and the record of their return. */
+  record OldBooking(BookingPapers papers, LedgerRecord returned, RefundParagraphs refunds) {}
+
+  /**
+   * @param printable the parts that can be attached, with their codes, by booking id
+   * @param missing the records by which parts without a booking were refunded
+   */
+  record Goods(
+      Map<String, BookingPapers> printable,
+      List<VoucherPaper> gifts,
+      List<LedgerRecord> missing,
+      Optional<OldBooking> old) {}
+
+  private final OrderPapers papers;
+  private final Wording words;
+  private final RefundParagraphs refunds;
+  private final PdfPrinter printer;
+  private final Letter letter;
+
+  OrderLetter(OrderPapers papers, RefundParagraphs refunds, PdfPrinter printer) {
+    this.papers = papers;
+    this.words = papers.words();
+    this.refunds = refunds;
+    this.printer = printer;
+    var subject =
+        words.say(
+            papers.order().isOpen() ? "order.open.subject" : "order.subject", papers.number());
+    this.letter = new Letter(papers.house(), words, subject).heading(subject);
+  }
+
+  Letter open() {
+    letter.paragraph(papers.paymentRequest()).paragraph(words.say("order.open.note"));
+    papers.parts().forEach(this::describe);
+    return end();
+  }
+
+  Letter delivered(Goods goods) {
+    letter.paragraph(words.say("order.text"));
+    for (var part : papers.parts()) {
+      describe(part);
+      if (Orders.isPart(part.booking())) {
+        addTickets(part, goods.printable());
+      }
+    }
+    goods
+        .missing()
+        .forEach(
+            record -> refunds.addTo(letter.paragraph(words.say("order.missing")), words, record));
+    goods.old().ifPresent(this::addOld);
+    goods.gifts().forEach(gift -> addVoucher(letter, gift, printer));
+    if (!goods.gifts().isEmpty()) {
+      letter
+          .paragraph(words.say("voucher.use", papers.house().shopUrl()))
+          .note(words.say("order.gift.note", words.duration(Orders.GIFT_RETURN_PERIOD)));
+    }
+    if (papers.order().terms().getDonationMinor() > 0) {
+      letter.paragraph(words.say("order.donation.thanks"));
+    }
+    return end();
+  }
+
+  static Letter addVoucher(Letter letter, VoucherPaper voucher, PdfPrinter printer) {
+    return letter
+        .subheading(voucher.title() + ": " + voucher.value())
+        .quote(voucher.code())
+        .note(voucher.lastDay())
+        .attach(voucher.fileName(), PDF, printer.printVoucher(voucher, "", Paper.A4));
+  }
+
+  private void describe(BookingPapers part) {
+    letter
+        .subheading(part.event().getDisplayName())
+        .paragraph(papers.describe(part))
+        .quote(papers.loss(part));
+  }
+
+  private void addTickets(BookingPapers part, Map<String, BookingPapers> printable) {
+    var link = refunds.links().apply(part.booking());
+    if (link.isEmpty()) {
+      letter.note(words.say("order.part.elsewhere"));
+      return;
+    }
+    letter.button(words.say("find.button", part.number()), link.get());
+    var signed = printable.get(part.booking().getBookingId());
+    if (signed == null || letter.attachedBytes() >= MAX_ATTACHED_BYTES) {
+      letter.note(words.say("order.part.linked"));
+      return;
+    }
+    boolean hasTickets = !signed.tickets().isEmpty();
+    if (hasTickets || !signed.receipts().isEmpty()) {
+      letter.attach(
+          PdfPrinter.fileName(signed, hasTickets),
+          PDF,
+          printer.print(signed, signed.tickets(), signed.receipts()));
+    }
+    if (hasTickets) {
+      letter.note(words.say("order.part.attached") + " " + signed.returnRule());
+      addCalendar(signed);
+    }
+  }
+
+  private void addOld(OldBooking old) {
+    var booking = old.papers();
+    var seats =
+        old.returned().getLinesList().stream()
+            .map(line -> booking.seatName(line.getSeatId()))
+            .collect(Collectors.joining("\n"));
+    letter
+        .subheading(words.say("exchanged.heading", booking.event().getDisplayName()))
+        .paragraph(words.dayAndTime(booking.start()))
+        .facts(List.of(new Letter.Fact(words.say("returned.seats"), seats)));
+    old.refunds().addTo(letter, words, old.returned());
+    if (refunds.links().apply(booking.booking()).isEmpty()) {
+      return;
+    }
+    addCalendar(booking);
+    for (var note : booking.receipts()) {
+      if (note.record().getNumber() == old.returned().getNumber()) {
+        letter.attach(
+            words.say("file.credit-note", note.number()) + ".pdf",
+            PDF,
+            printer.print(booking, List.of(), List.of(note)));
+      }
+    }
+  }
+
+  private void addCalendar(BookingPapers part) {
+    var file =
+        CalendarFile.of(
+            part, BookingLink.path(part.booking().getEventId(), part.booking().getBookingId()));
+    letter.attach(
+        part.number() + "-" + file.name(),
+        file.mediaType(),
+        ByteString.copyFromUtf8(file.content()));
+  }
+
+  private Letter end() {
+    return letter
+        .subheading(papers.title())
+        .facts(
+            papers.sums().stream().map(sum -> new Letter.Fact(sum.label(), sum.amount())).toList())
+        .button(
+            words.say("order.button"), refunds.links().apply(papers.order().record()).orElseThrow())
+        .note(words.say("order.private"))
+        .attach(papers.fileName(), PDF, printer.printOrder(papers, Paper.A4));
+  }
+}

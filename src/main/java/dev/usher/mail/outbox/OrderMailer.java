@@ -1,0 +1,250 @@
+package dev.usher.mail.outbox;
+
+import static dev.usher.mail.outbox.JobMailer.TIMEOUT;
+
+import dev.usher.auth.link.VoucherCodes;
+import dev.usher.directory.AccountDirectoryView;
+import dev.usher.directory.AccountDirectoryView.User;
+import dev.usher.directory.HouseSettings;
+import dev.usher.document.BookingPapers;
+import dev.usher.document.Letterhead;
+import dev.usher.document.OrderPapers;
+import dev.usher.document.PapersReader;
+import dev.usher.document.VoucherPaper;
+import dev.usher.mail.letter.Letter;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.SeatGroups;
+import dev.usher.seats.booking.Orders;
+import dev.usher.seats.booking.RefundTrail.Destination;
+import dev.usher.seats.booking.StoredOrder;
+import dev.usher.seats.booking.VoucherStatus;
+import dev.usher.seats.outbox.MailRules;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRef;
+import dev.usher.seats.proto.LedgerRecord;
+import dev.usher.seats.proto.MailJob;
+import dev.usher.seats.proto.OrderPart;
+import dev.usher.ticket.BookingName;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Reads for the mails of orders, and for those about a booking's credit or failed refund. Its calls
+ * block, and throw if a group cannot be reached.
+ */
+record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
+  /**
+   * Of all parts together; as many as the largest booking has. The others have only their links.
+   */
+  private static final int MAX_PRINTED_TICKETS = 100;
+
+  /** For a step that the request itself makes at once. The mails behind this one wait too. */
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  /** Recovery refunds the bookings of a cancelled event one by one. */
+  private static final Duration PATIENCE_OF_NOTICES = Duration.ofMinutes(15);
+
+  static boolean writes(MailJob job) {
+    return Orders.isOrder(job.getEventId())
+        || job.getKind() == MailJob.Kind.KIND_CREDIT
+        || job.getKind() == MailJob.Kind.KIND_OWED;
+  }
+
+  /**
+   * Whether to wait until an order has taken over a refund, or has locked its holds. A mail that
+   * waits no longer says less.
+   */
+  boolean isEarly(long nowMs) {
+    var sinceMs =
+        switch (job.getKind()) {
+          case KIND_REFUND, KIND_CANCELLED -> refundUnderWaySinceMs();
+          case KIND_RESERVATION -> lockUnderWaySinceMs();
+          default -> OptionalLong.empty();
+        };
+    var patience = job.getKind() == MailJob.Kind.KIND_CANCELLED ? PATIENCE_OF_NOTICES : PATIENCE;
+    return sinceMs.isPresent() && nowMs < sinceMs.getAsLong() + patience.toMillis();
+  }
+
+  private OptionalLong refundUnderWaySinceMs() {
+    return readOwn(view -> view.booking(job.getEventId(), job.getBookingId()))
+        .map(booking -> mailer.await(seats.refundsOf(booking, TIMEOUT)).underWaySinceMs())
+        .orElse(OptionalLong.empty());
+  }
+
+  private OptionalLong lockUnderWaySinceMs() {
+    return order()
+        .filter(
+            order ->
+                order.isOpen() && !order.terms().getPartsList().stream().allMatch(this::isLocked))
+        .stream()
+        .mapToLong(order -> order.record().getCreateTimeMillis())
+        .findAny();
+  }
+
+  private boolean isLocked(OrderPart part) {
+    var eventId = part.getBooking().getEventId();
+    return read(eventId, view -> view.hold(eventId, part.getHoldId()))
+        .filter(hold -> hold.getLock().getOrderId().equals(job.getBookingId()))
+        .isPresent();
+  }
+
+  /** As {@link JobMailer#prepare}. */
+  Supplier<Optional<Letter>> prepare(User to) {
+    if (job.getKind() != MailJob.Kind.KIND_TICKETS
+        && job.getKind() != MailJob.Kind.KIND_RESERVATION) {
+      return aboutRefund(to);
+    }
+    var order =
+        order()
+            .filter(
+                found ->
+                    job.getKind() == MailJob.Kind.KIND_TICKETS
+                        ? found.terms().getDelivered()
+                        : found.isOpen())
+            .orElse(null);
+    if (order == null) {
+      return Optional::empty;
+    }
+    var papers =
+        mailer.await(
+            OrderPapers.read(order, settings(), to.language(), mailer.papers(), seats, TIMEOUT));
+    // Codes that were renewed since the recipient was read must not go to the address of that time.
+    var current = mailer.await(mailer.directory().read(view -> view.user(to.userId()), TIMEOUT));
+    if (current.isEmpty()) {
+      return Optional::empty;
+    }
+    if (!JobMailer.addressOf(current.get(), job).equals(JobMailer.addressOf(to, job))) {
+      throw new IllegalStateException("the order's address has just changed");
+    }
+    var letter = new OrderLetter(papers, refunds(order.record(), current.get()), mailer.printer());
+    if (order.isOpen()) {
+      return () -> Optional.of(letter.open());
+    }
+    var goods = goods(papers, current.get());
+    return () -> Optional.of(letter.delivered(goods));
+  }
+
+  private OrderLetter.Goods goods(OrderPapers papers, User to) {
+    var printable = new HashMap<String, BookingPapers>();
+    int room = MAX_PRINTED_TICKETS;
+    for (var part : papers.parts()) {
+      var booking = part.booking();
+      if (Orders.isPart(booking) && booking.getLinesCount() <= room) {
+        room -= booking.getLinesCount();
+        printable.put(booking.getBookingId(), mailer.complete(part.stored(), to));
+      }
+    }
+    var terms = papers.order().terms();
+    var gifts =
+        terms.getGiftsList().stream()
+            .filter(gift -> !gift.getReturned())
+            .flatMap(gift -> voucher(gift.getVoucherId(), papers.house(), to).stream())
+            .toList();
+    var missing = recordsOfJob().stream().filter(LedgerRecord::hasRefund).toList();
+    return new OrderLetter.Goods(
+        printable,
+        gifts,
+        missing,
+        terms.hasOldTickets() ? old(terms.getOldTickets().getBooking(), to) : Optional.empty());
+  }
+
+  private Optional<OrderLetter.OldBooking> old(BookingRef ref, User to) {
+    return read(
+            ref.getEventId(), view -> PapersReader.find(view, ref.getEventId(), ref.getBookingId()))
+        .flatMap(
+            stored ->
+                stored.records().stream()
+                    .filter(
+                        record ->
+                            record.getExchangeBooking().equals(Orders.name(job.getBookingId())))
+                    .findFirst()
+                    .map(
+                        record ->
+                            new OrderLetter.OldBooking(
+                                mailer.complete(stored, to),
+                                record,
+                                refunds(stored.booking(), to))));
+  }
+
+  private Supplier<Optional<Letter>> aboutRefund(User to) {
+    var booking = readOwn(view -> view.booking(job.getEventId(), job.getBookingId())).orElse(null);
+    if (booking == null) {
+      return Optional::empty;
+    }
+    var house = mailer.await(mailer.papers().letterhead(settings()));
+    var letters = new RefundLetters(house, house.wordsFor(to.language()), refunds(booking, to));
+    if (job.getKind() == MailJob.Kind.KIND_OWED) {
+      return letters::owed;
+    }
+    var record =
+        recordsOfJob().stream().filter(each -> MailRules.job(each).isPresent()).findFirst();
+    if (job.getKind() == MailJob.Kind.KIND_REFUND) {
+      return () -> record.map(letters::ofOrder);
+    }
+    var credit =
+        record.stream()
+            .flatMap(made -> letters.refunds().trail().of(made).stream())
+            .filter(share -> share.destination() == Destination.CREDIT)
+            .findFirst()
+            .flatMap(share -> voucher(share.refund().getVoucherId(), house, to));
+    return () -> credit.map(voucher -> letters.credit(voucher, mailer.printer()));
+  }
+
+  RefundParagraphs refunds(BookingRecord booking, User to) {
+    return new RefundParagraphs(mailer.await(seats.refundsOf(booking, TIMEOUT)), links(to));
+  }
+
+  private Function<BookingRecord, Optional<String>> links(User to) {
+    var signer = mailer.signer();
+    var address = to.addressOf(job.getEventId(), job.getBookingId()).getEmail();
+    return other ->
+        Optional.of(signer.bookingLink(to, other).pathAndFragment())
+            .filter(
+                link ->
+                    to.addressOf(other.getEventId(), other.getBookingId())
+                        .getEmail()
+                        .equals(address));
+  }
+
+  private Optional<VoucherPaper> voucher(String id, Letterhead house, User to) {
+    var codes = new VoucherCodes(mailer.signer());
+    return read(BookingName.ORDERS, view -> view.orders().voucher(id))
+        .map(VoucherStatus::record)
+        .map(
+            found ->
+                new VoucherPaper(
+                    house,
+                    house.wordsFor(to.language()),
+                    settings().zone(mailer.papers().clusterZone()),
+                    found,
+                    codes.of(found)));
+  }
+
+  private List<LedgerRecord> recordsOfJob() {
+    return readOwn(view -> view.ledger().ofBooking(job.getEventId(), job.getBookingId())).stream()
+        .filter(record -> record.getRevision() == job.getRevision())
+        .toList();
+  }
+
+  private Optional<StoredOrder> order() {
+    return readOwn(view -> view.orders().find(job.getBookingId()));
+  }
+
+  private HouseSettings settings() {
+    return mailer.await(mailer.directory().replica().readStale(AccountDirectoryView::house));
+  }
+
+  private <T> T read(String eventId, Function<SeatGroupView, T> query) {
+    return mailer.await(seats.groupOf(eventId).read(query, TIMEOUT));
+  }
+
+  /** This node leads the job's group. */
+  private <T> T readOwn(Function<SeatGroupView, T> query) {
+    return mailer.await(seats.groupOf(job.getEventId()).readStale(query));
+  }
+}

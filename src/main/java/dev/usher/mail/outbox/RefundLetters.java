@@ -1,0 +1,64 @@
+package dev.usher.mail.outbox;
+
+import dev.usher.document.Letterhead;
+import dev.usher.document.VoucherPaper;
+import dev.usher.document.Wording;
+import dev.usher.document.pdf.PdfPrinter;
+import dev.usher.mail.letter.Letter;
+import dev.usher.seats.booking.Orders;
+import dev.usher.seats.booking.RefundTrail;
+import dev.usher.seats.proto.LedgerRecord;
+import dev.usher.ticket.BookingNumber;
+import java.util.Optional;
+
+/** Writes the mails about money of a booking or order that name no tickets. */
+record RefundLetters(Letterhead house, Wording words, RefundParagraphs refunds) {
+  /** Empty if nothing is owed any more. */
+  Optional<Letter> owed() {
+    var shares =
+        refunds.trail().all().stream()
+            .filter(share -> share.destination() == RefundTrail.Destination.OWED)
+            .toList();
+    return shares.isEmpty()
+        ? Optional.empty()
+        : Optional.of(end(refunds.addTo(begin("owed"), words, shares)));
+  }
+
+  /** For a payment that came too late, or a returned gift. */
+  Letter ofOrder(LedgerRecord record) {
+    return end(
+        record.getType() == LedgerRecord.Type.TYPE_LATE_PAYMENT
+            ? refunds.addTo(begin("late"), words, refunds.trail().all())
+            : refunds.addTo(begin("gift-returned"), words, record));
+  }
+
+  Letter credit(VoucherPaper voucher, PdfPrinter printer) {
+    return end(
+        OrderLetter.addVoucher(begin("credit"), voucher, printer)
+            .paragraph(words.say("voucher.use", house.shopUrl())));
+  }
+
+  private Letter begin(String kind) {
+    var booking = refunds.trail().booking();
+    var heading = words.say(kind + ".heading");
+    var subject =
+        "%s: %s %s"
+            .formatted(
+                heading,
+                words.say(isOrder() ? "receipt.order" : "booking"),
+                BookingNumber.of(booking.getEventId(), booking.getBookingId()));
+    return new Letter(house, words, subject).heading(heading).paragraph(words.say(kind + ".text"));
+  }
+
+  private Letter end(Letter letter) {
+    return letter
+        .button(
+            words.say(isOrder() ? "order.button" : "booking.button"),
+            refunds.links().apply(refunds.trail().booking()).orElseThrow())
+        .note(words.say("order.private"));
+  }
+
+  private boolean isOrder() {
+    return Orders.isOrder(refunds.trail().booking().getEventId());
+  }
+}

@@ -1,0 +1,226 @@
+package dev.usher.seats.booking;
+
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRef;
+import dev.usher.seats.proto.LedgerRecord;
+import dev.usher.seats.proto.MoneyMovement.Method;
+import dev.usher.seats.proto.RefundRecord;
+import dev.usher.seats.proto.RefundRecord.State;
+import dev.usher.seats.proto.ReversalRecord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * Where the refunds of a booking or order end up. A part hands them to its order, and that perhaps
+ * to old tickets. Mails, pages and the assistant only put this into words.
+ *
+ * @param payer of the order or old booking; empty if nothing goes there, or it was not read
+ */
+public record RefundTrail(BookingRecord booking, Optional<RefundTrail> payer) {
+  /** Each exchange online adds two. */
+  private static final int MAX_PAYERS = 32;
+
+  public enum Destination {
+    /** The card, or another way to pay online. */
+    PROVIDER,
+    SPENT_VOUCHER,
+    CREDIT,
+    /** It waits to be collected. */
+    COUNTER,
+    /** It has failed, or the payment is too old. */
+    OWED,
+    /** Staff or the buyer's bank have paid it. */
+    SETTLED,
+    /** Not known yet. */
+    ORDER,
+    OLD_TICKETS
+  }
+
+  /**
+   * Some or all of a refund.
+   *
+   * @param payer the booking or order that has the refund
+   */
+  public record Share(BookingRecord payer, RefundRecord refund, long minor) {
+    public Destination destination() {
+      return switch (refund.getState()) {
+        case STATE_FAILED -> Destination.OWED;
+        case STATE_AT_COUNTER -> Destination.COUNTER;
+        case STATE_WRITTEN_OFF -> Destination.SETTLED;
+        default -> byMethod();
+      };
+    }
+
+    private Destination byMethod() {
+      return switch (BookingPayments.methodOf(refund)) {
+        case METHOD_CARD -> Destination.PROVIDER;
+        case METHOD_ORDER -> Destination.ORDER;
+        case METHOD_EXCHANGE -> Destination.OLD_TICKETS;
+        case METHOD_VOUCHER ->
+            Orders.byVoucher(payer.getOrder()).stream()
+                    .anyMatch(spent -> spent.getReference().equals(refund.getVoucherId()))
+                ? Destination.SPENT_VOUCHER
+                : Destination.CREDIT;
+        default -> Destination.SETTLED;
+      };
+    }
+
+    public boolean isMade() {
+      return refund.getState() == State.STATE_MADE;
+    }
+
+    public boolean isDue() {
+      return !isMade()
+          && refund.getState() != State.STATE_REPLACED
+          && refund.getState() != State.STATE_WRITTEN_OFF;
+    }
+
+    /** Whether the buyer can take a voucher instead, at the payer. */
+    public boolean isCreditable() {
+      return BookingMoney.creditable(payer).contains(refund);
+    }
+  }
+
+  /** Without its payers: what they have taken over counts as still due. */
+  public static RefundTrail alone(BookingRecord booking) {
+    return new RefundTrail(booking, Optional.empty());
+  }
+
+  /** Reads nothing unless a refund leads through an order. */
+  public static CompletionStage<RefundTrail> read(
+      BookingRecord booking,
+      Function<BookingRef, CompletionStage<Optional<BookingRecord>>> reader) {
+    return read(booking, reader, MAX_PAYERS);
+  }
+
+  private static CompletionStage<RefundTrail> read(
+      BookingRecord booking,
+      Function<BookingRef, CompletionStage<Optional<BookingRecord>>> reader,
+      int left) {
+    var alone = CompletableFuture.completedStage(alone(booking));
+    if (left == 0 || !leadsOn(booking)) {
+      return alone;
+    }
+    return reader
+        .apply(Exchanges.payer(booking))
+        .thenCompose(
+            found ->
+                found.isEmpty()
+                    ? alone
+                    : read(found.get(), reader, left - 1)
+                        .thenApply(payer -> new RefundTrail(booking, Optional.of(payer))));
+  }
+
+  /** Whether a refund of a part or an order goes to its payer. */
+  private static boolean leadsOn(BookingRecord booking) {
+    return booking.getRefundsList().stream().anyMatch(refund -> leadsOn(booking, refund));
+  }
+
+  private static boolean leadsOn(BookingRecord booking, RefundRecord refund) {
+    return (Orders.isPart(booking) || booking.hasOrder())
+        && refund.getMethod() == Exchanges.methodOfPayer(booking);
+  }
+
+  public List<Share> all() {
+    return booking.getRefundsList().stream()
+        .filter(refund -> refund.getState() != State.STATE_REPLACED)
+        .flatMap(refund -> follow(refund, refund.getAmountMinor()).stream())
+        .toList();
+  }
+
+  /** Of one of the booking's records, which names its last refund and the sum of all. */
+  public List<Share> of(LedgerRecord record) {
+    var shares = new ArrayList<Share>();
+    long left = record.getRefund().getAmountMinor();
+    for (var refund : booking.getRefundsList().reversed()) {
+      if (left > 0 && refund.getNumber() <= record.getRefund().getNumber()) {
+        shares.addAll(0, follow(refund, Math.min(left, refund.getAmountMinor())));
+        left -= refund.getAmountMinor();
+      }
+    }
+    return shares;
+  }
+
+  public long refundedMinor() {
+    return leadsOn(booking) ? sum(Share::isMade) : BookingMoney.refunded(booking);
+  }
+
+  public long dueMinor() {
+    return leadsOn(booking) ? sum(Share::isDue) : BookingMoney.due(booking);
+  }
+
+  /** Since when, in log time, a refund waits for a payer to take it over. */
+  public OptionalLong underWaySinceMs() {
+    return all().stream()
+        .filter(share -> leadsOn(share.payer(), share.refund()))
+        .mapToLong(share -> share.refund().getCreateTimeMillis())
+        .max();
+  }
+
+  public boolean hasFailed() {
+    return BookingMoney.hasFailedRefund(booking)
+        || sum(share -> share.destination() == Destination.OWED) > 0;
+  }
+
+  public long sum(Predicate<Share> counts) {
+    return all().stream().filter(counts).mapToLong(Share::minor).sum();
+  }
+
+  private List<Share> follow(RefundRecord refund, long minor) {
+    if (refund.getState() == State.STATE_REPLACED && refund.hasSuccessor()) {
+      return spread(minor, next -> next.getNumber() == refund.getSuccessor());
+    }
+    if (!leadsOn(booking, refund)) {
+      return List.of(new Share(booking, refund, minor));
+    }
+    return payer
+        .filter(next -> next.hasTakenOver(booking, refund))
+        .map(
+            next ->
+                next.spread(
+                    minor,
+                    own ->
+                        own.getPartId().equals(booking.getBookingId())
+                            && own.getPartRefundNumber() == refund.getNumber()))
+        .orElseGet(
+            () ->
+                List.of(
+                    new Share(
+                        booking, refund.toBuilder().setState(State.STATE_DUE).build(), minor)));
+  }
+
+  private boolean hasTakenOver(BookingRecord from, RefundRecord refund) {
+    return Exchanges.find(booking, Exchanges.refOf(from))
+        .filter(each -> each.getRefundNumbersList().contains(refund.getNumber()))
+        .isPresent();
+  }
+
+  /**
+   * What these refunds do not cover was refunded by staff at the provider, or lost in a dispute.
+   */
+  private List<Share> spread(long minor, Predicate<RefundRecord> refunds) {
+    var shares = new ArrayList<Share>();
+    long left = minor;
+    for (var refund : booking.getRefundsList()) {
+      if (left > 0 && refunds.test(refund)) {
+        shares.addAll(follow(refund, Math.min(left, refund.getAmountMinor())));
+        left -= refund.getAmountMinor();
+      }
+    }
+    if (left > 0) {
+      boolean isLost = BookingMoney.has(booking, ReversalRecord.State.STATE_DISPUTE_LOST);
+      var rest =
+          RefundRecord.newBuilder()
+              .setMethod(Method.METHOD_OTHER)
+              .setState(isLost ? State.STATE_REPLACED : State.STATE_MADE);
+      shares.add(new Share(booking, rest.build(), left));
+    }
+    return shares;
+  }
+}

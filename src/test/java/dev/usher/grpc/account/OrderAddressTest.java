@@ -1,0 +1,122 @@
+package dev.usher.grpc.account;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.usher.grpc.account.ShopFixture.Visitor;
+import dev.usher.grpc.testing.EdgeFixture;
+import dev.usher.mail.outbox.TestOutbox;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** An order keeps its address, and its links and codes go to no other. */
+class OrderAddressTest {
+  @AutoClose private static final ShopFixture shop = new ShopFixture();
+  private static final TestOutbox outbox = new TestOutbox(shop.edge);
+
+  private final String anna = shop.newEmail();
+  private final String other = shop.newEmail();
+  private final Visitor buyer = shop.visitor().asGuest();
+
+  @BeforeAll
+  static void sellGifts() {
+    shop.staff("ORGANIZER")
+        .ok("house/UpdateHouse", Map.of("house", Map.of("giftLimit", "100 EUR")));
+  }
+
+  private Map<String, ?> basket(String email, String field, String payment) {
+    var items =
+        Map.of(
+            "holds",
+            List.of(buyer.hold(shop.event(), "a-1")),
+            "gifts",
+            List.of(Map.of("currencyCode", "EUR", "units", 50)));
+    buyer.setEmail(email);
+    return Map.of("items", items, field, payment, "requestId", email);
+  }
+
+  private JsonNode buy(String email) {
+    return buyer.ok(
+        "order/CreateOrder", basket(email, "providerPaymentMethod", EdgeFixture.GOOD_CARD));
+  }
+
+  private static String orderMail(String email) {
+    outbox.send();
+    return shop.edge
+        .inbox
+        .take(mail -> mail.to().equals(email) && mail.text().contains("/orders/"))
+        .text();
+  }
+
+  @Test
+  void anOpenOrderAndItsComingPartStayAtTheirAddress() {
+    var request = basket(anna, "wayToPay", "ideal");
+    var open = buyer.ok("order/CreateOrder", request);
+    buyer.setEmail(other);
+    shop.edge.answerAtBank(open.get("name").asText(), open.get("nextActionUri").asText(), true);
+    var order =
+        shop.edge.awaitValue(
+            () -> buyer.ok("order/CreateOrder", request), each -> each.at("/parts/0").has("link"));
+
+    assertThat(orderMail(anna))
+        .contains(order.at("/parts/0/link").asText(), order.at("/gifts/0/voucher/code").asText());
+    assertThat(shop.edge.inbox.to(other)).isEmpty();
+  }
+
+  @Test
+  void anOrderDoesNotLeadToAPartWithAnotherAddress() {
+    var order = buy(anna);
+    buyer.ok(
+        "booking/RedirectBooking", Map.of("name", order.at("/parts/0/booking"), "email", other));
+    assertThat(orderMail(anna))
+        .contains("another email address")
+        .doesNotContain("/tickets/", "tickets are attached");
+
+    // This ends the order's link, so that both links have the same version again.
+    var third = shop.newEmail();
+    shop.staff("BOX_OFFICE")
+        .ok("auth/UpdateContact", Map.of("name", order.get("user"), "email", third));
+
+    var link = shop.mailedLinks(third, "/orders/").getFirst();
+    assertThat(
+            shop.visitor()
+                .withLink(link)
+                .ok("order/GetOrder", Map.of("name", order.get("name")))
+                .at("/parts/0")
+                .has("link"))
+        .isFalse();
+  }
+
+  @Test
+  void anAddressGetsOnlyItsOwnOrdersAndVouchers() {
+    var own = buy(anna);
+    var others = buy(other);
+    for (var order : List.of(own, others)) {
+      buyer.ok(
+          "booking/ReturnTickets", Map.of("name", order.at("/parts/0/booking"), "asCredit", true));
+    }
+    var link = own.get("link").asText();
+
+    shop.visitor().ok("auth/SendBookingLinks", Map.of("email", anna));
+    assertThat(shop.mailedLinks(anna, "/orders/")).containsExactly(link);
+
+    var account = shop.visitor().confirmed(anna);
+    assertThat(account.ok("order/ListOrders", Map.of()).get("orders"))
+        .map(order -> order.get("link").asText())
+        .containsExactly(link);
+    assertThat(account.ok("order/ListCredit", Map.of()).findValues("source"))
+        .containsExactly(own.get("name"));
+    for (var reader : List.of(account, shop.visitor().withLink(link))) {
+      assertThat(List.of(own, others))
+          .map(
+              order ->
+                  reader.reason(
+                      "order/GetVoucherPdf",
+                      Map.of("name", order.at("/gifts/0/voucher/name"), "source", own.get("name"))))
+          .containsExactly("", "RESOURCE_NOT_FOUND");
+    }
+  }
+}
