@@ -342,6 +342,12 @@ public final class BookingInvariantChecker {
   }
 
   private void reportOpen(String name, BookingRecord booking, ReversalRecord reversal) {
+    // A refund to a bank account is usually pending for days.
+    if (reversal.getState() == ReversalRecord.State.STATE_REFUND_PENDING
+        && BookingPayments.way(booking).paysFirst()
+        && BookingMoney.isOwn(booking, reversal)) {
+      return;
+    }
     var state =
         switch (reversal.getState()) {
           case STATE_REFUND_PENDING -> "a refund is pending at the provider";

@@ -214,7 +214,7 @@ class PayFirstTest {
     }
     recover();
 
-    assertThat(differences()).doesNotContain("LATE_MONEY_GOES_BACK", "CAPTURED_MEANS_BOOKED");
+    assertThat(differences()).isEmpty();
     assertRefundedOnce();
   }
 
