@@ -141,6 +141,7 @@ class CheckoutIT {
     var tab = buyer.reserve(event);
     tab.getByLabel("PayPal").check();
     assertThat(tab.locator(".ways-to-pay").innerText()).as("only for CHF").doesNotContain("TWINT");
+    assertThat(Chromium.barriers(tab)).isEmpty();
     click(tab, "Pay €");
     click(tab, "Fail");
     tab.getByText("The payment with PayPal was not completed").waitFor();
