@@ -37,6 +37,8 @@ import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.booking.RefundTrail;
+import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CreateHold;
@@ -191,7 +193,16 @@ public record ActionExecutor(
     var contact = house.map(ActionExecutor::contactOf).orElse("");
     var page = new ShownPage(nullToEmpty(turn.eventId()), nullToEmpty(turn.bookingId()));
     var facts =
-        new TurnFacts(turn.caller(), page, plans, contact, hasMail, translations, otherWays);
+        new TurnFacts(
+            turn.caller(),
+            page,
+            plans,
+            contact,
+            hasMail,
+            translations,
+            otherWays,
+            house.filter(each -> !each.current().getGiftLimit().isEmpty()).isPresent(),
+            house.filter(each -> !each.current().getDonationPurpose().isEmpty()).isPresent());
     return new Offer(catalog, facts);
   }
 
@@ -225,7 +236,18 @@ public record ActionExecutor(
         view -> view.bookingsOf(newest).stream().map(one -> ownBooking(one, view, nowMs)).toList();
     return seats
         .readAll(read, Comparator.comparing(OwnBooking::booking, newest.order()), timeout)
-        .thenApply(all -> all.stream().limit(MAX_BOOKINGS).toList());
+        .thenCompose(all -> withRefunds(all.stream().limit(MAX_BOOKINGS).toList(), timeout));
+  }
+
+  private CompletionStage<List<OwnBooking>> withRefunds(List<OwnBooking> all, Duration timeout) {
+    var done = CompletableFuture.completedStage(Stream.<OwnBooking>builder());
+    for (var own : all) {
+      done =
+          done.thenCombine(
+              seats.refundsOf(own.booking(), timeout),
+              (before, refunds) -> before.add(new OwnBooking(refunds, own.event(), own.terms())));
+    }
+    return done.thenApply(found -> found.build().toList());
   }
 
   private static OwnBooking ownBooking(BookingRecord booking, SeatGroupView view, long nowMs) {
@@ -251,14 +273,14 @@ public record ActionExecutor(
       refundMinor = BookingPayments.shareOfProvider(booking);
     }
     var terms = new CancellationTerms(refusal, refundMinor, credit.getKeptFeeMinor());
-    return new OwnBooking(booking, view.event(booking.getEventId()), terms);
+    return new OwnBooking(RefundTrail.alone(booking), view.event(booking.getEventId()), terms);
   }
 
   /** Reads the user's unfinished payments, and what has become of the conversation's hold. */
   CompletionStage<Purchases> readPurchases(
       String userId, Conversation conversation, Duration timeout) {
     if (userId.isEmpty()) {
-      return CompletableFuture.completedStage(new Purchases(List.of(), null, null));
+      return CompletableFuture.completedStage(new Purchases(List.of(), List.of(), null, null));
     }
     var hold = conversation.hold();
     var bookingId = conversation.pendingRequestId().map(id -> ResourceIds.bookingId(userId, id));
@@ -273,8 +295,17 @@ public record ActionExecutor(
       Conversation.@Nullable HeldSeats hold,
       Optional<String> bookingId) {
     var unfinished = view.attemptsOf(userId);
+    var orders =
+        Stream.concat(
+                view.bookingsOf(UserBookingsQuery.newestOrders(userId, 1)).stream()
+                    .filter(
+                        order ->
+                            BookingStatus.hasTickets(order) && !order.getOrder().getDelivered())
+                    .map(StoredOrder::ofSold),
+                view.orders().openOf(userId).stream().filter(order -> !order.waitsAtCounter()))
+            .toList();
     if (hold == null) {
-      return new Purchases(unfinished, null, null);
+      return new Purchases(unfinished, orders, null, null);
     }
     var refusal = bookingId.flatMap(id -> view.refusal(hold.eventId(), id));
     var status =
@@ -286,7 +317,7 @@ public record ActionExecutor(
                         .filter(id -> refusal.isEmpty())
                         .flatMap(id -> view.booking(hold.eventId(), id))
                         .map(SeatGroupView.HoldStatus.Booked::new));
-    return new Purchases(unfinished, status.orElse(null), refusal.orElse(null));
+    return new Purchases(unfinished, orders, status.orElse(null), refusal.orElse(null));
   }
 
   private CompletionStage<List<SavedCard>> readCards(ChatClient.Turn turn, Duration timeout) {

@@ -88,7 +88,9 @@ final class PendingTurn {
     // Only a code that the port has counted may be tried.
     String code = requireNonNullElse(turn().promoCode(), "");
     var mention = PromoCodeMention.in(turn().text()).filter(found -> found.code().equals(code));
-    String text = mention.map(PromoCodeMention::rest).orElse(turn().text());
+    String text =
+        PromoCodeMention.withoutVoucherCodes(
+            mention.map(PromoCodeMention::rest).orElse(turn().text()));
     var choice = deps.languages().chooseLanguage(before.languageChoice(), turn(), catalog);
     pipeline = deps.languages().pipelineFor(choice);
     var page = offer.facts().page();

@@ -6,6 +6,9 @@ import dev.usher.booking.BookingOrder;
 import dev.usher.booking.ResourceIds;
 import dev.usher.booking.exchange.ExchangeSaga;
 import dev.usher.booking.exchange.TestExchanges;
+import dev.usher.booking.order.OrderSaga;
+import dev.usher.booking.tender.SeatSteps;
+import dev.usher.booking.tender.TicketTender;
 import dev.usher.payment.PaymentProvider.CardUse;
 import dev.usher.raft.GroupId;
 import dev.usher.replica.statemachine.LocalReplica;
@@ -14,9 +17,12 @@ import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatOutcome;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CreateEvent;
 import dev.usher.seats.proto.KindRecord;
+import dev.usher.seats.proto.MoneyMovement;
+import dev.usher.seats.proto.OpenOrder;
 import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.PlanSeat;
 import dev.usher.seats.proto.PlanStandingArea;
@@ -26,7 +32,9 @@ import dev.usher.seats.proto.ReversalRecord;
 import dev.usher.seats.proto.SeatAccess;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.VisitorInfo;
+import dev.usher.seats.proto.VoucherRecord;
 import dev.usher.seats.state.SeatGroupState;
+import dev.usher.ticket.BookingName;
 import dev.usher.ticket.WayToPay;
 import java.time.Duration;
 import java.time.Instant;
@@ -395,6 +403,73 @@ final class ChatFixture {
             BookingRecord.State.STATE_CONFIRMED,
             CardUse.SAVED);
     bookings.book(request, TIMEOUT).toCompletableFuture().join();
+  }
+
+  /** Of Anna's hold, with a voucher of 10.00. */
+  void openOrder(boolean noReturn) {
+    var hold =
+        replica
+            .readStale(view -> view.holdsOf("anna").getFirst().hold())
+            .toCompletableFuture()
+            .join();
+    var log = new SeatSteps(seats, TIMEOUT);
+    var issue = SeatCommand.newBuilder();
+    issue
+        .getIssueVouchersBuilder()
+        .addVouchersBuilder()
+        .setVoucherId("v")
+        .setOrigin(VoucherRecord.Origin.ORIGIN_ISSUED)
+        .setCurrency(hold.getCurrency())
+        .setInitialMinor(1000);
+    log.apply(issue, BookingName.ORDERS).toCompletableFuture().join();
+    var open =
+        OpenOrder.newBuilder()
+            .setUserId("anna")
+            .setCurrency(hold.getCurrency())
+            .setTtlMillis(Duration.ofHours(1).toMillis());
+    open.getTermsBuilder()
+        .addPartsBuilder()
+        .setBooking(Exchanges.ref(hold.getEventId(), "part"))
+        .setHoldId(hold.getHoldId())
+        .setAmountMinor(hold.getTotalMinor())
+        .setNoReturn(noReturn);
+    open.getTermsBuilder()
+        .addPrepaidBuilder()
+        .setMethod(MoneyMovement.Method.METHOD_VOUCHER)
+        .setReference("v")
+        .setAmountMinor(1000);
+    new OrderSaga(log).begin("o", open.build()).toCompletableFuture().join();
+  }
+
+  void payOrder() {
+    var saga = new OrderSaga(new SeatSteps(seats, TIMEOUT));
+    var due =
+        saga.read("o")
+            .toCompletableFuture()
+            .join()
+            .flatMap(StoredOrder::attempt)
+            .orElseThrow()
+            .getOrder();
+    var command = SeatCommand.newBuilder().setCommitBooking(due.toBuilder().setPaymentId("pi_o"));
+    propose(command.build());
+    command
+        .getRecordCaptureBuilder()
+        .setEventId(BookingName.ORDERS)
+        .setBookingId("o")
+        .setCapturedMinor(due.getTotalMinor());
+    propose(command.build());
+    saga.read("o")
+        .thenCompose(paid -> saga.finish(paid.orElseThrow()))
+        .toCompletableFuture()
+        .join();
+  }
+
+  void handBack() {
+    replica
+        .readStale(view -> view.pendingSettlements(1).getFirst())
+        .thenCompose(new TicketTender(new SeatSteps(seats, TIMEOUT))::refund)
+        .toCompletableFuture()
+        .join();
   }
 
   /** The provider reports a refund or a dispute of all of the only booking. */

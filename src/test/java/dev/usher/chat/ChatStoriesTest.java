@@ -226,6 +226,10 @@ class ChatStoriesTest {
       }
       switch (text(parts, "checkout", "")) {
         case "pays" -> fixture.payAtCheckout(text(parts, "as", "anna"));
+        case "opens_order" -> fixture.openOrder(false);
+        case "opens_subscription" -> fixture.openOrder(true);
+        case "pays_order" -> fixture.payOrder();
+        case "hands_back" -> fixture.handBack();
         case "chooses_kind" -> fixture.chooseKindAtCheckout();
         case "begins" -> {
           fixture.bookings.nextWaits("https://bank.example/3ds");

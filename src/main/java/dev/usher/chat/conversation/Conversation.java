@@ -466,7 +466,11 @@ public record Conversation(
   private static final class SystemActs {
     private static final Set<ReplyId> DONE =
         EnumSet.of(
-            ReplyId.BOOKED, ReplyId.BOOKED_COMMITTED, ReplyId.BOOKED_FREE, ReplyId.CANCELLED);
+            ReplyId.BOOKED,
+            ReplyId.BOOKED_COMMITTED,
+            ReplyId.BOOKED_FREE,
+            ReplyId.BOOKED_IN_ORDER,
+            ReplyId.CANCELLED);
     private static final Set<ReplyId> FAILED =
         EnumSet.of(
             ReplyId.REFUSED,

@@ -4,6 +4,7 @@ import dev.usher.booking.BookingCoordinator;
 import dev.usher.seats.EventSeatList;
 import dev.usher.seats.SeatGroupView.Event;
 import dev.usher.seats.SeatGroupView.Seat;
+import dev.usher.seats.booking.RefundTrail;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.HoldRecord;
 import java.util.List;
@@ -147,7 +148,11 @@ public sealed interface DialogueAction {
    */
   record EventSeats(Optional<Event> event, EventSeatList seats) {}
 
-  record OwnBooking(BookingRecord booking, Optional<Event> event, CancellationTerms terms) {}
+  record OwnBooking(RefundTrail refunds, Optional<Event> event, CancellationTerms terms) {
+    public BookingRecord booking() {
+      return refunds.booking();
+    }
+  }
 
   /**
    * What a cancellation by the buyer would do now.

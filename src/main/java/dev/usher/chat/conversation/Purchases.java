@@ -1,6 +1,7 @@
 package dev.usher.chat.conversation;
 
 import dev.usher.seats.SeatGroupView.HoldStatus;
+import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.Refusal;
@@ -15,11 +16,15 @@ import org.jspecify.annotations.Nullable;
  * or given back outside its conversation.
  *
  * @param unfinished the buyer's unfinished payments, oldest first
+ * @param orders the buyer's that are being paid or delivered
  * @param hold of the conversation; null if it has none, or the log no longer knows it
  * @param refusal the final refusal of the booking whose outcome the conversation waits for
  */
 public record Purchases(
-    List<PaymentAttempt> unfinished, @Nullable HoldStatus hold, @Nullable Refusal refusal) {
+    List<PaymentAttempt> unfinished,
+    List<StoredOrder> orders,
+    @Nullable HoldStatus hold,
+    @Nullable Refusal refusal) {
   public Purchases {
     unfinished = List.copyOf(unfinished);
   }
@@ -33,7 +38,11 @@ public record Purchases(
       own = group.hold == null && group.refusal == null ? own : group;
     }
     unfinished.sort(Comparator.comparingLong(PaymentAttempt::getCreateTimeMillis));
-    return new Purchases(unfinished, own.hold, own.refusal);
+    return new Purchases(
+        unfinished,
+        groups.stream().flatMap(group -> group.orders.stream()).toList(),
+        own.hold,
+        own.refusal);
   }
 
   /** The conversation's hold, unless it has ended. */
@@ -46,6 +55,26 @@ public record Purchases(
   /** The unfinished payment of the conversation's hold. */
   public Optional<PaymentAttempt> paying() {
     return hold instanceof HoldStatus.Live live ? live.attempt() : Optional.empty();
+  }
+
+  /** The id of the order that has locked the conversation's hold. */
+  public Optional<String> lockedBy() {
+    return hold instanceof HoldStatus.Live live && live.hold().hasLock()
+        ? Optional.of(live.hold().getLock().getOrderId())
+        : Optional.empty();
+  }
+
+  public boolean isBeingPaid() {
+    return paying().isPresent() || lockedBy().isPresent();
+  }
+
+  public Optional<StoredOrder> orderFor(String eventId) {
+    return orders.stream()
+        .filter(
+            order ->
+                order.terms().getPartsList().stream()
+                    .anyMatch(part -> part.getBooking().getEventId().equals(eventId)))
+        .findFirst();
   }
 
   public Optional<PaymentAttempt> unfinishedFor(String eventId) {

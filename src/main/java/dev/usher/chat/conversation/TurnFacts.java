@@ -20,10 +20,20 @@ public record TurnFacts(
     String contact,
     boolean hasMail,
     HouseTranslations translations,
-    List<WayToPay> otherWays) {
+    List<WayToPay> otherWays,
+    boolean sellsGifts,
+    boolean takesDonations) {
   public static final TurnFacts NONE =
       new TurnFacts(
-          Caller.ACCOUNT, ShownPage.NONE, Map.of(), "", false, HouseTranslations.NONE, List.of());
+          Caller.ACCOUNT,
+          ShownPage.NONE,
+          Map.of(),
+          "",
+          false,
+          HouseTranslations.NONE,
+          List.of(),
+          false,
+          false);
 
   /** Who sends a message. */
   public enum Caller {

@@ -50,8 +50,27 @@ record AfterSaleHandler(
       reply = formatter.withLink(reply, ReplyId.LINK_EVENT, "events/" + events.getFirst());
     }
     return topic == AfterSaleTopic.GENERAL
-        ? new Respond(conversation, reply)
+        ? new Respond(conversation, asOffered(reply))
         : withBooking(conversation, input, reply);
+  }
+
+  /** Follows the house's settings, and leads to the page that a general answer speaks of. */
+  private DialogueReply asOffered(DialogueReply reply) {
+    var facts = formatter.facts();
+    return switch (reply.id()) {
+      case GIFTS ->
+          facts.sellsGifts()
+              ? formatter.withLink(reply, ReplyId.LINK_VOUCHERS, "vouchers")
+              : formatter.reply(ReplyId.GIFTS_NOT_ONLINE);
+      case DONATIONS ->
+          facts.takesDonations() ? reply : formatter.reply(ReplyId.DONATIONS_NOT_ONLINE);
+      case VOUCHER_HOW, VOUCHER_BALANCE ->
+          formatter.withLink(reply, ReplyId.LINK_VOUCHERS, "vouchers");
+      case VOUCHER_LOST, VOUCHER_RETURN -> formatter.withLink(reply, ReplyId.LINK_ORDERS, "orders");
+      case SUBSCRIPTIONS -> formatter.withLink(reply, ReplyId.LINK_SUBSCRIPTIONS, "subscriptions");
+      case BASKET -> formatter.withLink(reply, ReplyId.LINK_BASKET, "basket");
+      default -> reply;
+    };
   }
 
   /** Leads to the booking that a reply speaks of, or to where its link is mailed. */

@@ -149,6 +149,10 @@ record BookingFormHandler(
    */
   DialogueAction proposeSeats(
       Conversation conversation, Form form, String eventId, TurnInput input, String prefix) {
+    var order = input.purchases().orderFor(eventId);
+    if (order.isPresent()) {
+      return new Respond(conversation.withForm(null), outcomes.unfinishedOrder(order.get().id()));
+    }
     var unfinished = input.purchases().unfinishedFor(eventId);
     if (unfinished.isPresent()) {
       return new Respond(

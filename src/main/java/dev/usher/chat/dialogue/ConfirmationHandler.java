@@ -149,7 +149,7 @@ record ConfirmationHandler(
       BookingCoordinator.Refused refused) {
     var refusal = refused.refusal();
     var purchases = input.purchases();
-    if (purchases.paying().isPresent()
+    if (purchases.isBeingPaid()
         || (purchases.hold() instanceof HoldStatus.Booked booked
             && booked.booking().getState() != BookingRecord.State.STATE_RELEASED)) {
       return outcomes

@@ -206,7 +206,7 @@ public final class DialogueManager {
             && !message.is(IntentId.PAY, IntentId.PAYMENT_ISSUE);
     boolean ends = intent == IntentId.ABORT || intent == IntentId.CANCEL_BOOKING;
     var hold = conversation.hold();
-    if (hold != null && input.purchases().paying().isPresent()) {
+    if (hold != null && input.purchases().isBeingPaid()) {
       var events = slotsOf(message).eventIds();
       if (ends
           && message.decision() == NluResult.Decision.ACCEPT

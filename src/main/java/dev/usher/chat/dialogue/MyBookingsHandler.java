@@ -22,6 +22,8 @@ import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Invoices;
+import dev.usher.seats.booking.Orders;
+import dev.usher.seats.booking.RefundTrail;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.ReversalRecord;
@@ -214,17 +216,21 @@ record MyBookingsHandler(
   private DialogueAction handleResult(
       Conversation conversation, OfCancellation confirmation, BookingCoordinator.Result result) {
     return switch (result) {
-      case BookingCoordinator.Booked booked -> {
-        var booking = booked.booking();
-        String name = BookingName.of(booking.getEventId(), booking.getBookingId());
-        var reply =
-            formatter.reply(
-                ReplyId.CANCELLED,
-                confirmationPrompt.eventName(confirmation),
-                formatter.seats(confirmation.eventId(), confirmation.seatIds()),
-                refund(booking, confirmation.refundMinor()));
-        yield new Respond(conversation.withActionCompleted(null, ""), reply.withBookingName(name));
-      }
+      case BookingCoordinator.Booked(var booking) when Orders.isPart(booking) ->
+          new ReadBookings(
+              all ->
+                  cancelled(
+                      conversation,
+                      confirmation,
+                      all.stream()
+                          .filter(
+                              own ->
+                                  Exchanges.refOf(own.booking()).equals(Exchanges.refOf(booking)))
+                          .map(OwnBooking::refunds)
+                          .findAny()
+                          .orElse(RefundTrail.alone(booking))));
+      case BookingCoordinator.Booked(var booking) ->
+          cancelled(conversation, confirmation, RefundTrail.alone(booking));
       case BookingCoordinator.Refused refused ->
           new Respond(
               conversation.withActionCompleted(null), refused(refused.refusal().getReason()));
@@ -235,6 +241,22 @@ record MyBookingsHandler(
       case BookingCoordinator.Unavailable unavailable ->
           respondOutcomePending(conversation, confirmation, unavailable.reason());
     };
+  }
+
+  private Respond cancelled(
+      Conversation conversation, OfCancellation confirmation, RefundTrail refunds) {
+    var booking = refunds.booking();
+    var reply =
+        formatter.reply(
+            ReplyId.CANCELLED,
+            confirmationPrompt.eventName(confirmation),
+            formatter.seats(confirmation.eventId(), confirmation.seatIds()),
+            RefundSentences.areNeeded(booking)
+                ? new RefundSentences(formatter).of(refunds.last(confirmation.refundMinor()))
+                : refund(booking, confirmation.refundMinor()));
+    return new Respond(
+        conversation.withActionCompleted(null, ""),
+        reply.withBookingName(BookingName.of(booking.getEventId(), booking.getBookingId())));
   }
 
   /** What has become of the money of a booking that was just cancelled. */
@@ -267,6 +289,8 @@ record MyBookingsHandler(
     return switch (ErrorReason.of(reason).orElse(ErrorReason.INTERNAL)) {
       case REFUND_WINDOW_CLOSED,
           REFUND_LIMIT,
+          EXCHANGE_ONLY,
+          TICKET_LOCKED,
           TICKET_ALREADY_REDEEMED,
           TICKET_TRANSFERRED,
           RESOURCE_NOT_FOUND,
@@ -334,7 +358,7 @@ record MyBookingsHandler(
         own.event(),
         booking.getSeatIdsList(),
         formatter.price(priceOfSeats(booking), booking.getCurrency()),
-        withChangeOfEvent(own, state(booking)));
+        withChangeOfEvent(own, state(own.refunds())));
   }
 
   /** The total, less the tickets that a booking no longer lists because they were returned. */
@@ -390,11 +414,17 @@ record MyBookingsHandler(
         state);
   }
 
-  private String state(BookingRecord booking) {
+  private String state(RefundTrail refunds) {
+    var booking = refunds.booking();
     return switch (BookingStatus.withoutEvent(booking).status()) {
       case STATUS_EXCHANGED -> {
         var numbers = Exchanges.newNumbers(booking.getExchangesList());
-        yield withRefunds(formatter.text(ReplyId.STATE_EXCHANGED, numbers), booking);
+        boolean isOnline =
+            Orders.isOrder(booking.getExchangesList().getLast().getNewBooking().getEventId());
+        yield withRefunds(
+            formatter.text(
+                isOnline ? ReplyId.STATE_EXCHANGED_ONLINE : ReplyId.STATE_EXCHANGED, numbers),
+            refunds);
       }
       case STATUS_REPLACED -> {
         var next = booking.getCounter().getSuccessor();
@@ -404,23 +434,29 @@ record MyBookingsHandler(
       case STATUS_CHARGING -> formatter.text(ReplyId.STATE_COMMITTED);
       case STATUS_RESERVED -> formatter.text(ReplyId.STATE_RESERVED);
       case STATUS_CONFIRMED, STATUS_PARTLY_RETURNED, STATUS_SENT_ON ->
-          withRefunds(formatter.text(ReplyId.STATE_CONFIRMED), booking);
+          withRefunds(formatter.text(ReplyId.STATE_CONFIRMED), refunds);
       case STATUS_DISPUTED -> formatter.text(ReplyId.STATE_DISPUTED);
-      case STATUS_REFUNDED -> withRefunds(formatter.text(ReplyId.STATE_VOID), booking);
+      case STATUS_REFUNDED -> withRefunds(formatter.text(ReplyId.STATE_VOID), refunds);
       case STATUS_CANCELLED, STATUS_LAPSED, STATUS_EVENT_CANCELLED ->
-          CounterMoney.payoutDue(booking) > 0
-              ? formatter.text(ReplyId.STATE_CANCELLED) + ". " + payout(booking)
-              : formatter.text(cancelledState(booking));
+          RefundSentences.areNeeded(booking)
+              ? withRefunds(formatter.text(ReplyId.STATE_CANCELLED), refunds)
+              : CounterMoney.payoutDue(booking) > 0
+                  ? formatter.text(ReplyId.STATE_CANCELLED) + ". " + payout(booking)
+                  : formatter.text(cancelledState(booking));
       case STATUS_NOT_PAID -> formatter.text(ReplyId.STATE_PAYMENT_FAILED);
       case STATUS_PAYING, STATUS_UNSPECIFIED, UNRECOGNIZED ->
           formatter.text(ReplyId.STATE_PAYMENT_UNKNOWN);
     };
   }
 
-  private String withRefunds(String plainState, BookingRecord booking) {
+  private String withRefunds(String plainState, RefundTrail refunds) {
+    var booking = refunds.booking();
     if (Invoices.open(booking) > 0) {
       String open = formatter.money(Invoices.open(booking), booking.getCurrency());
       return plainState + ". " + formatter.text(ReplyId.INVOICE_OPEN, open);
+    }
+    if (RefundSentences.areNeeded(booking)) {
+      return plainState + ". " + new RefundSentences(formatter).of(refunds.all());
     }
     String state = plainState;
     if (BookingMoney.refunded(booking) > 0) {

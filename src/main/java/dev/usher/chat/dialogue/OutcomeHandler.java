@@ -10,12 +10,14 @@ import dev.usher.chat.conversation.TurnInput;
 import dev.usher.chat.language.ReplyId;
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.SeatGroupView.HoldStatus;
+import dev.usher.seats.booking.Orders;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.RefusalDetail;
 import dev.usher.ticket.BookingName;
+import dev.usher.ticket.BookingNumber;
 import java.util.List;
 import java.util.Optional;
 
@@ -33,13 +35,19 @@ record OutcomeHandler(ReplyFormatter formatter) {
     if (purchases.hold() instanceof HoldStatus.Booked booked) {
       return Optional.of(booked(conversation, booked.booking(), input));
     }
-    if (purchases.paying().isPresent()) {
+    if (purchases.isBeingPaid()) {
       var next =
           conversation.outcomePending()
               ? conversation
               : conversation.withoutConfirmation().withHoldAtCheckout(true);
       return Optional.of(
-          new Respond(next, unfinished(purchases.paying().get(), conversation, input)));
+          new Respond(
+              next,
+              purchases
+                  .lockedBy()
+                  .map(this::unfinishedOrder)
+                  .orElseGet(
+                      () -> unfinished(purchases.paying().orElseThrow(), conversation, input))));
     }
     if (conversation.pendingRequestId().isEmpty()) {
       return Optional.empty();
@@ -58,6 +66,10 @@ record OutcomeHandler(ReplyFormatter formatter) {
    */
   Optional<DialogueAction> openPayment(Conversation conversation, TurnInput input) {
     var purchases = input.purchases();
+    if (!purchases.orders().isEmpty()) {
+      return Optional.of(
+          new Respond(conversation, unfinishedOrder(purchases.orders().getLast().id())));
+    }
     if (!purchases.unfinished().isEmpty()) {
       var reply = unfinished(purchases.unfinished().getLast(), conversation, input);
       return Optional.of(new Respond(conversation, reply));
@@ -104,7 +116,9 @@ record OutcomeHandler(ReplyFormatter formatter) {
     var replyId =
         switch (booking.getState()) {
           case STATE_CONFIRMED ->
-              booking.getTotalMinor() == 0 ? ReplyId.BOOKED_FREE : ReplyId.BOOKED;
+              booking.getTotalMinor() == 0
+                  ? ReplyId.BOOKED_FREE
+                  : Orders.isPart(booking) ? ReplyId.BOOKED_IN_ORDER : ReplyId.BOOKED;
           case STATE_COMMITTED ->
               booking.getTotalMinor() == 0 ? ReplyId.BOOKED_FREE : ReplyId.BOOKED_COMMITTED;
           case STATE_CANCELLED,
@@ -229,5 +243,11 @@ record OutcomeHandler(ReplyFormatter formatter) {
         order.getHoldId().isEmpty()
             ? booking
             : DialogueReply.holdName(order.getEventId(), order.getHoldId()));
+  }
+
+  DialogueReply unfinishedOrder(String orderId) {
+    var reply =
+        formatter.reply(ReplyId.ORDER_UNFINISHED, BookingNumber.of(BookingName.ORDERS, orderId));
+    return formatter.withLink(reply, ReplyId.LINK_ORDER, Orders.name(orderId));
   }
 }

@@ -136,10 +136,19 @@ public record RefundTrail(BookingRecord booking, Optional<RefundTrail> payer) {
 
   /** Of one of the booking's records, which names its last refund and the sum of all. */
   public List<Share> of(LedgerRecord record) {
+    return upTo(record.getRefund().getNumber(), record.getRefund().getAmountMinor());
+  }
+
+  /** The newest refunds, as far as they add up to an amount. */
+  public List<Share> last(long minor) {
+    return upTo(Integer.MAX_VALUE, minor);
+  }
+
+  private List<Share> upTo(int number, long minor) {
     var shares = new ArrayList<Share>();
-    long left = record.getRefund().getAmountMinor();
+    long left = minor;
     for (var refund : booking.getRefundsList().reversed()) {
-      if (left > 0 && refund.getNumber() <= record.getRefund().getNumber()) {
+      if (left > 0 && refund.getNumber() <= number) {
         shares.addAll(0, follow(refund, Math.min(left, refund.getAmountMinor())));
         left -= refund.getAmountMinor();
       }

@@ -111,7 +111,8 @@ class ConsentTableTest {
 
     boolean pauses(String message, Conversation conversation) {
       var hold = HoldRecord.newBuilder().setExpireTimeMillis(START_MS).build();
-      var purchases = new Purchases(List.of(), new HoldStatus.Live(hold, Optional.empty()), null);
+      var purchases =
+          new Purchases(List.of(), List.of(), new HoldStatus.Live(hold, Optional.empty()), null);
       var input =
           new TurnInput(
               message,

@@ -1,0 +1,55 @@
+package dev.usher.chat.dialogue;
+
+import dev.usher.chat.language.ReplyId;
+import dev.usher.seats.booking.BookingPayments;
+import dev.usher.seats.booking.Orders;
+import dev.usher.seats.booking.RefundTrail.Share;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.ticket.BookingNumber;
+import dev.usher.ticket.WayToPay;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Says where each share of a refund goes. */
+record RefundSentences(ReplyFormatter formatter) {
+  /** Whether a booking's state alone would say too little. */
+  static boolean areNeeded(BookingRecord booking) {
+    return booking.getRefundsList().stream()
+        .anyMatch(
+            refund ->
+                Orders.isPart(booking)
+                    || !refund.getVoucherId().isEmpty()
+                    || BookingPayments.way(booking) != WayToPay.CARD);
+  }
+
+  String of(List<Share> shares) {
+    return shares.stream().map(this::sentence).collect(Collectors.joining(" "));
+  }
+
+  private String sentence(Share share) {
+    var payer = share.payer();
+    var way = BookingPayments.way(payer);
+    var reply =
+        switch (share.destination()) {
+          case PROVIDER -> share.isMade() ? ReplyId.REFUND_MADE_BY : ReplyId.REFUND_UNDER_WAY_BY;
+          case SPENT_VOUCHER -> ReplyId.REFUND_TO_VOUCHER;
+          case CREDIT -> ReplyId.REFUND_AS_CREDIT;
+          case COUNTER -> ReplyId.REFUND_AT_COUNTER;
+          case OWED -> ReplyId.REFUND_OWED;
+          case SETTLED -> ReplyId.REFUND_SETTLED;
+          case ORDER, OLD_TICKETS ->
+              share.isMade() ? ReplyId.REFUND_MADE : ReplyId.REFUND_UNDER_WAY;
+        };
+    var text =
+        formatter.text(
+            reply,
+            formatter.money(share.minor(), payer.getCurrency()),
+            way == WayToPay.CARD ? formatter.text(ReplyId.YOUR_CARD) : way.displayName());
+    return share.isCreditable()
+        ? text
+            + " "
+            + formatter.text(
+                ReplyId.REFUND_OFFER, BookingNumber.of(payer.getEventId(), payer.getBookingId()))
+        : text;
+  }
+}
