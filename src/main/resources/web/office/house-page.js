@@ -123,7 +123,8 @@ const t = ownWords({
     newsletterText:
       'Steht beim Kauf an einem leeren Kästchen. Nennen Sie Absender, Themen und das Recht auf Widerruf. Leer: kein Kästchen.',
     gifts: 'Gutscheine und Spenden',
-    giftsText: 'Der Shop verkauft Gutscheine, sobald Sie den größten nennen, und nimmt Spenden an, sobald ihr Zweck dasteht.',
+    giftsText:
+      'Der Shop verkauft Gutscheine, sobald Sie den größten nennen, und nimmt Spenden an, sobald ihr Zweck dasteht.',
     limitHint: 'Mit Währung, etwa 250 EUR.',
     amountsHint: 'Bis zu sechs ganze Beträge, etwa 10 25 50.',
     texts: 'Rechtstexte',

@@ -61,6 +61,7 @@ function HouseSales({ days, byDay, byHour, byEvent, seats, currency }) {
   const yesterday = daily.rows?.find(({ period }) => period === periods().yesterday.firstDay);
   /** @param {SalesRowJson} row */
   const sold = (row) => {
+    if (!row.event?.name) return '';
     const { soldCount = 0, seatCount = 0, cancelled } = seats.get(row.event?.name) ?? {};
     if (cancelled) return s.states.cancelled;
     return html`<${Share} value=${soldCount} max=${seatCount} /><span class="share-figure">${number(soldCount)} / ${number(seatCount)}</span>`;

@@ -44,7 +44,11 @@ export function OwedPage() {
   const columns = [
     { title: b.number, cell: (item) => html`<span class="booking-number">${item.bookingNumber}</span>` },
     { title: b.buyer, cell: (item) => html`<${PersonName} person=${item.buyer} />` },
-    { title: b.event, isMinor: true, cell: (item) => html`<${EventName} event=${item.event} />` },
+    {
+      title: b.event,
+      isMinor: true,
+      cell: (item) => (item.event?.name ? html`<${EventName} event=${item.event} />` : t.ofOrders),
+    },
     {
       title: t.why,
       cell: ({ kind = '' }) => html`<${Badge} tone=${Reflect.get(TONES, kind)}>${Reflect.get(t.kinds, kind)}<//>`,
@@ -52,8 +56,9 @@ export function OwedPage() {
     { title: t.amount, kind: 'number', cell: (item) => exactMoney(item.amount) },
   ];
   /** @param {OwedReportJson} report */
-  const show = ({ totals = [], items = [], omittedCount }) => html`
+  const show = ({ totals = [], vouchers = [], items = [], omittedCount }) => html`
     ${totals.map((each) => html`<${Figures} figures=${figuresOf(each)} />`)}
+    ${vouchers.length > 0 && html`<${Figures} figures=${vouchers.map(({ count = '0', balance }) => ({ label: `${t.openVouchers}: ${number(count)}`, value: exactMoney(balance) }))} />`}
     <${Table} label=${t.owed} rows=${items} columns=${columns} href=${(/** @type {OwedItemJson} */ item) => `/office/${item.booking}`}
       empty=${html`<${Empty} title=${t.nothingOwed} text=${t.nothingOwedText} />`} />
     ${omittedCount && html`<p class="hint">${t.omitted(number(omittedCount))}</p>`}`;

@@ -55,11 +55,25 @@ export function useLive(load, inputs) {
 }
 
 /** @param {LedgerTotalsJson} totals */
-export const figuresOf = ({ sales, fees, ticketCount = '0', paidCount = '0', freeCount = '0', kept, unpaid }) => [
+export const figuresOf = ({
+  sales,
+  fees,
+  ticketCount = '0',
+  paidCount = '0',
+  freeCount = '0',
+  kept,
+  unpaid,
+  donations,
+  vouchers,
+}) => [
   { label: t.sales, value: exactMoney(sales), hint: nanos(fees) !== 0 && t.withFees(exactMoney(fees)) },
   { label: t.tickets, value: number(ticketCount), hint: t.paidAndFree(number(paidCount), number(freeCount)) },
   { label: t.kept, value: exactMoney(kept), hint: t.keptHint },
   ...(unpaid ? [{ label: t.unpaid, value: exactMoney(unpaid), hint: nanos(unpaid) < 0 && t.unpaidHint }] : []),
+  ...(donations ? [{ label: t.donations, value: exactMoney(donations) }] : []),
+  .../** @type {const} */ (['sold', 'spent', 'refunded', 'issued', 'imported'])
+    .filter((flow) => nanos(vouchers?.[flow]) !== 0)
+    .map((flow) => ({ label: t.voucherFlows[flow], value: exactMoney(vouchers?.[flow]) })),
 ];
 
 /** @param {{ value: number, max: number }} props only a picture of the figure beside it */
@@ -68,6 +82,7 @@ export const Share = ({ value, max }) =>
 
 /** @param {SalesRowJson} row */
 function rowName({ event, run, eventCount, category, kindDisplayName, period }) {
+  if (event && !event.name) return t.ofOrders;
   if (run)
     return html`<bdi>${event?.displayName}</bdi><small>${e.dates(eventCount)} · ${event?.venueDisplayName}</small>`;
   if (event) return html`<bdi>${event.displayName}</bdi><small>${when(event.startTime, event.timeZone)}</small>`;
@@ -121,7 +136,7 @@ export function SalesTable({ title, report, rows, extra }) {
     extra ?? false,
   ];
   /** @param {SalesRowJson} row */
-  const href = ({ run, event }) => (run ? `/office/runs/${run}` : `/office/${event?.name}/sales`);
+  const href = ({ run, event }) => (run ? `/office/runs/${run}` : event?.name && `/office/${event.name}/sales`);
   return html`
     <${Table} label="${t.sales}: ${title}, ${report.currencyCode}" rows=${shown} columns=${columns} href=${shown[0]?.event && href} />
     ${some((all) => all.imported) && html`<p class="hint">${t.importedHint}</p>`}

@@ -62,7 +62,7 @@ export function usePaged(load, inputs) {
  * Without `rows` it is loading. With `href`, the first cell is a link, and a click on the row follows it.
  *
  * @template Row
- * @param {{ label: string, columns: (Column<Row> | false)[], rows?: Row[], href?: (row: Row) => string, empty?: Content,
+ * @param {{ label: string, columns: (Column<Row> | false)[], rows?: Row[], href?: (row: Row) => string | undefined, empty?: Content,
  *   error?: Error, reload?: () => void, more?: () => void, isLoading?: boolean }} props
  */
 export function Table({ label, columns: given, rows, href, empty, error, reload, more, isLoading }) {
@@ -77,7 +77,8 @@ export function Table({ label, columns: given, rows, href, empty, error, reload,
   /** @type {(row: Row) => (event: MouseEvent) => void} */
   const follow = (row) => (event) => {
     const isOwn = /** @type {Element} */ (event.target).closest('a, button, input, label') || String(getSelection());
-    if (href && !isOwn) navigate(href(row));
+    const path = href?.(row);
+    if (path && !isOwn) navigate(path);
   };
   return html`
     <div class="table" role="region" aria-label=${label} tabindex="0">
@@ -91,10 +92,10 @@ export function Table({ label, columns: given, rows, href, empty, error, reload,
         <tbody>
           ${rows.map(
             (row) => html`
-            <tr key=${Object(row).name} data-link=${href && true} onClick=${follow(row)}>
+            <tr key=${Object(row).name} data-link=${href?.(row) ? true : undefined} onClick=${follow(row)}>
               ${columns.map(
                 (column, i) =>
-                  html`<td ...${look(column)}>${href && i === 0 ? html`<a href=${href(row)}>${column.cell(row)}</a>` : column.cell(row)}</td>`,
+                  html`<td ...${look(column)}>${href?.(row) && i === 0 ? html`<a href=${href(row)}>${column.cell(row)}</a>` : column.cell(row)}</td>`,
               )}
             </tr>`,
           )}

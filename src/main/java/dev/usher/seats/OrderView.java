@@ -6,7 +6,9 @@ import dev.usher.seats.proto.HoldLock;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatResult;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.stream.Stream;
 
 /** Orders and vouchers. Only the first group has any, but each has its locked holds. */
@@ -43,4 +45,7 @@ public interface OrderView {
   int voucherCount();
 
   Optional<Refusal> checkRoomForVoucher();
+
+  /** The balances above 0, by currency. */
+  SortedMap<String, LongSummaryStatistics> openVouchers();
 }

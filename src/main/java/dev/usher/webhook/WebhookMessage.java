@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.hash.Hashing;
 import com.google.protobuf.ByteString;
 import dev.usher.directory.proto.WebhookState;
+import dev.usher.seats.booking.Orders;
+import dev.usher.seats.booking.VoucherStatus;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.ticket.BookingName;
 import java.time.Instant;
@@ -47,14 +49,19 @@ public record WebhookMessage(String id, String body) {
    */
   static WebhookMessage of(String group, String series, LedgerRecord record) {
     var id = series + "_" + record.getNumber() + "_" + record.getTimeMillis();
-    var event = "events/" + record.getEvent().getEventId();
+    var event =
+        Orders.isOrder(record.getEvent().getEventId())
+            ? ""
+            : "events/" + record.getEvent().getEventId();
     var booking = record.getBookingId();
+    var name =
+        record.getType() == LedgerRecord.Type.TYPE_VOUCHER
+            ? VoucherStatus.name(booking)
+            : BookingName.of(record.getEvent().getEventId(), booking);
     var body =
         envelope(typeName(record.getType()), Instant.ofEpochMilli(record.getTimeMillis()), id);
     body.putObject("data")
-        .put(
-            "name",
-            booking.isEmpty() ? event : BookingName.of(record.getEvent().getEventId(), booking))
+        .put("name", booking.isEmpty() ? event : name)
         .put("event", event)
         .put("group", group)
         .put("number", record.getNumber())

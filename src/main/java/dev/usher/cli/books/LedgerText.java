@@ -50,7 +50,12 @@ final class LedgerText {
               record.getLinesList().stream()
                   .flatMap(
                       line -> Stream.of(line.getTicket().getGross(), line.getFee().getGross()))),
-          sum(record.getMoneyList().stream().map(MoneyMovement::getAmount)),
+          sum(
+              record.getMoneyList().stream()
+                  .filter(
+                      money ->
+                          record.getVoucher().isEmpty() && !money.getMethod().equals("voucher"))
+                  .map(MoneyMovement::getAmount)),
           record.getReason());
     }
     return table.render();
@@ -94,6 +99,7 @@ final class LedgerText {
                   WayToPay.ofField(way.getWayToPay()).id(), Amounts.text(way.getKept())));
         }
       }
+      text.append(Amounts.besideSales(totals));
       if (totals.hasImported()) {
         text.append(
             "Not included: imported tickets (%s), paid elsewhere with %s.\n"

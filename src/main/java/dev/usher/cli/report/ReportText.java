@@ -69,6 +69,7 @@ final class ReportText {
                   Amounts.text(totals.getSales()),
                   totals.getTicketCount(),
                   Amounts.text(totals.getKept())));
+      text.append(Amounts.besideSales(totals));
       if (totals.hasUnpaid()) {
         text.append("Invoiced and not yet paid: %s.\n".formatted(Amounts.text(totals.getUnpaid())));
       }
@@ -97,7 +98,9 @@ final class ReportText {
   }
 
   static String totals(OwedReport report) {
-    var text = new StringBuilder(report.getTotalsCount() == 0 ? "Nothing is owed.\n" : "");
+    var text =
+        new StringBuilder(
+            report.getTotalsCount() + report.getVouchersCount() == 0 ? "Nothing is owed.\n" : "");
     if (report.getOmittedCount() > 0) {
       text.append("%d more are only listed with --csv.\n".formatted(report.getOmittedCount()));
     }
@@ -109,6 +112,11 @@ final class ReportText {
                   Amounts.text(totals.getPending()),
                   Amounts.text(totals.getReturnedByBank()),
                   Amounts.text(totals.getAtCounter())));
+    }
+    for (var open : report.getVouchersList()) {
+      text.append(
+          "Open vouchers: %d, with %s.\n"
+              .formatted(open.getCount(), Amounts.text(open.getBalance())));
     }
     return text + "Up to " + Cells.ends(report.getEndsList()) + ".";
   }

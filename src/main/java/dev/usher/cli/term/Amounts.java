@@ -1,6 +1,7 @@
 package dev.usher.cli.term;
 
 import com.google.type.Money;
+import dev.usher.api.ledger.v1.LedgerTotals;
 import dev.usher.text.AmountReader;
 import dev.usher.text.MoneyDecimals;
 import java.math.BigDecimal;
@@ -30,5 +31,22 @@ public final class Amounts {
   /** As {@link AmountReader#read}. */
   public static Money parse(String amount, String currencyCode) {
     return AmountReader.read(amount, currencyCode);
+  }
+
+  /** The lines for donations and vouchers, if there are any. */
+  public static String besideSales(LedgerTotals totals) {
+    var vouchers = totals.getVouchers();
+    var donations =
+        totals.hasDonations() ? "Donations: " + text(totals.getDonations()) + ".\n" : "";
+    return !totals.hasVouchers()
+        ? donations
+        : donations
+            + "Vouchers sold: %s. Refunded to them: %s. Issued: %s. Imported: %s. Spent: %s.\n"
+                .formatted(
+                    text(vouchers.getSold()),
+                    text(vouchers.getRefunded()),
+                    text(vouchers.getIssued()),
+                    text(vouchers.getImported()),
+                    text(vouchers.getSpent()));
   }
 }

@@ -65,6 +65,25 @@ public final class LedgerSums {
     }
   }
 
+  /** Why the balance of a voucher changes. */
+  public enum VoucherFlow {
+    SOLD,
+    REFUNDED,
+    ISSUED,
+    IMPORTED,
+    SPENT;
+
+    static VoucherFlow of(LedgerRecord record, long growthMinor) {
+      return switch (record.getType()) {
+        case TYPE_ORDER -> growthMinor > 0 ? SOLD : SPENT;
+        case TYPE_HAND_BACK -> SOLD;
+        case TYPE_VOUCHER ->
+            record.getMoney(0).getMethod() == Method.METHOD_ELSEWHERE ? IMPORTED : ISSUED;
+        default -> REFUNDED;
+      };
+    }
+  }
+
   /** The receipts and credit notes of one series. */
   public record SeriesSums(
       ReceiptNumber first, ReceiptNumber last, long receiptCount, long creditNoteCount) {
@@ -81,6 +100,8 @@ public final class LedgerSums {
   private final Map<Method, MethodSums> byMethod = new EnumMap<>(Method.class);
   private final Map<WayToPay, MethodSums> byWay = new EnumMap<>(WayToPay.class);
   private final Map<String, SeriesSums> bySeries = new TreeMap<>();
+  private final Map<VoucherFlow, Long> vouchers = new EnumMap<>(VoucherFlow.class);
+  private long donationsMinor;
   private long soldCount;
   private long returnedCount;
   private long paidCount;
@@ -109,9 +130,14 @@ public final class LedgerSums {
       return;
     }
     lines.forEach(line -> add(record, line));
+    donationsMinor += record.getDonationMinor();
     unpaidMinor += record.getUnpaidChangeMinor();
     for (var money : record.getMoneyList()) {
-      if (money.getMethod() != Method.METHOD_ELSEWHERE) {
+      if (money.getMethod() == Method.METHOD_VOUCHER) {
+        vouchers.merge(
+            VoucherFlow.of(record, -money.getAmountMinor()), -money.getAmountMinor(), Long::sum);
+      } else if (money.getMethod() != Method.METHOD_ELSEWHERE
+          && record.getType() != LedgerRecord.Type.TYPE_VOUCHER) {
         var sums =
             money.getCounterEntry()
                 ? MethodSums.ofCounterEntry(money.getAmountMinor())
@@ -247,5 +273,14 @@ public final class LedgerSums {
 
   public long importedMinor() {
     return importedMinor;
+  }
+
+  public long donationsMinor() {
+    return donationsMinor;
+  }
+
+  /** By how much the balances have grown. */
+  public Map<VoucherFlow, Long> vouchers() {
+    return Collections.unmodifiableMap(vouchers);
   }
 }

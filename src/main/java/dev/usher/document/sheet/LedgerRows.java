@@ -23,7 +23,8 @@ public final class LedgerRows {
           seat category kind tickets currency \
           ticket_gross ticket_vat_percent ticket_vat fee_gross fee_vat_percent fee_vat \
           method money reference actor staff_user reason booking promo_code discount \
-          imported_tickets imported_gross money_elsewhere till shift clerk way_to_pay\
+          imported_tickets imported_gross money_elsewhere till shift clerk way_to_pay \
+          order donation by_voucher\
           """);
 
   private final ZoneId zone;
@@ -40,7 +41,18 @@ public final class LedgerRows {
     for (var record : page.getRecordsList()) {
       var rows = new ArrayList<Map<String, Object>>();
       record.getLinesList().forEach(line -> rows.add(cells(line, record.getImported())));
-      record.getMoneyList().forEach(money -> rows.add(cells(money)));
+      // What staff issue or void was never money.
+      record.getMoneyList().stream()
+          .filter(money -> record.getVoucher().isEmpty() || !money.getMethod().equals("other"))
+          .forEach(money -> rows.add(cells(money)));
+      if (record.hasDonation()) {
+        rows.add(
+            Map.of(
+                "currency",
+                record.getDonation().getCurrencyCode(),
+                "donation",
+                record.getDonation()));
+      }
       if (rows.isEmpty()) {
         rows.add(Map.of());
       }
@@ -54,7 +66,11 @@ public final class LedgerRows {
         money.getAmount().getCurrencyCode(),
         "method",
         money.getMethod(),
-        money.getMethod().equals("elsewhere") ? "money_elsewhere" : "money",
+        switch (money.getMethod()) {
+          case "elsewhere" -> "money_elsewhere";
+          case "voucher" -> "by_voucher";
+          default -> "money";
+        },
         money.getAmount(),
         "reference",
         money.getReference(),
@@ -96,7 +112,8 @@ public final class LedgerRows {
     cells.put("actor", record.getActor());
     cells.put("staff_user", record.getStaffUser());
     cells.put("reason", record.getReason());
-    cells.put("booking", record.getBooking());
+    cells.put("booking", record.getVoucher().isEmpty() ? record.getBooking() : record.getVoucher());
+    cells.put("order", record.getOrder());
     cells.put("clerk", names.getOrDefault(record.getStaffUser(), ""));
     for (var money : record.getMoneyList()) {
       var shift = money.getShift();

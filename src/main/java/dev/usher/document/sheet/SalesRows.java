@@ -47,6 +47,14 @@ public final class SalesRows {
     columns.addAll(hasImports ? List.of("imported", "imported_gross") : List.of());
     columns.add(ENDS_COLUMN);
     columns.addAll(hasInvoices ? List.of("unpaid") : List.of());
+    boolean hasOrders =
+        anyRow(report, grouping, totals -> totals.hasDonations() || totals.hasVouchers());
+    columns.addAll(
+        hasOrders
+            ? Cells.columns(
+                "donations vouchers_sold vouchers_refunded vouchers_issued vouchers_imported"
+                    + " vouchers_spent")
+            : List.of());
     sheet.row(columns);
     for (var currency : report.getCurrenciesList()) {
       for (var row : rows(currency, grouping)) {
@@ -57,9 +65,21 @@ public final class SalesRows {
         }
         cells.add(Cells.ends(report.getEndsList()));
         cells.addAll(hasInvoices ? List.of(row.getTotals().getUnpaid()) : List.of());
+        cells.addAll(hasOrders ? besideSales(row.getTotals()) : List.of());
         sheet.row(cells);
       }
     }
+  }
+
+  private static List<Money> besideSales(LedgerTotals totals) {
+    var vouchers = totals.getVouchers();
+    return List.of(
+        totals.getDonations(),
+        vouchers.getSold(),
+        vouchers.getRefunded(),
+        vouchers.getIssued(),
+        vouchers.getImported(),
+        vouchers.getSpent());
   }
 
   private static boolean anyRow(

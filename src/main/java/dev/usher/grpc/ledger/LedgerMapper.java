@@ -10,15 +10,19 @@ import dev.usher.api.ledger.v1.Receipt;
 import dev.usher.api.ledger.v1.RecordedEvent;
 import dev.usher.api.ledger.v1.Seller;
 import dev.usher.api.ledger.v1.TaxedAmount;
+import dev.usher.api.ledger.v1.VoucherTotals;
 import dev.usher.directory.proto.SellerRecord;
 import dev.usher.directory.till.ShiftTable;
 import dev.usher.document.receipt.LedgerSums;
+import dev.usher.document.receipt.LedgerSums.VoucherFlow;
 import dev.usher.document.receipt.ReceiptDocument;
 import dev.usher.document.receipt.VatTotal;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.replica.statemachine.ContentEtag;
 import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.booking.Orders;
+import dev.usher.seats.booking.VoucherStatus;
 import dev.usher.seats.ledger.ReceiptNumbers;
 import dev.usher.seats.price.TicketPrice;
 import dev.usher.seats.proto.LedgerEvent;
@@ -26,6 +30,7 @@ import dev.usher.ticket.BookingNumber;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /** Converts records, receipts and sums to messages of the public API. */
 public final class LedgerMapper {
@@ -55,7 +60,18 @@ public final class LedgerMapper {
             .addAllLines(lines(record))
             .addAllMoney(money(record))
             .addAllChangedFields(record.getChange().getFieldsList());
-    if (!record.getBookingId().isEmpty()) {
+    if (!record.getOrderId().isEmpty()) {
+      message.setOrder(Orders.name(record.getOrderId()));
+    }
+    if (record.getDonationMinor() != 0) {
+      message.setDonation(MoneyCodec.toProto(record.getDonationMinor(), event.getCurrency()));
+    }
+    if (record.getType() == dev.usher.seats.proto.LedgerRecord.Type.TYPE_VOUCHER) {
+      message
+          .setVoucher(VoucherStatus.name(record.getBookingId()))
+          .setVoucherChange(
+              MoneyCodec.toProto(record.getVoucherChangeMinor(), event.getCurrency()));
+    } else if (!record.getBookingId().isEmpty()) {
       message
           .setBooking(ResourceNames.booking(event.getEventId(), record.getBookingId()))
           .setBookingNumber(BookingNumber.of(event.getEventId(), record.getBookingId()));
@@ -153,6 +169,12 @@ public final class LedgerMapper {
           .setImportedCount(sums.importedCount())
           .setImported(MoneyCodec.toProto(sums.importedMinor(), currency));
     }
+    if (sums.donationsMinor() != 0) {
+      message.setDonations(MoneyCodec.toProto(sums.donationsMinor(), currency));
+    }
+    if (!sums.vouchers().isEmpty()) {
+      message.setVouchers(vouchers(sums.vouchers(), currency));
+    }
     if (sums.unpaidMinor() != 0) {
       message.setUnpaid(MoneyCodec.toProto(sums.unpaidMinor(), currency));
     }
@@ -160,6 +182,18 @@ public final class LedgerMapper {
       message.setOpening(MoneyCodec.toProto(sums.openingMinor(), currency));
     }
     return message.build();
+  }
+
+  private static VoucherTotals.Builder vouchers(Map<VoucherFlow, Long> growth, String currency) {
+    return VoucherTotals.newBuilder()
+        .setSold(MoneyCodec.toProto(growth.getOrDefault(VoucherFlow.SOLD, 0L), currency))
+        .setRefunded(MoneyCodec.toProto(growth.getOrDefault(VoucherFlow.REFUNDED, 0L), currency))
+        .setIssued(MoneyCodec.toProto(growth.getOrDefault(VoucherFlow.ISSUED, 0L), currency))
+        .setImported(MoneyCodec.toProto(growth.getOrDefault(VoucherFlow.IMPORTED, 0L), currency))
+        .setSpent(MoneyCodec.toProto(-growth.getOrDefault(VoucherFlow.SPENT, 0L), currency))
+        .setOpen(
+            MoneyCodec.toProto(
+                growth.values().stream().mapToLong(Long::longValue).sum(), currency));
   }
 
   private static MethodTotals.Builder methodTotals(
@@ -200,7 +234,8 @@ public final class LedgerMapper {
   public static RecordedEvent event(LedgerEvent event, ZoneId clusterZone) {
     var message =
         RecordedEvent.newBuilder()
-            .setName(ResourceNames.event(event.getEventId()))
+            .setName(
+                Orders.isOrder(event.getEventId()) ? "" : ResourceNames.event(event.getEventId()))
             .setDisplayName(event.getDisplayName())
             .setVenueDisplayName(event.getVenueDisplayName())
             .setTimeZone(event.getTimeZone().isEmpty() ? clusterZone.getId() : event.getTimeZone());

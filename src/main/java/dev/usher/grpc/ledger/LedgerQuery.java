@@ -56,8 +56,7 @@ record LedgerQuery(
     var bookingId = "";
     if (!filter.getBooking().isEmpty()) {
       var booking =
-          ResourceNames.parseEventResource(
-              filter.getBooking(), "bookings", "filter.booking", violations);
+          ResourceNames.parseBookingOrOrder(filter.getBooking(), "filter.booking", violations);
       if (!eventId.isEmpty() && !eventId.equals(booking.eventId())) {
         violations.add("filter.booking", "must be a booking of filter.event");
       }

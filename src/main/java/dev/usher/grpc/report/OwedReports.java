@@ -23,6 +23,7 @@ import dev.usher.seats.counter.CounterItems;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.RefundRecord;
+import dev.usher.ticket.BookingName;
 import dev.usher.ticket.BookingNumber;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -62,6 +63,14 @@ final class OwedReports {
         .distinct()
         .sorted()
         .forEach(currency -> report.addTotals(totals(currency, items)));
+    readAgain(
+            sources.seats().groupOf(BookingName.ORDERS), view -> view.orders().openVouchers(), call)
+        .forEach(
+            (currency, balances) ->
+                report
+                    .addVouchersBuilder()
+                    .setCount(balances.getCount())
+                    .setBalance(MoneyCodec.toProto(balances.getSum(), currency)));
     items.sort(
         Comparator.<Item>comparingLong(item -> item.booking().getCreateTimeMillis())
             .thenComparing(item -> item.booking().getBookingId()));

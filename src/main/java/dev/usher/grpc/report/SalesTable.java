@@ -11,6 +11,7 @@ import dev.usher.seats.price.TicketPrice;
 import dev.usher.seats.proto.LedgerEvent;
 import dev.usher.seats.proto.LedgerLine;
 import dev.usher.seats.proto.LedgerRecord;
+import dev.usher.ticket.BookingName;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.YearMonth;
@@ -165,7 +166,10 @@ final class SalesTable {
   private long orderMs(Row row) {
     return switch (grouping) {
       case GROUPING_HOUR -> row.timeMs;
-      case GROUPING_EVENT, GROUPING_RUN -> earliestEvent(row).getStartTimeMillis();
+      case GROUPING_EVENT, GROUPING_RUN ->
+          row.eventIds.contains(BookingName.ORDERS)
+              ? Long.MAX_VALUE
+              : earliestEvent(row).getStartTimeMillis();
       default -> 0;
     };
   }
@@ -185,7 +189,7 @@ final class SalesTable {
           .setKindId(kindId.isEmpty() ? TicketPrice.FULL : kindId)
           .setKindDisplayName(row.kindDisplayName);
     }
-    if (grouping == Grouping.GROUPING_RUN) {
+    if (grouping == Grouping.GROUPING_RUN && !key.equals(BookingName.ORDERS)) {
       message.setRun(key instanceof Run(var id) ? id : "").setEventCount(row.eventIds.size());
     }
     return row.eventIds.isEmpty()

@@ -10,7 +10,9 @@ import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatResult;
 import dev.usher.ticket.BookingName;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.stream.Stream;
 
 /** Answers the queries about orders and vouchers. */
@@ -84,5 +86,10 @@ record OrderReader(OrderTable orders, VoucherTable vouchers, HoldLockHandler hol
   @Override
   public Optional<Refusal> checkRoomForVoucher() {
     return vouchers.checkRoom(1);
+  }
+
+  @Override
+  public SortedMap<String, LongSummaryStatistics> openVouchers() {
+    return vouchers.open();
   }
 }

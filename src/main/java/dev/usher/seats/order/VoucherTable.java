@@ -25,7 +25,11 @@ import dev.usher.seats.table.Tables;
 import dev.usher.ticket.BookingName;
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.LongSummaryStatistics;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -69,6 +73,16 @@ final class VoucherTable {
 
   Stream<VoucherStatus> ofOwner(String ownerId) {
     return byOwner.find(ownerId).map(this::status);
+  }
+
+  SortedMap<String, LongSummaryStatistics> open() {
+    return rows.all().stream()
+        .filter(each -> each.getBalanceMinor() > 0)
+        .collect(
+            Collectors.groupingBy(
+                VoucherRecord::getCurrency,
+                TreeMap::new,
+                Collectors.summarizingLong(VoucherRecord::getBalanceMinor)));
   }
 
   int size() {
