@@ -16,6 +16,7 @@ import type { NewsletterService } from '@api/newsletter/v1/newsletter_service_pb
 import type { CounterOrderService } from '@api/order/v1/counter_order_service_pb.js';
 import type { OrderService } from '@api/order/v1/order_service_pb.js';
 import type { VoucherService } from '@api/order/v1/voucher_service_pb.js';
+import type { SeriesService } from '@api/order/v1/series_service_pb.js';
 import type { PaymentService } from '@api/payment/v1/payment_service_pb.js';
 import type { ReportService } from '@api/report/v1/report_service_pb.js';
 import type { RoomService } from '@api/room/v1/room_service_pb.js';
@@ -41,6 +42,7 @@ interface Services {
   'order.CounterOrderService': typeof CounterOrderService;
   'order.OrderService': typeof OrderService;
   'order.VoucherService': typeof VoucherService;
+  'order.SeriesService': typeof SeriesService;
   'payment.PaymentService': typeof PaymentService;
   'report.ReportService': typeof ReportService;
   'waitlist.WaitlistService': typeof WaitlistService;

@@ -72,6 +72,8 @@ public enum ErrorReason {
   ORDER_CURRENCY(Code.FAILED_PRECONDITION),
   /** The house's settings do not allow this gift or donation. */
   NOT_SOLD_ONLINE(Code.FAILED_PRECONDITION),
+  /** The holds are no whole subscription of their series, or one of them is used alone; name. */
+  SUBSCRIPTION_INCOMPLETE(Code.FAILED_PRECONDITION),
   /** The buyer can exchange these tickets, but not return them; name. */
   EXCHANGE_ONLY(Code.FAILED_PRECONDITION),
   /** The payment provider does not charge so little; total, minimum, currency. */
@@ -231,6 +233,7 @@ public enum ErrorReason {
   PROMO_CODE_EXISTS(Code.ALREADY_EXISTS),
   USER_EXISTS(Code.ALREADY_EXISTS),
   SESSION_EXISTS(Code.ALREADY_EXISTS),
+  SERIES_EXISTS(Code.ALREADY_EXISTS),
   ROOM_EXISTS(Code.ALREADY_EXISTS),
   PAYMENT_METHOD_EXISTS(Code.ALREADY_EXISTS),
 

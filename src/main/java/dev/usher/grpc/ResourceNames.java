@@ -226,6 +226,7 @@ public final class ResourceNames {
       case "paymentMethods" -> "payment_method";
       case "apiKeys" -> "api_key";
       case "wishes" -> "wish";
+      case "series" -> "series";
       case "webhookEndpoints" -> "webhook_endpoint";
       default -> collection.substring(0, collection.length() - 1);
     };

@@ -5,6 +5,7 @@ import dev.usher.seats.booking.VoucherStatus;
 import dev.usher.seats.proto.HoldLock;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatResult;
+import dev.usher.seats.proto.SeriesRecord;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
@@ -48,4 +49,9 @@ public interface OrderView {
 
   /** The balances above 0, by currency. */
   SortedMap<String, LongSummaryStatistics> openVouchers();
+
+  Optional<SeriesRecord> series(String seriesId);
+
+  /** By id. */
+  List<SeriesRecord> allSeries();
 }

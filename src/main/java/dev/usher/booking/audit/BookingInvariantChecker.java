@@ -51,6 +51,7 @@ public final class BookingInvariantChecker {
     EXCHANGES_ADD_UP("G16", "the two bookings of an exchange disagree"),
     ALL_PARTS_OR_NONE("G24", "a paid order lacks a booking, or another order has one"),
     ORDERS_ADD_UP("G25", "an order and its bookings disagree"),
+    SHARES_ADD_UP("G27", "the tickets of a subscription do not have their shares of its price"),
     VOUCHERS_ADD_UP("G26", "a voucher is not the sum of its records, or is overdrawn"),
     NO_WAY_ROUND_THE_ROOM("G22", "an event of a room needs no turn, or a sealed list has changed"),
     REPORTS_AGREE("G20", "a sales report has other figures in another grouping"),

@@ -5,16 +5,21 @@ import dev.usher.booking.audit.BookingInvariantChecker.Promise;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Orders;
+import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
+import dev.usher.seats.proto.OrderPart;
+import dev.usher.seats.proto.SeatShare;
+import dev.usher.seats.proto.SubscriptionRecord;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
- * Checks that orders agree with their parts and locks (G24, G25). Pure functions. Amounts in the
- * descriptions are in minor units.
+ * Checks that orders agree with their parts and locks (G24, G25, G27). Pure functions. Amounts in
+ * the descriptions are in minor units.
  */
 public final class OrderInvariantChecker {
   private OrderInvariantChecker() {}
@@ -38,6 +43,16 @@ public final class OrderInvariantChecker {
                 Promise.ORDERS_ADD_UP,
                 name,
                 "total %s, taken %s".formatted(total, BookingPayments.taken(order))));
+      }
+      for (var subscription : order.getOrder().getSubscriptionsList()) {
+        if (!isSplit(
+            subscription, Subscriptions.parts(order.getOrder(), subscription.getSeriesId()))) {
+          differences.add(
+              new Difference(
+                  Promise.SHARES_ADD_UP,
+                  name,
+                  "wrong shares of " + subscription.getPricesMinorList()));
+        }
       }
       for (var carried : order.getExchangesList()) {
         var partName = Exchanges.name(carried.getNewBooking());
@@ -63,5 +78,27 @@ public final class OrderInvariantChecker {
                     Orders.name(part.getOrderId()),
                     "not paid, but it has " + Exchanges.name(ref))));
     return differences;
+  }
+
+  private static boolean isSplit(SubscriptionRecord subscription, List<OrderPart> parts) {
+    return IntStream.range(0, subscription.getPricesMinorCount())
+        .allMatch(
+            place ->
+                isSplit(
+                    subscription.getPricesMinor(place),
+                    parts.stream().map(part -> part.getShares(place)).toList()));
+  }
+
+  private static boolean isSplit(long priceMinor, List<SeatShare> shares) {
+    double listed = shares.stream().mapToDouble(SeatShare::getListedMinor).sum();
+    return shares.stream().mapToLong(SeatShare::getAmountMinor).sum() == priceMinor
+        && (listed == 0
+            || shares.stream()
+                .allMatch(
+                    share ->
+                        Math.abs(
+                                share.getAmountMinor()
+                                    - priceMinor * (share.getListedMinor() / listed))
+                            <= 1));
   }
 }

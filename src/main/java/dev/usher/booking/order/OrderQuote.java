@@ -9,14 +9,20 @@ import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Orders;
+import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.booking.VoucherStatus;
+import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.MoneyMovement.Method;
 import dev.usher.seats.proto.OpenOrder;
 import dev.usher.seats.proto.OrderPart;
 import dev.usher.seats.proto.OrderTerms;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.ticket.BookingName;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -30,6 +36,7 @@ public final class OrderQuote {
 
   private final OpenOrder.Builder order;
   private final OrderTerms.Builder terms;
+  private final Map<String, List<SubscriptionPrice.Evening>> bySeries = new TreeMap<>();
 
   private OrderQuote(Basket basket) {
     this.basket = basket;
@@ -47,6 +54,13 @@ public final class OrderQuote {
       refusal =
           orRead(refusal, log, part.getBooking().getEventId(), view -> quote.price(part, view));
     }
+    var held = refusal;
+    refusal =
+        held.thenCompose(
+            any ->
+                quote.bySeries.isEmpty()
+                    ? held
+                    : orRead(held, log, BookingName.ORDERS, quote::priceSubscriptions));
     if (wanted.hasOldTickets()) {
       refusal =
           orRead(
@@ -71,6 +85,9 @@ public final class OrderQuote {
   }
 
   private Optional<Refusal> price(OrderPart.Builder part, SeatGroupView view) {
+    view.hold(part.getBooking().getEventId(), part.getHoldId())
+        .map(HoldRecord::getSeriesId)
+        .ifPresent(part::setSeriesId);
     var lock = OrderSaga.lockOf(basket.orderId(), basket.userId(), basket.wanted(), part.build());
     var found = view.orders().previewLock(lock.build(), view.revision(), view.timeMs());
     if (found.hasRefusal()) {
@@ -78,7 +95,27 @@ public final class OrderQuote {
     }
     var hold = found.getDone().getHold();
     part.setAmountMinor(hold.getTotalMinor()).setSeatCount(hold.getSeatIdsCount());
+    if (!hold.getSeriesId().isEmpty()) {
+      bySeries
+          .computeIfAbsent(hold.getSeriesId(), id -> new ArrayList<>())
+          .add(SubscriptionPrice.Evening.of(part, hold, view));
+    }
     return takeCurrency(hold.getCurrency());
+  }
+
+  private Optional<Refusal> priceSubscriptions(SeatGroupView view) {
+    for (var held : bySeries.entrySet()) {
+      var series = view.orders().series(held.getKey()).orElse(null);
+      var refusal =
+          series == null
+              ? Optional.of(BookingRefusals.notFound(Subscriptions.name(held.getKey())))
+              : takeCurrency(series.getCurrency())
+                  .or(() -> SubscriptionPrice.apply(series, held.getValue(), terms));
+      if (refusal.isPresent()) {
+        return refusal;
+      }
+    }
+    return Optional.empty();
   }
 
   private Optional<Refusal> takeCurrency(String currency) {

@@ -29,6 +29,7 @@ import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.RefundTrail;
+import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.booking.VoucherStatus;
 import dev.usher.seats.ledger.ReceiptNumbers;
 import dev.usher.seats.proto.BookingReceipt;
@@ -174,6 +175,7 @@ public final class BookingProtoMapper {
             .setRevision(hold.getRevision())
             .setState(Hold.State.STATE_ACTIVE)
             .setPromoCode(hold.getPromo().getSpelling())
+            .setSeries(Subscriptions.name(hold.getSeriesId()))
             .setOffer(hold.getOfferEndTimeMillis() > 0)
             .setAdjacent(hold.getAdjacent());
     for (var line : hold.getLinesList()) {
@@ -283,6 +285,7 @@ public final class BookingProtoMapper {
             .setCreateTime(Timestamps.fromMillis(record.getCreateTimeMillis()))
             .setHold(holdName(eventId, record.getHoldId()))
             .setPromoCode(record.getPromoSpelling())
+            .setSeries(Subscriptions.name(record.getSeriesId()))
             .setWayToPay(record.getWayToPay())
             .setRevision(record.getRevision());
     record.getSeatIdsList().forEach(id -> message.addSeats(ResourceNames.seat(eventId, id)));

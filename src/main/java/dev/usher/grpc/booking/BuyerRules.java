@@ -50,7 +50,7 @@ public final class BuyerRules {
     this.turns = turns;
   }
 
-  TurnCheck turns() {
+  public TurnCheck turns() {
     return turns;
   }
 
@@ -64,7 +64,7 @@ public final class BuyerRules {
   }
 
   /** Proposes a hold. That of a guest is marked for the log, and counted by network address. */
-  <T> CompletionStage<T> hold(
+  public <T> CompletionStage<T> hold(
       CreateHold.Builder hold,
       int seatCount,
       CallContext call,

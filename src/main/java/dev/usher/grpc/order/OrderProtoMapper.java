@@ -18,12 +18,14 @@ import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.StoredOrder;
+import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.booking.VoucherStatus;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.OrderTerms;
 import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.proto.Refusal;
+import dev.usher.seats.proto.SubscriptionRecord;
 import dev.usher.ticket.BookingName;
 import dev.usher.ticket.BookingNumber;
 import java.util.Locale;
@@ -84,6 +86,9 @@ public record OrderProtoMapper(
           .setEvent(ResourceNames.event(eventId))
           .setHold(ResourceNames.hold(eventId, part.getHoldId()))
           .setTicketCount(part.getSeatCount())
+          .setSeries(Subscriptions.name(part.getSeriesId()))
+          .setSeriesDisplayName(
+              Subscriptions.of(terms, part).map(SubscriptionRecord::getDisplayName).orElse(""))
           .setAmount(money.apply(part.getAmountMinor()));
     }
     for (var gift : terms.getGiftsList()) {

@@ -20,6 +20,7 @@ import dev.usher.api.mail.v1.MailService;
 import dev.usher.api.newsletter.v1.NewsletterService;
 import dev.usher.api.order.v1.CounterOrderService;
 import dev.usher.api.order.v1.OrderService;
+import dev.usher.api.order.v1.SeriesService;
 import dev.usher.api.order.v1.VoucherService;
 import dev.usher.api.payment.v1.PaymentService;
 import dev.usher.api.policy.v1.Policy;
@@ -59,6 +60,7 @@ public record MethodPolicy(
           CounterService.description,
           ExchangeService.description,
           OrderService.description,
+          SeriesService.description,
           CounterOrderService.description,
           VoucherService.description,
           GateService.description,

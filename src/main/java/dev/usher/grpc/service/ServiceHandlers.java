@@ -46,6 +46,7 @@ import dev.usher.grpc.mail.MailGrpcService;
 import dev.usher.grpc.order.CounterOrderRpcHandler;
 import dev.usher.grpc.order.OrderPdfRpcHandler;
 import dev.usher.grpc.order.OrderRpcHandler;
+import dev.usher.grpc.order.SeriesRpcHandler;
 import dev.usher.grpc.order.VoucherLookup;
 import dev.usher.grpc.order.VoucherRpcHandler;
 import dev.usher.grpc.payment.NonBookingPaymentRpcHandler;
@@ -139,6 +140,7 @@ final class ServiceHandlers {
             clock.getZone(), uploads, new TranslationRpcHandler(deps.seats(), directory, clock))
         .register(rpcs);
     registerBookings(rpcs, watchSettings);
+    SeriesRpcHandler.register(rpcs, buyerRules(), new VoucherLookup(signers, limits), scans, clock);
     var vouchers = new VoucherLookup(signers, limits);
     new CounterOrderRpcHandler(vouchers, links::isUnproved, environment).register(rpcs);
     new VoucherRpcHandler(vouchers, uploads, scans, clock).register(rpcs);

@@ -167,6 +167,7 @@ final class CounterSeats {
     var hold =
         quote.getDone().getHold().toBuilder()
             .setHoldId(key.id())
+            .setSeriesId(command.getSeries().getSeriesId())
             .setUserId(command.getUserId())
             .setCreateTimeMillis(timeMs)
             .setExpireTimeMillis(timeMs + SeatLimits.DEFAULT_HOLD_TTL.toMillis())

@@ -2,7 +2,9 @@ package dev.usher.seats.hold;
 
 import dev.usher.error.ErrorReason;
 import dev.usher.replica.ClusterFeature;
+import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
+import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.core.BookingTable;
 import dev.usher.seats.core.EventTable;
 import dev.usher.seats.core.EventTable.LiveEvent;
@@ -25,6 +27,7 @@ import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.PromoTerms;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatResult;
+import dev.usher.seats.proto.SeriesMark;
 import dev.usher.seats.proto.ShortenHold;
 import dev.usher.seats.proto.UpdateHold;
 import dev.usher.seats.proto.WishRecord;
@@ -109,7 +112,11 @@ public final class HoldHandler {
     if (existing.isPresent()) {
       return repeat(key, existing.get(), command);
     }
-    var promo = codes.terms(key.eventId(), command.getPromoKey());
+    var series = command.getSeries();
+    var promo =
+        command.hasSeries()
+            ? PromoTerms.newBuilder().setOpensPresale(true).setBlock(series.getBlock()).build()
+            : codes.terms(key.eventId(), command.getPromoKey());
     var problem = check(event.get(), timeMs, command, promo);
     if (problem.isPresent()) {
       return SeatResults.refused(problem.get());
@@ -120,7 +127,7 @@ public final class HoldHandler {
         version.has(ClusterFeature.COMPANION_RULE),
         promo.getBlock(),
         event.get().seatLimit(),
-        List.of())) {
+        keptSeats(event.get(), series))) {
       case SeatAssignment.Unavailable(var refusal) -> SeatResults.refused(refusal);
       case SeatAssignment.Taken(var seatIds) ->
           SeatResults.refused(seatsUnavailable(event.get(), seatIds, index, timeMs));
@@ -142,6 +149,14 @@ public final class HoldHandler {
     };
   }
 
+  private static List<String> keptSeats(LiveEvent event, SeriesMark series) {
+    return series.getKeptSeatIdsList().stream()
+        .flatMap(id -> event.seats().find(id).stream())
+        .filter(seat -> seat.block().equals(Subscriptions.renewalBlock(series.getSeriesId())))
+        .map(SeatGroupView.Seat::seatId)
+        .toList();
+  }
+
   private Optional<Refusal> checkCompanions(
       EventTable.LiveEvent event, CreateHold command, List<String> seatIds) {
     return command.getByStaff()
@@ -161,6 +176,9 @@ public final class HoldHandler {
     }
     if (hold.hasLock()) {
       return SeatResults.refused(SeatResults.holdLocked(hold));
+    }
+    if (!hold.getSeriesId().isEmpty()) {
+      return SeatResults.refused(Subscriptions.notAlone(hold));
     }
     var event = events.get(key.eventId());
     if (CompanionRule.appliesTo(hold) && !command.getByStaff()) {
@@ -361,6 +379,7 @@ public final class HoldHandler {
             .addAllSeatIds(seatIds)
             .addAllStanding(command.getStandingList())
             .setByStaff(command.getByStaff())
+            .setSeriesId(command.getSeries().getSeriesId())
             .setCurrency(event.currency())
             .setGuest(command.getGuestSharePercent() > 0)
             .setExpireTimeMillis(timeMs + ttlMs)

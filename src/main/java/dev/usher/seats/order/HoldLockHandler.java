@@ -2,12 +2,14 @@ package dev.usher.seats.order;
 
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
+import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.core.BookingTable;
 import dev.usher.seats.core.SeatCommandChecks;
 import dev.usher.seats.core.SeatCore;
 import dev.usher.seats.core.SeatResourceName.ResourceKey;
 import dev.usher.seats.core.SeatResults;
 import dev.usher.seats.hold.HoldHandler;
+import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CommitBooking;
 import dev.usher.seats.proto.EndHoldLock;
@@ -45,7 +47,7 @@ record HoldLockHandler(
       return checked;
     }
     var hold = checked.getDone().getHold();
-    if (hold.getTotalMinor() != part.getAmountMinor()
+    if (TicketLines.left(Subscriptions.linesOf(part, hold)) != part.getAmountMinor()
         || !hold.getCurrency().equals(lock.getCurrency())) {
       return SeatResults.refused(
           SeatResults.priceChanged(hold.getTotalMinor(), hold.getCurrency()));
@@ -146,7 +148,8 @@ record HoldLockHandler(
             .addAllSeatIds(hold.getSeatIdsList())
             .setPriceList(hold.getPriceList())
             .addAllKindIds(hold.getKindIdsList())
-            .addAllLines(hold.getLinesList())
+            .addAllLines(Subscriptions.linesOf(lock.getPart(), hold))
+            .setSeriesId(hold.getSeriesId())
             .setPromoId(hold.getPromo().getId())
             .setPromoSpelling(hold.getPromo().getSpelling());
     if (hold.getAtCounter()) {
@@ -187,7 +190,8 @@ record HoldLockHandler(
         .setEventId(part.getBooking().getEventId())
         .setBookingId(part.getBooking().getBookingId())
         .setUserId(lock.getUserId())
-        .setHoldId(part.getHoldId());
+        .setHoldId(part.getHoldId())
+        .setSeriesId(part.getSeriesId());
   }
 
   private static ResourceKey keyOf(OrderPart part) {

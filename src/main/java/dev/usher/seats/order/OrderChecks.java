@@ -4,14 +4,17 @@ import dev.usher.error.ErrorReason;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Orders;
+import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.core.SeatCommandChecks;
 import dev.usher.seats.core.SeatResults;
 import dev.usher.seats.proto.GiftRecord;
 import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.MoneyMovement.Method;
 import dev.usher.seats.proto.OpenOrder;
+import dev.usher.seats.proto.OrderPart;
 import dev.usher.seats.proto.OrderTerms;
 import dev.usher.seats.proto.Refusal;
+import dev.usher.seats.proto.SubscriptionRecord;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -20,7 +23,7 @@ import java.util.function.Function;
 final class OrderChecks {
   private static final long MAX_MINOR =
       SeatLimits.MAX_PRICE_MINOR * SeatLimits.MAX_SEATS_PER_BOOKING;
-  private static final int MAX_BYTES = 64 << 10;
+  private static final int MAX_BYTES = 256 << 10;
 
   private OrderChecks() {}
 
@@ -46,6 +49,7 @@ final class OrderChecks {
             && !terms.getDelivered()
             && buysSomething(terms)
             && isPrepaid(terms)
+            && terms.getSubscriptionsList().stream().allMatch(each -> addsUp(each, terms))
         ? Optional.empty()
         : SeatCommandChecks.malformed("terms", "no valid order");
   }
@@ -75,6 +79,13 @@ final class OrderChecks {
         && prepaid <= tickets
         && prepaid - CounterMoney.sum(vouchers) <= terms.getOldTickets().getValueMinor()
         && (!terms.hasOldTickets() || Orders.totalMinor(terms) == tickets);
+  }
+
+  private static boolean addsUp(SubscriptionRecord subscription, OrderTerms terms) {
+    return Subscriptions.parts(terms, subscription.getSeriesId()).stream()
+            .mapToLong(OrderPart::getAmountMinor)
+            .sum()
+        == subscription.getPricesMinorList().stream().mapToLong(Long::longValue).sum();
   }
 
   static boolean isAmount(long minor, long min) {

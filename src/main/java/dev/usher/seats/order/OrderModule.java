@@ -43,7 +43,9 @@ public record OrderModule(OrderView view) {
         SeatCommand::getIssueVouchers,
         core.books().needsLedger(vouchers::issue));
     on.command(CommandCase.CHANGE_VOUCHER, SeatCommand::getChangeVoucher, vouchers::change);
-    return new OrderModule(new OrderReader(table, vouchers, locks));
+    var series = new SeriesTable(core.tables());
+    on.command(CommandCase.SET_SERIES, SeatCommand::getSetSeries, series::set);
+    return new OrderModule(new OrderReader(table, vouchers, locks, series));
   }
 
   private static SeatResult apply(

@@ -8,6 +8,7 @@ import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatResult;
+import dev.usher.seats.proto.SeriesRecord;
 import dev.usher.ticket.BookingName;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -16,7 +17,8 @@ import java.util.SortedMap;
 import java.util.stream.Stream;
 
 /** Answers the queries about orders and vouchers. */
-record OrderReader(OrderTable orders, VoucherTable vouchers, HoldLockHandler holds)
+record OrderReader(
+    OrderTable orders, VoucherTable vouchers, HoldLockHandler holds, SeriesTable series)
     implements OrderView {
   @Override
   public Optional<StoredOrder> find(String orderId) {
@@ -91,5 +93,15 @@ record OrderReader(OrderTable orders, VoucherTable vouchers, HoldLockHandler hol
   @Override
   public SortedMap<String, LongSummaryStatistics> openVouchers() {
     return vouchers.open();
+  }
+
+  @Override
+  public Optional<SeriesRecord> series(String seriesId) {
+    return series.find(seriesId);
+  }
+
+  @Override
+  public List<SeriesRecord> allSeries() {
+    return series.all();
   }
 }

@@ -7,6 +7,7 @@ import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.Reservations;
+import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.core.BookingTable;
 import dev.usher.seats.core.Bookkeeper;
 import dev.usher.seats.core.EventTable;
@@ -353,6 +354,9 @@ public final class CommitBookingHandler {
     }
     if (hold.get().hasLock()) {
       return new Rejected(SeatResults.holdLocked(hold.get()));
+    }
+    if (!hold.get().getSeriesId().equals(command.getSeriesId())) {
+      return new Rejected(Subscriptions.notAlone(hold.get()));
     }
     List<String> seatIds = hold.get().getSeatIdsList();
     if (live.isPresent()) {

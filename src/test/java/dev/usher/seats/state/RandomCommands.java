@@ -37,6 +37,7 @@ import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.proto.ReversalRecord;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatCommand.CommandCase;
+import dev.usher.seats.proto.SeriesRecord;
 import dev.usher.seats.proto.VenueDetails;
 import dev.usher.seats.proto.WebhookCursor;
 import java.time.Duration;
@@ -185,6 +186,15 @@ final class RandomCommands {
                   });
 
       case COMMIT_BOOKING -> order();
+      case SET_SERIES ->
+          always(
+              c ->
+                  c.getSetSeriesBuilder()
+                      .setDeletes(choose.oneIn(3))
+                      .setSeries(
+                          view.orders()
+                              .series("abo")
+                              .orElse(SeriesRecord.newBuilder().setSeriesId("abo").build())));
       case ORDER -> orders.step();
       case ISSUE_VOUCHERS -> always(orders.issue());
       case CHANGE_VOUCHER -> orders.changeVoucher();

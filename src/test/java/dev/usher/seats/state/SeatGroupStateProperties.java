@@ -184,6 +184,7 @@ class SeatGroupStateProperties {
       if (command.hasReturnTickets()
           || command.hasCreditTickets()
           || command.hasTakeCredit()
+          || command.hasSetSeries()
           || command.hasMoveTickets()
           || command.hasReissueTickets()
           || command.hasChangeReservation()

@@ -1,0 +1,345 @@
+package dev.usher.grpc.order;
+
+import static dev.usher.grpc.order.SeriesRpcHandler.each;
+
+import com.google.protobuf.ByteString;
+import com.google.rpc.Code;
+import dev.usher.api.order.v1.GetSeriesSeatsRequest;
+import dev.usher.api.order.v1.HoldSeriesRequest;
+import dev.usher.api.order.v1.Order;
+import dev.usher.api.order.v1.SeriesSeats;
+import dev.usher.auth.Role;
+import dev.usher.booking.ResourceIds;
+import dev.usher.booking.order.Basket;
+import dev.usher.booking.order.OrderSaga;
+import dev.usher.error.ErrorReason;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.ExceptionMapper;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.account.BookingAccess;
+import dev.usher.grpc.booking.BuyerRules;
+import dev.usher.grpc.booking.SeatRequests;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.SeatOutcome;
+import dev.usher.seats.UserBookingsQuery;
+import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Subscriptions;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.CreateHold;
+import dev.usher.seats.proto.DeleteHold;
+import dev.usher.seats.proto.ExpectedAmount;
+import dev.usher.seats.proto.OrderPart;
+import dev.usher.seats.proto.OrderTerms;
+import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.proto.SeriesRecord;
+import dev.usher.seats.proto.StandingRequest;
+import dev.usher.ticket.BookingName;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Shows and holds the seats of a subscription. */
+record SeriesHolds(BuyerRules buyers, OrderReads reads) {
+  /** Of one subscriber at one event. */
+  private static final int MAX_BOOKINGS = 100;
+
+  /** The series, and the seats that it keeps for the caller. */
+  private record Offer(SeriesRecord series, List<String> kept) {
+    boolean has(SeatGroupView.Seat seat) {
+      boolean isOpen =
+          seat.block().isEmpty()
+              ? seat.state() == SeatGroupView.SeatState.FREE
+              : seat.block().equals(series.getBlock())
+                  || (seat.block().equals(Subscriptions.renewalBlock(series.getSeriesId()))
+                      && kept.contains(seat.seatId()));
+      return isOpen
+          && series.getPricesList().stream()
+              .anyMatch(price -> price.getCategory().equals(seat.category()));
+    }
+  }
+
+  private CompletionStage<Offer> offer(String name, CallContext call) {
+    return SeriesRpcHandler.find(name, "name", call)
+        .thenCompose(series -> keptSeats(series, call).thenApply(kept -> new Offer(series, kept)));
+  }
+
+  private CompletionStage<List<String>> keptSeats(SeriesRecord series, CallContext call) {
+    var oldId = series.getRenewedSeriesId();
+    if (call.user().isEmpty() || reads.clock().millis() >= series.getRenewEndTimeMillis()) {
+      return CompletableFuture.completedStage(List.of());
+    }
+    return call.read(
+            BookingName.ORDERS,
+            view -> view.orders().series(oldId).orElse(SeriesRecord.getDefaultInstance()))
+        .thenCompose(old -> each(old.getEventIdsList(), id -> ownBookings(id, call)))
+        .thenApply(
+            found ->
+                found.stream()
+                    .flatMap(List::stream)
+                    .filter(booking -> booking.getSeriesId().equals(oldId))
+                    .collect(Collectors.groupingBy(BookingRecord::getUserId))
+                    .values()
+                    .stream()
+                    .flatMap(own -> Subscriptions.seatsOf(own).stream())
+                    .distinct()
+                    .sorted()
+                    .toList());
+  }
+
+  /** With those that the counter or an import has made for the caller's confirmed address. */
+  private CompletionStage<List<BookingRecord>> ownBookings(String eventId, CallContext call) {
+    var query = UserBookingsQuery.oldest(call.userId(), MAX_BOOKINGS).atEvent(eventId);
+    return call.read(eventId, view -> view.bookingsOf(query))
+        .thenCombine(
+            buyers.access().ofGuests(query, call),
+            (own, ofGuests) ->
+                Stream.concat(
+                        own.stream(), ofGuests.stream().map(BookingAccess.UserBooking::booking))
+                    .toList());
+  }
+
+  private static List<String> chosen(List<String> names, SeriesRecord series, CallContext call) {
+    var ids =
+        names.stream()
+            .map(name -> ResourceNames.parse(name, "events", "events", call.fields()))
+            .distinct()
+            .toList();
+    if (ids.size() < names.size() || !series.getEventIdsList().containsAll(ids)) {
+      call.fields().add("events", "must be different events of the series");
+    }
+    call.check();
+    return ids.isEmpty() ? series.getEventIdsList() : ids;
+  }
+
+  CompletionStage<SeriesSeats> seats(GetSeriesSeatsRequest in, CallContext call) {
+    return offer(in.getName(), call)
+        .thenCompose(
+            offer ->
+                each(chosen(in.getEventsList(), offer.series(), call), id -> Hall.read(id, call))
+                    .thenApply(
+                        halls -> {
+                          var open = Hall.inAll(halls, offer::has);
+                          var taken = new BitSet();
+                          halls.getFirst().seats().stream()
+                              .filter(seat -> !open.contains(seat.seatId()))
+                              .forEach(seat -> taken.set(seat.position()));
+                          var answer =
+                              SeriesSeats.newBuilder()
+                                  .addAllKeptSeatIds(
+                                      offer.kept().stream().filter(open::contains).toList());
+                          answer
+                              .getMapBuilder()
+                              .setSeatingPlan(ResourceNames.seatingPlan(halls.getFirst().planId()))
+                              .setBooked(ByteString.copyFrom(taken.toByteArray()));
+                          return answer.build();
+                        }));
+  }
+
+  /** The seats of one date. */
+  record Hall(String planId, List<SeatGroupView.Seat> seats) {
+    static CompletionStage<Hall> read(String eventId, CallContext call) {
+      return call.read(
+              eventId,
+              view ->
+                  view.event(eventId)
+                      .filter(event -> event.published() || call.canSeeDrafts())
+                      .flatMap(event -> view.seatMap(eventId))
+                      .map(map -> new Hall(map.planId(), view.seats(eventId))))
+          .thenApply(
+              found -> found.orElseThrow(() -> ApiErrors.notFound(ResourceNames.event(eventId))));
+    }
+
+    /** The ids of the seats that fit at every date. */
+    static Set<String> inAll(List<Hall> halls, Predicate<SeatGroupView.Seat> fits) {
+      var counts =
+          halls.stream()
+              .flatMap(hall -> hall.seats().stream())
+              .filter(fits)
+              .collect(Collectors.groupingBy(SeatGroupView.Seat::seatId, Collectors.counting()));
+      counts.values().removeIf(count -> count < halls.size());
+      return counts.keySet();
+    }
+  }
+
+  CompletionStage<Order> hold(HoldSeriesRequest in, CallContext call) {
+    call.checkWithRequestId();
+    var role = in.getAtCounter() ? Role.BOX_OFFICE : Role.CUSTOMER;
+    if (!call.has(role)) {
+      throw ApiErrors.of(
+          ErrorReason.ROLE_REQUIRED,
+          "Only the box office holds seats at_counter, and only customers without it.",
+          Map.of("roles", role.name()));
+    }
+    return offer(in.getName(), call)
+        .thenCompose(
+            offer -> {
+              var holds = parse(in, offer, call);
+              if (!in.getAtCounter()) {
+                requireOnSale(offer, holds);
+              }
+              return each(holds, hold -> propose(hold, in.getAtCounter(), call))
+                  .thenCompose(held -> quote(holds, in.getAtCounter(), call))
+                  .exceptionallyCompose(failure -> giveBack(holds, failure, call));
+            });
+  }
+
+  /** In the order of the series, so that one of two rivals gets all dates. */
+  private static List<CreateHold> parse(HoldSeriesRequest in, Offer offer, CallContext call) {
+    var series = offer.series();
+    var eventIds = chosen(in.getEventsList(), series, call);
+    if (eventIds.size() != Subscriptions.dateCount(series)) {
+      call.fields().add("events", "must be " + Subscriptions.dateCount(series) + " of the series");
+    }
+    if (in.getChoicesCount() != 1 && in.getChoicesCount() != eventIds.size()) {
+      call.fields().add("choices", "must be one, or one for each event");
+    }
+    if (in.getChoicesList().stream()
+        .anyMatch(
+            choice ->
+                !choice.getPromoCode().isEmpty()
+                    || (series.getSameSeat() && choice.getSeatsCount() == 0))) {
+      call.fields()
+          .add("choices", "must have no promo code, and name their seats if those stay the same");
+    }
+    var holds = new ArrayList<CreateHold>();
+    for (var eventId : eventIds) {
+      call.check();
+      int own = in.getChoicesCount() == 1 ? 0 : holds.size();
+      var hold = CreateHold.newBuilder().setEventId(eventIds.get(own));
+      SeatRequests.parse(in.getChoices(own), "choices[" + own + "].seats", hold, call.fields());
+      hold.getSeriesBuilder()
+          .setSeriesId(series.getSeriesId())
+          .setBlock(series.getBlock())
+          .addAllKeptSeatIds(offer.kept());
+      holds.add(
+          hold.setEventId(eventId)
+              .setUserId(call.userId())
+              .setHoldId(ResourceIds.holdId(call.userId(), call.requestKey() + "/" + eventId))
+              .build());
+    }
+    call.check();
+    holds.sort(
+        Comparator.comparingInt(hold -> series.getEventIdsList().indexOf(hold.getEventId())));
+    return holds;
+  }
+
+  /** Kept seats are renewed outside the sale's times too. */
+  private void requireOnSale(Offer offer, List<CreateHold> holds) {
+    if (holds.stream()
+        .allMatch(
+            hold ->
+                !hold.hasBest()
+                    && hold.getStandingCount() == 0
+                    && offer.kept().containsAll(hold.getSeatIdsList()))) {
+      return;
+    }
+    var series = offer.series();
+    var name = Subscriptions.name(series.getSeriesId());
+    long nowMs = reads.clock().millis();
+    if (!series.getPublished() || nowMs < series.getSaleStartTimeMillis()) {
+      throw ApiErrors.of(
+          ErrorReason.SALE_NOT_STARTED,
+          "The sale of " + name + " has not started.",
+          Map.of("name", name));
+    }
+    if (series.getSaleEndTimeMillis() != 0 && nowMs >= series.getSaleEndTimeMillis()) {
+      throw ApiErrors.of(
+          ErrorReason.SALE_ENDED, "The sale of " + name + " has ended.", Map.of("name", name));
+    }
+  }
+
+  /**
+   * It needs no request key: a live hold is found by its id, and one that was given back is made
+   * anew.
+   */
+  private CompletionStage<SeatOutcome.Applied> propose(
+      CreateHold hold, boolean atCounter, CallContext call) {
+    Function<SeatOutcome, SeatOutcome.Applied> require =
+        outcome -> {
+          if (outcome instanceof SeatOutcome.Refused refused) {
+            throw ApiErrors.refusal(OrderSaga.naming(partOf(hold), refused.refusal()));
+          }
+          return ApiErrors.requireApplied(
+              outcome, call.seats().groupOf(hold.getEventId()).leader());
+        };
+    int count =
+        hold.getSeatIdsCount()
+            + hold.getBest().getCount()
+            + hold.getStandingList().stream().mapToInt(StandingRequest::getCount).sum();
+    return SeatRequests.spell(hold.toBuilder(), call)
+        .thenCompose(
+            spelled ->
+                atCounter
+                    ? call.seats()
+                        .propose(
+                            "",
+                            SeatCommand.newBuilder().setHoldAtCounter(spelled).build(),
+                            call.timeout())
+                        .thenApply(require)
+                    : buyers.hold(
+                        spelled.toBuilder(),
+                        count,
+                        call,
+                        command ->
+                            buyers.turns().hold("", command, call.timeout()).thenApply(require)));
+  }
+
+  private static OrderPart partOf(CreateHold hold) {
+    return OrderPart.newBuilder()
+        .setBooking(Exchanges.ref(hold.getEventId(), hold.getHoldId()))
+        .setHoldId(hold.getHoldId())
+        .build();
+  }
+
+  private CompletionStage<Order> quote(
+      List<CreateHold> holds, boolean atCounter, CallContext call) {
+    var wanted =
+        OrderTerms.newBuilder()
+            .addAllParts(holds.stream().map(SeriesHolds::partOf).toList())
+            .setStaffUserId(atCounter ? call.userId() : "");
+    return reads.quote(
+        new Basket(
+            "quote",
+            call.userId(),
+            wanted.build(),
+            "",
+            List.of(),
+            ExpectedAmount.getDefaultInstance(),
+            Duration.ZERO),
+        call);
+  }
+
+  /** What cannot be given back now expires. A call that is to be repeated keeps its holds. */
+  private static CompletionStage<Order> giveBack(
+      List<CreateHold> holds, Throwable failure, CallContext call) {
+    boolean isRefused =
+        ExceptionMapper.unwrap(failure) instanceof ApiErrors.CallException error
+            && error.reason().code() != Code.UNAVAILABLE;
+    return each(
+            isRefused ? holds : List.<CreateHold>of(),
+            hold ->
+                call.seats()
+                    .propose(
+                        "",
+                        SeatCommand.newBuilder()
+                            .setDeleteHold(
+                                DeleteHold.newBuilder()
+                                    .setEventId(hold.getEventId())
+                                    .setHoldId(hold.getHoldId())
+                                    .setUserId(hold.getUserId()))
+                            .build(),
+                        call.timeout()))
+        .thenCompose(deleted -> CompletableFuture.failedStage(failure));
+  }
+}
