@@ -161,6 +161,12 @@ export const de = {
     text: 'Versuchen Sie es in einer Minute noch einmal. Ein Konto mit bestätigter Adresse muss nicht warten.',
   },
 
+  toBasket: 'Zum Warenkorb',
+  inBasket: (n) => `${n} Reservierungen`,
+  exchanging: (n, event) => `Umtausch von ${count(n, 'Karte', 'Karten')} (${event})`,
+  ordersAndCredit: 'Bestellungen und Guthaben',
+  voucherCode: 'Gutscheincode',
+  toVoucher: (price) => `${price} gingen auf einen Gutschein.`,
   yourReservations: 'Ihre Reservierungen',
   seatsReserved: (n) => `${count(n, 'Platz', 'Plätze')} reserviert`,
   left: (time) => `noch ${time}`,
@@ -318,7 +324,7 @@ export const de = {
     },
     PROMO_CODE_UNKNOWN: {
       title: 'Dieser Code gilt nicht für diese Vorstellung',
-      text: 'Bitte prüfen Sie die Schreibweise und den Termin.',
+      text: 'Bitte prüfen Sie die Schreibweise und den Termin. Für Gutscheine gibt es beim Bezahlen ein eigenes Feld.',
     },
     PROMO_CODE_USED_UP: {
       title: 'Dieser Code ist aufgebraucht oder reicht nur für weniger Karten',
@@ -332,6 +338,13 @@ export const de = {
       title: 'Diese Plätze gibt es nur mit Ihrem Code',
       text: 'Bitte behalten Sie den Code oder wählen Sie andere Plätze.',
     },
+    VOUCHER_UNKNOWN: { title: 'Kein Gutschein hat diesen Code', text: 'Bitte prüfen Sie die Schreibweise.' },
+    VOUCHER_SPENT: { title: 'Dieser Gutschein wurde eingelöst', text: 'Vielleicht hat ihn auch eine offene Bestellung reserviert.' },
+    VOUCHER_EXPIRED: { title: 'Dieser Gutschein ist abgelaufen', text: 'Die Theaterkasse hilft Ihnen weiter.' },
+    VOUCHER_BLOCKED: { title: 'Dieser Gutschein ist gesperrt', text: 'Die Theaterkasse hilft Ihnen weiter.' },
+    ORDER_CURRENCY: { title: 'Die Währungen sind verschieden', text: 'Eine Bestellung kann nur eine haben.' },
+    NOT_SOLD_ONLINE: { title: 'Diesen Gutschein oder diese Spende gibt es online nicht', text: 'Die Theaterkasse hilft Ihnen weiter.' },
+    EXCHANGE_ONLY: { title: 'Diese Karten lassen sich nicht zurückgeben', text: 'Sie können sie in einen anderen Termin umtauschen.' },
     TOTAL_BELOW_MINIMUM: {
       title: 'Dieser Betrag ist für eine Online-Zahlung zu klein',
       text: 'Abgebucht wurde nichts. Bitte nehmen Sie eine Karte dazu oder fragen Sie an der Kasse.',
@@ -375,10 +388,10 @@ export const de = {
     },
     HOLD_MAX_TTL: { title: 'Länger geht es nicht', text: 'Bitte bezahlen Sie, bevor die Zeit abläuft.' },
     REFUND_WINDOW_CLOSED: {
-      title: 'Zum Stornieren ist es zu spät',
+      title: 'Zum Stornieren oder Umtauschen ist es zu spät',
       text: 'Die Theaterkasse hilft Ihnen weiter.',
     },
-    TICKET_LOCKED: { title: 'Die Theaterkasse tauscht gerade eine Karte um', text: 'Bitte versuchen Sie es in einer Minute noch einmal.' },
+    TICKET_LOCKED: { title: 'Eine Karte wird gerade umgetauscht', text: 'Bitte versuchen Sie es in einer Minute noch einmal.' },
     TICKET_TRANSFERRED: {
       title: 'Eine Karte wurde weitergegeben',
       text: 'Ihre anderen Karten können Sie zurückgeben. Die Theaterkasse kann die Weitergabe rückgängig machen.',

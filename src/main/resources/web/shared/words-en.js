@@ -161,6 +161,12 @@ export const en = {
     text: 'Try again in a minute. An account with a confirmed address need not wait.',
   },
 
+  toBasket: 'Go to the basket',
+  inBasket: (n) => `${n} reservations`,
+  exchanging: (n, event) => `Trading in ${count(n, 'ticket', 'tickets')} (${event})`,
+  ordersAndCredit: 'Orders and credit',
+  voucherCode: 'Voucher code',
+  toVoucher: (price) => `${price} went to a voucher.`,
   yourReservations: 'Your reservations',
   seatsReserved: (n) => `${count(n, 'seat', 'seats')} reserved`,
   left: (time) => `${time} left`,
@@ -306,7 +312,7 @@ export const en = {
     },
     PROMO_CODE_UNKNOWN: {
       title: 'This code is not valid for this performance',
-      text: 'Please check the spelling and the date.',
+      text: 'Please check the spelling and the date. A voucher has its own field at the payment.',
     },
     PROMO_CODE_USED_UP: {
       title: 'This code is used up, or covers fewer tickets',
@@ -320,6 +326,13 @@ export const en = {
       title: 'These seats come only with your code',
       text: 'Please keep the code, or choose other seats.',
     },
+    VOUCHER_UNKNOWN: { title: 'No voucher has this code', text: 'Please check the spelling.' },
+    VOUCHER_SPENT: { title: 'This voucher has been used', text: 'An unfinished order may also have reserved it.' },
+    VOUCHER_EXPIRED: { title: 'This voucher has expired', text: 'The box office can help you.' },
+    VOUCHER_BLOCKED: { title: 'This voucher is blocked', text: 'The box office can help you.' },
+    ORDER_CURRENCY: { title: 'The currencies differ', text: 'One order can have only one.' },
+    NOT_SOLD_ONLINE: { title: 'This voucher or donation is not offered online', text: 'The box office can help you.' },
+    EXCHANGE_ONLY: { title: 'These tickets cannot be returned', text: 'You can exchange them for another date.' },
     TOTAL_BELOW_MINIMUM: {
       title: 'This amount is too small to pay online',
       text: 'Nothing was charged. Please add a ticket, or ask the box office.',
@@ -357,10 +370,10 @@ export const en = {
     },
     HOLD_MAX_TTL: { title: 'The seats cannot be kept longer', text: 'Please pay before the time is over.' },
     REFUND_WINDOW_CLOSED: {
-      title: 'It is too late to cancel',
+      title: 'It is too late to cancel or exchange',
       text: 'The box office can help you.',
     },
-    TICKET_LOCKED: { title: 'The box office is exchanging a ticket', text: 'Please try again in a minute.' },
+    TICKET_LOCKED: { title: 'A ticket is being exchanged', text: 'Please try again in a minute.' },
     TICKET_TRANSFERRED: {
       title: 'A ticket was sent to somebody else',
       text: 'You can still return your other tickets. The box office can undo the transfer.',

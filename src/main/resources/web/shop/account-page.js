@@ -68,6 +68,7 @@ export function AccountPage() {
         <div><${Title}>${t.title}<//><p><bdi>${person.displayName}</bdi></p></div>
         ${leaving}
       </header>
+      <p><a href="/orders">${w.ordersAndCredit}</a></p>
       <${Address} person=${person} canMail=${canMail} />
       <${NewsletterSection} key=${person.email} />
       <${Cards} />

@@ -1,13 +1,14 @@
 /** A booking with its tickets: for its buyer, for whoever has its link, and for a friend who was sent some. */
 import { can, isUnfinished, isValid, statusOf } from '../shared/booking-status.js';
 import { bookingName } from '../shared/ids.js';
-import { html, useEffect, useRef } from '../shared/preact.js';
-import { Downloads, FindTickets, KeptCopy, MoneyFacts, NewBookings, NotLive, Receipts, Status, useHasMail } from './booking-parts.js';
+import { html, useEffect } from '../shared/preact.js';
+import { BookingCredit, Downloads, FindTickets, KeptCopy, MoneyFacts, NewBookings, NotLive, Receipts, Status, useHasMail } from './booking-parts.js';
 import { MailFacts } from './booking-mail.js';
 import { useBooking } from './booking-source.js';
 import { EventFacts } from './event-facts.js';
 import { CancelledNote, MovedNote } from './event-status.js';
 import { cancelPayment } from './holds.js';
+import { useLinkToken } from './link-token.js';
 import { keptBookings } from '../shared/kept-bookings.js';
 import { Refusal, Title, Waiting } from '../shared/parts.js';
 import { Lazy } from '../shared/page-loader.js';
@@ -25,12 +26,9 @@ export const BookingPage = ({ id, booking }) => html`<${Watched} name=${bookingN
 /** The page of a mailed link, which has its token after the `#`. */
 export function LinkedBookingPage({ id, booking }) {
   const name = bookingName(id, booking);
-  const token = useRef('');
-  // The skip link changes the fragment too, and a reload needs the token.
-  if (location.hash === '#main') history.replaceState(null, '', `#${token.current}`);
-  token.current = location.hash.slice(1).replace(/[^\x21-\x7e]/g, '');
-  if (token.current || keptBookings().some((copy) => copy.booking.name === name && !copy.booking.received)) {
-    return html`<${Watched} key=${token.current} name=${name} token=${token.current} />`;
+  const token = useLinkToken();
+  if (token || keptBookings().some((copy) => copy.booking.name === name && !copy.booking.received)) {
+    return html`<${Watched} key=${token} name=${name} token=${token} />`;
   }
   // A calendar has the link without its token.
   if (hasSession()) return html`<${Watched} name=${name} token="" />`;
@@ -45,7 +43,7 @@ function Watched({ name, token }) {
     <div class="narrow booking">
       ${!copy && (error ? html`<${Closed} error=${error} retry=${source.refresh} />` : html`<${Waiting} lines=${5} />`)}
       ${copy && !isLive && html`<${NotLive} ...${props} shown=${shown} />`}
-      ${copy && html`<${Booking} ...${props} /><${Receipts} ...${props} />`}
+      ${copy && html`<${Booking} ...${props} /><${BookingCredit} ...${props} /><${Receipts} ...${props} />`}
       ${isKept && html`<${KeptCopy} ...${props} />`}
     </div>`;
 }
@@ -110,6 +108,7 @@ function Booking(props) {
         </li>`,
       )}
     </ul>
+    ${isLive && can(booking, 'ACTION_EXCHANGE_ONLINE') && html`<p class="actions no-print"><a class="button quiet" href="/${booking.name}/exchange">${t.exchange}</a></p>`}
     ${isLive && status !== 'STATUS_CHARGING' && html`<${CancelBooking} key=${booking.revision} ...${copy} source=${source} />`}`;
 }
 

@@ -3,6 +3,7 @@
 import { useAction } from '../shared/action.js';
 import { hasSeats, isValid } from '../shared/booking-status.js';
 import { saveFile, savePdf } from '../shared/download.js';
+import { Lazy } from '../shared/page-loader.js';
 import { Refusal } from '../shared/parts.js';
 import { html } from '../shared/preact.js';
 import { call, isScriptError } from '../shared/rpc.js';
@@ -28,7 +29,7 @@ export function Status({ booking: { received, captured, counter } }) {
 
 /** @param {{ booking: BookingJson, zone?: string }} props */
 export function MoneyFacts({ booking, zone }) {
-  const { received, total, number } = booking;
+  const { received, total, number, order } = booking;
   const sentences = received
     ? [isValid(booking) ? t.receivedText : hasSeats(booking) ? '' : t.takenBack]
     : isValid(booking) && isFree(total)
@@ -36,14 +37,29 @@ export function MoneyFacts({ booking, zone }) {
       : describeMoney(booking, zone);
   return html`
     <p class="money" role="status">${sentences.join(' ')}</p>
-    ${number && html`<p class="hint">${t.number} <b class="booking-number">${number}</b></p>`}`;
+    ${number && html`<p class="hint">${t.number} <b class="booking-number">${number}</b></p>`}
+    ${order && !received && html`<p class="hint"><a href="/${order}">${t.openOrder}</a></p>`}`;
+}
+
+/** @param {{ copy: BookingCopy, source: BookingSource, isLive: boolean }} props */
+export function BookingCredit({ copy: { booking }, source, isLive }) {
+  const refunds = booking.orderRefunds ?? booking.refunds ?? [];
+  const canTake = booking.actions?.includes('ACTION_TAKE_CREDIT');
+  const mayHaveCredit = canTake || refunds.some(({ voucher }) => voucher);
+  return (
+    isLive &&
+    !booking.received &&
+    mayHaveCredit &&
+    html`<${Lazy} module="vouchers.js" component="Credit" props=${{ source, refunds, canTake }} />`
+  );
 }
 
 /** @param {{ booking: BookingJson }} props */
 export const NewBookings = ({ booking: { exchanges = [] } }) =>
-  exchanges.map(
-    ({ locked, seats = [], newBooking }) =>
-      !locked && html`<p>${t.exchangedText(seats.length)} <a href="/${newBooking}">${t.openNew}</a></p>`,
+  exchanges.map(({ locked, seats = [], newBooking }) =>
+    newBooking?.startsWith('orders/')
+      ? html`<p>${locked ? `${w.refusals.TICKET_LOCKED.title}.` : t.exchangedOnline(seats.length)} <a href="/${newBooking}">${t.openExchange}</a></p>`
+      : !locked && html`<p>${t.exchangedText(seats.length)} <a href="/${newBooking}">${t.openNew}</a></p>`,
   );
 
 /** @param {{ source: BookingSource, look: string, children: unknown }} props */

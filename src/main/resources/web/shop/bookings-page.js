@@ -56,7 +56,7 @@ const isAhead = (row) => isUnfinished(row.booking) || !(endOf(row) || isPast(row
 
 export function BookingsPage() {
   // Read again when the payment of a reservation begins or ends.
-  const paying = useStore(reservations).flatMap(({ booking }) => booking?.name ?? []);
+  const paying = useStore(reservations).flatMap(({ booking, order }) => booking?.name ?? order ?? []);
   const reader = useStore(user);
   const { value, error, reload } = useLoaded(loadBookings, [paying.join(), reader?.name]);
   const rows = merge(value, keptBookings());
@@ -73,6 +73,7 @@ export function BookingsPage() {
       ${isEmpty && html`<p class="empty">${rows.length > 0 ? t.noneUpcoming : w.noTickets} <a href="/">${w.seeWhatIsOn}</a></p>`}
       <${Rows} title=${t.upcoming} rows=${ahead} />
       <${OwnWishes} />
+      ${value && !value.isVisitor && html`<p class="actions"><a href="/orders">${w.ordersAndCredit}</a></p>`}
       <${Rows} title=${t.past} rows=${behind} />
       ${value && html`<${Elsewhere} isAccount=${isAccount} title=${isAccount || rows.length > 0 ? t.elsewhere : t.noneHere} />`}
     </div>`;

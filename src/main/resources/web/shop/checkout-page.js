@@ -14,16 +14,20 @@ import { useLoaded, useStore } from '../shared/store.js';
 import { duration, isFree, price, translated, w } from '../shared/words.js';
 import { t } from './checkout-words.js';
 import { EventFacts, useSale } from './event-facts.js';
-import { timeLeftMs, useTimeLeft } from './holds.js';
+import { refreshReservations, timeLeftMs, useTimeLeft } from './holds.js';
 import { setPromoCode } from './kept-code.js';
+import { OrderForm, ResumedOrder } from './order-form.js';
 import { PaymentForm } from './payment-form.js';
 import { RefusedPayment, UnansweredOrder, UnfinishedPayment } from './payment-status.js';
+import { useBeforeOrder, usePlacing } from './placing.js';
 import { heldSeats, Purchase } from './purchase.js';
+import { returnRule } from './return-rule.js';
 import { HeldCode, HeldTickets } from './ticket-kinds.js';
 
 /** @import { HoldJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
 /** @import { Sale } from '../shared/sale.js' */
+/** @import { Placing } from './placing.js' */
 /** @import { Method, PurchaseState } from './purchase.js' */
 
 const OFFER_MS = 120_000;
@@ -33,7 +37,9 @@ export function CheckoutPage({ id, hold: holdId }) {
   const sale = useSale(`events/${id}`);
   const purchase = useMemo(() => new Purchase(heldSeats(`events/${id}/holds/${holdId}`)), [id, holdId]);
   useEffect(() => () => purchase.close(), [purchase]);
-  const { hold, error, answer } = useStore(purchase);
+  const placing = usePlacing(() => purchase.refresh());
+  const state = useBeforeOrder(useStore(purchase), placing);
+  const { hold, error, answer } = state;
   const buyer = useStore(user);
   const session = useLoaded(requireUser, []);
   // After a login the hold may be the account's, or no longer this buyer's to see.
@@ -44,7 +50,11 @@ export function CheckoutPage({ id, hold: holdId }) {
     if (booking.promoCode) setPromoCode('');
     navigate(`/${booking.name}`, { replace: true });
   }, [booking]);
+  useEffect(() => {
+    if (hold?.order) navigate(`/${hold.order}`, { replace: true });
+  }, [hold?.order]);
 
+  if (placing.isResumed) return html`<${ResumedOrder} placing=${placing} />`;
   const retry = () => {
     sale.reload();
     session.reload();
@@ -54,29 +64,32 @@ export function CheckoutPage({ id, hold: holdId }) {
   const problem = error ?? sale.error ?? (buyer ? undefined : session.error);
   if (!booking && problem?.code === 'not_found') return html`<div class="narrow"><${Unknown} /></div>`;
   if (!booking && problem) return html`<div class="narrow"><${Refusal} error=${problem} retry=${retry} /></div>`;
-  if (booking || !hold || !sale.value || !buyer) return html`<div class="narrow"><${Waiting} lines=${5} /></div>`;
+  if (booking || !hold || hold.order || !sale.value || !buyer)
+    return html`<div class="narrow"><${Waiting} lines=${5} /></div>`;
   if (hold.state === 'STATE_ENDED') return html`<div class="narrow"><${Ended} sale=${sale.value} hold=${hold} /></div>`;
-  return html`<div class="narrow checkout"><${Checkout} sale=${sale.value} hold=${hold} purchase=${purchase} /></div>`;
+  return html`<div class="narrow checkout"><${Checkout} sale=${sale.value} state=${state} purchase=${purchase} placing=${placing} /></div>`;
 }
 
-/** @param {{ sale: Sale, hold: HoldJson, purchase: Purchase }} props */
-function Checkout({ sale, hold, purchase }) {
+/** @param {{ sale: Sale, state: PurchaseState & { hold: HoldJson }, purchase: Purchase, placing: Placing }} props */
+function Checkout({ sale, state, purchase, placing }) {
+  const { hold } = state;
   const giveBack = useAction(async () => {
-    const { state } = await purchase.giveBack();
-    if (state !== 'STATE_BOOKED') navigate(`/${sale.name}`);
+    const after = await purchase.giveBack();
+    if (after.state !== 'STATE_BOOKED') navigate(`/${sale.name}`);
   });
-  const isLocked = Boolean(hold.booking || purchase.value.isOrdering);
+  const isLocked = Boolean(hold.booking || state.isOrdering || placing.sent);
   return html`
     <${Title}>${hold.offer ? t.yourOffer : w.yourSeatsAreReserved}<//>
-    <${Countdown} hold=${hold} onExtended=${() => purchase.refresh()} />
+    <${Countdown} holds=${[hold]} onExtended=${() => purchase.refresh()} />
     <section class="order">
       <h2>${translated(sale.event.displayName)}</h2>
       <${EventFacts} event=${sale.event} />
       <${HeldTickets} sale=${sale} hold=${hold} isLocked=${isLocked} onChange=${() => purchase.refresh()} />
       <${HeldCode} hold=${hold} isLocked=${isLocked} onChange=${() => purchase.refresh()} />
       <p class="total"><span>${w.total}</span><b>${price(hold.total)}</b></p>
+      <${AddPerformance} holds=${[hold]} />
     </section>
-    <${Payment} event=${sale.event} purchase=${purchase} ...${purchase.value} />
+    <${Payment} event=${sale.event} purchase=${purchase} placing=${placing} ...${state} />
     ${giveBack.error && html`<${Refusal} error=${giveBack.error} />`}
     ${
       hold.offer
@@ -85,33 +98,42 @@ function Checkout({ sale, hold, purchase }) {
     }`;
 }
 
-/** @param {PurchaseState & { event: EventJson, hold: HoldJson, purchase: Purchase, isByLink?: boolean }} props */
-export function Payment({ isByLink, event, purchase, hold, isOrdering, answer, obstacle, refusal = hold.lastRefusal }) {
+/** @param {PurchaseState & { event: EventJson, hold: HoldJson, purchase: Purchase, placing?: Placing }} props no `placing` by a link */
+export function Payment({ placing, event, purchase, hold, isOrdering, answer, obstacle, refusal = hold.lastRefusal }) {
   const payment = hold.booking ?? answer;
   const payAnotherWay = () => purchase.payAnotherWay();
   if (payment) {
     return html`<${UnfinishedPayment} payment=${payment} cancelLabel=${w.payAnotherWay} onCancel=${payAnotherWay} />`;
   }
-  return html`
-    <${PaymentForm} event=${event} hold=${hold} isOrdering=${isOrdering} isByLink=${isByLink}
-      onPay=${(/** @type {Method} */ method) => purchase.pay(method)}>
-      ${isOrdering && obstacle && html`<${UnansweredOrder} obstacle=${obstacle} onCancel=${payAnotherWay} />`}
-      ${!isOrdering && !obstacle && refusal && html`<${RefusedPayment} refusal=${refusal} isByLink=${isByLink} />`}
-    <//>`;
+  const book = (/** @type {Method} */ method) => purchase.pay(method);
+  const lastAttempt = html`
+    ${isOrdering && obstacle && html`<${UnansweredOrder} obstacle=${obstacle} onCancel=${payAnotherWay} />`}
+    ${!isOrdering && !obstacle && refusal && html`<${RefusedPayment} refusal=${refusal} isByLink=${!placing} />`}`;
+  return placing
+    ? html`<${OrderForm} placing=${placing} holds=${[hold]} events=${[event]} isBooking=${isOrdering} onBook=${book}>${lastAttempt}<//>`
+    : html`<${PaymentForm} isByLink hold=${hold} wording=${{ returns: returnRule(event) }} isOrdering=${isOrdering} onPay=${book}>${lastAttempt}<//>`;
 }
+
+/** @param {HoldJson} hold */
+const extendHold = ({ name }) => withSession(() => call('booking.BookingService', 'ExtendHold', { name, ttl: '600s' }));
+
+/** @param {{ holds: HoldJson[] }} props they get more time if they can; every page shows what is left */
+export const AddPerformance = ({ holds }) => html`
+  <a class="add-performance" href="/" onClick=${() => Promise.allSettled(holds.map(extendHold)).then(refreshReservations)}>${t.addPerformance}</a>`;
 
 /**
  * More time is offered once: a hold can be extended, but not for ever.
  *
- * @param {{ hold: HoldJson, onExtended: () => void }} props
+ * @param {{ holds: HoldJson[], onExtended: () => void }} props the first to end counts
  */
-function Countdown({ hold, onExtended }) {
+export function Countdown({ holds, onExtended }) {
+  const [hold, ...later] = [...holds].sort((a, b) => timeLeftMs(a) - timeLeftMs(b));
   const leftMs = useTimeLeft(hold);
   const [isExtended, setExtended] = useState(false);
   const extend = useAction(async () => {
-    const extended = await withSession(() =>
-      call('booking.BookingService', 'ExtendHold', { name: hold.name, ttl: '600s' }),
-    ).finally(onExtended);
+    const [extended] = await Promise.all([extendHold(hold), Promise.allSettled(later.map(extendHold))]).finally(
+      onExtended,
+    );
     setExtended(true);
     announce(w.left(duration(timeLeftMs(extended))));
   });

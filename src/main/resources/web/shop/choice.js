@@ -51,7 +51,8 @@ export function useChoice(sale) {
     return { chosen: all.filter((seat) => seat < sale.plan.numbered), standing: counts };
   }, [sale, seats]);
   // After a reload the choice is known before the reservations are.
-  const replaces = holds === UNREAD || holds.some(({ name }) => name === begun?.name) ? begun : undefined;
+  const replaces =
+    holds === UNREAD || holds.some(({ name, order }) => name === begun?.name && !order) ? begun : undefined;
   const own = useMemo(() => {
     const held = holds.filter((hold) => eventOf(hold) === sale.name).flatMap((hold) => hold.seats ?? []);
     /** @type {Map<number, 'held' | 'booked'>} */

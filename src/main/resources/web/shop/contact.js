@@ -44,14 +44,14 @@ export function useContact() {
   };
 }
 
-/** @param {{ contact: ReturnType<typeof useContact>, isBusy: boolean, sendsMail: boolean, children: unknown }} props */
-export function Contact({ contact: { person, email, type }, isBusy, sendsMail, children }) {
+/** @param {{ contact: ReturnType<typeof useContact>, words?: typeof t, isBusy: boolean, sendsMail: boolean, children: unknown }} props */
+export function Contact({ contact: { person, email, type }, words = t, isBusy, sendsMail, children }) {
   if (isAccount(person))
-    return html`<p class="goes-to">${sendsMail ? t.goesTo : t.keptFor} <b>${person?.email}</b></p>`;
+    return html`<p class="goes-to">${sendsMail ? words.goesTo : words.keptFor} <b>${person?.email}</b></p>`;
   // With type="email" a browser refuses addresses that the server can read, such as one pasted with its name.
   return html`
     <div class="contact">
-      <h2>${t.yourTickets}</h2>
+      <h2>${words.yourTickets}</h2>
       <${Field} name="email" label=${w.email} inputmode="email" autocomplete="email" autocapitalize="none"
         spellcheck=${false} value=${email} readonly=${isBusy} hint=${t.emailHint}
         onInput=${(/** @type {{ target: HTMLInputElement }} */ { target }) => type(target.value)} />

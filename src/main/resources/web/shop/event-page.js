@@ -9,7 +9,7 @@ import { useSale } from './event-facts.js';
 import { EventFrame } from './event-intro.js';
 import { ClosedSale, isOnSale } from './event-status.js';
 import { NotFound } from './pages.js';
-import { refreshReservations, releaseHold, reservations } from './holds.js';
+import { eventOf, refreshReservations, releaseHold, reservations } from './holds.js';
 import { CodeNote, EventCodeField, priceWith, usePromo } from './promo-code.js';
 import { StandingAreas } from './standing.js';
 import { WheelchairQuestion } from './wheelchair-question.js';
@@ -237,7 +237,8 @@ function Choice({ sale, chosen, standing, count, replaces, promo, isReserving, o
         return createHold(sale, { chosen, standing, replaces, promo, requestId: requestId.current });
       });
       setChoice(null);
-      navigate(`/${name}`);
+      const isAdded = reservations.value.some((hold) => eventOf(hold) !== sale.name && hold.state !== 'STATE_PAYING');
+      navigate(isAdded && name.includes('/holds/') ? '/basket' : `/${name}`);
     } catch (refusal) {
       // The hold may exist although its answer was lost.
       refreshReservations();

@@ -113,14 +113,20 @@ export const reservations = new Store(UNREAD);
 
 let reads = 0;
 let timer = 0;
+let newest = Promise.resolve();
 
 /** Reads the reservations now, and again for as long as there are any. */
-export async function refreshReservations() {
+export function refreshReservations() {
+  newest = readReservations();
+  return newest;
+}
+
+async function readReservations() {
   clearTimeout(timer);
   const read = ++reads;
   /** @type {HoldJson[] | null} */
   const holds = user.value ? await listHolds().catch(keepOrDrop) : UNREAD;
-  if (read !== reads) return;
+  if (read !== reads) return newest;
   if (holds) reservations.set(holds);
   if (holds?.length === 0) return;
   const isBusy = holds?.some((hold) => hold.state === 'STATE_PAYING' || timeLeftMs(hold) < POLL_MS);

@@ -1,4 +1,4 @@
-/** The order of a hold: the address, and a way to pay, or none if the seats are free of charge. */
+/** The form that orders: the address, and a way to pay, or none if the seats are free of charge. */
 import { useAction } from '../shared/action.js';
 import { loadConfig } from '../shared/config.js';
 import { Note, Refusal, Waiting } from '../shared/parts.js';
@@ -12,7 +12,6 @@ import { SandboxForm } from './card-form.js';
 import { Contact, useContact } from './contact.js';
 import { NewsletterBox } from './newsletter-box.js';
 import { OrderTerms } from './order-terms.js';
-import { returnRule } from './return-rule.js';
 import { listCards, removeCard } from './saved-cards.js';
 import { StripeCard, StripeWallets } from './stripe-form.js';
 import { Included } from './ticket-kinds.js';
@@ -20,7 +19,6 @@ import { leaveForNextPayment, takes, WayChoice, wayWords } from './ways-to-pay.j
 
 /** @import { ComponentChildren } from '../shared/preact.js' */
 /** @import { HoldJson } from '@api/booking/v1/booking_service_pb.js' */
-/** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
 /** @import { PaymentMethodJson } from '@api/payment/v1/payment_service_pb.js' */
 /** @import { Method } from './purchase.js' */
 /** @import { Way } from './ways-to-pay.js' */
@@ -34,18 +32,26 @@ import { leaveForNextPayment, takes, WayChoice, wayWords } from './ways-to-pay.j
  */
 
 /**
+ * The rule for returns, and the texts that differ from those for tickets that money pays.
+ *
+ * @typedef {{ returns?: string, contact?: object, due?: string, button?: string, assurance?: string }} Wording
+ */
+
+/**
  * @typedef {object} Props
- * @property {EventJson} event
- * @property {HoldJson} hold
+ * @property {Pick<HoldJson, 'total' | 'ticketPrices'>} hold `total` is what money has to pay
+ * @property {Wording} wording
+ * @property {ComponentChildren} [extras] fields that change the total
+ * @property {boolean} [isUnpriced] the total is not known for sure, so nothing can be paid
  * @property {boolean} isOrdering
  * @property {boolean} [isByLink] a link names the customer, whoever is logged in: no address is asked, and no card kept
  * @property {boolean} [mayPayFirst] `onPay` makes an order, so iDEAL and the like are offered too
- * @property {(method: Method) => void} onPay
+ * @property {(method: Method, paysFirst?: boolean) => void} onPay
  * @property {ComponentChildren} children what is known about the last attempt
  */
 
 /** @param {Props} props */
-export function PaymentForm({ event, hold, isOrdering, isByLink, mayPayFirst, onPay, children }) {
+export function PaymentForm({ hold, wording, extras, isUnpriced, isOrdering, isByLink, mayPayFirst, onPay, children }) {
   const form = useRef(/** @type {HTMLFormElement | null} */ (null));
   const config = useLoaded(loadConfig, []);
   const contact = useContact();
@@ -75,13 +81,13 @@ export function PaymentForm({ event, hold, isOrdering, isByLink, mayPayFirst, on
     if (!needsCard) onPay({});
     else if (wayToPay) {
       leaveForNextPayment();
-      onPay({ wayToPay });
+      onPay({ wayToPay }, way.paysFirst);
     } else if (selected) onPay({ paymentMethod: selected });
     else if (entry)
       onPay({ providerPaymentMethod: await entry.submit(email), savePaymentMethod: mayKeepCards && isSaving });
   });
   const isBusy = isOrdering || pay.isBusy;
-  const canPay = !isBusy && Boolean(!needsCard || wayToPay || selected || entry);
+  const canPay = !isBusy && !isUnpriced && Boolean(!needsCard || wayToPay || selected || entry);
   // Stripe's element submits the form around it when the buyer presses Enter.
   const submit = (/** @type {Event} */ submitted) => {
     submitted.preventDefault();
@@ -114,34 +120,37 @@ export function PaymentForm({ event, hold, isOrdering, isByLink, mayPayFirst, on
     ${usable.length > 1 && html`<${WayChoice} ways=${usable} selected=${way} isBusy=${isBusy} onSelect=${setWayId} />`}
     ${wayToPay ? html`<p class="hint">${wayWords.next(wayName(wayToPay))}</p>` : byCard}`;
   const due = html`
-    <p class="due"><span>${w.total}</span><b>${money(hold.total)}</b></p>
+    <p class="due"><span>${wording.due ?? w.total}</span><b>${money(hold.total)}</b></p>
     <${Included} hold=${hold} />`;
   const wallets = html`
-    <${StripeWallets} ...${provider} total=${hold.total} isBusy=${isBusy} needsEmail=${!isByLink && !mayKeepCards}
+    <${StripeWallets} ...${provider} total=${hold.total} isBusy=${isBusy || isUnpriced} needsEmail=${!isByLink && !mayKeepCards}
       onEmail=${saveEmail} onPay=${onPay} />`;
+  const assurance = wording.assurance ?? (needsCard ? w.chargedOnce : w.noCardNeeded);
+  const hasPaidTickets = hold.ticketPrices?.some(({ price }) => !isFree(price));
   const isAboutEmail = pay.error instanceof CallError && pay.error.reason === 'EMAIL_MALFORMED';
   const problem =
     pay.error instanceof CallError || isScriptError(pay.error)
       ? html`<${Refusal} error=${pay.error} />`
       : pay.error && html`<${Note}><p>${pay.error.message}</p><//>`;
   const address = html`
-    <${Contact} contact=${contact} isBusy=${isBusy} sendsMail=${Boolean(config.value?.guestCheckout)}>
+    <${Contact} contact=${contact} words=${wording.contact} isBusy=${isBusy} sendsMail=${Boolean(config.value?.guestCheckout)}>
       ${isAboutEmail && problem}
     <//>`;
   return html`
     <form class="payment" ref=${form} onSubmit=${submit}>
       ${!isByLink && address}
       ${!isByLink && html`<${NewsletterBox} isOrdering=${isOrdering} />`}
+      ${extras && html`<fieldset class="extras" disabled=${isBusy}>${extras}</fieldset>`}
       ${needsCard && ways}
       ${children}
       ${!isAboutEmail && problem}
-      <${OrderTerms} isPaid=${needsCard} returns=${returnRule(event)} />
+      <${OrderTerms} isPaid=${hasPaidTickets} returns=${wording.returns} />
       ${needsCard && due}
       <button class="primary" disabled=${!canPay}>
-        ${needsCard ? (isBusy ? w.paying : w.pay(money(hold.total))) : w.getTickets}
+        ${needsCard ? (isBusy ? w.paying : w.pay(money(hold.total))) : (wording.button ?? w.getTickets)}
       </button>
       ${needsCard && isStripe && takesNewCards && wallets}
-      <p class="hint assurance">${needsCard ? (way?.paysFirst ? wayWords.paysFirst : w.chargedOnce) : w.noCardNeeded}</p>
+      <p class="hint assurance">${needsCard && way?.paysFirst ? wayWords.paysFirst : assurance}</p>
     </form>`;
 }
 

@@ -5,7 +5,7 @@ import { announce, Note, Refusal } from '../shared/parts.js';
 import { html, useEffect } from '../shared/preact.js';
 import { explain } from '../shared/refusals.js';
 import { wayName } from '../shared/way-names.js';
-import { dateAndTime, difference, isFree, money, w } from '../shared/words.js';
+import { dateAndTime, difference, isFree, money, sum, w } from '../shared/words.js';
 import { WayOut, wayWords } from './ways-to-pay.js';
 
 /** @import { BookingJson, Hold_RefusalJson } from '@api/booking/v1/booking_service_pb.js' */
@@ -70,11 +70,11 @@ export function UnfinishedPayment({ payment, cancelLabel, onCancel }) {
 /**
  * An order that the server has neither accepted nor refused.
  *
- * @param {{ obstacle: Error, onCancel: () => Promise<unknown> }} props
+ * @param {{ obstacle: Error, text?: string, onCancel: () => Promise<unknown> }} props
  */
-export const UnansweredOrder = ({ obstacle, onCancel }) => html`
+export const UnansweredOrder = ({ obstacle, text = w.keepAsking, onCancel }) => html`
   <${Note} title=${w.outcomeUnknown}>
-    <p>${explain(obstacle).title}. ${w.keepAsking}</p>
+    <p>${explain(obstacle).title}. ${text}</p>
     <${CancelPayment} label=${w.payAnotherWay} onCancel=${onCancel} />
   <//>`;
 
@@ -119,7 +119,13 @@ export function describeMoney(booking, zone) {
   if (state === 'STATE_COMMITTED') return [w.beingCharged(money(total))];
   if (isFree(captured)) return [state === 'STATE_PAYMENT_FAILED' ? w.paymentFailedText : w.noPaymentRecorded];
   const sentences = [w.paid(money(captured))];
-  if (!isFree(refunded)) sentences.push(w.refunded(money(refunded)));
+  const made =
+    (booking.orderRefunds ?? booking.refunds)?.filter((refund) => refund.voucher && refund.state === 'STATE_MADE') ??
+    [];
+  const credit = sum(made.map(({ amount = {} }) => amount));
+  const paidBack = difference(refunded, credit);
+  if (!isFree(paidBack)) sentences.push(w.refunded(money(paidBack)));
+  if (!isFree(credit)) sentences.push(w.toVoucher(money(credit)));
   if (!isFree(refundPending)) sentences.push((refundFailed ? w.refundFailed : w.refundPending)(money(refundPending)));
   if (counter.payoutDue) sentences.push(counterWords.collect(money(counter.payoutDue)));
   if (dispute && dispute !== 'DISPUTE_UNSPECIFIED') sentences.push(w.disputes[dispute]);

@@ -52,10 +52,11 @@ export const heldSeats = (name) => ({
 const BUSY_POLL_MS = 1_500;
 const IDLE_POLL_MS = 5_000;
 /** Two tabs that repeat their orders stay below an account's limit of 60 payments a minute. */
-const RESEND_MS = 3_000;
+export const RESEND_MS = 3_000;
+export const ONE_ATTEMPT = { timeoutMs: 20_000, attemptMs: 20_000, isOnce: true };
 
 /** @param {unknown} error */
-const isOutcome = (error) =>
+export const isOutcome = (error) =>
   error instanceof CallError && (error.metadata.final === 'true' || error.code === 'invalid_argument');
 
 /** @extends {Store<PurchaseState>} */
@@ -179,8 +180,7 @@ export class Purchase extends Store {
     let pauseMs = RESEND_MS;
     try {
       // One attempt only: the hold is read before each repetition.
-      const options = { timeoutMs: 20_000, attemptMs: 20_000, isOnce: true };
-      const answer = await this.#goods.order(order, options);
+      const answer = await this.#goods.order(order, ONE_ATTEMPT);
       if (order === this.#order) this.#answered(answer);
     } catch (error) {
       if (error instanceof CallError) pauseMs = Math.max(pauseMs, error.retryMs);

@@ -67,7 +67,7 @@ export function ReservationPayment({ booking, source }) {
   return html`
     <div class="checkout">
       <section class="order"><${Seats} sale=${sale.value} hold=${hold} /></section>
-      <div class="no-print"><${Payment} isByLink event=${sale.value.event} purchase=${purchase} ...${purchase.value} /></div>
+      <div class="no-print"><${Payment} event=${sale.value.event} purchase=${purchase} ...${purchase.value} /></div>
     </div>`;
 }
 

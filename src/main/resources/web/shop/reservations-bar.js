@@ -8,14 +8,20 @@ import { user } from '../shared/session.js';
 import { useLoaded, useStore } from '../shared/store.js';
 import { duration, isFree, translated, w } from '../shared/words.js';
 import { setChoice } from './choice.js';
-import { eventOf, refreshReservations, releaseHold, reservations, useTimeLeft } from './holds.js';
+import { changeExtras, useExtras } from './extras.js';
+import { eventOf, refreshReservations, releaseHold, reservations, timeLeftMs, useTimeLeft } from './holds.js';
 
 /** @import { HoldJson } from '@api/booking/v1/booking_service_pb.js' */
+
+const MAX_LISTED = 3;
 
 export function ReservationsBar() {
   const address = useStore(path);
   const buyer = useStore(user);
-  const holds = useStore(reservations).filter((hold) => `/${hold.name}` !== address);
+  const all = useStore(reservations);
+  const holds = all.filter(({ name, order }) => ![`/${name}`, `/${order}`].includes(address));
+  const unpaid = all.filter(({ state }) => state !== 'STATE_PAYING');
+  const { exchange } = useExtras();
   useEffect(() => {
     refreshReservations();
   }, [address, buyer]);
@@ -25,10 +31,25 @@ export function ReservationsBar() {
     document.addEventListener('visibilitychange', refresh);
     return () => document.removeEventListener('visibilitychange', refresh);
   }, []);
-  if (holds.length === 0) return null;
+  if (address === '/basket' || (holds.length === 0 && (!exchange || all.length > 0))) return null;
+  const basket = html`
+    <div class="reservation">
+      <p><strong>${w.inBasket(all.length)}</strong></p>
+      <p><a class="button quiet" href="/basket">${w.toBasket}</a></p>
+    </div>`;
+  const exchanging =
+    exchange &&
+    html`
+    <div class="reservation">
+      <p><strong>${w.exchanging(exchange.seats.length, translated(exchange.title))}</strong></p>
+      <p><button class="link" onClick=${() => changeExtras({ exchange: undefined })}>${w.cancelNo}</button></p>
+    </div>`;
+  const soonest = holds.sort((a, b) => timeLeftMs(a) - timeLeftMs(b)).slice(0, MAX_LISTED);
   return html`
     <section class="reservations no-print" aria-label=${w.yourReservations}>
-      ${holds.map((hold) => html`<${Reservation} key=${hold.name} hold=${hold} />`)}
+      ${exchanging}
+      ${soonest.map((hold) => html`<${Reservation} key=${hold.name} hold=${hold} />`)}
+      ${(unpaid.length > 1 || holds.length > MAX_LISTED) && basket}
     </section>`;
 }
 
@@ -52,12 +73,12 @@ function Reservation({ hold }) {
       <p>
         <strong>${translated(event.value?.displayName)}</strong>
         <span>${isPaying ? w.paymentUnfinished : w.seatsReserved(seats.length)}</span>
-        <span role="timer">${leftMs > 0 ? w.left(duration(leftMs)) : w.checkingTime}</span>
+        ${!hold.order && html`<span role="timer">${leftMs > 0 ? w.left(duration(leftMs)) : w.checkingTime}</span>`}
       </p>
       <p>
-        <a class="button quiet" href="/${name}">${isPaying ? w.seePayment : isFree(hold.total) ? w.getTickets : w.payNow}</a>
+        <a class="button quiet" href="/${hold.order ?? name}">${isPaying ? w.seePayment : isFree(hold.total) ? w.getTickets : w.payNow}</a>
         ${!isPaying && !hold.offer && html`<button class="link" onClick=${change}>${w.change}</button>`}
-        ${!hold.offer && html`<button class="link" disabled=${giveBack.isBusy} onClick=${giveBack.run}>${w.giveBackShort}</button>`}
+        ${!hold.offer && !hold.order && html`<button class="link" disabled=${giveBack.isBusy} onClick=${giveBack.run}>${w.giveBackShort}</button>`}
       </p>
       ${giveBack.error && html`<${Refusal} error=${giveBack.error} />`}
     </div>`;

@@ -13,9 +13,11 @@ import { t } from './ticket-words.js';
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
 /** @import { BookingSource } from './booking-source.js' */
 
+/** @typedef {{ requestId: string, asCredit?: true }} Decision */
+
 /**
  * @param {BookingSource} source
- * @param {{ seats: string[], requestId?: string, validateOnly?: boolean }} request no seats for all
+ * @param {{ seats: string[], requestId?: string, validateOnly?: boolean, asCredit?: boolean }} request no seats for all
  */
 async function returnTickets({ name, authorized }, request) {
   const answer = await authorized((options) =>
@@ -27,7 +29,7 @@ async function returnTickets({ name, authorized }, request) {
 /** @param {{ booking: BookingJson, source: BookingSource, seats: string[] }} props */
 export function ReturnTicket({ booking, source, seats }) {
   const quote = () => returnTickets(source, { seats, validateOnly: true });
-  const giveBack = (/** @type {string} */ requestId) => returnTickets(source, { seats, requestId });
+  const giveBack = (/** @type {Decision} */ decision) => returnTickets(source, { seats, ...decision });
   const words = { ...w.returnTicket, text: `${seats.length > 1 ? `${t.together} ` : ''}${w.returnTicket.text}` };
   return html`
     <${Giving} isOffered=${can(booking, 'ACTION_RETURN')} quote=${quote} giveBack=${giveBack} refresh=${source.refresh} words=${words} />`;
@@ -41,8 +43,10 @@ export function CancelBooking({ booking, event, source }) {
     event.keepFeeOnReturn
       ? returnTickets(source, { seats: [], validateOnly: true })
       : { refund: difference(difference(captured, refunded), refundPending) };
-  const giveBack = (/** @type {string} */ requestId) =>
-    source.authorized((options) => call('booking.BookingService', 'CancelBooking', { name, requestId }, options));
+  const giveBack = (/** @type {Decision} */ { requestId, asCredit }) =>
+    asCredit
+      ? returnTickets(source, { seats: [], requestId, asCredit })
+      : source.authorized((options) => call('booking.BookingService', 'CancelBooking', { name, requestId }, options));
   const words = {
     offer: w.cancelBooking,
     question: w.cancelSure(seats.length),
@@ -60,27 +64,36 @@ export function CancelBooking({ booking, event, source }) {
  * @param {object} props
  * @param {boolean} props.isOffered
  * @param {() => Promise<CreditJson>} props.quote
- * @param {(requestId: string) => Promise<unknown>} props.giveBack
+ * @param {(decision: Decision) => Promise<unknown>} props.giveBack
  * @param {() => Promise<void>} props.refresh
  * @param {typeof w.returnTicket} props.words
  */
 function Giving({ isOffered, quote: readQuote, giveBack, refresh, words }) {
   const [credit, setCredit] = useState(/** @type {CreditJson | null} */ (null));
+  const [asCredit, setAsCredit] = useState(false);
   const requestId = useRef(newRequestId());
-  const ask = useAction(async () => setCredit(await readQuote()));
+  const ask = useAction(async () => {
+    setAsCredit(false);
+    setCredit(await readQuote());
+  });
   // Also after an error: it may have been done although its answer was lost.
   const confirm = useAction(async () => {
-    await giveBack(requestId.current).finally(refresh);
+    await giveBack({ requestId: requestId.current, asCredit: asCredit || undefined }).finally(refresh);
     announce(words.done);
   });
   const error = confirm.error ?? ask.error;
   if (!isOffered && !error) return null;
+  const voucher = html`
+    <label class="check">
+      <input type="checkbox" checked=${asCredit} disabled=${confirm.isBusy} onChange=${() => setAsCredit(!asCredit)} /> ${t.asCredit}
+    </label>`;
   const question = html`
     <${Note} tone="question" title=${words.question}>
       <p>
         ${!isFree(credit?.refund) && `${w.cancelRefund(money(credit?.refund))} `}
         ${!isFree(credit?.keptFee) && `${w.feeKept(money(credit?.keptFee))} `}${words.text}
       </p>
+      ${!isFree(credit?.refund) && voucher}
       <p class="actions">
         <button class="quiet" disabled=${confirm.isBusy} onClick=${confirm.run}>${words.yes}</button>
         <button class="link" onClick=${() => setCredit(null)}>${words.no}</button>

@@ -80,6 +80,12 @@ export const t = ownWords({
     elsewhere: 'Bought on another device?',
     elsewhereText: 'The link in our email opens your tickets. We can send it again.',
     noneHere: 'There are no tickets on this device',
+    exchange: 'Exchange for another date',
+    exchangedOnline: (/** @type {number} */ count) =>
+      `You have exchanged ${count === 1 ? 'a ticket' : `${count} tickets`} of this booking.`,
+    openOrder: 'Open the order',
+    openExchange: 'See the exchange',
+    asCredit: 'Give me a voucher instead of the money',
   },
   de: {
     paid: 'Bezahlt',
@@ -160,5 +166,11 @@ export const t = ownWords({
     elsewhere: 'Auf einem anderen Gerät gekauft?',
     elsewhereText: 'Der Link in unserer E-Mail öffnet Ihre Karten. Wir können ihn noch einmal senden.',
     noneHere: 'Auf diesem Gerät sind keine Karten',
+    exchange: 'In einen anderen Termin umtauschen',
+    exchangedOnline: (count) =>
+      `Sie haben ${count === 1 ? 'eine Karte' : `${count} Karten`} dieser Buchung umgetauscht.`,
+    openOrder: 'Bestellung öffnen',
+    openExchange: 'Umtausch ansehen',
+    asCredit: 'Ich möchte einen Gutschein statt des Geldes',
   },
 });

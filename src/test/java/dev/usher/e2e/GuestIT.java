@@ -81,7 +81,7 @@ class GuestIT {
     tab.reload();
     BrowserBuyer.enterCard(tab, GOOD_CARD);
 
-    assertThat(tab.locator("main input").count()).isOne();
+    assertThat(tab.locator("main input:not([name=way])").count()).isOne();
     assertThat(tab.locator("header.site").innerText()).contains("Log in");
     assertThat(tab.locator("main").innerText())
         .contains("€45", "€90", "No booking fee", "You can return tickets online until");

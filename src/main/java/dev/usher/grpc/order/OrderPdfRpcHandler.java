@@ -17,7 +17,6 @@ import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.RpcRegistry;
 import dev.usher.grpc.booking.PdfRpcHandler;
 import dev.usher.seats.OrderView;
-import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.booking.VoucherStatus;
@@ -25,7 +24,9 @@ import dev.usher.seats.proto.VoucherRecord;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 
 /** Prints orders and vouchers. */
 public record OrderPdfRpcHandler(
@@ -75,9 +76,6 @@ public record OrderPdfRpcHandler(
 
   private CompletionStage<BookingPdf> voucher(GetVoucherPdfRequest in, CallContext call) {
     var id = ResourceNames.parse(in.getName(), "vouchers", "name", call.fields());
-    if (!in.getSource().isEmpty()) {
-      ResourceNames.parseBookingOrOrder(in.getSource(), "source", call.fields());
-    }
     var paper = PdfRpcHandler.parsePaper(in.getPaper(), call);
     var language =
         call.fields().limited("language", in.getLanguage(), PdfRpcHandler.MAX_LANGUAGE_LENGTH);
@@ -90,8 +88,14 @@ public record OrderPdfRpcHandler(
               ViolationCode.TOO_MANY_LINES,
               MAX_DEDICATION_LINES);
     }
-    return new OrderReads(vouchers, clock)
-        .read(call, mapper -> find(mapper, id, in.getSource()))
+    var opened =
+        in.getSource().isEmpty()
+            ? CompletableFuture.<Predicate<VoucherStatus>>completedStage(any -> true)
+            : OrderReads.givenBy(in.getSource(), "source", call);
+    return opened
+        .thenCompose(
+            isOpened ->
+                new OrderReads(vouchers, clock).read(call, mapper -> find(mapper, id, isOpened)))
         .thenApply(
             found ->
                 found
@@ -105,12 +109,12 @@ public record OrderPdfRpcHandler(
   }
 
   /** A link opens only the vouchers of its own booking or order. */
-  private static Optional<Found> find(OrderProtoMapper mapper, String id, String source) {
+  private static Optional<Found> find(
+      OrderProtoMapper mapper, String id, Predicate<VoucherStatus> isOpened) {
     return mapper
         .view()
         .voucher(id)
-        .filter(
-            found -> source.isEmpty() || source.equals(Exchanges.name(found.record().getSource())))
+        .filter(isOpened)
         .map(
             found ->
                 new Found(

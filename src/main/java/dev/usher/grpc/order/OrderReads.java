@@ -10,13 +10,18 @@ import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.booking.BookingRpcHandler;
+import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.RefundTrail;
 import dev.usher.seats.booking.StoredOrder;
+import dev.usher.seats.booking.VoucherStatus;
+import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.OpenOrder;
 import dev.usher.ticket.BookingName;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Reads orders and vouchers for a caller. */
 record OrderReads(VoucherLookup vouchers, InstantSource clock) {
@@ -39,6 +44,28 @@ record OrderReads(VoucherLookup vouchers, InstantSource clock) {
                     .filter(
                         order -> isStaff(call) || order.record().getUserId().equals(call.userId()))
                     .orElseThrow(() -> ApiErrors.notFound(name)));
+  }
+
+  /** The vouchers that came out of a booking or order, also through what has paid for it. */
+  static CompletionStage<Predicate<VoucherStatus>> givenBy(
+      String name, String field, CallContext call) {
+    var source = ResourceNames.parseBookingOrOrder(name, field, call.fields());
+    return call.read(source.eventId(), view -> view.booking(source.eventId(), source.id()))
+        .thenCompose(
+            found ->
+                call.seats()
+                    .refundsOf(found.orElse(BookingRecord.getDefaultInstance()), call.timeout()))
+        .thenApply(
+            trail -> {
+              var credit =
+                  trail.all().stream()
+                      .filter(share -> share.destination() == RefundTrail.Destination.CREDIT)
+                      .map(share -> share.refund().getVoucherId())
+                      .toList();
+              return each ->
+                  credit.contains(each.record().getVoucherId())
+                      || Exchanges.name(each.record().getSource()).equals(name);
+            });
   }
 
   /** Linearizable. */

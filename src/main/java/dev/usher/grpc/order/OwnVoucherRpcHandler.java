@@ -44,15 +44,14 @@ record OwnVoucherRpcHandler(
   }
 
   CompletionStage<ListCreditResponse> listCredit(ListCreditRequest in, CallContext call) {
-    var name = in.getName();
-    if (!name.isEmpty()) {
-      ResourceNames.parseBookingOrOrder(name, "name", call.fields());
-    }
-    Predicate<VoucherStatus> isWanted =
-        each ->
-            name.isEmpty()
-                ? each.record().getBalanceMinor() > 0
-                : Exchanges.name(each.record().getSource()).equals(name);
+    return in.getName().isEmpty()
+        ? list(each -> each.record().getBalanceMinor() > 0, call)
+        : OrderReads.givenBy(in.getName(), "name", call)
+            .thenCompose(isGiven -> list(isGiven, call));
+  }
+
+  private CompletionStage<ListCreditResponse> list(
+      Predicate<VoucherStatus> isWanted, CallContext call) {
     var byNumber = Comparator.<VoucherStatus>comparingInt(each -> each.record().getNumber());
     return access
         .ofGuests(

@@ -95,6 +95,19 @@ class OrderServiceTest {
   }
 
   @Test
+  void aPartListsItsOwnCreditToItsBuyerOnly() {
+    var parts = alice.buy(items(first, second)).getPartsList();
+    parts.forEach(part -> giveBack(part.getBooking(), true));
+    var request = ListCreditRequest.newBuilder().setName(parts.getFirst().getBooking());
+    var none = ListCreditResponse.getDefaultInstance();
+
+    assertThat(alice.call("ListCredit", request, none).getVouchersList())
+        .extracting(Voucher::getBalance)
+        .containsExactly(eur(1250));
+    assertThat(bob.call("ListCredit", request, none)).isEqualTo(none);
+  }
+
+  @Test
   void giftsAndDonationsNeedTheirSettingsExceptInARepeatedRequest() {
     var gift = byCard(items().addGifts(eur(5000)));
     var francs = eur(1000).toBuilder().setCurrencyCode("CHF");

@@ -1,0 +1,108 @@
+/** The fields of the payment form that change the extras, and what those make of the total. */
+import { useAction } from '../shared/action.js';
+import { announce, Refusal } from '../shared/parts.js';
+import { html, useEffect, useRef, useState } from '../shared/preact.js';
+import { call } from '../shared/rpc.js';
+import { isAccount, user } from '../shared/session.js';
+import { site } from '../shared/site.js';
+import { useLoaded, useStore } from '../shared/store.js';
+import { difference, isFree, money, translated, w } from '../shared/words.js';
+import { AmountField } from './amount-field.js';
+import { t } from './checkout-words.js';
+import { changeExtras } from './extras.js';
+
+/** @import { OrderJson } from '@api/order/v1/order_service_pb.js' */
+/** @import { Extras } from './extras.js' */
+
+const MAX_VOUCHERS = 5;
+
+/** In a field of the payment form, Enter would pay. */
+const onEnter =
+  (action = () => {}) =>
+  (/** @type {KeyboardEvent} */ event) => {
+    if (event.key !== 'Enter') return;
+    event.preventDefault();
+    action();
+  };
+
+/** @param {{ text?: string, currency: string, isValid: boolean }} props */
+export function Donation({ text = '', currency, isValid }) {
+  const [wasGiven] = useState(Boolean(text));
+  return html`
+    <details open=${wasGiven}>
+      <summary>${t.addDonation}</summary>
+      <p class="hint">${translated(site.house.donationPurpose)}</p>
+      <p class="hint">${t.donationStays}</p>
+      <${AmountField} label=${t.donationIn(currency)} suggested=${site.house.donationAmounts?.split(' ') ?? []}
+        currency=${currency} value=${text} required=${false} aria-invalid=${!isValid} hint=${!isValid && t.notAnAmount}
+        onKeyDown=${onEnter()} onChange=${(donation = '') => changeExtras({ donation })} />
+    </details>`;
+}
+
+/** @param {Extras & { currency: string, tryCode: (code: string) => Promise<unknown> }} props */
+export function VoucherEntry({ vouchers = [], currency, tryCode }) {
+  const [isOpen, setOpen] = useState(false);
+  const input = useRef(/** @type {HTMLInputElement | null} */ (null));
+  useEffect(() => input.current?.focus(), [isOpen]);
+  const buyer = useStore(user);
+  const own = useLoaded(
+    async () => (isAccount(buyer) ? call('order.OrderService', 'ListCredit') : null),
+    [buyer?.name],
+  );
+  const isNew = (name = '') => !vouchers.some((added) => added.name === name);
+  const credit = own.value?.vouchers?.find(
+    ({ name, balance, expired, blocked }) => isNew(name) && balance?.currencyCode === currency && !expired && !blocked,
+  );
+  const { run, isBusy, error } = useAction(async (/** @type {string | undefined} */ code) => {
+    if (!code) return;
+    const { name } = await call('order.OrderService', 'CheckVoucher', { code });
+    await tryCode(code);
+    if (isNew(name)) changeExtras({ vouchers: [...vouchers, { code, name }] });
+    setOpen(false);
+    announce(t.voucher(code.slice(-4)));
+  });
+  const redeem = () => run(input.current?.value.trim());
+  if (vouchers.length >= MAX_VOUCHERS) return null;
+  const field = html`
+    <div class="code-field">
+      <label class="field">
+        <span>${w.voucherCode}</span>
+        <input ref=${input} maxlength="100" autocomplete="off" autocapitalize="characters" spellcheck=${false}
+          onKeyDown=${onEnter(redeem)} />
+      </label>
+      <button type="button" class="quiet" disabled=${isBusy} onClick=${redeem}>${t.redeem}</button>
+    </div>`;
+  return html`
+    ${credit && html`<button type="button" class="quiet" disabled=${isBusy} onClick=${() => run(credit.code)}>${t.useCredit(money(credit.balance))}</button>`}
+    ${isOpen ? field : html`<button type="button" class="link code-opener" onClick=${() => setOpen(true)}>${t.haveVoucher}</button>`}
+    ${error && html`<${Refusal} error=${error} />`}`;
+}
+
+/** @param {Extras & { quote?: OrderJson }} props without a quote, what stands in its way can still be removed */
+export function Sums({ quote, vouchers = [], exchange }) {
+  /** @type {(label: string, amount: OrderJson['money'], without: Extras, note: unknown) => unknown} */
+  const paidBy = (label, amount, without, note) => html`
+    <li>
+      <span>
+        ${label}
+        <button type="button" class="link" aria-label=${w.remove(label)} onClick=${() => changeExtras(without)}>${w.removeCard}</button>
+      </span>
+      <span>${amount && `−${money(amount)}`}</span>
+      ${note && html`<small>${note}</small>`}
+    </li>`;
+  const byVoucher = vouchers.map(({ code, name }) => {
+    const spent = quote?.spentVouchers?.find(({ voucher }) => voucher?.name === name);
+    const left = difference(spent?.voucher?.balance, spent?.amount);
+    const without = { vouchers: vouchers.filter((other) => other.name !== name) };
+    return paidBy(t.voucher(code.slice(-4)), spent?.amount, without, !isFree(left) && t.staysOnIt(money(left)));
+  });
+  const { total, donation, exchanged, surplus } = quote ?? {};
+  const credit = !isFree(surplus) && t.surplus(money(surplus));
+  return html`
+    <ul class="sums">
+      ${total && html`<li><span>${t.tickets}</span><span>${money(difference(total, donation))}</span></li>`}
+      ${!isFree(donation) && html`<li><span>${t.donation}</span><span>${money(donation)}</span></li>`}
+      ${exchange && paidBy(w.exchanging(exchange.seats.length, translated(exchange.title)), exchanged, { exchange: undefined }, credit)}
+      ${byVoucher}
+    </ul>`;
+}

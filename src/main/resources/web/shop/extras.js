@@ -1,0 +1,38 @@
+/** What this tab adds to the buyer's holds at the checkout: vouchers, a donation, or old tickets that pay. */
+import { user } from '../shared/session.js';
+import { Store, useStore } from '../shared/store.js';
+
+/**
+ * @typedef {object} Extras
+ * @property {{ code: string, name?: string }[]} [vouchers]
+ * @property {string} [donation] as typed
+ * @property {{ booking: string, seats: string[], title?: string }} [exchange]
+ * @property {string} [order] has taken them; they count again if it ends unpaid
+ */
+
+const KEY = 'usher.extras';
+
+/** @type {Store<Extras>} */
+const stored = new Store(JSON.parse(sessionStorage.getItem(KEY) ?? '{}'));
+
+/** @param {Extras} next */
+function store(next) {
+  sessionStorage.setItem(KEY, JSON.stringify(next));
+  stored.set(next);
+}
+
+/** @type {(extras: Extras) => Extras} */
+const untaken = (extras) => (extras.order ? {} : extras);
+
+export const useExtras = () => untaken(useStore(stored));
+
+/** @param {Extras} change */
+export const changeExtras = (change) => store({ ...untaken(stored.value), ...change });
+
+/** @param {string} order one that has bought nothing */
+export function restoreExtras(order) {
+  if (stored.value.order === order) store({ ...stored.value, order: undefined });
+}
+
+// No code may stay on a shared device.
+user.subscribe((person) => person || store({}));

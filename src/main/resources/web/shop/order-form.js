@@ -1,0 +1,129 @@
+/** The payment of holds or a gift as one order, with the sums that the server quotes. */
+import { Note, Title, Waiting } from '../shared/parts.js';
+import { html, useRef } from '../shared/preact.js';
+import { explain } from '../shared/refusals.js';
+import { call } from '../shared/rpc.js';
+import { user, withSession } from '../shared/session.js';
+import { site } from '../shared/site.js';
+import { useLoaded, useStore } from '../shared/store.js';
+import { isFree, shortDate, sum, translated, w } from '../shared/words.js';
+import { readAmount } from './amount-field.js';
+import { t } from './checkout-words.js';
+import { Donation, Sums, VoucherEntry } from './extra-fields.js';
+import { useExtras } from './extras.js';
+import { PaymentForm } from './payment-form.js';
+import { UnansweredOrder } from './payment-status.js';
+import { returnRule } from './return-rule.js';
+
+/** @import { HoldJson, Hold_RefusalJson } from '@api/booking/v1/booking_service_pb.js' */
+/** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
+/** @import { OrderItemsJson, OrderJson } from '@api/order/v1/order_service_pb.js' */
+/** @import { Wording } from './payment-form.js' */
+/** @import { Placing } from './placing.js' */
+/** @import { Method } from './purchase.js' */
+
+/** @param {OrderItemsJson} items */
+const quoteOf = (items) => withSession(() => call('order.OrderService', 'QuoteOrder', { items }));
+
+/** @param {EventJson} event */
+export const performanceName = ({ displayName, startTime = '', timeZone }) =>
+  `${translated(displayName)}, ${shortDate(startTime, timeZone)}`;
+
+/** @param {EventJson[]} events */
+function returnRules(events) {
+  const rules = events.map(returnRule);
+  return new Set(rules).size < 2
+    ? rules[0]
+    : events.map((event, i) => `\n${performanceName(event)}: ${rules[i]}`).join('');
+}
+
+/**
+ * @param {object} props
+ * @param {Placing} props.placing
+ * @param {HoldJson[]} [props.holds]
+ * @param {EventJson[]} [props.events] theirs
+ * @param {OrderItemsJson} [props.more] further items, which the buyer cannot change here
+ * @param {Wording} [props.wording]
+ * @param {(method: Method) => void} [props.onBook] pays a single hold without an order, where that is enough
+ * @param {boolean} [props.isBooking] that payment is under way
+ * @param {unknown} [props.children] what is known about it
+ */
+export function OrderForm({ placing, holds = [], events = [], more, wording, onBook, isBooking, children }) {
+  const kept = useExtras();
+  const listed = sum([...holds.map(({ total = {} }) => total), ...(more?.gifts ?? [])]);
+  const hasTickets = holds.length > 0;
+  const takesVouchers = hasTickets && !isFree(listed);
+  const vouchers = (takesVouchers && kept.vouchers) || [];
+  const exchange = hasTickets ? kept.exchange : undefined;
+  const takesDonation = hasTickets && !exchange && site.house.donationPurpose;
+  const donation = readAmount((takesDonation && kept.donation?.trim()) || '0', listed.currencyCode);
+  const items = {
+    holds: holds.map(({ name = '' }) => name),
+    voucherCodes: vouchers.map(({ code }) => code),
+    donation: isFree(donation) ? undefined : donation,
+    exchange: exchange?.booking,
+    exchangeSeats: exchange?.seats,
+    ...more,
+  };
+  const isPlain = onBook && !exchange && !items.donation && vouchers.length === 0;
+  const inputs = [JSON.stringify([items, listed]), useStore(user)?.name, placing.refusal];
+  const loaded = useLoaded(async () => (isPlain ? undefined : quoteOf(items)), inputs);
+  // The last sums stay while the next load, and with them a typed card.
+  const last = useRef(/** @type {OrderJson | undefined} */ (undefined));
+  last.current = isPlain || loaded.error ? undefined : (loaded.value ?? last.current);
+  const quote = last.current;
+  const due = quote?.money ?? listed;
+
+  /** @type {(method: Method, paysFirst?: boolean) => void} */
+  const pay = (method, paysFirst) => {
+    if (isPlain && !paysFirst) {
+      placing.forgetRefusal();
+      onBook(method);
+    } else placing.place({ items, expectedMoney: due, ...method });
+  };
+  const isOrdering = Boolean(isBooking || placing.sent);
+  const tryCode = (code = '') => quoteOf({ ...items, voucherCodes: [...items.voucherCodes, code] });
+  const extras = html`
+    ${takesDonation && html`<${Donation} text=${kept.donation} currency=${listed.currencyCode} isValid=${Boolean(donation)} />`}
+    ${(exchange || items.donation || vouchers.length > 0) && html`<${Sums} quote=${quote} vouchers=${vouchers} exchange=${exchange} />`}
+    ${takesVouchers && !isFree(due) && html`<${VoucherEntry} vouchers=${vouchers} currency=${listed.currencyCode} tryCode=${tryCode} />`}`;
+  const isPrepaid = quote?.spentVouchers || quote?.exchange;
+  const words = {
+    returns: returnRules(events),
+    ...(isPrepaid && { due: t.leftToPay }),
+    ...(isPrepaid &&
+      isFree(due) && { button: quote.spentVouchers ? t.payByVoucher : t.exchangeNow, assurance: t.covered }),
+    ...wording,
+  };
+  const refusal = loaded.error ?? placing.refusal;
+  return html`
+    <${PaymentForm} hold=${{ total: due, ticketPrices: holds.flatMap(({ ticketPrices = [] }) => ticketPrices) }}
+      wording=${words} extras=${(takesVouchers || takesDonation || exchange) && extras} mayPayFirst isOrdering=${isOrdering}
+      isUnpriced=${!donation || !(isPlain || loaded.value)} onPay=${pay}>
+      <${Unanswered} placing=${placing} />
+      ${refusal ? html`<${RefusedOrder} refusal=${refusal} events=${events} retry=${loaded.error && loaded.reload} />` : !placing.sent && children}
+    <//>`;
+}
+
+/** @param {{ placing: Placing }} props */
+const Unanswered = ({ placing: { sent, obstacle, giveUp } }) =>
+  obstacle &&
+  html`<${UnansweredOrder} obstacle=${obstacle} text=${sent?.request.items?.gifts && t.keepAsking} onCancel=${giveUp} />`;
+
+/** @param {{ placing: Placing }} props in place of a page whose order is from an earlier visit */
+export const ResumedOrder = ({ placing }) => html`
+  <div class="narrow">
+    <${Title}>${w.paying}<//>
+    ${placing.obstacle ? html`<${Unanswered} placing=${placing} />` : html`<${Waiting} />`}
+  </div>`;
+
+/** @param {{ refusal: Hold_RefusalJson, events: EventJson[], retry?: () => void }} props a quote can be retried */
+export function RefusedOrder({ refusal, events, retry }) {
+  const { title, text } = explain(refusal);
+  const event = events.find(({ name }) => name === refusal.metadata?.part);
+  return html`
+    <${Note} title=${event ? `${performanceName(event)}: ${title}` : title}>
+      <p>${!retry && t.nothingBought} ${refusal.reason !== 'PRICE_CHANGED' && text}</p>
+      ${retry && html`<button type="button" class="quiet" onClick=${retry}>${w.tryAgain}</button>`}
+    <//>`;
+}

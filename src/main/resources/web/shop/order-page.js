@@ -1,0 +1,168 @@
+/** An order in any state: for its buyer, and for whoever has its link. */
+import { Lazy } from '../shared/page-loader.js';
+import { Refusal, Title, Waiting } from '../shared/parts.js';
+import { html, useEffect, useLayoutEffect, useRef, useState } from '../shared/preact.js';
+import { explain } from '../shared/refusals.js';
+import { navigate } from '../shared/router.js';
+import { call, callCached } from '../shared/rpc.js';
+import { askForLogin, user } from '../shared/session.js';
+import { useLoaded, useStore } from '../shared/store.js';
+import { isFree, money, price, translated, w, zonedClock } from '../shared/words.js';
+import { EventFacts } from './event-facts.js';
+import { restoreExtras } from './extras.js';
+import { refreshReservations, reservations } from './holds.js';
+import { useLinkToken } from './link-token.js';
+import { describeOrderMoney, stageOf } from './order-status.js';
+import { t } from './order-words.js';
+import { AskFirst, Credit, Voucher } from './vouchers.js';
+
+/** @import { OrderJson, Order_GiftJson, Order_PartJson } from '@api/order/v1/order_service_pb.js' */
+/** @import { Source } from './vouchers.js' */
+
+const SERVICE = 'order.OrderService';
+const BUSY_POLL_MS = 1_500;
+const POLL_MS = 5_000;
+
+/** @param {{ code?: string }} [error] */
+const isClosed = ({ code = '' } = {}) =>
+  ['not_found', 'permission_denied', 'unauthenticated', 'invalid_argument'].includes(code);
+
+/** How soon to read again; 0 while nothing is expected. Money can still arrive for an order that has ended. */
+function pollMs(/** @type {OrderJson} */ order) {
+  const stage = stageOf(order);
+  if (stage === 'paying' || stage === 'finishing') return BUSY_POLL_MS;
+  return stage !== 'confirmed' || order.refunds?.some(({ state }) => state === 'STATE_PENDING') ? POLL_MS : 0;
+}
+
+/** @param {{ id: string }} props */
+export function OrderPage({ id }) {
+  const name = `orders/${id}`;
+  const link = useLinkToken();
+  const reader = useStore(user)?.name;
+  const [shown, setShown] = useState(/** @type {{ order?: OrderJson, error?: Error & { code?: string } }} */ ({}));
+  const reads = useRef(0);
+  const refresh = async () => {
+    const read = ++reads.current;
+    await call(SERVICE, 'GetOrder', { name }, { link }).then(
+      (order) => read === reads.current && setShown({ order }),
+      (error) => read === reads.current && setShown((before) => ({ ...before, error })),
+    );
+  };
+  const refreshIfSeen = () => document.hidden || refresh();
+  useLayoutEffect(() => {
+    refresh();
+    document.addEventListener('visibilitychange', refreshIfSeen);
+    return () => document.removeEventListener('visibilitychange', refreshIfSeen);
+  }, [link || reader]);
+  const { order, error } = shown;
+  useEffect(() => {
+    const ms = error ? !isClosed(error) && POLL_MS : order && pollMs(order);
+    const timer = ms ? setTimeout(refreshIfSeen, ms) : 0;
+    return () => clearTimeout(timer);
+  }, [shown]);
+
+  if (isClosed(error)) return html`<${Closed} />`;
+  /** @type {Source} */
+  const source = { name, refresh, authorized: (action) => action({ link }) };
+  return html`
+    <div class="narrow order-page">
+      ${error && html`<${Refusal} error=${error} retry=${refresh} />`}
+      ${order ? html`<${Order} order=${order} source=${source} isByLink=${Boolean(link)} />` : !error && html`<${Waiting} lines=${5} />`}
+    </div>`;
+}
+
+const Closed = () => html`
+  <div class="narrow">
+    <${Title}>${t.closed}<//>
+    <p>${t.closedText}</p>
+    <p class="actions"><button class="quiet" onClick=${() => askForLogin()}>${w.logIn}</button></p>
+  </div>`;
+
+/** @param {{ order: OrderJson, source: Source, isByLink: boolean }} props */
+function Order({ order, source, isByLink }) {
+  const { parts = [], gifts = [], refunds, refusal, expireTime } = order;
+  const stage = stageOf(order);
+  useLayoutEffect(() => {
+    if (stage === 'ended') restoreExtras(source.name);
+    refreshReservations();
+  }, [stage]);
+  const isHeld = useStore(reservations).some(({ name }) => parts.some(({ hold }) => hold === name));
+  const checkout = parts.length === 1 ? `/${parts[0].hold}` : '/basket';
+  const cancel = async () => {
+    const request = { name: source.name };
+    const after = await source
+      .authorized((options) => call(SERVICE, 'CancelOrder', request, options))
+      .finally(source.refresh);
+    if (!isHeld || stageOf(after) !== 'ended') return;
+    restoreExtras(source.name);
+    navigate(checkout);
+  };
+  const payment = { payment: order, cancelLabel: isHeld ? w.payAnotherWay : w.cancelPayment, onCancel: cancel };
+  const [onward, label] = isHeld
+    ? [checkout, t.payAgain]
+    : gifts.length > 0
+      ? ['/vouchers', w.tryAgain]
+      : ['/', w.seeWhatIsOn];
+  const { timeZone } = Intl.DateTimeFormat().resolvedOptions();
+  return html`
+    <${Title}>${t.titles[stage]}<//>
+    ${refusal && !refusal.metadata?.part && html`<p>${explain(refusal).title}.</p>`}
+    <p class="money" role="status">${describeOrderMoney(order)}</p>
+    <p class="hint">${t.number} <b>${order.number}</b></p>
+    ${stage === 'paying' && expireTime && html`<p class="hint">${t.endsAt(zonedClock(expireTime, timeZone))}</p>`}
+    ${stage === 'paying' && html`<${Lazy} module="payment-status.js" component="UnfinishedPayment" props=${payment} />`}
+    ${stage === 'ended' && html`<p class="actions"><a class="button primary" href=${onward}>${label}</a></p>`}
+    ${refunds && html`<${Credit} source=${source} refunds=${refunds} canTake=${Boolean(order.creditable)} />`}
+    ${
+      !isFree(order.total) || parts.length > 0
+        ? html`
+      <section class="order">
+        ${parts.map((part) => html`<${Part} key=${part.event} part=${part} order=${order} isByLink=${isByLink} />`)}
+        ${gifts.map((gift) => html`<${Gift} gift=${gift} source=${source} />`)}
+        <${Sums} order=${order} />
+      </section>`
+        : null
+    }`;
+}
+
+/** @param {{ part: Order_PartJson, order: OrderJson, isByLink: boolean }} props */
+function Part({ part: { event: name, booking, link, ticketCount = 0, amount }, order: { refusal }, isByLink }) {
+  const { value: event } = useLoaded(() => callCached('catalog.CatalogService', 'GetEvent', { name }), []);
+  return html`
+    <div class="basket-part">
+      ${event && html`<h2><bdi>${translated(event.displayName)}</bdi></h2><${EventFacts} event=${event} />`}
+      <p>${w.tickets(ticketCount)} · ${price(amount)}${event?.cancellation && ` · ${w.eventCancelledShort}`}</p>
+      ${refusal?.metadata?.part === name && html`<${Refusal} error=${refusal} />`}
+      ${booking && html`<a class="button primary no-print" href=${(isByLink && link) || `/${booking}`}>${w.seeTickets}</a>`}
+    </div>`;
+}
+
+/** @param {{ gift: Order_GiftJson, source: Source }} props */
+function Gift({ gift: { amount, voucher, returned, returnable }, source }) {
+  if (!voucher || returned) return html`<p>${returned ? t.giftReturned : t.gift} · ${money(amount)}</p>`;
+  const giveBack = (options = {}) =>
+    call(SERVICE, 'ReturnVoucher', { name: source.name, voucher: voucher.name }, options);
+  return html`
+    <${Voucher} voucher=${voucher}>
+      ${returnable && html`<${AskFirst} source=${source} words=${t.returnGift(money(amount))} action=${giveBack} />`}
+    <//>`;
+}
+
+/** @param {{ order: OrderJson }} props */
+function Sums({ order }) {
+  const { donation, total, exchange, exchanged, surplus, spentVouchers = [] } = order;
+  /** @type {(label: unknown, amount: OrderJson['total'], note?: unknown) => unknown} */
+  const row = (label, amount, note) =>
+    html`<li><span>${label}</span><span>${money(amount)}</span>${note && html`<small>${note}</small>`}</li>`;
+  const isPaid = stageOf(order) === 'confirmed';
+  const shares = html`
+    <ul class="sums">
+      ${exchange && row(html`<a href="/${exchange}">${t.byOldTickets}</a>`, exchanged, isPaid && !isFree(surplus) && t.surplus(money(surplus)))}
+      ${spentVouchers.map(({ voucher, amount }) => row(t.byVoucher(voucher?.number), amount, isPaid && voucher && t.balanceNow(money(voucher.balance))))}
+      ${!isFree(order.money) && row(w.payment, order.money)}
+    </ul>`;
+  return html`
+    ${!isFree(donation) && html`<ul class="sums">${row(t.donation, donation)}</ul>`}
+    <p class="total"><span>${w.total}</span><b>${price(total)}</b></p>
+    ${(exchange || spentVouchers.length > 0) && stageOf(order) !== 'ended' && shares}`;
+}

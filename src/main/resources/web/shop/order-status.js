@@ -1,0 +1,50 @@
+/** What the pages say about an order. Each sentence repeats a state that the server reported. */
+import { wayName } from '../shared/way-names.js';
+import { isFree, money, sum, w } from '../shared/words.js';
+import { t } from './order-words.js';
+
+/** @import { OrderJson } from '@api/order/v1/order_service_pb.js' */
+
+/** @type {(order: OrderJson) => keyof typeof t.stages} */
+export function stageOf({ state }) {
+  if (state === 'STATE_CONFIRMED') return 'confirmed';
+  if (state === 'STATE_COMMITTED') return 'finishing';
+  if (state === 'STATE_RESERVED') return 'atCounter';
+  return state === 'STATE_CANCELLED' || state === 'STATE_PAYMENT_FAILED' ? 'ended' : 'paying';
+}
+
+/** @param {OrderJson} order */
+function describePayment(order) {
+  const stage = stageOf(order);
+  if (stage === 'finishing') return t.finishing;
+  if (stage === 'confirmed') {
+    const way = wayName(order.wayToPay);
+    return isFree(order.money)
+      ? t.noMoneyNeeded
+      : way
+        ? t.paidWith(money(order.money), way)
+        : w.paid(money(order.money));
+  }
+  if (stage !== 'ended') return '';
+  const { state, amount } = order.payments?.find(({ method }) => method === 'card') ?? {};
+  if (state === 'STATE_TAKEN') return t.paidLate(money(amount));
+  return state === 'STATE_RELEASING' ? t.releasing : t.nothingReceived;
+}
+
+/** @type {(order: OrderJson) => string} what was paid, and what has gone back */
+export function describeOrderMoney(order) {
+  const made = { voucher: w.toVoucher, exchange: t.toOldBooking, card: w.refunded };
+  const other = {
+    STATE_PENDING: w.refundPending,
+    STATE_FAILED: w.refundFailed,
+    STATE_AT_COUNTER: t.collect,
+    STATE_WRITTEN_OFF: t.settled,
+  };
+  const amounts = new Map();
+  for (const { state = '', method = '', amount } of order.refunds ?? []) {
+    const say = state === 'STATE_MADE' ? (Reflect.get(made, method) ?? t.settled) : Reflect.get(other, state);
+    if (say) amounts.set(say, [...(amounts.get(say) ?? []), amount]);
+  }
+  const refunds = [...amounts].map(([say, all]) => say(money(sum(all))));
+  return [describePayment(order), ...refunds, Reflect.get(w.disputes, order.dispute ?? '')].filter(Boolean).join(' ');
+}

@@ -1,0 +1,178 @@
+/** The texts of the pages of orders, vouchers and exchanges. */
+import { ownWords } from '../shared/own-words.js';
+
+export const t = ownWords({
+  en: {
+    titles: {
+      paying: 'Your order',
+      atCounter: 'Please pay at the box office',
+      finishing: 'We are completing your order',
+      confirmed: 'Thank you for your order',
+      ended: 'This order was not completed',
+    },
+    stages: {
+      paying: 'Payment not finished',
+      atCounter: 'Not paid yet',
+      finishing: 'Being completed',
+      confirmed: 'Completed',
+      ended: 'Not completed',
+    },
+    number: 'Order number',
+    endsAt: (time = '') => `Without a payment it ends by ${time}.`,
+    finishing: 'This page continues by itself. Please do not pay again.',
+    paidWith: (amount = '', way = '') => `You paid ${amount} with ${way}.`,
+    noMoneyNeeded: 'Nothing was left to pay.',
+    paidLate: (amount = '') => `Your payment of ${amount} arrived after the order had ended, so nothing was bought.`,
+    releasing: 'Our payment provider has yet to confirm that it took nothing. If it did, all of it goes back to you.',
+    nothingReceived: 'We have received no money for it. Any that still arrives goes back to you.',
+    toOldBooking: (amount = '') => `${amount} went back to the booking of your old tickets.`,
+    collect: (amount = '') => `You can collect ${amount} at the box office.`,
+    settled: (amount = '') => `The box office has settled a refund of ${amount}.`,
+    payAgain: 'Back to your reserved seats',
+    donation: 'Donation',
+    byVoucher: (number = 0) => `From voucher no. ${number}`,
+    balanceNow: (amount = '') => `Its balance is now ${amount}.`,
+    byOldTickets: 'From your old tickets',
+    surplus: (amount = '') => `The other ${amount} become credit. Its code is on the page of the old tickets.`,
+    closed: 'We cannot show this order',
+    closedText:
+      'Open the whole link in its email, or log in to the account that made it. An unpaid order is forgotten after some days.',
+    noOrders: 'Baskets, gift vouchers and donations appear here. You have none yet.',
+
+    vouchers: 'Vouchers',
+    voucher: 'Voucher',
+    credit: 'Credit',
+    gift: 'Gift voucher',
+    giveOne: 'Give a voucher',
+    giftText:
+      'It pays for tickets to any of our performances, at once or bit by bit. You get its code as soon as you have paid.',
+    amountUpTo: (amount = '') => `Amount, up to ${amount}`,
+    toPayment: 'Continue to payment',
+    otherAmount: 'Choose another amount',
+    giftWording: {
+      contact: {
+        yourTickets: 'Where to send the voucher',
+        goesTo: 'The voucher goes to',
+        keptFor: 'The voucher is kept in the account of',
+      },
+      returns: 'You can withdraw within 14 days: return the unused voucher on the page of your order.',
+      assurance: 'You are charged once, and only if you get the voucher.',
+    },
+    checkBalance: 'What is left of my voucher?',
+    check: 'Check',
+    leftOf: (amount = '') => `It began with ${amount}.`,
+    reserved: (amount = '') => `An unfinished order has reserved ${amount} of it.`,
+    validUntil: (day = '') => `Valid until ${day}.`,
+    expired: (day = '') => `Its last day was ${day}. Please ask the box office.`,
+    blocked: 'It is blocked. Please ask the box office.',
+    howToSpend: 'Enter the code when you pay for tickets. Whoever has it can spend it.',
+    returnGift: (amount = '') => [
+      'Return this voucher',
+      `You get ${amount} back, and the code stops working.`,
+      'Return it',
+    ],
+    giftReturned: 'Returned gift voucher',
+    takeCredit: [
+      'Take a voucher instead',
+      'You get a voucher for the amount that we owe you, and no money.',
+      'Take the voucher',
+    ],
+    notNow: 'Not now',
+
+    exchange: 'Exchange tickets',
+    exchangeText:
+      'These tickets pay for new ones, and stay valid until you confirm. If the new ones cost more, you pay the difference; if less, you get the rest as credit.',
+    chooseNew: 'Choose new seats',
+    exchangeNeedsBuyer:
+      'Log in to the account that bought the tickets. If you bought as a guest, use the browser in which you did, or ask the box office.',
+    noExchange: 'These tickets cannot be exchanged online now. The box office can help you.',
+  },
+  de: {
+    titles: {
+      paying: 'Ihre Bestellung',
+      atCounter: 'Bitte zahlen Sie an der Theaterkasse',
+      finishing: 'Wir schließen Ihre Bestellung ab',
+      confirmed: 'Vielen Dank für Ihre Bestellung',
+      ended: 'Diese Bestellung kam nicht zustande',
+    },
+    stages: {
+      paying: 'Zahlung offen',
+      atCounter: 'Noch nicht bezahlt',
+      finishing: 'Wird abgeschlossen',
+      confirmed: 'Abgeschlossen',
+      ended: 'Nicht abgeschlossen',
+    },
+    number: 'Bestellnummer',
+    endsAt: (time = '') => `Ohne Zahlung endet sie spätestens um ${time}.`,
+    finishing: 'Diese Seite geht von selbst weiter. Bitte zahlen Sie nicht noch einmal.',
+    paidWith: (amount = '', way = '') => `Sie haben ${amount} mit ${way} bezahlt.`,
+    noMoneyNeeded: 'Es war nichts mehr zu zahlen.',
+    paidLate: (amount = '') =>
+      `Ihre Zahlung von ${amount} kam erst nach dem Ende der Bestellung an, darum wurde nichts gekauft.`,
+    releasing:
+      'Unser Zahlungsdienst hat noch nicht bestätigt, dass nichts abgebucht wurde. Falls doch, erhalten Sie alles zurück.',
+    nothingReceived: 'Wir haben dafür kein Geld erhalten. Was noch eingeht, bekommen Sie zurück.',
+    toOldBooking: (amount = '') => `${amount} gingen an die Buchung Ihrer alten Karten zurück.`,
+    collect: (amount = '') => `${amount} können Sie an der Theaterkasse abholen.`,
+    settled: (amount = '') => `Eine Erstattung von ${amount} hat die Theaterkasse erledigt.`,
+    payAgain: 'Zurück zu Ihren reservierten Plätzen',
+    donation: 'Spende',
+    byVoucher: (number = 0) => `Von Gutschein Nr. ${number}`,
+    balanceNow: (amount = '') => `Sein Guthaben beträgt jetzt ${amount}.`,
+    byOldTickets: 'Von Ihren alten Karten',
+    surplus: (amount = '') => `Die übrigen ${amount} werden Guthaben. Der Code steht auf der Seite der alten Karten.`,
+    closed: 'Wir können diese Bestellung nicht zeigen',
+    closedText:
+      'Öffnen Sie den ganzen Link aus der E-Mail, oder melden Sie sich mit dem Konto der Bestellung an. Unbezahlte Bestellungen werden nach einigen Tagen gelöscht.',
+    noOrders: 'Hier erscheinen Warenkörbe, Gutscheine und Spenden. Sie haben noch keine.',
+
+    vouchers: 'Gutscheine',
+    voucher: 'Gutschein',
+    credit: 'Guthaben',
+    gift: 'Geschenkgutschein',
+    giveOne: 'Einen Gutschein verschenken',
+    giftText:
+      'Er gilt für Karten zu allen unseren Vorstellungen, auf einmal oder nach und nach. Den Code erhalten Sie gleich nach der Zahlung.',
+    amountUpTo: (amount = '') => `Betrag, bis ${amount}`,
+    toPayment: 'Weiter zur Zahlung',
+    otherAmount: 'Anderen Betrag wählen',
+    giftWording: {
+      contact: {
+        yourTickets: 'Wohin wir den Gutschein schicken',
+        goesTo: 'Der Gutschein geht an',
+        keptFor: 'Der Gutschein liegt im Konto von',
+      },
+      returns:
+        'Sie können binnen 14 Tagen widerrufen: Geben Sie den unbenutzten Gutschein auf der Seite Ihrer Bestellung zurück.',
+      assurance: 'Es wird einmal abgebucht, und nur, wenn Sie den Gutschein bekommen.',
+    },
+    checkBalance: 'Wie viel ist noch auf meinem Gutschein?',
+    check: 'Prüfen',
+    leftOf: (amount = '') => `Anfangs waren es ${amount}.`,
+    reserved: (amount = '') => `Eine offene Bestellung hat davon ${amount} reserviert.`,
+    validUntil: (day = '') => `Gültig bis ${day}.`,
+    expired: (day = '') => `Der letzte Tag war ${day}. Bitte fragen Sie an der Theaterkasse.`,
+    blocked: 'Der Code ist gesperrt. Bitte fragen Sie an der Theaterkasse.',
+    howToSpend: 'Geben Sie den Code beim Kartenkauf ein. Wer ihn hat, kann ihn einlösen.',
+    returnGift: (amount = '') => [
+      'Gutschein zurückgeben',
+      `Sie erhalten ${amount} zurück, und der Code gilt nicht mehr.`,
+      'Zurückgeben',
+    ],
+    giftReturned: 'Zurückgegebener Gutschein',
+    takeCredit: [
+      'Stattdessen einen Gutschein nehmen',
+      'Sie erhalten einen Gutschein über den Betrag, den wir Ihnen schulden, und kein Geld.',
+      'Gutschein nehmen',
+    ],
+    notNow: 'Jetzt nicht',
+
+    exchange: 'Karten umtauschen',
+    exchangeText:
+      'Diese Karten werden auf neue angerechnet und gelten, bis Sie bestätigen. Kosten die neuen mehr, zahlen Sie die Differenz; kosten sie weniger, wird der Rest Ihr Guthaben.',
+    chooseNew: 'Neue Plätze wählen',
+    exchangeNeedsBuyer:
+      'Melden Sie sich mit dem Konto an, das die Karten gekauft hat. Als Gast nehmen Sie den Browser des Kaufs, oder fragen Sie an der Theaterkasse.',
+    noExchange: 'Diese Karten lassen sich jetzt nicht online umtauschen. Die Theaterkasse hilft Ihnen weiter.',
+  },
+});

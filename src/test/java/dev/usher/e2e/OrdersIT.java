@@ -1,0 +1,190 @@
+package dev.usher.e2e;
+
+import static dev.usher.e2e.BrowserBuyer.GOOD_CARD;
+import static dev.usher.e2e.BrowserBuyer.click;
+import static dev.usher.e2e.BrowserBuyer.pay;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Page;
+import dev.usher.api.house.v1.HouseServiceGrpc;
+import dev.usher.api.house.v1.UpdateHouseRequest;
+import dev.usher.cli.term.Amounts;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A guest's basket, vouchers and exchange, on a phone. */
+@OnOneNode
+class OrdersIT {
+  private static String first = "";
+  private static String second = "";
+  private static long ticketMinor;
+
+  private BrowserBuyer guest;
+
+  @BeforeAll
+  static void openTheShop(EndToEndFixture fixture) throws IOException {
+    first = DemoPageIT.saleOfTheatre(fixture, "basket-1").event().getName();
+    second = DemoPageIT.saleOfTheatre(fixture, "basket-2").event().getName();
+    ticketMinor = Amounts.minor(fixture.sale().price());
+    offer(fixture, "250 EUR", "For the roof");
+  }
+
+  @AfterAll
+  static void sellOnlyTickets(EndToEndFixture fixture) {
+    offer(fixture, "", "");
+  }
+
+  @BeforeEach
+  void enter(EndToEndFixture fixture) throws IOException {
+    guest = BrowserBuyer.guest(fixture);
+  }
+
+  @AfterEach
+  void leave() {
+    guest.close();
+    assertThat(guest.scriptErrors).isEmpty();
+  }
+
+  @Test
+  void twoShowsWithAVoucherAndIdealSurviveAReloadAtEachStep(EndToEndFixture fixture)
+      throws IOException {
+    String code;
+    try (var friend = BrowserBuyer.guest(fixture)) {
+      var gift = friend.openTab("vouchers");
+      gift.getByLabel("Amount").fill("20,50");
+      click(gift, "Continue to payment");
+      pay(gift, GOOD_CARD);
+      code = gift.locator(".voucher code").innerText();
+    }
+    long dueMinor = 4 * ticketMinor + 300 - 2050;
+
+    var tab = guest.reserve(first);
+    reloadAt(tab, "Add another performance");
+    tab.getByText("Add another performance").click();
+    reloadAt(tab, "2 seats reserved");
+    tab.navigate(guest.site + "/" + second);
+    click(tab, "Find the best seats");
+    tab.getByText("2 seats reserved").waitFor();
+    click(tab, "Reserve 2 seats");
+    reloadAt(tab, "Your basket");
+    tab.locator(".contact input").fill(UUID.randomUUID() + "@example.org");
+    redeem(tab, code);
+    tab.getByText("Add a donation").click();
+    tab.getByLabel("Donation in EUR").fill("3");
+    reloadAt(tab, "Pay " + euros(dueMinor));
+    assertThat(Chromium.barriers(tab)).isEmpty();
+
+    goToTheBank(tab);
+    tab.goBack();
+    reloadAt(tab, "Continue to iDEAL");
+    var cancelled = guest.openTab(guest.nameIn(tab));
+    click(tab, "Pay another way");
+    reloadAt(cancelled, "We have received no money for it");
+    reloadAt(tab, "Pay " + euros(dueMinor));
+    assertThat(charges()).isEmpty();
+
+    goToTheBank(tab);
+    click(tab, "Approve");
+    reloadAt(tab, "Thank you for your order");
+
+    assertThat(charges()).containsExactly(dueMinor);
+    assertThat(tab.locator(".money").innerText())
+        .isEqualTo("You paid " + euros(dueMinor) + " with iDEAL.");
+    assertThat(tab.getByText("See the tickets").count()).isEqualTo(2);
+    assertThat(tab.locator(".order").innerText()).contains("Its balance is now €0.");
+    assertThat(Chromium.barriers(tab)).isEmpty();
+    tab.getByText("See the tickets").last().click();
+    reloadAt(tab, "Enjoy The Magic Flute");
+  }
+
+  @Test
+  void aGiftWhoseAnswerIsLostIsChargedOnceAndCanBeReturned() {
+    var tab = guest.openTab("vouchers/buy?amount=30");
+    tab.route(
+        "**/CreateOrder",
+        route -> {
+          route.fetch();
+          route.abort();
+        });
+    pay(tab, GOOD_CARD);
+    reloadAt(tab, "We do not know yet");
+    tab.unrouteAll();
+
+    click(tab, "Return this voucher");
+    click(tab, "Return it");
+
+    tab.getByText("You paid €30. We have refunded €30.").waitFor();
+    assertThat(charges()).containsExactly(3000L);
+  }
+
+  @Test
+  void anExchangeCostsTheDifferenceAndItsTicketsCanBeReturnedForCredit() {
+    var tab = guest.openTab(guest.reserveElsewhere(first, Duration.ofMinutes(5)));
+    pay(tab, GOOD_CARD);
+    tab.getByText("Exchange for another date").click();
+    tab.locator(".order [type=checkbox]").first().uncheck();
+    click(tab, "Choose new seats");
+    tab.getByText("Trading in 1 ticket").waitFor();
+    tab.navigate(guest.site + "/" + guest.reserveElsewhere(second, Duration.ofMinutes(5)));
+    pay(tab, GOOD_CARD);
+    tab.getByText("See the tickets").click();
+    assertThat(charges()).containsExactlyInAnyOrder(2 * ticketMinor, ticketMinor);
+
+    click(tab, "Cancel this booking");
+    var asVoucher = tab.getByLabel("voucher instead");
+    assertThat(asVoucher.isChecked()).isFalse();
+    asVoucher.check();
+    click(tab, "Cancel the booking");
+    tab.getByText(euros(2 * ticketMinor) + " went to a voucher").waitFor();
+    // One for the old ticket, and one for the difference.
+    var code = tab.locator(".voucher code").nth(1).innerText();
+
+    tab.navigate(guest.site + "/vouchers");
+    tab.getByLabel("Voucher code").fill(code);
+    click(tab, "Check");
+    assertThat(tab.locator(".worth b").innerText()).isEqualTo(euros(ticketMinor));
+  }
+
+  private static void offer(EndToEndFixture fixture, String giftLimit, String donationPurpose) {
+    var request = UpdateHouseRequest.newBuilder();
+    request.getHouseBuilder().setGiftLimit(giftLimit).setDonationPurpose(donationPurpose);
+    request.getUpdateMaskBuilder().addPaths("gift_limit").addPaths("donation_purpose");
+    fixture.sale().operator().call(HouseServiceGrpc.getUpdateHouseMethod(), request.build());
+  }
+
+  private static void redeem(Page tab, String code) {
+    click(tab, "Use a voucher");
+    tab.getByLabel("Voucher code").fill(code);
+    tab.keyboard().press("Enter");
+    reloadAt(tab, "Voucher …");
+  }
+
+  private static void goToTheBank(Page tab) {
+    tab.getByLabel("iDEAL").check();
+    click(tab, "Pay €");
+    reloadAt(tab, "Approve");
+  }
+
+  private static void reloadAt(Page tab, String text) {
+    tab.getByText(text).first().waitFor();
+    tab.reload();
+    tab.getByText(text).first().waitFor();
+  }
+
+  /** By the provider's ledger. */
+  private List<Long> charges() {
+    return guest.charges().stream().map(charge -> charge.get("amount_received").asLong()).toList();
+  }
+
+  private static String euros(long minor) {
+    return "€" + BigDecimal.valueOf(minor, 2).toString().replace(".00", "");
+  }
+}
