@@ -13,8 +13,8 @@ import java.util.Optional;
 public record ConsentTokens(LinkSigner signer) {
   public static final Duration CONFIRMATION_LIFETIME = Duration.ofDays(7);
 
-  private static final String CONFIRM = "CONFIRM_CONSENT";
-  private static final String WITHDRAW = "WITHDRAW_CONSENT";
+  private static final String CONFIRM = "confirm consent";
+  private static final String WITHDRAW = "withdraw consent";
 
   public String confirmationLink(ConsentTick tick) {
     var content = Base64.getUrlEncoder().withoutPadding().encodeToString(tick.toByteArray());

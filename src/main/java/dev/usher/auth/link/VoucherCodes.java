@@ -39,7 +39,7 @@ public record VoucherCodes(LinkSigner signer) {
 
   /** The same for spellings that differ in case, spaces, dashes and the punctuation around them. */
   public String idOfImported(String code) {
-    return "v" + HexFormat.of().formatHex(mac("IMPORTED_VOUCHER", keyOf(code)));
+    return "v" + HexFormat.of().formatHex(mac("imported voucher", keyOf(code)));
   }
 
   /** Also reads O as 0, and I and L as 1. */

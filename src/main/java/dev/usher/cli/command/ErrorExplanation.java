@@ -113,6 +113,16 @@ public record ErrorExplanation(
               "QUEUE_TURN_REQUIRED", "Enter the room, or see your place: usher room enter ROOM"),
           Map.entry("ROOM_STATE", "See its state: usher room show ROOM"),
           Map.entry("ROOM_FULL", "Try again when the room has ended"),
+          Map.entry("VOUCHER_UNKNOWN", "Check the code"),
+          Map.entry(
+              "VOUCHER_SPENT", "Pay without the voucher, or end the order that has reserved it"),
+          Map.entry("VOUCHER_EXPIRED", "The box office can extend it"),
+          Map.entry("VOUCHER_BLOCKED", "Pay without the voucher"),
+          Map.entry("ORDER_CURRENCY", "Make one order for each currency"),
+          Map.entry("NOT_SOLD_ONLINE", "Ask the box office"),
+          Map.entry("SUBSCRIPTION_INCOMPLETE", "Order all dates of the subscription together"),
+          Map.entry("EXCHANGE_ONLY", "Exchange the tickets in the shop, or ask the box office"),
+          Map.entry("SERIES_EXISTS", "Choose another id"),
           Map.entry("ROOM_EXISTS", "Choose another id. To list them: usher room list"),
           Map.entry(
               "BEACON_UNAVAILABLE",

@@ -83,9 +83,9 @@ public final class BookingMoney {
   /** The sum of the money in the booking's records (G13). */
   public static long kept(BookingRecordOrBuilder booking) {
     return BookingPayments.taken(booking)
+        - Orders.giftsMinor(booking)
         - refunded(booking)
         - writtenOff(booking)
-        - Orders.giftsMinor(booking)
         - Exchanges.carriedOut(booking)
         - sum(booking, State.STATE_DISPUTE_LOST);
   }
