@@ -271,6 +271,7 @@ public enum ErrorReason {
           HOLD_EXPIRED,
           HOLD_MAX_TTL,
           HOLD_PAYING,
+          EXCHANGE_ONLY,
           KIND_NOT_SOLD,
           COMPANION_NEEDS_SPACE,
           PROMO_CODE_UNKNOWN,
