@@ -5,6 +5,7 @@ import dev.usher.api.booking.v1.BookingServiceGrpc;
 import dev.usher.api.booking.v1.Credit;
 import dev.usher.api.booking.v1.CreditTicketsRequest;
 import dev.usher.api.booking.v1.GetBookingRequest;
+import dev.usher.api.booking.v1.Refund;
 import dev.usher.api.booking.v1.ReturnTicketsRequest;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
@@ -65,6 +66,9 @@ final class CreditCommands {
     @Option(names = "--keep-fee", description = "With --reason: do not give the fees back.")
     boolean keepFee;
 
+    @Option(names = "--as-credit", description = "Take a voucher instead of money.")
+    boolean asCredit;
+
     @Option(names = "--dry-run", description = "Only show what would go back.")
     boolean dryRun;
 
@@ -82,6 +86,7 @@ final class CreditCommands {
               .addAllSeats(new SeatLookup(client, name).seats(seats))
               .setReason(reason)
               .setKeepFee(keepFee)
+              .setAsCredit(asCredit)
               .setValidateOnly(dryRun)
               .setRequestId(requestId.id())
               .build();
@@ -92,12 +97,22 @@ final class CreditCommands {
       return print(
           response,
           () ->
-              text(
-                  verb,
-                  response.getCredit(),
-                  response.getBooking(),
-                  dryRun,
-                  new SeatTexts(client)));
+              text(verb, response.getCredit(), response.getBooking(), dryRun, new SeatTexts(client))
+                  + (asCredit && !dryRun ? aboutCredit(response.getBooking()) : ""));
+    }
+
+    private String aboutCredit(Booking changed) {
+      return changed.getRefundsList().reversed().stream()
+          .limit(1)
+          .map(Refund::getVoucher)
+          .filter(voucher -> !voucher.isEmpty())
+          .map(
+              voucher ->
+                  reason.isEmpty()
+                      ? "\nIt is credit, which the shop offers at your next purchase."
+                      : "\n→ Hand over the credit: usher voucher show " + voucher + " --code")
+          .findFirst()
+          .orElse("");
     }
   }
 
@@ -209,6 +224,9 @@ final class CreditCommands {
         dryRun
             ? "Nothing was changed."
             : "Booking: " + BookingText.state(booking) + left(booking, seats));
+    if (!booking.getOrder().isEmpty()) {
+      lines.add("→ Its order pays it back, or owes it: usher order show " + booking.getOrder());
+    }
     return String.join("\n", lines);
   }
 

@@ -355,7 +355,7 @@ final class PaymentCommands {
 
     @Override
     protected int run(UsherClient client) {
-      var name = booking.validated();
+      var name = booking.orOrder();
       var response =
           client.call(
               PaymentServiceGrpc.getWriteOffSettlementMethod(),

@@ -16,7 +16,9 @@ import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.counter.CounterCommands;
 import dev.usher.cli.counter.ExchangeTicketsCommand;
 import dev.usher.cli.counter.InvoiceCommands;
+import dev.usher.cli.counter.OrderCommands;
 import dev.usher.cli.counter.ShiftCommands;
+import dev.usher.cli.counter.VoucherCommands;
 import dev.usher.cli.event.CatalogCommands;
 import dev.usher.cli.gate.GateCommands;
 import dev.usher.cli.integration.ApiKeyCommands;
@@ -256,6 +258,8 @@ public final class UsherCli {
             CatalogCommands.codeGroup(),
             CounterCommands.group(),
             InvoiceCommands.group(),
+            OrderCommands.group(),
+            VoucherCommands.group(),
             new ExchangeTicketsCommand(),
             ShiftCommands.group(),
             RoomCommands.group(),

@@ -14,6 +14,11 @@ public final class BookingNameParameter {
     return validated(name);
   }
 
+  /** Also takes {@code orders/ID}. */
+  public String orOrder() {
+    return name.matches("orders/[^/]+") ? name : validated();
+  }
+
   public static String validated(String name) {
     if (!name.matches("events/[^/]+/bookings/[^/]+")) {
       throw CliException.usage(

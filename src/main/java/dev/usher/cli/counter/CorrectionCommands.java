@@ -56,13 +56,13 @@ final class CorrectionCommands {
 
     @Override
     protected int run(UsherClient client) {
-      var name = booking.validated();
+      var name = booking.orOrder();
       var request =
           CorrectMethodRequest.newBuilder()
               .setName(name)
               .setNumber(number)
               .setPayout(payout)
-              .setTender(right.tender(() -> get(client, name).getTotal().getCurrencyCode()))
+              .setTender(right.tender(() -> OrderCommands.currencyOf(client, name)))
               .setReason(reason)
               .setRequestId(requestId.id())
               .build();

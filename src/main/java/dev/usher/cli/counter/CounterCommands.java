@@ -111,7 +111,7 @@ public final class CounterCommands {
           SellTicketsRequest.newBuilder()
               .setParent(parent)
               .setChoice(choice)
-              .setCustomer(sale.customer())
+              .setCustomer(sale.buyer.customer())
               .setRequestId(requestId.id());
       freeReason.ifPresentOrElse(
           request::setFreeReason, () -> request.setTender(payment.tender(client)));
@@ -155,7 +155,11 @@ public final class CounterCommands {
   @Command(
       name = "payout",
       header = "Record that a booking got all that it is owed at the counter.",
-      description = {"", "`usher return` and a cancelled event make it owed."})
+      description = {
+        "",
+        "`usher return` and a cancelled event make it owed. If an order has paid, name that:"
+            + " orders/ID."
+      })
   static final class PayOut extends ApiCommand {
     @Mixin final BookingNameParameter booking = new BookingNameParameter();
     @Mixin final TenderOptions payment = new TenderOptions();
@@ -176,7 +180,7 @@ public final class CounterCommands {
 
     @Override
     protected int run(UsherClient client) {
-      var name = booking.validated();
+      var name = booking.orOrder();
       if (elsewhere && payment.method.isGiven()) {
         throw CliException.usage("--elsewhere takes nothing from the till; give only one method");
       }

@@ -1,8 +1,6 @@
 package dev.usher.cli.counter;
 
 import dev.usher.api.booking.v1.Booking;
-import dev.usher.api.booking.v1.BookingServiceGrpc;
-import dev.usher.api.booking.v1.GetBookingRequest;
 import dev.usher.api.counter.v1.CounterServiceGrpc;
 import dev.usher.api.counter.v1.ListOpenInvoicesRequest;
 import dev.usher.api.counter.v1.ListOpenInvoicesResponse;
@@ -175,18 +173,14 @@ public final class InvoiceCommands {
       if (isCorrection && isPaidBack) {
         throw CliException.usage("give either --correction or --paid-back");
       }
-      var name = booking.validated();
-      var before =
-          client.call(
-              BookingServiceGrpc.getGetBookingMethod(),
-              GetBookingRequest.newBuilder().setName(name).build());
+      var name = booking.orOrder();
       var incoming = isCorrection ? Kind.KIND_CORRECTION : Kind.KIND_RECEIVED;
       var request =
           RecordBankTransferRequest.newBuilder()
               .setName(name)
               .setKind(isPaidBack ? Kind.KIND_PAID_BACK : incoming)
               .setAmount(
-                  ShiftCommands.amount("--amount", amount, before.getTotal().getCurrencyCode()))
+                  ShiftCommands.amount("--amount", amount, OrderCommands.currencyOf(client, name)))
               .setReference(reference)
               .setRequestId(requestId.id())
               .build();

@@ -82,7 +82,7 @@ final class ReservationCommands {
           ReserveTicketsRequest.newBuilder()
               .setParent(parent)
               .setChoice(sale.seats.choice(new SeatLookup(client, parent)))
-              .setCustomer(sale.customer())
+              .setCustomer(sale.buyer.customer())
               .setRequestId(requestId.id());
       terms.deadline(client, parent).ifPresent(request::setPayByTime);
       terms.telephone.ifPresent(request::setTelephone);

@@ -52,6 +52,35 @@ public final class ShiftCommands {
         new CloseTill());
   }
 
+  /**
+   * @param advice the error if they have none or several
+   */
+  static String currencyOfEvents(UsherClient client, String advice) {
+    var currencies =
+        client
+            .call(CatalogServiceGrpc.getListEventsMethod(), ListEventsRequest.getDefaultInstance())
+            .getEventsList()
+            .stream()
+            .flatMap(event -> event.getPricesList().stream())
+            .map(price -> price.getPrice().getCurrencyCode())
+            .distinct()
+            .toList();
+    if (currencies.size() != 1) {
+      throw CliException.usage(advice);
+    }
+    return currencies.getFirst();
+  }
+
+  /** In the currency that it names, or else in that of the events. */
+  static Money amount(String option, String typed, UsherClient client) {
+    return amount(
+        option,
+        typed,
+        AmountReader.currencyOf(typed)
+            .orElseGet(
+                () -> currencyOfEvents(client, option + ": name the currency, such as '100 EUR'")));
+  }
+
   static Money amount(String option, String typed, String currency) {
     try {
       return Amounts.parse(typed, currency);
@@ -80,35 +109,17 @@ public final class ShiftCommands {
 
     @Override
     protected int run(UsherClient client) {
-      var currency = AmountReader.currencyOf(cash).orElseGet(() -> currencyOfEvents(client));
       var request =
           OpenShiftRequest.newBuilder()
               .setParent(TillOption.nameOf(till))
               .setTillDisplayName(TillOption.displayNameOf(till))
-              .setOpeningFloat(amount("--float", cash, currency))
+              .setOpeningFloat(amount("--float", cash, client))
               .setRequestId(requestId.id())
               .build();
       var shift = requestId.call(cli, client, CounterServiceGrpc.getOpenShiftMethod(), request);
       return print(
           shift,
           () -> "Opened " + shift.getName() + " with " + Amounts.text(shift.getOpeningFloat()));
-    }
-
-    private static String currencyOfEvents(UsherClient client) {
-      var currencies =
-          client
-              .call(
-                  CatalogServiceGrpc.getListEventsMethod(), ListEventsRequest.getDefaultInstance())
-              .getEventsList()
-              .stream()
-              .flatMap(event -> event.getPricesList().stream())
-              .map(price -> price.getPrice().getCurrencyCode())
-              .distinct()
-              .toList();
-      if (currencies.size() != 1) {
-        throw CliException.usage("--float: name the currency, such as '100 EUR'");
-      }
-      return currencies.getFirst();
     }
   }
 

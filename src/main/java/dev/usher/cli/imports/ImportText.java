@@ -11,35 +11,25 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 
 /** What an import of tickets has understood and done. */
-final class ImportText {
+public final class ImportText {
   private ImportText() {}
 
   static String of(
       ReadSoldTicketsResponse read, List<ImportTicketsResponse> results, boolean isDryRun) {
-    var columns =
-        read.getColumnsMap().entrySet().stream()
-            .map(each -> each.getKey() + " = " + Characters.quote(each.getValue()));
     var text = new ArrayList<String>();
-    text.add(columns.collect(Collectors.joining(", ", "Columns: ", "\n")));
+    text.add(columns(read.getColumnsMap()));
     var problems =
         results.stream()
             .flatMap(each -> each.getProblemsList().stream())
             .sorted(Comparator.comparingInt(LineProblem::getLine))
             .toList();
-    for (var problem : problems) {
-      text.add(
-          "line %s%s, %s: %s"
-              .formatted(
-                  problem.getLine(),
-                  problem.getWarning() ? " (warning)" : "",
-                  Characters.quote(problem.getValue()),
-                  problem.getDescription()));
-    }
+    problems.forEach(each -> text.add(problem(each)));
     text.add((problems.isEmpty() ? "" : "\n") + table(results, isDryRun).stripTrailing() + "\n");
     text.add(
         sums(results.stream().filter(each -> isDryRun || each.getImported()).toList(), isDryRun));
@@ -52,6 +42,21 @@ final class ImportText {
               + " command.");
     }
     return String.join("\n", text);
+  }
+
+  public static String columns(Map<String, String> headings) {
+    return headings.entrySet().stream()
+        .map(each -> each.getKey() + " = " + Characters.quote(each.getValue()))
+        .collect(Collectors.joining(", ", "Columns: ", "\n"));
+  }
+
+  public static String problem(LineProblem problem) {
+    return "line %s%s, %s: %s"
+        .formatted(
+            problem.getLine(),
+            problem.getWarning() ? " (warning)" : "",
+            Characters.quote(problem.getValue()),
+            problem.getDescription());
   }
 
   private static String table(List<ImportTicketsResponse> results, boolean isDryRun) {

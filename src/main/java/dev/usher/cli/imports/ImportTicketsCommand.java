@@ -136,7 +136,8 @@ public final class ImportTicketsCommand extends ApiCommand {
     }
   }
 
-  private static ByteString packed(byte[] content) {
+  /** A table as an import sends it. */
+  public static ByteString packed(byte[] content) {
     var packed = ByteString.newOutput();
     try (var out = new GZIPOutputStream(packed)) {
       out.write(TableFiles.unpacked(content, TableFiles.MAX_FILE_BYTES));

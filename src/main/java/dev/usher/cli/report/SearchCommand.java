@@ -48,7 +48,7 @@ public final class SearchCommand extends ApiCommand {
   private static String text(SearchBookingsResponse response) {
     var more = response.getIncomplete() ? "More may match. Add to the search." : "";
     if (response.getBookingsCount() == 0) {
-      return "No booking found. " + more;
+      return (response.getOrdersCount() == 0 ? "No booking found. " : orders(response)) + more;
     }
     var table =
         Table.of("NUMBER", "BUYER", "EVENT", "START", "TICKETS", "TOTAL", "STATE", "BOOKING");
@@ -67,6 +67,19 @@ public final class SearchCommand extends ApiCommand {
           ShortNames.state(booking),
           booking.getName());
     }
-    return table.render() + more;
+    return table.render() + (response.getOrdersCount() == 0 ? "" : "\n" + orders(response)) + more;
+  }
+
+  private static String orders(SearchBookingsResponse response) {
+    var table = Table.of("NUMBER", "BUYER", "TOTAL", "STATE", "ORDER");
+    for (var order : response.getOrdersList()) {
+      table.row(
+          order.getNumber(),
+          ReportText.person(order.getBuyer()),
+          Amounts.text(order.getTotal()),
+          ShortNames.label(order.getState()),
+          order.getName());
+    }
+    return table.render();
   }
 }

@@ -481,7 +481,7 @@ public final class EdgeFixture implements AutoCloseable {
   }
 
   /** A row of seats, a month from the log's present time. */
-  void publishNextMonth(String eventId, int seats) {
+  public void publishNextMonth(String eventId, int seats) {
     publish(eventId, plan(1, seats), first.time() + Duration.ofDays(30).toMillis());
   }
 

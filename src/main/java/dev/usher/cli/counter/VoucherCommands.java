@@ -1,0 +1,309 @@
+package dev.usher.cli.counter;
+
+import dev.usher.api.order.v1.ExtendVoucherRequest;
+import dev.usher.api.order.v1.GetVoucherHistoryRequest;
+import dev.usher.api.order.v1.ImportVouchersRequest;
+import dev.usher.api.order.v1.ImportVouchersResponse;
+import dev.usher.api.order.v1.IssueVoucherRequest;
+import dev.usher.api.order.v1.ListVouchersRequest;
+import dev.usher.api.order.v1.ListVouchersResponse;
+import dev.usher.api.order.v1.OrderServiceGrpc;
+import dev.usher.api.order.v1.ShowVoucherCodeRequest;
+import dev.usher.api.order.v1.TakeCreditRequest;
+import dev.usher.api.order.v1.VoidVoucherRequest;
+import dev.usher.api.order.v1.Voucher;
+import dev.usher.api.order.v1.VoucherServiceGrpc;
+import dev.usher.cli.client.PageFetcher;
+import dev.usher.cli.client.UsherClient;
+import dev.usher.cli.command.AnswerOption;
+import dev.usher.cli.command.ApiCommand;
+import dev.usher.cli.command.BookingNameParameter;
+import dev.usher.cli.command.CliException;
+import dev.usher.cli.command.CommandGroup;
+import dev.usher.cli.command.ExitCode;
+import dev.usher.cli.command.RequestIdOption;
+import dev.usher.cli.imports.ImportText;
+import dev.usher.cli.imports.ImportTicketsCommand;
+import dev.usher.cli.term.Amounts;
+import dev.usher.cli.term.Table;
+import dev.usher.cli.term.Times;
+import dev.usher.text.Characters;
+import dev.usher.upload.table.TableFiles;
+import java.nio.file.Path;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code usher voucher}. */
+public final class VoucherCommands {
+  private static final String REASON = "Stays in the ledger for good, so name no person.";
+
+  private VoucherCommands() {}
+
+  public static CommandGroup group() {
+    return CommandGroup.of(
+        "voucher",
+        "Find, issue, extend, void and import vouchers.",
+        new ListNewest(),
+        new ShowVoucher(),
+        new GiveVoucher(),
+        new GiveCredit(),
+        new ExtendLife(),
+        new VoidBalance(),
+        new ImportBalances());
+  }
+
+  private static String expiry(Voucher voucher) {
+    return voucher.hasExpireTime() ? Times.text(voucher.getExpireTime()) : "never";
+  }
+
+  private static String remark(Voucher voucher) {
+    if (voucher.getBlocked() || voucher.getExpired()) {
+      return voucher.getBlocked() ? " (blocked)" : " (expired)";
+    }
+    return Amounts.minor(voucher.getReserved()) == 0
+        ? ""
+        : " (" + Amounts.text(voucher.getReserved()) + " reserved)";
+  }
+
+  private static String text(Voucher voucher) {
+    return "Voucher %s: %s%s\nExpires: %s\n%s"
+        .formatted(
+            voucher.getNumber(),
+            Amounts.text(voucher.getBalance()),
+            remark(voucher),
+            expiry(voucher),
+            voucher.getCode().isEmpty() ? "" : "Code: " + voucher.getCode());
+  }
+
+  static final class VoucherParameter {
+    @Parameters(paramLabel = "VOUCHER", description = "Its number, its code, or vouchers/ID.")
+    String typed = "";
+
+    String name(UsherClient client) {
+      if (Characters.trim(typed).isEmpty()) {
+        throw CliException.usage("give a voucher's number or code");
+      }
+      var request = ListVouchersRequest.newBuilder().setQuery(typed).build();
+      return typed.startsWith("vouchers/")
+          ? typed
+          : client
+              .call(VoucherServiceGrpc.getListVouchersMethod(), request)
+              .getVouchersList()
+              .stream()
+              .map(Voucher::getName)
+              .findFirst()
+              .orElseThrow(
+                  () -> new CliException(ExitCode.REFUSED, "no voucher has the number " + typed));
+    }
+  }
+
+  @Command(name = "list", header = "List all vouchers, the newest first.")
+  static final class ListNewest extends ApiCommand {
+    @Override
+    protected int run(UsherClient client) {
+      var request = ListVouchersRequest.newBuilder().setPageSize(500);
+      var found =
+          PageFetcher.all(
+              page ->
+                  client.call(
+                      VoucherServiceGrpc.getListVouchersMethod(),
+                      request.setPageToken(page).build()),
+              ListVouchersResponse::getVouchersList,
+              ListVouchersResponse::getNextPageToken);
+      var table = Table.of("NUMBER", "ORIGIN", "VALUE", "BALANCE", "EXPIRES");
+      for (var each : found) {
+        table.row(
+            each.getNumber(),
+            each.getOrigin(),
+            Amounts.text(each.getInitial()),
+            Amounts.text(each.getBalance()) + remark(each),
+            expiry(each));
+      }
+      return print(found, () -> found.isEmpty() ? "None." : table.render());
+    }
+  }
+
+  @Command(name = "show", header = "Show a voucher's balance and history.")
+  static final class ShowVoucher extends ApiCommand {
+    @Mixin final VoucherParameter voucher = new VoucherParameter();
+
+    @Option(names = "--code", description = "Show its code instead. The audit log records that.")
+    boolean code;
+
+    @Override
+    protected int run(UsherClient client) {
+      var name = voucher.name(client);
+      if (code) {
+        var found =
+            client.call(
+                VoucherServiceGrpc.getShowVoucherCodeMethod(),
+                ShowVoucherCodeRequest.newBuilder().setName(name).build());
+        return print(found, () -> text(found));
+      }
+      var history =
+          client.call(
+              VoucherServiceGrpc.getGetVoucherHistoryMethod(),
+              GetVoucherHistoryRequest.newBuilder().setName(name).build());
+      var table = Table.of("TIME", "WHAT", "CHANGE", "BY", "REASON");
+      for (var entry : history.getEntriesList()) {
+        table.row(
+            Times.text(entry.getCreateTime()),
+            entry.getType(),
+            Amounts.text(entry.getChange()),
+            entry.getSource() + entry.getStaffDisplayName(),
+            entry.getReason());
+      }
+      return print(history, () -> text(history.getVoucher()) + table.render());
+    }
+  }
+
+  @Command(name = "issue", header = "Give a voucher away. To sell one: usher order sell --gift.")
+  static final class GiveVoucher extends ApiCommand {
+    @Parameters(paramLabel = "AMOUNT", description = "Such as 25 or '25 CHF'.")
+    String amount = "";
+
+    @Option(names = "--until", paramLabel = "DAY", description = "Its last day. Default: none.")
+    Optional<String> until = Optional.empty();
+
+    @Option(names = "--reason", required = true, paramLabel = "TEXT", description = REASON)
+    String reason = "";
+
+    @Mixin final RequestIdOption requestId = new RequestIdOption();
+
+    @Override
+    protected int run(UsherClient client) {
+      var request =
+          IssueVoucherRequest.newBuilder()
+              .setAmount(ShiftCommands.amount("AMOUNT", amount, client))
+              .setReason(reason)
+              .setRequestId(requestId.id());
+      until.ifPresent(day -> request.setExpireTime(OrderCommands.until(day, client)));
+      var issued =
+          requestId.call(cli, client, VoucherServiceGrpc.getIssueVoucherMethod(), request.build());
+      return print(issued, () -> text(issued));
+    }
+  }
+
+  @Command(
+      name = "credit",
+      header = "Give a voucher instead of what a booking or order (orders/ID) is owed.")
+  static final class GiveCredit extends ApiCommand {
+    @Mixin final BookingNameParameter booking = new BookingNameParameter();
+    @Mixin final RequestIdOption requestId = new RequestIdOption();
+
+    @Override
+    protected int run(UsherClient client) {
+      var request =
+          TakeCreditRequest.newBuilder().setName(booking.orOrder()).setRequestId(requestId.id());
+      var credit =
+          requestId.call(cli, client, OrderServiceGrpc.getTakeCreditMethod(), request.build());
+      return print(credit, () -> text(credit));
+    }
+  }
+
+  @Command(name = "extend", header = "Let a voucher expire later, also one that has expired.")
+  static final class ExtendLife extends ApiCommand {
+    @Mixin final VoucherParameter voucher = new VoucherParameter();
+
+    @Option(names = "--until", required = true, paramLabel = "DAY", description = "Or never.")
+    String until = "";
+
+    @Option(names = "--reason", required = true, paramLabel = "TEXT", description = REASON)
+    String reason = "";
+
+    @Override
+    protected int run(UsherClient client) {
+      var request =
+          ExtendVoucherRequest.newBuilder()
+              .setName(voucher.name(client))
+              .setReason(reason)
+              .setRequestId(newRequestId());
+      if (!until.equalsIgnoreCase("never")) {
+        request.setExpireTime(OrderCommands.until(until, client));
+      }
+      var extended = client.call(VoucherServiceGrpc.getExtendVoucherMethod(), request.build());
+      return print(extended, () -> text(extended));
+    }
+  }
+
+  @Command(name = "void", header = "Take away a voucher's balance. Requires the role finance.")
+  static final class VoidBalance extends ApiCommand {
+    @Mixin final VoucherParameter voucher = new VoucherParameter();
+
+    @Option(names = "--reason", required = true, paramLabel = "TEXT", description = REASON)
+    String reason = "";
+
+    @Override
+    protected int run(UsherClient client) {
+      var request =
+          VoidVoucherRequest.newBuilder()
+              .setName(voucher.name(client))
+              .setReason(reason)
+              .setRequestId(newRequestId());
+      var voided = client.call(VoucherServiceGrpc.getVoidVoucherMethod(), request.build());
+      return print(voided, () -> text(voided));
+    }
+  }
+
+  @Command(
+      name = "import",
+      header = "Take over the vouchers of another system, with their codes.",
+      description = {
+        "",
+        "A faulty line stops all. Repeating it adds only what is missing. Requires the role"
+            + " finance."
+      })
+  static final class ImportBalances extends ApiCommand {
+    @Parameters(paramLabel = "FILE", description = "CSV or xlsx with the columns Code and Balance.")
+    Path file = Path.of("");
+
+    @Option(names = "--currency", paramLabel = "CODE", description = "Default: the events'.")
+    Optional<String> currency = Optional.empty();
+
+    @Option(names = "--dry-run", description = "Only check the file.")
+    boolean dryRun;
+
+    @Mixin final AnswerOption answers = new AnswerOption();
+
+    @Override
+    protected int run(UsherClient client) {
+      var request =
+          ImportVouchersRequest.newBuilder()
+              .setFile(
+                  answers.read(
+                      file,
+                      TableFiles.MAX_FILE_BYTES,
+                      (content, given) -> ImportTicketsCommand.packed(content)))
+              .putAllAnswers(answers.toMap())
+              .setCurrencyCode(
+                  currency.orElseGet(
+                      () -> ShiftCommands.currencyOfEvents(client, "give --currency, such as EUR")))
+              .setValidateOnly(dryRun);
+      var report =
+          client.forUploads().call(VoucherServiceGrpc.getImportVouchersMethod(), request.build());
+      if (report.getQuestionsCount() > 0) {
+        throw AnswerOption.asking(file, report.getQuestionsList());
+      }
+      print(report, () -> summary(report));
+      return report.getFaultyCount() == 0 ? ExitCode.OK : ExitCode.REFUSED;
+    }
+
+    private static String summary(ImportVouchersResponse report) {
+      var text = new StringBuilder(ImportText.columns(report.getColumnsMap()));
+      report.getProblemsList().forEach(each -> text.append(ImportText.problem(each)).append('\n'));
+      return "%s%s: %s with %s, of which %s have expired. Known: %s. Skipped: %s. Faulty: %s."
+          .formatted(
+              text,
+              report.getImported() ? "Imported" : "Nothing was changed. New",
+              report.getNewCount(),
+              Amounts.text(report.getTotal()),
+              report.getExpiredCount(),
+              report.getKnownCount(),
+              report.getSkippedCount(),
+              report.getFaultyCount());
+    }
+  }
+}
