@@ -1,6 +1,9 @@
-/** The reservations and payouts that wait. */
+/** The reservations, orders and payouts that wait. */
+
 import { exactMoney } from '../office/amounts.js';
+import { isOrder } from '../office/booking-parts.js';
 import { allPages, listEvents } from '../office/catalog.js';
+import { OpenOrders } from '../office/order-parts.js';
 import { html } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
 import { api } from '../staff/api.js';
@@ -58,8 +61,10 @@ function Lists({ reservations, payouts }) {
     {
       title: t.event,
       isMinor: true,
-      cell: ({ event }) =>
-        html`<bdi>${event?.displayName}</bdi><small>${when(event?.startTime, event?.timeZone)}</small>`,
+      cell: ({ name, event }) =>
+        isOrder(name)
+          ? t.order
+          : html`<bdi>${event?.displayName}</bdi><small>${when(event?.startTime, event?.timeZone)}</small>`,
     },
     { title: t.amount, kind: 'number', cell: ({ counter }) => exactMoney(counter?.paymentDue ?? counter?.payoutDue) },
   ];
@@ -74,6 +79,7 @@ function Lists({ reservations, payouts }) {
     <${Card} title=${t.reservations}>
       <${Table} label="${t.bookings}: ${t.reservations}" columns=${columns.toSpliced(3, 0, payBy)} rows=${reservations.slice(0, MAX_SHOWN)} href=${counterPath} empty=${t.noReservations} />
     <//>
+    <${OpenOrders} />
     <${Card} title=${t.payouts}>
       <${Table} label="${t.bookings}: ${t.payouts}" columns=${columns} rows=${payouts.slice(0, MAX_SHOWN)} href=${counterPath} empty=${t.noPayouts} />
     <//>`;

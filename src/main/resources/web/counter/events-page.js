@@ -1,6 +1,7 @@
 /** Chooses the event to sell. */
 
 import { listEvents } from '../office/catalog.js';
+import { o } from '../office/order-words.js';
 import { html, useState } from '../shared/preact.js';
 import { navigate } from '../shared/router.js';
 import { serverNow } from '../shared/rpc.js';
@@ -14,7 +15,7 @@ import { Table, usePaged } from '../staff/table.js';
 import { nextFirst, timingOf } from '../staff/timing.js';
 import { when } from '../staff/words.js';
 import { CounterFrame } from './frame.js';
-import { counterPath } from './till.js';
+import { basket, counterPath } from './till.js';
 import { t } from './words.js';
 
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
@@ -35,6 +36,7 @@ export const CounterEventsPage = () => html`<${CounterFrame} title=${t.sell}>${(
 function Events() {
   const events = usePaged(async () => ({ rows: onOffer(await listEvents({})) }), []);
   const [text, setText] = useState('');
+  const count = basket.get()?.length ?? 0;
   const { ref } = useFirstControl();
   const rows = events.rows?.filter((event) =>
     matches(text, event.displayName, event.venueDisplayName, when(event.startTime, event.timeZone)),
@@ -56,6 +58,7 @@ function Events() {
     { title: t.free, kind: 'number', cell: (event) => number(event.freeSeatCount ?? 0) },
   ];
   return html`
+    ${count > 0 && html`<p><a class="button primary" href="/counter/order">${o.show} (${count})</a></p>`}
     <form class="counter-find" ref=${ref} onSubmit=${takeFirst}>
       <${TextField} label=${t.findEvent} name="event" type="search" value=${text} onChange=${setText} />
     </form>

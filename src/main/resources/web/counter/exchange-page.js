@@ -2,6 +2,7 @@
 
 import { exactMoney } from '../office/amounts.js';
 import { listEvents } from '../office/catalog.js';
+import { o } from '../office/order-words.js';
 import { bookingName, lastPart, newRequestId } from '../shared/ids.js';
 import { ownWords } from '../shared/own-words.js';
 import { html, useLayoutEffect, useMemo, useState } from '../shared/preact.js';
@@ -255,6 +256,7 @@ const Exchanged = ({ old, sold, sums, waives, change }) => html`
     <${Card} title=${x.done(sold.number)} text=${x.doneText}>
       <${Facts} kind="sums" rows=${[...rowsOf(sums, waives).map((row) => (row && row[0] === x.toPay ? [t.paid, row[1]] : row)), change && [t.change, exactMoney(change)]]} />
       <div class="cluster">
+        ${old.order && !isFree(sums.refund) && html`<a class="button primary" href=${counterPath({ name: old.order })}>${o.show}</a>`}
         ${!isFree(sums.payout) && html`<a class="button primary" href=${counterPath(old)}>${t.payOut}: ${exactMoney(sums.payout)}</a>`}
         <${PrintButton} booking=${sold} />
         <a href=${counterPath(sold)}>${t.showBooking}</a>

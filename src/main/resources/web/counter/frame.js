@@ -1,5 +1,6 @@
 /** What stands around every page of the counter. A page is shown only while this browser's till has an open shift. */
 
+import { o } from '../office/order-words.js';
 import { useAction } from '../shared/action.js';
 import { Note, Title } from '../shared/parts.js';
 import { html, useEffect, useState } from '../shared/preact.js';
@@ -41,7 +42,7 @@ export function UnlessUnanswered({ children }) {
     setRepeating(false);
   };
   return html`
-    ${refusal && html`<p><b>${t.notRecorded}</b></p><${Problem} error=${refusal} texts=${t.problems} />`}
+    ${refusal && html`<p><b>${t.notRecorded}</b></p><${Problem} error=${refusal} texts=${{ ...o.problems, ...t.problems }} />`}
     ${isRepeating ? html`<${Unanswered} onRefused=${refused} onRecorded=${() => setRepeating(false)} />` : children}`;
 }
 

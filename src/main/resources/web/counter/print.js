@@ -1,7 +1,9 @@
 /** Prints a booking's tickets and receipts on the paper that this device remembers. */
+
 import { useAction } from '../shared/action.js';
 import { fromBase64, savePdf } from '../shared/download.js';
-import { html, useState } from '../shared/preact.js';
+import { html } from '../shared/preact.js';
+import { Store, useStore } from '../shared/store.js';
 import { language } from '../shared/words.js';
 import { api } from '../staff/api.js';
 import { SelectField } from '../staff/fields.js';
@@ -12,6 +14,8 @@ import { t } from './words.js';
 
 const PAPER_KEY = 'usher-paper';
 const LOAD_MS = 15_000;
+
+const chosenPaper = new Store(/** @type {Paper | ''} */ (localStorage.getItem(PAPER_KEY) ?? ''));
 
 /** @type {HTMLIFrameElement | undefined} stays until the next print, since a page cannot tell when one has ended */
 let lastFrame;
@@ -46,9 +50,9 @@ export async function printPdf(pdf) {
   else savePdf(pdf);
 }
 
-/** @param {{ booking: BookingJson }} props of a reservation it prints the confirmation */
-export function PrintButton({ booking: { name, state } }) {
-  const [paper, setPaper] = useState(/** @type {Paper | ''} */ (localStorage.getItem(PAPER_KEY) ?? ''));
+/** @param {{ booking: BookingJson, hasKey?: boolean }} props of a reservation it prints the confirmation */
+export function PrintButton({ booking: { name, state }, hasKey = true }) {
+  const paper = useStore(chosenPaper);
   const { run, isBusy, error } = useAction(async () => {
     const pdf = await loadPdf(name, paper || undefined, state === 'STATE_RESERVED' ? 'CONTENT_RESERVATION' : undefined);
     await printPdf(pdf);
@@ -56,12 +60,12 @@ export function PrintButton({ booking: { name, state } }) {
   /** @param {typeof paper} next */
   const choose = (next) => {
     localStorage.setItem(PAPER_KEY, next);
-    setPaper(next);
+    chosenPaper.set(next);
   };
   return html`
     <div class="cluster print">
-      <button type="button" class="quiet" name="print" aria-keyshortcuts="P" aria-busy=${isBusy} onClick=${() => run()}>
-        ${t.print}<kbd aria-hidden="true">P</kbd>
+      <button type="button" class="quiet" name="print" aria-keyshortcuts=${hasKey ? 'P' : undefined} aria-busy=${isBusy} onClick=${() => run()}>
+        ${t.print}${hasKey && html`<kbd aria-hidden="true">P</kbd>`}
       </button>
       <${SelectField} label=${t.paper} isLabelHidden name="paper" value=${paper} onChange=${choose}
         options=${[['', 'A4'], ['PAPER_TICKET', t.ticketPaper], ['PAPER_ROLL', t.rollPaper]]} />

@@ -30,35 +30,44 @@ import { t } from './words.js';
  *   onDone: (booking: BookingJson, change?: Money) => void }} Props
  */
 
+/** @param {{ needsName?: boolean, payer?: string, emailHint?: string }} options a name that is not needed is among `more` */
+export function useCustomer({ needsName, payer, emailHint = t.emailHint }) {
+  const { values, field } = useValues({ displayName: '', email: '', account: false });
+  const customer = {
+    ...values,
+    displayName: values.displayName || payer,
+    account: values.account && Boolean(values.email),
+    language: language.value,
+  };
+  const name = html`<${TextField} label=${t.name} required=${needsName} maxlength="100" ...${field('displayName')} />`;
+  const more = html`
+    <details>
+      <summary>${needsName ? t.email : t.customer}</summary>
+      <div class="stack customer">
+        ${!needsName && name}
+        <${TextField} label=${t.email} hint=${emailHint} inputmode="email" ...${field('email')} />
+        <${CheckField} label=${t.isAccount} ...${field('account')} />
+      </div>
+    </details>`;
+  return { customer, name: needsName && name, more };
+}
+
 /**
  * @param {Props & { title: string, label?: string, text?: string, total?: Money, disabled?: boolean, needsName?: boolean,
  *   payer?: string, method?: 'ReserveTickets', request: object, change?: Money, children?: Content }} props
  */
 function SaleDialog({ sale, quote, onClose, onDone, total, needsName, method, request, change, children, ...dialog }) {
-  const { values, field } = useValues({ displayName: '', email: '', account: false });
-  const customer = {
-    ...values,
-    displayName: values.displayName || dialog.payer,
-    account: values.account && Boolean(values.email),
-    language: language.value,
-  };
+  const { emailHint } = method === 'ReserveTickets' ? reservationWords : t;
+  const { customer, name, more } = useCustomer({ needsName, payer: dialog.payer, emailHint });
   const action = async () =>
     onDone(await send(method ?? 'SellTickets', { parent: sale.name, customer, ...request }), change);
-  const name = html`<${TextField} label=${t.name} required=${needsName} maxlength="100" ...${field('displayName')} />`;
   return html`
     <${Confirm} title=${dialog.title} text=${dialog.text} label=${dialog.label ?? t.confirm} action=${action} onClose=${onClose} disabled=${dialog.disabled}
       head=${html`<${Performance} event=${sale.event} isSale />`}
       sums=${[[t.tickets, quote.seats?.length], total && [t.total, exactMoney(total)]]} texts=${{ ...t.problems, RESOURCE_NOT_FOUND: t.noAccount }}>
-      ${needsName && name}
+      ${name}
       ${children}
-      <details>
-        <summary>${needsName ? t.email : t.customer}</summary>
-        <div class="stack customer">
-          ${!needsName && name}
-          <${TextField} label=${t.email} hint=${(method === 'ReserveTickets' ? reservationWords : t).emailHint} inputmode="email" ...${field('email')} />
-          <${CheckField} label=${t.isAccount} ...${field('account')} />
-        </div>
-      </details>
+      ${more}
     <//>`;
 }
 

@@ -5,6 +5,7 @@ import { useFirstControl } from '../staff/first-control.js';
 import { Card, Facts, Loaded } from '../staff/layout.js';
 import { Performance } from '../staff/performance.js';
 import { when } from '../staff/words.js';
+import { AddToBasket } from './basket-page.js';
 import { ChoiceFields, ChoiceTotal } from './choice-fields.js';
 import { ChoiceMap } from './choice-map.js';
 import { CounterFrame } from './frame.js';
@@ -25,6 +26,8 @@ const WAYS = /** @type {const} */ ([
   { key: 'I', label: 'invoice', Dialog: InvoiceDialog },
   { key: 'F', label: 'giveAway', Dialog: FreeDialog },
   { key: 'R', label: 'reserve', Dialog: ReserveDialog },
+  { key: 'V', label: 'voucher', Dialog: AddToBasket, next: '/counter/order' },
+  { key: 'O', label: 'toOrder', Dialog: AddToBasket, next: '/counter' },
 ]);
 const [CASH, TERMINAL] = WAYS;
 
@@ -102,7 +105,7 @@ function Selling({ sale, shift }) {
         </div>
       </div>
       ${plan.numbered > 0 && html`<div class="stack"><${ChoiceMap} sale=${sale} choice=${choice} /></div>`}
-      ${isAsking && html`<${way.Dialog} ...${{ sale, shift, onDone, onClose }} quote=${choice.quote} choice=${choice.request} />`}
+      ${isAsking && html`<${way.Dialog} ...${{ sale, shift, onDone, onClose }} quote=${choice.quote} choice=${choice.request} next=${'next' in way && way.next} />`}
     </div>`;
 }
 

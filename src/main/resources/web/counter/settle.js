@@ -1,5 +1,7 @@
-/** On a booking's page: takes what a reservation costs, or pays out what is owed. */
+/** On the page of a booking or an order: takes what is due, or pays out what is owed. */
+
 import { exactMoney } from '../office/amounts.js';
+import { isOrder } from '../office/booking-parts.js';
 import { methodName } from '../office/report-words.js';
 import { can } from '../shared/booking-status.js';
 import { html } from '../shared/preact.js';
@@ -32,9 +34,9 @@ export function SettleButton({ title, total, onClick }) {
   return html`<span ref=${ref}><button class="primary" name="settle" onClick=${onClick}>${title}: ${exactMoney(total)}</button></span>`;
 }
 
-/** @param {DialogProps} props */
+/** @param {DialogProps & { due?: Due }} props an order brings its own `due` */
 export function SettleDialog(props) {
-  const due = dueOf(props.booking);
+  const due = props.due ?? dueOf(props.booking);
   if (!due) return null;
   return html`<${WithShift} title=${due.title} onClose=${props.onClose}>${(/** @type {ShiftJson} */ shift) => html`<${AtTill} ...${props} ...${due} shift=${shift} />`}<//>`;
 }
@@ -62,17 +64,15 @@ function AtTill({ booking: { name, counter }, event, title, total, isPayment, sh
   });
   const paid = !isPayment && [t.paid, counter?.payments?.map(paymentText).join(', ')];
   const record = async () => {
-    await send(isPayment ? 'PayBooking' : 'RecordPayout', {
-      name,
-      expectedTotal: total,
-      tender: paying.tender,
-    });
+    const request = { name, tender: paying.tender };
+    if (isPayment && isOrder(name)) await send('PayOrder', request);
+    else await send(isPayment ? 'PayBooking' : 'RecordPayout', { ...request, expectedTotal: total });
     const change = paying.change ? ` ${t.change}: ${exactMoney(paying.change)}` : '';
     onDone(isPayment ? t.paymentTaken + change : t.paidOut);
   };
   return html`
     <${Confirm} title=${title} label=${title} sums=${[paid, [t.total, exactMoney(total)]]} action=${record} onClose=${onClose} texts=${t.problems}
-      head=${html`<${Performance} event=${event} isSale=${isPayment && !counter?.invoiceDueTime} />`} disabled=${paying.isWrong}>
+      head=${event && html`<${Performance} event=${event} isSale=${isPayment && !counter?.invoiceDueTime} />`} disabled=${paying.isWrong}>
       ${paying.fields}
       ${paying.choice}
     <//>`;

@@ -30,7 +30,7 @@ export const sumsOf = (shift) => [
   shift.difference && [t.difference, exactMoney(shift.difference)],
 ];
 
-async function currenciesOfEvents() {
+export async function currenciesOfEvents() {
   const codes = (await listEvents({})).flatMap(({ prices = [] }) => prices[0]?.price?.currencyCode ?? []);
   return codes.length > 0 ? [...new Set(codes.reverse())] : ['EUR'];
 }

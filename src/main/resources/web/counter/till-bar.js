@@ -13,7 +13,8 @@ import { t } from './words.js';
 
 const TABS = /** @type {const} */ ([
   ['sell', '/counter', /^\/counter(\/events\/[^/]+)?\/?$/],
-  ['bookings', '/counter/bookings', /^\/counter\/(bookings|search|events\/.+\/bookings)/],
+  ['order', '/counter/order', /^\/counter\/order$/],
+  ['bookings', '/counter/bookings', /^\/counter\/(bookings|search|orders|events\/.+\/bookings)/],
   ['shift', '/counter/shift', /^\/counter\/(shift|tills)/],
 ]);
 

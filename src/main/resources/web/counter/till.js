@@ -4,12 +4,17 @@ import { Store, useLoaded } from '../shared/store.js';
 import { api, staff } from '../staff/api.js';
 
 /** @import { BookingJson, HoldJson } from '@api/booking/v1/booking_service_pb.js' */
+/** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
 /** @import { ShiftJson } from '@api/counter/v1/counter_service_pb.js' */
+/** @import { OrderJson, VoucherJson } from '@api/order/v1/order_service_pb.js' */
 /** @import { CallError } from '../shared/rpc.js' */
+/** @import { Money } from '../shared/words.js' */
 
-/** @typedef {{ method: 'SellTickets' | 'ReserveTickets' | 'UpdateReservation' | 'PayBooking' | 'RecordPayout' | 'CorrectKind' | 'ExchangeTickets', request: object }} MoneyCall */
+/** @typedef {{ method: 'SellTickets' | 'ReserveTickets' | 'UpdateReservation' | 'PayBooking' | 'RecordPayout' | 'CorrectKind' | 'ExchangeTickets' | 'SellOrder' | 'PayOrder', request: object }} MoneyCall */
+/** @typedef {{ hold?: HoldJson, event?: EventJson, gift?: Money, donation?: Money, voucher?: VoucherJson }} Item a hold with its event, or one of the others */
 
 export const COUNTER = 'counter.CounterService';
+export const COUNTER_ORDERS = 'order.CounterOrderService';
 export const EXCHANGE = 'exchange.ExchangeService';
 const TILL_KEY = 'usher-till';
 /** Only these say that the request has changed nothing, also in an earlier attempt. */
@@ -73,6 +78,12 @@ const unanswered = keptInTab('call');
  */
 export const terminalHold = keptInTab('hold');
 
+/** @type {ReturnType<typeof keptInTab<Item[]>>} the next order */
+export const basket = keptInTab('basket');
+
+/** What the page of an order shows only right after its payment. */
+export const lastOrder = new Store(/** @type {{ gifts?: OrderJson['gifts'], change?: Money }} */ ({}));
+
 /** Whether a call is on its way. If none is and one is unanswered, the counter does nothing but repeat it. */
 export const isSending = new Store(false);
 
@@ -88,15 +99,21 @@ export function send(method, request) {
   return repeatUnanswered();
 }
 
+/** @type {(call: MoneyCall) => Promise<BookingJson>} of an order only the name */
+async function make({ method, request }) {
+  if (method === 'ExchangeTickets') return (await api(EXCHANGE, method, request)).newBooking ?? {};
+  if (method !== 'SellOrder' && method !== 'PayOrder') return api(COUNTER, method, request);
+  const { name, gifts } = await api(COUNTER_ORDERS, method, request);
+  if (method === 'SellOrder') basket.set(null);
+  lastOrder.set({ gifts });
+  return { name };
+}
+
 /** @returns {Promise<BookingJson>} */
 export async function repeatUnanswered() {
-  const { method, request } = /** @type {MoneyCall} */ (unanswered.get());
   isSending.set(true);
   try {
-    const booking =
-      method === 'ExchangeTickets'
-        ? ((await api(EXCHANGE, method, request)).newBooking ?? {})
-        : await api(COUNTER, method, request);
+    const booking = await make(/** @type {MoneyCall} */ (unanswered.get()));
     unanswered.set(null);
     if (booking.hold === terminalHold.get()?.name) terminalHold.set(null);
     return booking;

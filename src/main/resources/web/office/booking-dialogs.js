@@ -14,6 +14,7 @@ import { Performance } from '../staff/performance.js';
 import { exactMoney } from './amounts.js';
 import { seatText, ticketOf } from './booking-parts.js';
 import { b } from './booking-words.js';
+import { o } from './order-words.js';
 
 /** @import { BookingJson, CreditJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { Money } from '../shared/words.js' */
@@ -49,11 +50,11 @@ const ReasonField = (props) =>
 /**
  * Shows what the node says that `request` would do, and sends it only while that is in sight.
  *
- * @template {{ seats: string[] }} Request
- * @param {Pick<DialogProps, 'event' | 'onDone' | 'onClose'> & { title: string, text: string, request: Request, reason: string,
+ * @template {{ seats: string[], asCredit?: boolean }} Request
+ * @param {Pick<DialogProps, 'booking' | 'event' | 'onDone' | 'onClose'> & { title: string, text: string, request: Request, reason: string,
  *   send: (request: Request) => Promise<{ credit?: CreditJson }>, children: Content }} props
  */
-function MoneyDialog({ event, title, text, request, reason, send, onDone, onClose, children }) {
+function MoneyDialog({ booking, event, title, text, request, reason, send, onDone, onClose, children }) {
   const once = useRequestId();
   const isEmpty = request.seats.length === 0;
   const preview = useLoaded(
@@ -66,7 +67,7 @@ function MoneyDialog({ event, title, text, request, reason, send, onDone, onClos
   const rowsOf = ({ amount, keptFee, refund, payout }) => [
     [b.creditAmount, exactMoney(amount)],
     [b.keptFee, !isFree(keptFee) && exactMoney(keptFee)],
-    [b.toCard, exactMoney(refund)],
+    [request.asCredit ? o.toVoucher : booking.order ? o.throughOrder : b.toCard, exactMoney(refund)],
     [b.atCounter, payout && exactMoney(payout)],
   ];
   return html`
@@ -85,18 +86,20 @@ function MoneyDialog({ event, title, text, request, reason, send, onDone, onClos
 
 /** @param {DialogProps} props */
 export function ReturnDialog({ booking, event, onDone, onClose }) {
-  const { values, field } = useValues({ seats: unusedSeats(booking), keepFee: false, reason: '' });
+  const { values, field } = useValues({ seats: unusedSeats(booking), keepFee: false, asCredit: false, reason: '' });
   const { reason, ...request } = values;
   /** @param {typeof request} chosen */
   const send = (chosen) => api(BOOKINGS, 'ReturnTickets', { name: booking.name, ...chosen });
   const used = values.seats.filter((seat) => ticketOf(booking, seat)?.redeemTime).length;
+  const canCredit = !isFree(booking.captured) && booking.dispute !== 'DISPUTE_OPEN';
   const hasFees = booking.lines?.some(({ sold }) => !isFree(sold?.fee));
   return html`
-    <${MoneyDialog} title=${b.returnTitle} text=${b.returnText} ...${{ event, request, reason, send, onDone, onClose }}>
+    <${MoneyDialog} title=${b.returnTitle} text=${b.returnText} ...${{ booking, event, request, reason, send, onDone, onClose }}>
       <${TicketChoice} booking=${booking} seats=${booking.seats} ...${field('seats')}
         hint=${(/** @type {string} */ seat) => ticketOf(booking, seat)?.redeemTime && b.letIn} />
       ${used > 0 && html`<${Note} title=${b.returnsUsed(used)} />`}
       ${hasFees && html`<${CheckField} label=${b.keepFee} ...${field('keepFee')} />`}
+      ${canCredit && html`<${CheckField} label=${o.asCredit} hint=${o.asCreditHint} ...${field('asCredit')} />`}
       <${ReasonField} ...${field('reason')} />
     <//>`;
 }
@@ -116,7 +119,7 @@ export function CreditDialog({ booking, event, onDone, onClose }) {
   /** @param {typeof request} chosen */
   const send = (chosen) => api(BOOKINGS, 'CreditTickets', { name: booking.name, ...chosen });
   return html`
-    <${MoneyDialog} title=${b.creditTitle} text=${b.creditText} ...${{ event, request, reason, send, onDone, onClose }}>
+    <${MoneyDialog} title=${b.creditTitle} text=${b.creditText} ...${{ booking, event, request, reason, send, onDone, onClose }}>
       <${TicketChoice} booking=${booking} seats=${seats} ...${field('seats')}
         hint=${(/** @type {string} */ seat) => left.has(seat) && exactMoney(left.get(seat))} />
       <${AmountField} label=${b.amountEach} hint=${b.amountEachHint} currency=${booking.total?.currencyCode} ...${field('amount')} />

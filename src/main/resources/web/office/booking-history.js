@@ -1,13 +1,14 @@
 /** A booking's records in the ledger, the newest first. */
 
 import { html } from '../shared/preact.js';
-import { dateAndTime, isFree, sum } from '../shared/words.js';
+import { dateAndTime, isFree, nanos, sum } from '../shared/words.js';
 import { inArea } from '../staff/area.js';
 import { Badge, Empty } from '../staff/layout.js';
 import { houseZone, when } from '../staff/words.js';
 import { exactMoney } from './amounts.js';
-import { nameOf, seatsText, seatText } from './booking-parts.js';
+import { isOrder, nameOf, seatsText, seatText } from './booking-parts.js';
 import { b } from './booking-words.js';
+import { o } from './order-words.js';
 import { methodName, t } from './report-words.js';
 
 /** @import { BookingJson } from '@api/booking/v1/booking_service_pb.js' */
@@ -38,7 +39,9 @@ function joinScans(entries) {
 
 /** @param {HistoryEntryJson & { booking: BookingJson }} props */
 function Entry({ booking, record = {}, staff, holder, mailQueued }) {
-  const { type = '', lines = [], money = [], actor = '', event } = record;
+  const { type = '', lines = [], actor = '', event } = record;
+  // What an order passes on to its bookings and gifts is among its items.
+  const money = (record.money ?? []).filter(({ amount }) => type !== 'order' || nanos(amount) > 0);
   const seats = lines.map(({ seat }) => seatText(booking, seat));
   const kinds = lines.map(({ kindDisplayName }) => kindDisplayName ?? t.fullPrice);
   const value = sum(lines.flatMap(({ ticket, fee }) => [ticket?.gross ?? [], fee?.gross ?? []].flat()));
@@ -47,6 +50,12 @@ function Entry({ booking, record = {}, staff, holder, mailQueued }) {
     : money.length > 0
       ? sum(money.map((each) => each.amount ?? {}))
       : record.refund;
+  const types = {
+    ...b.types,
+    ...(isOrder(booking.name) && { hand_back: b.handedBack }),
+    ...(booking.order && { refund_made: o.passedOn }),
+  };
+  const linkText = isOrder(record.exchangeBooking) ? o.show : isOrder(booking.name) ? b.partOfOrder : b.otherOfExchange;
   const actors = { buyer: b.byBuyer, staff: b.byStaff, event_cancellation: b.byCancellation };
   const facts = [
     when(record.createTime, houseZone()),
@@ -68,10 +77,10 @@ function Entry({ booking, record = {}, staff, holder, mailQueued }) {
   return html`
     <li>
       <div>
-        <strong>${Reflect.get(b.types, type) ?? type.replaceAll('_', ' ')}</strong> ${mailQueued && html`<${Badge}>${b.mailQueued}<//>`}
+        <strong>${Reflect.get(types, type) ?? type.replaceAll('_', ' ')}</strong> ${mailQueued && html`<${Badge}>${b.mailQueued}<//>`}
         <p>${what.filter(Boolean).join(' · ')}</p>
         ${record.reason && html`<p><q><bdi>${record.reason}</bdi></q></p>`}
-        ${record.exchangeBooking && html`<p><a href=${inArea(record.exchangeBooking)}>${b.otherOfExchange}</a></p>`}
+        ${record.exchangeBooking && html`<p><a href=${inArea(record.exchangeBooking)}>${linkText}</a></p>`}
         <p class="hint">${facts.filter(Boolean).join(' · ')}</p>
       </div>
       ${amount && html`<span>${exactMoney(amount)}</span>`}

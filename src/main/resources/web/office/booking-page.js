@@ -29,6 +29,8 @@ import { b } from './booking-words.js';
 import { loadHall } from './hall-places.js';
 import { BankTransferDialog, InvoiceReservationDialog } from './invoice-dialogs.js';
 import { t as invoiceWords } from './invoice-words.js';
+import { CreditInsteadDialog, OrderOfPart, VoucherRefunds } from './order-parts.js';
+import { o } from './order-words.js';
 import { ReceiptBuyerDialog } from './receipt-buyer.js';
 import { REPORTS } from './report-parts.js';
 import { methodName, t } from './report-words.js';
@@ -53,6 +55,7 @@ const DIALOGS = {
   transfer: BankTransferDialog,
   giveBack: ReturnDialog,
   credit: CreditDialog,
+  creditInstead: CreditInsteadDialog,
   writeOff: WriteOffDialog,
   resend: ResendDialog,
   reissue: ReissueDialog,
@@ -114,6 +117,7 @@ function Booking({ shown, reload }) {
       ${due && html`<${SettleButton} ...${due} onClick=${part.open('settle')} />`}
       ${due?.isPayment && !booking.counter?.invoiceDueTime && html`<button class="quiet" aria-keyshortcuts="I" onClick=${part.open('invoice')}>${invoiceWords.sell}</button>`}
       ${due && booking.counter?.imported && html`<button class="quiet" onClick=${part.open('elsewhere')}>${counterWords.elsewhere}</button>`}
+      ${can(booking, 'ACTION_TAKE_CREDIT') && html`<button class="quiet" onClick=${part.open('creditInstead')}>${o.asCredit}</button>`}
       ${can(booking, 'ACTION_BANK_TRANSFER') && html`<button class="quiet" onClick=${part.open('transfer')}>${invoiceWords.transfer}</button>`}
       ${canChange(booking) && html`<button class="quiet" onClick=${part.open('reservation')}>${reservationWords.edit}</button>`}
       ${canChange(booking) && html`<a class="button quiet" href="/counter/${booking.name}/change">${reservationWords.seats}</a>`}
@@ -127,10 +131,12 @@ function Booking({ shown, reload }) {
       html`
       <${Note} title=${b.refundFailed}>
         <p>${b.refundFailedText}</p>
-        ${hasRole('FINANCE') && html`<button class="quiet" onClick=${part.open('writeOff')}>${b.writeOff}</button>`}
+        ${hasRole('FINANCE') && !booking.order && html`<button class="quiet" onClick=${part.open('writeOff')}>${b.writeOff}</button>`}
       <//>`
     }
     ${booking.counter?.successor && html`<p>${reservationWords.replaced}. <a href=${inArea(booking.counter.successor)}>${reservationWords.openNew}</a></p>`}
+    ${booking.order && html`<${OrderOfPart} booking=${booking} />`}
+    <${VoucherRefunds} refunds=${booking.orderRefunds ?? booking.refunds} />
     <div class="columns booking">
       <div class="stack">
         <${Card} title=${b.tickets}><${Tickets} ...${part} /><//>

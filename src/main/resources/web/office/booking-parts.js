@@ -20,6 +20,8 @@ import { t as invoiceWords } from './invoice-words.js';
 
 const TONES = { STATUS_CHARGING: 'warn', STATUS_RESERVED: 'warn', STATUS_DISPUTED: 'bad', STATUS_REFUNDED: 'bad' };
 
+export const isOrder = (name = '') => name.startsWith('orders/');
+
 /** @param {PersonJson} [person] */
 export const nameOf = ({ displayName, email, erased } = {}) => displayName || email || (erased ? b.erased : b.unknown);
 

@@ -43,7 +43,7 @@ export function BankTransferDialog({ booking: { name, total, counter = {} }, onD
     [
       payoutDue && 'KIND_PAID_BACK',
       invoiceDueTime && 'KIND_RECEIVED',
-      payments.some(({ method }) => method === 'bank_transfer') && 'KIND_CORRECTION',
+      invoiceDueTime && payments.some(({ method }) => method === 'bank_transfer') && 'KIND_CORRECTION',
     ].filter(Boolean)
   );
   const { values, field } = useValues({ kind: kinds[0], amount: paymentDue, reference: '' });

@@ -14,6 +14,7 @@ import { bookingPath } from './booking-parts.js';
 import { b } from './booking-words.js';
 import { allPages } from './catalog.js';
 import { t } from './invoice-words.js';
+import { OpenOrders } from './order-parts.js';
 import { usePageState } from './parts.js';
 
 /** @import { CounterBookingJson as Row } from '@api/counter/v1/counter_service_pb.js' */
@@ -69,5 +70,6 @@ export function InvoicesPage() {
     ${figures && html`<${Figures} figures=${figures} />`}
     <div class="list-tools"><${TextField} type="search" isLabelHidden label=${t.filter} placeholder=${t.filter} value=${filter} onChange=${setFilter} /></div>
     <${Table} label=${t.title} ...${{ error, reload, columns }} rows=${rows?.slice(0, count)} href=${bookingPath}
-      more=${rows && rows.length > count && (() => setCount(count + ROWS_AT_ONCE))} empty=${all?.length ? b.nobodyMatches : t.none} />`;
+      more=${rows && rows.length > count && (() => setCount(count + ROWS_AT_ONCE))} empty=${all?.length ? b.nobodyMatches : t.none} />
+    <${OpenOrders} />`;
 }

@@ -101,7 +101,8 @@ function Findings({
     },
     {
       title: t.subject,
-      cell: ({ name = '' }) => (name.includes('/bookings/') ? html`<a href="/office/${name}">${name}</a>` : name),
+      cell: ({ name = '' }) =>
+        /\/bookings\/|^(orders|vouchers)\//.test(name) ? html`<a href="/office/${name}">${name}</a>` : name,
     },
   ];
   return html`

@@ -12,7 +12,9 @@ import { Table } from '../staff/table.js';
 import { mayLeave } from '../staff/unsaved.js';
 import { bookingColumns, bookingPath, EventName, nameOf, PersonName } from './booking-parts.js';
 import { b } from './booking-words.js';
+import { FoundOrders } from './order-parts.js';
 import { REPORTS, SCAN } from './report-parts.js';
+import { findVoucher } from './voucher-parts.js';
 
 /** @import { FoundBookingJson, SearchBookingsResponseJson } from '@api/report/v1/report_service_pb.js' */
 /** @import { Column } from '../staff/table.js' */
@@ -22,6 +24,8 @@ const asked = new Store(/** @type {string[]} */ ([]));
 staff.subscribe((person) => person || asked.set([]));
 
 const MAX_LENGTH = 500;
+/** Only Usher's own, since each other search would count as a wrong code. */
+const VOUCHER_CODE = /^(\w{4}[ -]?){2}\w{3}0[ -]?\w{4}$/;
 
 /** @param {string[]} readings what was typed, or the ways to read a scan */
 export function search(...readings) {
@@ -29,13 +33,21 @@ export function search(...readings) {
   navigate(inArea('search'), { replace: location.pathname === inArea('search') });
 }
 
-/** @param {FoundBookingJson} found */
+/** @param {Pick<FoundBookingJson, 'match'>} found */
 const isExact = ({ match }) => match !== 'MATCH_BUYER' && match !== 'MATCH_HOLDER' && match !== 'MATCH_TELEPHONE';
 
-/** @param {string[]} readings */
+/** @type {(readings: string[]) => Promise<SearchBookingsResponseJson & { exact?: string }>} `exact` names the only result of a number or code */
 async function find(readings) {
   const answers = await Promise.all(readings.map((query) => api(REPORTS, 'SearchBookings', { query }, SCAN)));
-  return answers.find(({ bookings }) => bookings?.some(isExact)) ?? answers[0];
+  const found = answers.find(({ bookings }) => bookings?.some(isExact)) ?? answers[0] ?? {};
+  const [only, ...others] = [
+    ...(found.bookings ?? []).map(({ booking, match }) => ({ name: booking?.name, match })),
+    ...(found.orders ?? []),
+  ];
+  if (only) return { ...found, exact: others.length === 0 && isExact(only) ? only.name : undefined };
+  const codes = readings.filter((text) => VOUCHER_CODE.test(text));
+  const voucher = codes.length > 0 ? await findVoucher(codes).catch(() => undefined) : undefined;
+  return { ...found, exact: voucher?.name };
 }
 
 export function SearchField() {
@@ -59,8 +71,7 @@ export function SearchPage() {
   const [query] = current;
   const state = useLoaded(() => find(query ? current : []), [current]);
   useLayoutEffect(() => {
-    const [only, ...others] = state.value?.bookings ?? [];
-    if (only && others.length === 0 && isExact(only)) navigate(bookingPath(only), { replace: true });
+    if (state.value?.exact) navigate(inArea(state.value.exact), { replace: true });
   }, [state.value]);
   if (!query) return html`<${PageHeader} title=${b.search} /><${Empty} title=${b.searchHint} text=${b.searchText} />`;
   const show = (/** @type {SearchBookingsResponseJson} */ found) => html`<${Results} ...${found} />`;
@@ -68,7 +79,7 @@ export function SearchPage() {
 }
 
 /** @param {SearchBookingsResponseJson} props Enter opens the first */
-function Results({ bookings = [], incomplete }) {
+function Results({ bookings = [], orders, incomplete }) {
   const { ref } = useFirstControl('a');
   const { number, total, state: badge } = bookingColumns();
   /** @type {Column<FoundBookingJson>[]} */
@@ -86,8 +97,12 @@ function Results({ bookings = [], incomplete }) {
   ];
   return html`
     ${incomplete && html`<p class="hint">${b.incomplete}</p>`}
-    <div ref=${ref}>
-      <${Table} label=${b.bookings} rows=${bookings} columns=${columns} href=${bookingPath}
-        empty=${html`<${Empty} title=${b.nothingFound} text=${b.nothingFoundText} />`} />
+    <div class="stack" ref=${ref}>
+      ${
+        (bookings.length > 0 || !orders) &&
+        html`<${Table} label=${b.bookings} rows=${bookings} columns=${columns} href=${bookingPath}
+        empty=${html`<${Empty} title=${b.nothingFound} text=${b.nothingFoundText} />`} />`
+      }
+      ${orders && html`<${FoundOrders} orders=${orders} />`}
     </div>`;
 }

@@ -3,5 +3,5 @@ import { hasRole } from './api.js';
 
 export const isAtCounter = () => location.pathname.startsWith('/counter') && hasRole('BOX_OFFICE');
 
-/** @param {string} [name] of a booking, or `search` */
+/** @param {string} [name] of a booking, an order or a voucher, or `search` */
 export const inArea = (name) => `${isAtCounter() ? '/counter' : '/office'}/${name}`;

@@ -35,7 +35,8 @@ function App() {
   const isOffline = page?.row.offline;
   const isIn = person || isOffline;
   const layout = !isIn || page?.row.bare ? 'bare' : isAtCounter() ? 'till' : 'office';
-  useScans(({ readings, hadUnsaved }) => layout !== 'bare' && (!hadUnsaved || mayLeave()) && search(...readings));
+  const searchesScans = () => layout !== 'bare' && !document.querySelector('[data-takes-scans]');
+  useScans(({ readings, hadUnsaved }) => searchesScans() && (!hadUnsaved || mayLeave()) && search(...readings));
   return html`
     <a class="skip" href="#main">${w.skip}</a>
     <${Connection} />

@@ -102,17 +102,21 @@ final class CreditCommands {
     }
 
     private String aboutCredit(Booking changed) {
-      return changed.getRefundsList().reversed().stream()
-          .limit(1)
-          .map(Refund::getVoucher)
-          .filter(voucher -> !voucher.isEmpty())
-          .map(
-              voucher ->
-                  reason.isEmpty()
-                      ? "\nIt is credit, which the shop offers at your next purchase."
-                      : "\n→ Hand over the credit: usher voucher show " + voucher + " --code")
-          .findFirst()
-          .orElse("");
+      return (changed.getOrder().isEmpty()
+              ? changed.getRefundsList()
+              : changed.getOrderRefundsList())
+          .reversed().stream()
+              .filter(refund -> !refund.getSpentVoucher())
+              .limit(1)
+              .map(Refund::getVoucher)
+              .filter(voucher -> !voucher.isEmpty())
+              .map(
+                  voucher ->
+                      reason.isEmpty()
+                          ? "\nIt is credit, which the shop offers at your next purchase."
+                          : "\n→ Hand over the credit: usher voucher show " + voucher + " --code")
+              .findFirst()
+              .orElse("");
     }
   }
 

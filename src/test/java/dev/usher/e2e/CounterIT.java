@@ -116,6 +116,56 @@ class CounterIT {
   }
 
   @Test
+  void aSoldVoucherIsScannedForTwoPerformancesAndTheirOrderPaysOut(EndToEndFixture fixture)
+      throws IOException {
+    prepare(fixture, "first-part", "Agamemnon");
+    var counter =
+        new BrowserCounter(
+            fixture.browser(), fixture.site(), prepare(fixture, "second-part", "Eumenides"));
+    var page = counter.page;
+    counter.openShift("Order test", "0");
+    page.navigate(fixture.site() + "/counter/order");
+    page.locator("[name=voucher]:focus").waitFor();
+    page.locator("[name=gift]").fill("25");
+    counter.press("Enter");
+    counter.button("Cash").click();
+    page.locator("dialog[open] .primary").click();
+    var code = page.locator(".voucher-code").innerText().replace("-", "");
+
+    counter.chooseEvent("agamemnon");
+    counter.keys.type("1o");
+    page.getByText("Show the order (1)").waitFor();
+    counter.chooseEvent("eumenides");
+    counter.keys.type("1v");
+    page.locator(".basket .sums").waitFor();
+    counter.keys.scan(code, TimedKeys.US);
+    page.locator(".ways .primary:focus").waitFor();
+    page.reload();
+    page.getByText("€11.00").waitFor();
+    findBarriers(page);
+    counter.button("Pay later").click();
+    page.locator("dialog[open] [name=displayName]").fill("Orestes");
+    counter.press("Enter");
+    counter.settle();
+    page.getByText("Show booking").first().click();
+    counter.awaitBooking("");
+    counter.returnTickets("ill");
+    page.getByText("Owed at the counter: €11.00").click();
+    counter.settle();
+    page.getByText("Refunded to vouchers").waitFor();
+    findBarriers(page);
+    counter.keys.scan(code, TimedKeys.US);
+    page.getByText("Balance: €7.00").waitFor();
+    findBarriers(page);
+
+    assertThat(counter.closeShift("25").replaceAll("\\s+", " "))
+        .contains("Cash taken €36.00 Cash paid out €11.00");
+    assertThat(counter.scriptErrors).isEmpty();
+    assertThat(barriers).isEmpty();
+    fixture.assertSeatsAndMoneyAgree();
+  }
+
+  @Test
   void keysTypedAheadSellAndAScanNeverDoes(EndToEndFixture fixture) throws IOException {
     var counter =
         new BrowserCounter(fixture.browser(), fixture.site(), prepare(fixture, "scans", "Elektra"));

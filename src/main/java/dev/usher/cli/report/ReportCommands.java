@@ -317,7 +317,7 @@ public final class ReportCommands {
   static final class History extends ApiCommand {
     @Parameters(
         paramLabel = "BOOKING",
-        description = "events/EVENT/bookings/ID, as search shows it.")
+        description = "events/EVENT/bookings/ID or orders/ID, as search shows it.")
     String booking = "";
 
     @Override

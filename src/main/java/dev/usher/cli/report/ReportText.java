@@ -123,7 +123,7 @@ final class ReportText {
 
   static String history(BookingHistory history) {
     var event = history.getEvent();
-    var zone = ZoneId.of(event.getTimeZone());
+    var zone = history.hasEvent() ? ZoneId.of(event.getTimeZone()) : ZoneId.systemDefault();
     var table = Table.of("TIME", "WHAT", "BY", "SEATS", "MONEY", "RECEIPT", "NOTE");
     for (var entry : history.getEntriesList()) {
       var record = entry.getRecord();
@@ -140,12 +140,11 @@ final class ReportText {
     }
     var booking = history.getBooking();
     return Table.oneLine(
-            "%s, %s: %s, %s. Buyer: %s."
+            "%s, %s: %s. Buyer: %s."
                 .formatted(
                     booking.getNumber(),
                     ShortNames.state(booking),
-                    event.getDisplayName(),
-                    start(event),
+                    history.hasEvent() ? event.getDisplayName() + ", " + start(event) : "an order",
                     person(history.getBuyer())))
         + (history.getEntriesCount() == 0
             ? "\nThe ledger has no record of it."

@@ -68,6 +68,7 @@ class OrderCommandsTest {
         .contains("usher order show " + order);
     assertThat(out(BOX_OFFICE, "counter owed")).contains(order, "12.50 EUR");
     out(BOX_OFFICE, "counter payout --cash --amount 12.50 " + order);
+    assertThat(out(BOX_OFFICE, "report history " + order)).contains("an order", "-12.50 EUR cash");
     out(BOX_OFFICE, "return --all --reason ill " + first("events/small/\\S+", sold));
     assertThat(out(BOX_OFFICE, "voucher credit " + order))
         .contains("Voucher 2: 2.50 EUR", "Code: ");

@@ -1,0 +1,199 @@
+/** One order, in the office and at the counter. It has the money; its bookings have the tickets. */
+import { MethodDialog } from '../counter/corrections.js';
+import { UnlessUnanswered } from '../counter/frame.js';
+import { PrintButton } from '../counter/print.js';
+import { SettleButton, SettleDialog } from '../counter/settle.js';
+import { COUNTER_ORDERS, lastOrder } from '../counter/till.js';
+import { t } from '../counter/words.js';
+import { Note } from '../shared/parts.js';
+import { html, useEffect, useState } from '../shared/preact.js';
+import { useLoaded, useStore } from '../shared/store.js';
+import { difference, isFree } from '../shared/words.js';
+import { api, hasRole, useRequestId } from '../staff/api.js';
+import { inArea, isAtCounter } from '../staff/area.js';
+import { Confirm } from '../staff/dialog.js';
+import { TextField, useValues } from '../staff/fields.js';
+import { Badge, Card, Facts, Loaded, PageHeader } from '../staff/layout.js';
+import { notify } from '../staff/notice.js';
+import { houseZone, when } from '../staff/words.js';
+import { exactMoney } from './amounts.js';
+import { WriteOffDialog } from './booking-dialogs.js';
+import { History } from './booking-history.js';
+import { PersonName } from './booking-parts.js';
+import { b } from './booking-words.js';
+import { BankTransferDialog } from './invoice-dialogs.js';
+import { t as invoiceWords } from './invoice-words.js';
+import { CreditInsteadDialog, ORDERS, OrderBadge, VoucherRefunds } from './order-parts.js';
+import { o } from './order-words.js';
+import { REPORTS } from './report-parts.js';
+import { methodName } from './report-words.js';
+import { VoucherCode } from './voucher-parts.js';
+import { v } from './voucher-words.js';
+
+/** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
+/** @import { Order_GiftJson, OrderJson } from '@api/order/v1/order_service_pb.js' */
+/** @import { DialogProps } from './booking-dialogs.js' */
+/** @import { Shown } from './booking-page.js' */
+
+/** @typedef {Shown & { order: OrderJson, events: EventJson[] }} ShownOrder `booking` is the order's money */
+/** @typedef {ShownOrder & { open: (Component: Function, more?: object) => () => void }} Part */
+
+/** @type {(name: string) => Promise<ShownOrder>} */
+async function load(name) {
+  const [order, history] = await Promise.all([
+    api(ORDERS, 'GetOrder', { name }),
+    api(REPORTS, 'GetBookingHistory', { name }),
+  ]);
+  const events = await Promise.all(
+    (order.parts ?? []).map(({ event }) =>
+      api('catalog.CatalogService', 'GetEvent', { name: event }).catch(() => ({ displayName: event })),
+    ),
+  );
+  return { booking: {}, ...history, order, events };
+}
+
+/** @param {{ id: string }} props */
+export const OrderPage = ({ id }) => html`<${UnlessUnanswered}><${LiveOrder} name="orders/${id}" /><//>`;
+
+/** @param {{ name: string }} props */
+function LiveOrder({ name }) {
+  const state = useLoaded(() => load(name), [name]);
+  // The codes of a sale are for the customer who is there now.
+  useEffect(() => () => lastOrder.set({}), []);
+  return html`<${Loaded} state=${state}>${(/** @type {ShownOrder} */ shown) => html`<${Order} shown=${shown} reload=${state.reload} />`}<//>`;
+}
+
+/** @param {{ shown: ShownOrder, reload: () => void }} props */
+function Order({ shown, reload }) {
+  const { order, booking, buyer, entries } = shown;
+  const [dialog, setDialog] = useState(/** @type {{ Component?: Function, more?: object }} */ ({}));
+  /** @type {Part['open']} */
+  const open = (Component, more) => () => setDialog({ Component, more });
+  /** @param {string} text */
+  const onDone = (text) => {
+    notify(text);
+    reload();
+  };
+  const isOpen = order.state === 'STATE_RESERVED';
+  const payout = booking.counter?.payoutDue;
+  const due = isOpen
+    ? { title: t.takePayment, total: order.money, isPayment: true }
+    : payout && { title: t.payOut, total: payout };
+  const { change } = useStore(lastOrder);
+  return html`
+    <${PageHeader} title=${o.title(order.number)} badge=${html`<${OrderBadge} state=${order.state} />`} text=${when(order.createTime, houseZone())}
+      back=${isAtCounter() && { href: '/counter', text: t.sell }}>
+      ${due && hasRole('BOX_OFFICE') && html`<${SettleButton} ...${due} onClick=${open(SettleDialog, { due })} />`}
+      ${due && hasRole('FINANCE') && html`<button class="quiet" onClick=${open(isOpen ? TransferDialog : BankTransferDialog)}>${invoiceWords.transfer}</button>`}
+      ${order.creditable && html`<button class="quiet" onClick=${open(CreditInsteadDialog)}>${o.asCredit}</button>`}
+      ${isOpen && html`<button class="quiet" onClick=${open(CancelDialog)}>${o.cancel}</button>`}
+    <//>
+    ${change && html`<${Card} title="${t.change}: ${exactMoney(change)}" />`}
+    ${
+      order.refundFailed &&
+      html`
+      <${Note} title=${b.refundFailed}>
+        <p>${b.refundFailedText}</p>
+        ${hasRole('FINANCE') && html`<button class="quiet" onClick=${open(WriteOffDialog)}>${b.writeOff}</button>`}
+      <//>`
+    }
+    <${VoucherRefunds} refunds=${order.refunds} />
+    <div class="columns booking">
+      <div class="stack">
+        <${Card} title=${o.items}><${Items} ...${shown} open=${open} /><//>
+        <${Card} title=${b.history}><${History} booking=${booking} entries=${entries} /><//>
+      </div>
+      <div class="stack">
+        <${Card} title=${b.buyer}><div class="stack"><${PersonName} person=${buyer} /></div><//>
+        <${Money} ...${shown} open=${open} />
+      </div>
+    </div>
+    ${dialog.Component && html`<${dialog.Component} ...${shown} ...${dialog.more} onDone=${onDone} onClose=${() => setDialog({})} />`}`;
+}
+
+/** @param {Part} props */
+function Items({ order: { parts = [], gifts = [], donation }, events, open }) {
+  const tickets = parts.map(
+    ({ booking, ticketCount, amount }, i) => html`
+    <li>
+      <div>
+        <strong>${ticketCount} × <bdi>${events[i].displayName}</bdi></strong>
+        <p>${when(events[i].startTime, events[i].timeZone)}</p>
+        ${booking && html`<div class="cluster"><${PrintButton} booking=${{ name: booking }} hasKey=${i === 0} /><a href=${inArea(booking)}>${t.showBooking}</a></div>`}
+      </div>
+      <span>${exactMoney(amount)}</span>
+    </li>`,
+  );
+  return html`
+    <ul class="order-items">
+      ${tickets}
+      ${gifts.map((gift) => html`<${Gift} ...${gift} onReturn=${open(ReturnGiftDialog, { gift })} />`)}
+      ${!isFree(donation) && html`<li><strong>${o.donation}</strong><span>${exactMoney(donation)}</span></li>`}
+    </ul>`;
+}
+
+/** @param {Order_GiftJson & { onReturn: () => void }} props */
+function Gift({ voucher, amount, returned, onReturn }) {
+  const justSold = lastOrder.value.gifts?.find((each) => each.voucher?.name === voucher?.name)?.voucher;
+  return html`
+    <li>
+      <div>
+        <strong>${voucher ? html`<a href=${inArea(voucher.name)}>${v.title(voucher.number)}</a>` : o.gift}</strong> ${returned && html`<${Badge}>${b.returned}<//>`}
+        ${voucher && !returned && html`<${VoucherCode} voucher=${justSold ?? voucher} />`}
+        ${voucher && isFree(difference(amount, voucher.balance)) && html`<button class="link" onClick=${onReturn}>${o.returnGift}</button>`}
+      </div>
+      <span>${exactMoney(amount)}</span>
+    </li>`;
+}
+
+/** @param {Part} props */
+function Money({ order, booking: { counter = {} }, open }) {
+  const { spentVouchers = [], payments = [], refunded, refundPending, expireTime } = order;
+  const taken = payments.filter(({ method, state }) => method !== 'voucher' && state === 'STATE_TAKEN');
+  const wasAtTill = counter.payouts || payments.some(({ method }) => method === 'cash' || method === 'terminal');
+  return html`
+    <${Card} title=${b.money}>
+      <${Facts} rows=${[
+        [b.total, order.total && exactMoney(order.total)],
+        ...(order.refusal ? [] : spentVouchers).map(({ voucher, amount }) => [
+          html`<a href=${inArea(voucher?.name)}>${v.title(voucher?.number)}</a>`,
+          exactMoney(amount),
+        ]),
+        ...taken.map(({ method, amount }) => [methodName(method, order.wayToPay), exactMoney(amount)]),
+        [o.toPay, expireTime && exactMoney(order.money)],
+        [t.payBy, when(expireTime, houseZone())],
+        [b.paidBack, !isFree(refunded) && exactMoney(refunded)],
+        [b.stillOwed, !isFree(refundPending) && exactMoney(refundPending)],
+      ]} />
+      ${wasAtTill && html`<button class="link" onClick=${open(MethodDialog)}>${t.correctMethod}</button>`}
+    <//>`;
+}
+
+/** @param {DialogProps & ShownOrder} props */
+function TransferDialog({ order: { name, money }, onDone, onClose }) {
+  const { values, field } = useValues({ reference: '' });
+  const once = useRequestId();
+  const action = async () => {
+    await once({ name, bankTransfer: values }, (request) => api(COUNTER_ORDERS, 'PayOrder', request));
+    onDone(invoiceWords.recorded);
+  };
+  return html`
+    <${Confirm} title=${invoiceWords.transfer} label=${invoiceWords.record} text=${o.transferText} sums=${[[o.toPay, exactMoney(money)]]} ...${{ action, onClose }} texts=${t.problems}>
+      <${TextField} label=${invoiceWords.reference} hint=${invoiceWords.referenceHint} maxlength="60" ...${field('reference')} />
+    <//>`;
+}
+
+/** @param {DialogProps} props */
+function CancelDialog({ booking: { name }, onDone, onClose }) {
+  const action = async () =>
+    onDone((await api(ORDERS, 'CancelOrder', { name })).refusal ? b.done('') : o.paidMeanwhile);
+  return html`<${Confirm} isDanger title=${o.cancel} label=${o.cancel} text=${o.cancelText} ...${{ action, onClose }} />`;
+}
+
+/** @param {DialogProps & { gift: Order_GiftJson }} props */
+function ReturnGiftDialog({ booking: { name }, gift: { voucher, amount }, onDone, onClose }) {
+  const action = () => api(ORDERS, 'ReturnVoucher', { name, voucher: voucher?.name }).then(() => onDone(b.done('')));
+  return html`
+    <${Confirm} isDanger title=${o.returnGift} label=${o.returnGift} text=${o.returnGiftText} sums=${[[v.title(voucher?.number), exactMoney(amount)]]}
+      ...${{ action, onClose }} texts=${o.problems} />`;
+}

@@ -1,0 +1,112 @@
+/** How lists and the page of a booking show orders and credit. */
+import { COUNTER_ORDERS } from '../counter/till.js';
+import { t } from '../counter/words.js';
+import { html } from '../shared/preact.js';
+import { useLoaded } from '../shared/store.js';
+import { isFree, sum } from '../shared/words.js';
+import { api, useRequestId } from '../staff/api.js';
+import { inArea } from '../staff/area.js';
+import { Confirm } from '../staff/dialog.js';
+import { Badge, Card } from '../staff/layout.js';
+import { Problem } from '../staff/notice.js';
+import { Table, usePaged } from '../staff/table.js';
+import { houseZone, when } from '../staff/words.js';
+import { exactMoney } from './amounts.js';
+import { PersonName } from './booking-parts.js';
+import { b } from './booking-words.js';
+import { o } from './order-words.js';
+import { VoucherCode } from './voucher-parts.js';
+
+/** @import { BookingJson, RefundJson } from '@api/booking/v1/booking_service_pb.js' */
+/** @import { CounterOrderJson } from '@api/order/v1/counter_order_service_pb.js' */
+/** @import { FoundOrderJson } from '@api/report/v1/report_service_pb.js' */
+/** @import { Column } from '../staff/table.js' */
+/** @import { DialogProps } from './booking-dialogs.js' */
+
+export const ORDERS = 'order.OrderService';
+
+const TONES = { STATE_RESERVED: 'warn', STATE_CONFIRMED: 'good' };
+
+/** @param {{ state?: string }} props */
+export const OrderBadge = ({ state = '' }) =>
+  html`<${Badge} tone=${Reflect.get(TONES, state)}>${Reflect.get(o.states, state) ?? b.statuses.STATUS_PAYING}<//>`;
+
+/** @type {(refunds: RefundJson[], ...states: string[]) => RefundJson['amount']} */
+const sumOf = (refunds, ...states) =>
+  sum(refunds.filter(({ state = '' }) => states.includes(state)).map(({ amount }) => amount ?? {}));
+
+export function OpenOrders() {
+  const orders = usePaged(async (pageToken) => {
+    const { orders: rows, nextPageToken } = await api(COUNTER_ORDERS, 'ListOpenOrders', { pageToken });
+    return { rows, nextPageToken };
+  }, []);
+  /** @type {Column<CounterOrderJson>[]} */
+  const columns = [
+    { title: o.order, cell: ({ order }) => order?.number },
+    { title: t.customer, cell: (row) => html`<bdi>${row.customerDisplayName || row.customerEmail}</bdi>` },
+    { title: t.payBy, isMinor: true, cell: ({ order }) => when(order?.expireTime, houseZone()) },
+    { title: t.amount, kind: 'number', cell: ({ order }) => exactMoney(order?.money) },
+  ];
+  return html`
+    <${Card} title=${o.open}>
+      <${Table} label=${o.open} columns=${columns} ...${orders} href=${(/** @type {CounterOrderJson} */ { order }) => inArea(order?.name)} empty=${o.noneOpen} />
+    <//>`;
+}
+
+/** @param {{ orders: FoundOrderJson[] }} props */
+export function FoundOrders({ orders }) {
+  /** @type {Column<FoundOrderJson>[]} */
+  const columns = [
+    { title: o.order, cell: ({ number }) => html`<span class="booking-number">${number}</span>` },
+    { title: b.buyer, cell: ({ buyer }) => html`<${PersonName} person=${buyer} />` },
+    { title: b.booked, isMinor: true, cell: ({ createTime }) => when(createTime, houseZone()) },
+    { title: b.total, kind: 'number', isMinor: true, cell: ({ total }) => exactMoney(total) },
+    { title: b.state, cell: ({ state }) => html`<${OrderBadge} state=${state} />` },
+  ];
+  return html`<${Table} label=${o.orders} rows=${orders} columns=${columns} href=${(/** @type {FoundOrderJson} */ { name }) => inArea(name)} />`;
+}
+
+/** @param {{ booking: BookingJson }} props a part, whose refunds are owed by its order */
+export function OrderOfPart({ booking: { order: name, revision, orderRefunds = [] } }) {
+  const { value: order, error, reload } = useLoaded(() => api(ORDERS, 'GetOrder', { name }), [revision]);
+  const due = sumOf(order?.refunds ?? [], 'STATE_AT_COUNTER');
+  // Old tickets have paid for the order, so their booking owes this.
+  const further = orderRefunds.find(
+    ({ payer, state }) => payer !== name && (state === 'STATE_AT_COUNTER' || state === 'STATE_FAILED'),
+  );
+  const link = isFree(due)
+    ? html`<a class="button quiet" href=${inArea(name)}>${o.show}</a>`
+    : html`<a class="button primary" href=${inArea(name)}>${t.payouts}: ${exactMoney(due)}</a>`;
+  return html`
+    <${Card} title=${o.title(order?.number)} text=${o.ofPart} actions=${link}>
+      ${further && html`<a href=${inArea(further.payer)}>${b.stillOwed}: ${b.otherOfExchange}</a>`}
+      <${Problem} error=${error} retry=${reload} />
+    <//>`;
+}
+
+/** @param {{ refunds?: RefundJson[] }} props a customer without an address gets the code from the clerk */
+export function VoucherRefunds({ refunds = [] }) {
+  const made = refunds.filter(({ voucher, state }) => voucher && state === 'STATE_MADE');
+  /** @param {string} [name] */
+  const amountOf = (name) =>
+    exactMoney(
+      sumOf(
+        made.filter(({ voucher }) => voucher === name),
+        'STATE_MADE',
+      ),
+    );
+  const rows = [...new Set(made.map(({ voucher }) => voucher))].map(
+    (name) =>
+      html`<div class="cluster" key=${name}><a href=${inArea(name)}>${amountOf(name)}</a><${VoucherCode} voucher=${{ name }} /></div>`,
+  );
+  return rows.length > 0 && html`<${Card} title=${o.onVouchers}>${rows}<//>`;
+}
+
+/** @param {DialogProps} props of a booking or an order */
+export function CreditInsteadDialog({ booking: { name, refunds = [] }, onDone, onClose }) {
+  const once = useRequestId();
+  const action = () => once({ name }, (request) => api(ORDERS, 'TakeCredit', request)).then(() => onDone(b.done('')));
+  return html`
+    <${Confirm} title=${o.asCredit} label=${o.asCredit} text=${o.asCreditHint} ...${{ action, onClose }} texts=${t.problems}
+      sums=${[[o.toVoucher, exactMoney(sumOf(refunds, 'STATE_AT_COUNTER', 'STATE_FAILED'))]]} />`;
+}

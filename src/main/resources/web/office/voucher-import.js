@@ -1,0 +1,60 @@
+/** Takes over the vouchers of another system, after it has shown what the node reads in the file. */
+
+import { useAction } from '../shared/action.js';
+import { Note, Waiting } from '../shared/parts.js';
+import { html, useState } from '../shared/preact.js';
+import { useLoaded } from '../shared/store.js';
+import { api } from '../staff/api.js';
+import { Confirm } from '../staff/dialog.js';
+import { Facts } from '../staff/layout.js';
+import { Problem } from '../staff/notice.js';
+import { exactMoney } from './amounts.js';
+import { FileButton, readTable, UPLOAD } from './files.js';
+import { q } from './question-words.js';
+import { QuestionFields } from './questions.js';
+import { useCurrency, VOUCHERS } from './voucher-parts.js';
+import { v } from './voucher-words.js';
+
+/** @import { ImportVouchersResponseJson } from '@api/order/v1/voucher_service_pb.js' */
+
+const COUNTS = /** @type {const} */ (['newCount', 'expiredCount', 'knownCount', 'skippedCount']);
+
+/** @param {{ onDone: (notice: string) => void, onClose: () => void }} props */
+export function VoucherImport({ onDone, onClose }) {
+  const [input, setInput] = useState({ name: '', content: '', answers: {} });
+  const { name, content, answers } = input;
+  const currency = useCurrency();
+  const choose = useAction(async (/** @type {File} */ file) => setInput({ ...(await readTable(file)), answers: {} }));
+  /** @param {boolean} validateOnly */
+  const send = (validateOnly) =>
+    api(VOUCHERS, 'ImportVouchers', { file: content, answers, currencyCode: currency.code, validateOnly }, UPLOAD);
+  const { value: report, error } = useLoaded(
+    async () => (name && currency.code ? send(true) : undefined),
+    [input, currency.code],
+  );
+  return html`
+    <${Confirm} isWide title=${v.import} label=${v.import} text=${v.importText} onClose=${onClose} labels=${v}
+      action=${() => send(false).then(() => onDone(v.imported))} disabled=${!report?.newCount || Boolean(report.faultyCount)}>
+      <div class="cluster"><${FileButton} label=${v.choose} onFile=${choose.run} /><bdi>${name}</bdi></div>
+      ${currency.field}
+      <${QuestionFields} key=${content} open=${report?.questions} value=${answers} onChange=${(/** @type {object} */ next) => setInput({ ...input, answers: next })} />
+      <${Problem} error=${choose.error ?? error} labels=${v} />
+      ${report?.total ? html`<${Preview} ...${report} />` : name && !report && !error && html`<${Waiting} lines=${2} />`}
+    <//>`;
+}
+
+/** @param {ImportVouchersResponseJson} report */
+function Preview(report) {
+  const columns = Object.entries(report.columns ?? {}).map(
+    ([key, heading]) => `${Reflect.get(q.fields, key)}: ${q.column} "${heading}"`,
+  );
+  const problems = report.problems?.map(
+    ({ line, value, code = '', description }) =>
+      html`<li>${q.line} ${line}, <q><bdi>${value}</bdi></q>: ${Reflect.get(v.faults, code) ?? description}</li>`,
+  );
+  return html`
+    <p class="hint">${columns.join(' · ')}</p>
+    <${Facts} kind="sums" rows=${[...COUNTS.map((count) => [v[count], report[count]]), [v.balance, exactMoney(report.total)]]} />
+    ${report.faultyCount && html`<${Note} title=${v.faulty(report.faultyCount)} />`}
+    ${problems && html`<ul>${problems}</ul>`}`;
+}
