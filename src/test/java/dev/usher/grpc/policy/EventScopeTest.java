@@ -61,13 +61,13 @@ class EventScopeTest {
 
   /** A scope cannot read tokens, so each of these has to use {@code CallContext.eventsInScope}. */
   @Test
-  void onlyTheListOfEventsHasPagesForALimitedKeyThatNamesNoEvent() {
+  void onlyTheListsOfEventsAndSeriesHavePagesForALimitedKeyThatNamesNoEvent() {
     assertThat(MethodPolicy.all())
         .filteredOn(policy -> policy.method().getInputType().findFieldByName("page_token") != null)
         .filteredOn(policy -> policy.declared().getSession() != Policy.Session.SESSION_IGNORED)
         .filteredOn(policy -> policy.roles().isEmpty() || policy.declared().getTouchesNoEvent())
         .filteredOn(policy -> policy.method().getInputType().findFieldByName("parent") == null)
         .extracting(policy -> policy.method().getName())
-        .containsExactly("ListEvents");
+        .containsExactlyInAnyOrder("ListEvents", "ListSeries");
   }
 }
