@@ -1,6 +1,9 @@
 package dev.usher.grpc.port;
 
+import static io.netty.handler.flush.FlushConsolidationHandler.DEFAULT_EXPLICIT_FLUSH_AFTER_FLUSHES;
+
 import io.netty.channel.Channel;
+import io.netty.handler.flush.FlushConsolidationHandler;
 import io.vertx.core.Deployable;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
@@ -8,9 +11,12 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
 import io.vertx.core.http.Http2Settings;
+import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.http.HttpVersion;
 import io.vertx.core.net.SocketAddress;
+import io.vertx.core.net.impl.ConnectionBase;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -128,8 +134,7 @@ public final class ClientPort {
               port.servers.add(server);
               return server
                   .exceptionHandler(ClientPort::connectionFailed)
-                  .connectionHandler(
-                      connection -> connection.exceptionHandler(ClientPort::connectionFailed))
+                  .connectionHandler(ClientPort::connected)
                   .requestHandler(request -> new HttpCall(request, streams).serve(heads, handler))
                   .listen(address);
             };
@@ -161,6 +166,19 @@ public final class ClientPort {
       port.tls().get().configure(options, vertx);
     }
     return options;
+  }
+
+  private static void connected(HttpConnection connection) {
+    connection.exceptionHandler(ClientPort::connectionFailed);
+    if (connection.protocolVersion() == HttpVersion.HTTP_2) {
+      // Else a response's headers, body and trailers each cost a packet, and a record of TLS.
+      var http = ((ConnectionBase) connection).channelHandlerContext();
+      http.pipeline()
+          .addBefore(
+              http.name(),
+              "flushes",
+              new FlushConsolidationHandler(DEFAULT_EXPLICIT_FLUSH_AFTER_FLUSHES, true));
+    }
   }
 
   /** Anybody can cause these, so they must not fill the log. */
