@@ -78,6 +78,8 @@ export function isScriptError(error: unknown): boolean;
 
 export function setNodes(addresses: string[]): void;
 
+export function returnToFirstNode(): void;
+
 export function onConnection(
   listener: (connection: { lost: boolean; node: string; isBroken?: boolean }) => void,
 ): () => void;

@@ -63,6 +63,11 @@ export function setNodes(addresses) {
   current = 0;
 }
 
+/** Goes back to the page's first node, which a failure may have left without visitors. */
+export function returnToFirstNode() {
+  current = 0;
+}
+
 /**
  * Calls `listener({ lost, node })` when the connection is lost, and when a node answers again; with `isBroken` when an
  * error of a script has ended a stream.

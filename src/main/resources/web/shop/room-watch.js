@@ -1,6 +1,6 @@
 /** Follows a waiting room and the buyer's entry. The room is a cached document; the entry is read again at its turn. */
 import { useEffect, useMemo, useState } from '../shared/preact.js';
-import { call, callCached, serverNow } from '../shared/rpc.js';
+import { call, callCached, returnToFirstNode, serverNow } from '../shared/rpc.js';
 import { hasSession, user } from '../shared/session.js';
 import { useStore } from '../shared/store.js';
 import { isQueued, positionOf, withLot } from './room-place.js';
@@ -44,6 +44,8 @@ async function read(name, known) {
   const kept = known.entry && (await withLot(room, known.entry));
   if (!isOutdated(room, kept)) return { room, entry: kept };
   if (!hasSession()) return { room, entry: null };
+  // Each node has its own share of the provider's rate.
+  if (kept?.state === 'STATE_WAITING') returnToFirstNode();
   const entry = await call(ROOMS, 'GetRoomEntry', { name }).catch((/** @type {CallError} */ { code }) =>
     NO_ENTRY.includes(code) ? null : kept,
   );

@@ -55,9 +55,8 @@ public final class EdgeServer {
     drainControl.setDraining(on);
   }
 
-  /** Whether calls have to wait in line. */
-  public boolean isRush() {
-    return admission.isRush();
+  public Admission lines() {
+    return admission;
   }
 
   /** Since the start, without health checks and the operators' calls about the cluster. */

@@ -33,6 +33,7 @@ import dev.usher.environment.Backoff;
 import dev.usher.environment.Environment;
 import dev.usher.environment.trace.CallTracer;
 import dev.usher.grpc.CallAudit;
+import dev.usher.grpc.admission.Admission;
 import dev.usher.grpc.service.EdgeServices;
 import dev.usher.grpc.web.WebSettings;
 import dev.usher.payment.DeclineLimiter;
@@ -103,6 +104,7 @@ public final class ApplicationActors implements AutoCloseable {
   private final WebhookDispatcher webhooks;
   private final WaitingRooms rooms;
   private final RoomKeeper roomKeeper;
+  private volatile Supplier<Duration> lineWait = () -> Duration.ZERO;
 
   /** Starts the local actors and registers the sharded ones. */
   public ApplicationActors(
@@ -130,7 +132,7 @@ public final class ApplicationActors implements AutoCloseable {
         new RoomKeeper(
             rooms,
             settings.rooms().turnsPerSecond(provider.clusterRates()),
-            provider::authorizationWait,
+            () -> lineWait.get().plus(provider.authorizationWait()),
             environment);
     this.auth = spawn(authActor(), "auth");
     var orphanSearches =
@@ -236,9 +238,10 @@ public final class ApplicationActors implements AutoCloseable {
     return provider;
   }
 
-  /** Puts off what can wait while buyers do. */
-  void giveWayTo(BooleanSupplier isRush) {
-    mail.giveWayTo(isRush);
+  /** Puts off mail and the turns of waiting rooms while buyers wait. */
+  void giveWayTo(Admission lines) {
+    mail.giveWayTo(lines::isRush);
+    lineWait = lines::paymentWait;
   }
 
   /** Creates the operator's account if it does not exist. */

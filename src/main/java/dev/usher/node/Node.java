@@ -213,7 +213,7 @@ public final class Node {
                 new CallAudit(audit, environment),
                 tracer));
     stops.push(() -> closeEdge(edge));
-    services.giveWayTo(edge::isRush);
+    services.giveWayTo(edge.lines());
     replication.setActiveCalls(edge::activeCalls);
     replication.drainStatus().subscribe(edge::setDraining);
     running =

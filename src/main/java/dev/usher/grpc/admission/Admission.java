@@ -34,6 +34,9 @@ public final class Admission {
   static final int MAX_PAYMENT_CALLS = 128;
   static final int MIN_PAYMENT_CALLS = 8;
 
+  /** At Stripe's live limits, every fourth request of a node may be an authorization. */
+  private static final int REQUESTS_PER_PAYMENT = 4;
+
   /** Nobody has waited for this long: the rush is over. */
   static final Duration CALM_AFTER = Duration.ofSeconds(2);
 
@@ -58,6 +61,8 @@ public final class Admission {
   }
 
   private final Map<Policy.Line, Line> lines = new EnumMap<>(Policy.Line.class);
+  private final Line payments;
+  private final Duration timePerPayment;
   private final Visits visits;
   private final Alarm alarm;
   private final Executor executor;
@@ -82,7 +87,11 @@ public final class Admission {
         providerRate == 0
             ? MAX_PAYMENT_CALLS
             : Math.clamp(providerRate, MIN_PAYMENT_CALLS, MAX_PAYMENT_CALLS);
-    var payments = new Line(() -> paymentCalls, Duration.ofSeconds(10));
+    this.timePerPayment =
+        providerRate == 0
+            ? Duration.ZERO
+            : Duration.ofSeconds(REQUESTS_PER_PAYMENT).dividedBy(providerRate);
+    this.payments = new Line(() -> paymentCalls, Duration.ofSeconds(10));
     lines.put(Policy.Line.LINE_PAYMENT, payments);
     lines.put(
         Policy.Line.LINE_PASSWORD,
@@ -111,6 +120,11 @@ public final class Admission {
 
   private synchronized int length(Line line) {
     return line.length();
+  }
+
+  /** About how long the provider's rate keeps the last payment in line. */
+  public Duration paymentWait() {
+    return timePerPayment.multipliedBy(length(payments));
   }
 
   /** Whether calls have to wait, so that work which can be put off should be. */

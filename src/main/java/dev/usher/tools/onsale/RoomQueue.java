@@ -74,6 +74,7 @@ public record RoomQueue(String room, List<String> tokens) {
       }
       var polled = PolledRoom.of(status);
       if (polled.hasAdmitted(number)) {
+        browser.returnToFirstNode();
         entry = stranger.patiently(() -> browser.call(ROOMS + "GetRoomEntry", name));
       }
       if (entry.path("state").asText().equals("STATE_TURN")) {

@@ -80,6 +80,7 @@ final class StrangerBrowser implements AutoCloseable {
   private final VisitedShop shop;
   private final String address;
   private final RushTally tally;
+  private final int firstNode;
   private int node;
   private long graceMs = MIN_GRACE_MS;
   private BrowserConnection calls;
@@ -94,7 +95,8 @@ final class StrangerBrowser implements AutoCloseable {
       BrowserNetwork network, VisitedShop shop, int firstNode, int number, RushTally tally) {
     this.network = network;
     this.shop = shop;
-    this.node = firstNode % shop.servers().size();
+    this.firstNode = firstNode % shop.servers().size();
+    this.node = this.firstNode;
     this.address = "198.%d.%d.%d".formatted(18 + (number >> 16), (number >> 8) & 255, number & 255);
     this.tally = tally;
     aimAtNode();
@@ -104,6 +106,14 @@ final class StrangerBrowser implements AutoCloseable {
     var server = shop.servers().get(node);
     calls = new BrowserConnection(network, server, shop.usesTls());
     stream = shop.usesTls() ? calls : new BrowserConnection(network, server, false);
+  }
+
+  void returnToFirstNode() {
+    if (node != firstNode) {
+      node = firstNode;
+      close();
+      aimAtNode();
+    }
   }
 
   void logIn(String token) {

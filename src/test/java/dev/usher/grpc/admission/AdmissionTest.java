@@ -67,6 +67,18 @@ class AdmissionTest {
   }
 
   @Test
+  void paymentsInLineWaitAsLongAsTheProviderNeedsForThem() {
+    fill(LINE_PAYMENT, PROVIDER_RATE);
+    assertThat(admission.paymentWait()).isZero();
+
+    for (int i = 0; i < 20; i++) {
+      assertThat(enter(LINE_PAYMENT, "buyer " + i)).isNotDone();
+    }
+
+    assertThat(admission.paymentWait()).hasSeconds(8);
+  }
+
+  @Test
   void paymentsTakeTheRoomOfNewcomersButForAFew() {
     var payments = fill(LINE_PAYMENT, PROVIDER_RATE);
     assertThat(enter(LINE_PAYMENT, "one more")).isNotDone();

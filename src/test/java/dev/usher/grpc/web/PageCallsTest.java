@@ -98,6 +98,22 @@ class PageCallsTest {
   }
 
   @Test
+  void aPageStaysAtTheNextNodeUntilItReturnsToItsFirst() throws Exception {
+    var wasFirst =
+        run(
+            """
+            const seen = [];
+            setNodes(['next']);
+            change = (url, body) => [seen.push(url.startsWith(node)) === 1 ? 'dead' : url.replace('next', node), body];
+            const list = () => call('booking.BookingService', 'ListSeats', { parent: 'events/hamlet' });
+            const { returnToFirstNode } = await import('./rpc.js');
+            print(list().then(list).then(returnToFirstNode).then(list).then(() => seen.join()));
+            """);
+
+    assertThat(wasFirst.asText()).isEqualTo("true,false,false,true");
+  }
+
+  @Test
   void aPageAsksItsProxyForAnotherNodeOnlyAfterAFailure() throws Exception {
     var routes =
         run(
