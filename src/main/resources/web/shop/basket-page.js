@@ -82,7 +82,7 @@ export function BasketPage() {
     return html`
       <div class="narrow">
         <${Title}>${t.basket}<//>
-        ${placing.refusal && html`<${RefusedOrder} refusal=${placing.refusal} events=${[]} />`}
+        ${placing.refusal && html`<${RefusedOrder} refusal=${placing.refusal} />`}
         ${notes.length > 0 ? notes : html`<p>${t.emptyBasket}</p>`}
         <p class="actions"><a class="button primary" href="/">${w.seeWhatIsOn}</a><a href="/bookings">${w.myTickets}</a></p>
       </div>`;

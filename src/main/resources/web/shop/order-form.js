@@ -101,7 +101,7 @@ export function OrderForm({ placing, holds = [], events = [], more, wording, onB
       wording=${words} extras=${(takesVouchers || takesDonation || exchange) && extras} mayPayFirst isOrdering=${isOrdering}
       isUnpriced=${!donation || !(isPlain || loaded.value)} onPay=${pay}>
       <${Unanswered} placing=${placing} />
-      ${refusal ? html`<${RefusedOrder} refusal=${refusal} events=${events} retry=${loaded.error && loaded.reload} />` : !placing.sent && children}
+      ${refusal ? html`<${RefusedOrder} refusal=${refusal} retry=${loaded.error && loaded.reload} />` : !placing.sent && children}
     <//>`;
 }
 
@@ -117,10 +117,12 @@ export const ResumedOrder = ({ placing }) => html`
     ${placing.obstacle ? html`<${Unanswered} placing=${placing} />` : html`<${Waiting} />`}
   </div>`;
 
-/** @param {{ refusal: Hold_RefusalJson, events: EventJson[], retry?: () => void }} props a quote can be retried */
-export function RefusedOrder({ refusal, events, retry }) {
+/** @param {{ refusal: Hold_RefusalJson, retry?: () => void }} props a quote can be retried */
+export function RefusedOrder({ refusal, retry }) {
   const { title, text } = explain(refusal);
-  const event = events.find(({ name }) => name === refusal.metadata?.part);
+  // Its hold may have left the basket.
+  const name = refusal.metadata?.part;
+  const { value: event } = useLoaded(async () => name && call('catalog.CatalogService', 'GetEvent', { name }), [name]);
   return html`
     <${Note} title=${event ? `${performanceName(event)}: ${title}` : title}>
       <p>${!retry && t.nothingBought} ${refusal.reason !== 'PRICE_CHANGED' && text}</p>

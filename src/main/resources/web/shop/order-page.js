@@ -143,7 +143,7 @@ function Gift({ gift: { amount, voucher, returned, returnable }, source }) {
   const giveBack = (options = {}) =>
     call(SERVICE, 'ReturnVoucher', { name: source.name, voucher: voucher.name }, options);
   return html`
-    <${Voucher} voucher=${voucher}>
+    <${Voucher} voucher=${voucher} source=${source}>
       ${returnable && html`<${AskFirst} source=${source} words=${t.returnGift(money(amount))} action=${giveBack} />`}
     <//>`;
 }

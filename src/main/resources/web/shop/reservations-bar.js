@@ -6,7 +6,7 @@ import { navigate, path } from '../shared/router.js';
 import { call } from '../shared/rpc.js';
 import { user } from '../shared/session.js';
 import { useLoaded, useStore } from '../shared/store.js';
-import { duration, isFree, translated, w } from '../shared/words.js';
+import { duration, isFree, shortDate, translated, w } from '../shared/words.js';
 import { setChoice } from './choice.js';
 import { changeExtras, useExtras } from './extras.js';
 import { eventOf, refreshReservations, releaseHold, reservations, timeLeftMs, useTimeLeft } from './holds.js';
@@ -72,6 +72,7 @@ function Reservation({ hold }) {
     <div class="reservation">
       <p>
         <strong>${translated(event.value?.displayName)}</strong>
+        ${event.value?.startTime && html`<span>${shortDate(event.value.startTime, event.value.timeZone)}</span>`}
         <span>${isPaying ? w.paymentUnfinished : w.seatsReserved(seats.length)}</span>
         ${!hold.order && html`<span role="timer">${leftMs > 0 ? w.left(duration(leftMs)) : w.checkingTime}</span>`}
       </p>

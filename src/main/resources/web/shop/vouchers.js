@@ -1,11 +1,12 @@
 /** A voucher with its balance, and the credit that a booking or an order gives. */
 import { useAction } from '../shared/action.js';
+import { savePdf } from '../shared/download.js';
 import { newRequestId } from '../shared/ids.js';
 import { Note, Refusal } from '../shared/parts.js';
 import { html, useState } from '../shared/preact.js';
 import { call } from '../shared/rpc.js';
 import { useLoaded } from '../shared/store.js';
-import { isFree, longDate, money, nanos } from '../shared/words.js';
+import { isFree, language, longDate, money, nanos } from '../shared/words.js';
 import { t } from './order-words.js';
 
 /** @import { RefundJson } from '@api/booking/v1/booking_service_pb.js' */
@@ -14,26 +15,54 @@ import { t } from './order-words.js';
 
 /** @typedef {Pick<BookingSource, 'name' | 'authorized' | 'refresh'>} Source of a booking or an order */
 
-/** @param {{ voucher: VoucherJson, children?: unknown }} props */
-export function Voucher({
-  voucher: { origin, code, initial, balance, reserved, expireTime, expired, blocked },
-  children,
-}) {
+/** @param {VoucherJson} voucher */
+const canBeSpent = ({ blocked, expired, balance }) => !blocked && !expired && !isFree(balance);
+
+/** @param {{ voucher: VoucherJson, source?: Source, children?: unknown }} props */
+export function Voucher({ voucher, source, children }) {
+  const { origin, code, initial, balance, reserved, expireTime, expired, blocked } = voucher;
   const facts = [
     nanos(balance) < nanos(initial) && t.leftOf(money(initial)),
     !isFree(reserved) && t.reserved(money(reserved)),
     // It ends at the midnight after its last day.
     expireTime && (expired ? t.expired : t.validUntil)(longDate(Date.parse(expireTime) - 1)),
     blocked && t.blocked,
-    !blocked && !expired && !isFree(balance) && t.howToSpend,
+    canBeSpent(voucher) && t.howToSpend,
   ];
   return html`
     <div class="voucher">
       <p class="worth"><span>${origin === 'credit' ? t.credit : t.voucher}</span><b>${money(balance)}</b></p>
       ${code && html`<code>${code}</code>`}
       <p class="hint">${facts.filter(Boolean).join(' ')}</p>
+      <${VoucherPdf} voucher=${voucher} source=${source} />
       ${children}
     </div>`;
+}
+
+/** @param {{ voucher: VoucherJson, source?: Source }} props without a source, by the session */
+function VoucherPdf({ voucher, source }) {
+  const { run, isBusy, error } = useAction(async (/** @type {Event & { target: HTMLFormElement }} */ event) => {
+    event.preventDefault();
+    const dedication = event.target.dedication?.value;
+    const request = {
+      name: voucher.name,
+      source: source?.name ?? voucher.source,
+      dedication,
+      language: language.value,
+    };
+    const get = (options = {}) =>
+      call('order.OrderService', 'GetVoucherPdf', request, { ...options, attemptMs: 25_000 });
+    savePdf(await (source?.authorized(get) ?? get()));
+  });
+  if (!voucher.code || !canBeSpent(voucher)) return null;
+  const dedication = html`
+    <label class="field"><span>${t.dedication}</span><textarea name="dedication" rows="2" maxlength="200"></textarea></label>`;
+  return html`
+    <form class="account-form no-print" onSubmit=${run}>
+      ${voucher.origin === 'gift' && dedication}
+      <button class="quiet" disabled=${isBusy}>${t.downloadVoucher}</button>
+      ${error && html`<${Refusal} error=${error} />`}
+    </form>`;
 }
 
 /**
@@ -68,6 +97,6 @@ export function Credit({ source, refunds, canTake }) {
     <div class="credit no-print">
       ${canTake && html`<${AskFirst} source=${source} words=${t.takeCredit} action=${take} />`}
       ${error && error.code !== 'permission_denied' && html`<${Refusal} error=${error} retry=${reload} />`}
-      ${value?.vouchers?.map((voucher) => html`<${Voucher} key=${voucher.name} voucher=${voucher} />`)}
+      ${value?.vouchers?.map((voucher) => html`<${Voucher} key=${voucher.name} voucher=${voucher} source=${source} />`)}
     </div>`;
 }

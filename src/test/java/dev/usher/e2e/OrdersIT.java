@@ -6,6 +6,8 @@ import static dev.usher.e2e.BrowserBuyer.pay;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
+import dev.usher.api.booking.v1.BookingServiceGrpc;
+import dev.usher.api.booking.v1.DeleteHoldRequest;
 import dev.usher.api.house.v1.HouseServiceGrpc;
 import dev.usher.api.house.v1.UpdateHouseRequest;
 import dev.usher.cli.term.Amounts;
@@ -14,6 +16,7 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -106,6 +109,27 @@ class OrdersIT {
   }
 
   @Test
+  void aHoldThatEndsBeforeTheOrderArrivesIsNamedAndNothingIsBought() {
+    guest.reserveElsewhere(first, Duration.ofMinutes(5));
+    var ending =
+        DeleteHoldRequest.newBuilder()
+            .setName(guest.reserveElsewhere(second, Duration.ofMinutes(5)));
+    var tab = guest.openTab("basket");
+    tab.route(
+        "**/CreateOrder",
+        route -> {
+          guest.client.call(BookingServiceGrpc.getDeleteHoldMethod(), ending.build());
+          route.resume();
+        });
+
+    pay(tab, GOOD_CARD);
+
+    tab.getByText(Pattern.compile("The Magic Flute, .*: Your reservation has ended")).waitFor();
+    tab.getByText("Pay " + euros(2 * ticketMinor)).waitFor();
+    assertThat(charges()).isEmpty();
+  }
+
+  @Test
   void aGiftWhoseAnswerIsLostIsChargedOnceAndCanBeReturned() {
     var tab = guest.openTab("vouchers/buy?amount=30");
     tab.route(
@@ -146,6 +170,8 @@ class OrdersIT {
     tab.getByText(euros(2 * ticketMinor) + " went to a voucher").waitFor();
     // One for the old ticket, and one for the difference.
     var code = tab.locator(".voucher code").nth(1).innerText();
+    assertThat(tab.waitForDownload(() -> click(tab, "Download the voucher")).path())
+        .isNotEmptyFile();
 
     tab.navigate(guest.site + "/vouchers");
     tab.getByLabel("Voucher code").fill(code);
