@@ -1,4 +1,4 @@
-/** Prints a booking's tickets and receipts on the paper that this device remembers. */
+/** Prints tickets, receipts, orders and vouchers on the paper that this device remembers. */
 
 import { useAction } from '../shared/action.js';
 import { fromBase64, savePdf } from '../shared/download.js';
@@ -70,5 +70,19 @@ export function PrintButton({ booking: { name, state }, hasKey = true }) {
       <${SelectField} label=${t.paper} isLabelHidden name="paper" value=${paper} onChange=${choose}
         options=${[['', 'A4'], ['PAPER_TICKET', t.ticketPaper], ['PAPER_ROLL', t.rollPaper]]} />
     </div>
+    <${Problem} error=${error} />`;
+}
+
+/** @param {{ name: string }} props of a voucher, or of an order for its confirmation */
+export function PrintLink({ name }) {
+  const isVoucher = name.startsWith('vouchers/');
+  const { run, isBusy, error } = useAction(async () => {
+    const request = { name, paper: chosenPaper.value || undefined, language: language.value };
+    await printPdf(
+      await api('order.OrderService', isVoucher ? 'GetVoucherPdf' : 'GetOrderPdf', request, { attemptMs: 25_000 }),
+    );
+  });
+  return html`
+    <button type="button" class="link" aria-busy=${isBusy} onClick=${() => run()}>${isVoucher ? t.printVoucher : t.printOrder}</button>
     <${Problem} error=${error} />`;
 }

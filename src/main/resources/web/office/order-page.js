@@ -1,7 +1,7 @@
 /** One order, in the office and at the counter. It has the money; its bookings have the tickets. */
 import { MethodDialog } from '../counter/corrections.js';
 import { UnlessUnanswered } from '../counter/frame.js';
-import { PrintButton } from '../counter/print.js';
+import { PrintButton, PrintLink } from '../counter/print.js';
 import { SettleButton, SettleDialog } from '../counter/settle.js';
 import { COUNTER_ORDERS, lastOrder } from '../counter/till.js';
 import { t } from '../counter/words.js';
@@ -165,6 +165,7 @@ function Money({ order, booking: { counter = {} }, open }) {
         [b.paidBack, !isFree(refunded) && exactMoney(refunded)],
         [b.stillOwed, !isFree(refundPending) && exactMoney(refundPending)],
       ]} />
+      ${(order.state === 'STATE_RESERVED' || order.state === 'STATE_CONFIRMED') && html`<${PrintLink} name=${order.name} />`}
       ${wasAtTill && html`<button class="link" onClick=${open(MethodDialog)}>${t.correctMethod}</button>`}
     <//>`;
 }

@@ -1,4 +1,5 @@
 /** What the pages with vouchers share. */
+import { PrintLink } from '../counter/print.js';
 import { currenciesOfEvents } from '../counter/shift.js';
 import { t } from '../counter/words.js';
 import { useAction } from '../shared/action.js';
@@ -21,6 +22,7 @@ export function VoucherCode({ voucher: { name, code: known } }) {
     <div role="status">
       ${known || code ? html`<strong class="booking-number voucher-code">${known || code}</strong>` : html`<button class="link" aria-busy=${show.isBusy} onClick=${show.run}>${v.showCode}</button>`}
       <${Problem} error=${show.error} />
+      <div><${PrintLink} name=${name} /></div>
     </div>`;
 }
 

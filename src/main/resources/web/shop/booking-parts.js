@@ -13,6 +13,7 @@ import { clock, dateRange, isFree, language, money, shortDate, w } from '../shar
 import { keepPages } from './offline-pages.js';
 import { counterWords, describeMoney } from './payment-status.js';
 import { ReceiptBuyer } from './receipt-buyer.js';
+import { refundWords } from './refund-status.js';
 import { t } from './ticket-words.js';
 
 /** @import { BookingJson } from '@api/booking/v1/booking_service_pb.js' */
@@ -30,6 +31,7 @@ export function Status({ booking: { received, captured, counter } }) {
 /** @param {{ booking: BookingJson, zone?: string }} props */
 export function MoneyFacts({ booking, zone }) {
   const { received, total, number, order } = booking;
+  const owed = booking.orderRefunds?.find(({ state }) => state === 'STATE_FAILED' || state === 'STATE_AT_COUNTER');
   const sentences = received
     ? [isValid(booking) ? t.receivedText : hasSeats(booking) ? '' : t.takenBack]
     : isValid(booking) && isFree(total)
@@ -37,6 +39,7 @@ export function MoneyFacts({ booking, zone }) {
       : describeMoney(booking, zone);
   return html`
     <p class="money" role="status">${sentences.join(' ')}</p>
+    ${owed && html`<p class="no-print"><a href="/${owed.payer}">${refundWords.takeVoucher}</a></p>`}
     ${number && html`<p class="hint">${t.number} <b class="booking-number">${number}</b></p>`}
     ${order && !received && html`<p class="hint"><a href="/${order}">${t.openOrder}</a></p>`}`;
 }

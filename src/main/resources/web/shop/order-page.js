@@ -1,4 +1,6 @@
 /** An order in any state: for its buyer, and for whoever has its link. */
+import { useAction } from '../shared/action.js';
+import { savePdf } from '../shared/download.js';
 import { Lazy } from '../shared/page-loader.js';
 import { Refusal, Title, Waiting } from '../shared/parts.js';
 import { html, useEffect, useLayoutEffect, useRef, useState } from '../shared/preact.js';
@@ -7,7 +9,7 @@ import { navigate } from '../shared/router.js';
 import { call, callCached } from '../shared/rpc.js';
 import { askForLogin, user } from '../shared/session.js';
 import { useLoaded, useStore } from '../shared/store.js';
-import { isFree, money, price, translated, w, zonedClock } from '../shared/words.js';
+import { isFree, language, money, price, translated, w, zonedClock } from '../shared/words.js';
 import { EventFacts } from './event-facts.js';
 import { restoreExtras } from './extras.js';
 import { refreshReservations, reservations } from './holds.js';
@@ -122,7 +124,18 @@ function Order({ order, source, isByLink }) {
         <${Sums} order=${order} />
       </section>`
         : null
-    }`;
+    }
+    ${(stage === 'confirmed' || stage === 'atCounter') && html`<${Confirmation} source=${source} />`}`;
+}
+
+/** @param {{ source: Source }} props */
+function Confirmation({ source }) {
+  const get = (options = {}) =>
+    call(SERVICE, 'GetOrderPdf', { name: source.name, language: language.value }, { ...options, attemptMs: 25_000 });
+  const { run, isBusy, error } = useAction(async () => savePdf(await source.authorized(get)));
+  return html`
+    <p class="actions no-print"><button class="quiet" disabled=${isBusy} onClick=${run}>${t.confirmation}</button></p>
+    ${error && html`<${Refusal} error=${error} />`}`;
 }
 
 /** @param {{ part: Order_PartJson, order: OrderJson, isByLink: boolean }} props */

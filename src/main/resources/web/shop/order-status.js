@@ -1,7 +1,8 @@
 /** What the pages say about an order. Each sentence repeats a state that the server reported. */
 import { wayName } from '../shared/way-names.js';
-import { isFree, money, sum, w } from '../shared/words.js';
+import { isFree, money, w } from '../shared/words.js';
 import { t } from './order-words.js';
+import { describeRefunds } from './refund-status.js';
 
 /** @import { OrderJson } from '@api/order/v1/order_service_pb.js' */
 
@@ -33,18 +34,6 @@ function describePayment(order) {
 
 /** @type {(order: OrderJson) => string} what was paid, and what has gone back */
 export function describeOrderMoney(order) {
-  const made = { voucher: w.toVoucher, exchange: t.toOldBooking, card: w.refunded };
-  const other = {
-    STATE_PENDING: w.refundPending,
-    STATE_FAILED: w.refundFailed,
-    STATE_AT_COUNTER: t.collect,
-    STATE_WRITTEN_OFF: t.settled,
-  };
-  const amounts = new Map();
-  for (const { state = '', method = '', amount } of order.refunds ?? []) {
-    const say = state === 'STATE_MADE' ? (Reflect.get(made, method) ?? t.settled) : Reflect.get(other, state);
-    if (say) amounts.set(say, [...(amounts.get(say) ?? []), amount]);
-  }
-  const refunds = [...amounts].map(([say, all]) => say(money(sum(all))));
+  const refunds = describeRefunds(order.refunds);
   return [describePayment(order), ...refunds, Reflect.get(w.disputes, order.dispute ?? '')].filter(Boolean).join(' ');
 }

@@ -6,6 +6,7 @@ import { html, useEffect } from '../shared/preact.js';
 import { explain } from '../shared/refusals.js';
 import { wayName } from '../shared/way-names.js';
 import { dateAndTime, difference, isFree, money, sum, w } from '../shared/words.js';
+import { describeRefunds, refundWords } from './refund-status.js';
 import { WayOut, wayWords } from './ways-to-pay.js';
 
 /** @import { BookingJson, Hold_RefusalJson } from '@api/booking/v1/booking_service_pb.js' */
@@ -24,7 +25,6 @@ export const counterWords = ownWords({
       `Please transfer ${amount} by ${time}. The invoice in the PDF names the account.`,
     nothingToPay: 'Nothing is left to pay of the invoice.',
     lapsed: 'The reservation was not paid in time.',
-    collect: (amount = '') => `You can collect ${amount} at the box office.`,
   },
   de: {
     reserved: 'Reserviert',
@@ -39,7 +39,6 @@ export const counterWords = ownWords({
       `Bitte überweisen Sie ${amount} bis ${time}. Das Konto steht auf der Rechnung im PDF.`,
     nothingToPay: 'Von der Rechnung ist nichts mehr zu zahlen.',
     lapsed: 'Die Reservierung wurde nicht rechtzeitig bezahlt.',
-    collect: (amount = '') => `${amount} können Sie an der Theaterkasse abholen.`,
   },
 });
 
@@ -119,15 +118,14 @@ export function describeMoney(booking, zone) {
   if (state === 'STATE_COMMITTED') return [w.beingCharged(money(total))];
   if (isFree(captured)) return [state === 'STATE_PAYMENT_FAILED' ? w.paymentFailedText : w.noPaymentRecorded];
   const sentences = [w.paid(money(captured))];
-  const made =
-    (booking.orderRefunds ?? booking.refunds)?.filter((refund) => refund.voucher && refund.state === 'STATE_MADE') ??
-    [];
+  if (booking.orderRefunds) return [...sentences, ...describeRefunds(booking.orderRefunds)];
+  const made = booking.refunds?.filter((refund) => refund.voucher && refund.state === 'STATE_MADE') ?? [];
   const credit = sum(made.map(({ amount = {} }) => amount));
   const paidBack = difference(refunded, credit);
   if (!isFree(paidBack)) sentences.push(w.refunded(money(paidBack)));
   if (!isFree(credit)) sentences.push(w.toVoucher(money(credit)));
   if (!isFree(refundPending)) sentences.push((refundFailed ? w.refundFailed : w.refundPending)(money(refundPending)));
-  if (counter.payoutDue) sentences.push(counterWords.collect(money(counter.payoutDue)));
+  if (counter.payoutDue) sentences.push(refundWords.collect(money(counter.payoutDue)));
   if (dispute && dispute !== 'DISPUTE_UNSPECIFIED') sentences.push(w.disputes[dispute]);
   return sentences;
 }

@@ -2,7 +2,7 @@
 questions about vouchers, baskets, donations and subscriptions:
   in_page: true
   steps:
-    - { say: "I'd like to buy a gift card for my mother", hear: ["don't sell gift vouchers online"] }
+    - { say: "I'd like to buy a gift card for my mother", hear: ["You can buy a gift voucher"] }
     - { say: "can I pay with a gift voucher?", hear: ["Up to five"] }
     - { say: "how much is left on my voucher?", hear: ["its balance"], link: /vouchers }
     - { say: "I lost my voucher", hear: ["in its email"], link: /orders }
@@ -17,7 +17,7 @@ questions about vouchers, baskets, donations and subscriptions:
 the same in German:
   language: de
   steps:
-    - { say: "Ich möchte einen Gutschein verschenken", hear: ["Online verkaufen wir keine"] }
+    - { say: "Ich möchte einen Gutschein verschenken", hear: ["mit Widmung"] }
     - { say: "Wie kann ich meinen Gutschein einlösen?", hear: ["Bis zu fünf"] }
     - { say: "Mein Gutscheincode lautet K49J-6SAM-VMT0-0002", hear: ["Bis zu fünf"], never: ["K49J"] }
     - { say: "Wie viel ist noch auf meinem Gutschein?", hear: ["Restwert"] }

@@ -34,7 +34,7 @@ whether a refund is possible, before anything is paid:
   - { say: "yes", hear: ["Done"] }
 
 what is not known is not answered with something else:
-  - { say: "do you sell gift vouchers?", hear: ["don't sell gift vouchers online"] }
+  - { say: "do you sell gift vouchers?", hear: ["You can buy a gift voucher"] }
   - { say: "who wrote the Tempest?", hear: ["don't know that"] }
 
 complaints go to a person:

@@ -212,7 +212,7 @@ final class TicketCommands {
               : client.call(
                   MailServiceGrpc.getResendTicketsMethod(),
                   ResendTicketsRequest.newBuilder()
-                      .setName(booking.validated())
+                      .setName(booking.orOrder())
                       .setRequestId(newRequestId())
                       .build());
       return print(

@@ -37,7 +37,9 @@ final class ChatDirectoryFixture {
         .getUpdateHouseBuilder()
         .addFields("telephone")
         .addFields("box_office_hours")
+        .addFields("gift_limit")
         .getValuesBuilder()
+        .setGiftLimit("100 GBP")
         .setTelephone("0113 496 0000")
         .setBoxOfficeHours("Mon-Fri 10-18\nSat 10-14");
     Map.of("Swan Lake", "Schwanensee", "The Magic Flute", "Die Zauberflöte", "Balcony", "Balkon")

@@ -98,6 +98,10 @@ final class BrowserCounter {
 
   /** Returns the PDF that the page has sent to the printer. */
   ByteString print() {
+    return print(() -> press("p"));
+  }
+
+  ByteString print(Runnable ask) {
     page.evaluate(
         """
         window.printed = undefined;
@@ -106,9 +110,7 @@ final class BrowserCounter {
         }, true);
         """);
     var answer =
-        page.waitForResponse(
-            each -> each.url().endsWith("/GetBookingPdf") && each.status() == 200,
-            () -> press("p"));
+        page.waitForResponse(each -> each.url().endsWith("Pdf") && each.status() == 200, ask);
     page.waitForCondition(() -> "application/pdf".equals(page.evaluate("window.printed")));
     var content = JsonParser.parseString(answer.text()).getAsJsonObject().get("content");
     return ByteString.copyFrom(Base64.getDecoder().decode(content.getAsString()));

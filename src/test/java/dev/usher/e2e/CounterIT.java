@@ -131,6 +131,11 @@ class CounterIT {
     counter.button("Cash").click();
     page.locator("dialog[open] .primary").click();
     var code = page.locator(".voucher-code").innerText().replace("-", "");
+    assertThat(TestPdfs.qrCodes(counter.print(counter.button("Print the voucher")::click)))
+        .map(printed -> printed.replace("-", ""))
+        .containsExactly(code);
+    assertThat(TestPdfs.text(counter.print(counter.button("Print the confirmation")::click)))
+        .contains("Paid in cash: €25.00");
 
     counter.chooseEvent("agamemnon");
     counter.keys.type("1o");

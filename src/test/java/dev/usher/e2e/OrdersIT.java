@@ -104,6 +104,9 @@ class OrdersIT {
     assertThat(tab.getByText("See the tickets").count()).isEqualTo(2);
     assertThat(tab.locator(".order").innerText()).contains("Its balance is now €0.");
     assertThat(Chromium.barriers(tab)).isEmpty();
+    assertThat(
+            tab.waitForDownload(() -> click(tab, "Download the confirmation")).suggestedFilename())
+        .startsWith("order-");
     tab.getByText("See the tickets").last().click();
     reloadAt(tab, "Enjoy The Magic Flute");
   }
