@@ -32,8 +32,8 @@ public record HouseRun(
   private static final int LAST_LINES = 15;
   private static final int MAX_LINES = 120;
 
-  /** The ids of bookings, holds and users, and the names of shifts. */
-  private static final Pattern SUBJECT = Pattern.compile("\\b[bhwu][0-9a-f]{16,}|tills/\\S+\\d");
+  /** The ids of bookings, holds, orders, vouchers and users, and the names of shifts. */
+  private static final Pattern SUBJECT = Pattern.compile("\\b[bhwuov][0-9a-f]{16,}|tills/\\S+\\d");
 
   public static HouseRun of(long seed) {
     return of(seed, Set.of(), Set.of());

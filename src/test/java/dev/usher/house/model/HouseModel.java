@@ -43,6 +43,9 @@ public final class HouseModel {
   private final List<ModelShow> shows = new ArrayList<>();
   private final SequencedMap<String, ModelBooking> bookings = new LinkedHashMap<>();
 
+  private final SequencedMap<String, ModelOrder> orders = new LinkedHashMap<>();
+  private final ModelVouchers vouchers = new ModelVouchers();
+
   /** Their buyers do not know the outcome. */
   private final List<ModelPurchase> open = new ArrayList<>();
 
@@ -76,6 +79,27 @@ public final class HouseModel {
 
   public Optional<ModelBooking> booking(String name) {
     return Optional.ofNullable(bookings.get(name));
+  }
+
+  public ModelOrder add(ModelOrder order) {
+    orders.put(order.name, order);
+    return order;
+  }
+
+  public Collection<ModelOrder> orders() {
+    return orders.values();
+  }
+
+  public ModelVouchers vouchers() {
+    return vouchers;
+  }
+
+  public Optional<ModelPayer> payer(String name) {
+    return Optional.<ModelPayer>ofNullable(orders.get(name)).or(() -> booking(name));
+  }
+
+  Stream<ModelPayer> payers() {
+    return Stream.concat(orders().stream(), bookings().stream());
   }
 
   /**
@@ -126,7 +150,8 @@ public final class HouseModel {
   }
 
   public boolean hasOpenPurchase(String user) {
-    return open.stream().anyMatch(each -> each.user.equals(user));
+    return open.stream().anyMatch(each -> each.user.equals(user))
+        || orders().stream().anyMatch(order -> order.isOpen() && order.user.equals(user));
   }
 
   /**
@@ -228,48 +253,40 @@ public final class HouseModel {
   }
 
   /**
-   * Everybody has paid what their tickets are still worth, and has got the rest back. Money that
-   * left at the provider counts towards a later credit, but not towards an earlier one.
+   * G25, G28: everybody has paid what their tickets, gifts and donations are still worth, and has
+   * got the rest back. Money that left at the provider counts towards a later credit, but not
+   * towards an earlier one.
    *
-   * @param cards by the name of the booking
+   * @param cards by the name of the booking or order
    */
   public void compareMoney(Map<String, AtProvider> cards) {
     cards.forEach(
         (name, card) ->
             Expect.that(
-                bookings.containsKey(name) || card.captured() == 0,
+                payer(name).isPresent() || card.captured() == 0,
                 "%s was charged %d without a booking",
                 name,
                 card.captured()));
     var chains =
-        bookings().stream()
+        payers()
             .collect(
                 Collectors.groupingBy(
                     each -> each.origin, LinkedHashMap::new, Collectors.toList()));
     chains.forEach(
         (first, chain) -> {
-          var card = cards.getOrDefault(first.name, AtProvider.NONE);
-          // A booking that ends during its capture is voided, or refunded if that is too late.
-          boolean isCharged =
-              (first.isOnline() || first.purchase.channel == Channel.LINK)
-                  && (first.isPaid || card.captured() > 0);
-          Expect.equal(
-              card.captured(),
-              isCharged ? first.total() : 0,
-              "what the card was charged for %s",
-              first.name);
-          long kept =
-              card.captured()
-                  - card.back()
-                  + chain.stream()
-                      .mapToLong(each -> each.paidAtCounter - each.paidBackOtherwise)
-                      .sum();
-          long worth = chain.stream().mapToLong(HouseModel::valueOf).sum();
+          long kept = 0;
+          for (var payer : chain) {
+            var card = cards.getOrDefault(payer.name, AtProvider.NONE);
+            payer.checkCharge(card.captured());
+            kept += payer.kept(card);
+          }
+          long worth = chain.stream().mapToLong(ModelPayer::worth).sum();
+          long taken = chain.stream().mapToLong(each -> each.takenAtProvider).sum();
           Expect.that(
-              kept <= worth && kept >= worth - first.takenAtProvider,
-              "the house has kept %d of %s, whose tickets are worth %d",
+              kept <= worth && kept >= worth - taken,
+              "the house has kept %d of %s, which are worth %d",
               kept,
-              chain.stream().map(ModelBooking::name).toList(),
+              chain.stream().map(ModelPayer::name).toList(),
               worth);
         });
   }
@@ -289,7 +306,7 @@ public final class HouseModel {
 
   /** Prices less credits, of all shows. */
   public long sales() {
-    return ownBookings().mapToLong(HouseModel::valueOf).sum();
+    return ownBookings().mapToLong(ModelBooking::worth).sum();
   }
 
   private Stream<ModelBooking> ownBookings() {
@@ -316,9 +333,5 @@ public final class HouseModel {
 
   private List<ModelBooking> bookingsOf(ModelShow show) {
     return bookings().stream().filter(booking -> booking.show.equals(show)).toList();
-  }
-
-  private static long valueOf(ModelBooking booking) {
-    return booking.tickets.stream().mapToLong(booking::valueOf).sum();
   }
 }

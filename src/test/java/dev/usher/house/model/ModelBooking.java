@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * one {@link Errand} at a time; scans, and what happens to its show or at the provider, can overlap
  * them.
  */
-public final class ModelBooking {
+public final class ModelBooking extends ModelPayer {
   /** From somebody's first call about the booking to the last answer. */
   public final class Errand implements AutoCloseable {
     private final boolean changes;
@@ -41,7 +41,6 @@ public final class ModelBooking {
     }
   }
 
-  final String name;
   final ModelShow show;
   final ModelPurchase purchase;
   final long soldAt;
@@ -52,33 +51,23 @@ public final class ModelBooking {
   private long lastErrandAt;
   private boolean isTaken;
 
-  /** The first booking of a chain of exchanges, which all share their money. */
-  ModelBooking origin = this;
+  private boolean isPart;
 
   boolean isPaid;
   long payByMs = Long.MAX_VALUE;
-  long paidAtCounter;
-  long paidBackOtherwise;
-
-  /** What was asked for at the provider, past Usher: refunds by staff, and disputes. */
-  long takenAtProvider;
 
   /** Its tickets admit nobody, for good. */
   boolean isChargedBack;
 
   ModelBooking(
       String name, ModelPurchase purchase, List<ModelPurchase.Told> told, LongSupplier moments) {
-    this.name = name;
+    super(name);
     this.show = purchase.show;
     this.purchase = purchase;
     this.moments = moments;
     this.soldAt = moments.getAsLong();
     this.tickets = told.stream().map(ticket -> new ModelTicket(ticket)).toList();
     this.mail = new ModelMail(this);
-  }
-
-  public String name() {
-    return name;
   }
 
   public ModelShow show() {
@@ -119,13 +108,23 @@ public final class ModelBooking {
     return isTaken;
   }
 
-  public boolean isUntouchedAtProvider() {
-    return takenAtProvider == 0;
+  public boolean isPart() {
+    return isPart;
   }
 
-  /** Staff have paid back by other means, and also at the provider. */
-  public boolean mayBePaidBackTwice() {
-    return paidBackOtherwise > 0 && takenAtProvider > 0;
+  @Override
+  long worth() {
+    return tickets.stream().mapToLong(this::valueOf).sum();
+  }
+
+  /** A booking that ends during its capture is voided, or refunded if that is too late. */
+  @Override
+  void checkCharge(long captured) {
+    boolean isCharged =
+        !isPart
+            && (isOnline() || purchase.channel == ModelPurchase.Channel.LINK)
+            && (isPaid || captured > 0);
+    Expect.equal(captured, isCharged ? total() : 0, "what the card was charged for %s", name);
   }
 
   public long total() {
@@ -146,6 +145,13 @@ public final class ModelBooking {
   public void paid() {
     handOut();
     mail.expect("tickets", mail.buyer());
+  }
+
+  /** Its tickets come with the order's mail. */
+  void paidBy(ModelOrder order) {
+    isPart = true;
+    origin = order.origin;
+    handOut();
   }
 
   public void paidElsewhere() {
@@ -223,24 +229,6 @@ public final class ModelBooking {
     return more;
   }
 
-  /** Money for an invoice; negative for a correction. */
-  public void paidLater(long amount) {
-    paidAtCounter += amount;
-  }
-
-  /** A payout at the counter, or a refund that finance has made by other means. */
-  public void paidBackOtherwise(long amount) {
-    paidBackOtherwise += amount;
-  }
-
-  boolean mayHaveFailedRefund() {
-    return paidBackOtherwise > 0 || !isUntouchedAtProvider();
-  }
-
-  public void takenAtProvider(long amount) {
-    takenAtProvider += amount;
-  }
-
   public void chargedBack() {
     isChargedBack = true;
   }
@@ -262,6 +250,11 @@ public final class ModelBooking {
           ticket,
           name);
       ticket.isReturnedByBuyer = !show.wasAsked(Kind.CANCEL);
+      Expect.that(
+          !ticket.isReturnedByBuyer || !purchase.isShare,
+          "a subscriber has returned %s of %s",
+          ticket,
+          name);
     }
     var moves = show.changes(Kind.MOVE);
     boolean mayHaveMoved = moves.stream().anyMatch(move -> move.doneAt > purchase.begunAt);

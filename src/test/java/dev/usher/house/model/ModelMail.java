@@ -121,6 +121,10 @@ public final class ModelMail {
       addNotices(all, "message", Kind.MESSAGE, reader);
       addNotices(all, "renamed", Kind.RENAME, reader);
       addNotices(all, "cancelled", Kind.CANCEL, reader);
+      booking
+          .toVouchers
+          .keySet()
+          .forEach(voucher -> all.add(new Expected("credit", reader, () -> false)));
     }
     var got =
         mailed.stream()

@@ -4,6 +4,7 @@ import dev.usher.house.model.ModelShow.Kind;
 import dev.usher.house.model.ModelShow.Promo;
 import dev.usher.house.model.ModelShow.Tariff;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
@@ -36,6 +37,9 @@ public final class ModelPurchase {
   private List<Tariff> tariffs = List.of();
   private boolean isPresale;
   Optional<Promo> promo = Optional.empty();
+
+  /** It is a date of a subscription, whose order checks the prices. */
+  boolean isShare;
 
   ModelPurchase(
       ModelShow show,
@@ -114,6 +118,7 @@ public final class ModelPurchase {
     Expect.that(
         channel == Channel.EXCHANGE
             || channel == Channel.LINK
+            || (isShare && tickets.stream().allMatch(ticket -> ticket.fee() == 0))
             || tariffs.stream()
                 .anyMatch(tariff -> tickets.stream().allMatch(ticket -> costs(ticket, tariff))),
         "%s was sold (%s, %s) as %s, which fits none of %s",
@@ -134,7 +139,7 @@ public final class ModelPurchase {
   private void checkOnline(String booking, List<Told> tickets) {
     Expect.that(tickets.size() <= ModelShow.SEATS_PER_BOOKING, "%s has too many seats", booking);
     Expect.that(
-        !isPresale || promo.filter(Promo::opensPresale).isPresent(),
+        !isPresale || isShare || promo.filter(Promo::opensPresale).isPresent(),
         "%s was sold before the sale began",
         booking);
     for (var ticket : tickets) {
@@ -166,6 +171,13 @@ public final class ModelPurchase {
     return tariff
         .prices()
         .getOrDefault(ticket.kind() + "/" + ModelShow.categoryOf(ticket.seat()), -1L);
+  }
+
+  /** Those that were listed since it began. */
+  LongSummaryStatistics fullPrices(String seat) {
+    return show.tariffsFrom(firstTariff).stream()
+        .mapToLong(tariff -> tariff.prices().get("full/" + ModelShow.categoryOf(seat)))
+        .summaryStatistics();
   }
 
   /** What the tickets may cost together at the counter. */

@@ -10,6 +10,7 @@ import dev.usher.api.booking.v1.CreateBookingRequest;
 import dev.usher.api.booking.v1.WatchSeatsRequest;
 import dev.usher.api.counter.v1.ReserveTicketsRequest;
 import dev.usher.api.gate.v1.ScanResult;
+import dev.usher.api.order.v1.CreateOrderRequest;
 import dev.usher.api.report.v1.ExportReportRequest;
 import dev.usher.environment.Backoff;
 import dev.usher.grpc.CallAuthorizer;
@@ -98,7 +99,9 @@ final class ApiCaller {
             refused.isTemporary()
                 || (failures > 0 && refused.isAboutTheCall())
                 || hasLoggedInAgain(refused)
-                || (!(request instanceof CreateBookingRequest) && waitedForLateCopies(sent));
+                || (!(request instanceof CreateBookingRequest
+                        || request instanceof CreateOrderRequest)
+                    && waitedForLateCopies(sent));
         if (!repeats) {
           throw refused;
         }
@@ -114,8 +117,8 @@ final class ApiCaller {
   }
 
   /**
-   * Only the refusal of a booking is final (decision 30), so a copy of the request at a paused node
-   * may still succeed. The model has to know, so the caller asks again after that.
+   * Only the refusal of a booking or an order is final (decision 30), so a copy of the request at a
+   * paused node may still succeed. The model has to know, so the caller asks again after that.
    */
   private static boolean waitedForLateCopies(List<CompletableFuture<Object>> sent) {
     var late = sent.stream().filter(copy -> !copy.isDone()).toList();

@@ -29,7 +29,7 @@ import dev.usher.api.report.v1.SalesRow;
 import dev.usher.house.model.Expect;
 import dev.usher.house.model.HouseModel;
 import dev.usher.house.model.HouseModel.AtProvider;
-import dev.usher.house.model.ModelBooking;
+import dev.usher.house.model.ModelPayer;
 import dev.usher.house.model.ModelShow;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -55,12 +55,14 @@ final class Auditor {
   private final SimulatedHouse house;
   private final HouseModel model;
   private final ApiCaller finance;
+  private final OrderBook orders;
   private SalesReport lastReport;
 
-  Auditor(SimulatedHouse house, ApiCaller finance) {
+  Auditor(SimulatedHouse house, ApiCaller finance, OrderBook orders) {
     this.house = house;
     this.model = house.model;
     this.finance = finance;
+    this.orders = orders;
   }
 
   ReconcilePaymentsResponse reconcile() {
@@ -70,7 +72,7 @@ final class Auditor {
   /** Usher cannot prevent it, and reconcile is right to report it. */
   boolean isMistakeOfStaff(String booking, String difference) {
     return difference.startsWith("paid back twice")
-        && model.booking(booking).filter(ModelBooking::mayBePaidBackTwice).isPresent();
+        && model.payer(booking).filter(ModelPayer::mayBePaidBackTwice).isPresent();
   }
 
   /** Enters the bookings whose buyers went away. Returns all that have had seats. */
@@ -88,6 +90,11 @@ final class Auditor {
     for (var listed : all) {
       if (model.booking(listed.getName()).isEmpty()
           && listed.getState() != Booking.State.STATE_COMMITTED) {
+        Expect.that(
+            listed.getOrder().isEmpty(),
+            "G24: %s exists, though %s is not paid",
+            listed.getName(),
+            listed.getOrder());
         var booking =
             model.found(
                 listed.getName(),
@@ -120,7 +127,9 @@ final class Auditor {
     for (var show : model.shows()) {
       compareSeats(show);
     }
+    orders.compareVouchers();
     model.compareMoney(cardPayments());
+    orders.compareWhatBuyersSee();
     model.compareMail(house.mailboxes.byBookingId(), Mailboxes::isReachable);
     compareReports();
     house.cluster.requireEqualReplicas();
@@ -134,6 +143,7 @@ final class Auditor {
     for (var booking : model.bookings()) {
       var told = listed.get(booking.name());
       Expect.that(told != null, "%s is lost", booking.name());
+      booking.refundedToVouchers(OrderBook.toVouchers(told.getRefundsList()));
       Expect.that(
           booking.user().isEmpty() || booking.user().equals(told.getUser()),
           "%s belongs to %s, not to %s",

@@ -240,10 +240,15 @@ final class Clerks {
     ListPayoutsDueResponse due =
         clerk.call(ListPayoutsDueRequest.newBuilder().setParent("events/-").setPageSize(100));
     for (var owed : due.getBookingsList()) {
-      var booking = house.model.booking(owed.getBooking().getName());
+      var booking = house.model.payer(owed.getBooking().getName());
       var amount = owed.getBooking().getCounter().getPayoutDue();
       boolean isElsewhere =
-          booking.filter(ModelBooking::isImported).isPresent() && house.chance(50);
+          house
+                  .model
+                  .booking(owed.getBooking().getName())
+                  .filter(ModelBooking::isImported)
+                  .isPresent()
+              && house.chance(50);
       var tender =
           isElsewhere
               ? Tender.newBuilder().setMethod(Tender.Method.METHOD_ELSEWHERE).build()

@@ -5,6 +5,7 @@ import dev.usher.grpc.policy.MethodPolicy;
 import dev.usher.house.model.Expect;
 import dev.usher.house.world.EventLoop;
 import dev.usher.house.world.HouseNode;
+import dev.usher.house.world.OrderStep;
 import dev.usher.house.world.SimulatedCluster;
 import dev.usher.house.world.SimulatedProcess;
 import dev.usher.house.world.SimulatedReceiver;
@@ -46,27 +47,19 @@ public final class HouseFaults {
   /** Those of the sandbox, each as its {@code name} and the {@code millis} that fit it. */
   private static final SortedMap<String, Integer> PROVIDER_FAULTS =
       new TreeMap<>(
-          Map.of(
-              "timeout-before",
-              12_000,
-              "timeout-after",
-              12_000,
-              "error-500-once",
-              0,
-              "error-500-kept",
-              0,
-              "slow",
-              3_000,
-              "down",
-              0,
-              "rate-limit",
-              1_000,
-              "search-stale",
-              20_000,
-              "refund-fails",
-              5_000,
-              "refund-pending",
-              15_000));
+          Map.ofEntries(
+              Map.entry("timeout-before", 12_000),
+              Map.entry("timeout-after", 12_000),
+              Map.entry("error-500-once", 0),
+              Map.entry("error-500-kept", 0),
+              Map.entry("slow", 3_000),
+              Map.entry("down", 0),
+              Map.entry("rate-limit", 1_000),
+              Map.entry("search-stale", 20_000),
+              Map.entry("refund-fails", 5_000),
+              Map.entry("refund-pending", 15_000),
+              Map.entry("refund-too-old", 0),
+              Map.entry("webhook-lost", 0)));
 
   /** The last words of the steps at which a node can crash. */
   private static final List<String> STEPS =
@@ -81,6 +74,7 @@ public final class HouseFaults {
           "the provider's query");
 
   private static final int CRASHED_CALLS_PERCENT = 3;
+  private static final int CRASHED_ORDERS_PERCENT = 15;
 
   private final SimulatedProcess process;
   private final EventLoop loop;
@@ -119,7 +113,7 @@ public final class HouseFaults {
                 "provider loses an event",
                 "provider resets a connection",
                 "relay refuses an address"),
-            STEPS.stream()
+            Stream.concat(STEPS.stream(), Stream.of(OrderStep.values()))
                 .flatMap(step -> Stream.of("crash before " + step, "crash after " + step)),
             PROVIDER_FAULTS.keySet().stream().map(name -> "provider " + name),
             Stream.of(SimulatedRelay.Trouble.values()).map(how -> "relay " + how),
@@ -153,6 +147,21 @@ public final class HouseFaults {
         && loop.chance(CRASHED_CALLS_PERCENT)) {
       var left = new AtomicInteger(1 + loop.random().nextInt(8));
       node.process().crashAt(step -> left.decrementAndGet() == 0);
+    }
+    var steps = OrderStep.of(method);
+    if (isOn
+        && kinds.contains(Kind.STEP)
+        && !steps.isEmpty()
+        && loop.chance(CRASHED_ORDERS_PERCENT)) {
+      var last = (loop.chance(50) ? "before " : "after ") + loop.anyOf(steps);
+      node.process().crashAt(last::equals);
+    }
+  }
+
+  /** Perhaps gives a fault of the sandbox to the next answer at a bank. */
+  void maybeAtTheBank(String fault, int percent) {
+    if (isOn && kinds.contains(Kind.PROVIDER) && loop.chance(percent)) {
+      enable("name=" + fault + "&times=1");
     }
   }
 
@@ -219,9 +228,12 @@ public final class HouseFaults {
     var name = loop.anyOf(List.copyOf(PROVIDER_FAULTS.keySet()));
     var operations =
         loop.anyOf(List.of("", "", "authorize", "capture", "cancel", "refund", "query"));
-    var form =
+    enable(
         "name=%s&on=%s&times=%d&millis=%d"
-            .formatted(name, operations, 1 + loop.random().nextInt(6), PROVIDER_FAULTS.get(name));
+            .formatted(name, operations, 1 + loop.random().nextInt(6), PROVIDER_FAULTS.get(name)));
+  }
+
+  private void enable(String form) {
     loop.story().tell("FAULT", "provider " + form);
     Expect.that(
         cluster.provider().call("POST", "/usher/faults", form).isPresent(),

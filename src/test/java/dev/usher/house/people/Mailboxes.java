@@ -16,9 +16,9 @@ import java.util.regex.Pattern;
 final class Mailboxes {
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
-  /** The kind, the series of receipts, the revision, and the booking. */
+  /** The kind, the series of receipts, the revision, and the booking or order. */
   private static final Pattern BOOKING_MAIL =
-      Pattern.compile("(\\w+)\\.\\w*\\.\\d+\\.(b[0-9a-f]+).*");
+      Pattern.compile("(\\w+)\\.\\w*\\.\\d+\\.([bo][0-9a-f]+).*");
 
   private final SimulatedRelay relay;
   private final SimulatedProcess process;
@@ -62,10 +62,18 @@ final class Mailboxes {
   }
 
   Map<String, List<ModelMail.Delivered>> byBookingId() {
+    return byId("b");
+  }
+
+  Map<String, List<ModelMail.Delivered>> byOrderId() {
+    return byId("o");
+  }
+
+  private Map<String, List<ModelMail.Delivered>> byId(String prefix) {
     var all = new HashMap<String, List<ModelMail.Delivered>>();
     for (var mail : relay.accepted()) {
       var id = BOOKING_MAIL.matcher(mail.id());
-      if (id.matches()) {
+      if (id.matches() && id.group(2).startsWith(prefix)) {
         all.computeIfAbsent(id.group(2), any -> new ArrayList<>())
             .add(new ModelMail.Delivered(mail.id(), id.group(1), mail.to()));
       }

@@ -52,6 +52,10 @@ public final class Season {
   private Treasurers treasurers;
   private BankStatements statements;
   private Auditor auditor;
+  private OrderBook orderBook;
+  private OrderBuyers baskets;
+  private OrderClerks orderClerks;
+  private SeriesBuyers subscribers;
 
   public Season(SimulatedProcess process, SimulatedCluster cluster, HouseFaults faults) {
     this.house = new SimulatedHouse(process, cluster, faults);
@@ -66,10 +70,23 @@ public final class Season {
     var orders = new TelephoneOrders(house, clerks, boxOffice);
     return List.of(
         new Errand(shoppers::browse, 1, 1, 1),
-        new Errand(shoppers::shopAsGuest, 24, 10, 4),
+        new Errand(shoppers::shopAsGuest, 19, 9, 4),
         new Errand(
-            () -> patrons.withAccount(buyer -> shoppers.shop(buyer, house.anyShow())), 24, 10, 4),
+            () -> patrons.withAccount(buyer -> shoppers.shop(buyer, house.anyShow())), 19, 9, 4),
         new Errand(shoppers::raceForASeat, 3, 1, 1),
+        new Errand(baskets::shopAsGuest, 4, 4, 2),
+        new Errand(() -> patrons.withAccount(baskets::shop), 7, 4, 2),
+        new Errand(baskets::raceForAVoucher, 2, 2, 1),
+        new Errand(() -> patrons.withAccount(baskets::exchange), 2, 5, 3),
+        new Errand(() -> patrons.withAccount(baskets::look), 1, 2, 1),
+        new Errand(baskets::returnAGift, 2, 2, 1),
+        new Errand(() -> patrons.withAccount(subscribers::subscribe), 6, 1, 0),
+        new Errand(subscribers::subscribeAtTheCounter, 2, 1, 0),
+        new Errand(subscribers::renew, 0, 4, 1),
+        new Errand(orderClerks::sell, 4, 3, 2),
+        new Errand(orderClerks::issueVoucher, 2, 1, 1),
+        new Errand(orderClerks::importVoucher, 1, 1, 0),
+        new Errand(orderClerks::giveCredit, 1, 1, 1),
         new Errand(
             () -> patrons.with(buyer -> !buyer.savedCard.isEmpty(), shoppers::chat), 4, 3, 1),
         new Errand(() -> patrons.with(buyer -> buyer.isConfirmed, shoppers::joinWaitlist), 3, 8, 4),
@@ -132,6 +149,7 @@ public final class Season {
         new Errand(organizers::planAhead, 1, 0, 0),
         new Errand(treasurers::credit, 2, 4, 4),
         new Errand(treasurers::takeMoneyAtProvider, 1, 4, 3),
+        new Errand(treasurers::takeMoneyOfAnOrder, 1, 2, 1),
         new Errand(treasurers::decideDisputes, 0, 1, 1),
         new Errand(treasurers::report, 1, 1, 1),
         new Errand(treasurers::chargeACard, 1, 0, 0),
@@ -180,18 +198,23 @@ public final class Season {
     operators.setUp();
     boxOffice = operators.hire("clerk", Role.ROLE_BOX_OFFICE);
     var finance = operators.hire("finance", Role.ROLE_FINANCE);
-    organizers =
-        new Organizers(
-            house, operators.hire("organizer", Role.ROLE_ORGANIZER), house.in(UNTIL_SHOWS));
+    var organizer = operators.hire("organizer", Role.ROLE_ORGANIZER);
+    organizers = new Organizers(house, organizer, house.in(UNTIL_SHOWS));
     till = new Till(house, boxOffice);
     clerks = new Clerks(house, patrons, boxOffice, till);
     gates = new Gates(house, clerks, boxOffice);
     treasurers = new Treasurers(house, finance);
     statements = new BankStatements(house, finance);
-    auditor = new Auditor(house, finance);
+    orderBook = new OrderBook(house, finance);
+    baskets = new OrderBuyers(house, patrons, orderBook);
+    orderClerks = new OrderClerks(house, patrons, orderBook, till, boxOffice, finance);
+    subscribers = new SeriesBuyers(house, patrons, baskets, orderClerks);
+    auditor = new Auditor(house, finance, orderBook);
     var gala = organizers.openSeason(BETWEEN_DAYS.minusDays(1));
     house.model.shows().forEach(show -> operators.keepSecret(gates.setUp(show)));
     till.changeShifts();
+    subscribers.setUp(organizer);
+    orderClerks.importVoucher();
     house.together(Collections.nCopies(FIRST_ACCOUNTS, patrons::signUp));
     house.together(
         Collections.nCopies(FIRST_ACCOUNTS / 2, () -> patrons.withAccount(patrons::saveCard)));
@@ -263,6 +286,9 @@ public final class Season {
 
   /** Staff do their part of it. */
   private Optional<String> unfinishedWork() {
+    if (!orderBook.catchUp()) {
+      return Optional.of("orders are undecided");
+    }
     auditor.listBookings();
     statements.recordTheRest();
     var settlements = treasurers.settle();

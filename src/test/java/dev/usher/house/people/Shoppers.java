@@ -68,7 +68,7 @@ import java.util.function.Consumer;
  * People who buy online: in the shop, by the API, through the assistant, or from the waiting list.
  */
 final class Shoppers {
-  private static final List<String> CARDS =
+  static final List<String> CARDS =
       List.of(
           "visa",
           "visa",
@@ -249,6 +249,8 @@ final class Shoppers {
     order.setParent(purchase.show().name()).setInteractive(house.chance(90));
     if (!buyer.savedCard.isEmpty() && house.chance(50)) {
       order.setPaymentMethod(buyer.savedCard);
+    } else if (order.getInteractive() && house.chance(15)) {
+      order.setWayToPay(house.chance(50) ? "paypal" : "klarna");
     } else {
       order.setProviderPaymentMethod(house.enterCard(house.loop.anyOf(CARDS)));
     }

@@ -225,9 +225,14 @@ final class TicketOwners {
       ModelBooking booking,
       ModelBooking.Errand errand,
       List<ModelTicket> tickets) {
+    boolean asCredit = house.chance(25);
+    if (asCredit) {
+      booking.askForCredit();
+    }
     ReturnTicketsResponse returned =
         caller.call(
             ReturnTicketsRequest.newBuilder()
+                .setAsCredit(asCredit)
                 .setName(booking.name())
                 .addAllSeats(seatNames(booking, tickets)));
     booking.returnedByBuyer(errand, tickets, cents(returned.getCredit().getAmount()));

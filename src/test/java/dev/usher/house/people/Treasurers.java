@@ -11,6 +11,9 @@ import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.CreditTicketsRequest;
 import dev.usher.api.booking.v1.CreditTicketsResponse;
 import dev.usher.api.booking.v1.GetBookingRequest;
+import dev.usher.api.order.v1.GetOrderRequest;
+import dev.usher.api.order.v1.Order;
+import dev.usher.api.order.v1.TakeCreditRequest;
 import dev.usher.api.payment.v1.CancelPaymentRequest;
 import dev.usher.api.payment.v1.CapturePaymentRequest;
 import dev.usher.api.payment.v1.CreatePaymentMethodRequest;
@@ -29,6 +32,7 @@ import dev.usher.api.report.v1.GetSalesReportRequest.Grouping;
 import dev.usher.api.report.v1.SalesReport;
 import dev.usher.house.model.Expect;
 import dev.usher.house.model.ModelBooking;
+import dev.usher.house.model.ModelPayer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +47,7 @@ final class Treasurers {
   private final ApiCaller finance;
 
   /** By the id of their payment. */
-  private final SortedMap<String, ModelBooking> openDisputes = new TreeMap<>();
+  private final SortedMap<String, ModelPayer> openDisputes = new TreeMap<>();
 
   private final List<ModelBooking> lostDisputes = new ArrayList<>();
 
@@ -70,30 +74,40 @@ final class Treasurers {
         });
   }
 
-  /** Past Usher: a refund in the provider's Dashboard, a dispute, or both. */
   void takeMoneyAtProvider() {
     house.withBooking(
-        booking -> booking.isPaid() && booking.isOnline(),
+        booking -> booking.isPaid() && booking.isOnline() && !booking.isPart(),
         (booking, errand) -> {
-          var payment =
-              idOf(
-                  finance
-                      .<Booking>call(GetBookingRequest.newBuilder().setName(booking.name()))
-                      .getPayment());
-          boolean refunds = house.chance(60);
-          if (refunds) {
-            long amount = house.chance(30) ? booking.total() : house.upTo((int) booking.total());
-            booking.takenAtProvider(amount);
-            atProvider("/v1/refunds", "payment_intent=" + payment + "&amount=" + amount)
-                .ifPresent(any -> house.count(Reached.STAFF_REFUND_AT_THE_PROVIDER));
-          }
-          if ((!refunds || house.chance(30))
-              && atProvider("/usher/disputes", "payment_intent=" + payment + "&status=open")
-                  .isPresent()) {
-            booking.takenAtProvider(booking.total());
-            openDisputes.put(payment, booking);
-          }
+          Booking told = finance.call(GetBookingRequest.newBuilder().setName(booking.name()));
+          takeMoney(booking, idOf(told.getPayment()), booking.total());
         });
+  }
+
+  void takeMoneyOfAnOrder() {
+    house
+        .any(house.model.orders().stream().filter(order -> order.charge() > 0))
+        .ifPresent(
+            order -> {
+              Order told = finance.call(GetOrderRequest.newBuilder().setName(order.name()));
+              takeMoney(order, idOf(told.getPayment()), order.charge());
+            });
+  }
+
+  /** Past Usher: a refund in the provider's Dashboard, a dispute, or both. */
+  private void takeMoney(ModelPayer payer, String payment, long total) {
+    boolean refunds = house.chance(60);
+    if (refunds) {
+      long amount = house.chance(30) ? total : house.upTo((int) total);
+      payer.takenAtProvider(amount);
+      atProvider("/v1/refunds", "payment_intent=" + payment + "&amount=" + amount)
+          .ifPresent(any -> house.count(Reached.STAFF_REFUND_AT_THE_PROVIDER));
+    }
+    if ((!refunds || house.chance(30))
+        && atProvider("/usher/disputes", "payment_intent=" + payment + "&status=open")
+            .isPresent()) {
+      payer.takenAtProvider(total);
+      openDisputes.put(payment, payer);
+    }
   }
 
   private Optional<JsonNode> atProvider(String path, String form) {
@@ -114,7 +128,7 @@ final class Treasurers {
         if (decided.get().path("balance_transactions").size() > 1) {
           house.count(Reached.DISPUTE_IS_WON_IN_PART);
         }
-        lostDisputes.add(dispute.getValue());
+        house.model.booking(dispute.getValue().name()).ifPresent(lostDisputes::add);
       }
     }
   }
@@ -130,7 +144,8 @@ final class Treasurers {
                     PendingSettlement::getBooking, TreeMap::new, Collectors.toList()));
     byBooking.forEach(
         (name, entries) -> {
-          if (entries.stream().allMatch(Treasurers::needsAPerson)) {
+          if (entries.stream().allMatch(Treasurers::needsAPerson)
+              && !(entries.getFirst().getRefundFailed() && house.chance(40) && takesCredit(name))) {
             finance.call(
                 WriteOffSettlementRequest.newBuilder()
                     .setBooking(name)
@@ -140,7 +155,7 @@ final class Treasurers {
                     .filter(PendingSettlement::getRefundFailed)
                     .mapToLong(entry -> cents(entry.getAmount()))
                     .sum();
-            house.model.booking(name).orElseThrow().paidBackOtherwise(owed);
+            house.model.payer(name).orElseThrow().paidBackOtherwise(owed);
             house.count(
                 owed > 0
                     ? Reached.FAILED_REFUND_IS_PAID_BY_TRANSFER
@@ -148,6 +163,11 @@ final class Treasurers {
           }
         });
     return pending.getSettlementsList();
+  }
+
+  private boolean takesCredit(String name) {
+    house.model.payer(name).orElseThrow().askForCredit();
+    return finance.attempt(TakeCreditRequest.newBuilder().setName(name)).isPresent();
   }
 
   private static boolean needsAPerson(PendingSettlement entry) {

@@ -251,14 +251,20 @@ public final class SimulatedGroup<V> {
       }
 
       private void arrive(Member receiver) {
+        var step =
+            Optional.of(proposal)
+                .filter(any -> group().value().startsWith("seats"))
+                .flatMap(OrderStep::of)
+                .map(OrderStep::toString)
+                .orElse("a commit");
         boolean wasAlive = process.isAlive();
-        process.step("before a commit");
+        process.step("before " + step);
         if (wasAlive && !process.isAlive()) {
           return;
         }
         if (hasLeader() && leader.equals(receiver)) {
           var result = commit(EnvelopeCodec.encode(proposal));
-          process.step("after a commit");
+          process.step("after " + step);
           process.receive(() -> answer(receiver, result));
         } else {
           process.receive(this::lose);

@@ -30,6 +30,8 @@ final class SimulatedSettings {
           webhook-secret-file = "%2$s/webhook-secret"
           requests-per-second = 6
           total-requests-per-second = 25
+          ways = [card, paypal, klarna, ideal, bancontact]
+          refund-periods.ideal = 4 days
         }
         mail.from = "tickets@example.org"
         chat.zone = "Europe/Amsterdam"

@@ -1,0 +1,239 @@
+package dev.usher.house.model;
+
+import dev.usher.house.model.ModelPurchase.Told;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/** An order, from its request on. It buys all of its basket or nothing. */
+public final class ModelOrder extends ModelPayer {
+  /** What its buyer has chosen. */
+  public static final class Choice {
+    public final List<ModelPurchase> purchases = new ArrayList<>();
+    public final List<Long> gifts = new ArrayList<>();
+    public final List<String> vouchers = new ArrayList<>();
+    public long donation;
+
+    /** Of one seat at all dates; 0 unless it is a subscription. */
+    public long seriesPrice;
+
+    public Optional<ModelBooking> oldBooking = Optional.empty();
+    public List<ModelTicket> oldTickets = List.of();
+  }
+
+  /**
+   * What the buyer of a paid order was told.
+   *
+   * @param parts by the booking's name
+   * @param gifts the names of the new vouchers
+   * @param spent by the voucher's name
+   */
+  public record Bill(
+      SortedMap<String, List<Told>> parts,
+      List<String> gifts,
+      Map<String, Long> spent,
+      long exchanged,
+      long money) {}
+
+  private static final long SMALLEST_CHARGE = 50;
+
+  /** Empty at the counter. */
+  final String user;
+
+  private final String address;
+  private final Choice choice;
+  private final boolean paysFirst;
+  private final List<ModelBooking> parts = new ArrayList<>();
+
+  /** Without those that were returned. */
+  final SortedMap<String, Long> gifts = new TreeMap<>();
+
+  Map<String, Long> spent = Map.of();
+  private long money;
+  private boolean isOpen = true;
+  private boolean isPaid;
+  private boolean isPaidLate;
+
+  public ModelOrder(String name, String user, String address, Choice choice, boolean paysFirst) {
+    super(name);
+    this.user = user;
+    this.address = address;
+    this.choice = choice;
+    this.paysFirst = paysFirst;
+  }
+
+  public String user() {
+    return user;
+  }
+
+  public boolean isOpen() {
+    return isOpen;
+  }
+
+  public boolean isPaid() {
+    return isPaid;
+  }
+
+  public boolean isPaidLate() {
+    return isPaidLate;
+  }
+
+  public long charge() {
+    return user.isEmpty() ? 0 : money;
+  }
+
+  public long donation() {
+    return isPaid ? choice.donation : 0;
+  }
+
+  public Set<String> gifts() {
+    return gifts.keySet();
+  }
+
+  public void returnedGift(String voucher) {
+    gifts.remove(voucher);
+  }
+
+  public void endedUnpaid() {
+    Expect.that(!isPaid, "G24: %s was paid, and is said to be not", name);
+    isOpen = false;
+  }
+
+  public void paid(Bill bill, HouseModel house) {
+    Expect.that(isOpen, "G24: %s is paid after it had ended", name);
+    isOpen = false;
+    isPaid = true;
+    spent = bill.spent();
+    money = bill.money();
+    choice.oldBooking.ifPresent(old -> origin = old.origin);
+    for (var purchase : choice.purchases) {
+      var booking =
+          bill.parts().keySet().stream()
+              .filter(each -> each.startsWith(purchase.show.name() + "/"))
+              .findAny()
+              .orElseThrow(
+                  () ->
+                      new AssertionError(
+                          "G24: " + name + " has no booking of " + purchase.show.name()));
+      purchase.isShare = choice.seriesPrice > 0;
+      parts.add(house.sold(purchase, booking, bill.parts().get(booking)));
+      parts.getLast().paidBy(this);
+    }
+    for (int i = 0; i < choice.gifts.size(); i++) {
+      gifts.put(bill.gifts().get(i), choice.gifts.get(i));
+    }
+    checkSums(bill.exchanged());
+    if (choice.seriesPrice > 0) {
+      parts.getFirst().tickets.forEach(ticket -> checkShares(ticket.seat));
+    }
+  }
+
+  private void checkSums(long exchanged) {
+    long tickets = parts.stream().mapToLong(ModelBooking::total).sum();
+    long oldValue = choice.oldBooking.map(old -> old.exchanged(choice.oldTickets)).orElse(0L);
+    Expect.that(
+        exchanged == Math.min(oldValue, tickets)
+            || (money == SMALLEST_CHARGE && exchanged < oldValue),
+        "old tickets of %d pay %d of %s",
+        oldValue,
+        exchanged,
+        name);
+    if (exchanged < oldValue) {
+      askForCredit();
+    }
+    Expect.that(
+        choice.vouchers.containsAll(spent.keySet()) && exchanged + paidByVouchers() <= tickets,
+        "G26: %s spends %s on tickets of %d",
+        name,
+        spent,
+        tickets);
+    Expect.equal(
+        exchanged + paidByVouchers() + money, tickets + worth(), "G25: what %s takes", name);
+  }
+
+  /** A listed price may have changed meanwhile, so the exact share lies between two bounds. */
+  private void checkShares(String seat) {
+    long price = choice.seriesPrice;
+    long least = parts.stream().mapToLong(part -> part.purchase.fullPrices(seat).getMin()).sum();
+    long most = parts.stream().mapToLong(part -> part.purchase.fullPrices(seat).getMax()).sum();
+    long sum = 0;
+    for (var part : parts) {
+      long share =
+          part.tickets.stream()
+              .filter(each -> each.seat.equals(seat))
+              .mapToLong(each -> each.price)
+              .sum();
+      var listed = part.purchase.fullPrices(seat);
+      Expect.that(
+          share >= price * listed.getMin() / most
+              && share <= Math.ceilDiv(price * listed.getMax(), least),
+          "G27: %s of %s has the share %d of %d",
+          seat,
+          part.name,
+          share,
+          price);
+      sum += share;
+    }
+    Expect.equal(sum, price, "G27: the sum of the shares of %s in %s", seat, name);
+  }
+
+  @Override
+  long worth() {
+    return donation() + sum(gifts.values());
+  }
+
+  @Override
+  long paidByVouchers() {
+    return sum(spent.values());
+  }
+
+  @Override
+  void checkCharge(long captured) {
+    isPaidLate = !isPaid && paysFirst && captured > 0;
+    if (!isPaidLate) {
+      Expect.equal(captured, charge(), "G28: what the provider took for %s", name);
+    }
+  }
+
+  /** Money goes back first, so the spent vouchers get only what no ticket needs. */
+  void checkRefundsToVouchers() {
+    long back = spent.keySet().stream().mapToLong(each -> toVouchers.getOrDefault(each, 0L)).sum();
+    long unneeded =
+        Math.max(0, paidByVouchers() - parts.stream().mapToLong(ModelBooking::worth).sum());
+    Expect.that(
+        back <= unneeded,
+        "G25: %s gives its vouchers %d back, though only %d are left over",
+        name,
+        back,
+        unneeded);
+  }
+
+  /** One mail has all tickets, and another tells of a late payment. */
+  public void checkMail(List<ModelMail.Delivered> mailed, Predicate<String> isReachable) {
+    var kinds =
+        mailed.stream()
+            .distinct()
+            .filter(mail -> mail.to().equals(address))
+            .map(ModelMail.Delivered::kind)
+            .toList();
+    if (isReachable.test(address)
+        && parts.stream().allMatch(part -> part.mail.buyer().equals(address))) {
+      Expect.equal(
+          Collections.frequency(kinds, "tickets"),
+          isPaid ? 1 : 0,
+          "the number of confirmations of %s",
+          name);
+      Expect.that(
+          isPaid || kinds.contains("refund") == isPaidLate,
+          "G28: the unpaid %s has the mails %s",
+          name,
+          kinds);
+    }
+  }
+}

@@ -1,0 +1,153 @@
+package dev.usher.house.people;
+
+import static dev.usher.house.people.SimulatedHouse.cents;
+import static dev.usher.house.people.SimulatedHouse.euros;
+
+import com.google.protobuf.ByteString;
+import dev.usher.api.booking.v1.Hold;
+import dev.usher.api.counter.v1.Customer;
+import dev.usher.api.counter.v1.HoldSeatsRequest;
+import dev.usher.api.counter.v1.ListPayoutsDueRequest;
+import dev.usher.api.counter.v1.ListPayoutsDueResponse;
+import dev.usher.api.order.v1.CancelOrderRequest;
+import dev.usher.api.order.v1.ExtendVoucherRequest;
+import dev.usher.api.order.v1.GetVoucherHistoryRequest;
+import dev.usher.api.order.v1.ImportVouchersRequest;
+import dev.usher.api.order.v1.IssueVoucherRequest;
+import dev.usher.api.order.v1.ListVouchersRequest;
+import dev.usher.api.order.v1.ListVouchersResponse;
+import dev.usher.api.order.v1.Order;
+import dev.usher.api.order.v1.PayOrderRequest;
+import dev.usher.api.order.v1.QuoteCounterOrderRequest;
+import dev.usher.api.order.v1.SellOrderRequest;
+import dev.usher.api.order.v1.ShowVoucherCodeRequest;
+import dev.usher.api.order.v1.TakeCreditRequest;
+import dev.usher.api.order.v1.VoidVoucherRequest;
+import dev.usher.api.order.v1.Voucher;
+import dev.usher.api.order.v1.VoucherHistory;
+import dev.usher.house.model.ModelOrder;
+import dev.usher.house.model.ModelPurchase.Channel;
+import java.time.Duration;
+import java.util.List;
+
+/** Staff who sell orders at the counter, and look after vouchers. */
+record OrderClerks(
+    SimulatedHouse house,
+    Patrons patrons,
+    OrderBook book,
+    Till till,
+    ApiCaller clerk,
+    ApiCaller finance) {
+  private static final String REASON = "as agreed";
+
+  void sell() {
+    var cart = new Cart();
+    var address = house.chance(70) ? patrons.newAddress() : "";
+    for (var show : house.someOf(house.model.shows())) {
+      var purchase = house.model.begin(show, Channel.COUNTER, "", address);
+      var request = HoldSeatsRequest.newBuilder().setParent(show.name());
+      request.getChoiceBuilder().getBestAvailableBuilder().setCount(1);
+      clerk.<Hold>attempt(request).ifPresent(hold -> cart.add(purchase, hold.getName()));
+    }
+    cart.addExtras(house);
+    sell(cart, address);
+  }
+
+  /** One that is to be paid later lapses in the evening, or in the night. */
+  void sell(Cart cart, String address) {
+    book.maybeSpendVouchers(cart);
+    Order quote = clerk.call(QuoteCounterOrderRequest.newBuilder().setItems(cart.items()));
+    var sale =
+        SellOrderRequest.newBuilder()
+            .setItems(cart.items())
+            .setExpectedMoney(quote.getMoney())
+            .setCustomer(Customer.newBuilder().setEmail(address));
+    if (address.isEmpty() || house.chance(40)) {
+      sale.setTender(till.anyTender());
+    } else {
+      sale.setPayByTime(house.in(Duration.ofHours(house.chance(50) ? 1 : 11)));
+    }
+    Order told = clerk.call(sale);
+    var order = house.model.add(new ModelOrder(told.getName(), "", address, cart.choice(), false));
+    if (sale.hasTender()) {
+      order.paidLater(till.take(sale.getTender(), cents(quote.getMoney())));
+      book.await(order, told, clerk);
+    } else if (house.chance(75)) {
+      house.sleep(Duration.ofSeconds(house.upTo(10)));
+      Runnable pay = () -> pay(order, cents(quote.getMoney()));
+      Runnable cancel = () -> clerk.call(CancelOrderRequest.newBuilder().setName(order.name()));
+      house.together(
+          house.loop.anyOf(List.of(List.of(pay), List.of(pay, pay), List.of(pay, cancel))));
+    }
+  }
+
+  private void pay(ModelOrder order, long amount) {
+    var request = PayOrderRequest.newBuilder().setName(order.name());
+    Order told =
+        house.chance(50)
+            ? clerk.call(request.setTender(till.anyTender()))
+            : finance.call(
+                request.setBankTransfer(PayOrderRequest.BankTransfer.getDefaultInstance()));
+    order.paidLater(request.hasTender() ? till.take(request.getTender(), amount) : amount);
+    book.await(order, told, clerk);
+  }
+
+  void issueVoucher() {
+    long amount = house.upTo(8_000);
+    Voucher voucher =
+        clerk.call(
+            IssueVoucherRequest.newBuilder()
+                .setAmount(euros(amount))
+                .setExpireTime(house.in(Duration.ofDays(2)))
+                .setReason(REASON));
+    house.model.vouchers().changedByStaff(voucher.getName(), amount);
+    book.keep(voucher);
+    if (house.chance(70)) {
+      clerk.call(ExtendVoucherRequest.newBuilder().setName(voucher.getName()).setReason(REASON));
+    }
+    if (house.chance(30)) {
+      house.sleep(Duration.ofSeconds(house.upTo(15)));
+      voidVoucher(voucher.getName());
+    }
+  }
+
+  /** Orders may overlap it, so only its history has the amount. */
+  private void voidVoucher(String name) {
+    finance.call(VoidVoucherRequest.newBuilder().setName(name).setReason(REASON));
+    VoucherHistory history = finance.call(GetVoucherHistoryRequest.newBuilder().setName(name));
+    history.getEntriesList().stream()
+        .filter(entry -> entry.getType().equals("voided"))
+        .forEach(entry -> house.model.vouchers().changedByStaff(name, cents(entry.getChange())));
+  }
+
+  /** Its old code and its new one spend the same balance. */
+  void importVoucher() {
+    var code = "OLD-CODE-" + house.nextNumber();
+    long amount = house.upTo(90);
+    finance.call(
+        ImportVouchersRequest.newBuilder()
+            .setCurrencyCode("EUR")
+            .setFile(ByteString.copyFromUtf8("code,balance\n" + code + "," + amount)));
+    var voucher =
+        finance
+            .<ListVouchersResponse>call(ListVouchersRequest.newBuilder().setQuery(code))
+            .getVouchers(0);
+    house.model.vouchers().changedByStaff(voucher.getName(), 100 * amount);
+    book.keep(voucher.toBuilder().setCode(code).build());
+    book.keep(clerk.call(ShowVoucherCodeRequest.newBuilder().setName(voucher.getName())));
+  }
+
+  /** Another clerk may be paying it out. */
+  void giveCredit() {
+    ListPayoutsDueResponse due =
+        clerk.call(ListPayoutsDueRequest.newBuilder().setParent("events/-"));
+    house
+        .any(due.getBookingsList().stream())
+        .flatMap(owed -> house.model.payer(owed.getBooking().getName()))
+        .ifPresent(
+            payer -> {
+              payer.askForCredit();
+              book.keep(clerk.call(TakeCreditRequest.newBuilder().setName(payer.name())));
+            });
+  }
+}

@@ -1,0 +1,133 @@
+package dev.usher.house.people;
+
+import static dev.usher.house.people.SimulatedHouse.euros;
+import static dev.usher.house.people.SimulatedHouse.idOf;
+
+import dev.usher.api.counter.v1.SeatChoice;
+import dev.usher.api.order.v1.DeleteSeriesRequest;
+import dev.usher.api.order.v1.GetSeriesSeatsRequest;
+import dev.usher.api.order.v1.HoldSeriesRequest;
+import dev.usher.api.order.v1.ListSeriesRequest;
+import dev.usher.api.order.v1.ListSeriesResponse;
+import dev.usher.api.order.v1.ListSubscribersRequest;
+import dev.usher.api.order.v1.ListSubscribersResponse;
+import dev.usher.api.order.v1.Order;
+import dev.usher.api.order.v1.RenewSeriesRequest;
+import dev.usher.api.order.v1.SaveSeriesRequest;
+import dev.usher.api.order.v1.Series;
+import dev.usher.api.order.v1.SeriesSeats;
+import dev.usher.api.order.v1.Subscriber;
+import dev.usher.house.model.Expect;
+import dev.usher.house.model.ModelPurchase.Channel;
+import dev.usher.house.model.ModelShow;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Subscribers. The first two shows are one series, and the other two the series that renews it. */
+record SeriesBuyers(
+    SimulatedHouse house, Patrons patrons, OrderBuyers online, OrderClerks counter) {
+  private static final String FIRST = "series/first";
+  private static final String NEXT = "series/next";
+  private static final long PRICE = 4_999;
+
+  void setUp(ApiCaller organizer) {
+    for (var name : List.of(FIRST, NEXT, "series/mistake")) {
+      var series =
+          Series.newBuilder()
+              .setName(name)
+              .setDisplayName(idOf(name))
+              .setSameSeat(true)
+              .setPublished(true)
+              .addAllEvents(showsOf(name).stream().map(ModelShow::name).toList())
+              .addPrices(Series.Price.newBuilder().setCategory("Standard").setPrice(euros(PRICE)));
+      organizer.call(SaveSeriesRequest.newBuilder().setSeries(series));
+    }
+    organizer.call(DeleteSeriesRequest.newBuilder().setName("series/mistake"));
+    ListSeriesResponse listed = organizer.call(ListSeriesRequest.newBuilder());
+    Expect.equal(listed.getSeriesCount(), 2, "the number of series");
+  }
+
+  private List<ModelShow> showsOf(String series) {
+    return series.equals(FIRST)
+        ? house.model.shows().subList(0, 2)
+        : house.model.shows().subList(2, 4);
+  }
+
+  void subscribe(Patron buyer) {
+    if (online
+        .pay(buyer, hold(buyer.caller, buyer.user, buyer.email, FIRST, anySeats(buyer.caller)))
+        .isPaid()) {
+      house.count(Reached.SUBSCRIPTION_IS_PAID);
+    }
+  }
+
+  void subscribeAtTheCounter() {
+    var address = patrons.newAddress();
+    counter.sell(hold(counter.clerk(), "", address, FIRST, anySeats(counter.clerk())), address);
+  }
+
+  /** They are free at the first date. */
+  private List<String> anySeats(ApiCaller caller) {
+    return house.freeSeats(caller, showsOf(FIRST).getFirst(), 8, false).stream()
+        .sorted(Comparator.comparing(seat -> !seat.getCategory().equals("Standard")))
+        .limit(house.upTo(2))
+        .map(seat -> idOf(seat.getName()))
+        .toList();
+  }
+
+  /**
+   * @param user empty at the counter
+   */
+  private Cart hold(
+      ApiCaller caller, String user, String address, String series, List<String> seats) {
+    var shows = showsOf(series);
+    var channel = user.isEmpty() ? Channel.COUNTER : Channel.ONLINE;
+    var purchases =
+        shows.stream()
+            .collect(
+                Collectors.toMap(
+                    ModelShow::name, show -> house.model.begin(show, channel, user, address)));
+    var choice = SeatChoice.newBuilder();
+    seats.forEach(seat -> choice.addSeats(shows.getFirst().name() + "/seats/" + seat));
+    Order quote =
+        caller.call(
+            HoldSeriesRequest.newBuilder()
+                .setName(series)
+                .setAtCounter(user.isEmpty())
+                .addChoices(choice)
+                .addAllEvents(shows.stream().map(ModelShow::name).toList()));
+    Expect.equal(quote.getPartsCount(), shows.size(), "the number of held dates of %s", series);
+    var cart = new Cart();
+    cart.choice().seriesPrice = PRICE;
+    quote.getPartsList().forEach(part -> cart.add(purchases.get(part.getEvent()), part.getHold()));
+    return cart;
+  }
+
+  void renew() {
+    counter
+        .clerk()
+        .call(
+            RenewSeriesRequest.newBuilder()
+                .setName(NEXT)
+                .setRenewedSeries(FIRST)
+                .setRenewEndTime(house.in(Duration.ofHours(1))));
+    ListSubscribersResponse listed =
+        counter.clerk().call(ListSubscribersRequest.newBuilder().setName(FIRST));
+    var users = listed.getSubscribersList().stream().map(Subscriber::getUser).toList();
+    patrons.with(
+        buyer -> users.contains(buyer.user),
+        buyer -> {
+          SeriesSeats seats = buyer.caller.call(GetSeriesSeatsRequest.newBuilder().setName(NEXT));
+          if (seats.getKeptSeatIdsCount() > 0
+              && online
+                  .pay(
+                      buyer,
+                      hold(buyer.caller, buyer.user, buyer.email, NEXT, seats.getKeptSeatIdsList()))
+                  .isPaid()) {
+            house.count(Reached.SUBSCRIPTION_IS_RENEWED);
+          }
+        });
+  }
+}
