@@ -16,7 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** The seller's account at the payment sandbox, read and changed without Usher. */
-record ProviderAccount(ClusterLayout layout) {
+public record ProviderAccount(ClusterLayout layout) {
   private static final HttpClient HTTP = HttpClient.newHttpClient();
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
@@ -37,11 +37,22 @@ record ProviderAccount(ClusterLayout layout) {
 
   /** Returns the id of the new object. */
   String create(String path, String form) {
-    return send(request(path)
-            .header("Content-Type", "application/x-www-form-urlencoded")
-            .POST(HttpRequest.BodyPublishers.ofString(form)))
-        .path("id")
-        .asText();
+    return send(post(path, form)).path("id").asText();
+  }
+
+  /** For a form whose answer may be a page or a redirection. */
+  public void submit(String path, String form) {
+    exchange(post(path, form));
+  }
+
+  public JsonNode summary() {
+    return send(request("/usher/summary"));
+  }
+
+  private HttpRequest.Builder post(String path, String form) {
+    return request(path)
+        .header("Content-Type", "application/x-www-form-urlencoded")
+        .POST(HttpRequest.BodyPublishers.ofString(form));
   }
 
   private HttpRequest.Builder request(String path) {
@@ -52,9 +63,17 @@ record ProviderAccount(ClusterLayout layout) {
 
   private static JsonNode send(HttpRequest.Builder request) {
     try {
+      return MAPPER.readTree(exchange(request));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static String exchange(HttpRequest.Builder request) {
+    try {
       var response = HTTP.send(request.build(), HttpResponse.BodyHandlers.ofString());
-      assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
-      return MAPPER.readTree(response.body());
+      assertThat(response.statusCode()).as(response.body()).isLessThan(400);
+      return response.body();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (InterruptedException e) {

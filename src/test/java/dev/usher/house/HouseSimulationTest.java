@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.house.people.CancelledShowRefunds;
 import dev.usher.house.people.HouseFaults;
+import dev.usher.house.people.SimulatedStage;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,6 +28,11 @@ class HouseSimulationTest {
     if (SEEDS >= HouseCoverage.MIN_SEEDS) {
       assertThat(coverage.missing()).as("what never took effect").isEmpty();
     }
+  }
+
+  @Test
+  void theStoryOfOrdersAddsUp() {
+    SimulatedStage.playOrderStory();
   }
 
   @Test

@@ -29,6 +29,7 @@ import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.local.SandboxClient;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.e2e.EndToEndFixture;
+import dev.usher.house.story.OrderStory;
 import dev.usher.room.TestBeacon;
 import dev.usher.tools.scenario.Buyer;
 import dev.usher.tools.scenario.Parallel;
@@ -117,6 +118,7 @@ class SeasonIT {
         EndToEndFixture.open(
             3,
             "usher.groups.seats = 2",
+            "usher.payment { ways = [card, paypal, ideal], refund-periods.ideal = 20 s }",
             // A node's share of Stripe's limit.
             "usher.payment.requests-per-second = 6",
             // Times the fixture's scale, this is how long row 7 has to kill its node.
@@ -489,6 +491,14 @@ class SeasonIT {
         .flatMap(group -> group.getReplicasList().stream())
         .map(ReplicaDigest::getVerdict)
         .toList();
+  }
+
+  @Test
+  @Order(2)
+  void aSeasonOfOrdersAddsUp() {
+    outages.startNodes();
+    new OrderStory(new ProcessStage(fixture)).play();
+    fixture.assertSeatsAndMoneyAgree();
   }
 
   @Test

@@ -86,7 +86,7 @@ record SeasonOutages(EndToEndFixture fixture) {
     fixture.cluster().start(progress -> {});
   }
 
-  private ProcessSpec leaderOf(String group) {
+  ProcessSpec leaderOf(String group) {
     var leader = Poll.until(TIMEOUT, () -> LeaderLookup.find(fixture.status(), group));
     return fixture.node(leader.orElseThrow().id());
   }

@@ -48,7 +48,10 @@ public final class ModelOrder extends ModelPayer {
 
   private final String address;
   private final Choice choice;
-  private final boolean paysFirst;
+
+  /** Empty for a card, and at the counter. */
+  private final String way;
+
   private final List<ModelBooking> parts = new ArrayList<>();
 
   /** Without those that were returned. */
@@ -60,12 +63,12 @@ public final class ModelOrder extends ModelPayer {
   private boolean isPaid;
   private boolean isPaidLate;
 
-  public ModelOrder(String name, String user, String address, Choice choice, boolean paysFirst) {
+  public ModelOrder(String name, String user, String address, Choice choice, String way) {
     super(name);
     this.user = user;
     this.address = address;
     this.choice = choice;
-    this.paysFirst = paysFirst;
+    this.way = way;
   }
 
   public String user() {
@@ -78,6 +81,15 @@ public final class ModelOrder extends ModelPayer {
 
   public boolean isPaid() {
     return isPaid;
+  }
+
+  public boolean paysFirst() {
+    return way.equals("ideal") || way.equals("bancontact");
+  }
+
+  /** Only such a payment has a return page. */
+  public boolean isPaidAtABank() {
+    return money > 0 && !way.isEmpty();
   }
 
   public boolean isPaidLate() {
@@ -195,7 +207,7 @@ public final class ModelOrder extends ModelPayer {
 
   @Override
   void checkCharge(long captured) {
-    isPaidLate = !isPaid && paysFirst && captured > 0;
+    isPaidLate = !isPaid && paysFirst() && captured > 0;
     if (!isPaidLate) {
       Expect.equal(captured, charge(), "G28: what the provider took for %s", name);
     }

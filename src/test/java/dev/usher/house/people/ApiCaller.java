@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -48,6 +49,7 @@ final class ApiCaller {
   private final String ip;
   private String token = "";
   private String link = "";
+  private OptionalInt nextNode = OptionalInt.empty();
   private Runnable logIn = () -> {};
 
   ApiCaller(SimulatedHouse house, String name) {
@@ -59,6 +61,10 @@ final class ApiCaller {
 
   void setToken(String newToken) {
     token = newToken;
+  }
+
+  void sendNextTo(int node) {
+    nextNode = OptionalInt.of(node);
   }
 
   boolean hasToken() {
@@ -174,7 +180,9 @@ final class ApiCaller {
 
   @SuppressWarnings("unchecked") // the caller names the method's result type
   private <R> R once(Message request, List<CompletableFuture<Object>> sent) {
-    var node = house.loop.anyOf(house.cluster.nodes());
+    var nodes = house.cluster.nodes();
+    var node = nextNode.isPresent() ? nodes.get(nextNode.getAsInt()) : house.loop.anyOf(nodes);
+    nextNode = OptionalInt.empty();
     var late = new CallRefused(Code.DEADLINE_EXCEEDED, "NO_ANSWER", "the node is silent");
     sent.add(send(request, node));
     var answer = house.process.orElseAfter(sent.getLast(), ATTEMPT_TIMEOUT, late).join();

@@ -72,10 +72,9 @@ final class OrderBook {
   }
 
   /** Its buyer may never learn the name, but the model needs it to find its money. */
-  ModelOrder place(Patron buyer, String requestId, Cart cart, boolean paysFirst) {
+  ModelOrder place(Patron buyer, String requestId, Cart cart, String way) {
     var name = "orders/" + ResourceIds.orderId(idOf(buyer.user), requestId);
-    var order =
-        house.model.add(new ModelOrder(name, buyer.user, buyer.email, cart.choice(), paysFirst));
+    var order = house.model.add(new ModelOrder(name, buyer.user, buyer.email, cart.choice(), way));
     recent.put(order, List.copyOf(cart.items().getHoldsList()));
     return order;
   }
@@ -201,7 +200,7 @@ final class OrderBook {
                       GetPaymentOutcomeRequest.newBuilder().setPurchase(order.name()))
                   .map(PaymentOutcome::getState)
                   .orElse(PaymentOutcome.State.STATE_NOT_PAID),
-              order.isPaid() ? PaymentOutcome.State.STATE_PAID : unpaid,
+              order.isPaidAtABank() ? PaymentOutcome.State.STATE_PAID : unpaid,
               "what the return page says of %s",
               order.name());
           if (order.isPaidLate()) {

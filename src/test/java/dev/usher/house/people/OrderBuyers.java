@@ -29,14 +29,12 @@ import dev.usher.house.model.ModelShow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** People who fill a basket online, and pay for it in any way. */
 record OrderBuyers(SimulatedHouse house, Patrons patrons, OrderBook book) {
   private static final List<String> WAYS =
       List.of("", "", "", "paypal", "klarna", "ideal", "ideal", "bancontact");
-  private static final Set<String> PAY_FIRST = Set.of("ideal", "bancontact");
 
   void shopAsGuest() {
     patrons.occupy(patrons.newGuest(), this::shop);
@@ -131,7 +129,7 @@ record OrderBuyers(SimulatedHouse house, Patrons patrons, OrderBook book) {
     if (way.isEmpty()) {
       request.setProviderPaymentMethod(house.enterCard(house.loop.anyOf(Shoppers.CARDS)));
     }
-    var order = book.place(buyer, request.getRequestId(), cart, PAY_FIRST.contains(way));
+    var order = book.place(buyer, request.getRequestId(), cart, way);
     // The model has to know at once what becomes of old tickets.
     boolean mayLeave = cart.choice().oldBooking.isEmpty();
     if (house.chance(15)) {
@@ -165,8 +163,7 @@ record OrderBuyers(SimulatedHouse house, Patrons patrons, OrderBook book) {
     }
     answer.ifPresentOrElse(told -> book.await(order, told, buyer.caller), order::endedUnpaid);
     if (order.charge() > 0) {
-      house.count(
-          PAY_FIRST.contains(way) ? Reached.ORDER_IS_PAID_FIRST : Reached.ORDER_IS_CAPTURED);
+      house.count(order.paysFirst() ? Reached.ORDER_IS_PAID_FIRST : Reached.ORDER_IS_CAPTURED);
     }
     return order;
   }

@@ -68,7 +68,7 @@ record OrderClerks(
       sale.setPayByTime(house.in(Duration.ofHours(house.chance(50) ? 1 : 11)));
     }
     Order told = clerk.call(sale);
-    var order = house.model.add(new ModelOrder(told.getName(), "", address, cart.choice(), false));
+    var order = house.model.add(new ModelOrder(told.getName(), "", address, cart.choice(), ""));
     if (sale.hasTender()) {
       order.paidLater(till.take(sale.getTender(), cents(quote.getMoney())));
       book.await(order, told, clerk);

@@ -1,0 +1,148 @@
+package dev.usher.house.people;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.google.protobuf.Message;
+import com.google.protobuf.util.Timestamps;
+import dev.usher.api.order.v1.GetOrderRequest;
+import dev.usher.api.order.v1.Order;
+import dev.usher.house.model.Expect;
+import dev.usher.house.story.OrderStory;
+import dev.usher.house.story.Stage;
+import dev.usher.house.story.Stage.Client;
+import dev.usher.house.world.EventLoop;
+import dev.usher.house.world.SimulatedCluster;
+import dev.usher.house.world.SimulatedProcess;
+import java.time.Duration;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+
+/** The simulator as a stage: nothing goes wrong but what a story asks for. */
+public final class SimulatedStage implements Stage {
+  private static final Duration PATIENCE = Duration.ofMinutes(3);
+
+  private final SimulatedHouse house;
+  private final Client operator;
+
+  private SimulatedStage(SimulatedHouse house) {
+    this.house = house;
+    house.sleep(Duration.ofSeconds(5));
+    var operators = new Operators(house);
+    operators.setUp();
+    this.operator = new Person(operators.caller(), OptionalInt.empty());
+  }
+
+  public static void playOrderStory() {
+    var loop = new EventLoop(1);
+    var people = new SimulatedProcess(loop, "people");
+    loop.run(
+        people,
+        () -> {
+          try (var cluster = new SimulatedCluster(loop)) {
+            var faults = new HouseFaults(people, cluster, Set.of(), Set.of());
+            new OrderStory(new SimulatedStage(new SimulatedHouse(people, cluster, faults))).play();
+          }
+        });
+  }
+
+  private record Person(ApiCaller caller, OptionalInt node) implements Client {
+    @Override
+    public <R> R call(Message.Builder request) {
+      node.ifPresent(caller::sendNextTo);
+      return caller.call(request);
+    }
+
+    @Override
+    public String refusal(Message.Builder request) {
+      try {
+        call(request);
+        return "";
+      } catch (CallRefused refused) {
+        return refused.reason;
+      }
+    }
+
+    @Override
+    public Client at(int first) {
+      return new Person(caller, OptionalInt.of(first));
+    }
+  }
+
+  @Override
+  public Client operator() {
+    return operator;
+  }
+
+  @Override
+  public Client logIn(String email, String password) {
+    return new Person(house.account(email, email, () -> password), OptionalInt.empty());
+  }
+
+  @Override
+  public void postToProvider(String uri, String form) {
+    house.cluster.provider().call("POST", uri, form).orElseThrow();
+  }
+
+  @Override
+  public JsonNode providerSummary() {
+    return house.cluster.provider().call("GET", "/usher/summary", "").orElseThrow();
+  }
+
+  /** No node hears from the provider until the order's deadline has passed. */
+  @Override
+  public void payTooLate(Client buyer, Order order) {
+    postToProvider("/usher/faults", "name=webhook-lost");
+    postToProvider(order.getNextActionUri(), "answer=approve");
+    postToProvider("/usher/faults", "name=down");
+    waitUntil(Timestamps.toMillis(order.getExpireTime()));
+    await(
+        "the order's end",
+        () ->
+            buyer.<Order>call(GetOrderRequest.newBuilder().setName(order.getName())).hasRefusal());
+    postToProvider("/usher/faults", "name=none");
+  }
+
+  @Override
+  public long millis() {
+    return house.loop.millis();
+  }
+
+  @Override
+  public void waitUntil(long timeMs) {
+    house.loop.skip(Duration.ofMillis(timeMs - millis()));
+    house.sleep(Duration.ofSeconds(2));
+  }
+
+  @Override
+  public void await(String what, BooleanSupplier condition) {
+    for (long endMs = millis() + PATIENCE.toMillis(); !condition.getAsBoolean(); ) {
+      Expect.that(millis() < endMs, "%s does not come", what);
+      house.sleep(Duration.ofMillis(100));
+    }
+  }
+
+  @Override
+  public void together(List<Runnable> errands) {
+    house.together(errands);
+  }
+
+  @Override
+  public int leaderOfOrders() {
+    return IntStream.range(0, 3)
+        .filter(node -> house.cluster.nodes().get(node).seats().getFirst().isLeader())
+        .findAny()
+        .orElseThrow();
+  }
+
+  @Override
+  public void kill(int node) {
+    house.cluster.nodes().get(node).process().crash();
+  }
+
+  @Override
+  public void recover() {
+    await("the start of all nodes", house.cluster::isWhole);
+  }
+}
