@@ -99,6 +99,33 @@ enum HouseMutant {
       "event.priceList()",
       "booking.PriceChangeTest#theLastHoldBeforeARiseIsPaidAtItsOwnPrice"),
 
+  // Orders: one for each of G24 to G28.
+  AN_UNPAID_ORDER_GETS_ITS_SEATS(
+      "booking/order/OrderSaga",
+      ".setPaid(order.isPaid() &&",
+      ".setPaid(",
+      "booking.OrderCrashMatrixTest#row32WithoutACallAPaidOrderIsDeliveredAndAnyOtherBuysNothing"),
+  AN_ORDER_DOES_NOT_CHARGE_ITS_DONATION(
+      "seats/booking/Orders",
+      "return totalMinor(terms) -",
+      "return totalMinor(terms) - terms.getDonationMinor() -",
+      "grpc.order.OrderServiceTest#aRefundGoesToMoneyLessTheDonationAndThenToTheVoucher"),
+  AN_OPEN_ORDER_RESERVES_NO_VOUCHER(
+      "seats/order/OrderHandler",
+      "vouchers.reserve(id, terms);",
+      "",
+      "grpc.order.OrderServiceTest#anOpenOrderKeepsItsHoldsAndItsVoucherUntilItIsCancelled"),
+  A_SUBSCRIPTION_LOSES_ITS_LAST_CENTS(
+      "seats/booking/Subscriptions",
+      ".limit(priceMinor - Arrays.stream(shares).sum())",
+      ".limit(0)",
+      "seats.booking.SubscriptionsTest"),
+  LATE_MONEY_IS_KEPT(
+      "seats/core/BookingTransitions",
+      "balance(captured.setRefundPending(true), timeMs, 0);",
+      "",
+      "mail.outbox.OrderMailTest#lateMoneyIsAnnounced"),
+
   // Limits.
   A_CODE_ADDED_TO_A_HOLD_COUNTS_ONE_TICKET(
       "seats/hold/HoldHandler",
