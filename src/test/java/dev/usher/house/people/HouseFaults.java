@@ -13,6 +13,7 @@ import dev.usher.house.world.SimulatedRelay;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -74,7 +75,7 @@ public final class HouseFaults {
           "the provider's query");
 
   private static final int CRASHED_CALLS_PERCENT = 3;
-  private static final int CRASHED_ORDERS_PERCENT = 15;
+  private static final int CRASHED_ORDERS_PERCENT = 20;
 
   private final SimulatedProcess process;
   private final EventLoop loop;
@@ -82,6 +83,9 @@ public final class HouseFaults {
   private final List<Kind> kinds = new ArrayList<>();
   private final Duration longestPause;
   private boolean isOn;
+
+  /** The next node that reaches one of these steps of an order crashes there. */
+  private final Set<String> orderSteps = new HashSet<>();
 
   public HouseFaults(
       SimulatedProcess process, SimulatedCluster cluster, Set<Kind> without, Set<Kind> plenty) {
@@ -132,6 +136,7 @@ public final class HouseFaults {
       }
     }
     isOn = false;
+    orderSteps.clear();
     cluster.provider().call("POST", "/usher/faults", "name=none");
     for (var node : cluster.nodes()) {
       node.process().crashAt(step -> false);
@@ -148,13 +153,16 @@ public final class HouseFaults {
       var left = new AtomicInteger(1 + loop.random().nextInt(8));
       node.process().crashAt(step -> left.decrementAndGet() == 0);
     }
-    var steps = OrderStep.of(method);
     if (isOn
         && kinds.contains(Kind.STEP)
-        && !steps.isEmpty()
-        && loop.chance(CRASHED_ORDERS_PERCENT)) {
-      var last = (loop.chance(50) ? "before " : "after ") + loop.anyOf(steps);
-      node.process().crashAt(last::equals);
+        && method.method().getName().matches("(Create|Sell|Pay)Order")) {
+      if (loop.chance(CRASHED_ORDERS_PERCENT)) {
+        orderSteps.add(
+            (loop.chance(50) ? "before " : "after ") + loop.anyOf(List.of(OrderStep.values())));
+      }
+      if (!orderSteps.isEmpty()) {
+        node.process().crashAt(orderSteps::remove);
+      }
     }
   }
 
@@ -225,12 +233,15 @@ public final class HouseFaults {
       cluster.provider().resetConnections(time);
       return;
     }
-    var name = loop.anyOf(List.copyOf(PROVIDER_FAULTS.keySet()));
-    var operations =
-        loop.anyOf(List.of("", "", "authorize", "capture", "cancel", "refund", "query"));
-    enable(
-        "name=%s&on=%s&times=%d&millis=%d"
-            .formatted(name, operations, 1 + loop.random().nextInt(6), PROVIDER_FAULTS.get(name)));
+    do {
+      var name = loop.anyOf(List.copyOf(PROVIDER_FAULTS.keySet()));
+      var operations =
+          loop.anyOf(List.of("", "", "authorize", "capture", "cancel", "refund", "query"));
+      enable(
+          "name=%s&on=%s&times=%d&millis=%d"
+              .formatted(
+                  name, operations, 1 + loop.random().nextInt(6), PROVIDER_FAULTS.get(name)));
+    } while (loop.chance(40));
   }
 
   private void enable(String form) {

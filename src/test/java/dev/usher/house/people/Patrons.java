@@ -93,6 +93,12 @@ final class Patrons {
     house.count(Reached.GUEST_GIVES_ANOTHER_ADDRESS);
   }
 
+  boolean wasNamedByAGuest(Patron account) {
+    return !account.isGuest
+        && house.customers.values().stream()
+            .anyMatch(guest -> guest.gaveAsGuest.contains(account.email));
+  }
+
   void signUp() {
     var email = newAddress();
     var name = "buyer" + house.nextNumber();

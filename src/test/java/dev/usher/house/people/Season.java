@@ -110,6 +110,7 @@ public final class Season {
             1,
             1),
         new Errand(() -> patrons.withAccount(owners::list), 1, 2, 2),
+        new Errand(() -> patrons.with(patrons::wasNamedByAGuest, owners::list), 0, 2, 2),
         new Errand(() -> patrons.withAccount(owners::trespass), 1, 2, 1),
         new Errand(owners::look, 3, 5, 5),
         new Errand(owners::nameOnReceipt, 1, 2, 1),

@@ -82,7 +82,10 @@ public final class SimulatedStage implements Stage {
 
   @Override
   public void postToProvider(String uri, String form) {
-    house.cluster.provider().call("POST", uri, form).orElseThrow();
+    Expect.that(
+        house.cluster.provider().call("POST", uri, form).isPresent(),
+        "the sandbox refuses %s",
+        form);
   }
 
   @Override

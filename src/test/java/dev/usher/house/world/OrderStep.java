@@ -1,12 +1,10 @@
 package dev.usher.house.world;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.usher.grpc.policy.MethodPolicy;
 import dev.usher.replica.Proposal;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.proto.SeatCommand;
 import java.io.UncheckedIOException;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -20,16 +18,6 @@ public enum OrderStep {
   PAY,
   END_LOCK,
   RECORD_DELIVERY;
-
-  /** Those that a call of the method takes. */
-  public static List<OrderStep> of(MethodPolicy method) {
-    return switch (method.method().getName()) {
-      case "CreateOrder" -> List.of(OPEN, LOCK, COMMIT, CAPTURE, END_LOCK, RECORD_DELIVERY);
-      case "SellOrder" -> List.of(OPEN, LOCK, PAY, END_LOCK);
-      case "PayOrder" -> List.of(PAY, END_LOCK);
-      default -> List.of();
-    };
-  }
 
   /** Empty for any other proposal to a seat group. */
   static Optional<OrderStep> of(Proposal proposal) {
