@@ -1,0 +1,49 @@
+package dev.usher.seats.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.raft.Bytes;
+import dev.usher.replica.ClusterVersion;
+import dev.usher.seats.SeatLimits;
+import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.proto.VoucherRecord;
+import java.lang.management.ManagementFactory;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
+
+
+
+class MostVouchersTest {
+  private final SeatGroupState state = new SeatGroupState();
+  private long index;
+
+  @Test
+  void beyondTheLimitOnlyCreditIsIssued() {
+    state.clusterVersion(ClusterVersion.V6);
+    for (int i = 0; i < SeatLimits.MAX_VOUCHERS; i += SeatLimits.MAX_VOUCHERS_PER_ENTRY) {
+      assertThat(issues(SeatLimits.MAX_VOUCHERS_PER_ENTRY, VoucherRecord.Origin.ORIGIN_IMPORTED))
+          .isTrue();
+    }
+    assertThat(issues(1, VoucherRecord.Origin.ORIGIN_ISSUED)).isFalse();
+    assertThat(issues(1, VoucherRecord.Origin.ORIGIN_CREDIT)).isTrue();
+
+    assertThat(state.view().orders().openVouchers().get("EUR").getSum())
+        .isEqualTo(2_500 * 500_001L);
+    }
+
+  private boolean issues(int count, VoucherRecord.Origin origin) {
+    var command = SeatCommand.newBuilder();
+    var issue = command.getIssueVouchersBuilder();
+    for (int i = 0; i < count; i++) {
+      issue
+          .addVouchersBuilder()
+          .setVoucherId(new UUID(index, i).toString())
+          .setCurrency("EUR")
+          .setInitialMinor(2_500)
+          .setOrigin(origin);
+    }
+    state.advance(++index, 1);
+    return !state.isRefusal(state.apply(++index, 1, Bytes.wrap(command.build().toByteArray())));
+  }
+}
