@@ -2,6 +2,7 @@
 
 import { useAction } from '../shared/action.js';
 import { isUnfinished } from '../shared/booking-status.js';
+import { loadConfig } from '../shared/config.js';
 import { newRequestId } from '../shared/ids.js';
 import { Lazy } from '../shared/page-loader.js';
 import { announce, Note, Refusal, Title, Waiting } from '../shared/parts.js';
@@ -154,6 +155,7 @@ function Ended({ sale, hold }) {
   useEffect(() => sale.subscribe(() => render((count) => count + 1)), [sale]);
   const seats = sale.indexesOf(hold.seats ?? []);
   const areFree = seats.length > 0 && seats.every((seat) => sale.isFree(seat));
+  const mayBePaidLate = useLoaded(loadConfig, []).value?.waysToPay?.some(({ paysFirst }) => paysFirst);
   const again = useAction(async () => {
     const { promoCode } = hold;
     const request = { parent: sale.name, hold: { seats: hold.seats }, promoCode, requestId: newRequestId() };
@@ -162,7 +164,7 @@ function Ended({ sale, hold }) {
   });
   return html`
     <${Title}>${w.holdEnded}<//>
-    <p>${w.holdEndedText} ${!isFree(hold.total) && w.holdNotCharged}</p>
+    <p>${w.holdEndedText} ${!isFree(hold.total) && (mayBePaidLate ? t.notChargedUnlessLate : w.holdNotCharged)}</p>
     ${hold.lastRefusal && html`<p>${explain(hold.lastRefusal).title}. ${w.bankReleases}</p>`}
     ${again.error && html`<${Refusal} error=${again.error} />`}
     <p class="actions">

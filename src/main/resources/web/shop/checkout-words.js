@@ -21,6 +21,8 @@ export const t = ownWords({
     privacy: 'How we use your data',
     basket: 'Your basket',
     emptyBasket: 'You have no reserved seats.',
+    notChargedUnlessLate:
+      'Nothing was charged for this reservation, unless you paid at your bank too late. That goes back in full.',
     addPerformance: 'Add another performance',
     gone: ['These seats are no longer in your basket', 'See why'],
     apart: ['This further reservation needs its own payment', 'Open it'],
@@ -62,6 +64,8 @@ export const t = ownWords({
     privacy: 'So verwenden wir Ihre Daten',
     basket: 'Ihr Warenkorb',
     emptyBasket: 'Sie haben keine Plätze reserviert.',
+    notChargedUnlessLate:
+      'Abgebucht wurde dafür nichts, außer Sie haben bei Ihrer Bank zu spät bezahlt. Das geht vollständig zurück.',
     addPerformance: 'Weitere Vorstellung hinzufügen',
     gone: ['Diese Plätze sind nicht mehr im Warenkorb', 'Mehr dazu'],
     apart: ['Diese weitere Reservierung wird einzeln bezahlt', 'Öffnen'],
