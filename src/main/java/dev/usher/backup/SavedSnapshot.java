@@ -210,7 +210,8 @@ public record SavedSnapshot(
 
   private static void count(DirectorySnapshotPiece piece, Map<String, Long> counts) {
     switch (piece.getPieceCase()) {
-      case CLOCK, JOURNAL_PENDING, LINK_SECRET -> {}
+      case CLOCK, JOURNAL_PENDING, LINK_SECRET, CONSENT_WORDING -> {}
+      case CONSENT -> add("newsletter consents", 1, counts);
       case HOUSE -> add("house settings", 1, counts);
       case SHIFT -> add("shifts", 1, counts);
       case RECEIPT_BUYER -> add("buyers on receipts", 1, counts);

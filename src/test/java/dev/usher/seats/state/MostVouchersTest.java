@@ -7,12 +7,8 @@ import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.VoucherRecord;
-import java.lang.management.ManagementFactory;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
-
-
 
 class MostVouchersTest {
   private final SeatGroupState state = new SeatGroupState();
@@ -30,7 +26,7 @@ class MostVouchersTest {
 
     assertThat(state.view().orders().openVouchers().get("EUR").getSum())
         .isEqualTo(2_500 * 500_001L);
-    }
+  }
 
   private boolean issues(int count, VoucherRecord.Origin origin) {
     var command = SeatCommand.newBuilder();
