@@ -24,8 +24,9 @@ class MostVouchersTest {
     assertThat(issues(1, VoucherRecord.Origin.ORIGIN_ISSUED)).isFalse();
     assertThat(issues(1, VoucherRecord.Origin.ORIGIN_CREDIT)).isTrue();
 
-    assertThat(state.view().orders().openVouchers().get("EUR").getSum())
-        .isEqualTo(2_500 * 500_001L);
+    assertThat(state.view().orders().openVouchers().values())
+        .extracting(sum -> sum.getSum())
+        .containsExactly(2_500 * 500_001L);
   }
 
   private boolean issues(int count, VoucherRecord.Origin origin) {
