@@ -108,7 +108,11 @@ class ReturnTicketsTest {
   void eachRoleIsOfferedItsOwnActions() {
     assertThat(get().getActionsList())
         .containsExactly(
-            Action.ACTION_CANCEL, Action.ACTION_RETURN, Action.ACTION_SEND_ON, Action.ACTION_PRINT);
+            Action.ACTION_CANCEL,
+            Action.ACTION_RETURN,
+            Action.ACTION_SEND_ON,
+            Action.ACTION_PRINT,
+            Action.ACTION_EXCHANGE_ONLINE);
     assertThat(get(FINANCE).getActionsList())
         .containsExactly(Action.ACTION_PRINT, Action.ACTION_TAKE_BACK, Action.ACTION_CREDIT);
     assertThat(get(BOX_OFFICE).getActionsList())

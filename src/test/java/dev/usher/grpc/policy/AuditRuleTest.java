@@ -37,6 +37,7 @@ class AuditRuleTest {
             "GetOrder",
             "GetOrderPdf",
             "GetVoucherPdf",
+            "HoldSeries",
             "ListSessions",
             "GetReceipt",
             "ReadSoldTickets",
