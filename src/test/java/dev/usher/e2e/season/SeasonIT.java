@@ -430,6 +430,8 @@ class SeasonIT {
                 353L,
                 "refund",
                 10L,
+                "owed",
+                1L,
                 "wish",
                 2L,
                 "sent",
