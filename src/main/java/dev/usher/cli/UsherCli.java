@@ -17,6 +17,7 @@ import dev.usher.cli.counter.CounterCommands;
 import dev.usher.cli.counter.ExchangeTicketsCommand;
 import dev.usher.cli.counter.InvoiceCommands;
 import dev.usher.cli.counter.OrderCommands;
+import dev.usher.cli.counter.SeriesCommands;
 import dev.usher.cli.counter.ShiftCommands;
 import dev.usher.cli.counter.VoucherCommands;
 import dev.usher.cli.event.CatalogCommands;
@@ -260,6 +261,7 @@ public final class UsherCli {
             InvoiceCommands.group(),
             OrderCommands.group(),
             VoucherCommands.group(),
+            SeriesCommands.group(),
             new ExchangeTicketsCommand(),
             ShiftCommands.group(),
             RoomCommands.group(),

@@ -11,6 +11,7 @@ import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.StoredOrder;
+import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.OrderPart;
@@ -163,8 +164,14 @@ public record OrderPapers(
   public List<Sum> sums() {
     var terms = order.terms();
     var sums = new ArrayList<Sum>();
-    if (terms.getPartsCount() > 0) {
-      sums.add(sum("tickets.many", Orders.ticketsMinor(terms)));
+    for (var each : terms.getSubscriptionsList()) {
+      sums.add(
+          new Sum(
+              words.say("order.subscription", each.getDisplayName()),
+              money(partsMinor(each.getSeriesId()))));
+    }
+    if (!Subscriptions.parts(terms, "").isEmpty()) {
+      sums.add(sum("tickets.many", partsMinor("")));
     }
     for (var gift : terms.getGiftsList()) {
       sums.add(
@@ -185,6 +192,12 @@ public record OrderPapers(
       sums.add(sum("order.due", Orders.moneyMinor(terms)));
     }
     return sums;
+  }
+
+  private long partsMinor(String seriesId) {
+    return Subscriptions.parts(order.terms(), seriesId).stream()
+        .mapToLong(OrderPart::getAmountMinor)
+        .sum();
   }
 
   private Sum sum(String key, long minor) {

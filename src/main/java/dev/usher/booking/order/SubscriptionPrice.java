@@ -68,13 +68,7 @@ final class SubscriptionPrice {
             .setDisplayName(series.getDisplayName());
     dates.forEach(date -> date.part().setNoReturn(true).setAmountMinor(0));
     for (var ticket : dates.getFirst().tickets()) {
-      var price =
-          series.getPricesList().stream()
-              .filter(
-                  each ->
-                      each.getCategory().equals(ticket.category())
-                          && each.getKindId().equals(ticket.kindId()))
-              .findFirst();
+      var price = Subscriptions.priceOf(series, ticket.category(), ticket.kindId());
       if (price.isEmpty()) {
         return Optional.of(notSold(ticket));
       }

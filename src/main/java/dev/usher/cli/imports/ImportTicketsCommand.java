@@ -59,6 +59,12 @@ public final class ImportTicketsCommand extends ApiCommand {
   @Parameters(paramLabel = "FILE", description = "With up to 50,000 lines.")
   Path file = Path.of("");
 
+  @Option(
+      names = "--series",
+      paramLabel = "SERIES",
+      description = "Each line is a subscriber's seat at all dates of this series.")
+  Optional<String> series = Optional.empty();
+
   @Option(names = "--dry-run", description = "Show what would be imported, and change nothing.")
   boolean dryRun;
 
@@ -84,6 +90,7 @@ public final class ImportTicketsCommand extends ApiCommand {
             .setFile(
                 answers.read(file, TableFiles.MAX_FILE_BYTES, (content, given) -> packed(content)))
             .putAllAnswers(answers.toMap());
+    series.ifPresent(id -> request.setSeries(ShortNames.expand("series", id)));
     var read =
         client.forUploads().call(ImportServiceGrpc.getReadSoldTicketsMethod(), request.build());
     if (read.getQuestionsCount() > 0) {

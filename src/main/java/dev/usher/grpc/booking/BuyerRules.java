@@ -89,6 +89,11 @@ public final class BuyerRules {
             });
   }
 
+  /** For seats that a call has held, and gives back because others were refused. */
+  public void seatsRefused(int count, CallContext call) {
+    unproved.seatsRefused(call, count);
+  }
+
   /**
    * Makes a call that reveals whether a promo code exists, unless the caller has guessed too often.
    *

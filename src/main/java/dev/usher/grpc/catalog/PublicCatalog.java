@@ -6,6 +6,8 @@ import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.grpc.web.ShopCatalog;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
+import dev.usher.seats.proto.SeriesRecord;
+import dev.usher.ticket.BookingName;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
@@ -63,6 +65,13 @@ public record PublicCatalog(SeatGroups seats, AccountDirectoryClient directory, 
                 .filter(event -> Math.max(event.startTimeMs(), event.saleEndMs()) > clock.millis())
                 .map(this::toProto)
                 .toList());
+  }
+
+  @Override
+  public CompletionStage<Boolean> hasSeries() {
+    return seats
+        .groupOf(BookingName.ORDERS)
+        .readStale(view -> view.orders().allSeries().stream().anyMatch(SeriesRecord::getPublished));
   }
 
   private Event toProto(SeatGroupView.Event event) {

@@ -23,6 +23,8 @@ import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.proto.EventRecord;
 import dev.usher.seats.proto.KindRecord;
 import dev.usher.seats.proto.PlanShape;
+import dev.usher.seats.proto.SeriesRecord;
+import dev.usher.ticket.BookingName;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Comparator;
@@ -47,6 +49,8 @@ public record TranslationRpcHandler(
 
   private record Show(SeatGroupView.Event event, SeatPlan plan) {}
 
+  private record Repertoire(List<Show> shows, List<SeriesRecord> series) {}
+
   /** Only what published events use: the title of a draft is a secret in every language. */
   CompletionStage<Translations> listPublic(ListTranslationsRequest in) {
     var language = language(in.getLanguageCode());
@@ -56,14 +60,18 @@ public record TranslationRpcHandler(
           shows.thenCombine(
               group.readStale(this::shows), (others, more) -> Stream.concat(others, more.stream()));
     }
-    return shows.thenCombine(
+    var published =
+        shows.thenCombine(
+            seats.groupOf(BookingName.ORDERS).readStale(view -> view.orders().allSeries()),
+            (all, series) ->
+                new Repertoire(
+                    all.filter(show -> show.event().published()).toList(),
+                    series.stream().filter(SeriesRecord::getPublished).toList()));
+    return published.thenCombine(
         directory.house(),
         (all, house) ->
             listOf(
-                translated(
-                        texts(house, all.filter(show -> show.event().published()).toList()),
-                        house,
-                        language)
+                translated(texts(house, all), house, language)
                     .filter(each -> !each.getText().isEmpty())
                     .filter(
                         each -> !in.getOmitTexts() || each.getSubject() != Subject.SUBJECT_LEGAL)));
@@ -73,9 +81,11 @@ public record TranslationRpcHandler(
     var language = language(in.getLanguageCode());
     return call.readAll(this::shows, Comparator.comparingLong(show -> show.event().startTimeMs()))
         .thenCombine(
+            call.read(BookingName.ORDERS, view -> view.orders().allSeries()), Repertoire::new)
+        .thenCombine(
             call.readDirectory(AccountDirectoryView::house),
-            (shows, house) -> {
-              var texts = texts(house, shows);
+            (all, house) -> {
+              var texts = texts(house, all);
               house.translations().all().stream()
                   .filter(stored -> stored.getLanguage().equals(language))
                   .forEach(
@@ -94,7 +104,8 @@ public record TranslationRpcHandler(
   }
 
   /** Each once, by subject. */
-  private static Map<String, Subject> texts(HouseSettings house, List<Show> shows) {
+  private static Map<String, Subject> texts(HouseSettings house, Repertoire all) {
+    var shows = all.shows();
     var texts = new LinkedHashMap<String, Subject>();
     BiConsumer<Subject, Stream<String>> add =
         (subject, some) ->
@@ -118,6 +129,10 @@ public record TranslationRpcHandler(
                         event.getDisplayName(),
                         event.getDescription(),
                         event.getCancellation().getReason())));
+    add.accept(
+        Subject.SUBJECT_EVENT,
+        all.series().stream()
+            .flatMap(series -> Stream.of(series.getDisplayName(), series.getDescription())));
     add.accept(
         Subject.SUBJECT_VENUE,
         events.stream()

@@ -3,6 +3,7 @@ package dev.usher.grpc.imports;
 import static dev.usher.grpc.ledger.ScanPool.await;
 
 import com.google.common.collect.Lists;
+import com.google.common.collect.Sets;
 import dev.usher.api.imports.v1.ImportTicketsRequest;
 import dev.usher.api.imports.v1.ImportTicketsResponse;
 import dev.usher.api.imports.v1.LineProblem;
@@ -18,71 +19,67 @@ import dev.usher.grpc.MoneyCodec;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.Proposal;
 import dev.usher.seats.ImportView;
-import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.proto.ImportBookings;
 import dev.usher.seats.proto.OldBooking;
 import dev.usher.seats.proto.OldTicket.Fate;
-import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.ticket.OldCode;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
  * One call of ImportTickets: reads the lines, asks the seat group what it would do with them, makes
  * a guest for each new booking, and books. Guests whose booking does not come are erased after a
- * day. Blocks.
+ * day. All dates of a series are checked before the first is booked. Blocks.
  */
 final class EventImport {
   private static final int GUESTS_PER_ENTRY = 500;
 
-  private record EventAndPlan(SeatGroupView.Event event, Plan plan) {}
-
-  private final String eventId;
+  private final ImportDates dates;
   private final ImportTicketsRequest in;
   private final CallContext call;
   private final List<LineProblem> problems = new ArrayList<>();
+  private final Set<SoldTicket> refused = Sets.newIdentityHashSet();
+  private final Set<String> guestIds = new HashSet<>();
   private final ImportTicketsResponse.Builder response = ImportTicketsResponse.newBuilder();
 
-  EventImport(String eventId, ImportTicketsRequest in, CallContext call) {
-    this.eventId = eventId;
+  EventImport(ImportDates dates, ImportTicketsRequest in, CallContext call) {
+    this.dates = dates;
     this.in = in;
     this.call = call;
   }
 
   ImportTicketsResponse run() {
-    var found =
-        await(call.read(eventId, this::findEvent))
-            .orElseThrow(() -> ApiErrors.notFound(in.getParent()));
-    var reader = new SoldLineReader(found.event(), found.plan(), problems::add);
+    var reader = new SoldLineReader(dates, problems::add);
     var lines =
         in.getTicketsList().stream()
             .filter(each -> !each.getCancelled())
             .flatMap(each -> reader.read(each).stream())
             .toList();
-    var bookings = asBookings(lines);
-    bookings = keepNew(bookings, preview(command(bookings)));
-    checkCancelled(lines);
+    var fresh = new LinkedHashMap<String, List<SoldLine>>();
+    for (var date : dates.booked()) {
+      var eventId = date.event().eventId();
+      var bookings = asBookings(lines.stream().map(line -> dates.at(date, line)).toList());
+      fresh.put(eventId, keepNew(eventId, bookings, preview(eventId, command(eventId, bookings))));
+    }
+    fresh.values().forEach(some -> some.removeIf(line -> refused.contains(line.source())));
+    checkCancelled(dates.booked().getLast().event().eventId(), lines);
     response.setFaultyCount((int) problems.stream().filter(each -> !each.getWarning()).count());
     response.setImported(
         !in.getValidateOnly() && (response.getFaultyCount() == 0 || in.getSkipFaulty()));
-    if (response.getImported() && !bookings.isEmpty()) {
-      bookings = keepNew(bookings, book(bookings));
+    if (response.getImported()) {
+      fresh.replaceAll((eventId, some) -> some.isEmpty() ? some : book(eventId, asBookings(some)));
     }
-    return summary(bookings, found.event().currency());
-  }
-
-  private Optional<EventAndPlan> findEvent(SeatGroupView view) {
-    return view.event(eventId)
-        .map(
-            event -> new EventAndPlan(event, view.planOfEvent(eventId).orElseThrow().definition()));
+    return summary(fresh.values(), lines.size() - refused.size());
   }
 
   private static List<List<SoldLine>> asBookings(List<SoldLine> lines) {
@@ -94,11 +91,12 @@ final class EventImport {
         .toList();
   }
 
-  private SeatCommand command(List<List<SoldLine>> bookings) {
+  private SeatCommand command(String eventId, List<List<SoldLine>> bookings) {
     var all =
         ImportBookings.newBuilder()
             .setEventId(eventId)
             .setStaffUserId(call.userId())
+            .setSeriesId(dates.series().getSeriesId())
             .setMailsTickets(in.getSendMail());
     for (var lines : bookings) {
       var id =
@@ -107,7 +105,7 @@ final class EventImport {
       all.addBookings(
           OldBooking.newBuilder()
               .setBookingId(id)
-              .setUserId(ResourceIds.recipientId(call.userId(), id, "import"))
+              .setUserId(userId(id, lines.getFirst()))
               .setNoCustomer(!lines.getFirst().hasBuyer())
               .setReference(lines.getFirst().order())
               .addAllTickets(lines.stream().map(SoldLine::ticket).toList()));
@@ -122,7 +120,18 @@ final class EventImport {
     return command;
   }
 
-  private List<Fate> preview(SeatCommand command) {
+  /** A subscriber is the same user at each date, also if a later call books the last ones. */
+  private String userId(String bookingId, SoldLine first) {
+    return dates.isSeries()
+        ? ResourceIds.recipientId(
+            in.getParent(),
+            first.ticket().getKey(),
+            String.join(
+                "\n", first.order(), first.buyer().getEmail(), first.buyer().getDisplayName()))
+        : ResourceIds.recipientId(call.userId(), bookingId, "import");
+  }
+
+  private List<Fate> preview(String eventId, SeatCommand command) {
     var result =
         await(
             call.read(
@@ -134,16 +143,20 @@ final class EventImport {
     return result.getDone().getFatesList();
   }
 
-  /** Counts or reports the other lines. */
-  private List<List<SoldLine>> keepNew(List<List<SoldLine>> bookings, List<Fate> fates) {
+  /** Reports the first fault of each line. */
+  private List<SoldLine> keepNew(String eventId, List<List<SoldLine>> bookings, List<Fate> fates) {
     var fresh = new ArrayList<SoldLine>();
     var next = fates.iterator();
     for (var line : bookings.stream().flatMap(List::stream).toList()) {
       var ticket = line.source();
-      var place = ticket.getPlace();
-      switch (next.next()) {
+      var place = (dates.isSeries() ? eventId + ": " : "") + ticket.getPlace();
+      var fate = next.next();
+      if (fate != Fate.FATE_NEW && fate != Fate.FATE_KNOWN && !refused.add(ticket)) {
+        continue;
+      }
+      switch (fate) {
         case FATE_NEW -> fresh.add(line);
-        case FATE_KNOWN -> response.setKnownCount(response.getKnownCount() + 1);
+        case FATE_KNOWN -> {}
         case FATE_CHANGED -> problems.add(LineFault.CHANGED.at(ticket, place));
         case FATE_KEY_TWICE ->
             problems.add(LineFault.BARCODE_TWICE.at(ticket, ticket.getBarcode()));
@@ -154,10 +167,10 @@ final class EventImport {
             problems.add(LineFault.SEAT_UNKNOWN.at(ticket, place));
       }
     }
-    return asBookings(fresh);
+    return fresh;
   }
 
-  private void checkCancelled(List<SoldLine> valid) {
+  private void checkCancelled(String eventId, List<SoldLine> valid) {
     var cancelled = in.getTicketsList().stream().filter(SoldTicket::getCancelled).toList();
     response.setCancelledCount(cancelled.size());
     var byKey = new HashMap<String, SoldTicket>();
@@ -166,24 +179,25 @@ final class EventImport {
     valid.forEach(line -> byKey.remove(line.ticket().getKey()));
     byKey
         .keySet()
-        .retainAll(await(call.read(eventId, view -> stillValid(view.imports(), byKey.keySet()))));
+        .retainAll(
+            await(call.read(eventId, view -> stillValid(eventId, view.imports(), byKey.keySet()))));
     byKey
         .values()
         .forEach(each -> problems.add(LineFault.CANCELLED_SINCE.at(each, each.getBarcode())));
   }
 
-  private Set<String> stillValid(ImportView imports, Set<String> keys) {
+  private static Set<String> stillValid(String eventId, ImportView imports, Set<String> keys) {
     return keys.stream()
         .filter(key -> imports.find(eventId, key).filter(found -> !found.isReturned()).isPresent())
         .collect(Collectors.toSet());
   }
 
-  private List<Fate> book(List<List<SoldLine>> bookings) {
-    var command = command(bookings);
+  private List<SoldLine> book(String eventId, List<List<SoldLine>> bookings) {
+    var command = command(eventId, bookings);
     var guests = new ArrayList<CreateRecipient>();
     for (int i = 0; i < bookings.size(); i++) {
       var booking = command.getImportBookings().getBookings(i);
-      if (!booking.getNoCustomer()) {
+      if (!booking.getNoCustomer() && guestIds.add(booking.getUserId())) {
         guests.add(
             bookings.get(i).getFirst().buyer().toBuilder().setUserId(booking.getUserId()).build());
       }
@@ -194,19 +208,24 @@ final class EventImport {
               .setCreateRecipients(CreateRecipients.newBuilder().addAllRecipients(some));
       await(call.propose("", Bytes.EMPTY, create.build()));
     }
-    return await(call.propose("", command)).getFatesList();
+    return keepNew(eventId, bookings, await(call.propose("", command)).getFatesList());
   }
 
-  private ImportTicketsResponse summary(List<List<SoldLine>> bookings, String currency) {
-    var lines = bookings.stream().flatMap(List::stream).toList();
+  private ImportTicketsResponse summary(Collection<List<SoldLine>> byDate, int validCount) {
+    var tickets = byDate.stream().flatMap(List::stream).toList();
+    var bySource = new IdentityHashMap<SoldTicket, SoldLine>();
+    tickets.forEach(line -> bySource.put(line.source(), line));
+    var lines = bySource.values();
     problems.sort(Comparator.comparingInt(LineProblem::getLine));
     return response
         .setEvent(in.getParent())
         .setNewCount(lines.size())
-        .setBookingCount(bookings.size())
+        .setKnownCount(validCount - lines.size())
+        .setBookingCount(byDate.stream().mapToInt(some -> asBookings(some).size()).sum())
         .setPaid(
             MoneyCodec.toProto(
-                lines.stream().mapToLong(line -> line.ticket().getPriceMinor()).sum(), currency))
+                tickets.stream().mapToLong(line -> line.ticket().getPriceMinor()).sum(),
+                dates.first().event().currency()))
         .setNoBarcodeCount((int) lines.stream().filter(line -> !line.ticket().getCoded()).count())
         .setNoEmailCount(
             (int) lines.stream().filter(line -> line.buyer().getEmail().isEmpty()).count())

@@ -15,7 +15,6 @@ import dev.usher.grpc.ledger.LedgerMapper;
 import dev.usher.grpc.ledger.ScanPool;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
-import dev.usher.seats.SeatLimits;
 import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.proto.PlanStandingArea;
 import dev.usher.upload.proto.KnownEvent;
@@ -30,6 +29,9 @@ public record ImportGrpcService(ScanPool pool, UploadCalls uploads, ZoneId clust
   /** The largest hall, and lines that were cancelled. */
   private static final int MAX_TICKETS = 30_000;
 
+  /** At all dates together. */
+  private static final int MAX_SERIES_TICKETS = 100_000;
+
   public void register(RpcRegistry rpcs) {
     rpcs.unary(ImportServiceGrpc.getImportTicketsMethod(), this::importTickets);
     rpcs.unary(ImportServiceGrpc.getReadSoldTicketsMethod(), this::read);
@@ -40,20 +42,33 @@ public record ImportGrpcService(ScanPool pool, UploadCalls uploads, ZoneId clust
     var byStart =
         Comparator.<KnownEvent>comparingLong(event -> event.getLabel().getStartTime().getSeconds())
             .thenComparing(KnownEvent::getEventId);
-    return call.readAll(this::openEvents, byStart)
+    boolean isOfSeries = !in.getSeries().isEmpty();
+    var known =
+        isOfSeries
+            ? pool.run(() -> List.of(asEvent(in.getSeries(), call)))
+            : call.readAll(this::openEvents, byStart);
+    return known
         .thenApply(
             events ->
                 TicketsJob.newBuilder()
                     .addAllEvents(events)
+                    .setOfSubscribers(isOfSeries)
                     .putAllAnswers(in.getAnswersMap())
                     .build())
         .thenCompose(job -> uploads.tickets(in.getFile(), job));
   }
 
+  private KnownEvent asEvent(String series, CallContext call) {
+    var dates = ImportDates.ofSeries(series, "series", call);
+    var known = known(dates.first().event(), dates.first().plan()).toBuilder();
+    known.getLabelBuilder().setName(series).setDisplayName(dates.series().getDisplayName());
+    return known.build();
+  }
+
   private List<KnownEvent> openEvents(SeatGroupView view) {
-    long oldestMs = view.timeMs() - SeatLimits.ARCHIVE_DELAY.toMillis();
+
     return view.events().stream()
-        .filter(event -> event.startTimeMs() > oldestMs && !event.row().hasCancellation())
+        .filter(event -> ImportDates.takesTickets(event, view))
         .map(event -> known(event, view.planOfEvent(event.eventId()).orElseThrow()))
         .toList();
   }
@@ -80,12 +95,28 @@ public record ImportGrpcService(ScanPool pool, UploadCalls uploads, ZoneId clust
 
   private CompletionStage<ImportTicketsResponse> importTickets(
       ImportTicketsRequest in, CallContext call) {
-    var eventId = ResourceNames.parse(in.getParent(), "events", "parent", call.fields());
+
     if (in.getTicketsCount() > MAX_TICKETS) {
       call.fields()
           .add("tickets", "has more than " + MAX_TICKETS, ViolationCode.TOO_MANY, MAX_TICKETS);
     }
+    if (in.getParent().startsWith("series/")) {
+      return pool.run(() -> importSubscribers(in, call));
+    }
+    var eventId = ResourceNames.parse(in.getParent(), "events", "parent", call.fields());
     ApiErrors.requireSupported(ClusterFeature.IMPORTED_TICKETS.isOn(call.seats().groupOf(eventId)));
-    return pool.run(() -> new EventImport(eventId, in, call).run());
+    return pool.run(() -> new EventImport(ImportDates.ofEvent(eventId, call), in, call).run());
+  }
+
+  private static ImportTicketsResponse importSubscribers(
+      ImportTicketsRequest in, CallContext call) {
+    ApiErrors.requireSupported(ClusterFeature.ORDERS.isOn(call.seats().all()));
+    var dates = ImportDates.ofSeries(in.getParent(), "parent", call);
+    int limit = MAX_SERIES_TICKETS / dates.booked().size();
+    if (in.getTicketsCount() > limit) {
+      call.fields().add("tickets", "has more than " + limit, ViolationCode.TOO_MANY, limit);
+    }
+    call.check();
+    return new EventImport(dates, in, call).run();
   }
 }

@@ -14,6 +14,7 @@ enum LineFault {
   PRICE_INVALID(
       "the price is no clear amount in the event's currency; write it like 45.50, and 0 for a free"
           + " ticket"),
+  PRICE_MISSING("the series has no price for this seat and kind; add one there, or in the line"),
   BARCODE_INVALID(
       "a barcode has Latin letters or digits, and at most " + OldCode.MAX_LENGTH + " characters"),
   BARCODE_ROUNDED("a spreadsheet has rounded the barcode; use the export as it came"),

@@ -13,7 +13,6 @@ import dev.usher.seats.SeatLimits;
 import dev.usher.seats.plan.StandingAreas;
 import dev.usher.seats.price.TicketPrice;
 import dev.usher.seats.proto.OldTicket;
-import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.PlanSeat;
 import dev.usher.text.AmountReader;
 import dev.usher.text.Characters;
@@ -53,6 +52,7 @@ final class SoldLineReader {
     }
   }
 
+  private final ImportDates dates;
   private final SeatGroupView.Event event;
   private final Consumer<LineProblem> problems;
   private final SeatWords seats;
@@ -60,8 +60,10 @@ final class SoldLineReader {
   private final Map<String, String> kinds = new HashMap<>();
   private final Map<String, Integer> withoutBarcode = new HashMap<>();
 
-  SoldLineReader(SeatGroupView.Event event, Plan plan, Consumer<LineProblem> problems) {
-    this.event = event;
+  SoldLineReader(ImportDates dates, Consumer<LineProblem> problems) {
+    var plan = dates.first().plan().definition();
+    this.dates = dates;
+    this.event = dates.first().event();
     this.problems = problems;
     this.seats =
         new SeatWords(
@@ -99,10 +101,10 @@ final class SoldLineReader {
       var kind = text(in.getKind());
       var ticket =
           place(text(in.getPlace()))
-              .setPriceMinor(price(in.getPrice()))
               .setKind(
                   kinds.getOrDefault(
                       Names.key(kind), LineFault.beginning(kind, SeatLimits.MAX_LABEL_LENGTH)));
+      ticket.setPriceMinor(price(in, ticket));
       var order = text(in.getOrder());
       var buyer = buyer(in);
       var barcode = Characters.trim(in.getBarcode());
@@ -141,7 +143,16 @@ final class SoldLineReader {
     return OldTicket.newBuilder().setPlaceId(found.getFirst().getName());
   }
 
-  private long price(String text) throws FaultException {
+  private long price(SoldTicket in, OldTicket.Builder ticket) throws FaultException {
+    var text = in.getPrice();
+    if (text.isEmpty() && dates.isSeries()) {
+      return dates
+          .seriesPrice(ticket)
+          .orElseThrow(
+              () ->
+                  new FaultException(
+                      LineFault.PRICE_MISSING, (in.getPlace() + " " + in.getKind()).strip()));
+    }
     try {
       return MoneyCodec.parse(AmountReader.read(text, event.currency()), "price", new Violations())
           .map(MoneyCodec.Amount::minor)

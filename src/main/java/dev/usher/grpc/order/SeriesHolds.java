@@ -44,6 +44,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -147,15 +148,17 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
   }
 
   /** The seats of one date. */
-  record Hall(String planId, List<SeatGroupView.Seat> seats) {
+  record Hall(SeatGroupView.Event event, String planId, List<SeatGroupView.Seat> seats) {
     static CompletionStage<Hall> read(String eventId, CallContext call) {
       return call.read(
               eventId,
               view ->
                   view.event(eventId)
                       .filter(event -> event.published() || call.canSeeDrafts())
-                      .flatMap(event -> view.seatMap(eventId))
-                      .map(map -> new Hall(map.planId(), view.seats(eventId))))
+                      .flatMap(
+                          event ->
+                              view.seatMap(eventId)
+                                  .map(map -> new Hall(event, map.planId(), view.seats(eventId)))))
           .thenApply(
               found -> found.orElseThrow(() -> ApiErrors.notFound(ResourceNames.event(eventId))));
     }
@@ -188,9 +191,14 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
               if (!in.getAtCounter()) {
                 requireOnSale(offer, holds);
               }
-              return each(holds, hold -> propose(hold, in.getAtCounter(), call))
+              var counted = new AtomicInteger();
+              return each(
+                      holds,
+                      hold ->
+                          propose(hold, in.getAtCounter(), call)
+                              .thenApply(held -> counted.addAndGet(seatCount(hold))))
                   .thenCompose(held -> quote(holds, in.getAtCounter(), call))
-                  .exceptionallyCompose(failure -> giveBack(holds, failure, call));
+                  .exceptionallyCompose(failure -> giveBack(holds, counted.get(), failure, call));
             });
   }
 
@@ -273,10 +281,7 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
           return ApiErrors.requireApplied(
               outcome, call.seats().groupOf(hold.getEventId()).leader());
         };
-    int count =
-        hold.getSeatIdsCount()
-            + hold.getBest().getCount()
-            + hold.getStandingList().stream().mapToInt(StandingRequest::getCount).sum();
+
     return SeatRequests.spell(hold.toBuilder(), call)
         .thenCompose(
             spelled ->
@@ -289,10 +294,16 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
                         .thenApply(require)
                     : buyers.hold(
                         spelled.toBuilder(),
-                        count,
+                        seatCount(hold),
                         call,
                         command ->
                             buyers.turns().hold("", command, call.timeout()).thenApply(require)));
+  }
+
+  private static int seatCount(CreateHold hold) {
+    return hold.getSeatIdsCount()
+        + hold.getBest().getCount()
+        + hold.getStandingList().stream().mapToInt(StandingRequest::getCount).sum();
   }
 
   private static OrderPart partOf(CreateHold hold) {
@@ -321,11 +332,14 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
   }
 
   /** What cannot be given back now expires. A call that is to be repeated keeps its holds. */
-  private static CompletionStage<Order> giveBack(
-      List<CreateHold> holds, Throwable failure, CallContext call) {
+  private CompletionStage<Order> giveBack(
+      List<CreateHold> holds, int countedSeats, Throwable failure, CallContext call) {
     boolean isRefused =
         ExceptionMapper.unwrap(failure) instanceof ApiErrors.CallException error
             && error.reason().code() != Code.UNAVAILABLE;
+    if (isRefused && countedSeats > 0) {
+      buyers.seatsRefused(countedSeats, call);
+    }
     return each(
             isRefused ? holds : List.<CreateHold>of(),
             hold ->

@@ -63,7 +63,7 @@ public final class SeriesRpcHandler {
         && series.getEventIdsList().stream().allMatch(call.eventsInScope());
   }
 
-  static CompletionStage<SeriesRecord> find(String name, String field, CallContext call) {
+  public static CompletionStage<SeriesRecord> find(String name, String field, CallContext call) {
     var id = ResourceNames.parse(name, "series", field, call.fields());
     return call.read(BookingName.ORDERS, view -> view.orders().series(id))
         .thenApply(

@@ -96,6 +96,7 @@ final class Subscribers {
               user ->
                   subscriber
                       .setDisplayName(user.displayName())
+                      .setAccount(!user.guest())
                       .setEmail(
                           user.addressOf(first.getEventId(), first.getBookingId()).getEmail()));
     }
@@ -119,21 +120,24 @@ final class Subscribers {
             .distinct()
             .sorted()
             .toList();
+    var dates =
+        series.getEventIdsList().stream()
+            .map(id -> await(SeriesHolds.Hall.read(id, call)))
+            .filter(hall -> !hall.event().row().hasCancellation())
+            .toList();
     var open =
         SeriesHolds.Hall.inAll(
-            series.getEventIdsList().stream()
-                .map(id -> await(SeriesHolds.Hall.read(id, call)))
-                .toList(),
+            dates,
             seat ->
                 seat.block().isEmpty()
                     ? seat.state() == SeatGroupView.SeatState.FREE
                     : seat.block().equals(label) || seat.block().equals(series.getBlock()));
     var kept = theirs.stream().filter(open::contains).toList();
-    for (var eventId : series.getEventIdsList()) {
+    for (var date : dates) {
       for (var seatIds : Lists.partition(kept, SeatLimits.MAX_SEATS_PER_BOOKING)) {
         var block =
             BlockSeats.newBuilder()
-                .setEventId(eventId)
+                .setEventId(date.event().eventId())
                 .setLabel(label)
                 .setReleaseTimeMillis(endMs)
                 .setSelection(SeatSelection.newBuilder().addAllSeatIds(seatIds));

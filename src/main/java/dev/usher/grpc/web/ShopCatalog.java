@@ -23,12 +23,16 @@ public interface ShopCatalog {
   /** Those that have not begun or are still on sale. Lags behind only without a majority. */
   CompletionStage<List<Event>> comingEvents();
 
+  /** Whether a series is published, by this node's replica. */
+  CompletionStage<Boolean> hasSeries();
+
   /** This catalog behind a {@link CrowdCache}. */
   default ShopCatalog forCrowds(LongSupplier nanoTime) {
     var source = this;
     var house = new CrowdCache<String, House>(1, nanoTime);
     var events = new CrowdCache<String, Optional<ListedEvent>>(256, nanoTime);
     var coming = new CrowdCache<String, List<Event>>(1, nanoTime);
+    var series = new CrowdCache<String, Boolean>(1, nanoTime);
     return new ShopCatalog() {
       @Override
       public CompletionStage<House> house() {
@@ -43,6 +47,11 @@ public interface ShopCatalog {
       @Override
       public CompletionStage<List<Event>> comingEvents() {
         return coming.get("", source::comingEvents);
+      }
+
+      @Override
+      public CompletionStage<Boolean> hasSeries() {
+        return series.get("", source::hasSeries);
       }
     };
   }

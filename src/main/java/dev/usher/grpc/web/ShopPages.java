@@ -66,7 +66,8 @@ final class ShopPages {
           "/accessibility",
           "accessibility_statement");
 
-  private record Rendering(String template, List<String> modules, PageHead head) {}
+  private record Rendering(
+      String template, List<String> modules, PageHead head, boolean hasSeries) {}
 
   private record Found(StatusCode status, Subject subject) {
     static final Found MISSING = new Found(StatusCodes.NOT_FOUND, Subject.UNLISTED);
@@ -104,7 +105,7 @@ final class ShopPages {
             () -> {
               var table = new PageTable(files, PageSet.SHOP);
               var head = new PageHead(House.getDefaultInstance(), "", Subject.titled("/", ""));
-              render(new Rendering(WebFiles.INDEX, table.frameModules(), head), table);
+              render(new Rendering(WebFiles.INDEX, table.frameModules(), head, false), table);
               return Map.of(
                   PageSet.SHOP, table, PageSet.STAFF, new PageTable(files, PageSet.STAFF));
             },
@@ -157,7 +158,7 @@ final class ShopPages {
     }
     if (path.equals(WebRouter.RETURN_PATH)) {
       var head = new PageHead(house, "", Subject.UNLISTED);
-      var page = page(new Rendering(WebFiles.RETURNED, List.of(), head), table);
+      var page = page(new Rendering(WebFiles.RETURNED, List.of(), head, false), table);
       return completedStage(page.respond(request, StatusCodes.OK));
     }
     var withoutSlash = path.substring(0, path.length() - 1);
@@ -173,10 +174,11 @@ final class ShopPages {
     return row.map(known -> find(known, path, house))
         .orElseGet(() -> completedStage(Found.MISSING))
         .exceptionally(noMajority -> Found.UNKNOWN)
-        .thenApplyAsync(
-            found -> {
+        .thenCombineAsync(
+            catalog.hasSeries().exceptionally(notStarted -> false),
+            (found, hasSeries) -> {
               var head = new PageHead(house, origin, found.subject());
-              return page(new Rendering(PageSet.of(path).template, modules, head), table)
+              return page(new Rendering(PageSet.of(path).template, modules, head, hasSeries), table)
                   .respond(request, found.status());
             },
             executor);
@@ -284,7 +286,8 @@ final class ShopPages {
     var accent = files.assets() + "/accent/" + color.substring(1);
     var logo = house.getLogoUri().isEmpty() ? accent + ".svg" : house.getLogoUri();
     var site =
-        "{\"house\":%s,\"logo\":\"%s\",\"pages\":%s}".formatted(json(house), logo, table.json());
+        "{\"house\":%s,\"logo\":\"%s\",\"hasSeries\":%s,\"pages\":%s}"
+            .formatted(json(house), logo, rendering.hasSeries(), table.json());
     var values =
         Map.of(
             "assets",

@@ -7,6 +7,7 @@ import dev.usher.seats.proto.OrderPart;
 import dev.usher.seats.proto.OrderTerms;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.RefusalDetail;
+import dev.usher.seats.proto.SeriesPriceRecord;
 import dev.usher.seats.proto.SeriesRecord;
 import dev.usher.seats.proto.SubscriptionRecord;
 import dev.usher.seats.proto.TicketLine;
@@ -42,6 +43,13 @@ public final class Subscriptions {
 
   public static int dateCount(SeriesRecord series) {
     return series.getChoiceCount() == 0 ? series.getEventIdsCount() : series.getChoiceCount();
+  }
+
+  public static Optional<SeriesPriceRecord> priceOf(
+      SeriesRecord series, String category, String kindId) {
+    return series.getPricesList().stream()
+        .filter(each -> each.getCategory().equals(category) && each.getKindId().equals(kindId))
+        .findFirst();
   }
 
   public static Optional<SubscriptionRecord> of(OrderTerms terms, OrderPart part) {

@@ -159,7 +159,8 @@ record ImportHandler(SeatCore core, ImportedTicketTable tickets) implements Impo
         return SeatCommandChecks.malformed("tickets", "too many, too long or too dear");
       }
     }
-    return SeatCommandChecks.ids("staff_user_id", command.getStaffUserId());
+    return SeatCommandChecks.ids("staff_user_id", command.getStaffUserId())
+        .or(() -> SeatCommandChecks.text("series_id", command.getSeriesId()));
   }
 
   private static boolean isWellFormed(OldTicket ticket) {
@@ -180,6 +181,8 @@ record ImportHandler(SeatCore core, ImportedTicketTable tickets) implements Impo
             .setCurrency(event.currency())
             .setPriceList(event.priceList().getNumber())
             .setCreateTimeMillis(timeMs)
+            .setSeriesId(command.getSeriesId())
+            .setNoReturn(!command.getSeriesId().isEmpty())
             .setCounter(
                 CounterTerms.newBuilder().setImported(true).setNoCustomer(old.getNoCustomer()));
     for (var ticket : old.getTicketsList()) {

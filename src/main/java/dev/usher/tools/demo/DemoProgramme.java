@@ -28,6 +28,10 @@ import dev.usher.api.house.v1.HouseServiceGrpc;
 import dev.usher.api.house.v1.SetHouseLogoRequest;
 import dev.usher.api.house.v1.SetTranslationsRequest;
 import dev.usher.api.house.v1.UpdateHouseRequest;
+import dev.usher.api.order.v1.ListSeriesRequest;
+import dev.usher.api.order.v1.SaveSeriesRequest;
+import dev.usher.api.order.v1.Series;
+import dev.usher.api.order.v1.SeriesServiceGrpc;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.ExitCode;
@@ -107,7 +111,30 @@ public final class DemoProgramme {
       }
       eventsOf(id).forEach(event -> events.add(publish(event, id)));
     }
+    addSeries(events);
     return events;
+  }
+
+  /** It has the last date of some productions. */
+  private void addSeries(List<Event> season) {
+    if (organizer
+            .call(SeriesServiceGrpc.getListSeriesMethod(), ListSeriesRequest.getDefaultInstance())
+            .getSeriesCount()
+        > 0) {
+      return;
+    }
+    var series = merge(data.path("series"), Series.newBuilder());
+    for (var run : data.path("seriesOf")) {
+      series.addEvents(
+          season.stream()
+              .filter(event -> event.getRun().equals(run.asText()))
+              .toList()
+              .getLast()
+              .getName());
+    }
+    organizer.call(
+        SeriesServiceGrpc.getSaveSeriesMethod(),
+        SaveSeriesRequest.newBuilder().setSeries(series).setRequestId(newRequestId()).build());
   }
 
   /** Gives the event that the simulated buyers book a poster and a description. */

@@ -52,6 +52,11 @@ public final class TableColumn {
     return new TableColumn(key, Count.ANY, headings, otherHeadings);
   }
 
+  /** Another field, which may be missing. */
+  public TableColumn asOptional() {
+    return new TableColumn(key, Count.AT_MOST_ONE, headings, otherHeadings);
+  }
+
   public String key() {
     return key;
   }

@@ -114,6 +114,14 @@ final class TicketColumns {
           ATTENDEE,
           LANGUAGE);
 
+  private static final TableColumn SUBSCRIPTION_PRICE = PRICE.asOptional();
+
+  static final List<TableColumn> OF_SUBSCRIBERS =
+      ALL.stream()
+          .filter(column -> !List.of(EVENT, DATE, TIME).contains(column))
+          .map(column -> column.equals(PRICE) ? SUBSCRIPTION_PRICE : column)
+          .toList();
+
   /** A file with all of these has nothing more to say about who may sit where. */
   private static final List<TableColumn> DECISIVE = List.of(EVENT, SEAT, BARCODE, STATUS, EMAIL);
 
@@ -128,8 +136,12 @@ final class TicketColumns {
 
   private TicketColumns() {}
 
+  static TableColumn priceIn(ImportTable table) {
+    return table.has(PRICE) ? PRICE : SUBSCRIPTION_PRICE;
+  }
+
   /** Asks about columns that may have a field which is missing. */
-  static void askAboutUnknown(ImportTable table) {
+  static void askAboutUnknown(ImportTable table, List<TableColumn> columns) {
     if (DECISIVE.stream().allMatch(table::has)) {
       return;
     }
@@ -138,7 +150,7 @@ final class TicketColumns {
       if (table.header().meaning(index).isEmpty()
           && !HARMLESS.isIn(heading)
           && !TicketStates.isMark(heading)) {
-        table.askForUse(index, ALL);
+        table.askForUse(index, columns);
       }
     }
   }

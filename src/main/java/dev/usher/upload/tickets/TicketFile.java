@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -58,36 +59,40 @@ public final class TicketFile {
    */
   public static ReadSoldTicketsResponse read(byte[] file, TicketsJob job) {
     try {
-      return read(file, job.getEventsList(), new Questions(job.getAnswersMap()));
+      return read(file, job, new Questions(job.getAnswersMap()));
     } catch (Questions.OpenException e) {
       return ReadSoldTicketsResponse.newBuilder().addAllQuestions(e.questions()).build();
     }
   }
 
-  private static ReadSoldTicketsResponse read(
-      byte[] file, List<KnownEvent> events, Questions questions) {
-    var table = ImportTable.read(file, TicketColumns.ALL, questions);
+  private static ReadSoldTicketsResponse read(byte[] file, TicketsJob job, Questions questions) {
+    var columns = job.getOfSubscribers() ? TicketColumns.OF_SUBSCRIBERS : TicketColumns.ALL;
+    var table = ImportTable.read(file, columns, questions);
     questions.requireAnswers();
     if (table.lines().isEmpty()) {
       throw new InvalidTextException("has no lines below its headings");
     }
-    if (events.isEmpty()) {
+    if (job.getEventsCount() == 0) {
       throw new InvalidTextException("has no event to go to; create the events first");
     }
-    TicketColumns.askAboutUnknown(table);
+    TicketColumns.askAboutUnknown(table, columns);
     questions.requireAnswers();
-    var result = new TicketFile(table, questions).sort(events);
+    var result = new TicketFile(table, questions).sort(job);
     questions.requireAnswers();
     return result.putAllColumns(table.headings()).build();
   }
 
-  private ReadSoldTicketsResponse.Builder sort(List<KnownEvent> events) {
+  private ReadSoldTicketsResponse.Builder sort(TicketsJob job) {
+    var events = job.getEventsList();
     var byEvent = new LinkedHashMap<KnownEvent, EventTickets.Builder>();
-    var matcher = new EventMatcher(table, questions, events);
+    Function<TableLine, Optional<KnownEvent>> eventOf =
+        job.getOfSubscribers()
+            ? line -> Optional.of(events.getFirst())
+            : new EventMatcher(table, questions, events)::of;
     var states = new TicketStates(table, questions);
     int taken = 0;
     for (var line : table.lines()) {
-      var event = isTotal(line) ? null : matcher.of(line).orElse(null);
+      var event = isTotal(line) ? null : eventOf.apply(line).orElse(null);
       if (event == null) {
         continue;
       }
@@ -217,7 +222,7 @@ public final class TicketFile {
   }
 
   private SoldTicket.Builder ticket(TableLine line) {
-    var price = text(line, TicketColumns.PRICE);
+    var price = text(line, TicketColumns.priceIn(table));
     boolean isBareNumber = !price.isEmpty() && Character.isDigit(price.charAt(price.length() - 1));
     return bare(line)
         .setPrice(isBareNumber ? joined(price, text(line, TicketColumns.CURRENCY)) : price)

@@ -43,7 +43,7 @@ final class TicketStates {
         table.filledColumns().stream()
             .filter(
                 index ->
-                    index != table.index(TicketColumns.PRICE)
+                    index != table.index(TicketColumns.priceIn(table))
                         && PAID.is(WordList.plain(table.heading(index))))
             .toList();
   }

@@ -5,8 +5,13 @@ import static dev.usher.grpc.account.ShopFixture.Visitor.holdRequest;
 import static dev.usher.grpc.testing.EdgeFixture.GOOD_CARD;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.api.order.v1.SaveSeriesRequest;
+import dev.usher.api.order.v1.Series;
+import dev.usher.api.order.v1.SeriesService;
 import dev.usher.grpc.account.ShopFixture.Visitor;
+import dev.usher.grpc.testing.BooksFixture;
 import dev.usher.grpc.testing.EdgeFixture;
+import dev.usher.grpc.testing.TestAccounts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -159,6 +164,32 @@ class BuyerLimitsTest {
                     "free")))
         .isEqualTo("RATE_LIMITED");
     assertThat(network.confirm(email).hold(event, ALL_SEATS)).startsWith(event);
+  }
+
+  @Test
+  void aSubscriptionCountsAtEachDateButNotIfItIsRefused() {
+    var series = Series.newBuilder().setName("series/two").setDisplayName("Two").setPublished(true);
+    series
+        .addEvents(event)
+        .addEvents(shop.event())
+        .addPricesBuilder()
+        .setCategory("Balcony")
+        .setPrice(BooksFixture.eur(900));
+    shop.edge.accounts.logInAgain();
+    shop.edge.client.call(
+        SeriesService.name + "/SaveSeries",
+        SaveSeriesRequest.newBuilder().setSeries(series).build(),
+        Series.getDefaultInstance(),
+        TestAccounts.ORGANIZER);
+    unproved().ok("chatbot/SendMessage", Map.of("text", "hold 92"));
+    var choices = List.of(holdRequest(event, ALL_SEATS).get("hold"));
+
+    assertThat(
+            unproved()
+                .call("series/HoldSeries", Map.of("name", "series/two", "choices", choices))
+                .toString())
+        .contains("guestSeats");
+    assertThat(unproved().hold(event, ALL_SEATS)).startsWith(event);
   }
 
   @Test

@@ -16,11 +16,13 @@ import com.google.protobuf.Message;
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.booking.v1.BookingPdf;
 import dev.usher.api.booking.v1.BookingService;
 import dev.usher.api.booking.v1.CancelBookingRequest;
 import dev.usher.api.booking.v1.CreateBookingRequest;
 import dev.usher.api.booking.v1.ReturnTicketsRequest;
 import dev.usher.api.counter.v1.SeatChoice;
+import dev.usher.api.order.v1.GetOrderPdfRequest;
 import dev.usher.api.order.v1.GetSeriesSeatsRequest;
 import dev.usher.api.order.v1.HoldSeriesRequest;
 import dev.usher.api.order.v1.ListSeriesRequest;
@@ -38,8 +40,11 @@ import dev.usher.api.order.v1.Subscriber;
 import dev.usher.grpc.testing.BooksFixture;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.OrderFixture;
+import java.io.IOException;
 import java.util.BitSet;
 import java.util.List;
+import org.apache.pdfbox.Loader;
+import org.apache.pdfbox.text.PDFTextStripper;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -136,6 +141,22 @@ class SeriesServiceTest {
         .map(part -> alice.booking(part.getBooking()))
         .extracting(Booking::getSeries, booking -> booking.getLines(0).getSold().getPrice())
         .containsExactly(tuple(series.getName(), eur(1000)), tuple(series.getName(), eur(999)));
+  }
+
+  @Test
+  void theConfirmationNamesItBesideSingleTickets() throws IOException {
+    books.open("lear");
+    var order = alice.buy(items(hold(seat(series, 1))).addHolds(alice.hold("lear", 1)));
+    var pdf =
+        alice.call(
+            "GetOrderPdf",
+            GetOrderPdfRequest.newBuilder().setName(order.getName()),
+            BookingPdf.getDefaultInstance());
+
+    try (var document = Loader.loadPDF(pdf.getContent().toByteArray())) {
+      assertThat(new PDFTextStripper().getText(document))
+          .containsSubsequence("Subscription “Classics”", "19.99", "Tickets", "12.50", "32.49");
+    }
   }
 
   @Test

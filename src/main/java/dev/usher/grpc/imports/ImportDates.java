@@ -1,0 +1,114 @@
+package dev.usher.grpc.imports;
+
+import static dev.usher.grpc.ledger.ScanPool.await;
+
+import dev.usher.error.ErrorReason;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.order.SeriesRpcHandler;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.SeatLimits;
+import dev.usher.seats.booking.Subscriptions;
+import dev.usher.seats.plan.SeatPlan;
+import dev.usher.seats.price.TicketPrice;
+import dev.usher.seats.proto.OldTicketOrBuilder;
+import dev.usher.seats.proto.PlanStandingArea;
+import dev.usher.seats.proto.SeriesPriceRecord;
+import dev.usher.seats.proto.SeriesRecord;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Where the lines of an import go: to one event, or to each date of a series. Finding them blocks.
+ *
+ * @param series empty for one event
+ * @param all share a line's price
+ * @param booked those that get its ticket; at least one
+ */
+record ImportDates(SeriesRecord series, List<OneDate> all, List<OneDate> booked) {
+  record OneDate(SeatGroupView.Event event, SeatPlan plan, boolean isOpen) {
+    static OneDate of(SeatGroupView.Event event, SeatGroupView view) {
+      return new OneDate(
+          event, view.planOfEvent(event.eventId()).orElseThrow(), takesTickets(event, view));
+    }
+
+    /** Empty for a place that the plan lacks. */
+    private String category(OldTicketOrBuilder ticket) {
+      var id = ticket.getPlaceId();
+      return ticket.getStanding()
+          ? plan.standingArea(id).map(PlanStandingArea::getCategory).orElse("")
+          : Optional.ofNullable(plan.position(id))
+              .map(at -> plan.seat(at).getCategory())
+              .orElse("");
+    }
+
+    private long listedMinor(OldTicketOrBuilder ticket) {
+      return TicketPrice.of(event.priceList(), category(ticket), ticket.getKind())
+          .or(() -> TicketPrice.of(event.priceList(), category(ticket), ""))
+          .map(TicketPrice::priceMinor)
+          .orElse(0L);
+    }
+  }
+
+  static boolean takesTickets(SeatGroupView.Event event, SeatGroupView view) {
+    return event.startTimeMs() > view.timeMs() - SeatLimits.ARCHIVE_DELAY.toMillis()
+        && !event.row().hasCancellation();
+  }
+
+  static ImportDates ofEvent(String eventId, CallContext call) {
+    var one = List.of(find(eventId, call));
+    return new ImportDates(SeriesRecord.getDefaultInstance(), one, one);
+  }
+
+  static ImportDates ofSeries(String name, String field, CallContext call) {
+    var series = await(SeriesRpcHandler.find(name, field, call));
+    if (!series.getSameSeat() || Subscriptions.dateCount(series) != series.getEventIdsCount()) {
+      throw ApiErrors.invalidField(
+          ErrorReason.FIELD_INVALID,
+          field,
+          "must have the same seat at all its dates; import the tickets of any other by event");
+    }
+    var all = series.getEventIdsList().stream().map(id -> find(id, call)).toList();
+    var open = all.stream().filter(OneDate::isOpen).toList();
+    if (open.isEmpty()) {
+      throw ApiErrors.invalidField(
+          ErrorReason.FIELD_INVALID, field, "has only dates that are cancelled or long past");
+    }
+    return new ImportDates(series, all, open);
+  }
+
+  private static OneDate find(String eventId, CallContext call) {
+    return await(
+            call.read(eventId, view -> view.event(eventId).map(event -> OneDate.of(event, view))))
+        .orElseThrow(() -> ApiErrors.notFound(ResourceNames.event(eventId)));
+  }
+
+  boolean isSeries() {
+    return !series.getSeriesId().isEmpty();
+  }
+
+  /** Its plan and kinds explain the words of the lines. */
+  OneDate first() {
+    return booked.getFirst();
+  }
+
+  Optional<Long> seriesPrice(OldTicketOrBuilder ticket) {
+    return Subscriptions.priceOf(series, first().category(ticket), ticket.getKind())
+        .map(SeriesPriceRecord::getPriceMinor);
+  }
+
+  /** The line with a date's share of its price. */
+  SoldLine at(OneDate date, SoldLine line) {
+    if (!isSeries()) {
+      return line;
+    }
+    var ticket = line.ticket();
+    var shares =
+        Subscriptions.split(
+            ticket.getPriceMinor(), all.stream().map(each -> each.listedMinor(ticket)).toList());
+    long share = shares.get(series.getEventIdsList().indexOf(date.event().eventId()));
+    return new SoldLine(
+        line.source(), ticket.toBuilder().setPriceMinor(share).build(), line.order(), line.buyer());
+  }
+}
