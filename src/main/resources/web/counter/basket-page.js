@@ -24,7 +24,7 @@ import { houseZone, when } from '../staff/words.js';
 import { CounterFrame } from './frame.js';
 import { useTender } from './parts.js';
 import { useCustomer } from './sale-dialogs.js';
-import { basket, COUNTER, COUNTER_ORDERS, lastOrder, send } from './till.js';
+import { basket, COUNTER, COUNTER_ORDERS, eventsOf, lastOrder, send } from './till.js';
 import { t } from './words.js';
 
 /** @import { ShiftJson } from '@api/counter/v1/counter_service_pb.js' */
@@ -43,7 +43,7 @@ const USUAL_TIME_TO_PAY_MS = 14 * 86_400_000;
 /** @param {Props & { next: string }} props holds the chosen seats, and goes on to the page `next` */
 export function AddToBasket({ sale, choice, next, onClose }) {
   const requestId = useMemo(newRequestId, []);
-  const [isTwice] = useState(basket.get()?.some(({ event }) => event?.name === sale.name));
+  const [isTwice] = useState(eventsOf(basket.get() ?? []).some(({ name }) => name === sale.name));
   const { error, reload } = useLoaded(async () => {
     if (isTwice) return;
     const hold = await api(COUNTER, 'HoldSeats', { parent: sale.name, choice, requestId });
@@ -66,7 +66,9 @@ export const BasketPage = () =>
 function toRequest(items) {
   const donations = items.flatMap(({ donation }) => donation ?? []);
   return {
-    holds: items.flatMap(({ hold }) => hold?.name ?? []),
+    holds: items.flatMap(
+      ({ hold, subscription }) => subscription?.quote.parts?.map((part) => part.hold ?? '') ?? hold?.name ?? [],
+    ),
     gifts: items.flatMap(({ gift }) => gift ?? []),
     donation: donations.length > 0 ? sum(donations) : undefined,
     voucherCodes: items.flatMap(({ voucher }) => voucher?.code ?? []),
@@ -114,7 +116,8 @@ function Basket({ shift }) {
     <div class="columns booking basket" data-takes-scans aria-busy=${buys && !quote && !error}>
       <${Card} title=${o.order} actions=${html`
         ${items.length > 0 && html`<button class="link" onClick=${() => remove(items)}>${t.clear}</button>`}
-        <a class="button quiet" href="/counter">${o.addEvent}</a>`}>
+        <a class="button quiet" href="/counter">${o.addEvent}</a>
+        <a class="button quiet" href="/counter/series">${o.addSeries}</a>`}>
         ${items.length > 0 ? html`<ul class="order-items">${items.map((item) => html`<${Line} ...${item} quote=${quote} onRemove=${() => remove([item])} />`)}</ul>` : html`<${Empty} text=${o.empty} />`}
         <div class="field-row">
           ${['gift', 'donation'].map((kind) => html`<${AmountForm} kind=${kind} currency=${shift.openingFloat?.currencyCode} onAdd=${add} />`)}
@@ -144,7 +147,8 @@ const sumsOf = ({ total, money }) => [
 ];
 
 /** @param {Item & { quote?: OrderJson, onRemove: () => void }} props */
-function Line({ hold, event, gift, donation, voucher, quote, onRemove }) {
+function Line({ hold, event, subscription, gift, donation, voucher, quote, onRemove }) {
+  const [part] = subscription?.quote.parts ?? [];
   const spent = quote?.spentVouchers?.find((each) => each.voucher?.name === voucher?.name);
   const left = spent ? difference(spent.voucher?.balance, spent.amount) : voucher?.balance;
   return html`
@@ -157,10 +161,11 @@ function Line({ hold, event, gift, donation, voucher, quote, onRemove }) {
           <p>${when(event?.startTime, event?.timeZone)}</p>
           <p class="hint">${o.heldUntil(when(hold.expireTime, houseZone()))}</p>`
         }
+        ${subscription && html`<strong>${part.ticketCount} × ${o.subscription(part.seriesDisplayName)}</strong><p>${subscription.seats.join('; ')}</p>`}
         ${(gift || donation) && html`<strong>${gift ? o.gift : o.donation}</strong>`}
         ${voucher && html`<strong><a href=${inArea(voucher.name)}>${v.title(voucher.number)}</a></strong><p class="hint">${o.left(exactMoney(left))}</p>`}
       </div>
-      <span>${voucher ? spent && `−${exactMoney(spent.amount)}` : exactMoney(hold?.total ?? gift ?? donation)}</span>
+      <span>${voucher ? spent && `−${exactMoney(spent.amount)}` : exactMoney(hold?.total ?? subscription?.quote.total ?? gift ?? donation)}</span>
       <button class="link" onClick=${onRemove}>${o.remove}</button>
     </li>`;
 }
@@ -205,7 +210,8 @@ function CodeForm({ onAdd, code, setCode }) {
 
 /** @param {{ way: string, items: Item[], quote: OrderJson, shift: ShiftJson, onClose: () => void }} props */
 function Checkout({ way, items, quote, shift, onClose }) {
-  const events = items.flatMap(({ event }) => event ?? []);
+  const events = eventsOf(items);
+  const subscriptions = items.flatMap(({ subscription }) => subscription ?? []);
   const starts = events.map(({ startTime = '' }) => Date.parse(startTime));
   const { values, field } = useValues({
     payByTime: new Date(Math.min(serverNow() + USUAL_TIME_TO_PAY_MS, ...starts)).toISOString(),
@@ -213,7 +219,10 @@ function Checkout({ way, items, quote, shift, onClose }) {
   const isLater = way === 'later';
   const isTerminal = way === 'terminal' && !isFree(quote.money);
   const paying = useTender(quote.money, { shift, method: isTerminal ? 'terminal' : 'cash' });
-  const { customer, name, more } = useCustomer({ needsName: isLater });
+  const { customer, name, more } = useCustomer({
+    needsName: isLater || subscriptions.length > 0,
+    known: subscriptions.find(({ subscriber }) => subscriber)?.subscriber,
+  });
   const action = async () => {
     const order = await send('SellOrder', {
       items: toRequest(items),

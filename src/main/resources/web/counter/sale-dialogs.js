@@ -30,9 +30,10 @@ import { t } from './words.js';
  *   onDone: (booking: BookingJson, change?: Money) => void }} Props
  */
 
-/** @param {{ needsName?: boolean, payer?: string, emailHint?: string }} options a name that is not needed is among `more` */
-export function useCustomer({ needsName, payer, emailHint = t.emailHint }) {
-  const { values, field } = useValues({ displayName: '', email: '', account: false });
+/** @param {{ needsName?: boolean, payer?: string, emailHint?: string, known?: { displayName?: string, email?: string, account?: boolean } }} options a name that is not needed is among `more` */
+export function useCustomer({ needsName, payer, emailHint = t.emailHint, known }) {
+  const { displayName = '', email = '', account = false } = known ?? {};
+  const { values, field } = useValues({ displayName, email, account });
   const customer = {
     ...values,
     displayName: values.displayName || payer,
@@ -41,7 +42,7 @@ export function useCustomer({ needsName, payer, emailHint = t.emailHint }) {
   };
   const name = html`<${TextField} label=${t.name} required=${needsName} maxlength="100" ...${field('displayName')} />`;
   const more = html`
-    <details>
+    <details open=${Boolean(email)}>
       <summary>${needsName ? t.email : t.customer}</summary>
       <div class="stack customer">
         ${!needsName && name}

@@ -7,11 +7,13 @@ import { api, staff } from '../staff/api.js';
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
 /** @import { ShiftJson } from '@api/counter/v1/counter_service_pb.js' */
 /** @import { OrderJson, VoucherJson } from '@api/order/v1/order_service_pb.js' */
+/** @import { SubscriberJson } from '@api/order/v1/series_service_pb.js' */
 /** @import { CallError } from '../shared/rpc.js' */
 /** @import { Money } from '../shared/words.js' */
 
 /** @typedef {{ method: 'SellTickets' | 'ReserveTickets' | 'UpdateReservation' | 'PayBooking' | 'RecordPayout' | 'CorrectKind' | 'ExchangeTickets' | 'SellOrder' | 'PayOrder', request: object }} MoneyCall */
-/** @typedef {{ hold?: HoldJson, event?: EventJson, gift?: Money, donation?: Money, voucher?: VoucherJson }} Item a hold with its event, or one of the others */
+/** @typedef {{ quote: OrderJson, dates: EventJson[], seats: string[], subscriber?: SubscriberJson }} Subscription */
+/** @typedef {{ hold?: HoldJson, event?: EventJson, subscription?: Subscription, gift?: Money, donation?: Money, voucher?: VoucherJson }} Item a hold with its event, or one of the others */
 
 export const COUNTER = 'counter.CounterService';
 export const COUNTER_ORDERS = 'order.CounterOrderService';
@@ -80,6 +82,9 @@ export const terminalHold = keptInTab('hold');
 
 /** @type {ReturnType<typeof keptInTab<Item[]>>} the next order */
 export const basket = keptInTab('basket');
+
+/** @param {Item[]} items */
+export const eventsOf = (items) => items.flatMap(({ event, subscription }) => subscription?.dates ?? event ?? []);
 
 /** What the page of an order shows only right after its payment. */
 export const lastOrder = new Store(/** @type {{ gifts?: OrderJson['gifts'], change?: Money }} */ ({}));

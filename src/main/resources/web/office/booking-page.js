@@ -29,7 +29,7 @@ import { b } from './booking-words.js';
 import { loadHall } from './hall-places.js';
 import { BankTransferDialog, InvoiceReservationDialog } from './invoice-dialogs.js';
 import { t as invoiceWords } from './invoice-words.js';
-import { CreditInsteadDialog, OrderOfPart, VoucherRefunds } from './order-parts.js';
+import { CreditInsteadDialog, OrderOfPart, SeriesOfPart, VoucherRefunds } from './order-parts.js';
 import { o } from './order-words.js';
 import { ReceiptBuyerDialog } from './receipt-buyer.js';
 import { REPORTS } from './report-parts.js';
@@ -135,6 +135,7 @@ function Booking({ shown, reload }) {
       <//>`
     }
     ${booking.counter?.successor && html`<p>${reservationWords.replaced}. <a href=${inArea(booking.counter.successor)}>${reservationWords.openNew}</a></p>`}
+    ${booking.series && html`<${SeriesOfPart} name=${booking.series} />`}
     ${booking.order && html`<${OrderOfPart} booking=${booking} />`}
     <${VoucherRefunds} refunds=${booking.orderRefunds ?? booking.refunds} />
     <div class="columns booking">

@@ -1,4 +1,5 @@
 /** Takes over the tickets that another system has sold: reads a file, tries each event, then imports. */
+
 import { useAction } from '../shared/action.js';
 import { Note } from '../shared/parts.js';
 import { html, useEffect, useState } from '../shared/preact.js';
@@ -14,6 +15,7 @@ import { countOf, ImportResults } from './import-results.js';
 import { t } from './import-words.js';
 import { q } from './question-words.js';
 import { QuestionFields } from './questions.js';
+import { t as seriesWords } from './series-words.js';
 
 /** @import { EventTicketsJson, ImportTicketsRequestJson, ReadSoldTicketsResponseJson } from '@api/imports/v1/import_service_pb.js' */
 /** @import { Result } from './import-results.js' */
@@ -50,8 +52,9 @@ async function sendEach(events, options, show, signal) {
  * Reads the file once all open questions have an answer, and tries its events.
  *
  * @param {string} file in base64
+ * @param {string} [series]
  */
-function useDryRun(file) {
+function useDryRun(file, series) {
   const [answers, setAnswers] = useState(/** @type {Answers} */ ({}));
   const [state, setState] = useState(
     /** @type {{ read?: ReadSoldTicketsResponseJson, results?: Result[], error?: Error, isBusy?: boolean }} */ ({}),
@@ -63,7 +66,7 @@ function useDryRun(file) {
     const show = (change) => end.signal.aborted || setState((before) => ({ ...before, ...change }));
     const run = async () => {
       setState({ isBusy: true });
-      const read = await api(IMPORTS, 'ReadSoldTickets', { file, answers }, { ...UPLOAD, signal: end.signal });
+      const read = await api(IMPORTS, 'ReadSoldTickets', { file, answers, series }, { ...UPLOAD, signal: end.signal });
       show({ read });
       if (!read.questions)
         await sendEach(read.events ?? [], { validateOnly: true }, (results) => show({ results }), end.signal);
@@ -77,23 +80,25 @@ function useDryRun(file) {
   return { ...state, answers, setAnswers };
 }
 
-export function ImportPage() {
+/** @param {{ id?: string }} props of the series whose subscribers the file has */
+export function ImportPage({ id }) {
+  const series = id && `series/${id}`;
   const [file, setFile] = useState({ name: '', content: '', turn: 0 });
   const choose = useAction(async (/** @type {File} */ chosen) =>
     setFile({ ...(await readTable(chosen, MAX_SENT_BYTES)), turn: file.turn + 1 }),
   );
   return html`
-    <${PageHeader} title=${t.title} text=${t.text} back=${{ href: '/office', text: s.events }} />
-    <${Card} title=${t.file} text=${t.fileHint}>
+    <${PageHeader} title=${series ? seriesWords.import : t.title} text=${t.text} back=${series ? { href: `/office/${series}`, text: s.back } : { href: '/office', text: s.events }} />
+    <${Card} title=${t.file} text=${series ? seriesWords.importHint : t.fileHint}>
       <div class="cluster"><${FileButton} label=${t.choose} onFile=${choose.run} /><bdi>${file.name}</bdi></div>
       <${Problem} error=${choose.error} />
     <//>
-    ${file.name && html`<${DryRun} key=${file.turn} file=${file.content} />`}`;
+    ${file.name && html`<${DryRun} key=${file.turn} file=${file.content} series=${series} />`}`;
 }
 
-/** @param {{ file: string }} props */
-function DryRun({ file }) {
-  const { read, results, error, isBusy, answers, setAnswers } = useDryRun(file);
+/** @param {{ file: string, series?: string }} props */
+function DryRun({ file, series }) {
+  const { read, results, error, isBusy, answers, setAnswers } = useDryRun(file, series);
   const events = read?.events ?? [];
   const columns = Object.entries(read?.columns ?? {}).map(
     ([field, heading]) => `${Reflect.get(q.fields, field) ?? field}: ${heading}`,

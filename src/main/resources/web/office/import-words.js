@@ -49,6 +49,7 @@ export const t = ownWords({
       SEAT_TWICE: 'Another line has the same seat.',
       AREA_FULL: 'The standing area has no free place left.',
       PRICE_INVALID: 'The price is no clear amount in the event’s currency. Write 0 for a free ticket.',
+      PRICE_MISSING: 'Neither the line nor the series has a price for this seat and kind.',
       BARCODE_INVALID: 'This cannot be a barcode.',
       BARCODE_ROUNDED: 'A spreadsheet has rounded the barcode. Use the export as it came.',
       BARCODE_TWICE: 'Another line has the same barcode.',
@@ -109,6 +110,7 @@ export const t = ownWords({
       AREA_FULL: 'Im Stehbereich ist kein Platz mehr frei.',
       PRICE_INVALID:
         'Der Preis ist kein eindeutiger Betrag in der Währung der Veranstaltung. Schreiben Sie 0 für eine Freikarte.',
+      PRICE_MISSING: 'Weder die Zeile noch die Reihe hat einen Preis für diesen Platz und diese Kartenart.',
       BARCODE_INVALID: 'Das kann kein Barcode sein.',
       BARCODE_ROUNDED: 'Eine Tabellenkalkulation hat den Barcode gerundet. Nehmen Sie den unveränderten Export.',
       BARCODE_TWICE: 'Eine andere Zeile hat denselben Barcode.',

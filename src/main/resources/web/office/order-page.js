@@ -114,11 +114,11 @@ function Order({ shown, reload }) {
 /** @param {Part} props */
 function Items({ order: { parts = [], gifts = [], donation }, events, open }) {
   const tickets = parts.map(
-    ({ booking, ticketCount, amount }, i) => html`
+    ({ booking, ticketCount, amount, seriesDisplayName }, i) => html`
     <li>
       <div>
         <strong>${ticketCount} × <bdi>${events[i].displayName}</bdi></strong>
-        <p>${when(events[i].startTime, events[i].timeZone)}</p>
+        <p>${when(events[i].startTime, events[i].timeZone)}${seriesDisplayName && ` · ${o.subscription(seriesDisplayName)}`}</p>
         ${booking && html`<div class="cluster"><${PrintButton} booking=${{ name: booking }} hasKey=${i === 0} /><a href=${inArea(booking)}>${t.showBooking}</a></div>`}
       </div>
       <span>${exactMoney(amount)}</span>

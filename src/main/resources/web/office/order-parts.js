@@ -1,7 +1,10 @@
 /** How lists and the page of a booking show orders and credit. */
+
 import { COUNTER_ORDERS } from '../counter/till.js';
 import { t } from '../counter/words.js';
+import { lastPart } from '../shared/ids.js';
 import { html } from '../shared/preact.js';
+import { listSeries } from '../shared/series.js';
 import { useLoaded } from '../shared/store.js';
 import { isFree, sum } from '../shared/words.js';
 import { api, useRequestId } from '../staff/api.js';
@@ -82,6 +85,12 @@ export function OrderOfPart({ booking: { order: name, revision, orderRefunds = [
       ${further && html`<a href=${inArea(further.payer)}>${b.stillOwed}: ${b.otherOfExchange}</a>`}
       <${Problem} error=${error} retry=${reload} />
     <//>`;
+}
+
+/** @param {{ name: string }} props */
+export function SeriesOfPart({ name }) {
+  const series = useLoaded(() => listSeries(api), []).value?.find((each) => each.name === name);
+  return html`<p>${o.subscription(series?.displayName ?? lastPart(name))}</p>`;
 }
 
 /** @param {{ refunds?: RefundJson[] }} props a customer without an address gets the code from the clerk */

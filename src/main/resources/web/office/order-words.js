@@ -11,6 +11,8 @@ export const o = ownWords({
     items: 'Items',
     empty: 'Add the seats of a performance, a gift voucher or a donation.',
     addEvent: 'Add a performance',
+    addSeries: 'Add a subscription',
+    subscription: (name = '') => `Subscription: ${name}`,
     added: 'The seats are in the order, and held for 15 minutes.',
     twice: 'This performance is in the order already. Remove it there, and choose all its seats together.',
     show: 'Show the order',
@@ -46,6 +48,7 @@ export const o = ownWords({
       STATE_PAYMENT_FAILED: 'Ended unpaid',
     },
     problems: {
+      SUBSCRIPTION_INCOMPLETE: ['The series has changed', 'Remove the subscription, and add it again.'],
       HOLD_EXPIRED: ['The seats are no longer held', 'Nothing was sold. Remove the performance, and add it again.'],
       ORDER_CURRENCY: ['The currencies differ', 'Make an order for each.'],
       VOUCHER_UNKNOWN: ['No voucher has this code', 'Check it, and try again.'],
@@ -63,6 +66,8 @@ export const o = ownWords({
     items: 'Positionen',
     empty: 'Fügen Sie Plätze einer Vorstellung, einen Gutschein oder eine Spende hinzu.',
     addEvent: 'Vorstellung hinzufügen',
+    addSeries: 'Abo hinzufügen',
+    subscription: (name = '') => `Abonnement: ${name}`,
     added: 'Die Plätze sind in der Bestellung und 15 Minuten festgehalten.',
     twice: 'Diese Vorstellung ist schon in der Bestellung. Entfernen Sie sie dort und wählen Sie alle Plätze zusammen.',
     show: 'Bestellung anzeigen',
@@ -98,6 +103,7 @@ export const o = ownWords({
       STATE_PAYMENT_FAILED: 'Unbezahlt beendet',
     },
     problems: {
+      SUBSCRIPTION_INCOMPLETE: ['Die Reihe wurde geändert', 'Entfernen Sie das Abo und fügen Sie es neu hinzu.'],
       HOLD_EXPIRED: [
         'Die Plätze sind nicht mehr festgehalten',
         'Nichts wurde verkauft. Entfernen Sie die Vorstellung und fügen Sie sie neu hinzu.',

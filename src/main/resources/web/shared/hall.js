@@ -355,7 +355,7 @@ export class HallMap {
     }
     for (const { price, over, beside } of prices ? this.#signsOfFloor('prices') : []) {
       const place = this.#isFar() ? over : beside;
-      if (place) signs.price(prices[price], place, this.#colours.categories[price % KINDS]);
+      if (place && prices[price]) signs.price(prices[price], place, this.#colours.categories[price % KINDS]);
     }
   }
 

@@ -7,7 +7,7 @@ import type { Money } from './words.js';
 type Seat = NonNullable<SeatingPlanJson['seats']>[number];
 
 export class Sale {
-  constructor(name: string, options?: { isPublic?: boolean });
+  constructor(name: string, options?: { isPublic?: boolean; prices?: EventJson['prices'] });
   name: string;
   ready: Promise<Sale>;
   event: EventJson;

@@ -37,15 +37,15 @@ export class Sale {
   #listeners = new Set();
   #closeStream = () => {};
 
-  /** With `isPublic`, event and map are those that a node makes once for all visitors, and may be a second late. */
-  constructor(name, { isPublic = false } = {}) {
+  /** With `isPublic`, event and map are those that a node makes once for all visitors, and may be a second late. `prices` replace the event's. */
+  constructor(name, { isPublic = false, prices } = {}) {
     this.name = name;
     const event = readEvent(name, isPublic);
     const snapshot = new Promise((resolve, reject) => this.#watch(resolve, reject, isPublic));
     const plan = snapshot.then((map) => callCached('catalog.CatalogService', 'GetSeatingPlan', { name: map.seatingPlan }));
     this.ready = Promise.all([event, snapshot, plan]).then(([found, map, seats]) => {
       this.event = found;
-      this.event.prices = [...(found.prices ?? [])].sort((a, b) => nanos(b.price) - nanos(a.price));
+      this.event.prices = [...(prices ?? found.prices ?? [])].sort((a, b) => nanos(b.price) - nanos(a.price));
       this.prices = groupPrices(this.event.prices, seats.seats ?? []);
       this.plan = new Plan(
         seats,

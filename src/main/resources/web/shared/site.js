@@ -16,7 +16,7 @@ import { w } from './words.js';
 /**
  * The house is without its long texts. The logo is the house's, or a ticket in its colour.
  *
- * @type {{ house: HouseJson, logo: string, pages: PageRow[] }}
+ * @type {{ house: HouseJson, logo: string, hasSeries?: boolean, pages: PageRow[] }}
  */
 export const site = {
   house: {},

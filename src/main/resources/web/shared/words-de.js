@@ -162,6 +162,7 @@ export const de = {
   },
 
   toBasket: 'Zum Warenkorb',
+  subscription: 'Abonnement',
   inBasket: (n) => `${n} Reservierungen`,
   exchanging: (n, event) => `Umtausch von ${count(n, 'Karte', 'Karten')} (${event})`,
   ordersAndCredit: 'Bestellungen und Guthaben',
@@ -344,6 +345,7 @@ export const de = {
     VOUCHER_BLOCKED: { title: 'Dieser Gutschein ist gesperrt', text: 'Die Theaterkasse hilft Ihnen weiter.' },
     ORDER_CURRENCY: { title: 'Die Währungen sind verschieden', text: 'Eine Bestellung kann nur eine haben.' },
     NOT_SOLD_ONLINE: { title: 'Diesen Gutschein oder diese Spende gibt es online nicht', text: 'Die Theaterkasse hilft Ihnen weiter.' },
+    SUBSCRIPTION_INCOMPLETE: { title: 'Diese Plätze sind kein ganzes Abo', text: 'Vielleicht haben sich die Termine geändert. Bitte wählen Sie es neu.' },
     EXCHANGE_ONLY: { title: 'Diese Karten lassen sich nicht zurückgeben', text: 'Sie können sie in einen anderen Termin umtauschen.' },
     TOTAL_BELOW_MINIMUM: {
       title: 'Dieser Betrag ist für eine Online-Zahlung zu klein',

@@ -162,6 +162,7 @@ export const en = {
   },
 
   toBasket: 'Go to the basket',
+  subscription: 'Subscription',
   inBasket: (n) => `${n} reservations`,
   exchanging: (n, event) => `Trading in ${count(n, 'ticket', 'tickets')} (${event})`,
   ordersAndCredit: 'Orders and credit',
@@ -332,6 +333,7 @@ export const en = {
     VOUCHER_BLOCKED: { title: 'This voucher is blocked', text: 'The box office can help you.' },
     ORDER_CURRENCY: { title: 'The currencies differ', text: 'One order can have only one.' },
     NOT_SOLD_ONLINE: { title: 'This voucher or donation is not offered online', text: 'The box office can help you.' },
+    SUBSCRIPTION_INCOMPLETE: { title: 'These seats are not a whole subscription', text: 'Its dates may have changed. Please choose it again.' },
     EXCHANGE_ONLY: { title: 'These tickets cannot be returned', text: 'You can exchange them for another date.' },
     TOTAL_BELOW_MINIMUM: {
       title: 'This amount is too small to pay online',

@@ -1,52 +1,22 @@
 /** The basket: the buyer's live holds, paid as one order. */
 import { useAction } from '../shared/action.js';
+import { lastPart } from '../shared/ids.js';
 import { announce, Note, Refusal, Title, Waiting } from '../shared/parts.js';
 import { html, useState } from '../shared/preact.js';
-import { Sale } from '../shared/sale.js';
+import { explain } from '../shared/refusals.js';
 import { hasSession, loadUser } from '../shared/session.js';
 import { useLoaded, useStore } from '../shared/store.js';
 import { price, sum, translated, w } from '../shared/words.js';
+import { Subscription, together, useItems } from './basket-items.js';
 import { AddPerformance, Countdown } from './checkout-page.js';
 import { t } from './checkout-words.js';
 import { EventFacts } from './event-facts.js';
-import { eventOf, refreshReservations, releaseHold, reservations, UNREAD } from './holds.js';
-import { OrderForm, performanceName, RefusedOrder, ResumedOrder } from './order-form.js';
+import { refreshReservations, releaseHolds, reservations, UNREAD } from './holds.js';
+import { OrderForm, RefusedOrder, ResumedOrder } from './order-form.js';
 import { useBeforeOrder, usePlacing } from './placing.js';
 import { HeldCode, HeldTickets } from './ticket-kinds.js';
 
-/** @import { HoldJson } from '@api/booking/v1/booking_service_pb.js' */
-
-/** @typedef {{ hold: HoldJson, sale: Sale }} Part */
-
-const MAX_PARTS = 32;
-
-/** One order has one currency, and one hold of each event. */
-const together = (/** @type {Part[]} */ parts) =>
-  parts
-    .filter(({ hold }) => hold.state !== 'STATE_PAYING')
-    .filter(({ hold }, _, [first]) => hold.total?.currencyCode === first.hold.total?.currencyCode)
-    .filter((part, _, all) => part === all.find(({ sale }) => sale === part.sale))
-    .slice(0, MAX_PARTS);
-
-/** @param {HoldJson[]} holds returns those whose event and plan have loaded, by date */
-function useParts(holds) {
-  const [sales] = useState(/** @type {Map<string, Sale>} */ (new Map()));
-  const names = [...new Set(holds.map(eventOf))];
-  const { error, reload } = useLoaded(async () => {
-    // One stream at a time: a browser may have only six connections.
-    for (const name of names.filter((each) => !sales.has(each))) {
-      const sale = await new Sale(name).ready;
-      sale.close();
-      sales.set(name, sale);
-    }
-  }, [names.join()]);
-  const parts = holds.flatMap((hold) => {
-    const sale = sales.get(eventOf(hold));
-    return sale ? { hold, sale } : [];
-  });
-  const startOf = (/** @type {Part} */ { sale }) => Date.parse(sale.event.startTime ?? '');
-  return { parts: parts.sort((a, b) => startOf(a) - startOf(b)), error, reload };
-}
+/** @import { Item } from './basket-items.js' */
 
 export function BasketPage() {
   const placing = usePlacing(refreshReservations);
@@ -58,11 +28,11 @@ export function BasketPage() {
     [],
   );
   const holds = useBeforeOrder(useStore(reservations), placing);
-  const { parts, error, reload } = useParts(holds);
+  const { items, error, reload } = useItems(holds);
   // So that no hold leaves the total unnoticed.
-  const [seen] = useState(/** @type {Map<string | undefined, Part>} */ (new Map()));
-  const remove = useAction(async (/** @type {string} */ name) => {
-    const { state } = await releaseHold(name);
+  const [seen] = useState(/** @type {Map<string | undefined, Item>} */ (new Map()));
+  const remove = useAction(async (/** @type {Item} */ { name, parts }) => {
+    const { state } = await releaseHolds(parts.map(({ hold }) => hold));
     await refreshReservations();
     if (state === 'STATE_BOOKED') return;
     seen.delete(name);
@@ -71,13 +41,16 @@ export function BasketPage() {
 
   if (placing.isResumed) return html`<${ResumedOrder} placing=${placing} />`;
   if (error) return html`<div class="narrow"><${Refusal} error=${error} retry=${reload} /></div>`;
-  if (!isRead || (holds === UNREAD && hasSession()) || parts.length < holds.length)
+  if (!isRead || (holds === UNREAD && hasSession()) || !items)
     return html`<div class="narrow"><${Waiting} lines=${5} /></div>`;
-  for (const part of parts) seen.set(part.hold.name, part);
-  const ordered = together(parts);
+  for (const item of items) seen.set(item.name, item);
+  const ordered = together(items);
   const notes = [...seen.values()]
-    .filter((part) => !ordered.includes(part) && (parts.includes(part) || !remove.isBusy))
-    .map((part) => html`<${LeftOut} key=${part.hold.name} ...${part} isGone=${!parts.includes(part)} />`);
+    .filter((item) => !ordered.includes(item) && (items.includes(item) || !remove.isBusy))
+    .map(
+      (item) =>
+        html`<${LeftOut} key=${item.name} ...${item} isGone=${!items.includes(item)} onRemove=${() => remove.run(item)} />`,
+    );
   if (ordered.length === 0) {
     return html`
       <div class="narrow">
@@ -87,7 +60,8 @@ export function BasketPage() {
         <p class="actions"><a class="button primary" href="/">${w.seeWhatIsOn}</a><a href="/bookings">${w.myTickets}</a></p>
       </div>`;
   }
-  const held = ordered.map(({ hold }) => hold);
+  const parts = ordered.flatMap((item) => item.parts);
+  const held = parts.map(({ hold }) => hold);
   const isLocked = Boolean(placing.sent || remove.isBusy);
   return html`
     <div class="narrow checkout">
@@ -95,30 +69,36 @@ export function BasketPage() {
       <${Countdown} holds=${held} onExtended=${refreshReservations} />
       ${notes}
       <section class="order">
-        ${ordered.map((part) => html`<${BasketPart} key=${part.hold.name} ...${part} isLocked=${isLocked} onRemove=${remove.run} />`)}
+        ${ordered.map((item) => html`<${item.quote ? Subscription : BasketPart} key=${item.name} ...${item} isLocked=${isLocked} onRemove=${() => remove.run(item)} />`)}
         ${remove.error && html`<${Refusal} error=${remove.error} />`}
         <p class="total"><span>${w.total}</span><b>${price(sum(held.map(({ total = {} }) => total)))}</b></p>
         <${AddPerformance} holds=${held} />
       </section>
-      <${OrderForm} placing=${placing} holds=${held} events=${ordered.map(({ sale }) => sale.event)} />
+      <${OrderForm} placing=${placing} holds=${held} events=${parts.map(({ sale }) => sale.event)} />
     </div>`;
 }
 
-/** @param {Part & { isLocked: boolean, onRemove: (hold?: string) => void }} props an offer is given up on its own page */
-const BasketPart = ({ hold, sale, isLocked, onRemove }) => html`
+/** @param {Item & { isLocked: boolean, onRemove: () => void }} props an offer is given up on its own page */
+const BasketPart = ({ title, hold, sale, isLocked, onRemove }) => html`
   <div class="basket-part">
     <header>
       <h2><a href="/${hold.name}"><bdi>${translated(sale.event.displayName)}</bdi></a></h2>
-      ${!hold.offer && html`<button class="remove" disabled=${isLocked} aria-label=${w.remove(performanceName(sale.event))} onClick=${() => onRemove(hold.name)}>×</button>`}
+      ${!hold.offer && html`<button class="remove" disabled=${isLocked} aria-label=${w.remove(title)} onClick=${onRemove}>×</button>`}
     </header>
     <${EventFacts} event=${sale.event} />
     <${HeldTickets} sale=${sale} hold=${hold} isLocked=${isLocked} onChange=${refreshReservations} />
     <${HeldCode} hold=${hold} isLocked=${isLocked} onChange=${refreshReservations} />
   </div>`;
 
-/** @param {Part & { isGone: boolean }} props the hold's own page says more */
-function LeftOut({ hold, sale, isGone }) {
+/** @param {Item & { isGone: boolean, onRemove: () => void }} props the hold's own page says more */
+function LeftOut({ title, hold, refusal, isGone, onRemove }) {
   const [why, next] = isGone ? t.gone : hold.state === 'STATE_PAYING' ? [w.paymentUnfinished, w.seePayment] : t.apart;
+  if (hold.series && !hold.order) {
+    const onward = isGone
+      ? html`<a href="/subscriptions/${lastPart(hold.series)}">${w.chooseOthers}</a>`
+      : html`<button class="link" onClick=${onRemove}>${w.giveBackShort}</button>`;
+    return html`<${Note} title=${title}><p>${refusal && !isGone ? `${explain(refusal).title}. ${explain(refusal).text}` : `${why}.`} ${onward}</p><//>`;
+  }
   return html`
-    <${Note} title=${performanceName(sale.event)}><p>${why}. <a href="/${hold.name}">${next}</a></p><//>`;
+    <${Note} title=${title}><p>${why}. <a href="/${hold.name}">${next}</a></p><//>`;
 }

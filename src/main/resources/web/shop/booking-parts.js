@@ -7,9 +7,10 @@ import { Lazy } from '../shared/page-loader.js';
 import { Refusal } from '../shared/parts.js';
 import { html } from '../shared/preact.js';
 import { call, isScriptError } from '../shared/rpc.js';
+import { listSeries } from '../shared/series.js';
 import { askForLogin, sendsMail } from '../shared/session.js';
 import { useLoaded } from '../shared/store.js';
-import { clock, dateRange, isFree, language, money, shortDate, w } from '../shared/words.js';
+import { clock, dateRange, isFree, language, money, shortDate, translated, w } from '../shared/words.js';
 import { keepPages } from './offline-pages.js';
 import { counterWords, describeMoney } from './payment-status.js';
 import { ReceiptBuyer } from './receipt-buyer.js';
@@ -30,7 +31,7 @@ export function Status({ booking: { received, captured, counter } }) {
 
 /** @param {{ booking: BookingJson, zone?: string }} props */
 export function MoneyFacts({ booking, zone }) {
-  const { received, total, number, order } = booking;
+  const { received, total, number, order, series } = booking;
   const owed = booking.orderRefunds?.find(({ state }) => state === 'STATE_FAILED' || state === 'STATE_AT_COUNTER');
   const sentences = received
     ? [isValid(booking) ? t.receivedText : hasSeats(booking) ? '' : t.takenBack]
@@ -41,7 +42,14 @@ export function MoneyFacts({ booking, zone }) {
     <p class="money" role="status">${sentences.join(' ')}</p>
     ${owed && html`<p class="no-print"><a href="/${owed.payer}">${refundWords.takeVoucher}</a></p>`}
     ${number && html`<p class="hint">${t.number} <b class="booking-number">${number}</b></p>`}
+    ${series && !received && html`<${Subscription} name=${series} />`}
     ${order && !received && html`<p class="hint"><a href="/${order}">${t.openOrder}</a></p>`}`;
+}
+
+/** @param {{ name: string }} props its title is missing without a network, and once the series is not published */
+function Subscription({ name }) {
+  const series = useLoaded(() => listSeries(), []).value?.find((each) => each.name === name);
+  return html`<p class="hint">${w.subscription} <b><bdi>${translated(series?.displayName)}</bdi></b></p>`;
 }
 
 /** @param {{ copy: BookingCopy, source: BookingSource, isLive: boolean }} props */

@@ -13,7 +13,7 @@ import { isScriptError } from '../shared/rpc.js';
 import { useLoaded, useStore } from '../shared/store.js';
 import { isPast } from './ticket.js';
 import { t } from './ticket-words.js';
-import { OwnWishes } from './wishes.js';
+import { Lazy } from '../shared/page-loader.js';
 import { dayOfMonth, monthName, price, translated, w, weekday, zonedClock } from '../shared/words.js';
 
 async function loadBookings() {
@@ -72,7 +72,7 @@ export function BookingsPage() {
       ${!error && !value && rows.length === 0 && html`<${Waiting} lines=${4} />`}
       ${isEmpty && html`<p class="empty">${rows.length > 0 ? t.noneUpcoming : w.noTickets} <a href="/">${w.seeWhatIsOn}</a></p>`}
       <${Rows} title=${t.upcoming} rows=${ahead} />
-      <${OwnWishes} />
+      ${isAccount && html`<${Lazy} module="wishes.js" component="OwnWishes" />`}
       ${value && !value.isVisitor && html`<p class="actions"><a href="/orders">${w.ordersAndCredit}</a></p>`}
       <${Rows} title=${t.past} rows=${behind} />
       ${value && html`<${Elsewhere} isAccount=${isAccount} title=${isAccount || rows.length > 0 ? t.elsewhere : t.noneHere} />`}

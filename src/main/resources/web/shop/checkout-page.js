@@ -53,7 +53,8 @@ export function CheckoutPage({ id, hold: holdId }) {
   }, [booking]);
   useEffect(() => {
     if (hold?.order) navigate(`/${hold.order}`, { replace: true });
-  }, [hold?.order]);
+    else if (hold?.series && !booking) navigate('/basket', { replace: true });
+  }, [hold?.order, hold?.series]);
 
   if (placing.isResumed) return html`<${ResumedOrder} placing=${placing} />`;
   const retry = () => {
@@ -65,7 +66,7 @@ export function CheckoutPage({ id, hold: holdId }) {
   const problem = error ?? sale.error ?? (buyer ? undefined : session.error);
   if (!booking && problem?.code === 'not_found') return html`<div class="narrow"><${Unknown} /></div>`;
   if (!booking && problem) return html`<div class="narrow"><${Refusal} error=${problem} retry=${retry} /></div>`;
-  if (booking || !hold || hold.order || !sale.value || !buyer)
+  if (booking || !hold || hold.order || hold.series || !sale.value || !buyer)
     return html`<div class="narrow"><${Waiting} lines=${5} /></div>`;
   if (hold.state === 'STATE_ENDED') return html`<div class="narrow"><${Ended} sale=${sale.value} hold=${hold} /></div>`;
   return html`<div class="narrow checkout"><${Checkout} sale=${sale.value} state=${state} purchase=${purchase} placing=${placing} /></div>`;

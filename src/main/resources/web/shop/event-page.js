@@ -165,7 +165,7 @@ function Waitlist({ sale, unmet }) {
   return (unmet || soldOut.length > 0) && html`<${Lazy} module="waitlist-page.js" component="WaitlistInvitation" props=${props} />`;
 }
 
-function Hall(props) {
+export function Hall(props) {
   const [isList, setIsList] = useState(false);
   const [onlyAccessible, setOnlyAccessible] = useState(false);
   // The map places the names once.

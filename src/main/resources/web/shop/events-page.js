@@ -1,4 +1,6 @@
 /** What is on: the productions, or a calendar of their dates, with a search and a choice of month. */
+import { titleOf } from './footer.js';
+import { site } from '../shared/site.js';
 import { html, useMemo } from '../shared/preact.js';
 import { Lazy } from '../shared/page-loader.js';
 import { Refusal, Title } from '../shared/parts.js';
@@ -68,6 +70,7 @@ function Programme({ productions }) {
   const filters = html`
     <input class="season-search" type="search" aria-label=${t.search} placeholder=${t.search} value=${q}
       onInput=${(event) => change({ q: event.target.value })} />
+    ${site.hasSeries && html`<p><a class="button quiet" href="/subscriptions">${titleOf('/subscriptions')}</a></p>`}
     <div class="season-filters">
       <div class="pills" role="group" aria-label=${t.month}>
         ${choice(t.allMonths, !month, { month: '' })}

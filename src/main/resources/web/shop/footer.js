@@ -58,6 +58,7 @@ export function WebsiteLink() {
 export function Footer() {
   const { postalAddress, boxOfficeHours, texts = [] } = site.house;
   const pages = [
+    ...(site.hasSeries ? ['/subscriptions'] : []),
     ...(site.house.giftLimit ? ['/vouchers'] : []),
     ...(canBeReached() || postalAddress || boxOfficeHours ? ['/contact'] : []),
     ...Object.entries(TEXT_PAGES).flatMap(([name, address]) => (texts.includes(name) ? [address] : [])),

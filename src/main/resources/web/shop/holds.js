@@ -56,6 +56,15 @@ export async function releaseHold(name) {
   });
 }
 
+/** As `releaseHold`, for all holds of a subscription too. @param {HoldJson[]} holds */
+export async function releaseHolds([first, ...others]) {
+  for (const { name } of others) await withSession(() => call(SERVICE, 'DeleteHold', { name }));
+  return releaseHold(first.name ?? '');
+}
+
+/** @type {(hold: HoldJson, all: HoldJson[]) => HoldJson[]} a hold alone, or all holds of its subscription */
+export const withOthers = (hold, all) => (hold.series ? all.filter(({ series }) => series === hold.series) : [hold]);
+
 /**
  * Ends an unfinished payment.
  *

@@ -29,9 +29,17 @@ const quoteOf = (items) => withSession(() => call('order.OrderService', 'QuoteOr
 export const performanceName = ({ displayName, startTime = '', timeZone }) =>
   `${translated(displayName)}, ${shortDate(startTime, timeZone)}`;
 
-/** @param {EventJson[]} events */
-function returnRules(events) {
-  const rules = events.map(returnRule);
+/** A subscription has no fee, and not the VAT of its holds. @param {HoldJson[]} holds */
+function feesAndVat(holds) {
+  const isListed = holds.every(({ series }) => !series);
+  return holds.flatMap(({ series, ticketPrices = [] }) =>
+    ticketPrices.map((each) => (isListed ? each : { fee: series ? undefined : each.fee })),
+  );
+}
+
+/** @type {(events: EventJson[], holds: HoldJson[]) => string} */
+function returnRules(events, holds) {
+  const rules = events.map((event, i) => (holds[i].series ? t.exchangeOnly : returnRule(event)));
   return new Set(rules).size < 2
     ? rules[0]
     : events.map((event, i) => `\n${performanceName(event)}: ${rules[i]}`).join('');
@@ -89,7 +97,7 @@ export function OrderForm({ placing, holds = [], events = [], more, wording, onB
     ${takesVouchers && !isFree(due) && html`<${VoucherEntry} vouchers=${vouchers} currency=${listed.currencyCode} tryCode=${tryCode} />`}`;
   const isPrepaid = quote?.spentVouchers || quote?.exchange;
   const words = {
-    returns: returnRules(events),
+    returns: returnRules(events, holds),
     ...(isPrepaid && { due: t.leftToPay }),
     ...(isPrepaid &&
       isFree(due) && { button: quote.spentVouchers ? t.payByVoucher : t.exchangeNow, assurance: t.covered }),
@@ -97,7 +105,7 @@ export function OrderForm({ placing, holds = [], events = [], more, wording, onB
   };
   const refusal = loaded.error ?? placing.refusal;
   return html`
-    <${PaymentForm} hold=${{ total: due, ticketPrices: holds.flatMap(({ ticketPrices = [] }) => ticketPrices) }}
+    <${PaymentForm} hold=${{ total: due, ticketPrices: feesAndVat(holds) }}
       wording=${words} extras=${(takesVouchers || takesDonation || exchange) && extras} mayPayFirst isOrdering=${isOrdering}
       isUnpriced=${!donation || !(isPlain || loaded.value)} onPay=${pay}>
       <${Unanswered} placing=${placing} />

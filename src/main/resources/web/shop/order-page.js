@@ -139,12 +139,17 @@ function Confirmation({ source }) {
 }
 
 /** @param {{ part: Order_PartJson, order: OrderJson, isByLink: boolean }} props */
-function Part({ part: { event: name, booking, link, ticketCount = 0, amount }, order: { refusal }, isByLink }) {
+function Part({
+  part: { event: name, booking, link, ticketCount = 0, amount, seriesDisplayName },
+  order: { refusal },
+  isByLink,
+}) {
   const { value: event } = useLoaded(() => callCached('catalog.CatalogService', 'GetEvent', { name }), []);
   return html`
     <div class="basket-part">
       ${event && html`<h2><bdi>${translated(event.displayName)}</bdi></h2><${EventFacts} event=${event} />`}
       <p>${w.tickets(ticketCount)} · ${price(amount)}${event?.cancellation && ` · ${w.eventCancelledShort}`}</p>
+      ${seriesDisplayName && html`<p class="hint">${w.subscription} <b><bdi>${translated(seriesDisplayName)}</bdi></b></p>`}
       ${refusal?.metadata?.part === name && html`<${Refusal} error=${refusal} />`}
       ${booking && html`<a class="button primary no-print" href=${(isByLink && link) || `/${booking}`}>${w.seeTickets}</a>`}
     </div>`;

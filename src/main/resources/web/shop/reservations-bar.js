@@ -9,7 +9,15 @@ import { useLoaded, useStore } from '../shared/store.js';
 import { duration, isFree, shortDate, translated, w } from '../shared/words.js';
 import { setChoice } from './choice.js';
 import { changeExtras, useExtras } from './extras.js';
-import { eventOf, refreshReservations, releaseHold, reservations, timeLeftMs, useTimeLeft } from './holds.js';
+import {
+  eventOf,
+  refreshReservations,
+  releaseHolds,
+  reservations,
+  timeLeftMs,
+  useTimeLeft,
+  withOthers,
+} from './holds.js';
 
 /** @import { HoldJson } from '@api/booking/v1/booking_service_pb.js' */
 
@@ -18,7 +26,7 @@ const MAX_LISTED = 3;
 export function ReservationsBar() {
   const address = useStore(path);
   const buyer = useStore(user);
-  const all = useStore(reservations);
+  const all = useStore(reservations).filter((hold, _, others) => hold === withOthers(hold, others)[0]);
   const holds = all.filter(({ name, order }) => ![`/${name}`, `/${order}`].includes(address));
   const unpaid = all.filter(({ state }) => state !== 'STATE_PAYING');
   const { exchange } = useExtras();
@@ -59,7 +67,7 @@ function Reservation({ hold }) {
   const event = useLoaded(() => call('catalog.CatalogService', 'GetEvent', { name: eventOf(hold) }), [name]);
   const leftMs = useTimeLeft(hold);
   const giveBack = useAction(async () => {
-    const { booking, state } = await releaseHold(name);
+    const { booking, state } = await releaseHolds(withOthers(hold, reservations.value));
     if (state === 'STATE_BOOKED') navigate(`/${booking?.name}`);
     else announce(w.givenBack);
   });
@@ -71,14 +79,14 @@ function Reservation({ hold }) {
   return html`
     <div class="reservation">
       <p>
-        <strong>${translated(event.value?.displayName)}</strong>
-        ${event.value?.startTime && html`<span>${shortDate(event.value.startTime, event.value.timeZone)}</span>`}
+        <strong>${hold.series ? w.subscription : translated(event.value?.displayName)}</strong>
+        ${!hold.series && event.value?.startTime && html`<span>${shortDate(event.value.startTime, event.value.timeZone)}</span>`}
         <span>${isPaying ? w.paymentUnfinished : w.seatsReserved(seats.length)}</span>
         ${!hold.order && html`<span role="timer">${leftMs > 0 ? w.left(duration(leftMs)) : w.checkingTime}</span>`}
       </p>
       <p>
-        <a class="button quiet" href="/${hold.order ?? name}">${isPaying ? w.seePayment : isFree(hold.total) ? w.getTickets : w.payNow}</a>
-        ${!isPaying && !hold.offer && html`<button class="link" onClick=${change}>${w.change}</button>`}
+        <a class="button quiet" href="/${hold.order ?? (hold.series ? 'basket' : name)}">${isPaying ? w.seePayment : isFree(hold.total) ? w.getTickets : w.payNow}</a>
+        ${!isPaying && !hold.offer && !hold.series && html`<button class="link" onClick=${change}>${w.change}</button>`}
         ${!hold.offer && !hold.order && html`<button class="link" disabled=${giveBack.isBusy} onClick=${giveBack.run}>${w.giveBackShort}</button>`}
       </p>
       ${giveBack.error && html`<${Refusal} error=${giveBack.error} />`}

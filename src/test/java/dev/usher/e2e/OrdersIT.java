@@ -5,15 +5,26 @@ import static dev.usher.e2e.BrowserBuyer.click;
 import static dev.usher.e2e.BrowserBuyer.pay;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.util.Timestamps;
 import com.microsoft.playwright.Page;
 import dev.usher.api.booking.v1.BookingServiceGrpc;
 import dev.usher.api.booking.v1.DeleteHoldRequest;
+import dev.usher.api.catalog.v1.Venue;
 import dev.usher.api.house.v1.HouseServiceGrpc;
 import dev.usher.api.house.v1.UpdateHouseRequest;
+import dev.usher.api.order.v1.DeleteSeriesRequest;
+import dev.usher.api.order.v1.RenewSeriesRequest;
+import dev.usher.api.order.v1.SaveSeriesRequest;
+import dev.usher.api.order.v1.Series;
+import dev.usher.api.order.v1.SeriesServiceGrpc;
 import dev.usher.cli.term.Amounts;
+import dev.usher.tools.scenario.OrganizerClient;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -23,7 +34,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A guest's basket, vouchers and exchange, on a phone. */
+/** A guest's basket, vouchers and exchange, on a phone; and a subscription. */
 @OnOneNode
 class OrdersIT {
   private static String first = "";
@@ -180,6 +191,79 @@ class OrdersIT {
     tab.getByLabel("Voucher code").fill(code);
     click(tab, "Check");
     assertThat(tab.locator(".worth b").innerText()).isEqualTo(euros(ticketMinor));
+  }
+
+  @Test
+  void aSubscriptionIsOneItemAndIsRenewedWithOnePressBeforeTheSale(EndToEndFixture fixture)
+      throws IOException {
+    var operator = fixture.sale().operator();
+    var later = Timestamps.fromSeconds(4_000_000_000L);
+    var hall =
+        new OrganizerClient(operator)
+            .importVenue("abo", Files.readAllBytes(Path.of("conf", "venues", "theatre.json")));
+    saveSeries(fixture, "autumn", hall, Series.newBuilder());
+    saveSeries(fixture, "spring", hall, Series.newBuilder().setSaleStartTime(later));
+    try (var buyer = new BrowserBuyer(fixture)) {
+      var tab = buyer.openTab("");
+      tab.getByText("Subscriptions").first().click();
+      tab.getByText("Dates and seats").first().click();
+      List.of("List", "Stalls", "Row C", "Seat 5").forEach(button -> click(tab, button));
+      reloadAt(tab, "Stalls, row C, seat 5");
+      assertThat(Chromium.barriers(tab)).isEmpty();
+      click(tab, "Reserve the subscription");
+      reloadAt(tab, "Your basket");
+      assertThat(tab.locator(".basket-part").innerText()).contains("autumn", "seat 5", "€19.99");
+      pay(tab, GOOD_CARD);
+      tab.getByText("See the tickets").first().click();
+      tab.locator("b.booking-number").waitFor();
+      tab.getByText("Subscription autumn").waitFor();
+
+      operator.call(
+          SeriesServiceGrpc.getRenewSeriesMethod(),
+          RenewSeriesRequest.newBuilder()
+              .setName("series/spring")
+              .setRenewedSeries("series/autumn")
+              .setRenewEndTime(later)
+              .build());
+      tab.navigate(buyer.site + "/subscriptions/spring");
+      click(tab, "Renew with these seats");
+      click(tab, "Remove spring");
+      tab.getByText("You have no reserved seats").waitFor();
+      tab.goBack();
+      click(tab, "Renew with these seats");
+      tab.getByText("Subscription: Stalls, row C, seat 5").waitFor();
+      pay(tab, GOOD_CARD);
+      tab.getByText("Thank you for your order").waitFor();
+
+      assertThat(buyer.charges())
+          .map(charge -> charge.get("amount_received").asLong())
+          .containsExactly(1999L, 1999L);
+      assertThat(buyer.scriptErrors).isEmpty();
+    } finally {
+      for (var name : List.of("series/autumn", "series/spring")) {
+        operator.call(
+            SeriesServiceGrpc.getDeleteSeriesMethod(),
+            DeleteSeriesRequest.newBuilder().setName(name).build());
+      }
+    }
+  }
+
+  private static void saveSeries(
+      EndToEndFixture fixture, String id, Venue hall, Series.Builder series) {
+    var sale = fixture.sale();
+    for (int day : List.of(90, 91)) {
+      var start = Instant.now().plus(Duration.ofDays(day));
+      series.addEvents(
+          new OrganizerClient(sale.operator())
+              .publish(id + day, "Tosca", hall, sale.price(), start)
+              .getName());
+    }
+    series.setName("series/" + id).setDisplayName(id).setSameSeat(true).setPublished(true);
+    series.addPricesBuilder().setCategory("Stalls").setPrice(Amounts.parse("19.99", "EUR"));
+    sale.operator()
+        .call(
+            SeriesServiceGrpc.getSaveSeriesMethod(),
+            SaveSeriesRequest.newBuilder().setSeries(series).build());
   }
 
   private static void offer(EndToEndFixture fixture, String giftLimit, String donationPurpose) {

@@ -38,13 +38,18 @@ class ImportedSubscriberTest {
     var list = ImportTicketsRequest.newBuilder().setParent("series/old");
     list.addTicketsBuilder().setPlace("b-2").setEmail(email);
     call(ImportService.name + "/ImportTickets", list, TestAccounts.OPERATOR);
-    var renewal = RenewSeriesRequest.newBuilder().setName("series/new").setRenewedSeries("series/old").setRenewEndTime(Timestamps.MAX_VALUE);
+    var renewal =
+        RenewSeriesRequest.newBuilder()
+            .setName("series/new")
+            .setRenewedSeries("series/old")
+            .setRenewEndTime(Timestamps.MAX_VALUE);
     call(SeriesService.name + "/RenewSeries", renewal, TestAccounts.ORGANIZER);
     var buyer = shop.visitor();
     var request = Map.of("name", "series/new");
 
     buyer.signUp(email);
     assertThat(buyer.ok("series/GetSeriesSeats", request).path("keptSeatIds")).isEmpty();
-    assertThat(buyer.confirm(email).ok("series/GetSeriesSeats", request).path("keptSeatIds")).hasToString("[\"b-2\"]");
+    assertThat(buyer.confirm(email).ok("series/GetSeriesSeats", request).path("keptSeatIds"))
+        .hasToString("[\"b-2\"]");
   }
 }

@@ -7,6 +7,17 @@ import org.junit.jupiter.api.Test;
 /** Runs the modules that read what staff type in Node.js. Each line is {@code CALL -> RESULT}. */
 class StaffInputTest {
   @Test
+  void aNameIsNoFormulaInACsvFile() throws Exception {
+    assertResults(
+        "staff/csv.js",
+        "const line = (locale, ...cells) => toCsv([cells], locale).trim();",
+        """
+        line('en', '=1+1', 'Ann "A" Lee') -> "'=1+1","Ann ""A"" Lee"
+        line('de', ' @a', 'b,-2') -> "' @a";"b,'-2"
+        """);
+  }
+
+  @Test
   void amountsAreReadAsPeopleTypeThem() throws Exception {
     assertResults(
         "staff/typed.js",

@@ -1,0 +1,62 @@
+/** Adds a subscription to the order: a new one, or the renewal of a subscriber. */
+import { exactMoney } from '../office/amounts.js';
+import { loadSeries } from '../office/series-pages.js';
+import { t } from '../office/series-words.js';
+import { listSubscribers, matching, nameOf, useSeatNames } from '../office/subscribers.js';
+import { HallView, Legend } from '../shared/hall-view.js';
+import { html } from '../shared/preact.js';
+import { navigate } from '../shared/router.js';
+import { CallError } from '../shared/rpc.js';
+import { SERIES } from '../shared/series.js';
+import { useLoaded } from '../shared/store.js';
+import { w } from '../shared/words.js';
+import { SeriesChoice } from '../shop/series-choice.js';
+import { api } from '../staff/api.js';
+import { SelectField, TextField, useValues } from '../staff/fields.js';
+import { Loaded } from '../staff/layout.js';
+import { Problem } from '../staff/notice.js';
+import { CounterFrame } from './frame.js';
+import { basket, eventsOf } from './till.js';
+
+/** @import { HoldSeriesRequestJson } from '@api/order/v1/series_service_pb.js' */
+/** @import { Shown } from '../office/series-pages.js' */
+
+/** @param {{ id: string }} props */
+export function SellSeriesPage({ id }) {
+  const state = useLoaded(() => loadSeries(id), [id]);
+  return html`<${CounterFrame} title=${w.subscription}>${() => html`<${Loaded} state=${state}>${(/** @type {Shown} */ shown) => html`<${Selling} ...${shown} />`}<//>`}<//>`;
+}
+
+/** @param {{ sale: object }} props */
+const Hall = (props) => html`
+  <section class="hall" aria-label=${w.hall}><${Legend} sale=${props.sale} format=${exactMoney} /><${HallView} ...${props} format=${exactMoney} /></section>`;
+
+/** @param {Shown} props */
+function Selling({ all, series, dates }) {
+  const old = all.find(({ name }) => name === series.renewedSeries);
+  const { value: subscribers = [], error, reload } = useLoaded(async () => old && listSubscribers(old.name), []);
+  const seatNames = useSeatNames(series);
+  const { values, field } = useValues({ query: '', user: '' });
+  const subscriber = subscribers.find(({ user }) => user === values.user);
+  const options = subscribers
+    .filter((each) => each === subscriber || matching(values.query)(each))
+    .map((each) => [each.user, `${nameOf(each)} · ${seatNames(each.seatIds)}`]);
+  /** @type {(request: HoldSeriesRequestJson, seats: string[]) => Promise<void>} */
+  const onHold = async (request, seats) => {
+    const items = basket.get() ?? [];
+    const isWanted = ({ name = '' }) => request.events?.includes(name);
+    if (eventsOf(items).some(isWanted)) throw new CallError({ code: 'already_exists', message: t.twice });
+    const quote = await api(SERIES, 'HoldSeries', request);
+    basket.set([...items, { subscription: { quote, dates: dates.filter(isWanted), seats, subscriber } }]);
+    navigate('/counter/order');
+  };
+  const renewal = html`
+    <div class="field-row">
+      <${TextField} label=${t.find} type="search" ...${field('query')} />
+      <${SelectField} label=${t.renewal} options=${[['', t.newSubscriber], ...options]} ...${field('user')} />
+    </div>
+    <${Problem} error=${error} retry=${reload} />`;
+  return html`
+    ${old && renewal}
+    <${SeriesChoice} key=${values.user} ...${{ series, dates, onHold, Hall }} atCounter theirs=${subscriber?.seatIds ?? []}>${() => html`<h2><bdi>${series.displayName}</bdi></h2>`}<//>`;
+}
