@@ -47,6 +47,9 @@ class LimitMatrixTest {
       LOGIN           .       x     .    .    .         .    .     .      .     .     .
       WISH            x       x     .    .    .         x    x     x      x     .     x
       OFFER           x       x     .    .    .         o    x     x      x     .     x
+      ORDER_OF_HOLD   o       o     .    .    .         o    o     o      o     .     x
+      SUBSCRIPTION    x       x     .    x    x         x    o     x      x     x     x
+      COUNTER_SERIES  o       o     .    o    o         o    o     o      o     o     x
       COUNTER_HOLD    o       o     x    o    o         o    o     o      o     o     x
       COUNTER_SALE    o       o     x    o    o         o    o     o      o     o     x
       RESERVATION     o       o     x    o    o         o    o     o      o     o     x
@@ -141,6 +144,10 @@ class LimitMatrixTest {
     LOGIN,
     WISH,
     OFFER,
+    ORDER_OF_HOLD,
+    /** The limit is that of its second date. */
+    SUBSCRIPTION,
+    COUNTER_SERIES,
     COUNTER_HOLD,
     COUNTER_SALE,
     RESERVATION,
@@ -247,7 +254,8 @@ class LimitMatrixTest {
             RESERVATION ->
             "";
         case GUESTS_HOLD -> guest();
-        case CHANGE_OF_HOLD, BOOKING_OF_HOLD ->
+        case SUBSCRIPTION, COUNTER_SERIES -> series();
+        case CHANGE_OF_HOLD, BOOKING_OF_HOLD, ORDER_OF_HOLD ->
             scene.field("owner", "CreateHold name", hold(order.named("seats")));
         case LOGIN -> {
           var guest = guest();
@@ -336,6 +344,14 @@ class LimitMatrixTest {
               + "} "
               + order.kindsAndCode();
       var atCounter = "parent: '$event' request_id: 'e$n' " + order.choice();
+      var ofSeries =
+          "name: '"
+              + earlier
+              + "' "
+              + order
+                  .choice()
+                  .replace("choice", "choices")
+                  .replace("$event", "events/old-" + eventId);
       var customer = "customer { user: '$user' } ";
       return switch (entrance) {
         case HOLD -> call("owner", "CreateHold", hold);
@@ -382,6 +398,13 @@ class LimitMatrixTest {
           call("ORGANIZER", "UnblockSeats", "parent: '$event' label: 'All'");
           yield holdsTheSeats();
         }
+        case ORDER_OF_HOLD ->
+            call(
+                "owner",
+                "CreateOrder",
+                "request_id: 'e$n' payment_method: '$card' items { holds: '" + earlier + "' }");
+        case SUBSCRIPTION -> call("owner", "HoldSeries", ofSeries);
+        case COUNTER_SERIES -> call("clerk", "HoldSeries", ofSeries + "at_counter: true");
         case COUNTER_HOLD -> call("clerk", "HoldSeats", atCounter);
         case COUNTER_SALE -> call("clerk", "SellTickets", atCounter + customer + cash);
         case RESERVATION -> call("clerk", "ReserveTickets", atCounter + customer);
@@ -433,6 +456,26 @@ class LimitMatrixTest {
           "clerk",
           "ReserveTickets name",
           "parent: '$event' request_id: 'r$n' customer { user: '$user' } " + seats.choice());
+    }
+
+    private String series() {
+      publish("old-" + eventId);
+      scene.put("$event", "events/" + eventId);
+      var prices =
+          Stream.of("full", "reduced", "press")
+              .map(
+                  kind ->
+                      "prices { category: 'Balcony' kind_id: '"
+                          + kind
+                          + "' price { currency_code: 'EUR' units: 9 } } ")
+              .collect(Collectors.joining());
+      return scene.field(
+          "ORGANIZER",
+          "SaveSeries name",
+          "series { name: 'series/s$n' display_name: 'Two' published: true same_seat: true"
+              + " events: 'events/old-sale-$n' events: '$event' "
+              + prices
+              + "prices { category: 'Stalls' price { currency_code: 'EUR' units: 9 } } }");
     }
 
     private String guest() {

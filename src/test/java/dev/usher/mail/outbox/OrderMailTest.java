@@ -202,6 +202,37 @@ class OrderMailTest {
   }
 
   @Test
+  void theLargestOrderIsSoldPrintedAndMailed() {
+    var items = new StringBuilder("gifts { currency_code: 'EUR' units: 5 } ".repeat(10));
+    for (int i = 0; i < 32; i++) {
+      edge.publish("date-" + i, 1, 100);
+      var all = "parent: 'events/date-" + i + "' choice { best_available { count: 100 } }";
+      items.append("holds: '" + call(Hold.class, BOX_OFFICE, "HoldSeats", all).getName() + "' ");
+    }
+    var open =
+        call(
+            Order.class,
+            BOX_OFFICE,
+            "SellOrder",
+            "items {%s} customer { user: 'users/alice' } pay_by_time { seconds: %d } request_id: 'r'"
+                .formatted(items, edge.first.time() / 1000 + 3600));
+
+    var paid =
+        call(
+            Order.class,
+            TestAccounts.FINANCE,
+            "PayOrder",
+            "name: '" + open.getName() + "' bank_transfer {} request_id: 'p'");
+
+    assertThat(paid.getPartsList())
+        .hasSize(32)
+        .allMatch(part -> alice.booking(part.getBooking()).getTicketsCount() == 100);
+    var mail = mail("tickets");
+    assertThat(mail.text()).contains("Total: €40,050.00", "/tickets/date-31/");
+    assertThat(mail.attachments()).filteredOn(file -> file.fileName().endsWith(".pdf")).hasSize(12);
+  }
+
+  @Test
   void aCancellationIsToldOnceTheOrderHasDividedItsRefund() {
     var order =
         alice.buy(
