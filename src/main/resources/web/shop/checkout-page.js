@@ -156,7 +156,7 @@ function Ended({ sale, hold }) {
   useEffect(() => sale.subscribe(() => render((count) => count + 1)), [sale]);
   const seats = sale.indexesOf(hold.seats ?? []);
   const areFree = seats.length > 0 && seats.every((seat) => sale.isFree(seat));
-  const mayBePaidLate = useLoaded(loadConfig, []).value?.waysToPay?.some(({ paysFirst }) => paysFirst);
+  const mayBePaidLate = useLoaded(loadConfig, []).value?.waysToPay?.some(({ paysFirst = false }) => paysFirst);
   const again = useAction(async () => {
     const { promoCode } = hold;
     const request = { parent: sale.name, hold: { seats: hold.seats }, promoCode, requestId: newRequestId() };
