@@ -84,8 +84,8 @@ public final class HouseFaults {
   private final Duration longestPause;
   private boolean isOn;
 
-  /** The next node that reaches one of these steps of an order crashes there. */
-  private final Set<String> orderSteps = new HashSet<>();
+  /** The next node that reaches one of these steps crashes there. */
+  private final Set<String> lastSteps = new HashSet<>();
 
   public HouseFaults(
       SimulatedProcess process, SimulatedCluster cluster, Set<Kind> without, Set<Kind> plenty) {
@@ -136,7 +136,7 @@ public final class HouseFaults {
       }
     }
     isOn = false;
-    orderSteps.clear();
+    lastSteps.clear();
     cluster.provider().call("POST", "/usher/faults", "name=none");
     for (var node : cluster.nodes()) {
       node.process().crashAt(step -> false);
@@ -151,17 +151,16 @@ public final class HouseFaults {
         && method.declared().getEffect() != Policy.Effect.EFFECT_READ
         && loop.chance(CRASHED_CALLS_PERCENT)) {
       var left = new AtomicInteger(1 + loop.random().nextInt(8));
-      node.process().crashAt(step -> left.decrementAndGet() == 0);
+      node.process().crashAt(step -> left.decrementAndGet() == 0 || lastSteps.remove(step));
     }
     if (isOn
         && kinds.contains(Kind.STEP)
         && method.method().getName().matches("(Create|Sell|Pay)Order")) {
       if (loop.chance(CRASHED_ORDERS_PERCENT)) {
-        orderSteps.add(
-            (loop.chance(50) ? "before " : "after ") + loop.anyOf(List.of(OrderStep.values())));
+        crashAround(loop.anyOf(List.of(OrderStep.values())).toString());
       }
-      if (!orderSteps.isEmpty()) {
-        node.process().crashAt(orderSteps::remove);
+      if (!lastSteps.isEmpty()) {
+        node.process().crashAt(lastSteps::remove);
       }
     }
   }
@@ -181,12 +180,7 @@ public final class HouseFaults {
     var time = loop.between(Duration.ofMillis(200), Duration.ofSeconds(15));
     switch (kind) {
       case CRASH -> (loop.chance(10) ? cluster.nodes() : List.of(node)).forEach(this::crash);
-      case STEP -> {
-        var last = (loop.chance(50) ? "before " : "after ") + loop.anyOf(STEPS);
-        cluster
-            .nodes()
-            .forEach(each -> each.process().crashAt(step -> step.equals(last) && disarm()));
-      }
+      case STEP -> crashAround(loop.anyOf(STEPS));
       case PAUSE -> on(node, "pause", time, () -> node.process().pause(time));
       case PARTITION -> on(node, "partition", time, () -> node.cutOff(time));
       case ELECTION -> on(node, "election", Duration.ZERO, cluster::deposeAnyLeader);
@@ -204,9 +198,9 @@ public final class HouseFaults {
     }
   }
 
-  private boolean disarm() {
-    cluster.nodes().forEach(node -> node.process().crashAt(step -> false));
-    return true;
+  private void crashAround(String step) {
+    lastSteps.add((loop.chance(50) ? "before " : "after ") + step);
+    cluster.nodes().forEach(node -> node.process().crashAt(lastSteps::remove));
   }
 
   private void crash(HouseNode node) {
