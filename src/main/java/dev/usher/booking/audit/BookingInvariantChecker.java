@@ -248,9 +248,13 @@ public final class BookingInvariantChecker {
     }
   }
 
-  /** No commit may name a declined payment (G5), not even one that was refused. */
+  /**
+   * No commit may name a declined payment (G5), not even one that was refused. An attempt that has
+   * ended names its payment without a commit, and the bank can decline that before it is voided.
+   */
   private void checkDeclined(Payment payment, Optional<BookingRecord> booking) {
     if (booking
+        .filter(found -> found.getAttemptEnd() == BookingRecord.AttemptEnd.ATTEMPT_END_UNSPECIFIED)
         .filter(found -> BookingPayments.idAtProvider(found).equals(payment.paymentId()))
         .isPresent()) {
       add(

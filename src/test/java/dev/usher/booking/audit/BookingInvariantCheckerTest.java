@@ -64,6 +64,20 @@ class BookingInvariantCheckerTest {
   }
 
   @Test
+  void theBankMayDeclineAPaymentWhoseAttemptHasEnded() {
+    var cancelled =
+        booking("show")
+            .setPaymentId("pi_1")
+            .setState(BookingRecord.State.STATE_REJECTED)
+            .setAttemptEnd(BookingRecord.AttemptEnd.ATTEMPT_END_CANCELLED);
+
+    assertThat(
+            differences(
+                List.of(payment("pi_1", PaymentState.DECLINED, "show")), Set.of(), cancelled))
+        .isEmpty();
+  }
+
+  @Test
   void aReplacedReservationThatWasSoldTooBreaksG4() {
     var reservation = booking("show").setState(BookingRecord.State.STATE_CONFIRMED);
     reservation.getCounterBuilder().getSuccessorBuilder().setEventId("show").setBookingId("b2");
