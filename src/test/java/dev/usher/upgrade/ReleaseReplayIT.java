@@ -23,10 +23,12 @@ import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.state.SeatGroupState;
 import dev.usher.seats.state.SeatGroupStateFixture;
+import dev.usher.ticket.BookingName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -146,11 +148,23 @@ class ReleaseReplayIT {
             (group, log) -> {
               var both = group.equals("system") ? directory(group) : seats(group);
               both.raise(ClusterVersion.NEWEST);
-              log.stream().skip(1).forEach(entry -> both.append(entry.timeMs(), entry.payload()));
+              log.stream()
+                  .skip(1)
+                  .forEach(entry -> both.append(entry.timeMs(), withoutOrder(entry.payload())));
               done.addAll(both.done);
             });
     assertThat(done)
         .contains("CREATE_GUEST", "COMMIT_BOOKING", "SELL_TICKETS", "RECORD_REVERSALS", "MAIL");
+  }
+
+  /**
+   * An order is paid with older commands, under an event id that no release accepts. Such an entry
+   * becomes empty, like a command that the release does not know.
+   */
+  private static Bytes withoutOrder(Bytes payload) {
+    return new String(payload.toArray(), StandardCharsets.ISO_8859_1).contains(BookingName.ORDERS)
+        ? Bytes.EMPTY
+        : payload;
   }
 
   @ParameterizedTest
