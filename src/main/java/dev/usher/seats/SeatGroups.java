@@ -4,6 +4,7 @@ import dev.usher.environment.trace.TraceContext;
 import dev.usher.error.ErrorReason;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.Batcher;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.CommandVersions;
 import dev.usher.replica.Proposal;
 import dev.usher.replica.ProposalOutcome;
@@ -41,7 +42,8 @@ public final class SeatGroups {
 
   private record CaptureRequest(RecordCapture capture, Duration timeout) {}
 
-  private final SeatCommandOptions options = new SeatCommandOptions();
+  private static final SeatCommandOptions OPTIONS = new SeatCommandOptions();
+
   private final List<Replica<SeatGroupView>> groups;
 
   /** One for each group: a capture's record shares its entry with others made meanwhile. */
@@ -74,7 +76,7 @@ public final class SeatGroups {
 
   /** The group of the command's event or venue. */
   public Replica<SeatGroupView> groupOf(SeatCommand command) {
-    return groupOf(options.targetId(command));
+    return groupOf(OPTIONS.targetId(command));
   }
 
   private int indexOf(String id) {
@@ -115,7 +117,7 @@ public final class SeatGroups {
   public CompletionStage<SeatOutcome> propose(
       String requestKey, SeatCommand command, Duration timeout) {
     if (command.hasRecordCapture()) {
-      var batcher = captures.get(indexOf(options.targetId(command)));
+      var batcher = captures.get(indexOf(OPTIONS.targetId(command)));
       var capture = new CaptureRequest(command.getRecordCapture(), timeout);
       return TraceContext.waitFor("raft propose", "batch", () -> batcher.submit(capture))
           .exceptionally(failure -> new SeatOutcome.Unknown());
@@ -126,6 +128,11 @@ public final class SeatGroups {
   /** The same for a command that names no event or venue. */
   public static CompletionStage<SeatOutcome> propose(
       Replica<SeatGroupView> group, String requestKey, SeatCommand command, Duration timeout) {
+    // Older commands serve orders too, and an older node would answer them in other words.
+    if (!ClusterFeature.ORDERS.isOn(group) && OPTIONS.isAboutOrder(command)) {
+      return CompletableFuture.completedStage(
+          new SeatOutcome.Rejected(ProposalOutcome.Reason.NOT_READY));
+    }
     byte[] bytes = command.toByteArray();
     var proposal =
         SeatCommandOptions.isIdempotent(command)

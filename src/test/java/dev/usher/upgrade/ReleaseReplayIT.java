@@ -158,8 +158,8 @@ class ReleaseReplayIT {
   }
 
   /**
-   * An order is paid with older commands, under an event id that no release accepts. Such an entry
-   * becomes empty, like a command that the release does not know.
+   * An order is paid with older commands, which {@code SeatGroups} does not propose while a node of
+   * the release is a member. So they become empty, like those that it does not know.
    */
   private static Bytes withoutOrder(Bytes payload) {
     return new String(payload.toArray(), StandardCharsets.ISO_8859_1).contains(BookingName.ORDERS)
