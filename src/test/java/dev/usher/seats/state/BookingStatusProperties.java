@@ -158,7 +158,8 @@ class BookingStatusProperties {
       case ACTION_PAY -> Stream.of(TestCounter.pay(id, "new", OPEN_SHIFT));
       case ACTION_BANK_TRANSFER ->
           Stream.of(
-              TestCounter.bankTransfer(id, "new", booking.getTotalMinor()),
+              // A corrected kind can make an invoice free, and no transfer is of 0.
+              TestCounter.bankTransfer(id, "new", Math.max(1, booking.getTotalMinor())),
               TestCounter.payOut(id, "new", OPEN_SHIFT));
       case ACTION_CORRECT_METHOD -> methodCorrections(booking);
       case ACTION_CORRECT_KIND ->
