@@ -303,6 +303,11 @@ public final class Season {
       return Optional.of("mails or webhooks wait");
     }
     var report = auditor.reconcile();
+    // Reconcile does not report one to a bank account, and it may have begun just now.
+    if (house.cluster.provider().list("/v1/refunds").stream()
+        .anyMatch(refund -> refund.path("status").asText().equals("pending"))) {
+      return Optional.of("a refund is pending at the provider");
+    }
     return report.getPendingSagaCount()
                 + report.getPendingSettlementCount()
                 + report.getDifferencesList().stream()
