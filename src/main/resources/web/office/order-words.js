@@ -7,7 +7,7 @@ export const o = ownWords({
     orders: 'Orders',
     title: (number = '') => `Order ${number}`,
     open: 'Open orders',
-    noneOpen: 'No order waits for its payment.',
+    noneOpen: 'No order is waiting for payment.',
     items: 'Items',
     empty: 'Add the seats of a performance, a gift voucher or a donation.',
     addEvent: 'Add a performance',

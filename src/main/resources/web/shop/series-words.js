@@ -24,7 +24,7 @@ export const t = ownWords({
     ended: 'The sale of this subscription has ended.',
     keptUntil: (time = '') => `Your seats are kept for you until ${time}.`,
     toRenew: (time = '') =>
-      `Subscribers can renew until ${time}. To see your seats, use an account with the email address that we have of you, and confirm it.`,
+      `Subscribers can renew until ${time}. To see your seats, use an account with the email address that we have for you, and confirm it.`,
     category: 'Category',
     count: 'Number of seats',
     nthSeat: (n = 0) => `Seat ${n}`,
