@@ -78,6 +78,8 @@ public final class ChatbotActor
 
   private record IdleTimeout() implements Command {}
 
+  private record TurnLost() implements Command {}
+
   /**
    * Dependencies shared by all conversations of a node.
    *
@@ -194,13 +196,19 @@ public final class ChatbotActor
     return RetentionCriteria.snapshotEvery(SNAPSHOT_EVERY, 1).withDeleteEventsOnSnapshot();
   }
 
-  /** After a failure Pekko restarts the behavior with this same object. */
+  /**
+   * After a failure Pekko restarts the behavior with this same object, and keeps its stash. A
+   * {@link Stop} that stayed there would make the shard hold back all further turns.
+   */
   @Override
   public SignalHandler<ChatState> signalHandler() {
     return newSignalHandlerBuilder()
         .onSignal(
             RecoveryCompleted.instance(),
             state -> {
+              if (turn != null) {
+                context.getSelf().tell(new TurnLost());
+              }
               turn = null;
               waitingTurns = 0;
             })
@@ -218,6 +226,7 @@ public final class ChatbotActor
               turn == null ? none() : execute(turn, turn.understand(offer, purchases));
           case ReadFailed failed -> turn == null ? none() : failTurn(state, turn, failed.cause());
           case Stop stop -> turn == null ? Effect().stop() : Effect().stash();
+          case TurnLost lost -> turn == null ? Effect().unstashAll() : none();
           case IdleTimeout idle -> turn == null ? passivate() : none();
         };
   }

@@ -130,6 +130,25 @@ class ChatFailoverTest {
   }
 
   @Test
+  void whatWaitedBehindATurnThatCannotBeSavedIsStillDone() {
+    var outcome = new CompletableFuture<Void>();
+    var user = FIRST.<ChatbotActor.TurnReply>createTestProbe();
+    say(before, "two tickets for the Tempest");
+    fixture.bookings.nextResultAfter(outcome);
+    before.tell(turn("yes", "r2", user.ref()));
+    fixture.bookings.awaitRequests(1);
+    before.tell(turn("yes", "r2", user.ref()));
+    before.tell(new ChatbotActor.Stop());
+
+    var elsewhere = say(on(SECOND), "yes", "r2");
+    outcome.complete(null);
+
+    assertThat(user.receiveMessage(TIMEOUT).reply().text()).isEqualTo(elsewhere.text());
+    user.expectTerminated(before, TIMEOUT);
+    assertThat(fixture.bookingsOf("anna")).hasSize(1);
+  }
+
+  @Test
   void theJournalOfALongConversationStaysSmall() {
     for (int i = 0; i < 45; i++) {
       say(before, "two tickets for the Tempest");
