@@ -88,9 +88,9 @@ final class ApiCaller {
    * @throws CallRefused with the final answer
    */
   <R> R call(Message.Builder builder) {
-    var request = withRequestId(builder);
-    long endMs = house.loop.millis() + MAX_PATIENCE.toMillis();
     var sent = new ArrayList<CompletableFuture<Object>>();
+    var request = withRequestId(builder, sent);
+    long endMs = house.loop.millis() + MAX_PATIENCE.toMillis();
     for (int failures = 0; ; failures++) {
       try {
         R answer = once(request, sent);
@@ -134,7 +134,8 @@ final class ApiCaller {
 
   /** For a call whose outcome can take a day, and which the model need not know. */
   void callOnce(Message.Builder builder) {
-    once(withRequestId(builder), new ArrayList<>());
+    var sent = new ArrayList<CompletableFuture<Object>>();
+    once(withRequestId(builder, sent), sent);
   }
 
   /** Empty if it is refused. */
@@ -160,13 +161,13 @@ final class ApiCaller {
   }
 
   /** Sets it in the builder, so that the same builder is the same request. */
-  private Message withRequestId(Message.Builder builder) {
+  private Message withRequestId(Message.Builder builder, List<CompletableFuture<Object>> sent) {
     var field = builder.getDescriptorForType().findFieldByName("request_id");
     if (field != null && builder.getField(field).equals("")) {
       builder.setField(field, "r" + house.nextNumber());
       if (house.isBusy() && house.loop.chance(DOUBLE_CLICK_PERCENT)) {
         house.count(Reached.REQUEST_IS_SENT_TO_TWO_NODES_AT_ONCE);
-        sendAndLeave(builder);
+        sent.add(send(builder.build(), house.loop.anyOf(house.cluster.nodes())));
       }
     }
     return builder.build();
@@ -174,7 +175,7 @@ final class ApiCaller {
 
   /** Sends once, and never learns the outcome. */
   void sendAndLeave(Message.Builder builder) {
-    var request = withRequestId(builder);
+    var request = withRequestId(builder, new ArrayList<>());
     var unused = send(request, house.loop.anyOf(house.cluster.nodes()));
   }
 

@@ -290,6 +290,7 @@ public final class Season {
     if (!orderBook.catchUp()) {
       return Optional.of("orders are undecided");
     }
+    var refunds = house.cluster.provider().list("/v1/refunds");
     auditor.listBookings();
     statements.recordTheRest();
     var settlements = treasurers.settle();
@@ -303,10 +304,10 @@ public final class Season {
       return Optional.of("mails or webhooks wait");
     }
     var report = auditor.reconcile();
-    // Reconcile does not report one to a bank account, and it may have begun just now.
-    if (house.cluster.provider().list("/v1/refunds").stream()
-        .anyMatch(refund -> refund.path("status").asText().equals("pending"))) {
-      return Optional.of("a refund is pending at the provider");
+    // Reconcile does not report one that is pending, or has failed since finance looked.
+    if (refunds.stream().anyMatch(refund -> refund.path("status").asText().equals("pending"))
+        || !refunds.equals(house.cluster.provider().list("/v1/refunds"))) {
+      return Optional.of("a refund is under way at the provider");
     }
     return report.getPendingSagaCount()
                 + report.getPendingSettlementCount()
