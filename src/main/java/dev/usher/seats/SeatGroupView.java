@@ -193,6 +193,9 @@ public interface SeatGroupView {
    */
   List<BookingRecord> pendingCapturesAndVoids(Predicate<String> except, int limit);
 
+  /** The other pending settlements, without those whose refunds have all failed. */
+  List<BookingRecord> dueRefunds(Predicate<String> except, int limit);
+
   /**
    * What a cancellation at {@code nowMs} would credit for one page of the event's bookings.
    *

@@ -87,7 +87,7 @@ public final class SettlementRecovery implements RecoveryTask<BookingRecord> {
             name -> waiting.contains(name) || (isDivided(group, live) && !isOwn(name, live));
         found =
             found.thenCombine(
-                group.readStale(view -> refunds(view, except, MAX_SETTLEMENTS_PER_READ)),
+                group.readStale(view -> view.dueRefunds(except, MAX_SETTLEMENTS_PER_READ)),
                 this::union);
       }
     }
@@ -95,18 +95,9 @@ public final class SettlementRecovery implements RecoveryTask<BookingRecord> {
         readLed(
             seats,
             view ->
-                refunds(
-                    view,
-                    name -> waiting.contains(name) || isOwn(name, live),
-                    MAX_TAKEN_OVER_PER_READ)),
+                view.dueRefunds(
+                    name -> waiting.contains(name) || isOwn(name, live), MAX_TAKEN_OVER_PER_READ)),
         this::union);
-  }
-
-  private static List<BookingRecord> refunds(
-      SeatGroupView view, Predicate<String> except, int limit) {
-    return view.pendingSettlements(except, limit).stream()
-        .filter(booking -> !BookingPayments.isUndecided(booking))
-        .toList();
   }
 
   private List<BookingRecord> union(List<BookingRecord> first, List<BookingRecord> second) {

@@ -6,6 +6,7 @@ import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.core.SeatResourceName.ResourceKey;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.RefundRecord;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -32,6 +33,7 @@ public final class SettlementIndex {
   private final Function<BookingRecord, ResourceKey> sharedKeyOf;
   private final TreeSet<Pending> settlements = new TreeSet<>(OLDEST_FIRST);
   private final TreeSet<Pending> capturesAndVoids = new TreeSet<>(OLDEST_FIRST);
+  private final TreeSet<Pending> dueRefunds = new TreeSet<>(OLDEST_FIRST);
   // Includes archived bookings.
   private final TreeSet<ResourceKey> openReversals = new TreeSet<>(BookingTable.BY_EVENT);
 
@@ -63,16 +65,26 @@ public final class SettlementIndex {
    */
   void indexPending(long sinceRevision, ResourceKey key, BookingRecord booking) {
     var pending = new Pending(sinceRevision, key);
-    if (BookingPayments.hasPendingSettlement(booking)) {
-      settlements.add(pending);
+    index(settlements, pending, BookingPayments.hasPendingSettlement(booking));
+    index(capturesAndVoids, pending, BookingPayments.isUndecided(booking));
+    index(dueRefunds, pending, hasRefundToSend(booking));
+  }
+
+  private static void index(TreeSet<Pending> set, Pending pending, boolean belongs) {
+    if (belongs) {
+      set.add(pending);
     } else {
-      settlements.remove(pending);
+      set.remove(pending);
     }
-    if (booking.getCapturePending() || booking.getVoidPending()) {
-      capturesAndVoids.add(pending);
-    } else {
-      capturesAndVoids.remove(pending);
-    }
+  }
+
+  /** A booking from before cluster version 5 does not list its refunds. */
+  private static boolean hasRefundToSend(BookingRecord booking) {
+    return BookingPayments.awaitsRefund(booking)
+        && !BookingPayments.isUndecided(booking)
+        && (booking.getRefundsCount() == 0
+            || booking.getRefundsList().stream()
+                .anyMatch(refund -> refund.getState() == RefundRecord.State.STATE_DUE));
   }
 
   /** Takes each state of a booking in turn; the last one counts. */
@@ -102,6 +114,11 @@ public final class SettlementIndex {
     return oldest(capturesAndVoids, except, limit);
   }
 
+  /** Oldest first. */
+  public List<BookingRecord> dueRefunds(Predicate<String> except, int limit) {
+    return oldest(dueRefunds, except, limit);
+  }
+
   private List<BookingRecord> oldest(
       TreeSet<Pending> pending, Predicate<String> except, int limit) {
     return pending.stream()
@@ -129,6 +146,7 @@ public final class SettlementIndex {
   void clear() {
     settlements.clear();
     capturesAndVoids.clear();
+    dueRefunds.clear();
     openReversals.clear();
   }
 }

@@ -276,6 +276,11 @@ final class SeatGroupReader implements SeatGroupView {
   }
 
   @Override
+  public List<BookingRecord> dueRefunds(Predicate<String> except, int limit) {
+    return upgraded(core.bookings().settlements().dueRefunds(except, limit));
+  }
+
+  @Override
   public CancellationPreview previewCancellation(
       CancelEvent command, String afterBookingId, long nowMs) {
     return modules

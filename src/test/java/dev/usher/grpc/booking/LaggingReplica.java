@@ -339,6 +339,11 @@ record LaggingReplica(Replica<SeatGroupView> origin, long knownFrom)
     }
 
     @Override
+    public List<BookingRecord> dueRefunds(Predicate<String> except, int limit) {
+      return empty ? List.of() : now.dueRefunds(except, limit);
+    }
+
+    @Override
     public CancellationPreview previewCancellation(
         CancelEvent command, String afterBookingId, long nowMs) {
       return now.previewCancellation(command, afterBookingId, nowMs);

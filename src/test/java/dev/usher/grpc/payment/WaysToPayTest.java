@@ -16,17 +16,23 @@ import dev.usher.api.payment.v1.GetPaymentOutcomeRequest;
 import dev.usher.api.payment.v1.PaymentOutcome;
 import dev.usher.api.report.v1.GetSalesReportRequest;
 import dev.usher.api.report.v1.SalesReport;
+import dev.usher.booking.PendingSettlementExecutor;
+import dev.usher.booking.recovery.RecoveryTask;
+import dev.usher.booking.recovery.SettlementRecovery;
+import dev.usher.environment.Backoff;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.GrpcTestClient;
 import dev.usher.grpc.testing.TestAccounts;
 import dev.usher.payment.HouseWays;
 import dev.usher.payment.PaymentProvider;
 import dev.usher.payment.PaymentProvider.PaymentState;
+import dev.usher.raft.NodeId;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.ticket.WayToPay;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -190,6 +196,30 @@ class WaysToPayTest {
         .extracting(Refund::getState)
         .containsExactly(Refund.State.STATE_FAILED);
     assertThat(owing.getRefundPending()).isEqualTo(booking.getTotal());
+  }
+
+  @Test
+  void recoveryLeavesWhatIsOwedToFinance() {
+    var old = buy(1);
+    passMinutes(2);
+    var recent = buy(2);
+    edge.sandbox.fault("down", "refund");
+    cancel(old);
+    cancel(recent);
+    var timing =
+        new RecoveryTask.Timing(
+            Duration.ZERO, Duration.ZERO, new Backoff(EdgeFixture.TIMEOUT, EdgeFixture.TIMEOUT), 1);
+    var recovery =
+        new SettlementRecovery(
+            edge.seats,
+            new PendingSettlementExecutor(edge.backend),
+            timing,
+            new NodeId("node-1"),
+            Set::of);
+
+    assertThat(EdgeFixture.await(recovery.find(Set.of()).toCompletableFuture()))
+        .map(recovery::key)
+        .containsExactly(recent.getName());
   }
 
   @Test
