@@ -2,6 +2,7 @@ package dev.usher.seats;
 
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.booking.VoucherStatus;
+import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.HoldLock;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatResult;
@@ -21,6 +22,12 @@ public interface OrderView {
 
   /** By id. */
   List<StoredOrder> open();
+
+  /**
+   * All that are no longer open, as they are now. Use the stream after the read, since it reads the
+   * archive.
+   */
+  Stream<BookingRecord> closed();
 
   /** The ids of the paid orders whose delivery is not recorded. */
   List<String> undelivered();

@@ -67,6 +67,10 @@ public final class PaymentReconciliation {
   /** Each read scans all archived bookings of an event, so small reads would repeat much work. */
   private static final int BOOKINGS_PER_READ = 2_000;
 
+  /** Orders come before all events, and are too many to be read in that way. */
+  private static final BookingRecord AFTER_ORDERS =
+      BookingRecord.newBuilder().setEventId(BookingName.ORDERS + '\0').build();
+
   private static final int RECORDS_PER_READ = 1_000;
   private static final int VOUCHERS_PER_READ = 200;
 
@@ -328,6 +332,12 @@ public final class PaymentReconciliation {
       long ledgerRevision = readLedger(group, number, isExpired);
       await(group.read(view -> view.orders().locks(), timeout))
           .forEach(lock -> locked.add(lock.getPart().getBooking()));
+      await(group.read(view -> view.orders().closed(), timeout))
+          .forEachOrdered(
+              order -> {
+                requireWaiting(isExpired);
+                addBooking(order, ledgerRevision);
+              });
       var eventsWithoutBookings = new TreeSet<String>();
       var creditedEvents = new HashSet<String>();
       for (var event : await(group.read(SeatGroupView::events, timeout))) {
@@ -339,7 +349,7 @@ public final class PaymentReconciliation {
       }
       var sold = new ArrayList<BookingRecord>();
       var promoUses = new HashMap<Long, Integer>();
-      var last = BookingRecord.getDefaultInstance();
+      var last = AFTER_ORDERS;
       List<BookingRecord> page;
       do {
         requireWaiting(isExpired);
@@ -352,18 +362,15 @@ public final class PaymentReconciliation {
             promoUses.clear();
             eventsWithoutBookings.remove(booking.getEventId());
           }
-          addBooking(booking);
+          addBooking(booking, ledgerRevision);
           if (booking.getPromoId() != 0) {
             promoUses.merge(
                 booking.getPromoId(), LedgerInvariantChecker.usesOf(booking), Integer::sum);
           }
-          if (booking.getRevision() > ledgerRevision) {
-            changed.add(BookingInvariantChecker.bookingName(booking));
-          }
           if (creditedEvents.contains(booking.getEventId())) {
             addDifferences(LedgerInvariantChecker.checkCredited(booking));
           }
-          if (BookingStatus.hasSeats(booking) && !booking.hasOrder()) {
+          if (BookingStatus.hasSeats(booking)) {
             sold.add(booking);
           }
           last = booking;
@@ -440,7 +447,10 @@ public final class PaymentReconciliation {
               timeout));
     }
 
-    private void addBooking(BookingRecord booking) {
+    private void addBooking(BookingRecord booking, long ledgerRevision) {
+      if (booking.getRevision() > ledgerRevision) {
+        changed.add(BookingInvariantChecker.bookingName(booking));
+      }
       file.add(booking);
       exchanges.add(booking);
       vouchers.add(booking);

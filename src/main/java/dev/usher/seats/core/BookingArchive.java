@@ -21,6 +21,7 @@ import dev.usher.seats.proto.TicketLine;
 import dev.usher.seats.proto.TicketRedemption;
 import dev.usher.seats.storage.HashIndex;
 import dev.usher.seats.storage.ScratchFile;
+import dev.usher.ticket.BookingName;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -305,6 +306,16 @@ public final class BookingArchive {
         .filter(block -> block.getEventId().equals(eventId))
         .flatMap(block -> block.getBookingsList().stream())
         .map(each -> new SoldBooking(each.getSoldRevision(), Codec.decodeId(each.getBookingId())));
+  }
+
+  /** Each archived state of each order, the last first. As lazy as {@link #soldBookings}. */
+  Stream<Sold> orders() {
+    return Arrays.stream(byEvent.find(BookingName.ORDERS.hashCode()))
+        .boxed()
+        .sorted(Comparator.reverseOrder())
+        .flatMap(address -> readBlock(address).getBookingsList().stream())
+        .filter(ArchivedBooking::hasWholeOrder)
+        .map(order -> decode(BookingName.ORDERS, order));
   }
 
   /** Includes the blocks of events whose ids have the same hash. */

@@ -20,11 +20,13 @@ import dev.usher.seats.proto.CommitBooking;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatSnapshotPiece;
 import dev.usher.seats.storage.ScratchFile;
+import dev.usher.ticket.BookingName;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -313,14 +315,26 @@ public final class BookingTable {
 
   /** Copies only the references to the event's rows. */
   public Stream<SoldBooking> soldBookings(String eventId) {
-    var inHeap = new ArrayList<Row>();
-    rows.subMap(new ResourceKey(eventId, ""), new ResourceKey(eventId + '\0', ""))
-        .forEach((key, row) -> inHeap.add(row));
     return Stream.concat(
-        inHeap.stream()
+        inHeap(eventId)
             .filter(row -> row.soldRevision() > 0)
             .map(row -> new SoldBooking(row.soldRevision(), row.key().id())),
         archive.soldBookings(eventId));
+  }
+
+  /** No entry sells two orders, so that revision tells them apart. */
+  public Stream<BookingRecord> orders() {
+    var seen = new HashSet<Long>();
+    return Stream.concat(inHeap(BookingName.ORDERS).map(Row::sold), archive.orders())
+        .filter(order -> order.soldRevision() == 0 || seen.add(order.soldRevision()))
+        .map(Sold::booking);
+  }
+
+  private Stream<Row> inHeap(String eventId) {
+    var found = new ArrayList<Row>();
+    rows.subMap(new ResourceKey(eventId, ""), new ResourceKey(eventId + '\0', ""))
+        .forEach((key, row) -> found.add(row));
+    return found.stream();
   }
 
   /** Like {@link #pageAfter}, but ends with the event. */

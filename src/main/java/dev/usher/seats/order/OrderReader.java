@@ -3,6 +3,7 @@ package dev.usher.seats.order;
 import dev.usher.seats.OrderView;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.booking.VoucherStatus;
+import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.HoldLock;
 import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.PaymentAttempt;
@@ -38,6 +39,11 @@ record OrderReader(
     return holds.sale().attempts().ofEvent(BookingName.ORDERS).stream()
         .map(StoredOrder::of)
         .toList();
+  }
+
+  @Override
+  public Stream<BookingRecord> closed() {
+    return holds.core().bookings().orders();
   }
 
   @Override

@@ -11,9 +11,11 @@ import com.google.protobuf.ByteString;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
+import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.RecordFailedRefund;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.storage.FaultyFiles;
+import dev.usher.ticket.BookingName;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -136,6 +138,37 @@ class EarlyArchiveTest {
     assertThat(group.view().tableSizes())
         .containsEntry("bookings", 1)
         .containsEntry("archived_bookings", 2);
+  }
+
+  @Test
+  void eachOrderIsListedOnceInItsLastState() {
+    var group = new SeatGroupStateFixture(ClusterVersion.V6, files, 0);
+    for (var id : List.of("o1", "o2")) {
+      var command = SeatCommand.newBuilder();
+      var step = command.getOrderBuilder().setEventId(BookingName.ORDERS).setOrderId(id);
+      step.getOpenBuilder()
+          .setUserId("ann")
+          .setCurrency("EUR")
+          .setTtlMillis(60_000)
+          .getTermsBuilder()
+          .setStaffUserId("clerk")
+          .setDonationMinor(100);
+      group.done(command);
+      step.getPayBuilder()
+          .setStaffUserId("clerk")
+          .setRequestId(id)
+          .addPaymentsBuilder()
+          .setMethod(MoneyMovement.Method.METHOD_BANK_TRANSFER);
+      group.done(command);
+      group.advanceTime(Duration.ZERO);
+      step.getRecordDeliveryBuilder();
+      group.done(command);
+    }
+    var closed = group.view().orders().closed();
+    group.advanceTime(Duration.ZERO);
+
+    assertThat(group.view().tableSizes()).containsEntry("archived_bookings", 4);
+    assertThat(closed).hasSize(2).hasSameElementsAs(group.view().bookingsAfter("", "", 9));
   }
 
   @Test
