@@ -9,7 +9,9 @@ import dev.usher.replica.CommandVersions;
 import dev.usher.replica.Proposal;
 import dev.usher.replica.ProposalOutcome;
 import dev.usher.replica.Replica;
+import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.RefundTrail;
+import dev.usher.seats.booking.VoucherStatus;
 import dev.usher.seats.event.TurnRule;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.RecordCapture;
@@ -220,5 +222,24 @@ public final class SeatGroups {
         payer ->
             groupOf(payer.getEventId())
                 .read(view -> view.booking(payer.getEventId(), payer.getBookingId()), timeout));
+  }
+
+  /**
+   * The voucher, blocked if it is the credit of a disputed booking. Its own group knows only the
+   * disputes of orders. Linearizable.
+   */
+  public CompletionStage<VoucherStatus> withDispute(VoucherStatus voucher, Duration timeout) {
+    var source = voucher.record().getSource();
+    if (!voucher.record().hasSource() || Orders.isOrder(source.getEventId())) {
+      return CompletableFuture.completedStage(voucher);
+    }
+    return groupOf(source.getEventId())
+        .read(view -> view.booking(source.getEventId(), source.getBookingId()), timeout)
+        .thenApply(
+            booking ->
+                new VoucherStatus(
+                    voucher.record(),
+                    voucher.reservedMinor(),
+                    booking.filter(Orders::blocksVouchers).isPresent()));
   }
 }

@@ -66,8 +66,10 @@ public final class OrderQuote {
           orRead(
               refusal, log, wanted.getOldTickets().getBooking().getEventId(), quote::spendTickets);
     }
-    if (!basket.voucherIds().isEmpty()) {
-      refusal = orRead(refusal, log, BookingName.ORDERS, quote::spendVouchers);
+    for (var id : basket.voucherIds()) {
+      var before = refusal;
+      refusal =
+          before.thenCompose(found -> found.isPresent() ? before : quote.spendVoucher(id, log));
     }
     return refusal.thenApply(
         found -> found.or(quote::checkMoney).map(basket::refused).orElseGet(quote.order::build));
@@ -158,19 +160,27 @@ public final class OrderQuote {
     return takeCurrency(old.getCurrency());
   }
 
-  private Optional<Refusal> spendVouchers(SeatGroupView view) {
-    for (var id : basket.voucherIds()) {
-      var voucher = view.orders().voucher(id).orElse(null);
-      if (voucher == null) {
-        return Optional.of(BookingRefusals.notFound(VoucherStatus.name(id)));
-      }
-      var refusal = voucher.check(1, order.getCurrency(), view.timeMs());
-      if (refusal.isPresent()) {
-        return refusal;
-      }
-      spend(Method.METHOD_VOUCHER, id, voucher.availableMinor());
+  private CompletionStage<Optional<Refusal>> spendVoucher(String id, SeatSteps log) {
+    record Read(Optional<VoucherStatus> voucher, long timeMs) {}
+    var unknown = Optional.of(BookingRefusals.notFound(VoucherStatus.name(id)));
+    return log.seats()
+        .groupOf(BookingName.ORDERS)
+        .read(view -> new Read(view.orders().voucher(id), view.timeMs()), log.timeout())
+        .thenCompose(
+            read ->
+                read.voucher().isEmpty()
+                    ? CompletableFuture.completedStage(unknown)
+                    : log.seats()
+                        .withDispute(read.voucher().get(), log.timeout())
+                        .thenApply(voucher -> spend(voucher, read.timeMs())));
+  }
+
+  private Optional<Refusal> spend(VoucherStatus voucher, long timeMs) {
+    var refusal = voucher.check(1, order.getCurrency(), timeMs);
+    if (refusal.isEmpty()) {
+      spend(Method.METHOD_VOUCHER, voucher.record().getVoucherId(), voucher.availableMinor());
     }
-    return Optional.empty();
+    return refusal;
   }
 
   private void spend(Method method, String reference, long availableMinor) {

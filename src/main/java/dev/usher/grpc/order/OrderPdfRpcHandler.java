@@ -133,11 +133,16 @@ public record OrderPdfRpcHandler(
 
   private CompletionStage<VoucherPaper> read(Found found, String language, CallContext call) {
     var voucher = found.status().record();
-    var refusal = found.status().check(1, voucher.getCurrency(), clock.millis());
-    if (refusal.isPresent()) {
-      throw ApiErrors.refusal(refusal.get());
-    }
-    return reader(found.userId(), language, call)
+    return call.seats()
+        .withDispute(found.status(), call.timeout())
+        .thenCompose(
+            status -> {
+              var refusal = status.check(1, voucher.getCurrency(), clock.millis());
+              if (refusal.isPresent()) {
+                throw ApiErrors.refusal(refusal.get());
+              }
+              return reader(found.userId(), language, call);
+            })
         .thenCompose(
             reader ->
                 papers

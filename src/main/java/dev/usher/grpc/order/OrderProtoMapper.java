@@ -14,7 +14,6 @@ import dev.usher.grpc.booking.BookingProtoMapper;
 import dev.usher.seats.OrderView;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingPayments;
-import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.StoredOrder;
@@ -104,12 +103,11 @@ public record OrderProtoMapper(
           .ifPresent(found -> spent.setVoucher(voucher(found, nowMs)));
     }
     if (terms.hasOldTickets()) {
-      long minor =
-          CounterMoney.sum(terms.getPrepaidList()) - CounterMoney.sum(Orders.byVoucher(terms));
+      long surplus = Orders.surplusMinor(terms);
       message
           .setExchange(Exchanges.name(terms.getOldTickets().getBooking()))
-          .setExchanged(money.apply(minor))
-          .setSurplus(money.apply(terms.getOldTickets().getValueMinor() - minor));
+          .setExchanged(money.apply(terms.getOldTickets().getValueMinor() - surplus))
+          .setSurplus(money.apply(surplus));
     }
     return message;
   }

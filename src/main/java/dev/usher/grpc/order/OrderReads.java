@@ -18,6 +18,7 @@ import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.OpenOrder;
 import dev.usher.ticket.BookingName;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -66,6 +67,11 @@ record OrderReads(VoucherLookup vouchers, InstantSource clock) {
                   credit.contains(each.record().getVoucherId())
                       || Exchanges.name(each.record().getSource()).equals(name);
             });
+  }
+
+  static CompletionStage<List<VoucherStatus>> withDisputes(
+      List<VoucherStatus> found, CallContext call) {
+    return SeriesRpcHandler.each(found, each -> call.seats().withDispute(each, call.timeout()));
   }
 
   /** Linearizable. */

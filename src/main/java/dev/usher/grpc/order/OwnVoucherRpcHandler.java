@@ -22,6 +22,7 @@ import dev.usher.seats.proto.Done;
 import dev.usher.seats.proto.OrderCommand;
 import dev.usher.seats.proto.ReturnGift;
 import dev.usher.seats.proto.SeatCommand;
+import dev.usher.ticket.BookingName;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -39,6 +40,7 @@ record OwnVoucherRpcHandler(
     return reads
         .vouchers()
         .find(List.of(code), call)
+        .thenCompose(found -> OrderReads.withDisputes(found, call))
         .thenApply(
             found -> OrderProtoMapper.voucher(found.getFirst(), environment.millis()).build());
   }
@@ -62,16 +64,18 @@ record OwnVoucherRpcHandler(
             call)
         .thenCompose(
             ofGuests ->
-                reads.read(
-                    call,
-                    mapper ->
+                call.read(
+                    BookingName.ORDERS,
+                    view ->
                         Stream.concat(
-                                mapper.view().vouchersOf(call.userId()).filter(isWanted),
+                                view.orders().vouchersOf(call.userId()).filter(isWanted),
                                 ofGuests.stream())
                             .limit(MAX_LISTED)
                             .sorted(byNumber)
-                            .map(mapper::withCode)
                             .toList()))
+        .thenCompose(found -> OrderReads.withDisputes(found, call))
+        .thenCompose(
+            found -> reads.read(call, mapper -> found.stream().map(mapper::withCode).toList()))
         .thenApply(found -> ListCreditResponse.newBuilder().addAllVouchers(found).build());
   }
 

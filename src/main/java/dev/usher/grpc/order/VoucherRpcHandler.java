@@ -87,6 +87,7 @@ public final class VoucherRpcHandler {
             ? call.read(BookingName.ORDERS, view -> newest(view.orders(), window))
             : search(query, call);
     return found
+        .thenCompose(next -> OrderReads.withDisputes(next, call))
         .thenApply(
             next ->
                 PAGES.pageOfNext(
@@ -186,7 +187,8 @@ public final class VoucherRpcHandler {
 
   private static CompletionStage<VoucherStatus> find(String id, CallContext call) {
     return call.read(BookingName.ORDERS, view -> view.orders().voucher(id))
-        .thenApply(found -> found.orElseThrow(() -> ApiErrors.notFound(VoucherStatus.name(id))));
+        .thenApply(found -> found.orElseThrow(() -> ApiErrors.notFound(VoucherStatus.name(id))))
+        .thenCompose(voucher -> call.seats().withDispute(voucher, call.timeout()));
   }
 
   private Voucher show(VoucherStatus voucher) {

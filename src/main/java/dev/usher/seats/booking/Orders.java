@@ -72,6 +72,13 @@ public final class Orders {
     return totalMinor(terms) - CounterMoney.sum(terms.getPrepaidList());
   }
 
+  /** What old tickets are worth beyond what they pay. It becomes credit. */
+  public static long surplusMinor(OrderTermsOrBuilder terms) {
+    return terms.getOldTickets().getValueMinor()
+        - CounterMoney.sum(terms.getPrepaidList())
+        + CounterMoney.sum(byVoucher(terms));
+  }
+
   /** What a paid order has put on vouchers, without those that were returned. */
   public static long giftsMinor(BookingRecordOrBuilder order) {
     return !isPaid(order)
@@ -88,7 +95,10 @@ public final class Orders {
         .toList();
   }
 
-  /** Whether the bank has taken back, or may take back, the money behind the order's vouchers. */
+  /**
+   * Whether the bank has taken back, or may take back, the money behind the vouchers of an order or
+   * booking.
+   */
   public static boolean blocksVouchers(BookingRecord order) {
     return BookingMoney.has(order, ReversalRecord.State.STATE_DISPUTE_OPEN)
         || BookingMoney.has(order, ReversalRecord.State.STATE_DISPUTE_LOST)

@@ -77,7 +77,7 @@ final class OrderChecks {
                         && (each.getMethod() == Method.METHOD_VOUCHER
                             || each.getMethod() == Method.METHOD_EXCHANGE))
         && prepaid <= tickets
-        && prepaid - CounterMoney.sum(vouchers) <= terms.getOldTickets().getValueMinor()
+        && Orders.surplusMinor(terms) >= 0
         && (!terms.hasOldTickets() || Orders.totalMinor(terms) == tickets);
   }
 

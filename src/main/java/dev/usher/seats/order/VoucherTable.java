@@ -127,7 +127,7 @@ final class VoucherTable {
         return refusal;
       }
     }
-    return checkRoom(terms.getGiftsCount());
+    return checkRoom(Orders.surplusMinor(terms) > 0 ? 1 : terms.getGiftsCount());
   }
 
   Optional<Refusal> checkRoom(long count) {

@@ -36,6 +36,9 @@ import dev.usher.api.order.v1.ReturnVoucherRequest;
 import dev.usher.api.order.v1.Voucher;
 import dev.usher.grpc.testing.BooksFixture;
 import dev.usher.grpc.testing.OrderFixture;
+import dev.usher.seats.proto.ReversalRecord;
+import dev.usher.seats.proto.SeatCommand;
+import dev.usher.ticket.BookingName;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -44,6 +47,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A ticket costs 12.50, of which a buyer's return forfeits 1.50. The events are in two groups. */
 class OrderServiceTest {
@@ -258,6 +262,43 @@ class OrderServiceTest {
                         .clearProviderPaymentMethod())
                 .getState())
         .isEqualTo(Booking.State.STATE_CONFIRMED);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aDisputeBlocksCreditUntilItIsWon(boolean isOfOrder) {
+    giveBack(
+        isOfOrder
+            ? alice.buy(items(second)).getParts(0).getBooking()
+            : books.book(ALICE, SECOND_EVENT, 5).getName(),
+        true);
+    var voucher = credit().getFirst();
+    var basket = items(first).addVoucherCodes(voucher.getCode());
+
+    dispute(voucher.getSource(), ReversalRecord.State.STATE_DISPUTE_OPEN);
+
+    assertThat(List.of(credit().getFirst(), bob.voucher(voucher.getCode())))
+        .allMatch(Voucher::getBlocked);
+    assertThat(alice.refusal("CreateOrder", byCard(basket))).isEqualTo("VOUCHER_BLOCKED");
+    dispute(voucher.getSource(), ReversalRecord.State.STATE_DISPUTE_WON);
+    assertThat(alice.buy(basket).getMoney()).isEqualTo(eur(0));
+  }
+
+  private void dispute(String payer, ReversalRecord.State state) {
+    var name = BookingName.parse(payer).orElseThrow();
+    var log = books.edge.backend.steps();
+    var stored = log.read(name.eventId(), name.bookingId()).toCompletableFuture().join();
+    var command = SeatCommand.newBuilder();
+    command
+        .getRecordReversalsBuilder()
+        .setEventId(name.eventId())
+        .setBookingId(name.bookingId())
+        .setPaymentId(stored.orElseThrow().getPaymentId())
+        .addReversalsBuilder()
+        .setId("du_1")
+        .setState(state)
+        .setAmountMinor(1250);
+    log.apply(command, name.eventId()).toCompletableFuture().join();
   }
 
   @Test

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.SeatLimits;
+import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.VoucherRecord;
+import dev.usher.ticket.BookingName;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +17,7 @@ class MostVouchersTest {
   private long index;
 
   @Test
-  void beyondTheLimitOnlyCreditIsIssued() {
+  void beyondTheLimitOnlyCreditThatIsDueAlreadyIsIssued() {
     state.clusterVersion(ClusterVersion.V6);
     for (int i = 0; i < SeatLimits.MAX_VOUCHERS; i += SeatLimits.MAX_VOUCHERS_PER_ENTRY) {
       assertThat(issues(SeatLimits.MAX_VOUCHERS_PER_ENTRY, VoucherRecord.Origin.ORIGIN_IMPORTED))
@@ -27,6 +29,27 @@ class MostVouchersTest {
     assertThat(state.view().orders().openVouchers().values())
         .extracting(sum -> sum.getSum())
         .containsExactly(2_500 * 500_001L);
+    assertThat(opensExchange(1_000)).isTrue();
+    assertThat(opensExchange(1_001)).isFalse();
+  }
+
+  private boolean opensExchange(long oldMinor) {
+    var command = SeatCommand.newBuilder();
+    var terms =
+        command
+            .getOrderBuilder()
+            .setEventId(BookingName.ORDERS)
+            .setOrderId("o" + oldMinor)
+            .getOpenBuilder()
+            .setUserId("ann")
+            .setCurrency("EUR")
+            .setTtlMillis(60_000)
+            .getTermsBuilder();
+    terms.addPartsBuilder().setAmountMinor(1_000).getBookingBuilder().setEventId("lear");
+    terms.addPrepaidBuilder().setAmountMinor(1_000).setMethod(MoneyMovement.Method.METHOD_EXCHANGE);
+    terms.getOldTicketsBuilder().setValueMinor(oldMinor);
+    state.apply(++index, 1, Bytes.wrap(command.build().toByteArray()));
+    return state.view().orders().find("o" + oldMinor).orElseThrow().isOpen();
   }
 
   private boolean issues(int count, VoucherRecord.Origin origin) {
