@@ -124,6 +124,11 @@ public final class LinkSigner {
     return signed + "." + mac(purpose.name(), signed, user.email(), version);
   }
 
+  /** Stands for personal data in an id, which outlives their erasure. */
+  public String pseudonym(String text) {
+    return mac("PSEUDONYM", text);
+  }
+
   /** Signs each part with its length, so that different lists cannot collide. */
   String mac(String... parts) {
     try {

@@ -2,12 +2,15 @@ package dev.usher.grpc.imports;
 
 import static dev.usher.grpc.ledger.ScanPool.await;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Sets;
 import dev.usher.api.imports.v1.ImportTicketsRequest;
 import dev.usher.api.imports.v1.ImportTicketsResponse;
 import dev.usher.api.imports.v1.LineProblem;
 import dev.usher.api.imports.v1.SoldTicket;
+import dev.usher.auth.link.LinkSigner;
+import dev.usher.auth.link.LinkSigners;
 import dev.usher.booking.ResourceIds;
 import dev.usher.directory.proto.CreateRecipient;
 import dev.usher.directory.proto.CreateRecipients;
@@ -34,6 +37,7 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -47,15 +51,21 @@ final class EventImport {
   private final ImportDates dates;
   private final ImportTicketsRequest in;
   private final CallContext call;
+  private final Supplier<LinkSigner> signer;
   private final List<LineProblem> problems = new ArrayList<>();
   private final Set<SoldTicket> refused = Sets.newIdentityHashSet();
   private final Set<String> guestIds = new HashSet<>();
   private final ImportTicketsResponse.Builder response = ImportTicketsResponse.newBuilder();
 
-  EventImport(ImportDates dates, ImportTicketsRequest in, CallContext call) {
+  EventImport(ImportDates dates, ImportTicketsRequest in, LinkSigners signers, CallContext call) {
     this.dates = dates;
     this.in = in;
     this.call = call;
+    this.signer =
+        Suppliers.memoize(
+            () ->
+                await(signers.get(call.timeout()))
+                    .orElseThrow(() -> ApiErrors.noLeader(call.directory().replica().leader())));
   }
 
   ImportTicketsResponse run() {
@@ -126,8 +136,14 @@ final class EventImport {
         ? ResourceIds.recipientId(
             in.getParent(),
             first.ticket().getKey(),
-            String.join(
-                "\n", first.order(), first.buyer().getEmail(), first.buyer().getDisplayName()))
+            signer
+                .get()
+                .pseudonym(
+                    String.join(
+                        "\n",
+                        first.order(),
+                        first.buyer().getEmail(),
+                        first.buyer().getDisplayName())))
         : ResourceIds.recipientId(call.userId(), bookingId, "import");
   }
 

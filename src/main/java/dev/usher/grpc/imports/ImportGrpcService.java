@@ -5,6 +5,7 @@ import dev.usher.api.imports.v1.ImportTicketsRequest;
 import dev.usher.api.imports.v1.ImportTicketsResponse;
 import dev.usher.api.imports.v1.ReadSoldTicketsRequest;
 import dev.usher.api.imports.v1.ReadSoldTicketsResponse;
+import dev.usher.auth.link.LinkSigners;
 import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
@@ -25,7 +26,8 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /** Reads and imports sold tickets, on threads that no sale needs. */
-public record ImportGrpcService(ScanPool pool, UploadCalls uploads, ZoneId clusterZone) {
+public record ImportGrpcService(
+    ScanPool pool, UploadCalls uploads, LinkSigners signers, ZoneId clusterZone) {
   /** The largest hall, and lines that were cancelled. */
   private static final int MAX_TICKETS = 30_000;
 
@@ -105,11 +107,11 @@ public record ImportGrpcService(ScanPool pool, UploadCalls uploads, ZoneId clust
     }
     var eventId = ResourceNames.parse(in.getParent(), "events", "parent", call.fields());
     ApiErrors.requireSupported(ClusterFeature.IMPORTED_TICKETS.isOn(call.seats().groupOf(eventId)));
-    return pool.run(() -> new EventImport(ImportDates.ofEvent(eventId, call), in, call).run());
+    return pool.run(
+        () -> new EventImport(ImportDates.ofEvent(eventId, call), in, signers, call).run());
   }
 
-  private static ImportTicketsResponse importSubscribers(
-      ImportTicketsRequest in, CallContext call) {
+  private ImportTicketsResponse importSubscribers(ImportTicketsRequest in, CallContext call) {
     ApiErrors.requireSupported(ClusterFeature.ORDERS.isOn(call.seats().all()));
     var dates = ImportDates.ofSeries(in.getParent(), "parent", call);
     int limit = MAX_SERIES_TICKETS / dates.booked().size();
@@ -117,6 +119,6 @@ public record ImportGrpcService(ScanPool pool, UploadCalls uploads, ZoneId clust
       call.fields().add("tickets", "has more than " + limit, ViolationCode.TOO_MANY, limit);
     }
     call.check();
-    return new EventImport(dates, in, call).run();
+    return new EventImport(dates, in, signers, call).run();
   }
 }

@@ -147,7 +147,7 @@ final class ServiceHandlers {
     new OrderRpcHandler(
             deps.bookings(), buyerRules(), vouchers, environment, deps.payments().ways())
         .register(rpcs);
-    new ImportGrpcService(scans, uploads, clock.getZone()).register(rpcs);
+    new ImportGrpcService(scans, uploads, signers, clock.getZone()).register(rpcs);
     CounterGrpcService.register(rpcs, links::isUnproved, ticketCodes, clock);
     new ExchangeRpcHandler(deps.bookings(), ticketCodes, environment).register(rpcs);
     new GateGrpcService(deps.seats(), ticketCodes, environment).register(rpcs);
