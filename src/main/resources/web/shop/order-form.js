@@ -29,11 +29,10 @@ const quoteOf = (items) => withSession(() => call('order.OrderService', 'QuoteOr
 export const performanceName = ({ displayName, startTime = '', timeZone }) =>
   `${translated(displayName)}, ${shortDate(startTime, timeZone)}`;
 
-/** A subscription has no fee, and not the VAT of its holds. @param {HoldJson[]} holds */
+/** A subscription has no fee, and of its holds' VAT only the rates apply. @param {HoldJson[]} holds */
 function feesAndVat(holds) {
-  const isListed = holds.every(({ series }) => !series);
   return holds.flatMap(({ series, ticketPrices = [] }) =>
-    ticketPrices.map((each) => (isListed ? each : { fee: series ? undefined : each.fee })),
+    series ? ticketPrices.map(({ price, vat }) => ({ price, vat: { percent: vat?.percent } })) : ticketPrices,
   );
 }
 
