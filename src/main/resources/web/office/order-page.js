@@ -17,7 +17,7 @@ import { Badge, Card, Facts, Loaded, PageHeader } from '../staff/layout.js';
 import { notify } from '../staff/notice.js';
 import { houseZone, when } from '../staff/words.js';
 import { exactMoney } from './amounts.js';
-import { WriteOffDialog } from './booking-dialogs.js';
+import { ResendDialog, WriteOffDialog } from './booking-dialogs.js';
 import { History } from './booking-history.js';
 import { PersonName } from './booking-parts.js';
 import { b } from './booking-words.js';
@@ -75,6 +75,7 @@ function Order({ shown, reload }) {
     reload();
   };
   const isOpen = order.state === 'STATE_RESERVED';
+  const canSend = order.state === 'STATE_CONFIRMED' && hasRole('BOX_OFFICE') && (buyer?.guest || buyer?.email);
   const payout = booking.counter?.payoutDue;
   const due = isOpen
     ? { title: t.takePayment, total: order.money, isPayment: true }
@@ -104,7 +105,12 @@ function Order({ shown, reload }) {
         <${Card} title=${b.history}><${History} booking=${booking} entries=${entries} /><//>
       </div>
       <div class="stack">
-        <${Card} title=${b.buyer}><div class="stack"><${PersonName} person=${buyer} /></div><//>
+        <${Card} title=${b.buyer}>
+          <div class="stack">
+            <${PersonName} person=${buyer} />
+            ${canSend && html`<button class="quiet" onClick=${open(ResendDialog)}>${b.resend}</button>`}
+          </div>
+        <//>
         <${Money} ...${shown} open=${open} />
       </div>
     </div>

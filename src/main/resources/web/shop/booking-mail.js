@@ -1,4 +1,4 @@
-/** What a booking's page says about its mail, and "Wrong address?" for the guest who has just bought it. */
+/** What the page of a booking or order says about its mail, and "Wrong address?" for the guest who has bought it. */
 
 import { useAction } from '../shared/action.js';
 import { isValid } from '../shared/booking-status.js';
@@ -15,6 +15,7 @@ import { t } from './ticket-words.js';
 
 /** @import { UserJson } from '@api/auth/v1/auth_service_pb.js' */
 /** @import { BookingJson } from '@api/booking/v1/booking_service_pb.js' */
+/** @import { OrderJson } from '@api/order/v1/order_service_pb.js' */
 /** @import { BookingSource } from './booking-source.js' */
 
 const BOOKINGS = 'booking.BookingService';
@@ -54,8 +55,33 @@ export function MailFacts({ booking, source, isLive }) {
     ${correction}`;
 }
 
-/** @param {{ email: string, source: BookingSource, onDone: (email: string) => void }} props */
-function WrongAddress({ email, source, onDone }) {
+/** @typedef {Pick<BookingSource, 'name' | 'replaceLink'>} Mailed */
+
+/** @param {{ order: OrderJson, source: Mailed }} props */
+export function OrderMailFacts({ order: { name, gifts, user: buyer }, source }) {
+  const reader = /** @type {UserJson | null} */ (useStore(user));
+  const isBuyer = useHasMail() && Boolean(reader) && reader?.name === buyer;
+  const { value: stored } = useLoaded(
+    async () => (isBuyer ? (await call('order.OrderService', 'GetOrder', { name })).email : ''),
+    [isBuyer],
+  );
+  const [corrected, setCorrected] = useState('');
+  const email = isBuyer && (corrected || stored);
+  if (!email) return null;
+  const words = { ...t.orderMail, warning: gifts && t.giftsKeepCodes };
+  return html`
+    <p class="hint mail-facts">${words.mailedTo(email)}</p>
+    ${reader?.guest && html`<${WrongAddress} email=${email} source=${source} words=${words} onDone=${setCorrected} />`}`;
+}
+
+/**
+ * @param {object} props
+ * @param {string} props.email
+ * @param {Mailed} props.source
+ * @param {typeof t.orderMail & { warning?: string }} [props.words]
+ * @param {(email: string) => void} props.onDone
+ */
+function WrongAddress({ email, source, words = t, onDone }) {
   const [order, setOrder] = useState(/** @type {{ email: string, requestId: string } | undefined} */ (undefined));
   const [wasOpen, setWasOpen] = useState(false);
   const type = (/** @type {string} */ text) => setOrder({ email: text, requestId: newRequestId() });
@@ -69,7 +95,7 @@ function WrongAddress({ email, source, onDone }) {
     await source.replaceLink(booking.link ?? '');
     onDone(right);
     close();
-    announce(t.mailedTo(right));
+    announce(words.mailedTo(right));
     // The next checkout begins with the guest's last address.
     if (user.value?.email === email) {
       await call('auth.AuthService', 'UpdateContact', { name: 'users/me', email: right }).then(setUser, () => {});
@@ -92,10 +118,10 @@ function WrongAddress({ email, source, onDone }) {
           onInput=${(/** @type {{ target: HTMLInputElement }} */ { target }) => type(target.value)} />
       </label>
       <${EmailTypo} email=${order.email} onChange=${type} />
-      <p>${t.wrongAddressText}</p>
+      <p>${words.wrongAddressText} ${words.warning}</p>
       ${isTooOften ? html`<${Note} title=${t.correctedTooOften} />` : send.error && html`<${Refusal} error=${send.error} />`}
       <p class="actions">
-        <button class="quiet" disabled=${send.isBusy}>${t.mailAgain}</button>
+        <button class="quiet" disabled=${send.isBusy}>${words.mailAgain}</button>
         <button type="button" class="link" onClick=${close}>${t.keepAddress}</button>
       </p>
     </form>`;

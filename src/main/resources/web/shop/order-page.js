@@ -64,8 +64,14 @@ export function OrderPage({ id }) {
   }, [shown]);
 
   if (isClosed(error)) return html`<${Closed} />`;
-  /** @type {Source} */
-  const source = { name, refresh, authorized: (action) => action({ link }) };
+  const replaceLink = async (/** @type {string} */ next) => {
+    if (!link) return;
+    history.replaceState(history.state, '', next);
+    // The next rendering reads by the new link.
+    setShown({ order });
+  };
+  /** @type {Source & { replaceLink: typeof replaceLink }} */
+  const source = { name, refresh, replaceLink, authorized: (action) => action({ link }) };
   return html`
     <div class="narrow order-page">
       ${error && html`<${Refusal} error=${error} retry=${refresh} />`}
@@ -111,6 +117,7 @@ function Order({ order, source, isByLink }) {
     ${refusal && !refusal.metadata?.part && html`<p>${explain(refusal).title}.</p>`}
     <p class="money" role="status">${describeOrderMoney(order)}</p>
     <p class="hint">${t.number} <b>${order.number}</b></p>
+    ${stage === 'confirmed' && html`<${Lazy} module="booking-mail.js" component="OrderMailFacts" props=${{ order, source }} />`}
     ${stage === 'paying' && expireTime && html`<p class="hint">${t.endsAt(zonedClock(expireTime, timeZone))}</p>`}
     ${stage === 'paying' && html`<${Lazy} module="payment-status.js" component="UnfinishedPayment" props=${payment} />`}
     ${stage === 'ended' && html`<p class="actions"><a class="button primary" href=${onward}>${label}</a></p>`}

@@ -20,6 +20,12 @@ export const t = ownWords({
     wrongAddressText:
       'We send the tickets again. With another address they get new codes, and the earlier email stops working.',
     mailAgain: 'Send the tickets',
+    orderMail: {
+      mailedTo: (/** @type {string} */ email) => `Emails about this order go to ${email}.`,
+      wrongAddressText: 'We send the email again. With another address, the earlier links and tickets stop working.',
+      mailAgain: 'Send the email',
+    },
+    giftsKeepCodes: 'A voucher keeps its code. If a stranger may have it, return the voucher and buy a new one.',
     keepAddress: 'Keep the address',
     correctedTooOften: 'The address was changed too often. Please ask the box office.',
     mailFailedOwn: 'Download your tickets here, or correct your address.',
@@ -105,6 +111,14 @@ export const t = ownWords({
     wrongAddressText:
       'Wir senden die Karten noch einmal. Mit einer anderen Adresse bekommen sie neue Codes, und die frühere E-Mail gilt nicht mehr.',
     mailAgain: 'Karten senden',
+    orderMail: {
+      mailedTo: (email) => `E-Mails zu dieser Bestellung gehen an ${email}.`,
+      wrongAddressText:
+        'Wir senden die E-Mail noch einmal. Mit einer anderen Adresse gelten die früheren Links und Karten nicht mehr.',
+      mailAgain: 'E-Mail senden',
+    },
+    giftsKeepCodes:
+      'Ein Gutschein behält seinen Code. Falls Fremde ihn haben könnten, geben Sie ihn zurück und kaufen Sie einen neuen.',
     keepAddress: 'Adresse behalten',
     correctedTooOften: 'Die Adresse wurde zu oft geändert. Bitte wenden Sie sich an die Kasse.',
     mailFailedOwn: 'Laden Sie Ihre Karten hier herunter, oder berichtigen Sie Ihre Adresse.',

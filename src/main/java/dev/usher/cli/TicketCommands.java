@@ -200,7 +200,8 @@ final class TicketCommands {
         names = "--to",
         paramLabel = "EMAIL",
         description =
-            "Correct the address of a guest's booking. Its link and ticket codes are replaced.",
+            "Correct the address of a guest's booking or order. Its link and ticket codes are"
+                + " replaced.",
         order = 1)
     Optional<String> to = Optional.empty();
 
@@ -223,7 +224,7 @@ final class TicketCommands {
     private ResendTicketsResponse redirect(UsherClient client, String email) {
       var request =
           RedirectBookingRequest.newBuilder()
-              .setName(booking.validated())
+              .setName(booking.orOrder())
               .setEmail(email)
               .setRequestId(newRequestId());
       var redirected = client.call(BookingServiceGrpc.getRedirectBookingMethod(), request.build());

@@ -71,11 +71,11 @@ final class BookingAddresses {
     return user.withAccount(account);
   }
 
-  /** The user with one booking at another address, and with a new link for it. */
-  static User redirect(User user, String booking, String email) {
-    var account = keep(user, List.of(booking)).account().toBuilder();
+  /** The user with these bookings at another address, and with new links for them. */
+  static User redirect(User user, List<String> bookings, String email) {
+    var account = keep(user, bookings).account().toBuilder();
     account.getBookingAddressesBuilderList().stream()
-        .filter(address -> address.getBooking().equals(booking))
+        .filter(address -> bookings.contains(address.getBooking()))
         .forEach(address -> endLink(address, email));
     return user.withAccount(account);
   }

@@ -11,10 +11,10 @@ import dev.usher.directory.proto.ReviewGuests;
 import dev.usher.directory.proto.SetBookingAddress;
 import dev.usher.directory.proto.SetContact;
 import dev.usher.error.ErrorReason;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Applies the commands about guests, and about the address and language of any user. */
 final class ContactHandler {
@@ -178,12 +178,17 @@ final class ContactHandler {
       return DirectoryResults.notFound("users/" + command.getUserId());
     }
     var user = found.get();
+    var old = BookingAddresses.of(user, booking).getEmail();
+    var moved =
+        Stream.concat(Stream.of(booking), command.getPartsList().stream())
+            .filter(each -> BookingAddresses.of(user, each).getEmail().equals(old))
+            .toList();
     var problem =
         DirectoryResults.malformedIf(email.isEmpty(), "email: missing")
             .or(() -> UserTable.checkEmail(email))
-            .or(() -> guests.addresses().checkKeep(user, List.of(booking)));
-    if (problem.isEmpty() && !BookingAddresses.of(user, booking).getEmail().equals(email)) {
-      users.put(BookingAddresses.redirect(user, booking, email));
+            .or(() -> guests.addresses().checkKeep(user, moved));
+    if (problem.isEmpty() && !old.equals(email)) {
+      users.put(BookingAddresses.redirect(user, moved, email));
     }
     return problem.orElseGet(DirectoryResults::done);
   }

@@ -129,6 +129,7 @@ public final class RandomDirectoryCommands {
                   c.getSetBookingAddressBuilder()
                       .setUserId(userId)
                       .setBooking(booking())
+                      .addParts(booking())
                       .setEmail(newId + "@example.com"));
       case SET_RESERVATION_CONTACT ->
           command(

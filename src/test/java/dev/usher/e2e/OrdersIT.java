@@ -118,6 +118,11 @@ class OrdersIT {
     assertThat(
             tab.waitForDownload(() -> click(tab, "Download the confirmation")).suggestedFilename())
         .startsWith("order-");
+    var right = UUID.randomUUID() + "@example.org";
+    click(tab, "Wrong address?");
+    tab.locator(".wrong-address input").fill(right);
+    click(tab, "Send the email");
+    reloadAt(tab, "Emails about this order go to " + right);
     tab.getByText("See the tickets").last().click();
     reloadAt(tab, "Enjoy The Magic Flute");
   }
@@ -213,6 +218,7 @@ class OrdersIT {
       click(tab, "Reserve the subscription");
       reloadAt(tab, "Your basket");
       assertThat(tab.locator(".basket-part").innerText()).contains("autumn", "seat 5", "€19.99");
+      assertThat(tab.locator(".conditions").innerText()).contains("no statutory right");
       pay(tab, GOOD_CARD);
       tab.getByText("See the tickets").first().click();
       tab.locator("b.booking-number").waitFor();

@@ -15,19 +15,23 @@ import dev.usher.grpc.account.BuyerRpcHandler;
 import dev.usher.grpc.account.LinkMailer;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterFeature;
+import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Orders;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.Done;
 import dev.usher.seats.proto.RedirectTickets;
 import dev.usher.seats.proto.SeatCommand;
+import dev.usher.ticket.BookingName;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Shows and corrects the address of a booking. The system group takes the new address first, which
- * ends the link. Then the seat group renews the codes and queues the mail. Any later call for the
- * booking completes the second step if it was lost.
+ * Shows and corrects the address of a booking or order. The system group takes the new address
+ * first, which ends the link. Then the seat group renews the codes and queues the mail. Any later
+ * call for the booking completes the second step if it was lost.
  */
 record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
   /** Each one is a reissue of the tickets, and leaves the other half of those to staff. */
@@ -52,7 +56,7 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
   }
 
   CompletionStage<Booking> redirect(RedirectBookingRequest in, CallContext call) {
-    var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", call.fields());
+    var name = ResourceNames.parseBookingOrOrder(in.getName(), "name", call.fields());
     call.checkWithRequestId();
     var email = BuyerRpcHandler.email(in.getEmail());
     var group = call.seats().groupOf(name.eventId());
@@ -66,8 +70,10 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
                 found
                     .filter(
                         booking ->
-                            BookingProtoMapper.booking(booking).isPresent()
-                                && booking.getAttemptEndValue() == 0)
+                            Orders.isOrder(name.eventId())
+                                ? booking.getOrder().getDelivered()
+                                : BookingProtoMapper.booking(booking).isPresent()
+                                    && booking.getAttemptEndValue() == 0)
                     .filter(
                         booking ->
                             call.has(Role.BOX_OFFICE) || booking.getUserId().equals(call.userId()))
@@ -77,6 +83,7 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
                 buyerOf(booking, call)
                     .thenCompose(buyer -> setAddress(buyer, booking, email, call))
                     .thenCompose(set -> buyerOf(booking, call))
+                    .thenCompose(buyer -> renewParts(buyer, booking, call))
                     .thenCompose(buyer -> mailAgain(buyer, booking, call)));
   }
 
@@ -111,7 +118,7 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
             "This booking's address has been changed too often; ask the box office.",
             Map.of(
                 "name",
-                ResourceNames.booking(booking.getEventId(), booking.getBookingId()),
+                BookingName.of(booking.getEventId(), booking.getBookingId()),
                 "limit",
                 Integer.toString(MAX_CORRECTIONS_BY_BUYER)));
       }
@@ -122,6 +129,10 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
             .setUserId(buyer.userId())
             .setBooking(address.getBooking())
             .setEmail(email);
+    for (var part : booking.getOrder().getPartsList()) {
+      command.addParts(
+          User.bookingKey(part.getBooking().getEventId(), part.getBooking().getBookingId()));
+    }
     var fingerprint = Bytes.wrap(RequestIds.sha256(address.getBooking(), email));
     return call.propose(
         call.requestKey(),
@@ -129,15 +140,45 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
         DirectoryCommand.newBuilder().setSetBookingAddress(command).build());
   }
 
+  private static CompletionStage<User> renewParts(
+      User buyer, BookingRecord order, CallContext call) {
+    var email = buyer.addressOf(order.getEventId(), order.getBookingId()).getEmail();
+    CompletionStage<?> renewed = CompletableFuture.completedStage(buyer);
+    for (var part : order.getOrder().getPartsList()) {
+      var ref = part.getBooking();
+      if (buyer.addressOf(ref.getEventId(), ref.getBookingId()).getEmail().equals(email)) {
+        renewed = renewed.thenCompose(before -> renewPart(buyer, ref, call));
+      }
+    }
+    return renewed.thenApply(all -> buyer);
+  }
+
+  /** After a restore a part may have no booking. */
+  private static CompletionStage<Done> renewPart(User buyer, BookingRef part, CallContext call) {
+    var command =
+        SeatCommand.newBuilder().setRedirectTickets(renewal(buyer, part, call).setWithOrder(true));
+    return call.read(
+            part.getEventId(), view -> view.booking(part.getEventId(), part.getBookingId()))
+        .thenCompose(
+            found ->
+                found.filter(Orders::isPart).isPresent()
+                    ? call.propose("", command.build())
+                    : CompletableFuture.completedStage(Done.getDefaultInstance()));
+  }
+
+  private static RedirectTickets.Builder renewal(User buyer, BookingRef booking, CallContext call) {
+    return RedirectTickets.newBuilder()
+        .setEventId(booking.getEventId())
+        .setBookingId(booking.getBookingId())
+        .setStaffUserId(buyer.userId().equals(call.userId()) ? "" : call.userId())
+        .setAddressVersion(
+            buyer.addressOf(booking.getEventId(), booking.getBookingId()).getLinkVersion());
+  }
+
   private CompletionStage<Booking> mailAgain(User buyer, BookingRecord booking, CallContext call) {
     var address = buyer.addressOf(booking.getEventId(), booking.getBookingId());
     boolean isBuyer = buyer.userId().equals(call.userId());
-    var command =
-        RedirectTickets.newBuilder()
-            .setEventId(booking.getEventId())
-            .setBookingId(booking.getBookingId())
-            .setStaffUserId(isBuyer ? "" : call.userId())
-            .setAddressVersion(address.getLinkVersion());
+    var command = renewal(buyer, Exchanges.refOf(booking), call);
     return call.propose(SeatCommand.newBuilder().setRedirectTickets(command).build())
         .thenApply(Done::getBooking)
         .thenCompose(

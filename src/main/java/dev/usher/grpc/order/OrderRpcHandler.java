@@ -4,6 +4,7 @@ import com.google.protobuf.Empty;
 import dev.usher.api.booking.v1.CreateBookingRequest;
 import dev.usher.api.order.v1.CancelOrderRequest;
 import dev.usher.api.order.v1.CreateOrderRequest;
+import dev.usher.api.order.v1.GetOrderRequest;
 import dev.usher.api.order.v1.ListOrdersResponse;
 import dev.usher.api.order.v1.Order;
 import dev.usher.api.order.v1.OrderServiceGrpc;
@@ -74,16 +75,31 @@ public final class OrderRpcHandler {
     var vouchers = new OwnVoucherRpcHandler(bookings, reads, buyers.access(), environment);
     rpcs.unary(OrderServiceGrpc.getQuoteOrderMethod(), this::quote);
     rpcs.unary(OrderServiceGrpc.getCreateOrderMethod(), this::create);
-    rpcs.unary(
-        OrderServiceGrpc.getGetOrderMethod(),
-        (in, call) ->
-            OrderReads.find(in.getName(), call).thenCompose(order -> reads.show(order, call)));
+    rpcs.unary(OrderServiceGrpc.getGetOrderMethod(), this::get);
     rpcs.unary(OrderServiceGrpc.getListOrdersMethod(), (in, call) -> list(call));
     rpcs.unary(OrderServiceGrpc.getCancelOrderMethod(), this::cancel);
     rpcs.unary(OrderServiceGrpc.getCheckVoucherMethod(), vouchers::check);
     rpcs.unary(OrderServiceGrpc.getListCreditMethod(), vouchers::listCredit);
     rpcs.unary(OrderServiceGrpc.getTakeCreditMethod(), vouchers::takeCredit);
     rpcs.unary(OrderServiceGrpc.getReturnVoucherMethod(), vouchers::returnGift);
+  }
+
+  private CompletionStage<Order> get(GetOrderRequest in, CallContext call) {
+    return OrderReads.find(in.getName(), call)
+        .thenCompose(
+            order -> {
+              var email =
+                  call.user()
+                      .filter(
+                          user ->
+                              user.userId().equals(order.record().getUserId())
+                                  && !call.principal().sessionId().isEmpty())
+                      .map(buyer -> buyer.addressOf(BookingName.ORDERS, order.id()).getEmail())
+                      .orElse("");
+              return reads
+                  .show(order, call)
+                  .thenApply(shown -> shown.toBuilder().setEmail(email).build());
+            });
   }
 
   private CompletionStage<Order> quote(QuoteOrderRequest in, CallContext call) {

@@ -149,7 +149,7 @@ public final class TransferHandler {
       return SeatResults.refused(SeatResults.malformed("staff_user_id", "too long"));
     }
     var key = new ResourceKey(command.getEventId(), command.getBookingId());
-    return books.withBooking(
+    return books.withBookingOrOrder(
         key,
         booking ->
             BookingTable.isSold(booking)
@@ -169,7 +169,9 @@ public final class TransferHandler {
             .setEventId(booking.getEventId())
             .setBookingId(booking.getBookingId());
     var refusal =
-        mail.apply(index, timeMs, MailCommand.newBuilder().setQueueTickets(tickets).build());
+        command.getWithOrder()
+            ? Optional.<Refusal>empty()
+            : mail.apply(index, timeMs, MailCommand.newBuilder().setQueueTickets(tickets).build());
     if (refusal.isPresent()) {
       return SeatResults.refused(refusal.get());
     }
@@ -187,7 +189,7 @@ public final class TransferHandler {
         TicketIssue.newBuilder()
             .setHolderId(booking.getUserId())
             .setByStaff(true)
-            .setEndsLink(true)
+            .setEndsLink(!command.getWithOrder())
             .addAllSeatIds(seatIds)
             .setAddressVersion(command.getAddressVersion());
     var record =

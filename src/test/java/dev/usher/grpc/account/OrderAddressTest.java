@@ -91,6 +91,58 @@ class OrderAddressTest {
   }
 
   @Test
+  void aCorrectedOrderTakesItsTicketsAlongInOneMail() {
+    var order = buy(other);
+    orderMail(other);
+    var name = Map.of("name", order.get("name"));
+    var part = Map.of("name", order.at("/parts/0/booking"));
+    var oldCode = buyer.ok("booking/GetBooking", part).at("/tickets/0/code");
+    var stranger = shop.visitor().withLink(order.get("link").asText());
+    var request = Map.of("name", order.get("name"), "email", anna, "requestId", "typo");
+    assertThat(stranger.ok("order/GetOrder", name).has("email")).isFalse();
+    assertThat(shop.visitor().asGuest().reason("booking/RedirectBooking", request))
+        .isEqualTo("RESOURCE_NOT_FOUND");
+
+    var corrected = buyer.ok("booking/RedirectBooking", request);
+
+    assertThat(buyer.ok("booking/RedirectBooking", request)).isEqualTo(corrected);
+    assertThat(buyer.ok("order/GetOrder", name).get("email").asText()).isEqualTo(anna);
+    var link = corrected.get("link").asText();
+    var partLink =
+        shop.visitor().withLink(link).ok("order/GetOrder", name).at("/parts/0/link").asText();
+    assertThat(orderMail(anna)).contains(link, partLink, "tickets are attached");
+    assertThat(List.of(anna, other)).allMatch(email -> shop.edge.inbox.to(email).isEmpty());
+    assertThat(
+            shop.visitor()
+                .withLink(partLink)
+                .ok("booking/GetBooking", part)
+                .at("/tickets/0/code")
+                .asText())
+        .isNotEmpty()
+        .isNotEqualTo(oldCode.asText());
+    assertThat(stranger.reason("order/GetOrder", name)).isNotEmpty();
+    assertThat(
+            shop.visitor()
+                .withLink(order.at("/parts/0/link").asText())
+                .reason("booking/GetBooking", part))
+        .isNotEmpty();
+  }
+
+  @Test
+  void aCorrectedOrderLeavesAPartWithAnotherAddressAlone() {
+    var order = buy(shop.newEmail());
+    var part = Map.of("name", order.at("/parts/0/booking"), "includeEmail", true);
+    buyer.ok("booking/RedirectBooking", Map.of("name", part.get("name"), "email", other));
+    var before = buyer.ok("booking/GetBooking", part);
+
+    shop.staff("BOX_OFFICE")
+        .ok("booking/RedirectBooking", Map.of("name", order.get("name"), "email", anna));
+
+    assertThat(buyer.ok("booking/GetBooking", part)).isEqualTo(before);
+    assertThat(orderMail(anna)).doesNotContain("/tickets/");
+  }
+
+  @Test
   void anAddressGetsOnlyItsOwnOrdersAndVouchers() {
     var own = buy(anna);
     var others = buy(other);

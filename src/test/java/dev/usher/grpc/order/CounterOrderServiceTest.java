@@ -290,6 +290,7 @@ class CounterOrderServiceTest {
             List.of(
                 "GetOrder",
                 "GetBookingHistory",
+                "RedirectBooking",
                 "RecordPayout",
                 "RecordBankTransfer",
                 "CorrectMethod"))

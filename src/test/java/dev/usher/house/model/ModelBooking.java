@@ -314,6 +314,11 @@ public final class ModelBooking extends ModelPayer {
 
   /** The address was wrong, so the buyer's unused tickets get new codes. */
   public void redirected(Errand errand, String address) {
+    mail.expectWhileHeld("tickets", address, readdressed(errand, address));
+  }
+
+  /** Returns the tickets that have new codes. */
+  public List<ModelTicket> readdressed(Errand errand, String address) {
     var own = ticketsLeft().stream().filter(ticket -> ticket.friend.isEmpty()).toList();
     for (var ticket : own) {
       if (!errand.wasAlone() || ticket.isAdmitted() || !isUntouchedAtProvider()) {
@@ -322,7 +327,7 @@ public final class ModelBooking extends ModelPayer {
       ticket.issueAnew();
     }
     mail.readdress(address);
-    mail.expectWhileHeld("tickets", address, own);
+    return own;
   }
 
   /** A booking names a seat once, so a returned ticket gives its seat up for one that is left. */

@@ -46,7 +46,8 @@ public final class ModelOrder extends ModelPayer {
   /** Empty at the counter. */
   final String user;
 
-  private final String address;
+  private String address;
+  private int corrections;
   private final Choice choice;
 
   /** Empty for a card, and at the counter. */
@@ -106,6 +107,15 @@ public final class ModelOrder extends ModelPayer {
 
   public Set<String> gifts() {
     return gifts.keySet();
+  }
+
+  public List<ModelBooking> partsAtItsAddress() {
+    return parts.stream().filter(part -> part.mail.buyer().equals(address)).toList();
+  }
+
+  public void redirected(String right) {
+    address = right;
+    corrections++;
   }
 
   public void returnedGift(String voucher) {
@@ -236,11 +246,9 @@ public final class ModelOrder extends ModelPayer {
             .toList();
     if (isReachable.test(address)
         && parts.stream().allMatch(part -> part.mail.buyer().equals(address))) {
-      Expect.equal(
-          Collections.frequency(kinds, "tickets"),
-          isPaid ? 1 : 0,
-          "the number of confirmations of %s",
-          name);
+      // A mail that was still waiting follows a correction too.
+      int extra = Collections.frequency(kinds, "tickets") - (isPaid ? 1 : 0);
+      Expect.that(extra >= 0 && extra <= corrections, "%s has the mails %s", name, kinds);
       Expect.that(
           isPaid || kinds.contains("refund") == isPaidLate,
           "G28: the unpaid %s has the mails %s",

@@ -9,6 +9,7 @@ import dev.usher.api.booking.v1.BestAvailable;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.CreateHoldRequest;
 import dev.usher.api.booking.v1.Hold;
+import dev.usher.api.booking.v1.RedirectBookingRequest;
 import dev.usher.api.order.v1.CancelOrderRequest;
 import dev.usher.api.order.v1.CheckVoucherRequest;
 import dev.usher.api.order.v1.CreateOrderRequest;
@@ -23,10 +24,12 @@ import dev.usher.api.order.v1.Order;
 import dev.usher.api.order.v1.QuoteOrderRequest;
 import dev.usher.api.order.v1.ReturnVoucherRequest;
 import dev.usher.house.model.Expect;
+import dev.usher.house.model.ModelBooking;
 import dev.usher.house.model.ModelOrder;
 import dev.usher.house.model.ModelPurchase.Channel;
 import dev.usher.house.model.ModelShow;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -208,5 +211,41 @@ record OrderBuyers(SimulatedHouse house, Patrons patrons, OrderBook book) {
                           ReturnVoucherRequest.newBuilder().setName(order.name()).setVoucher(gift));
                       order.returnedGift(gift);
                     }));
+  }
+
+  void correctAddress() {
+    patrons.with(
+        buyer -> buyer.isGuest && correctable(buyer).findAny().isPresent(),
+        guest -> house.any(correctable(guest)).ifPresent(order -> correctAddress(guest, order)));
+  }
+
+  private Stream<ModelOrder> correctable(Patron guest) {
+    return house.model.orders().stream()
+        .filter(order -> order.isPaid() && order.user().equals(guest.user))
+        .filter(
+            order ->
+                order.partsAtItsAddress().stream()
+                    .allMatch(part -> hasTickets(part) && !part.isTaken()));
+  }
+
+  private void correctAddress(Patron guest, ModelOrder order) {
+    var address = patrons.newAddress();
+    var errands = new LinkedHashMap<ModelBooking, ModelBooking.Errand>();
+    var checks = new ArrayList<Runnable>();
+    for (var part : order.partsAtItsAddress()) {
+      errands.put(part, part.take());
+      checks.add(house.linksToEnd(part, part.mail().buyer()));
+      part.mail().mayGoTo(address);
+    }
+    try {
+      guest.caller.call(
+          RedirectBookingRequest.newBuilder().setName(order.name()).setEmail(address));
+      order.redirected(address);
+      errands.forEach((part, errand) -> part.readdressed(errand, address));
+      checks.forEach(Runnable::run);
+      house.count(Reached.ADDRESS_OF_AN_ORDER_IS_CORRECTED);
+    } finally {
+      errands.values().forEach(ModelBooking.Errand::close);
+    }
   }
 }

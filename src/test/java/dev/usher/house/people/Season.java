@@ -80,6 +80,7 @@ public final class Season {
         new Errand(() -> patrons.withAccount(baskets::exchange), 2, 5, 3),
         new Errand(() -> patrons.withAccount(baskets::look), 1, 2, 1),
         new Errand(baskets::returnAGift, 2, 2, 1),
+        new Errand(baskets::correctAddress, 3, 1, 0),
         new Errand(() -> patrons.withAccount(subscribers::subscribe), 6, 1, 0),
         new Errand(subscribers::subscribeAtTheCounter, 2, 1, 0),
         new Errand(subscribers::renew, 0, 4, 1),

@@ -336,6 +336,7 @@ final class RandomCommands {
                         .setEventId(booking.getEventId())
                         .setBookingId(booking.getBookingId())
                         .setStaffUserId(choose.oneIn(2) ? "" : "clerk")
+                        .setWithOrder(choose.oneIn(4))
                         .setAddressVersion(random.nextInt(4));
                     return command;
                   });
