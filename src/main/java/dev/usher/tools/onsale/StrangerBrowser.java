@@ -82,6 +82,10 @@ final class StrangerBrowser implements AutoCloseable {
   private final RushTally tally;
   private final int firstNode;
   private int node;
+
+  /** A proxy keeps the page at one node until this changes. */
+  private int route = 1;
+
   private long graceMs = MIN_GRACE_MS;
   private BrowserConnection calls;
   private BrowserConnection stream;
@@ -254,7 +258,7 @@ final class StrangerBrowser implements AutoCloseable {
         request(path(method))
             .setMethod(HttpMethod.POST)
             .addHeader("content-type", type)
-            .addHeader("usher-page", "1");
+            .addHeader("usher-page", Integer.toString(route));
     return cookie.isEmpty() ? request : request.addHeader("cookie", cookie);
   }
 
@@ -289,6 +293,7 @@ final class StrangerBrowser implements AutoCloseable {
       if (!error.isUnavailable) {
         throw error;
       }
+      route++;
       node = (node + 1) % shop.servers().size();
       close();
       aimAtNode();
