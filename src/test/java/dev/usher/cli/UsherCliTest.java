@@ -18,9 +18,9 @@ import dev.usher.api.payment.v1.PaymentServiceGrpc;
 import dev.usher.cli.client.FakeNode;
 import dev.usher.cli.client.FakeNode.Answering;
 import dev.usher.cli.command.ExitCode;
+import dev.usher.cli.local.ClusterLayoutWriter;
 import io.grpc.MethodDescriptor;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -190,10 +190,7 @@ class UsherCliTest {
 
   @Test
   void explainsHowToStartAClusterWhenNoNodeAnswers() throws IOException {
-    int port;
-    try (var socket = new ServerSocket(0)) {
-      port = socket.getLocalPort();
-    }
+    int port = ClusterLayoutWriter.freePorts(1).getFirst();
     var ran = run("events", "--timeout", "1", "--nodes", "127.0.0.1:" + port);
     assertThat(ran.code()).isEqualTo(ExitCode.UNAVAILABLE);
     assertThat(ran.err()).contains("usher nodes start");

@@ -3,10 +3,9 @@ package dev.usher.sharding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import dev.usher.cli.local.ClusterLayoutWriter;
 import dev.usher.raft.NodeId;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,8 +102,8 @@ class ShardedEntitiesTest {
   }
 
   private static int freePort() {
-    try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
+    try {
+      return ClusterLayoutWriter.freePorts(1).getFirst();
     } catch (IOException e) {
       throw new IllegalStateException(e);
     }

@@ -10,6 +10,7 @@ import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.BookingServiceGrpc;
 import dev.usher.api.booking.v1.CreateBookingRequest;
 import dev.usher.cli.client.FakeNode.Answering;
+import dev.usher.cli.local.ClusterLayoutWriter;
 import io.grpc.Status;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -46,9 +47,7 @@ class UsherClientTest {
   }
 
   private static NodeAddress nobody() throws IOException {
-    try (var socket = new ServerSocket(0)) {
-      return new NodeAddress("127.0.0.1", socket.getLocalPort());
-    }
+    return new NodeAddress("127.0.0.1", ClusterLayoutWriter.freePorts(1).getFirst());
   }
 
   @Test

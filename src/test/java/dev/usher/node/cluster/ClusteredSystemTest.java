@@ -3,6 +3,7 @@ package dev.usher.node.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.usher.cli.local.ClusterLayoutWriter;
 import dev.usher.raft.NodeId;
 import dev.usher.tls.TestCertificates;
 import dev.usher.tls.TlsCredentials;
@@ -366,8 +367,8 @@ class ClusteredSystemTest {
   }
 
   private static int freePort() {
-    try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
+    try {
+      return ClusterLayoutWriter.freePorts(1).getFirst();
     } catch (IOException e) {
       throw new IllegalStateException(e);
     }

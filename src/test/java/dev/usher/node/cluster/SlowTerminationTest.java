@@ -2,11 +2,10 @@ package dev.usher.node.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.cli.local.ClusterLayoutWriter;
 import dev.usher.raft.NodeId;
 import dev.usher.tools.scenario.Poll;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -46,7 +45,8 @@ class SlowTerminationTest {
   void aNodeWaitsForItsDownedSystemAndDoesNotHalt() throws IOException {
     ClusteredSystem clustered =
         new ClusteredSystem(
-            new ClusteredSystem.ClusterSettings(new NodeId("node-1"), "127.0.0.1", freePort()),
+            new ClusteredSystem.ClusterSettings(
+                new NodeId("node-1"), "127.0.0.1", ClusterLayoutWriter.freePorts(1).getFirst()),
             new SingleNode(),
             () -> gaveUp.set(true),
             new Setup() {});
@@ -94,12 +94,6 @@ class SlowTerminationTest {
                   return condition.getAsBoolean();
                 }))
         .isTrue();
-  }
-
-  private static int freePort() throws IOException {
-    try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
   }
 
   private static final class SingleNode implements ClusteredSystem.ClusterPeers {
