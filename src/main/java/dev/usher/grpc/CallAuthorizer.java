@@ -2,6 +2,7 @@ package dev.usher.grpc;
 
 import com.google.protobuf.Message;
 import com.google.rpc.Code;
+import dev.usher.api.cluster.v1.ClusterServiceGrpc;
 import dev.usher.api.policy.v1.Policy;
 import dev.usher.auth.AuthActorMessages;
 import dev.usher.auth.AuthActorMessages.Secret;
@@ -91,6 +92,7 @@ public final class CallAuthorizer {
           CallAuthorizer::errorType,
           () ->
               authorize(policy, request, metadata, deadline)
+                  .thenCompose(call -> afterReplay(policy, call))
                   .thenCompose(
                       call -> {
                         var work =
@@ -106,6 +108,27 @@ public final class CallAuthorizer {
     } catch (ApiErrors.CallException e) {
       return CompletableFuture.failedFuture(e);
     }
+  }
+
+  /** Logins and the repair of a cluster must work while a seat group has no leader. */
+  private static CompletionStage<CallContext> afterReplay(MethodPolicy policy, CallContext call) {
+    if (policy.declared().getEffect() == Policy.Effect.EFFECT_READ
+        || call.caller().isEmpty()
+        || policy.name().startsWith(ClusterServiceGrpc.SERVICE_NAME)) {
+      return CompletableFuture.completedStage(call);
+    }
+    return call.seats()
+        .awaitVersions(call.timeout())
+        .handle(
+            (known, failure) -> {
+              if (failure != null) {
+                throw ApiErrors.of(
+                    ErrorReason.NOT_READY,
+                    "This node has not caught up since its start. This call did nothing; try"
+                        + " again.");
+              }
+              return call;
+            });
   }
 
   private CallContext.CallDeadline deadlineOf(MethodPolicy policy, Metadata metadata) {

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.PriorityQueue;
@@ -195,6 +196,13 @@ public class StateMachineActor<V> extends AbstractBehavior<StateMachineActor.Com
   }
 
   private void runPendingReads() {
+    // Whoever has read must not find an older version afterwards, though the batch goes on.
+    var known = Objects.requireNonNull(progress.get());
+    if (known.clusterVersion() != host.clusterVersion()) {
+      progress.set(
+          new AppliedProgress(known.index(), host.clusterVersion(), known.nextDeadlineMs()));
+    }
+
     for (Read next = pendingReads.peek();
         next != null && next.minIndex() <= host.appliedIndex();
         next = pendingReads.peek()) {

@@ -69,6 +69,19 @@ class StateMachineActorTest {
   }
 
   @Test
+  void aNewVersionIsKnownBeforeAReadOfTheSameBatchEnds() {
+    var actor = actor(new ListStateMachine());
+    var read = read();
+    var seen = read.result().thenApply(state -> progress.get().clusterVersion());
+    var raise = new LogEntry(1, 1, 0, LogEntry.Kind.COMMAND, EnvelopeCodec.encodeVersion(2));
+
+    actor.run(new StateMachineActor.Read(1, read));
+    actor.run(new StateMachineActor.Apply(List.of(raise), answers::add));
+
+    assertThat(seen).isCompletedWithValue(2);
+  }
+
+  @Test
   void aReadOfTheCurrentStateRunsAtOnce() {
     BehaviorTestKit<StateMachineActor.Command> actor = actor(new ListStateMachine());
     ReplicaCall.ReadCall<List<String>, List<String>> read = read();
