@@ -144,6 +144,7 @@ export const b = ownWords({
     writeOffText: 'This moves no money. It records that the buyer was paid outside Usher, and cannot be undone.',
     resend: 'Send tickets again',
     correctHint: 'With a corrected address this booking gets a new link and new codes. The earlier mail stops working.',
+    vouchersStay: 'Vouchers keep their codes. If a stranger may have one, have it returned or voided.',
     accountHint: 'Only its owner can change the address of an account.',
     resent: (/** @type {string} */ email) => `The tickets are queued for ${email}.`,
     reissue: 'Reissue',
@@ -308,6 +309,7 @@ export const b = ownWords({
     resend: 'Karten erneut senden',
     correctHint:
       'Mit einer korrigierten Adresse bekommt diese Buchung einen neuen Link und neue Codes. Die frühere E-Mail gilt nicht mehr.',
+    vouchersStay: 'Gutscheine behalten ihre Codes. Könnten Fremde einen haben, lassen Sie ihn zurücknehmen oder entwerten.',
     accountHint: 'Die Adresse eines Kontos kann nur ändern, wem es gehört.',
     resent: (email) => `Die Karten gehen an ${email}.`,
     reissue: 'Neu ausstellen',

@@ -108,7 +108,7 @@ function Order({ shown, reload }) {
         <${Card} title=${b.buyer}>
           <div class="stack">
             <${PersonName} person=${buyer} />
-            ${canSend && html`<button class="quiet" onClick=${open(ResendDialog)}>${b.resend}</button>`}
+            ${canSend && html`<button class="quiet" onClick=${open(ResendDialog, { hasVouchers: Boolean(order.gifts?.length) })}>${b.resend}</button>`}
           </div>
         <//>
         <${Money} ...${shown} open=${open} />

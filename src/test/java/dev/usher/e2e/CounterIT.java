@@ -530,6 +530,12 @@ class CounterIT {
     var venue = organizer.importVenue(id, Files.readAllBytes(Path.of("conf/venues/theatre.json")));
     var price = Money.newBuilder().setCurrencyCode("EUR").setUnits(18).build();
     organizer.publish(id, title, venue, price, Instant.parse("2042-05-03T19:30:00Z"));
+    return newClerk(fixture);
+  }
+
+  /** Returns the token of a session. */
+  static String newClerk(EndToEndFixture fixture) {
+    var operator = fixture.sale().operator();
     var user =
         User.newBuilder()
             .setEmail(UUID.randomUUID() + "@example.org")

@@ -9,6 +9,8 @@ import com.google.protobuf.util.Timestamps;
 import com.microsoft.playwright.Page;
 import dev.usher.api.booking.v1.BookingServiceGrpc;
 import dev.usher.api.booking.v1.DeleteHoldRequest;
+import dev.usher.api.catalog.v1.CatalogServiceGrpc;
+import dev.usher.api.catalog.v1.UpdateEventRequest;
 import dev.usher.api.catalog.v1.Venue;
 import dev.usher.api.house.v1.HouseServiceGrpc;
 import dev.usher.api.house.v1.UpdateHouseRequest;
@@ -77,6 +79,7 @@ class OrdersIT {
       click(gift, "Continue to payment");
       pay(gift, GOOD_CARD);
       code = gift.locator(".voucher code").innerText();
+      theOfficeWarnsThatANewAddressLeavesTheCode(fixture, friend.nameIn(gift));
     }
     long dueMinor = 4 * ticketMinor + 300 - 2050;
 
@@ -219,6 +222,7 @@ class OrdersIT {
       reloadAt(tab, "Your basket");
       assertThat(tab.locator(".basket-part").innerText()).contains("autumn", "seat 5", "€19.99");
       assertThat(tab.locator(".conditions").innerText()).contains("no statutory right");
+      tab.getByText("Includes VAT at 7%.").waitFor();
       pay(tab, GOOD_CARD);
       tab.getByText("See the tickets").first().click();
       tab.locator("b.booking-number").waitFor();
@@ -254,15 +258,29 @@ class OrdersIT {
     }
   }
 
+  private static void theOfficeWarnsThatANewAddressLeavesTheCode(
+      EndToEndFixture fixture, String order) {
+    var page =
+        new BrowserCounter(fixture.browser(), fixture.site(), CounterIT.newClerk(fixture)).page;
+    page.navigate(fixture.site() + "/office/" + order);
+    click(page, "Send tickets again");
+    page.getByText("Vouchers keep their codes").waitFor();
+    page.context().close();
+  }
+
   private static void saveSeries(
       EndToEndFixture fixture, String id, Venue hall, Series.Builder series) {
     var sale = fixture.sale();
     for (int day : List.of(90, 91)) {
       var start = Instant.now().plus(Duration.ofDays(day));
-      series.addEvents(
+      var name =
           new OrganizerClient(sale.operator())
               .publish(id + day, "Tosca", hall, sale.price(), start)
-              .getName());
+              .getName();
+      var taxed = UpdateEventRequest.newBuilder();
+      taxed.getEventBuilder().setName(name).setVatPercent("7");
+      sale.operator().call(CatalogServiceGrpc.getUpdateEventMethod(), taxed.build());
+      series.addEvents(name);
     }
     series.setName("series/" + id).setDisplayName(id).setSameSeat(true).setPublished(true);
     series.addPricesBuilder().setCategory("Stalls").setPrice(Amounts.parse("19.99", "EUR"));
