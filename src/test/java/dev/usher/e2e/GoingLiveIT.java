@@ -31,11 +31,14 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.security.cert.Certificate;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
@@ -52,6 +55,7 @@ class GoingLiveIT {
   private static final String SECOND = "127.0.0.2";
   private static final String FORGED = "203.0.113.7";
   private static final ObjectMapper JSON = new ObjectMapper();
+  private static final Pattern STYLES = Pattern.compile("/assets/[\\w/]+/all\\.css");
 
   @TempDir static Path dir;
   @AutoClose private ProxyMachines machines;
@@ -69,9 +73,7 @@ class GoingLiveIT {
     machines = new ProxyMachines(dir);
     root = machines.startAuthority();
     shop = "https://localhost:" + machines.httpsPort;
-    fixture =
-        EndToEndFixture.open(
-            3, this::withWebhookAtTheProxy, "usher.web.public-url = \"" + shop + "\"");
+    fixture = EndToEndFixture.open(3, this::configure, "usher.web.public-url = \"" + shop + "\"");
     var layout = fixture.cluster().layout();
     // The second machine's node is down.
     var nodes =
@@ -100,6 +102,7 @@ class GoingLiveIT {
     bothMachinesGetCertificatesAndOneRenews();
     nodesSeeTheCallersOwnAddress();
     onlyPublicResponsesAreCached();
+    pagesFindTheirFilesAmongNodesOfTwoReleases();
     theDoctorsNextStepsMendItsFindings();
     aLargePlanIsUploaded();
     var booking = buyWhileTheNodeIsKilled();
@@ -193,6 +196,27 @@ class GoingLiveIT {
     var secret = call("mail.v1.MailService/GetMailStatus", "{}");
     assertThat(send(secret).statusCode()).isEqualTo(200);
     assertThat(send(secret.setHeader("cookie", "none=0")).statusCode()).isEqualTo(401);
+  }
+
+  private void pagesFindTheirFilesAmongNodesOfTwoReleases() {
+    var styles = new HashSet<String>();
+    await(
+        () -> {
+          STYLES
+              .matcher(send(uncached("/")).body())
+              .results()
+              .forEach(found -> styles.add(found.group()));
+          return styles.size() == 2;
+        });
+
+    for (var path : styles) {
+      for (int turn = 0; turn < 6; turn++) {
+        assertThat(send(uncached(path)).statusCode()).as(path).isEqualTo(200);
+      }
+    }
+    await(() -> styles.stream().anyMatch(path -> cacheStatus(get(path)).equals("HIT")));
+    // 502 if the last node that the proxy asks is the one that is down.
+    assertThat(send(get("/assets/0/shop/all.css")).statusCode()).isIn(404, 502);
   }
 
   private void theDoctorsNextStepsMendItsFindings() throws Exception {
@@ -295,7 +319,8 @@ class GoingLiveIT {
     await(() -> cacheStatus(get("/")).equals("STALE"));
   }
 
-  private ClusterLayout withWebhookAtTheProxy(ClusterLayout plain) {
+  /** The webhook is at the proxy. One node's files have other addresses, as in an upgrade. */
+  private ClusterLayout configure(ClusterLayout plain) {
     var layout = ClusterLayoutWriter.withClientTls(plain);
     var file = layout.sandbox().config();
     try {
@@ -305,6 +330,10 @@ class GoingLiveIT {
               + "usher.sandbox.webhook-ca = \""
               + root
               + "\"\n");
+      Files.writeString(
+          layout.nodes().getLast().config(),
+          "\nusher.web.dir = \"" + Files.createDirectory(dir.resolve("web")) + "\"\n",
+          StandardOpenOption.APPEND);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -365,6 +394,10 @@ class GoingLiveIT {
     return HttpRequest.newBuilder(URI.create(shop + path))
         .timeout(TIMEOUT)
         .header("cookie", cookie);
+  }
+
+  private HttpRequest.Builder uncached(String path) {
+    return get(path).header("usher-page", "1");
   }
 
   /** As a page makes it. */
