@@ -13,11 +13,8 @@ import dev.usher.auth.AuthActorMessages.Secret;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.environment.Environment;
-import dev.usher.raft.GroupId;
-import dev.usher.raft.NodeId;
-import dev.usher.replica.Proposal;
-import dev.usher.replica.ProposalOutcome;
 import dev.usher.replica.Replica;
+import dev.usher.replica.statemachine.ForwardingReplica;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -191,7 +188,7 @@ class SessionTest {
   }
 
   /** Holds linearizable reads back until they are released. */
-  private static final class SlowReads implements Replica<AccountDirectoryView> {
+  private static final class SlowReads implements ForwardingReplica<AccountDirectoryView> {
     private final Replica<AccountDirectoryView> replica;
     private final CompletableFuture<Void> released = new CompletableFuture<>();
     private final AtomicInteger reads = new AtomicInteger();
@@ -215,33 +212,8 @@ class SessionTest {
     }
 
     @Override
-    public <R> CompletionStage<R> readStale(Function<AccountDirectoryView, R> query) {
-      return replica.readStale(query);
-    }
-
-    @Override
-    public CompletionStage<ProposalOutcome> propose(Proposal proposal, Duration timeout) {
-      return replica.propose(proposal, timeout);
-    }
-
-    @Override
-    public GroupId group() {
-      return replica.group();
-    }
-
-    @Override
-    public int clusterVersion() {
-      return replica.clusterVersion();
-    }
-
-    @Override
-    public boolean isLeader() {
-      return replica.isLeader();
-    }
-
-    @Override
-    public Optional<NodeId> leader() {
-      return replica.leader();
+    public Replica<AccountDirectoryView> origin() {
+      return replica;
     }
   }
 

@@ -1,10 +1,9 @@
 package dev.usher.booking;
 
-import dev.usher.raft.GroupId;
-import dev.usher.raft.NodeId;
 import dev.usher.replica.Proposal;
 import dev.usher.replica.ProposalOutcome;
 import dev.usher.replica.Replica;
+import dev.usher.replica.statemachine.ForwardingReplica;
 import dev.usher.replica.statemachine.LocalReplica;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.proto.SeatCommand.CommandCase;
@@ -14,10 +13,9 @@ import java.util.Deque;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 
 /** A replica that loses proposals or their outcomes on demand. */
-final class LossyReplica implements Replica<SeatGroupView> {
+final class LossyReplica implements ForwardingReplica<SeatGroupView> {
   enum ReplicaFault {
     APPLIED_BUT_UNANSWERED,
     LOST,
@@ -64,32 +62,7 @@ final class LossyReplica implements Replica<SeatGroupView> {
   }
 
   @Override
-  public GroupId group() {
-    return log.group();
-  }
-
-  @Override
-  public <R> CompletionStage<R> read(Function<SeatGroupView, R> query, Duration timeout) {
-    return log.read(query, timeout);
-  }
-
-  @Override
-  public <R> CompletionStage<R> readStale(Function<SeatGroupView, R> query) {
-    return log.readStale(query);
-  }
-
-  @Override
-  public int clusterVersion() {
-    return log.clusterVersion();
-  }
-
-  @Override
-  public boolean isLeader() {
-    return log.isLeader();
-  }
-
-  @Override
-  public Optional<NodeId> leader() {
-    return log.leader();
+  public Replica<SeatGroupView> origin() {
+    return log;
   }
 }

@@ -2,20 +2,16 @@ package dev.usher.journal;
 
 import dev.usher.directory.AccountDirectoryState;
 import dev.usher.directory.AccountDirectoryView;
-import dev.usher.raft.GroupId;
-import dev.usher.raft.NodeId;
 import dev.usher.replica.ClusterVersion;
-import dev.usher.replica.Proposal;
-import dev.usher.replica.ProposalOutcome;
 import dev.usher.replica.Replica;
+import dev.usher.replica.statemachine.ForwardingReplica;
 import dev.usher.replica.statemachine.LocalReplica;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /** A replica on a node that lags behind until the next linearizable read. */
-final class LaggingDirectoryReplica implements Replica<AccountDirectoryView> {
+final class LaggingDirectoryReplica implements ForwardingReplica<AccountDirectoryView> {
   private final LocalReplica<AccountDirectoryView> log;
   private volatile LocalReplica<AccountDirectoryView> local;
 
@@ -30,8 +26,8 @@ final class LaggingDirectoryReplica implements Replica<AccountDirectoryView> {
   }
 
   @Override
-  public CompletionStage<ProposalOutcome> propose(Proposal proposal, Duration timeout) {
-    return log.propose(proposal, timeout);
+  public Replica<AccountDirectoryView> origin() {
+    return log;
   }
 
   @Override
@@ -46,11 +42,6 @@ final class LaggingDirectoryReplica implements Replica<AccountDirectoryView> {
   }
 
   @Override
-  public GroupId group() {
-    return log.group();
-  }
-
-  @Override
   public int clusterVersion() {
     return ClusterVersion.NEWEST;
   }
@@ -58,10 +49,5 @@ final class LaggingDirectoryReplica implements Replica<AccountDirectoryView> {
   @Override
   public boolean isLeader() {
     return false;
-  }
-
-  @Override
-  public Optional<NodeId> leader() {
-    return log.leader();
   }
 }

@@ -2,21 +2,18 @@ package dev.usher.booking.exchange;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.usher.CommandKinds;
-import dev.usher.raft.GroupId;
-import dev.usher.raft.NodeId;
 import dev.usher.replica.Proposal;
 import dev.usher.replica.ProposalOutcome;
 import dev.usher.replica.Replica;
+import dev.usher.replica.statemachine.ForwardingReplica;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.proto.SeatCommand;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The network between a node and seat groups that answer at once. The test delivers proposals. */
@@ -72,7 +69,7 @@ public final class HeldProposals {
     next.answer().complete(new ProposalOutcome.Unknown());
   }
 
-  private final class Holding implements Replica<SeatGroupView> {
+  private final class Holding implements ForwardingReplica<SeatGroupView> {
     private final Replica<SeatGroupView> log;
 
     Holding(Replica<SeatGroupView> log) {
@@ -87,33 +84,8 @@ public final class HeldProposals {
     }
 
     @Override
-    public <R> CompletionStage<R> read(Function<SeatGroupView, R> query, Duration timeout) {
-      return log.read(query, timeout);
-    }
-
-    @Override
-    public <R> CompletionStage<R> readStale(Function<SeatGroupView, R> query) {
-      return log.readStale(query);
-    }
-
-    @Override
-    public GroupId group() {
-      return log.group();
-    }
-
-    @Override
-    public int clusterVersion() {
-      return log.clusterVersion();
-    }
-
-    @Override
-    public boolean isLeader() {
-      return log.isLeader();
-    }
-
-    @Override
-    public Optional<NodeId> leader() {
-      return log.leader();
+    public Replica<SeatGroupView> origin() {
+      return log;
     }
   }
 }

@@ -1,11 +1,8 @@
 package dev.usher.grpc.booking;
 
 import com.google.protobuf.ByteString;
-import dev.usher.raft.GroupId;
-import dev.usher.raft.NodeId;
-import dev.usher.replica.Proposal;
-import dev.usher.replica.ProposalOutcome;
 import dev.usher.replica.Replica;
+import dev.usher.replica.statemachine.ForwardingReplica;
 import dev.usher.seats.CounterView;
 import dev.usher.seats.EventSeatList;
 import dev.usher.seats.ExchangeView;
@@ -51,16 +48,7 @@ import java.util.stream.Stream;
  * @param knownFrom first revision at which watches can start
  */
 record LaggingReplica(Replica<SeatGroupView> origin, long knownFrom)
-    implements Replica<SeatGroupView> {
-  @Override
-  public GroupId group() {
-    return origin.group();
-  }
-
-  @Override
-  public CompletionStage<ProposalOutcome> propose(Proposal proposal, Duration timeout) {
-    return origin.propose(proposal, timeout);
-  }
+    implements ForwardingReplica<SeatGroupView> {
 
   @Override
   public <R> CompletionStage<R> read(Function<SeatGroupView, R> query, Duration timeout) {
@@ -73,18 +61,8 @@ record LaggingReplica(Replica<SeatGroupView> origin, long knownFrom)
   }
 
   @Override
-  public int clusterVersion() {
-    return origin.clusterVersion();
-  }
-
-  @Override
   public boolean isLeader() {
     return false;
-  }
-
-  @Override
-  public Optional<NodeId> leader() {
-    return origin.leader();
   }
 
   private record View(SeatGroupView now, long knownFrom, boolean empty) implements SeatGroupView {

@@ -1,7 +1,5 @@
 package dev.usher.replica.statemachine;
 
-import dev.usher.raft.GroupId;
-import dev.usher.raft.NodeId;
 import dev.usher.replica.Proposal;
 import dev.usher.replica.ProposalOutcome;
 import dev.usher.replica.Replica;
@@ -11,10 +9,9 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 
 /** A replica that keeps proposals back on demand, while later ones are applied. */
-public final class HeldReplica<V> implements Replica<V> {
+public final class HeldReplica<V> implements ForwardingReplica<V> {
   private record Held(Proposal proposal, CompletableFuture<ProposalOutcome> outcome) {}
 
   private final LocalReplica<V> log;
@@ -59,32 +56,7 @@ public final class HeldReplica<V> implements Replica<V> {
   }
 
   @Override
-  public GroupId group() {
-    return log.group();
-  }
-
-  @Override
-  public <R> CompletionStage<R> read(Function<V, R> query, Duration timeout) {
-    return log.read(query, timeout);
-  }
-
-  @Override
-  public <R> CompletionStage<R> readStale(Function<V, R> query) {
-    return log.readStale(query);
-  }
-
-  @Override
-  public int clusterVersion() {
-    return log.clusterVersion();
-  }
-
-  @Override
-  public boolean isLeader() {
-    return log.isLeader();
-  }
-
-  @Override
-  public Optional<NodeId> leader() {
-    return log.leader();
+  public Replica<V> origin() {
+    return log;
   }
 }
