@@ -2,6 +2,7 @@ package dev.usher.grpc;
 
 import com.google.protobuf.Message;
 import com.google.rpc.Code;
+import dev.usher.api.auth.v1.AuthServiceGrpc;
 import dev.usher.api.cluster.v1.ClusterServiceGrpc;
 import dev.usher.api.policy.v1.Policy;
 import dev.usher.auth.AuthActorMessages;
@@ -15,6 +16,8 @@ import dev.usher.grpc.limit.ClientAddress;
 import dev.usher.grpc.policy.AuditRule;
 import dev.usher.grpc.policy.MethodPolicy;
 import dev.usher.replica.GroupUnavailableException;
+import dev.usher.replica.ReplayWait;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -51,6 +54,8 @@ public final class CallAuthorizer {
   private final CallAudit audit;
   private final CallTracer tracer;
   private final StreamGuard streams;
+  private final ReplayWait systemReplay;
+  private final List<ReplayWait> seatReplays;
 
   public CallAuthorizer(
       ActorSystem<?> system,
@@ -70,6 +75,8 @@ public final class CallAuthorizer {
     this.audit = audit;
     this.tracer = tracer;
     this.streams = new StreamGuard(system, auth);
+    this.systemReplay = new ReplayWait(backend.directory().replica());
+    this.seatReplays = backend.seats().all().stream().map(ReplayWait::new).toList();
   }
 
   /**
@@ -111,24 +118,27 @@ public final class CallAuthorizer {
   }
 
   /** Logins and the repair of a cluster must work while a seat group has no leader. */
-  private static CompletionStage<CallContext> afterReplay(MethodPolicy policy, CallContext call) {
+  private CompletionStage<CallContext> afterReplay(MethodPolicy policy, CallContext call) {
     if (policy.declared().getEffect() == Policy.Effect.EFFECT_READ
-        || call.caller().isEmpty()
         || policy.name().startsWith(ClusterServiceGrpc.SERVICE_NAME)) {
       return CompletableFuture.completedStage(call);
     }
-    return call.seats()
-        .awaitVersions(call.timeout())
-        .handle(
-            (known, failure) -> {
-              if (failure != null) {
-                throw ApiErrors.of(
-                    ErrorReason.NOT_READY,
-                    "This node has not caught up since its start. This call did nothing; try"
-                        + " again.");
-              }
-              return call;
-            });
+    var replayed = systemReplay.await(call.timeout());
+    if (call.caller().isPresent() || !policy.name().startsWith(AuthServiceGrpc.SERVICE_NAME)) {
+      for (var group : seatReplays) {
+        replayed = replayed.thenCompose(before -> group.await(call.timeout()));
+      }
+    }
+    return replayed.handle(
+        (known, failure) -> {
+          if (failure != null) {
+            throw ApiErrors.of(
+                ErrorReason.NOT_READY,
+                "This node has not caught up since its start. This call did nothing; try"
+                    + " again.");
+          }
+          return call;
+        });
   }
 
   private CallContext.CallDeadline deadlineOf(MethodPolicy policy, Metadata metadata) {

@@ -5,7 +5,6 @@ import dev.usher.error.ErrorReason;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.Batcher;
 import dev.usher.replica.ClusterFeature;
-import dev.usher.replica.ClusterVersion;
 import dev.usher.replica.CommandVersions;
 import dev.usher.replica.Proposal;
 import dev.usher.replica.ProposalOutcome;
@@ -52,8 +51,6 @@ public final class SeatGroups {
   /** One for each group: a capture's record shares its entry with others made meanwhile. */
   private final List<Batcher<CaptureRequest, SeatOutcome>> captures;
 
-  private volatile boolean knowsVersions;
-
   public SeatGroups(List<Replica<SeatGroupView>> groups) {
     if (groups.isEmpty()) {
       throw new IllegalArgumentException("at least one seat group is needed");
@@ -91,17 +88,6 @@ public final class SeatGroups {
     var crc = new CRC32C();
     crc.update(id.getBytes(StandardCharsets.UTF_8));
     return (int) (crc.getValue() % groups.size());
-  }
-
-  /**
-   * Completes once this node has the cluster versions that the groups had at its start. While it
-   * replays its logs it sees older ones, and would make commands without what they lack.
-   */
-  public CompletionStage<Void> awaitVersions(Duration timeout) {
-    return knowsVersions
-            || groups.stream().allMatch(group -> group.clusterVersion() == ClusterVersion.NEWEST)
-        ? CompletableFuture.completedStage(null)
-        : readEach((number, view) -> number, timeout).thenRun(() -> knowsVersions = true);
   }
 
   /** Linearizable read of all groups as one sorted list. Fails if any group has no leader. */

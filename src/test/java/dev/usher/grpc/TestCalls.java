@@ -4,12 +4,15 @@ import com.typesafe.config.ConfigFactory;
 import dev.usher.auth.audit.AuditLogs;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryState;
+import dev.usher.directory.AccountDirectoryView;
 import dev.usher.environment.trace.CallTracer;
 import dev.usher.grpc.limit.CallLimiter;
 import dev.usher.grpc.limit.ClientAddress;
 import dev.usher.grpc.limit.LimitSettings;
 import dev.usher.raft.GroupId;
+import dev.usher.replica.Replica;
 import dev.usher.replica.statemachine.LocalReplica;
+import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.state.SeatGroupState;
 import dev.usher.seats.storage.ScratchFile;
@@ -25,14 +28,27 @@ public final class TestCalls {
 
   /** Over empty groups, and without sessions. */
   static CallAuthorizer authorizer(ActorSystem<?> system, AuditLogs audit, BookingCallers links) {
+    var seats = new SeatGroupState(0, ScratchFile.Factory.inTemporaryDirectory());
+    return authorizer(
+        system,
+        audit,
+        links,
+        new LocalReplica<>(new GroupId("system"), new AccountDirectoryState()),
+        new LocalReplica<>(new GroupId("seats-0"), seats));
+  }
+
+  static CallAuthorizer authorizer(
+      ActorSystem<?> system,
+      AuditLogs audit,
+      BookingCallers links,
+      Replica<AccountDirectoryView> directory,
+      Replica<SeatGroupView> seats) {
     var config = ConfigFactory.parseResources("usher.conf").getConfig("usher.limits");
     var limits = new CallLimiter(LimitSettings.from(config), () -> 0);
-    var seats = new SeatGroupState(0, ScratchFile.Factory.inTemporaryDirectory());
     var backend =
         new CallContext.Backend(
-            new SeatGroups(List.of(new LocalReplica<>(new GroupId("seats-0"), seats))),
-            new AccountDirectoryClient(
-                new LocalReplica<>(new GroupId("system"), new AccountDirectoryState())),
+            new SeatGroups(List.of(seats)),
+            new AccountDirectoryClient(directory),
             new Random(1),
             new ExpensiveCalls(limits, system.executionContext()));
     return new CallAuthorizer(

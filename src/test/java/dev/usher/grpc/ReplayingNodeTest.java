@@ -1,41 +1,50 @@
-package dev.usher.grpc.catalog;
+package dev.usher.grpc;
 
+import static java.util.concurrent.CompletableFuture.completedStage;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Int32Value;
+import com.google.protobuf.Message;
+import dev.usher.api.auth.v1.SignUpRequest;
 import dev.usher.api.catalog.v1.CreateVenueRequest;
 import dev.usher.api.catalog.v1.Venue;
+import dev.usher.api.waitlist.v1.OpenWaitlistLinkRequest;
+import dev.usher.auth.audit.AuditLog;
+import dev.usher.auth.audit.AuditLogs;
+import dev.usher.directory.AccountDirectoryView;
 import dev.usher.grpc.booking.SeatWatch;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.GrpcTestClient;
 import dev.usher.grpc.testing.TestAccounts;
-import dev.usher.raft.GroupId;
-import dev.usher.raft.NodeId;
 import dev.usher.replica.ClusterVersion;
-import dev.usher.replica.Proposal;
-import dev.usher.replica.ProposalOutcome;
 import dev.usher.replica.Replica;
+import dev.usher.replica.statemachine.ForwardingReplica;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import org.apache.pekko.grpc.javadsl.MetadataBuilder;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A node has restarted, and has not applied the entry that has raised the cluster version. */
 class ReplayingNodeTest {
   private static final String CREATE = "usher.catalog.v1.CatalogService/CreateVenue";
 
   @AutoClose private final EdgeFixture edge = new EdgeFixture();
-  private final SeatGroups seats =
-      new SeatGroups(List.of(new Replaying(edge.first, new AtomicBoolean()), edge.second));
+  private final Replica<AccountDirectoryView> system =
+      new Replaying<>(edge.system, new AtomicBoolean());
+  private final Replica<SeatGroupView> first = new Replaying<>(edge.first, new AtomicBoolean());
+  private final SeatGroups seats = new SeatGroups(List.of(first, edge.second));
 
   @AutoClose
   private final GrpcTestClient restarted =
@@ -61,15 +70,44 @@ class ReplayingNodeTest {
         .isEqualTo(edge.client.call(CREATE, request, type, TestAccounts.ORGANIZER));
   }
 
-  private record Replaying(Replica<SeatGroupView> origin, AtomicBoolean hasCaughtUp)
-      implements Replica<SeatGroupView> {
+  @Test
+  void aSignUpWaitsOnlyForTheSystemGroup(@TempDir Path dir) throws IOException {
+    edge.first.setAvailable(false);
+
+    assertThat(versionSeenBy(SignUpRequest.getDefaultInstance(), system, dir))
+        .isEqualTo(ClusterVersion.NEWEST);
+  }
+
+  @Test
+  void otherWritesWithoutASessionWaitForTheSeats(@TempDir Path dir) throws IOException {
+    assertThat(versionSeenBy(OpenWaitlistLinkRequest.getDefaultInstance(), first, dir))
+        .isEqualTo(ClusterVersion.NEWEST);
+  }
+
+  private int versionSeenBy(Message request, Replica<?> group, Path dir) throws IOException {
+    try (var audit =
+        AuditLogs.open(dir, new AuditLog.Limits(1 << 20, Duration.ZERO), InstantSource.system())) {
+      return TestCalls.authorizer(
+              edge.kit.system(), audit, (call, token, name) -> completedStage(call), system, first)
+          .unary(
+              request,
+              new MetadataBuilder().build(),
+              call -> completedStage(Int32Value.of(group.clusterVersion())))
+          .toCompletableFuture()
+          .join()
+          .getValue();
+    }
+  }
+
+  private record Replaying<V>(Replica<V> origin, AtomicBoolean hasCaughtUp)
+      implements ForwardingReplica<V> {
     @Override
     public int clusterVersion() {
       return hasCaughtUp.get() ? origin.clusterVersion() : ClusterVersion.V1;
     }
 
     @Override
-    public <R> CompletionStage<R> read(Function<SeatGroupView, R> query, Duration timeout) {
+    public <R> CompletionStage<R> read(Function<V, R> query, Duration timeout) {
       return origin.read(
           view -> {
             hasCaughtUp.set(true);
@@ -79,28 +117,8 @@ class ReplayingNodeTest {
     }
 
     @Override
-    public <R> CompletionStage<R> readStale(Function<SeatGroupView, R> query) {
-      return origin.readStale(query);
-    }
-
-    @Override
-    public CompletionStage<ProposalOutcome> propose(Proposal proposal, Duration timeout) {
-      return origin.propose(proposal, timeout);
-    }
-
-    @Override
-    public GroupId group() {
-      return origin.group();
-    }
-
-    @Override
     public boolean isLeader() {
       return false;
-    }
-
-    @Override
-    public Optional<NodeId> leader() {
-      return origin.leader();
     }
   }
 }
