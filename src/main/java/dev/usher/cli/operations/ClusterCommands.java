@@ -272,7 +272,11 @@ public final class ClusterCommands {
     @Override
     protected final int run(UsherClient client) {
       var status = change(client, ShortNames.expand("nodes", node), newRequestId());
-      return print(status, () -> statusTable(status));
+      return print(status, () -> describe(status));
+    }
+
+    String describe(ClusterStatus status) {
+      return statusTable(status);
     }
   }
 
@@ -336,6 +340,18 @@ public final class ClusterCommands {
       return client.call(
           ClusterServiceGrpc.getRemoveMemberMethod(),
           RemoveMemberRequest.newBuilder().setName(name).setRequestId(requestId).build());
+    }
+
+    /** The removed node itself may have answered. To it, all the others look dead. */
+    @Override
+    String describe(ClusterStatus status) {
+      var name = ShortNames.expand("nodes", node);
+      return status.getNodesList().stream()
+              .anyMatch(listed -> listed.getName().equals(name) && listed.getReachable())
+          ? "Removed "
+              + ShortNames.id(name)
+              + ".\n→ Stop it, then ask the others: usher cluster status"
+          : statusTable(status);
     }
   }
 

@@ -81,6 +81,19 @@ class ClusterCommandsTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"node-1, Removed node-1.", "nodes/node-1, Removed node-1.", "node-2, NODE"})
+  void removeShowsNoTableOfTheRemovedNode(String removed, String start) throws IOException {
+    try (var node =
+        FakeNode.start(
+            new Answering<>(ClusterServiceGrpc.getRemoveMemberMethod(), request -> STATUS))) {
+      var terminals = TestTerminal.piped("");
+
+      assertThat(run(terminals, node, "cluster", "remove", removed)).isZero();
+      assertThat(terminals.out()).startsWith(start);
+    }
+  }
+
   @Test
   void watchPrintsALinePerChangeInAPipe() throws IOException {
     try (var node = watched()) {
