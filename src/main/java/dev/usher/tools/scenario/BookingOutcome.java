@@ -1,6 +1,7 @@
 package dev.usher.tools.scenario;
 
 import dev.usher.cli.client.CallFailedException;
+import dev.usher.error.ErrorReason;
 import io.grpc.Status;
 
 /** The final result of a buyer's attempt to book a seat. */
@@ -36,7 +37,8 @@ public sealed interface BookingOutcome {
   }
 
   static BookingOutcome of(CallFailedException e) {
-    if (e.code() == Status.Code.FAILED_PRECONDITION && !e.reason().isEmpty()) {
+    if ((e.code() == Status.Code.FAILED_PRECONDITION && !e.reason().isEmpty())
+        || e.reason().equals(ErrorReason.SEAT_LIMIT_PER_USER.name())) {
       return new Refused(e.reason());
     }
     return new Failed(e.reason().isEmpty() ? e.code() + ": " + e.getMessage() : e.reason());
