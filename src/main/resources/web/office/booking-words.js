@@ -309,7 +309,8 @@ export const b = ownWords({
     resend: 'Karten erneut senden',
     correctHint:
       'Mit einer korrigierten Adresse bekommt diese Buchung einen neuen Link und neue Codes. Die frühere E-Mail gilt nicht mehr.',
-    vouchersStay: 'Gutscheine behalten ihre Codes. Könnten Fremde einen haben, lassen Sie ihn zurücknehmen oder entwerten.',
+    vouchersStay:
+      'Gutscheine behalten ihre Codes. Könnten Fremde einen haben, lassen Sie ihn zurücknehmen oder entwerten.',
     accountHint: 'Die Adresse eines Kontos kann nur ändern, wem es gehört.',
     resent: (email) => `Die Karten gehen an ${email}.`,
     reissue: 'Neu ausstellen',
