@@ -10,6 +10,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** The JDK's timers, threads and random numbers. */
 record SystemEnvironment(InstantSource clock) implements Environment {
@@ -48,6 +49,7 @@ record SystemEnvironment(InstantSource clock) implements Environment {
 
   @Override
   public ExecutorService pool(String name, int maxRunning, int maxWaiting) {
+    var count = new AtomicInteger();
     var threads =
         new ThreadPoolExecutor(
             maxRunning,
@@ -55,7 +57,7 @@ record SystemEnvironment(InstantSource clock) implements Environment {
             1,
             TimeUnit.MINUTES,
             new ArrayBlockingQueue<>(maxWaiting),
-            Thread.ofPlatform().name("usher-" + name + "-", 1).daemon().factory());
+            work -> new Waiting.PoolThread(work, "usher-" + name + "-" + count.incrementAndGet()));
     threads.allowCoreThreadTimeOut(true);
     return threads;
   }

@@ -1,5 +1,7 @@
 package dev.usher.grpc;
 
+import static dev.usher.environment.Waiting.await;
+
 import com.google.protobuf.Empty;
 import com.google.protobuf.Message;
 import dev.usher.auth.AuthActorMessages;
@@ -41,7 +43,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * An authorized call: its caller and deadline, the problems of its fields, and its access to the
  * groups. Once a field has a violation, every read and proposal throws it, and so does the
- * response.
+ * response. Reads and proposals wait for their result; a query itself runs in the group's actor,
+ * and must not wait.
  */
 public final class CallContext {
   /**
@@ -53,7 +56,8 @@ public final class CallContext {
       SeatGroups seats,
       AccountDirectoryClient directory,
       RandomGenerator random,
-      ExpensiveCalls turns) {}
+      ExpensiveCalls turns,
+      CallThreads threads) {}
 
   private final @Nullable Backend backend;
   private final Message request;
@@ -248,61 +252,115 @@ public final class CallContext {
   }
 
   /** Linearizable read of the seat group of an event or venue. */
-  public <R> CompletionStage<R> read(String id, Function<SeatGroupView, R> query) {
-    return seats().groupOf(id).read(query, timeout());
+  public <R> R read(String id, Function<SeatGroupView, R> query) {
+    return await(seats().groupOf(id).read(query, timeout()));
   }
 
   /** Linearizable read of all seat groups as one sorted list. */
-  public <R> CompletionStage<List<R>> readAll(
-      Function<SeatGroupView, List<R>> query, Comparator<? super R> order) {
-    return seats().readAll(query, order, timeout());
+  public <R> List<R> readAll(Function<SeatGroupView, List<R>> query, Comparator<? super R> order) {
+    return await(seats().readAll(query, order, timeout()));
   }
 
   /** Linearizable read of the system group. */
-  public <R> CompletionStage<R> readDirectory(Function<AccountDirectoryView, R> query) {
-    return directory().read(query, timeout());
+  public <R> R readDirectory(Function<AccountDirectoryView, R> query) {
+    return await(directory().read(query, timeout()));
   }
 
-  /** Proposes under the {@link #requestKey}. A command that is not applied fails with its error. */
-  public CompletionStage<Done> propose(SeatCommand command) {
+  /** Proposes under the {@link #requestKey}. A command that is not applied throws its error. */
+  public Done propose(SeatCommand command) {
     return propose(requestKey(), command);
   }
 
   /**
    * @param key empty for a command that may be applied again
    */
-  public CompletionStage<Done> propose(String key, SeatCommand command) {
+  public Done propose(String key, SeatCommand command) {
     return propose(seats().groupOf(command), key, command);
   }
 
   /** For a command that names no event or venue. */
-  public CompletionStage<Done> propose(
+  public Done propose(Replica<SeatGroupView> group, String key, SeatCommand command) {
+    check();
+    var outcome = await(SeatGroups.propose(group, key, command, timeout()));
+    return ApiErrors.requireApplied(outcome, group.leader()).done();
+  }
+
+  /** Proposes to the system group; see {@link AccountDirectoryClient#propose}. */
+  public void propose(String key, Bytes fingerprint, DirectoryCommand command) {
+    var outcome = await(directory().propose(key, fingerprint, command, timeout()));
+    ApiErrors.requireApplied(outcome, directory().replica().leader());
+  }
+
+  /**
+   * Runs work that waits on {@linkplain CallThreads a thread of its own}. If a saga cannot make a
+   * step, the work fails with the error of that step.
+   */
+  public <T> CompletionStage<T> start(Supplier<T> work) {
+    return backend().threads().start(() -> withErrorsOfSteps(work));
+  }
+
+  private <T> T withErrorsOfSteps(Supplier<T> work) {
+    try {
+      return work.get();
+    } catch (SeatSteps.StepException step) {
+      // Throws, since the step was not applied.
+      ApiErrors.requireApplied(step.outcome(), seats().groupOf(step.eventId()).leader());
+      throw step;
+    }
+  }
+
+  /** Runs work in the caller's turn; see {@link ExpensiveCalls}. */
+  public <T> T inTurn(Supplier<T> work) {
+    return await(inTurnAsync(() -> start(work)));
+  }
+
+  /** As {@link #inTurn}, for work that does not wait. */
+  public <T> CompletionStage<T> inTurnAsync(Supplier<CompletionStage<T>> work) {
+    return backend().turns().inTurn(this, work);
+  }
+
+  public <R> CompletionStage<R> readAsync(String id, Function<SeatGroupView, R> query) {
+    return seats().groupOf(id).read(query, timeout());
+  }
+
+  public <R> CompletionStage<List<R>> readAllAsync(
+      Function<SeatGroupView, List<R>> query, Comparator<? super R> order) {
+    return seats().readAll(query, order, timeout());
+  }
+
+  public <R> CompletionStage<R> readDirectoryAsync(Function<AccountDirectoryView, R> query) {
+    return directory().read(query, timeout());
+  }
+
+  public CompletionStage<Done> proposeAsync(SeatCommand command) {
+    return proposeAsync(requestKey(), command);
+  }
+
+  public CompletionStage<Done> proposeAsync(String key, SeatCommand command) {
+    return proposeAsync(seats().groupOf(command), key, command);
+  }
+
+  public CompletionStage<Done> proposeAsync(
       Replica<SeatGroupView> group, String key, SeatCommand command) {
     check();
     return SeatGroups.propose(group, key, command, timeout())
         .thenApply(outcome -> ApiErrors.requireApplied(outcome, group.leader()).done());
   }
 
-  /** Proposes to the system group; see {@link AccountDirectoryClient#propose}. */
-  public CompletionStage<Void> propose(String key, Bytes fingerprint, DirectoryCommand command) {
+  public CompletionStage<Void> proposeAsync(
+      String key, Bytes fingerprint, DirectoryCommand command) {
     var directory = directory();
     return directory
         .propose(key, fingerprint, command, timeout())
         .thenAccept(outcome -> ApiErrors.requireApplied(outcome, directory.replica().leader()));
   }
 
-  /** Fails with the error of the step that a saga could not make. */
   public <T> CompletionStage<T> stepFailed(Throwable failure) {
     if (ExceptionMapper.unwrap(failure) instanceof SeatSteps.StepException step) {
       // Throws, since the step was not applied.
       ApiErrors.requireApplied(step.outcome(), seats().groupOf(step.eventId()).leader());
     }
     return CompletableFuture.failedStage(failure);
-  }
-
-  /** Runs work in the caller's turn; see {@link ExpensiveCalls}. */
-  public <T> CompletionStage<T> inTurn(Supplier<CompletionStage<T>> work) {
-    return backend().turns().inTurn(this, work);
   }
 
   /**

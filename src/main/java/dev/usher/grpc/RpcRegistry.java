@@ -43,7 +43,25 @@ public final class RpcRegistry {
     return new RpcRegistry(authorizer, precondition.andThen(check), methods);
   }
 
+  /** The handler runs on {@linkplain CallThreads a virtual thread}, and may wait. */
   public <Q extends Message, R> void unary(
+      MethodDescriptor<Q, R> method, BiFunction<Q, CallContext, R> handler) {
+    unaryAsync(method, onItsOwnThread(handler));
+  }
+
+  /** A unary method whose whole handler runs {@linkplain CallContext#inTurn in turn}. */
+  public <Q extends Message, R> void expensive(
+      MethodDescriptor<Q, R> method, BiFunction<Q, CallContext, R> handler) {
+    expensiveAsync(method, onItsOwnThread(handler));
+  }
+
+  private static <Q, R> BiFunction<Q, CallContext, CompletionStage<R>> onItsOwnThread(
+      BiFunction<Q, CallContext, R> handler) {
+    return (in, call) -> call.start(() -> handler.apply(in, call));
+  }
+
+  /** For the reads of a crowd: the handler gets no thread, and must not wait. */
+  public <Q extends Message, R> void unaryAsync(
       MethodDescriptor<Q, R> method, BiFunction<Q, CallContext, CompletionStage<R>> handler) {
     add(
         method,
@@ -58,10 +76,9 @@ public final class RpcRegistry {
                 }));
   }
 
-  /** A unary method whose whole handler runs {@linkplain CallContext#inTurn in turn}. */
-  public <Q extends Message, R> void expensive(
+  public <Q extends Message, R> void expensiveAsync(
       MethodDescriptor<Q, R> method, BiFunction<Q, CallContext, CompletionStage<R>> handler) {
-    unary(method, (in, call) -> call.inTurn(() -> handler.apply(in, call)));
+    unaryAsync(method, (in, call) -> call.inTurnAsync(() -> handler.apply(in, call)));
   }
 
   /** A unary method for health probes: it has no caller, deadline or trace. */

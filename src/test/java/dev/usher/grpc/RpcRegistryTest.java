@@ -19,7 +19,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.grpc.javadsl.MetadataBuilder;
 import org.apache.pekko.stream.javadsl.Source;
@@ -31,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RpcRegistryTest {
   private static final MethodDescriptor<GetEventRequest, Event> GET =
       CatalogServiceGrpc.getGetEventMethod();
-  private static final CompletionStage<Event> EVENT = completedFuture(Event.getDefaultInstance());
+  private static final Event EVENT = Event.getDefaultInstance();
 
   @AutoClose("shutdownTestKit")
   private static final ActorTestKit KIT = ActorTestKit.create();

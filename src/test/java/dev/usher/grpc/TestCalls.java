@@ -5,6 +5,7 @@ import dev.usher.auth.audit.AuditLogs;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryState;
 import dev.usher.directory.AccountDirectoryView;
+import dev.usher.environment.Environment;
 import dev.usher.environment.trace.CallTracer;
 import dev.usher.grpc.limit.CallLimiter;
 import dev.usher.grpc.limit.ClientAddress;
@@ -50,7 +51,8 @@ public final class TestCalls {
             new SeatGroups(List.of(seats)),
             new AccountDirectoryClient(directory),
             new Random(1),
-            new ExpensiveCalls(limits, system.executionContext()));
+            new ExpensiveCalls(limits, system.executionContext()),
+            new CallThreads(Environment.system()));
     return new CallAuthorizer(
         system,
         system.ignoreRef(),

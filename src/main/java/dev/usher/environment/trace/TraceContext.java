@@ -10,6 +10,7 @@ import io.opentelemetry.context.Context;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -93,6 +94,18 @@ public final class TraceContext {
                         ? resumed.complete(result)
                         : resumed.completeExceptionally(failure)));
     return resumed;
+  }
+
+  /** The executor, with its tasks running in this context. */
+  public Executor carriedTo(Executor executor) {
+    return task ->
+        executor.execute(
+            () ->
+                run(
+                    () -> {
+                      task.run();
+                      return task;
+                    }));
   }
 
   /** Outcomes are records, such as {@code Declined}. */

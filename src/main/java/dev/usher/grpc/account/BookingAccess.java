@@ -76,7 +76,7 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory)
     return read(eventOf(ids), ids.group(2), call)
         .thenCompose(
             booking ->
-                call.readDirectory(
+                call.readDirectoryAsync(
                     view ->
                         LinkSigner.of(view)
                             .flatMap(
@@ -98,7 +98,7 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory)
 
   /** With only its ids if there is none, as while its payment is unfinished. */
   private CompletionStage<BookingRecord> read(String eventId, String bookingId, CallContext call) {
-    return call.read(
+    return call.readAsync(
             eventId,
             view ->
                 Orders.isOrder(eventId)
@@ -263,7 +263,7 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory)
     var query =
         UserBookingsQuery.newest(
             guest.userId(), AccountDirectoryLimits.MAX_BOOKING_ADDRESSES_PER_USER + 1);
-    return call.readAll(
+    return call.readAllAsync(
         view ->
             purchases(view, query)
                 .map(ref -> User.bookingKey(ref.getEventId(), ref.getBookingId()))

@@ -273,7 +273,7 @@ public final class BuyerRpcHandler {
             .setUserId(created.user().userId())
             .setStayInShare(buyerLimits.bind(call.client(), created.user()))
             .build();
-    return call.readAll(
+    return call.readAllAsync(
             view ->
                 view.holdsOf(call.userId()).stream()
                     .map(live -> live.hold().getEventId())
@@ -290,7 +290,7 @@ public final class BuyerRpcHandler {
   }
 
   private CompletableFuture<?> adopt(AdoptHolds command, CallContext call) {
-    return call.propose("", SeatCommand.newBuilder().setAdoptHolds(command).build())
+    return call.proposeAsync("", SeatCommand.newBuilder().setAdoptHolds(command).build())
         .toCompletableFuture();
   }
 

@@ -38,7 +38,7 @@ public final class CustomerGrpcService {
   }
 
   public void register(RpcRegistry rpcs) {
-    rpcs.unary(CustomerServiceGrpc.getImportCustomersMethod(), this::importCustomers);
+    rpcs.unaryAsync(CustomerServiceGrpc.getImportCustomersMethod(), this::importCustomers);
   }
 
   private CompletionStage<ImportCustomersResponse> importCustomers(

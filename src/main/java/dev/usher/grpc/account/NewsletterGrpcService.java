@@ -40,11 +40,12 @@ public record NewsletterGrpcService(LinkMailer links, LinkSigners signers, Insta
   private record Known(HouseSettings house, Optional<ConsentRecord> consent) {}
 
   public void register(RpcRegistry rpcs) {
-    rpcs.unary(NewsletterServiceGrpc.getGiveConsentMethod(), this::give);
-    rpcs.unary(NewsletterServiceGrpc.getConfirmConsentMethod(), this::confirm);
-    rpcs.unary(NewsletterServiceGrpc.getGetConsentMethod(), (in, call) -> get(in.getEmail(), call));
-    rpcs.unary(NewsletterServiceGrpc.getWithdrawConsentMethod(), this::withdraw);
-    rpcs.unary(NewsletterServiceGrpc.getWithdrawConsentByLinkMethod(), this::withdrawByLink);
+    rpcs.unaryAsync(NewsletterServiceGrpc.getGiveConsentMethod(), this::give);
+    rpcs.unaryAsync(NewsletterServiceGrpc.getConfirmConsentMethod(), this::confirm);
+    rpcs.unaryAsync(
+        NewsletterServiceGrpc.getGetConsentMethod(), (in, call) -> get(in.getEmail(), call));
+    rpcs.unaryAsync(NewsletterServiceGrpc.getWithdrawConsentMethod(), this::withdraw);
+    rpcs.unaryAsync(NewsletterServiceGrpc.getWithdrawConsentByLinkMethod(), this::withdrawByLink);
   }
 
   private CompletionStage<Consent> give(GiveConsentRequest in, CallContext call) {
@@ -57,7 +58,7 @@ public record NewsletterGrpcService(LinkMailer links, LinkSigners signers, Insta
     return tokens(call)
         .thenCompose(
             exist ->
-                call.readDirectory(
+                call.readDirectoryAsync(
                     view -> new Known(view.house(), view.consents().find(user.email()))))
         .thenCompose(
             known -> {
@@ -100,7 +101,7 @@ public record NewsletterGrpcService(LinkMailer links, LinkSigners signers, Insta
   private static CompletionStage<Consent> record(
       String key, Message in, RecordConsent.Builder command, CallContext call) {
     var email = command.getTick().getEmail();
-    return call.propose(
+    return call.proposeAsync(
             key,
             new StateDigest().add(in).finish(),
             DirectoryCommand.newBuilder().setRecordConsent(command).build())
@@ -123,7 +124,7 @@ public record NewsletterGrpcService(LinkMailer links, LinkSigners signers, Insta
 
   private static CompletionStage<Consent> read(
       Function<ConsentView, Optional<ConsentRecord>> query, CallContext call) {
-    return call.readDirectory(
+    return call.readDirectoryAsync(
         view ->
             query
                 .apply(view.consents())
@@ -140,7 +141,7 @@ public record NewsletterGrpcService(LinkMailer links, LinkSigners signers, Insta
                 throw ApiErrors.of(
                     ErrorReason.RESOURCE_NOT_FOUND, "No consent of this address was found.");
               }
-              return call.propose(
+              return call.proposeAsync(
                   call.requestKey(),
                   new StateDigest().add(in).finish(),
                   end(found.getEmailSha256(), in.getErase()));
@@ -150,7 +151,7 @@ public record NewsletterGrpcService(LinkMailer links, LinkSigners signers, Insta
 
   private CompletionStage<Empty> withdrawByLink(WithdrawConsentByLinkRequest in, CallContext call) {
     return open(in.getToken(), ConsentTokens::checkWithdrawal, call)
-        .thenCompose(hash -> call.propose("", Bytes.EMPTY, end(hash, false)))
+        .thenCompose(hash -> call.proposeAsync("", Bytes.EMPTY, end(hash, false)))
         .thenApply(applied -> Empty.getDefaultInstance());
   }
 

@@ -46,7 +46,7 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
       return CompletableFuture.completedStage(booking);
     }
     var ids = ResourceNames.match(booking.getName(), "events", "bookings").orElseThrow();
-    return call.readDirectory(view -> view.user(buyerId))
+    return call.readDirectoryAsync(view -> view.user(buyerId))
         .thenApply(
             buyer ->
                 buyer
@@ -64,7 +64,7 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
     ApiErrors.requireSupported(
         ClusterFeature.PROVED_ADDRESSES.isOn(List.of(group, call.directory().replica())));
 
-    return call.read(name.eventId(), view -> view.booking(name.eventId(), name.id()))
+    return call.readAsync(name.eventId(), view -> view.booking(name.eventId(), name.id()))
         .thenApply(
             found ->
                 found
@@ -88,7 +88,7 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
   }
 
   private CompletionStage<User> buyerOf(BookingRecord booking, CallContext call) {
-    return call.readDirectory(view -> view.user(booking.getUserId()))
+    return call.readDirectoryAsync(view -> view.user(booking.getUserId()))
         .thenApply(
             buyer -> {
               if (buyer.isEmpty()) {
@@ -134,7 +134,7 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
           User.bookingKey(part.getBooking().getEventId(), part.getBooking().getBookingId()));
     }
     var fingerprint = Bytes.wrap(RequestIds.sha256(address.getBooking(), email));
-    return call.propose(
+    return call.proposeAsync(
         call.requestKey(),
         fingerprint,
         DirectoryCommand.newBuilder().setSetBookingAddress(command).build());
@@ -157,12 +157,12 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
   private static CompletionStage<Done> renewPart(User buyer, BookingRef part, CallContext call) {
     var command =
         SeatCommand.newBuilder().setRedirectTickets(renewal(buyer, part, call).setWithOrder(true));
-    return call.read(
+    return call.readAsync(
             part.getEventId(), view -> view.booking(part.getEventId(), part.getBookingId()))
         .thenCompose(
             found ->
                 found.filter(Orders::isPart).isPresent()
-                    ? call.propose("", command.build())
+                    ? call.proposeAsync("", command.build())
                     : CompletableFuture.completedStage(Done.getDefaultInstance()));
   }
 
@@ -179,7 +179,7 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
     var address = buyer.addressOf(booking.getEventId(), booking.getBookingId());
     boolean isBuyer = buyer.userId().equals(call.userId());
     var command = renewal(buyer, Exchanges.refOf(booking), call);
-    return call.propose(SeatCommand.newBuilder().setRedirectTickets(command).build())
+    return call.proposeAsync(SeatCommand.newBuilder().setRedirectTickets(command).build())
         .thenApply(Done::getBooking)
         .thenCompose(
             record -> {

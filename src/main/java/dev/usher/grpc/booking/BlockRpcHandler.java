@@ -122,7 +122,7 @@ final class BlockRpcHandler {
 
   private CompletionStage<BlockChange> propose(
       String eventId, SeatCommand command, CallContext call) {
-    return call.propose(command)
+    return call.proposeAsync(command)
         .thenApply(
             done -> {
               var change = done.getBlockChange();
@@ -140,7 +140,7 @@ final class BlockRpcHandler {
 
   CompletionStage<ListBlocksResponse> list(ListBlocksRequest in, CallContext call) {
     var eventId = ResourceNames.parse(in.getParent(), "events", "parent", call.fields());
-    return call.read(
+    return call.readAsync(
             eventId,
             view ->
                 view.event(eventId)

@@ -75,27 +75,27 @@ public final class BookingGrpcService {
     var credits = new CreditRpcHandler(coordinator, environment);
     var addresses = new AddressRpcHandler(mails, buyers);
     var transfers = new TransferRpcHandler(mails, buyers);
-    rpcs.unary(BookingServiceGrpc.getListSeatsMethod(), this::listSeats);
-    rpcs.expensive(BookingServiceGrpc.getSuggestSeatsMethod(), offers::suggest);
+    rpcs.unaryAsync(BookingServiceGrpc.getListSeatsMethod(), this::listSeats);
+    rpcs.expensiveAsync(BookingServiceGrpc.getSuggestSeatsMethod(), offers::suggest);
     rpcs.stream(BookingServiceGrpc.getWatchSeatsMethod(), this::watchSeats);
-    rpcs.unary(BookingServiceGrpc.getBlockSeatsMethod(), blocks::block);
-    rpcs.unary(BookingServiceGrpc.getUnblockSeatsMethod(), blocks::unblock);
-    rpcs.unary(BookingServiceGrpc.getListBlocksMethod(), blocks::list);
-    rpcs.unary(BookingServiceGrpc.getCreatePromoCodeMethod(), promoCodes::create);
-    rpcs.unary(BookingServiceGrpc.getUpdatePromoCodeMethod(), promoCodes::update);
-    rpcs.unary(BookingServiceGrpc.getListPromoCodesMethod(), promoCodes::list);
-    rpcs.unary(BookingServiceGrpc.getDeletePromoCodeMethod(), promoCodes::delete);
-    rpcs.unary(BookingServiceGrpc.getCheckPromoCodeMethod(), promoCodes::check);
-    rpcs.unary(BookingServiceGrpc.getFindPromoCodeMethod(), promoCodes::find);
-    rpcs.unary(BookingServiceGrpc.getCreateHoldMethod(), holds::create);
-    rpcs.unary(BookingServiceGrpc.getGetHoldMethod(), holds::get);
-    rpcs.unary(BookingServiceGrpc.getListHoldsMethod(), holds::list);
-    rpcs.unary(BookingServiceGrpc.getUpdateHoldMethod(), holds::update);
-    rpcs.unary(BookingServiceGrpc.getExtendHoldMethod(), holds::extend);
-    rpcs.unary(BookingServiceGrpc.getDeleteHoldMethod(), holds::delete);
-    rpcs.unary(BookingServiceGrpc.getCreateBookingMethod(), bookings::create);
-    rpcs.unary(BookingServiceGrpc.getPayReservationMethod(), bookings::payReservation);
-    rpcs.unary(
+    rpcs.unaryAsync(BookingServiceGrpc.getBlockSeatsMethod(), blocks::block);
+    rpcs.unaryAsync(BookingServiceGrpc.getUnblockSeatsMethod(), blocks::unblock);
+    rpcs.unaryAsync(BookingServiceGrpc.getListBlocksMethod(), blocks::list);
+    rpcs.unaryAsync(BookingServiceGrpc.getCreatePromoCodeMethod(), promoCodes::create);
+    rpcs.unaryAsync(BookingServiceGrpc.getUpdatePromoCodeMethod(), promoCodes::update);
+    rpcs.unaryAsync(BookingServiceGrpc.getListPromoCodesMethod(), promoCodes::list);
+    rpcs.unaryAsync(BookingServiceGrpc.getDeletePromoCodeMethod(), promoCodes::delete);
+    rpcs.unaryAsync(BookingServiceGrpc.getCheckPromoCodeMethod(), promoCodes::check);
+    rpcs.unaryAsync(BookingServiceGrpc.getFindPromoCodeMethod(), promoCodes::find);
+    rpcs.unaryAsync(BookingServiceGrpc.getCreateHoldMethod(), holds::create);
+    rpcs.unaryAsync(BookingServiceGrpc.getGetHoldMethod(), holds::get);
+    rpcs.unaryAsync(BookingServiceGrpc.getListHoldsMethod(), holds::list);
+    rpcs.unaryAsync(BookingServiceGrpc.getUpdateHoldMethod(), holds::update);
+    rpcs.unaryAsync(BookingServiceGrpc.getExtendHoldMethod(), holds::extend);
+    rpcs.unaryAsync(BookingServiceGrpc.getDeleteHoldMethod(), holds::delete);
+    rpcs.unaryAsync(BookingServiceGrpc.getCreateBookingMethod(), bookings::create);
+    rpcs.unaryAsync(BookingServiceGrpc.getPayReservationMethod(), bookings::payReservation);
+    rpcs.unaryAsync(
         BookingServiceGrpc.getGetBookingMethod(),
         (in, call) ->
             bookings
@@ -107,24 +107,24 @@ public final class BookingGrpcService {
                         in.getIncludeEmail()
                             ? addresses.withEmail(booking, call)
                             : CompletableFuture.completedStage(booking)));
-    rpcs.unary(BookingServiceGrpc.getRedirectBookingMethod(), addresses::redirect);
-    rpcs.unary(BookingServiceGrpc.getGetBookingPdfMethod(), pdfs::get);
-    rpcs.unary(BookingServiceGrpc.getGetBookingCalendarMethod(), pdfs::calendar);
-    rpcs.unary(
+    rpcs.unaryAsync(BookingServiceGrpc.getRedirectBookingMethod(), addresses::redirect);
+    rpcs.unaryAsync(BookingServiceGrpc.getGetBookingPdfMethod(), pdfs::get);
+    rpcs.unaryAsync(BookingServiceGrpc.getGetBookingCalendarMethod(), pdfs::calendar);
+    rpcs.unaryAsync(
         BookingServiceGrpc.getListBookingsMethod(),
         (in, call) -> bookings.list(in, call).thenCompose(found -> PartRefunds.add(found, call)));
-    rpcs.unary(
+    rpcs.unaryAsync(
         BookingServiceGrpc.getCancelBookingMethod(),
         (in, call) -> bookings.cancel(in, call).thenCompose(found -> PartRefunds.add(found, call)));
-    rpcs.unary(BookingServiceGrpc.getReturnTicketsMethod(), credits::returnTickets);
-    rpcs.unary(BookingServiceGrpc.getCreditTicketsMethod(), credits::creditTickets);
-    rpcs.unary(BookingServiceGrpc.getTransferTicketMethod(), transfers::transfer);
-    rpcs.unary(BookingServiceGrpc.getReissueTicketMethod(), transfers::reissue);
-    rpcs.unary(BookingServiceGrpc.getRedeemTicketMethod(), this::redeemTicket);
-    rpcs.unary(
+    rpcs.unaryAsync(BookingServiceGrpc.getReturnTicketsMethod(), credits::returnTickets);
+    rpcs.unaryAsync(BookingServiceGrpc.getCreditTicketsMethod(), credits::creditTickets);
+    rpcs.unaryAsync(BookingServiceGrpc.getTransferTicketMethod(), transfers::transfer);
+    rpcs.unaryAsync(BookingServiceGrpc.getReissueTicketMethod(), transfers::reissue);
+    rpcs.unaryAsync(BookingServiceGrpc.getRedeemTicketMethod(), this::redeemTicket);
+    rpcs.unaryAsync(
         BookingServiceGrpc.getListTicketKeysMethod(),
         (in, call) -> ticketCodes.list(call.timeout()));
-    rpcs.unary(BookingServiceGrpc.getRotateTicketKeyMethod(), ticketCodes::rotate);
+    rpcs.unaryAsync(BookingServiceGrpc.getRotateTicketKeyMethod(), ticketCodes::rotate);
   }
 
   private CompletionStage<ListSeatsResponse> listSeats(ListSeatsRequest in, CallContext call) {
@@ -135,7 +135,7 @@ public final class BookingGrpcService {
     if (in.getMapOnly()) {
       return readSeats(in, eventId, call, BookingGrpcService::mapResponse);
     }
-    return call.inTurn(() -> readSeats(in, eventId, call, SeatSnapshot::new))
+    return call.inTurnAsync(() -> readSeats(in, eventId, call, SeatSnapshot::new))
         .thenApply(snapshot -> response(snapshot, pages, window, BlockRpcHandler.seesLabels(call)));
   }
 
@@ -151,7 +151,7 @@ public final class BookingGrpcService {
                 .filter(event -> event.published() || withDrafts)
                 .map(event -> read.apply(view, event));
     var group = call.seats().groupOf(eventId);
-    var found = in.getAllowStale() ? group.readStale(query) : call.read(eventId, query);
+    var found = in.getAllowStale() ? group.readStale(query) : call.readAsync(eventId, query);
     return found.thenApply(result -> result.orElseThrow(() -> ApiErrors.notFound(in.getParent())));
   }
 
@@ -200,7 +200,7 @@ public final class BookingGrpcService {
             call.canSeeDrafts(),
             watchSettings.openTimeout());
     SeatWatch.Opener opener =
-        in.getMapOnly() ? start::open : consumer -> call.inTurn(() -> start.open(consumer));
+        in.getMapOnly() ? start::open : consumer -> call.inTurnAsync(() -> start.open(consumer));
     return Source.fromGraph(new SeatWatch(start, opener, watchSettings, watchPermits, isRush))
         .via(drainControl.untilDraining());
   }
@@ -266,7 +266,7 @@ public final class BookingGrpcService {
                     .setByName(issue.isEmpty() && hasIssues)
                     .setRedemptionId(ResourceIds.redemptionId(call.userId(), requestId)))
             .build();
-    return call.propose(command)
+    return call.proposeAsync(command)
         .thenApply(done -> BookingProtoMapper.ticket(name, done.getRedemption()));
   }
 }

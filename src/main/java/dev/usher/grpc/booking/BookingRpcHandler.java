@@ -88,7 +88,7 @@ public final class BookingRpcHandler {
       order.setExpectedTotal(in.getExpectedTotal());
     }
     var request = parseOrder(order.build(), name.id(), call);
-    return call.read(name.eventId(), view -> view.booking(name.eventId(), name.id()))
+    return call.readAsync(name.eventId(), view -> view.booking(name.eventId(), name.id()))
         .thenApply(
             found ->
                 found
@@ -124,7 +124,7 @@ public final class BookingRpcHandler {
             plan ->
                 plan.isPresent()
                     ? CompletableFuture.completedStage(plan)
-                    : call.read(eventId, view -> view.planOfEvent(eventId)))
+                    : call.readAsync(eventId, view -> view.planOfEvent(eventId)))
         .thenApply(
             plan -> {
               var own = plan.map(found -> found.ownIds(ids)).orElse(ids);
@@ -320,7 +320,7 @@ public final class BookingRpcHandler {
     var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", call.fields());
     call.check();
     record Found(Optional<BookingRecord> record, Optional<Booking> booking) {}
-    return call.read(
+    return call.readAsync(
             name.eventId(),
             view -> {
               var stored = view.booking(name.eventId(), name.id());
@@ -386,7 +386,9 @@ public final class BookingRpcHandler {
                 .map(each -> new UserBooking(user, view.status(each)))
                 .toList();
     var own =
-        eventId.equals(ResourceNames.ANY) ? call.readAll(read, order) : call.read(eventId, read);
+        eventId.equals(ResourceNames.ANY)
+            ? call.readAllAsync(read, order)
+            : call.readAsync(eventId, read);
     return own.thenCombine(
             buyers.access().ofGuests(page, call),
             (mine, ofGuests) ->

@@ -141,7 +141,7 @@ public final class CreditRpcHandler {
     ApiErrors.requireSupported(ClusterFeature.LEDGER.isOn(group));
     if (validateOnly) {
       long nowMs = environment.millis();
-      return call.read(eventId, view -> view.previewCredit(command, nowMs))
+      return call.readAsync(eventId, view -> view.previewCredit(command, nowMs))
           .thenApply(
               result -> {
                 if (result.hasRefusal()) {
@@ -155,7 +155,7 @@ public final class CreditRpcHandler {
             ? requireRoomForCredit(call)
             : CompletableFuture.<Void>completedStage(null);
     return allowed
-        .thenCompose(room -> call.propose(command))
+        .thenCompose(room -> call.proposeAsync(command))
         .thenCompose(
             done ->
                 settle(done.getBooking(), call)

@@ -33,7 +33,7 @@ record HoldRpcHandler(BuyerRules buyers) {
 
   CompletionStage<Hold> get(GetHoldRequest in, CallContext call) {
     var name = ResourceNames.parseEventResource(in.getName(), "holds", "name", call.fields());
-    return call.read(
+    return call.readAsync(
             name.eventId(), view -> view.holdStatus(name.eventId(), name.id(), call.userId()))
         .thenApply(
             status ->
@@ -135,7 +135,7 @@ record HoldRpcHandler(BuyerRules buyers) {
     call.checkWithRequestId();
     var command = SeatCommand.newBuilder().setUpdateHold(update).build();
     return buyers
-        .tryCode(update.getPromoKey(), call, () -> call.propose(command))
+        .tryCode(update.getPromoKey(), call, () -> call.proposeAsync(command))
         .thenApply(done -> BookingProtoMapper.hold(done.getHold()));
   }
 
@@ -153,7 +153,7 @@ record HoldRpcHandler(BuyerRules buyers) {
                     .setTtlMillis(ttlMs)
                     .setByGuest(buyers.holdsAsGuest(call)))
             .build();
-    return call.propose(command).thenApply(done -> BookingProtoMapper.hold(done.getHold()));
+    return call.proposeAsync(command).thenApply(done -> BookingProtoMapper.hold(done.getHold()));
   }
 
   CompletionStage<Empty> delete(DeleteHoldRequest in, CallContext call) {
@@ -167,6 +167,6 @@ record HoldRpcHandler(BuyerRules buyers) {
                     .setHoldId(name.id())
                     .setUserId(call.userId()))
             .build();
-    return call.propose(command).thenApply(done -> Empty.getDefaultInstance());
+    return call.proposeAsync(command).thenApply(done -> Empty.getDefaultInstance());
   }
 }

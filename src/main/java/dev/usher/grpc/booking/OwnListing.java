@@ -40,8 +40,8 @@ record OwnListing<T>(
     var order = Comparator.comparing(position);
     var found =
         eventId.equals(ResourceNames.ANY)
-            ? call.readAll(query, order)
-            : call.read(eventId, query)
+            ? call.readAllAsync(query, order)
+            : call.readAsync(eventId, query)
                 .thenApply(
                     all ->
                         all.stream()

@@ -88,7 +88,7 @@ public final class PdfRpcHandler {
     if (refusal.isPresent()) {
       throw ApiErrors.refusal(refusal.get());
     }
-    return call.readDirectory(view -> view.user(found.booking().getUserId()))
+    return call.readDirectoryAsync(view -> view.user(found.booking().getUserId()))
         .thenApply(
             user ->
                 user.filter(any -> call.has(Role.BOX_OFFICE))
@@ -125,7 +125,8 @@ public final class PdfRpcHandler {
     var group = call.seats().groupOf(name.eventId());
     ApiErrors.requireSupported(ClusterFeature.LEDGER.isOn(group));
     boolean isStaff = call.has(Role.BOX_OFFICE) || call.has(Role.FINANCE);
-    return call.read(name.eventId(), view -> PapersReader.find(view, name.eventId(), name.id()))
+    return call.readAsync(
+            name.eventId(), view -> PapersReader.find(view, name.eventId(), name.id()))
         .thenApply(
             found ->
                 found
@@ -134,7 +135,7 @@ public final class PdfRpcHandler {
                     .orElseThrow(() -> ApiErrors.notFound(bookingName)))
         .thenCompose(
             stored ->
-                call.readDirectory(view -> reader(view, stored, language))
+                call.readDirectoryAsync(view -> reader(view, stored, language))
                     .thenCompose(
                         reader ->
                             papers.complete(

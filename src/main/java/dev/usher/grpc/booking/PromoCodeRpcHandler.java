@@ -170,18 +170,19 @@ public final class PromoCodeRpcHandler {
   /** The event is read first, so that nothing can fail after the change. */
   private CompletionStage<PromoCode> propose(
       String eventId, SeatCommand command, CallContext call) {
-    return call.read(eventId, view -> view.event(eventId))
+    return call.readAsync(eventId, view -> view.event(eventId))
         .thenApply(
             found -> found.orElseThrow(() -> ApiErrors.notFound(ResourceNames.event(eventId))))
         .thenCompose(
-            event -> call.propose(command).thenApply(done -> toProto(done.getPromoCode(), event)));
+            event ->
+                call.proposeAsync(command).thenApply(done -> toProto(done.getPromoCode(), event)));
   }
 
   private record EventCodes(SeatGroupView.Event event, List<PromoCodeStatus> codes) {}
 
   CompletionStage<ListPromoCodesResponse> list(ListPromoCodesRequest in, CallContext call) {
     var eventId = ResourceNames.parse(in.getParent(), "events", "parent", call.fields());
-    return call.read(
+    return call.readAsync(
             eventId,
             view ->
                 view.event(eventId)
@@ -248,7 +249,7 @@ public final class PromoCodeRpcHandler {
         key,
         call,
         () ->
-            call.read(
+            call.readAsync(
                     eventId,
                     view ->
                         view.event(eventId)

@@ -58,7 +58,7 @@ public final class ReservationLinks {
     if (record == null || !areOn(call)) {
       return CompletableFuture.completedStage(booking);
     }
-    return call.readDirectory(view -> view.user(record.getUserId()))
+    return call.readDirectoryAsync(view -> view.user(record.getUserId()))
         .thenCombine(
             buyers.signer(call),
             (customer, signer) ->
@@ -110,7 +110,7 @@ public final class ReservationLinks {
         .setUserId(customer.userId())
         .setBooking(next.getBooking())
         .setEmail(email);
-    return call.propose("", Bytes.EMPTY, command.build());
+    return call.proposeAsync("", Bytes.EMPTY, command.build());
   }
 
   private static String addressOf(User customer, BookingRecord booking) {

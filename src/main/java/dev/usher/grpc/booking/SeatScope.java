@@ -28,7 +28,7 @@ record SeatScope(String section, String row, String category) {
             names ->
                 names.isPresent()
                     ? CompletableFuture.completedStage(names)
-                    : call.read(eventId, view -> view.seatNames(eventId)))
+                    : call.readAsync(eventId, view -> view.seatNames(eventId)))
         .thenApply(names -> names.map(this::spelledAs).orElse(this));
   }
 

@@ -187,7 +187,7 @@ public final class TicketCodeService {
     return expireMs
         .thenCompose(
             ms ->
-                call.propose(
+                call.proposeAsync(
                     call.requestKey(),
                     Bytes.wrap(new byte[] {(byte) (in.getRevokeOldKeys() ? 1 : 0)}),
                     DirectoryCommand.newBuilder()
@@ -221,7 +221,7 @@ public final class TicketCodeService {
   }
 
   private CompletionStage<Void> keepOldKeysUntil(long endMs, CallContext call) {
-    return call.readDirectory(AccountDirectoryView::ticketKeys)
+    return call.readDirectoryAsync(AccountDirectoryView::ticketKeys)
         .thenCompose(
             keys -> {
               var old = keys.map(AccountDirectoryView.TicketKeys::old).orElse(List.of());
@@ -229,7 +229,7 @@ public final class TicketCodeService {
                 return CompletableFuture.completedStage(null);
               }
               var extend = ExtendTicketKeys.newBuilder().setExpireTimeMillis(endMs);
-              return call.propose(
+              return call.proposeAsync(
                   REQUEST_KEY + "/" + random.nextLong(),
                   Bytes.EMPTY,
                   DirectoryCommand.newBuilder().setExtendTicketKeys(extend).build());

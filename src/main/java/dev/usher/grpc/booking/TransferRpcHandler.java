@@ -59,7 +59,7 @@ record TransferRpcHandler(LinkMailer mails, BuyerRules buyers) {
             .setHolderId(recipient.getUserId())
             .addAllSeatIds(seatIds)
             .build();
-    return call.read(name.eventId(), view -> view.previewTransfer(command))
+    return call.readAsync(name.eventId(), view -> view.previewTransfer(command))
         .thenCompose(
             preview -> {
               if (preview.hasRefusal()) {
@@ -82,13 +82,13 @@ record TransferRpcHandler(LinkMailer mails, BuyerRules buyers) {
     mails.count(call.client(), "transfer", recipient.getEmail());
     var create = DirectoryCommand.newBuilder().setCreateRecipient(recipient).build();
     var transfer = SeatCommand.newBuilder().setTransferTickets(command).build();
-    return call.propose("", Bytes.EMPTY, create)
-        .thenCompose(created -> call.propose("", transfer))
+    return call.proposeAsync("", Bytes.EMPTY, create)
+        .thenCompose(created -> call.proposeAsync("", transfer))
         .thenApply(Done::getBooking);
   }
 
   private CompletionStage<Void> requireSameAddress(CreateRecipient recipient, CallContext call) {
-    return call.readDirectory(view -> view.user(recipient.getUserId()))
+    return call.readDirectoryAsync(view -> view.user(recipient.getUserId()))
         .thenAccept(
             known -> {
               if (known.isPresent() && !known.get().email().equals(recipient.getEmail())) {
@@ -110,7 +110,7 @@ record TransferRpcHandler(LinkMailer mails, BuyerRules buyers) {
             .setToBuyer(in.getToBuyer());
     call.checkWithRequestId();
     requireVersion(name.eventId(), call);
-    return call.propose(SeatCommand.newBuilder().setReissueTickets(command).build())
+    return call.proposeAsync(SeatCommand.newBuilder().setReissueTickets(command).build())
         .thenApply(done -> HolderViews.of(done.getBooking(), call.userId(), true).orElseThrow());
   }
 

@@ -52,7 +52,7 @@ final class CancelEventRpcHandler {
   }
 
   private CompletionStage<SeatGroupView.Event> read(String eventId, CallContext call) {
-    return call.read(eventId, view -> view.event(eventId))
+    return call.readAsync(eventId, view -> view.event(eventId))
         .thenApply(
             event -> event.orElseThrow(() -> ApiErrors.notFound(ResourceNames.event(eventId))));
   }
@@ -65,7 +65,7 @@ final class CancelEventRpcHandler {
   private CompletionStage<CancellationSums> addRest(
       CancellationSums before, CancelEvent cancel, String afterBookingId, CallContext call) {
     long nowMs = clock.millis();
-    return call.read(
+    return call.readAsync(
             cancel.getEventId(), view -> view.previewCancellation(cancel, afterBookingId, nowMs))
         .thenCompose(
             preview ->

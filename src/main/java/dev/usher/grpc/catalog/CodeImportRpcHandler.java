@@ -33,7 +33,7 @@ record CodeImportRpcHandler(UploadCalls uploads) {
         .codes(in.getFile(), in.getAnswersMap())
         .thenCompose(
             file ->
-                call.read(eventId, view -> keys(view, eventId))
+                call.readAsync(eventId, view -> keys(view, eventId))
                     .thenApply(keys -> keys.orElseThrow(() -> ApiErrors.notFound(in.getParent())))
                     .thenCompose(
                         keys -> add(file.toBuilder(), keys, terms, in.getValidateOnly(), call)));
@@ -91,7 +91,7 @@ record CodeImportRpcHandler(UploadCalls uploads) {
               before ->
                   CompletableFuture.allOf(
                       some.stream()
-                          .map(command -> call.propose("", command).toCompletableFuture())
+                          .map(command -> call.proposeAsync("", command).toCompletableFuture())
                           .toArray(CompletableFuture[]::new)));
     }
     return done;

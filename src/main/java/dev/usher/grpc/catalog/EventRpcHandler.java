@@ -68,7 +68,7 @@ final class EventRpcHandler {
     call.checkWithRequestId();
     return checkTimes(row, call)
         .thenCompose(checked -> venues.ownId(venueId, call))
-        .thenCompose(id -> call.read(id, view -> VenueWithPlan.of(view, id)))
+        .thenCompose(id -> call.readAsync(id, view -> VenueWithPlan.of(view, id)))
         .thenApply(
             found -> found.orElseThrow(() -> ApiErrors.notFound(ResourceNames.venue(venueId))))
         .thenCompose(
@@ -107,7 +107,7 @@ final class EventRpcHandler {
     if (problems.isEmpty()) {
       return CompletableFuture.completedStage(null);
     }
-    return call.read(row.getEventId(), view -> view.event(row.getEventId()))
+    return call.readAsync(row.getEventId(), view -> view.event(row.getEventId()))
         .thenAccept(
             existing -> {
               if (existing.isEmpty()) {
@@ -169,7 +169,7 @@ final class EventRpcHandler {
     if (values.getPricesCount() + values.getKindsCount() == 0) {
       return CompletableFuture.completedStage(update);
     }
-    return call.read(update.getEventId(), view -> view.seatNames(update.getEventId()))
+    return call.readAsync(update.getEventId(), view -> view.seatNames(update.getEventId()))
         .thenApply(names -> names.map(SeatGroupView.SeatNames::categories).orElse(List.of()))
         .thenApply(categories -> new EventPrices(update.getPrices()).spelledAs(categories))
         .thenApply(prices -> update.toBuilder().setPrices(prices.update()).build());
@@ -194,7 +194,7 @@ final class EventRpcHandler {
       return CompletableFuture.completedStage(null);
     }
     long nowMs = clock.millis();
-    return call.read(update.getEventId(), view -> view.preview(update, nowMs))
+    return call.readAsync(update.getEventId(), view -> view.preview(update, nowMs))
         .thenCompose(
             preview ->
                 preview instanceof SeatGroupView.Event event && event.row().getMoveTimeMillis() > 0
@@ -215,7 +215,7 @@ final class EventRpcHandler {
 
   private CompletionStage<Event> preview(UpdateEvent update, CallContext call) {
     long nowMs = clock.millis();
-    return call.read(update.getEventId(), view -> view.preview(update, nowMs))
+    return call.readAsync(update.getEventId(), view -> view.preview(update, nowMs))
         .thenApply(
             preview ->
                 switch (preview) {
@@ -242,7 +242,7 @@ final class EventRpcHandler {
   }
 
   CompletionStage<Event> read(String eventId, boolean withDrafts, CallContext call) {
-    return call.read(eventId, view -> view.event(eventId))
+    return call.readAsync(eventId, view -> view.event(eventId))
         .thenApply(
             event ->
                 event
@@ -260,7 +260,7 @@ final class EventRpcHandler {
     var window = pages.window(in.getPageSize(), in.getPageToken(), call.fields());
     call.check();
     Function<SeatGroupView.Event, String> position = query::position;
-    return call.readAll(SeatGroupView::events, Comparator.comparing(position))
+    return call.readAllAsync(SeatGroupView::events, Comparator.comparing(position))
         .thenApply(
             all ->
                 all.stream()

@@ -33,7 +33,7 @@ record EventTemplate(
 
   /** Fails with NOT_FOUND. */
   static CompletionStage<EventTemplate> read(String eventId, CallContext call) {
-    return call.read(eventId, view -> view.event(eventId).map(event -> of(view, event)))
+    return call.readAsync(eventId, view -> view.event(eventId).map(event -> of(view, event)))
         .thenApply(
             found -> found.orElseThrow(() -> ApiErrors.notFound(ResourceNames.event(eventId))));
   }
@@ -75,7 +75,7 @@ record EventTemplate(
    * it is.
    */
   CompletionStage<?> copyTo(String eventId, long nowMs, CallContext call) {
-    return call.read(
+    return call.readAsync(
             eventId,
             view ->
                 view.event(eventId)

@@ -49,13 +49,13 @@ public final class HouseGrpcService {
   }
 
   public void register(RpcRegistry rpcs) {
-    rpcs.unary(HouseServiceGrpc.getGetHouseMethod(), this::getHouse);
-    rpcs.unary(HouseServiceGrpc.getUpdateHouseMethod(), this::update);
-    rpcs.unary(HouseServiceGrpc.getSetHouseLogoMethod(), this::setLogo);
-    rpcs.unary(
+    rpcs.unaryAsync(HouseServiceGrpc.getGetHouseMethod(), this::getHouse);
+    rpcs.unaryAsync(HouseServiceGrpc.getUpdateHouseMethod(), this::update);
+    rpcs.unaryAsync(HouseServiceGrpc.getSetHouseLogoMethod(), this::setLogo);
+    rpcs.unaryAsync(
         HouseServiceGrpc.getListTranslationsMethod(), (in, call) -> translations.listPublic(in));
-    rpcs.unary(HouseServiceGrpc.getListHouseTextsMethod(), translations::listAll);
-    rpcs.unary(HouseServiceGrpc.getSetTranslationsMethod(), this::translate);
+    rpcs.unaryAsync(HouseServiceGrpc.getListHouseTextsMethod(), translations::listAll);
+    rpcs.unaryAsync(HouseServiceGrpc.getSetTranslationsMethod(), this::translate);
   }
 
   private CompletionStage<House> getHouse(GetHouseRequest in, CallContext call) {
@@ -64,7 +64,7 @@ public final class HouseGrpcService {
   }
 
   private CompletionStage<HouseSettings> read(CallContext call) {
-    return call.readDirectory(AccountDirectoryView::house);
+    return call.readDirectoryAsync(AccountDirectoryView::house);
   }
 
   private CompletionStage<House> update(UpdateHouseRequest in, CallContext call) {
@@ -156,7 +156,7 @@ public final class HouseGrpcService {
 
   private CompletionStage<House> propose(UpdateHouse update, CallContext call) {
     Bytes fingerprint = new StateDigest().add(update).finish();
-    return call.propose(
+    return call.proposeAsync(
             call.requestKey(),
             fingerprint,
             DirectoryCommand.newBuilder().setUpdateHouse(update).build())

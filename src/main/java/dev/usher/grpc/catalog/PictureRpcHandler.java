@@ -48,7 +48,8 @@ final class PictureRpcHandler {
 
   private CompletionStage<SeatCommand> withPicture(
       SetEventPicture.Builder set, PictureRecord picture, CallContext call) {
-    return call.read(set.getEventId(), view -> view.picture(picture.getPictureId()).isPresent())
+    return call.readAsync(
+            set.getEventId(), view -> view.picture(picture.getPictureId()).isPresent())
         .thenApply(
             isStored -> {
               // The events of a run share a picture, and the log need not have it for each.

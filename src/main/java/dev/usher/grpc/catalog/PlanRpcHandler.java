@@ -67,7 +67,7 @@ final class PlanRpcHandler {
   }
 
   private static CompletionStage<Hall> hall(String venueId, CallContext call) {
-    return call.read(
+    return call.readAsync(
             venueId,
             view ->
                 view.venue(venueId)
@@ -78,7 +78,7 @@ final class PlanRpcHandler {
 
   private CompletionStage<List<Show>> comingShows(String venueId, CallContext call) {
     long nowMs = clock.millis();
-    return call.readAll(
+    return call.readAllAsync(
         view ->
             view.events().stream()
                 .filter(event -> event.venueId().equals(venueId))
@@ -185,7 +185,7 @@ final class PlanRpcHandler {
     }
 
     private CompletionStage<Void> check(Step step) {
-      return call.read(step.command().getId(), view -> view.previewCorrection(step.command()))
+      return call.readAsync(step.command().getId(), view -> view.previewCorrection(step.command()))
           .thenAccept(
               problem -> {
                 if (problem.isPresent() && !isPreview) {

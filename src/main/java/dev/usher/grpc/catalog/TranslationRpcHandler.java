@@ -79,11 +79,12 @@ public record TranslationRpcHandler(
 
   CompletionStage<Translations> listAll(ListHouseTextsRequest in, CallContext call) {
     var language = language(in.getLanguageCode());
-    return call.readAll(this::shows, Comparator.comparingLong(show -> show.event().startTimeMs()))
+    return call.readAllAsync(
+            this::shows, Comparator.comparingLong(show -> show.event().startTimeMs()))
         .thenCombine(
-            call.read(BookingName.ORDERS, view -> view.orders().allSeries()), Repertoire::new)
+            call.readAsync(BookingName.ORDERS, view -> view.orders().allSeries()), Repertoire::new)
         .thenCombine(
-            call.readDirectory(AccountDirectoryView::house),
+            call.readDirectoryAsync(AccountDirectoryView::house),
             (all, house) -> {
               var texts = texts(house, all);
               house.translations().all().stream()

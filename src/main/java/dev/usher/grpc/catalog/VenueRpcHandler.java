@@ -73,7 +73,7 @@ final class VenueRpcHandler {
     }
     call.checkWithRequestId();
     var defaultZone =
-        call.readDirectory(AccountDirectoryView::house)
+        call.readDirectoryAsync(AccountDirectoryView::house)
             .thenApply(house -> house.zone(clusterZone).getId());
     if (in.getValidateOnly()) {
       return defaultZone.thenApply(zone -> parsed.preview(zone, in.getPreviewPlan()));
@@ -85,7 +85,7 @@ final class VenueRpcHandler {
   private CompletionStage<VenueImport> orRepeated(
       VenueImport parsed, CreateVenueRequest in, CallContext call) {
     var id = in.getVenueId();
-    return call.read(
+    return call.readAsync(
             id,
             view ->
                 view.venue(id).flatMap(venue -> view.plan(id).map(plan -> Map.entry(venue, plan))))
@@ -126,7 +126,7 @@ final class VenueRpcHandler {
             found ->
                 found.isPresent()
                     ? CompletableFuture.completedStage(id)
-                    : call.readAll(
+                    : call.readAllAsync(
                             view ->
                                 view.venues().stream()
                                     .filter(venue -> venue.aliasId().equals(id))
@@ -137,13 +137,13 @@ final class VenueRpcHandler {
 
   CompletionStage<SeatingPlan> plan(GetVenuePlanRequest in, CallContext call) {
     var venueId = ResourceNames.parse(in.getName(), "venues", "name", call.fields());
-    return call.read(venueId, view -> view.plan(venueId))
+    return call.readAsync(venueId, view -> view.plan(venueId))
         .thenApply(plan -> plan.orElseThrow(() -> ApiErrors.notFound(in.getName())))
         .thenApply(plan -> VenueMapper.seatingPlan("", plan));
   }
 
   CompletionStage<Venue> read(String venueId, CallContext call) {
-    return call.read(venueId, view -> view.venue(venueId))
+    return call.readAsync(venueId, view -> view.venue(venueId))
         .thenApply(
             venue ->
                 venue
@@ -153,7 +153,8 @@ final class VenueRpcHandler {
 
   CompletionStage<ListVenuesResponse> list(ListVenuesRequest in, CallContext call) {
     var window = VENUE_PAGES.window(in.getPageSize(), in.getPageToken(), call.fields());
-    return call.readAll(SeatGroupView::venues, Comparator.comparing(SeatGroupView.Venue::venueId))
+    return call.readAllAsync(
+            SeatGroupView::venues, Comparator.comparing(SeatGroupView.Venue::venueId))
         .thenApply(
             all -> {
               var page =
@@ -203,7 +204,7 @@ final class VenueRpcHandler {
     if (seatId.isEmpty()) {
       return CompletableFuture.completedStage(null);
     }
-    return call.read(venueId, view -> view.plan(venueId))
+    return call.readAsync(venueId, view -> view.plan(venueId))
         .thenAccept(
             plan -> {
               plan.ifPresent(found -> VenueMapper.checkBestSeat(seatId, found, call.fields()));
@@ -212,7 +213,7 @@ final class VenueRpcHandler {
   }
 
   private CompletionStage<Optional<SeatGroupView.Venue>> find(String venueId, CallContext call) {
-    return call.read(venueId, view -> view.venue(venueId));
+    return call.readAsync(venueId, view -> view.venue(venueId));
   }
 
   private CompletionStage<Void> copyToEvents(SeatGroupView.Venue venue, CallContext call) {
@@ -224,7 +225,7 @@ final class VenueRpcHandler {
     var command = SeatCommand.newBuilder().setCopyVenueDetails(copy).build();
     return CompletableFuture.allOf(
         call.seats().all().stream()
-            .map(group -> call.propose(group, "", command).toCompletableFuture())
+            .map(group -> call.proposeAsync(group, "", command).toCompletableFuture())
             .toArray(CompletableFuture[]::new));
   }
 
@@ -245,7 +246,7 @@ final class VenueRpcHandler {
     CompletionStage<?> used =
         group.equals(call.seats().groupOf(eventId))
             ? CompletableFuture.completedStage(null)
-            : call.propose(group, "", use.build());
+            : call.proposeAsync(group, "", use.build());
     return used.thenCompose(done -> find(venueId, call))
         .thenCompose(
             venue ->
@@ -262,7 +263,7 @@ final class VenueRpcHandler {
             .setRevision(Etags.parse("etag", in.getEtag(), call.fields()));
     call.checkWithRequestId();
     requireVersionEverywhere(SeatCommand.newBuilder().setDeleteVenue(delete).build(), call);
-    return call.read(venueId, SeatGroupView::revision)
+    return call.readAsync(venueId, SeatGroupView::revision)
         .thenCompose(
             revision ->
                 requireNoEvents(venueId, call)
@@ -273,7 +274,7 @@ final class VenueRpcHandler {
   }
 
   private CompletionStage<Void> requireNoEvents(String venueId, CallContext call) {
-    return call.readAll(
+    return call.readAllAsync(
             view -> view.events().stream().filter(e -> e.venueId().equals(venueId)).toList(),
             Comparator.comparing(SeatGroupView.Event::eventId))
         .thenAccept(

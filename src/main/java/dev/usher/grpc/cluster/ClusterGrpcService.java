@@ -59,19 +59,19 @@ public final class ClusterGrpcService {
   }
 
   public void register(RpcRegistry rpcs) {
-    rpcs.unary(
+    rpcs.unaryAsync(
         ClusterServiceGrpc.getGetClusterStatusMethod(),
         (in, call) -> cluster.status().thenApply(ClusterGrpcService::message));
     rpcs.stream(ClusterServiceGrpc.getExportSnapshotMethod(), snapshots::export);
-    rpcs.unary(ClusterServiceGrpc.getVerifyConsistencyMethod(), this::verifyConsistency);
+    rpcs.unaryAsync(ClusterServiceGrpc.getVerifyConsistencyMethod(), this::verifyConsistency);
     rpcs.stream(ClusterServiceGrpc.getWatchClusterMethod(), (in, call) -> watch.watch());
-    rpcs.unary(ClusterServiceGrpc.getGetMetricsMethod(), (in, call) -> readMetrics());
-    rpcs.unary(ClusterServiceGrpc.getTransferLeadershipMethod(), this::transferLeadership);
-    rpcs.unary(ClusterServiceGrpc.getAddMemberMethod(), members::add);
-    rpcs.unary(ClusterServiceGrpc.getPromoteMemberMethod(), members::promote);
-    rpcs.unary(ClusterServiceGrpc.getRemoveMemberMethod(), members::remove);
-    rpcs.unary(ClusterServiceGrpc.getDrainMemberMethod(), members::drain);
-    rpcs.unary(ClusterServiceGrpc.getUndrainMemberMethod(), members::undrain);
+    rpcs.unaryAsync(ClusterServiceGrpc.getGetMetricsMethod(), (in, call) -> readMetrics());
+    rpcs.unaryAsync(ClusterServiceGrpc.getTransferLeadershipMethod(), this::transferLeadership);
+    rpcs.unaryAsync(ClusterServiceGrpc.getAddMemberMethod(), members::add);
+    rpcs.unaryAsync(ClusterServiceGrpc.getPromoteMemberMethod(), members::promote);
+    rpcs.unaryAsync(ClusterServiceGrpc.getRemoveMemberMethod(), members::remove);
+    rpcs.unaryAsync(ClusterServiceGrpc.getDrainMemberMethod(), members::drain);
+    rpcs.unaryAsync(ClusterServiceGrpc.getUndrainMemberMethod(), members::undrain);
   }
 
   private CompletionStage<VerifyConsistencyResponse> verifyConsistency(

@@ -33,7 +33,7 @@ final class BankTransferRpcHandler {
           call.fields().add("kind", "is required", ViolationCode.REQUIRED);
     }
     call.check();
-    return call.propose("", command.build())
+    return call.proposeAsync("", command.build())
         .thenApply(done -> BookingProtoMapper.booking(done.getBooking()).orElseThrow());
   }
 

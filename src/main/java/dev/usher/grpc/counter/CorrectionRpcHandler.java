@@ -30,7 +30,7 @@ record CorrectionRpcHandler(CounterLog log) {
             .addAllPayments(right.payments())
             .setCurrency(right.cashPart().currency());
     call.check();
-    return call.propose("", SeatCommand.newBuilder().setCorrectMethod(command).build())
+    return call.proposeAsync("", SeatCommand.newBuilder().setCorrectMethod(command).build())
         .thenApply(done -> BookingProtoMapper.booking(done.getBooking()).orElseThrow());
   }
 
@@ -60,7 +60,8 @@ record CorrectionRpcHandler(CounterLog log) {
   }
 
   private static CompletionStage<Booking> preview(CorrectKind command, CallContext call) {
-    return call.read(command.getCorrection().getEventId(), view -> view.counter().preview(command))
+    return call.readAsync(
+            command.getCorrection().getEventId(), view -> view.counter().preview(command))
         .thenApply(
             result -> {
               if (result.hasRefusal()) {

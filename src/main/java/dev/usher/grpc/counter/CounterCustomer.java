@@ -66,7 +66,7 @@ public record CounterCustomer(String userId, boolean isAccount, CreateRecipient 
     }
     if (isAccount) {
       // A repeated request stays with its guest, also if the account was confirmed since.
-      return call.readDirectory(
+      return call.readDirectoryAsync(
               view -> view.user(guest.getUserId()).or(() -> view.userByEmail(guest.getEmail())))
           .thenApply(found -> found.orElseThrow(CounterCustomer::noAccount))
           .thenCompose(
@@ -89,7 +89,7 @@ public record CounterCustomer(String userId, boolean isAccount, CreateRecipient 
 
   private CompletionStage<String> createGuest(CallContext call) {
     var create = DirectoryCommand.newBuilder().setCreateRecipient(guest).build();
-    return call.propose("", Bytes.EMPTY, create).thenApply(created -> guest.getUserId());
+    return call.proposeAsync("", Bytes.EMPTY, create).thenApply(created -> guest.getUserId());
   }
 
   private static ApiErrors.CallException noAccount() {

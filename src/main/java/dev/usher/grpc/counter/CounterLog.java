@@ -12,7 +12,7 @@ record CounterLog(TicketCodeService ticketCodes) {
 
   /** Returns the booking that an idempotent command has made or changed, with its codes. */
   CompletionStage<Booking> change(SeatCommand.Builder command, CallContext call) {
-    return call.propose("", command.build())
+    return call.proposeAsync("", command.build())
         .thenApply(done -> HolderViews.of(done.getBooking(), call.userId(), true).orElseThrow())
         .thenCompose(booking -> ticketCodes.sign(booking, call.timeout()));
   }

@@ -46,7 +46,7 @@ record CounterSaleRpcHandler(CounterLog log, Predicate<User> isUnproved) {
     return SeatRequests.spell(seats, call)
         .thenCompose(
             spelled ->
-                call.read(
+                call.readAsync(
                     spelled.getEventId(),
                     view ->
                         changed == null
@@ -74,7 +74,7 @@ record CounterSaleRpcHandler(CounterLog log, Predicate<User> isUnproved) {
     seats.setHoldId(ResourceIds.holdId(call.userId(), call.requestKey()));
     return SeatRequests.spell(seats, call)
         .thenApply(spelled -> SeatCommand.newBuilder().setHoldAtCounter(spelled))
-        .thenCompose(command -> call.propose(command.build()))
+        .thenCompose(command -> call.proposeAsync(command.build()))
         .thenApply(done -> BookingProtoMapper.hold(done.getHold()));
   }
 
@@ -87,7 +87,7 @@ record CounterSaleRpcHandler(CounterLog log, Predicate<User> isUnproved) {
         .setEventId(name.eventId())
         .setHoldId(name.id())
         .setUserId(call.userId());
-    return call.propose("", command.build()).thenApply(done -> Empty.getDefaultInstance());
+    return call.proposeAsync("", command.build()).thenApply(done -> Empty.getDefaultInstance());
   }
 
   CompletionStage<Booking> sell(SellTicketsRequest in, CallContext call) {

@@ -71,14 +71,14 @@ record NewInvoice(ReceiptBuyer buyer, int days) {
   }
 
   private CompletionStage<Optional<BookingRecord>> booking(CallContext call) {
-    return call.read(
+    return call.readAsync(
         buyer.getEventId(), view -> view.booking(buyer.getEventId(), buyer.getBookingId()));
   }
 
   private CompletionStage<Void> nameBuyer(String userId, CallContext call) {
     var command =
         DirectoryCommand.newBuilder().setSetReceiptBuyer(buyer.toBuilder().setUserId(userId));
-    return call.readDirectory(view -> view.house().current().getBankAccount())
+    return call.readDirectoryAsync(view -> view.house().current().getBankAccount())
         .thenCompose(
             account -> {
               if (account.isEmpty()) {
@@ -86,7 +86,7 @@ record NewInvoice(ReceiptBuyer buyer, int days) {
                     ErrorReason.NO_BANK_ACCOUNT,
                     "The house has named no bank account, so an invoice cannot say where to pay.");
               }
-              return call.propose("", Bytes.EMPTY, command.build());
+              return call.proposeAsync("", Bytes.EMPTY, command.build());
             })
         .thenAccept(applied -> {});
   }

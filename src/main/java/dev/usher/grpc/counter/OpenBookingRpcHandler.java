@@ -160,13 +160,13 @@ record OpenBookingRpcHandler(CounterLog log, Clock clock) {
         view -> table.apply(view.counter(), wanted);
     var found =
         isOfAll
-            ? call.readAll(query, Comparator.comparing(OpenBookingRpcHandler::position))
-            : call.read(eventId, query);
+            ? call.readAllAsync(query, Comparator.comparing(OpenBookingRpcHandler::position))
+            : call.readAsync(eventId, query);
     return found
         .thenApply(next -> pages.pageOfNext(next, window, OpenBookingRpcHandler::position))
         .thenCompose(
             page ->
-                call.readDirectory(
+                call.readDirectoryAsync(
                     view ->
                         new Paginator.Page<>(
                             page.items().stream().map(each -> withCustomer(each, view)).toList(),

@@ -64,11 +64,11 @@ public final class ReservationFields {
                     .setBookingId(sale.getBookingId())
                     .setUserId(sale.getUserId()))
             .build();
-    return call.read(eventId, view -> view.booking(eventId, sale.getBookingId()).isPresent())
+    return call.readAsync(eventId, view -> view.booking(eventId, sale.getBookingId()).isPresent())
         .thenCompose(
             exists ->
                 exists
                     ? CompletableFuture.completedStage(null)
-                    : call.propose("", Bytes.EMPTY, command));
+                    : call.proposeAsync("", Bytes.EMPTY, command));
   }
 }

@@ -36,19 +36,21 @@ record ReservationMove(BookingRecord old, ChangeReservation change, CallContext 
                     .setNoCustomer(old.getCounter().getNoCustomer())
                     .setPayByMillis(change.getPayByMillis()))
             .build();
-    return call.read(eventId, view -> view.booking(eventId, bookingId).isPresent())
+    return call.readAsync(eventId, view -> view.booking(eventId, bookingId).isPresent())
         .thenCompose(
             isRepeated -> isRepeated ? CompletableFuture.completedStage(null) : prepare(sale))
         .thenCompose(
-            prepared -> call.propose("", SeatCommand.newBuilder().setSellTickets(sale).build()))
+            prepared ->
+                call.proposeAsync("", SeatCommand.newBuilder().setSellTickets(sale).build()))
         .thenCompose(done -> finish(done.getBooking()));
   }
 
   private CompletionStage<Void> prepare(SellTickets sale) {
     requireOpen(old, change.getRevision());
-    return call.readDirectory(view -> view.reservationContact(old.getEventId(), old.getBookingId()))
+    return call.readDirectoryAsync(
+            view -> view.reservationContact(old.getEventId(), old.getBookingId()))
         .thenCompose(contact -> ReservationFields.store(contact, sale, call))
-        .thenCompose(stored -> call.readDirectory(view -> view.user(old.getUserId())))
+        .thenCompose(stored -> call.readDirectoryAsync(view -> view.user(old.getUserId())))
         .thenCompose(
             customer ->
                 customer.isEmpty()
@@ -85,7 +87,7 @@ record ReservationMove(BookingRecord old, ChangeReservation change, CallContext 
         .setBookingId(ending.getBookingId())
         .setRevision(revision)
         .setSuccessor(Exchanges.refOf(successor));
-    return call.propose("", command.build());
+    return call.proposeAsync("", command.build());
   }
 
   private static void requireOpen(BookingRecord reservation, long revision) {

@@ -62,7 +62,8 @@ record ReservationUpdate(ReservationContact contact, String email, CallContext c
             : SeatRequests.spell(seats, call).thenApply(change::setSeats);
     return spelled
         .thenCompose(
-            complete -> call.read(name.eventId(), view -> view.booking(name.eventId(), name.id())))
+            complete ->
+                call.readAsync(name.eventId(), view -> view.booking(name.eventId(), name.id())))
         .thenApply(found -> found.orElseThrow(() -> ApiErrors.notFound(in.getName())))
         .thenCompose(
             old ->
@@ -113,7 +114,7 @@ record ReservationUpdate(ReservationContact contact, String email, CallContext c
     if (!needsCustomer()) {
       return propose(call.requestKey(), change);
     }
-    return call.readDirectory(view -> view.user(old.getUserId()))
+    return call.readDirectoryAsync(view -> view.user(old.getUserId()))
         .thenApply(this::requireEditable)
         .thenCompose(
             customer ->
@@ -148,7 +149,7 @@ record ReservationUpdate(ReservationContact contact, String email, CallContext c
             .setBookingId(reservation.getBookingId())
             .setUserId(reservation.getUserId());
     var command = DirectoryCommand.newBuilder().setSetReservationContact(row).build();
-    return call.propose(
+    return call.proposeAsync(
         call.requestKey(),
         Bytes.wrap(RequestIds.sha256(HexFormat.of().formatHex(command.toByteArray()), email)),
         command);
@@ -176,7 +177,7 @@ record ReservationUpdate(ReservationContact contact, String email, CallContext c
             .setConfirm(true)
             .build();
     var key = RequestIds.idempotencyKey(call.userId(), "ConfirmReservation", call.requestId());
-    return call.propose(key, Bytes.wrap(RequestIds.sha256(email)), command.build())
+    return call.proposeAsync(key, Bytes.wrap(RequestIds.sha256(email)), command.build())
         .thenCompose(stored -> propose(key, confirm))
         .exceptionallyCompose(
             failure ->
@@ -186,7 +187,7 @@ record ReservationUpdate(ReservationContact contact, String email, CallContext c
   }
 
   private CompletionStage<BookingRecord> propose(String key, ChangeReservation change) {
-    return call.propose(key, SeatCommand.newBuilder().setChangeReservation(change).build())
+    return call.proposeAsync(key, SeatCommand.newBuilder().setChangeReservation(change).build())
         .thenApply(Done::getBooking);
   }
 

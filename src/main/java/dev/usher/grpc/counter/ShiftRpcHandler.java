@@ -67,11 +67,13 @@ final class ShiftRpcHandler {
                 ClusterFeature.TILL.isOn(call.directory().replica()) ? tillName : "")
             .setFloatMinor(cash.minor())
             .setCurrency(cash.currency());
-    return call.propose("", Bytes.EMPTY, DirectoryCommand.newBuilder().setStartShift(start).build())
+    return call.proposeAsync(
+            "", Bytes.EMPTY, DirectoryCommand.newBuilder().setStartShift(start).build())
         .thenCompose(
             done ->
                 ApiErrors.readBack(
-                    call.readDirectory(view -> view.shifts().openedBy(tillId, start.getRequestId()))
+                    call.readDirectoryAsync(
+                            view -> view.shifts().openedBy(tillId, start.getRequestId()))
                         .thenCompose(shift -> describe(shift.orElseThrow(), call))));
   }
 
@@ -100,7 +102,7 @@ final class ShiftRpcHandler {
             isOfAll
                 ? shift.getStart().getTillId()
                 : Long.toString(Long.MAX_VALUE - shift.getNumber());
-    return call.readDirectory(
+    return call.readDirectoryAsync(
             view -> isOfAll ? view.shifts().newest() : view.shifts().ofTill(tillId))
         .thenApply(
             shifts ->
@@ -149,7 +151,7 @@ final class ShiftRpcHandler {
     call.check();
     return name.find(call)
         .thenApply(shift -> requireCurrency(shift, in.getCashToSafe().getCurrencyCode()))
-        .thenCompose(shift -> call.propose("", Bytes.EMPTY, command.build()))
+        .thenCompose(shift -> call.proposeAsync("", Bytes.EMPTY, command.build()))
         .thenCompose(
             done ->
                 ApiErrors.readBack(name.read(call).thenCompose(shift -> describe(shift, call))));
@@ -169,7 +171,7 @@ final class ShiftRpcHandler {
         .thenCompose(shift -> fence(requireCurrency(shift, counted.currency()), call))
         .thenCompose(
             totals ->
-                call.propose(
+                call.proposeAsync(
                     "",
                     Bytes.EMPTY,
                     DirectoryCommand.newBuilder().setEndShift(end.setSums(sum(totals))).build()))
@@ -195,7 +197,7 @@ final class ShiftRpcHandler {
     var command = SeatCommand.newBuilder().setFenceShift(fence).build();
     return allOf(
         call.seats().all().stream()
-            .map(group -> call.propose(group, "", command).thenApply(Done::getShift))
+            .map(group -> call.proposeAsync(group, "", command).thenApply(Done::getShift))
             .toList());
   }
 
@@ -219,7 +221,7 @@ final class ShiftRpcHandler {
     if (shift.hasEnd()) {
       return CompletableFuture.completedStage(closed(shift));
     }
-    return call.readAll(
+    return call.readAllAsync(
             view -> List.of(view.counter().shift(shift.getStart().getTillId(), shift.getNumber())),
             Comparator.comparingLong(ShiftTotals::getNumber))
         .thenApply(

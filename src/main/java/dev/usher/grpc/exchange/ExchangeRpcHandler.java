@@ -59,8 +59,8 @@ public record ExchangeRpcHandler(
     var rpcs =
         all.requiring(
             call -> ApiErrors.requireSupported(ClusterFeature.BOX_OFFICE.isOn(call.seats().all())));
-    rpcs.unary(ExchangeServiceGrpc.getMoveTicketMethod(), this::move);
-    rpcs.unary(ExchangeServiceGrpc.getExchangeTicketsMethod(), this::exchange);
+    rpcs.unaryAsync(ExchangeServiceGrpc.getMoveTicketMethod(), this::move);
+    rpcs.unaryAsync(ExchangeServiceGrpc.getExchangeTicketsMethod(), this::exchange);
   }
 
   private CompletionStage<ExchangeTicketsResponse> exchange(
@@ -95,11 +95,11 @@ public record ExchangeRpcHandler(
   private CompletionStage<Void> passAddress(ExchangeOrder order, CallContext call) {
     var old = order.oldBooking();
     var next = order.newBooking();
-    return call.read(
+    return call.readAsync(
             old.getEventId(),
             view ->
                 view.booking(old.getEventId(), old.getBookingId()).map(BookingRecord::getUserId))
-        .thenCompose(userId -> call.readDirectory(view -> userId.flatMap(view::user)))
+        .thenCompose(userId -> call.readDirectoryAsync(view -> userId.flatMap(view::user)))
         .thenCompose(
             buyer -> {
               var user = buyer.orElse(null);
@@ -121,7 +121,7 @@ public record ExchangeRpcHandler(
                   .setUserId(user.userId())
                   .setBooking(User.bookingKey(next.getEventId(), next.getBookingId()))
                   .setEmail(email);
-              return call.propose("", Bytes.EMPTY, command.build());
+              return call.proposeAsync("", Bytes.EMPTY, command.build());
             });
   }
 
@@ -209,7 +209,7 @@ public record ExchangeRpcHandler(
 
   private CompletionStage<Done> read(
       String eventId, Function<SeatGroupView, SeatResult> query, CallContext call) {
-    return call.read(eventId, query)
+    return call.readAsync(eventId, query)
         .thenApply(
             result -> {
               if (result.hasRefusal()) {
@@ -297,7 +297,7 @@ public record ExchangeRpcHandler(
       call.fields().add("new_seats", "the tickets have these seats already");
     }
     call.checkWithRequestId();
-    return call.propose(SeatCommand.newBuilder().setMoveTickets(command).build())
+    return call.proposeAsync(SeatCommand.newBuilder().setMoveTickets(command).build())
         .thenApply(done -> HolderViews.of(done.getBooking(), call.userId(), true).orElseThrow());
   }
 }

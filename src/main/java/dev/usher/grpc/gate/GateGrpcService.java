@@ -46,23 +46,23 @@ public final class GateGrpcService {
   }
 
   public void register(RpcRegistry rpcs) {
-    rpcs.unary(
+    rpcs.unaryAsync(
         GateServiceGrpc.getListGateTicketsMethod(),
         (in, call) -> tickets.list(eventOf(in.getParent(), call), in.getSyncToken(), call));
-    rpcs.unary(
+    rpcs.unaryAsync(
         GateServiceGrpc.getScanTicketMethod(),
         (in, call) -> scans.scan(eventOf(in.getParent(), call), in.getScan(), call));
-    rpcs.unary(
+    rpcs.unaryAsync(
         GateServiceGrpc.getRecordScansMethod(),
         (in, call) -> scans.record(eventOf(in.getParent(), call), in.getScansList(), call));
-    rpcs.unary(GateServiceGrpc.getUndoScanMethod(), this::undoScan);
-    rpcs.unary(
+    rpcs.unaryAsync(GateServiceGrpc.getUndoScanMethod(), this::undoScan);
+    rpcs.unaryAsync(
         GateServiceGrpc.getGetAttendanceMethod(),
         (in, call) -> tickets.count(eventOf(in.getParent(), call), call));
-    rpcs.unary(
+    rpcs.unaryAsync(
         GateServiceGrpc.getListScanConflictsMethod(),
         (in, call) -> conflicts(eventOf(in.getParent(), call), in, call));
-    rpcs.unary(GateServiceGrpc.getDrawSetupLinkMethod(), this::drawSetupLink);
+    rpcs.unaryAsync(GateServiceGrpc.getDrawSetupLinkMethod(), this::drawSetupLink);
   }
 
   private CompletionStage<GateTicket> undoScan(UndoScanRequest in, CallContext call) {
@@ -84,7 +84,7 @@ public final class GateGrpcService {
       String eventId, ListScanConflictsRequest in, CallContext call) {
     var pages = new Paginator("ListScanConflicts/" + eventId, 100, 1000);
     var window = pages.window(in.getPageSize(), in.getPageToken(), call.fields());
-    return call.read(
+    return call.readAsync(
             eventId,
             view ->
                 view.event(eventId)

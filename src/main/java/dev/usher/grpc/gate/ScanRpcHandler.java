@@ -157,7 +157,7 @@ final class ScanRpcHandler {
       String eventId, List<ReadScan> scans, CallContext call) {
     var command = ApplyScans.newBuilder().setEventId(eventId);
     scans.forEach(scan -> command.addScans(scan.record()));
-    return call.propose("", SeatCommand.newBuilder().setApplyScans(command).build())
+    return call.proposeAsync("", SeatCommand.newBuilder().setApplyScans(command).build())
         .thenCompose(
             done -> mapper(eventId, call).thenApply(mapper -> results(scans, done, mapper)));
   }
@@ -182,7 +182,7 @@ final class ScanRpcHandler {
             .setRevision(in.getRevision())
             .setStaffUserId(call.userId());
 
-    return call.propose(SeatCommand.newBuilder().setUndoRedemption(command).build())
+    return call.proposeAsync(SeatCommand.newBuilder().setUndoRedemption(command).build())
         .thenApply(done -> ScannedTickets.of(done.getBooking(), ticket.seatId()))
         .thenCompose(
             undone ->

@@ -103,7 +103,7 @@ final class TicketListRpcHandler {
 
   /** Linearizable, so this node's replica is recent enough for the reads that follow. */
   private CompletionStage<Head> head(String eventId, CallContext call) {
-    return call.read(
+    return call.readAsync(
             eventId,
             view ->
                 view.event(eventId)

@@ -150,7 +150,7 @@ final class EventImport {
   private List<Fate> preview(String eventId, SeatCommand command) {
     var result =
         await(
-            call.read(
+            call.readAsync(
                 eventId,
                 view -> view.imports().preview(command.getImportBookings(), view.timeMs())));
     if (result.hasRefusal()) {
@@ -196,7 +196,9 @@ final class EventImport {
     byKey
         .keySet()
         .retainAll(
-            await(call.read(eventId, view -> stillValid(eventId, view.imports(), byKey.keySet()))));
+            await(
+                call.readAsync(
+                    eventId, view -> stillValid(eventId, view.imports(), byKey.keySet()))));
     byKey
         .values()
         .forEach(each -> problems.add(LineFault.CANCELLED_SINCE.at(each, each.getBarcode())));
@@ -222,9 +224,9 @@ final class EventImport {
       var create =
           DirectoryCommand.newBuilder()
               .setCreateRecipients(CreateRecipients.newBuilder().addAllRecipients(some));
-      await(call.propose("", Bytes.EMPTY, create.build()));
+      await(call.proposeAsync("", Bytes.EMPTY, create.build()));
     }
-    return keepNew(eventId, bookings, await(call.propose("", command)).getFatesList());
+    return keepNew(eventId, bookings, await(call.proposeAsync("", command)).getFatesList());
   }
 
   private ImportTicketsResponse summary(Collection<List<SoldLine>> byDate, int validCount) {

@@ -80,7 +80,8 @@ record ImportDates(SeriesRecord series, List<OneDate> all, List<OneDate> booked)
 
   private static OneDate find(String eventId, CallContext call) {
     return await(
-            call.read(eventId, view -> view.event(eventId).map(event -> OneDate.of(event, view))))
+            call.readAsync(
+                eventId, view -> view.event(eventId).map(event -> OneDate.of(event, view))))
         .orElseThrow(() -> ApiErrors.notFound(ResourceNames.event(eventId)));
   }
 

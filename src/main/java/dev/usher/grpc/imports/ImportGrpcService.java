@@ -35,8 +35,8 @@ public record ImportGrpcService(
   private static final int MAX_SERIES_TICKETS = 100_000;
 
   public void register(RpcRegistry rpcs) {
-    rpcs.unary(ImportServiceGrpc.getImportTicketsMethod(), this::importTickets);
-    rpcs.unary(ImportServiceGrpc.getReadSoldTicketsMethod(), this::read);
+    rpcs.unaryAsync(ImportServiceGrpc.getImportTicketsMethod(), this::importTickets);
+    rpcs.unaryAsync(ImportServiceGrpc.getReadSoldTicketsMethod(), this::read);
   }
 
   private CompletionStage<ReadSoldTicketsResponse> read(
@@ -48,7 +48,7 @@ public record ImportGrpcService(
     var known =
         isOfSeries
             ? pool.run(() -> List.of(asEvent(in.getSeries(), call)))
-            : call.readAll(this::openEvents, byStart);
+            : call.readAllAsync(this::openEvents, byStart);
     return known
         .thenApply(
             events ->

@@ -50,11 +50,11 @@ public final class ApiKeyGrpcService {
   }
 
   public void register(RpcRegistry rpcs) {
-    rpcs.unary(ApiKeyServiceGrpc.getCreateApiKeyMethod(), this::create);
-    rpcs.unary(ApiKeyServiceGrpc.getGetCurrentApiKeyMethod(), this::getCurrentApiKey);
-    rpcs.unary(ApiKeyServiceGrpc.getListApiKeysMethod(), (in, call) -> list(call));
-    rpcs.unary(ApiKeyServiceGrpc.getRotateApiKeyMethod(), this::rotate);
-    rpcs.unary(ApiKeyServiceGrpc.getRevokeApiKeyMethod(), this::revoke);
+    rpcs.unaryAsync(ApiKeyServiceGrpc.getCreateApiKeyMethod(), this::create);
+    rpcs.unaryAsync(ApiKeyServiceGrpc.getGetCurrentApiKeyMethod(), this::getCurrentApiKey);
+    rpcs.unaryAsync(ApiKeyServiceGrpc.getListApiKeysMethod(), (in, call) -> list(call));
+    rpcs.unaryAsync(ApiKeyServiceGrpc.getRotateApiKeyMethod(), this::rotate);
+    rpcs.unaryAsync(ApiKeyServiceGrpc.getRevokeApiKeyMethod(), this::revoke);
   }
 
   private CompletionStage<ApiKey> create(CreateApiKeyRequest in, CallContext call) {
@@ -114,7 +114,7 @@ public final class ApiKeyGrpcService {
         eventIds.stream()
             .map(
                 id ->
-                    call.read(id, view -> view.event(id).isPresent())
+                    call.readAsync(id, view -> view.event(id).isPresent())
                         .thenAccept(
                             exists -> {
                               if (!exists) {
@@ -151,7 +151,7 @@ public final class ApiKeyGrpcService {
   private CompletionStage<ListApiKeysResponse> list(CallContext call) {
     requirePerson(call);
     boolean seesAll = call.has(Role.OPERATOR) || call.has(Role.AUDITOR);
-    return call.readDirectory(view -> view.apiKeys().all())
+    return call.readDirectoryAsync(view -> view.apiKeys().all())
         .thenApply(
             rows ->
                 rows.stream()
@@ -201,7 +201,7 @@ public final class ApiKeyGrpcService {
   }
 
   private CompletionStage<Optional<ApiKeyState>> find(String keyId, CallContext call) {
-    return call.readDirectory(view -> view.apiKeys().find(keyId));
+    return call.readDirectoryAsync(view -> view.apiKeys().find(keyId));
   }
 
   private static void requireManager(CallContext call, ApiKeyGrant grant) {

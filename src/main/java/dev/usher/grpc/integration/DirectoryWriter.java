@@ -24,8 +24,8 @@ record DirectoryWriter(CallContext call, Message request) {
   <R> CompletionStage<R> apply(
       DirectoryCommand.Builder command, Function<AccountDirectoryView, R> query) {
     // The fingerprint is the request's: the command has a new secret each time.
-    return call.propose(requestKey(), new StateDigest().add(request).finish(), command.build())
-        .thenCompose(applied -> ApiErrors.readBack(call.readDirectory(query)));
+    return call.proposeAsync(requestKey(), new StateDigest().add(request).finish(), command.build())
+        .thenCompose(applied -> ApiErrors.readBack(call.readDirectoryAsync(query)));
   }
 
   /** Stored keys of these methods have the request's name in place of the method's. */

@@ -53,13 +53,15 @@ public final class WebhookGrpcService {
   }
 
   public void register(RpcRegistry rpcs) {
-    rpcs.unary(WebhookServiceGrpc.getCreateWebhookEndpointMethod(), this::create);
-    rpcs.unary(WebhookServiceGrpc.getListWebhookEndpointsMethod(), this::listWebhookEndpoints);
-    rpcs.unary(WebhookServiceGrpc.getUpdateWebhookEndpointMethod(), this::updateWebhookEndpoint);
-    rpcs.unary(WebhookServiceGrpc.getRotateWebhookSecretMethod(), this::rotateWebhookSecret);
-    rpcs.unary(WebhookServiceGrpc.getResumeWebhookEndpointMethod(), this::resume);
-    rpcs.unary(WebhookServiceGrpc.getSendTestWebhookMethod(), this::sendTest);
-    rpcs.unary(WebhookServiceGrpc.getDeleteWebhookEndpointMethod(), this::deleteWebhookEndpoint);
+    rpcs.unaryAsync(WebhookServiceGrpc.getCreateWebhookEndpointMethod(), this::create);
+    rpcs.unaryAsync(WebhookServiceGrpc.getListWebhookEndpointsMethod(), this::listWebhookEndpoints);
+    rpcs.unaryAsync(
+        WebhookServiceGrpc.getUpdateWebhookEndpointMethod(), this::updateWebhookEndpoint);
+    rpcs.unaryAsync(WebhookServiceGrpc.getRotateWebhookSecretMethod(), this::rotateWebhookSecret);
+    rpcs.unaryAsync(WebhookServiceGrpc.getResumeWebhookEndpointMethod(), this::resume);
+    rpcs.unaryAsync(WebhookServiceGrpc.getSendTestWebhookMethod(), this::sendTest);
+    rpcs.unaryAsync(
+        WebhookServiceGrpc.getDeleteWebhookEndpointMethod(), this::deleteWebhookEndpoint);
   }
 
   private CompletionStage<WebhookEndpoint> create(
@@ -78,7 +80,7 @@ public final class WebhookGrpcService {
 
   private CompletionStage<ListWebhookEndpointsResponse> listWebhookEndpoints(
       ListWebhookEndpointsRequest in, CallContext call) {
-    return call.readDirectory(AccountDirectoryView::webhookEndpoints)
+    return call.readDirectoryAsync(AccountDirectoryView::webhookEndpoints)
         .thenCompose(rows -> list(rows, call));
   }
 
@@ -224,7 +226,7 @@ public final class WebhookGrpcService {
   }
 
   private CompletionStage<WebhookState> find(String endpointId, CallContext call) {
-    return call.readDirectory(view -> view.webhookEndpoint(endpointId))
+    return call.readDirectoryAsync(view -> view.webhookEndpoint(endpointId))
         .thenApply(found -> require(found, endpointId));
   }
 

@@ -55,7 +55,7 @@ final class ReceiptRpcHandler {
                         ErrorReason.FIELD_INVALID,
                         "name",
                         "must be receipts/ and a number, such as receipts/A-000128"));
-    return call.readAll(
+    return call.readAllAsync(
             view -> recordsAround(view, number, call),
             Comparator.comparingLong(LedgerRecord::getNumber))
         .thenCompose(records -> documents(records, call))
@@ -82,7 +82,7 @@ final class ReceiptRpcHandler {
   CompletionStage<ListReceiptsResponse> list(ListReceiptsRequest in, CallContext call) {
     var booking =
         ResourceNames.parseEventResource(in.getParent(), "bookings", "parent", call.fields());
-    return call.read(
+    return call.readAsync(
             booking.eventId(), view -> recordsOf(view, booking.eventId(), booking.id(), call))
         .thenApply(records -> records.orElseThrow(() -> ApiErrors.notFound(in.getParent())))
         .thenCompose(records -> documents(records, call))
@@ -100,7 +100,7 @@ final class ReceiptRpcHandler {
     call.checkWithRequestId();
     ApiErrors.requireSupported(ClusterFeature.RECEIPT_BUYERS.isOn(call.directory().replica()));
     buyer.setEtag(call.etag(in.getEtag(), call.directory().replica()));
-    return call.read(name.eventId(), view -> bookingOf(view, name.eventId(), name.id(), call))
+    return call.readAsync(name.eventId(), view -> bookingOf(view, name.eventId(), name.id(), call))
         .thenCompose(
             found -> {
               var booking = found.orElseThrow(() -> ApiErrors.notFound(in.getParent()));
@@ -109,7 +109,7 @@ final class ReceiptRpcHandler {
               }
               buyer.setUserId(booking.getCounter().getNoCustomer() ? "" : booking.getUserId());
               var command = DirectoryCommand.newBuilder().setSetReceiptBuyer(buyer).build();
-              return call.propose(
+              return call.proposeAsync(
                   call.requestKey(),
                   Bytes.wrap(
                       RequestIds.sha256(
@@ -146,7 +146,7 @@ final class ReceiptRpcHandler {
       return CompletableFuture.completedStage(List.of());
     }
     var first = ofBooking.getFirst();
-    return call.readDirectory(
+    return call.readDirectoryAsync(
             view -> ReceiptParties.of(view, first.getEvent().getEventId(), first.getBookingId()))
         .thenApply(parties -> ReceiptDocument.allOf(ofBooking, parties, clusterZone));
   }

@@ -46,7 +46,7 @@ public record ShiftName(String tillId, long number) {
 
   /** Linearizable. Fails with NOT_FOUND. */
   public CompletionStage<ShiftRecord> read(CallContext call) {
-    return call.readDirectory(this::in)
+    return call.readDirectoryAsync(this::in)
         .thenApply(
             found -> found.orElseThrow(() -> ApiErrors.notFound(ShiftTable.name(tillId, number))));
   }

@@ -45,10 +45,10 @@ final class HolderMails {
             .setQueueTickets(
                 QueueTickets.newBuilder().setEventId(name.eventId()).setBookingId(name.id()))
             .build();
-    return call.read(name.eventId(), view -> view.booking(name.eventId(), name.id()))
+    return call.readAsync(name.eventId(), view -> view.booking(name.eventId(), name.id()))
         .thenApply(found -> found.orElseThrow(() -> ApiErrors.notFound(in.getName())))
         .thenApply(booking -> requireTickets(booking, in.getName()))
-        .thenCompose(booking -> call.readDirectory(view -> view.user(booking.getUserId())))
+        .thenCompose(booking -> call.readDirectoryAsync(view -> view.user(booking.getUserId())))
         .thenApply(
             buyer ->
                 buyer
@@ -114,7 +114,7 @@ final class HolderMails {
     var group = call.seats().groupOf(eventId);
     requireVersion(group);
     var command = MailCommand.newBuilder().setQueueMessage(message).build();
-    return call.read(eventId, view -> view.event(eventId))
+    return call.readAsync(eventId, view -> view.event(eventId))
         .thenApply(event -> event.orElseThrow(() -> ApiErrors.notFound(in.getName())))
         .thenCompose(event -> count(eventId, "", MessageHoldersResponse.newBuilder(), call))
         .thenCompose(
@@ -143,7 +143,7 @@ final class HolderMails {
 
   private CompletionStage<MessageHoldersResponse.Builder> add(
       List<BookingRecord> bookings, MessageHoldersResponse.Builder counts, CallContext call) {
-    return call.readDirectory(
+    return call.readDirectoryAsync(
             view -> bookings.stream().map(booking -> reached(view, booking)).toList())
         .thenApply(
             reached -> {
@@ -187,7 +187,7 @@ final class HolderMails {
   CompletionStage<?> propose(Replica<SeatGroupView> group, MailCommand command, CallContext call) {
 
     requireVersion(group);
-    return call.propose(
+    return call.proposeAsync(
         group, call.requestKey(), SeatCommand.newBuilder().setMail(command).build());
   }
 

@@ -64,13 +64,13 @@ public final class MailGrpcService {
 
   public void register(RpcRegistry rpcs) {
     var whileOn = rpcs.requiring(call -> requireOn());
-    whileOn.unary(MailServiceGrpc.getResendTicketsMethod(), holders::resend);
-    whileOn.unary(MailServiceGrpc.getMessageHoldersMethod(), holders::message);
-    whileOn.unary(MailServiceGrpc.getSendTestMailMethod(), this::test);
-    rpcs.unary(MailServiceGrpc.getGetMailStatusMethod(), (in, call) -> status(call));
-    rpcs.unary(MailServiceGrpc.getReleaseQuarantinedMailMethod(), this::release);
-    rpcs.unary(MailServiceGrpc.getSkipMailBacklogMethod(), this::skip);
-    whileOn.unary(MailServiceGrpc.getResendFailedMailMethod(), this::resendFailed);
+    whileOn.unaryAsync(MailServiceGrpc.getResendTicketsMethod(), holders::resend);
+    whileOn.unaryAsync(MailServiceGrpc.getMessageHoldersMethod(), holders::message);
+    whileOn.unaryAsync(MailServiceGrpc.getSendTestMailMethod(), this::test);
+    rpcs.unaryAsync(MailServiceGrpc.getGetMailStatusMethod(), (in, call) -> status(call));
+    rpcs.unaryAsync(MailServiceGrpc.getReleaseQuarantinedMailMethod(), this::release);
+    rpcs.unaryAsync(MailServiceGrpc.getSkipMailBacklogMethod(), this::skip);
+    whileOn.unaryAsync(MailServiceGrpc.getResendFailedMailMethod(), this::resendFailed);
   }
 
   private void requireOn() {
@@ -147,7 +147,7 @@ public final class MailGrpcService {
 
   private CompletionStage<MailStatus> status(CallContext call) {
     CompletionStage<MailStatus.Builder> status =
-        call.readAll(
+        call.readAllAsync(
                 view -> view.mail().failures(MAX_FAILURES),
                 Comparator.comparingLong(FailedMail::getTimeMillis).reversed())
             .thenApply(

@@ -65,10 +65,10 @@ public final class CounterOrderRpcHandler {
   }
 
   public void register(RpcRegistry rpcs) {
-    rpcs.unary(CounterOrderServiceGrpc.getQuoteCounterOrderMethod(), this::quote);
-    rpcs.unary(CounterOrderServiceGrpc.getSellOrderMethod(), this::sell);
-    rpcs.unary(CounterOrderServiceGrpc.getPayOrderMethod(), this::pay);
-    rpcs.unary(CounterOrderServiceGrpc.getListOpenOrdersMethod(), this::listOpen);
+    rpcs.unaryAsync(CounterOrderServiceGrpc.getQuoteCounterOrderMethod(), this::quote);
+    rpcs.unaryAsync(CounterOrderServiceGrpc.getSellOrderMethod(), this::sell);
+    rpcs.unaryAsync(CounterOrderServiceGrpc.getPayOrderMethod(), this::pay);
+    rpcs.unaryAsync(CounterOrderServiceGrpc.getListOpenOrdersMethod(), this::listOpen);
   }
 
   private static BasketRequest parse(OrderItems in, String id, CallContext call) {
@@ -131,7 +131,7 @@ public final class CounterOrderRpcHandler {
 
   private static CompletionStage<Void> requireBeforeStart(
       long payByMs, List<OrderPart> parts, CallContext call) {
-    return call.readAll(
+    return call.readAllAsync(
             view ->
                 parts.stream()
                     .flatMap(part -> view.event(part.getBooking().getEventId()).stream())
@@ -254,7 +254,7 @@ public final class CounterOrderRpcHandler {
   private CompletionStage<ListOpenOrdersResponse> listOpen(
       ListOpenOrdersRequest in, CallContext call) {
     var window = PAGES.window(in.getPageSize(), in.getPageToken(), call.fields());
-    return call.read(BookingName.ORDERS, view -> view.orders().open())
+    return call.readAsync(BookingName.ORDERS, view -> view.orders().open())
         .thenCompose(
             open -> {
               var sorted = new TreeMap<String, StoredOrder>();
@@ -271,7 +271,8 @@ public final class CounterOrderRpcHandler {
                   : reads
                       .read(call, mapper -> page.items().stream().map(mapper::order).toList())
                       .thenCompose(
-                          orders -> call.readDirectory(view -> withCustomers(page, orders, view)));
+                          orders ->
+                              call.readDirectoryAsync(view -> withCustomers(page, orders, view)));
             });
   }
 

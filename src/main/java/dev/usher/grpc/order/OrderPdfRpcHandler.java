@@ -42,8 +42,8 @@ public record OrderPdfRpcHandler(
   private record Found(VoucherStatus status, String code, String userId) {}
 
   public void register(RpcRegistry rpcs) {
-    rpcs.unary(OrderServiceGrpc.getGetOrderPdfMethod(), this::order);
-    rpcs.unary(OrderServiceGrpc.getGetVoucherPdfMethod(), this::voucher);
+    rpcs.unaryAsync(OrderServiceGrpc.getGetOrderPdfMethod(), this::order);
+    rpcs.unaryAsync(OrderServiceGrpc.getGetVoucherPdfMethod(), this::voucher);
   }
 
   private CompletionStage<BookingPdf> order(GetOrderPdfRequest in, CallContext call) {
@@ -158,7 +158,7 @@ public record OrderPdfRpcHandler(
   }
 
   private static CompletionStage<Reader> reader(String userId, String language, CallContext call) {
-    return call.readDirectory(
+    return call.readDirectoryAsync(
         view ->
             new Reader(
                 view.house(),

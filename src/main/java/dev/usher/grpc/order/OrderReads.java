@@ -51,7 +51,7 @@ record OrderReads(VoucherLookup vouchers, InstantSource clock) {
   static CompletionStage<Predicate<VoucherStatus>> givenBy(
       String name, String field, CallContext call) {
     var source = ResourceNames.parseBookingOrOrder(name, field, call.fields());
-    return call.read(source.eventId(), view -> view.booking(source.eventId(), source.id()))
+    return call.readAsync(source.eventId(), view -> view.booking(source.eventId(), source.id()))
         .thenCompose(
             found ->
                 call.seats()
@@ -80,7 +80,7 @@ record OrderReads(VoucherLookup vouchers, InstantSource clock) {
         .codes(call)
         .thenCompose(
             codes ->
-                call.read(
+                call.readAsync(
                     BookingName.ORDERS,
                     view ->
                         query.apply(
@@ -123,7 +123,7 @@ record OrderReads(VoucherLookup vouchers, InstantSource clock) {
     if (!basket.isOnline() || basket.currency().isEmpty()) {
       return OrderQuote.of(basket, saga(call).log());
     }
-    return call.readDirectory(view -> OnlineOffer.check(basket, view.house().current()))
+    return call.readDirectoryAsync(view -> OnlineOffer.check(basket, view.house().current()))
         .thenCompose(
             refusal ->
                 refusal.isPresent()

@@ -73,15 +73,15 @@ public final class OrderRpcHandler {
 
   public void register(RpcRegistry rpcs) {
     var vouchers = new OwnVoucherRpcHandler(bookings, reads, buyers.access(), environment);
-    rpcs.unary(OrderServiceGrpc.getQuoteOrderMethod(), this::quote);
-    rpcs.unary(OrderServiceGrpc.getCreateOrderMethod(), this::create);
-    rpcs.unary(OrderServiceGrpc.getGetOrderMethod(), this::get);
-    rpcs.unary(OrderServiceGrpc.getListOrdersMethod(), (in, call) -> list(call));
-    rpcs.unary(OrderServiceGrpc.getCancelOrderMethod(), this::cancel);
-    rpcs.unary(OrderServiceGrpc.getCheckVoucherMethod(), vouchers::check);
-    rpcs.unary(OrderServiceGrpc.getListCreditMethod(), vouchers::listCredit);
-    rpcs.unary(OrderServiceGrpc.getTakeCreditMethod(), vouchers::takeCredit);
-    rpcs.unary(OrderServiceGrpc.getReturnVoucherMethod(), vouchers::returnGift);
+    rpcs.unaryAsync(OrderServiceGrpc.getQuoteOrderMethod(), this::quote);
+    rpcs.unaryAsync(OrderServiceGrpc.getCreateOrderMethod(), this::create);
+    rpcs.unaryAsync(OrderServiceGrpc.getGetOrderMethod(), this::get);
+    rpcs.unaryAsync(OrderServiceGrpc.getListOrdersMethod(), (in, call) -> list(call));
+    rpcs.unaryAsync(OrderServiceGrpc.getCancelOrderMethod(), this::cancel);
+    rpcs.unaryAsync(OrderServiceGrpc.getCheckVoucherMethod(), vouchers::check);
+    rpcs.unaryAsync(OrderServiceGrpc.getListCreditMethod(), vouchers::listCredit);
+    rpcs.unaryAsync(OrderServiceGrpc.getTakeCreditMethod(), vouchers::takeCredit);
+    rpcs.unaryAsync(OrderServiceGrpc.getReturnVoucherMethod(), vouchers::returnGift);
   }
 
   private CompletionStage<Order> get(GetOrderRequest in, CallContext call) {
@@ -265,7 +265,7 @@ public final class OrderRpcHandler {
     var openFirst =
         Comparator.<Listed, Boolean>comparing(each -> !each.order().isOpen())
             .thenComparing(each -> each.order().record(), newest.order());
-    return call.read(
+    return call.readAsync(
             BookingName.ORDERS, view -> query.apply(view, call.user().orElseThrow()).toList())
         .thenCombine(
             buyers

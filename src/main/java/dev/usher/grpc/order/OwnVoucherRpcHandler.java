@@ -64,7 +64,7 @@ record OwnVoucherRpcHandler(
             call)
         .thenCompose(
             ofGuests ->
-                call.read(
+                call.readAsync(
                     BookingName.ORDERS,
                     view ->
                         Stream.concat(
@@ -89,7 +89,7 @@ record OwnVoucherRpcHandler(
         .setBooking(Exchanges.ref(name.eventId(), name.id()))
         .setUserId(OrderReads.isStaff(call) ? "" : call.userId());
     return CreditRpcHandler.requireRoomForCredit(call)
-        .thenCompose(room -> call.propose(command.build()))
+        .thenCompose(room -> call.proposeAsync(command.build()))
         .thenApply(Done::getBooking)
         .thenCompose(
             changed ->

@@ -80,7 +80,7 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
     if (call.user().isEmpty() || reads.clock().millis() >= series.getRenewEndTimeMillis()) {
       return CompletableFuture.completedStage(List.of());
     }
-    return call.read(
+    return call.readAsync(
             BookingName.ORDERS,
             view -> view.orders().series(oldId).orElse(SeriesRecord.getDefaultInstance()))
         .thenCompose(old -> each(old.getEventIdsList(), id -> ownBookings(id, call)))
@@ -101,7 +101,7 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
   /** With those that the counter or an import has made for the caller's confirmed address. */
   private CompletionStage<List<BookingRecord>> ownBookings(String eventId, CallContext call) {
     var query = UserBookingsQuery.oldest(call.userId(), MAX_BOOKINGS).atEvent(eventId);
-    return call.read(eventId, view -> view.bookingsOf(query))
+    return call.readAsync(eventId, view -> view.bookingsOf(query))
         .thenCombine(
             buyers.access().ofGuests(query, call),
             (own, ofGuests) ->
@@ -150,7 +150,7 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
   /** The seats of one date. */
   record Hall(SeatGroupView.Event event, String planId, List<SeatGroupView.Seat> seats) {
     static CompletionStage<Hall> read(String eventId, CallContext call) {
-      return call.read(
+      return call.readAsync(
               eventId,
               view ->
                   view.event(eventId)

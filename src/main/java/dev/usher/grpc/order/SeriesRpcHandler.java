@@ -41,15 +41,15 @@ public final class SeriesRpcHandler {
       ScanPool scans,
       InstantSource clock) {
     var holds = new SeriesHolds(buyers, new OrderReads(vouchers, clock));
-    rpcs.unary(SeriesServiceGrpc.getSaveSeriesMethod(), SeriesRpcHandler::save);
-    rpcs.unary(SeriesServiceGrpc.getDeleteSeriesMethod(), SeriesRpcHandler::delete);
-    rpcs.unary(SeriesServiceGrpc.getListSeriesMethod(), SeriesRpcHandler::list);
-    rpcs.expensive(SeriesServiceGrpc.getGetSeriesSeatsMethod(), holds::seats);
-    rpcs.unary(SeriesServiceGrpc.getHoldSeriesMethod(), holds::hold);
-    rpcs.unary(
+    rpcs.unaryAsync(SeriesServiceGrpc.getSaveSeriesMethod(), SeriesRpcHandler::save);
+    rpcs.unaryAsync(SeriesServiceGrpc.getDeleteSeriesMethod(), SeriesRpcHandler::delete);
+    rpcs.unaryAsync(SeriesServiceGrpc.getListSeriesMethod(), SeriesRpcHandler::list);
+    rpcs.expensiveAsync(SeriesServiceGrpc.getGetSeriesSeatsMethod(), holds::seats);
+    rpcs.unaryAsync(SeriesServiceGrpc.getHoldSeriesMethod(), holds::hold);
+    rpcs.unaryAsync(
         SeriesServiceGrpc.getRenewSeriesMethod(),
         (in, call) -> scans.run(() -> Subscribers.renew(in, call)));
-    rpcs.unary(
+    rpcs.unaryAsync(
         SeriesServiceGrpc.getListSubscribersMethod(),
         (in, call) -> scans.run(() -> Subscribers.list(in, call)));
   }
@@ -65,7 +65,7 @@ public final class SeriesRpcHandler {
 
   public static CompletionStage<SeriesRecord> find(String name, String field, CallContext call) {
     var id = ResourceNames.parse(name, "series", field, call.fields());
-    return call.read(BookingName.ORDERS, view -> view.orders().series(id))
+    return call.readAsync(BookingName.ORDERS, view -> view.orders().series(id))
         .thenApply(
             found ->
                 found
@@ -84,7 +84,7 @@ public final class SeriesRpcHandler {
   }
 
   static CompletionStage<Done> propose(String key, SetSeries.Builder command, CallContext call) {
-    return call.propose(
+    return call.proposeAsync(
         call.seats().groupOf(BookingName.ORDERS),
         key,
         SeatCommand.newBuilder().setSetSeries(command).build());
@@ -96,14 +96,14 @@ public final class SeriesRpcHandler {
     return each(
             List.copyOf(series.getEventIdsList()),
             id ->
-                call.read(id, view -> view.event(id))
+                call.readAsync(id, view -> view.event(id))
                     .thenApply(
                         found ->
                             found.orElseThrow(() -> ApiErrors.notFound(ResourceNames.event(id)))))
         .thenAccept(events -> SeriesMapper.fit(series, events, call.fields()))
         .thenCompose(
             fitted ->
-                call.read(
+                call.readAsync(
                     BookingName.ORDERS,
                     view ->
                         view.orders()
@@ -136,7 +136,7 @@ public final class SeriesRpcHandler {
     var window = pages.window(in.getPageSize(), in.getPageToken(), call.fields());
     Function<SeatGroupView, List<SeriesRecord>> query = view -> view.orders().allSeries();
     return (seesAll(call)
-            ? call.read(BookingName.ORDERS, query)
+            ? call.readAsync(BookingName.ORDERS, query)
             : call.seats().groupOf(BookingName.ORDERS).readStale(query))
         .thenApply(
             all -> {

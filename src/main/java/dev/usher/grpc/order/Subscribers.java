@@ -63,7 +63,8 @@ final class Subscribers {
   private static List<BookingRecord> page(String eventId, String afterId, CallContext call) {
     ScanPool.requireWanted(call);
     return await(
-            call.read(eventId, view -> view.bookingsAfter(eventId, afterId, BOOKINGS_PER_READ)))
+            call.readAsync(
+                eventId, view -> view.bookingsAfter(eventId, afterId, BOOKINGS_PER_READ)))
         .stream()
         .filter(booking -> booking.getEventId().equals(eventId))
         .toList();
@@ -78,7 +79,7 @@ final class Subscribers {
             List.copyOf(all.tailMap(window.after(), false).entrySet()), window, Map.Entry::getKey);
     var users =
         await(
-                call.readDirectory(
+                call.readDirectoryAsync(
                     view -> page.items().stream().map(own -> view.user(own.getKey())).toList()))
             .iterator();
     var answer = ListSubscribersResponse.newBuilder().setNextPageToken(page.nextToken());
@@ -110,7 +111,7 @@ final class Subscribers {
     if (!series.getSameSeat() || !old.getSameSeat() || series.equals(old)) {
       call.fields().add("renewed_series", "must be another series, and both must have same_seat");
     }
-    if (endMs <= await(call.read(BookingName.ORDERS, SeatGroupView::timeMs))) {
+    if (endMs <= await(call.readAsync(BookingName.ORDERS, SeatGroupView::timeMs))) {
       call.fields().add("renew_end_time", "must be in the future");
     }
     var label = Subscriptions.renewalBlock(series.getSeriesId());
@@ -141,7 +142,7 @@ final class Subscribers {
                 .setLabel(label)
                 .setReleaseTimeMillis(endMs)
                 .setSelection(SeatSelection.newBuilder().addAllSeatIds(seatIds));
-        await(call.propose("", SeatCommand.newBuilder().setBlockSeats(block).build()));
+        await(call.proposeAsync("", SeatCommand.newBuilder().setBlockSeats(block).build()));
       }
     }
     await(

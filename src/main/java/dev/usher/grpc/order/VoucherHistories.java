@@ -23,13 +23,13 @@ final class VoucherHistories {
 
   static CompletionStage<VoucherHistory> of(VoucherStatus status, long nowMs, CallContext call) {
     var voucher = status.record();
-    return call.read(
+    return call.readAsync(
             BookingName.ORDERS,
             view -> view.ledger().ofBooking(BookingName.ORDERS, voucher.getVoucherId()))
         .thenApply(all -> all.subList(Math.max(0, all.size() - MAX_ENTRIES), all.size()))
         .thenCompose(
             last ->
-                call.readDirectory(
+                call.readDirectoryAsync(
                     people -> last.stream().map(record -> entry(record, voucher, people)).toList()))
         .thenApply(
             entries ->

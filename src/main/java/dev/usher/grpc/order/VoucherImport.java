@@ -35,7 +35,7 @@ record VoucherImport(VoucherLookup vouchers, UploadCalls uploads, ScanPool pool,
     } catch (InvalidTextException e) {
       call.fields().add("currency_code", e);
     }
-    return call.readDirectory(view -> view.house().zone(clock.getZone()))
+    return call.readDirectoryAsync(view -> view.house().zone(clock.getZone()))
         .thenCompose(zone -> uploads.vouchers(in.getFile(), job.setTimeZone(zone.getId()).build()))
         .thenCompose(
             file ->
@@ -51,7 +51,7 @@ record VoucherImport(VoucherLookup vouchers, UploadCalls uploads, ScanPool pool,
         Math.max(
             0,
             SeatLimits.MAX_VOUCHERS
-                - await(call.read(BookingName.ORDERS, view -> view.orders().voucherCount())));
+                - await(call.readAsync(BookingName.ORDERS, view -> view.orders().voucherCount())));
     var added = findNew(file.getLinesList(), currency, report, call);
     if (added.size() > room) {
       call.fields()
@@ -75,7 +75,7 @@ record VoucherImport(VoucherLookup vouchers, UploadCalls uploads, ScanPool pool,
     for (var some : Lists.partition(added, SeatLimits.MAX_VOUCHERS_PER_ENTRY)) {
       var command = SeatCommand.newBuilder();
       command.getIssueVouchersBuilder().setStaffUserId(call.userId()).addAllVouchers(some);
-      await(call.propose(call.seats().groupOf(BookingName.ORDERS), "", command.build()));
+      await(call.proposeAsync(call.seats().groupOf(BookingName.ORDERS), "", command.build()));
     }
     return report.setImported(true).build();
   }

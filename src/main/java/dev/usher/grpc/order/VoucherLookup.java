@@ -39,7 +39,7 @@ public record VoucherLookup(LinkSigners signers, CallLimiter limits) {
     return codes(call)
         .thenCompose(
             codes ->
-                call.read(
+                call.readAsync(
                     BookingName.ORDERS,
                     view -> typed.stream().map(code -> codes.find(code, view.orders())).toList()))
         .thenApply(

@@ -53,25 +53,25 @@ public final class VoucherRpcHandler {
   }
 
   public void register(RpcRegistry rpcs) {
-    rpcs.unary(VoucherServiceGrpc.getListVouchersMethod(), this::list);
-    rpcs.unary(
+    rpcs.unaryAsync(VoucherServiceGrpc.getListVouchersMethod(), this::list);
+    rpcs.unaryAsync(
         VoucherServiceGrpc.getGetVoucherHistoryMethod(),
         (in, call) ->
             find(parseName(in.getName(), call), call)
                 .thenCompose(
                     voucher -> VoucherHistories.of(voucher, reads.clock().millis(), call)));
-    rpcs.unary(
+    rpcs.unaryAsync(
         VoucherServiceGrpc.getShowVoucherCodeMethod(),
         (in, call) -> withCode(parseName(in.getName(), call), call));
     var writes =
         rpcs.requiring(
             call -> ApiErrors.requireSupported(ClusterFeature.ORDERS.isOn(call.seats().all())));
-    writes.unary(VoucherServiceGrpc.getIssueVoucherMethod(), this::issue);
-    writes.unary(VoucherServiceGrpc.getExtendVoucherMethod(), this::extend);
-    writes.unary(
+    writes.unaryAsync(VoucherServiceGrpc.getIssueVoucherMethod(), this::issue);
+    writes.unaryAsync(VoucherServiceGrpc.getExtendVoucherMethod(), this::extend);
+    writes.unaryAsync(
         VoucherServiceGrpc.getVoidVoucherMethod(),
         (in, call) -> change(newChange(in.getName(), in.getReason(), call).setVoided(true), call));
-    writes.unary(VoucherServiceGrpc.getImportVouchersMethod(), imports::run);
+    writes.unaryAsync(VoucherServiceGrpc.getImportVouchersMethod(), imports::run);
   }
 
   private CompletionStage<ListVouchersResponse> list(ListVouchersRequest in, CallContext call) {
@@ -84,7 +84,7 @@ public final class VoucherRpcHandler {
     }
     var found =
         query.isEmpty()
-            ? call.read(BookingName.ORDERS, view -> newest(view.orders(), window))
+            ? call.readAsync(BookingName.ORDERS, view -> newest(view.orders(), window))
             : search(query, call);
     return found
         .thenCompose(next -> OrderReads.withDisputes(next, call))
@@ -114,7 +114,7 @@ public final class VoucherRpcHandler {
   private CompletionStage<List<VoucherStatus>> search(String query, CallContext call) {
     var number = NUMBER.matcher(query);
     return number.matches()
-        ? call.read(
+        ? call.readAsync(
             BookingName.ORDERS,
             view -> view.orders().voucher(Integer.parseInt(number.group(1))).stream().toList())
         : reads.vouchers().find(List.of(query), call);
@@ -137,7 +137,7 @@ public final class VoucherRpcHandler {
             BasketRequest.amount(in.getAmount(), "amount", new HashSet<>(), call.fields()))
         .setCurrency(in.getAmount().getCurrencyCode())
         .setExpireTimeMillis(in.hasExpireTime() ? parseExpiry(in.getExpireTime(), call) : 0);
-    return call.propose(call.seats().groupOf(BookingName.ORDERS), "", command.build())
+    return call.proposeAsync(call.seats().groupOf(BookingName.ORDERS), "", command.build())
         .thenCompose(done -> ApiErrors.readBack(withCode(id, call)))
         .thenApply(
             voucher -> {
@@ -177,7 +177,7 @@ public final class VoucherRpcHandler {
   }
 
   private CompletionStage<Voucher> change(ChangeVoucher.Builder change, CallContext call) {
-    return call.propose(
+    return call.proposeAsync(
             call.seats().groupOf(BookingName.ORDERS),
             call.requestKey(),
             SeatCommand.newBuilder().setChangeVoucher(change).build())
@@ -186,7 +186,7 @@ public final class VoucherRpcHandler {
   }
 
   private static CompletionStage<VoucherStatus> find(String id, CallContext call) {
-    return call.read(BookingName.ORDERS, view -> view.orders().voucher(id))
+    return call.readAsync(BookingName.ORDERS, view -> view.orders().voucher(id))
         .thenApply(found -> found.orElseThrow(() -> ApiErrors.notFound(VoucherStatus.name(id))))
         .thenCompose(voucher -> call.seats().withDispute(voucher, call.timeout()));
   }

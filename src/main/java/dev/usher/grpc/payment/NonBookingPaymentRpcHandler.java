@@ -108,7 +108,7 @@ public final class NonBookingPaymentRpcHandler {
   }
 
   private CompletionStage<Boolean> requireOwnedMethod(String methodId, CallContext call) {
-    return call.readDirectory(view -> view.ownsPaymentMethod(call.userId(), methodId))
+    return call.readDirectoryAsync(view -> view.ownsPaymentMethod(call.userId(), methodId))
         .thenApply(
             owned -> {
               if (!owned) {

@@ -65,21 +65,21 @@ public final class PaymentGrpcService {
   }
 
   public void register(RpcRegistry rpcs) {
-    rpcs.unary(PaymentServiceGrpc.getCreatePaymentMethodMethod(), methods::create);
-    rpcs.unary(PaymentServiceGrpc.getListPaymentMethodsMethod(), methods::list);
-    rpcs.unary(PaymentServiceGrpc.getDeletePaymentMethodMethod(), methods::delete);
-    rpcs.unary(PaymentServiceGrpc.getGetPaymentMethod(), this::getPayment);
-    rpcs.unary(PaymentServiceGrpc.getGetPaymentOutcomeMethod(), PaymentOutcomes::get);
-    rpcs.unary(PaymentServiceGrpc.getListPaymentsMethod(), this::listPayments);
-    rpcs.unary(PaymentServiceGrpc.getCreatePaymentMethod(), calls::create);
-    rpcs.unary(PaymentServiceGrpc.getCapturePaymentMethod(), calls::capture);
-    rpcs.unary(PaymentServiceGrpc.getCancelPaymentMethod(), calls::cancel);
-    rpcs.unary(PaymentServiceGrpc.getCreateRefundMethod(), calls::refund);
-    rpcs.unary(PaymentServiceGrpc.getCheckPaymentSetupMethod(), calls::checkSetup);
-    rpcs.unary(PaymentServiceGrpc.getReconcilePaymentsMethod(), this::reconcilePayments);
-    rpcs.unary(
+    rpcs.unaryAsync(PaymentServiceGrpc.getCreatePaymentMethodMethod(), methods::create);
+    rpcs.unaryAsync(PaymentServiceGrpc.getListPaymentMethodsMethod(), methods::list);
+    rpcs.unaryAsync(PaymentServiceGrpc.getDeletePaymentMethodMethod(), methods::delete);
+    rpcs.unaryAsync(PaymentServiceGrpc.getGetPaymentMethod(), this::getPayment);
+    rpcs.unaryAsync(PaymentServiceGrpc.getGetPaymentOutcomeMethod(), PaymentOutcomes::get);
+    rpcs.unaryAsync(PaymentServiceGrpc.getListPaymentsMethod(), this::listPayments);
+    rpcs.unaryAsync(PaymentServiceGrpc.getCreatePaymentMethod(), calls::create);
+    rpcs.unaryAsync(PaymentServiceGrpc.getCapturePaymentMethod(), calls::capture);
+    rpcs.unaryAsync(PaymentServiceGrpc.getCancelPaymentMethod(), calls::cancel);
+    rpcs.unaryAsync(PaymentServiceGrpc.getCreateRefundMethod(), calls::refund);
+    rpcs.unaryAsync(PaymentServiceGrpc.getCheckPaymentSetupMethod(), calls::checkSetup);
+    rpcs.unaryAsync(PaymentServiceGrpc.getReconcilePaymentsMethod(), this::reconcilePayments);
+    rpcs.unaryAsync(
         PaymentServiceGrpc.getListPendingSettlementsMethod(), (in, call) -> settlements.list(call));
-    rpcs.unary(PaymentServiceGrpc.getWriteOffSettlementMethod(), settlements::writeOff);
+    rpcs.unaryAsync(PaymentServiceGrpc.getWriteOffSettlementMethod(), settlements::writeOff);
   }
 
   private CompletionStage<Payment> getPayment(GetPaymentRequest in, CallContext call) {

@@ -165,7 +165,7 @@ public final class PaymentMethodRpcHandler {
 
   CompletionStage<ListPaymentMethodsResponse> list(ListPaymentMethodsRequest in, CallContext call) {
     var window = PAGES.window(in.getPageSize(), in.getPageToken(), call.fields());
-    return call.readDirectory(view -> view.paymentMethodsOf(call.userId()))
+    return call.readDirectoryAsync(view -> view.paymentMethodsOf(call.userId()))
         .thenApply(
             own -> {
               var page =
@@ -192,7 +192,7 @@ public final class PaymentMethodRpcHandler {
   CompletionStage<Empty> delete(DeletePaymentMethodRequest in, CallContext call) {
     var id = ResourceNames.parsePaymentMethod(in.getName(), "name", call.fields());
     call.checkWithRequestId();
-    return call.readDirectory(view -> view.ownsPaymentMethod(call.userId(), id))
+    return call.readDirectoryAsync(view -> view.ownsPaymentMethod(call.userId(), id))
         .thenCompose(
             owned ->
                 owned
@@ -211,7 +211,7 @@ public final class PaymentMethodRpcHandler {
    * Must run before the user is erased; afterwards the user's cards can no longer be identified.
    */
   public CompletionStage<Void> deleteAllAtProvider(String userId, CallContext call) {
-    return call.readDirectory(view -> view.paymentMethodsOf(userId))
+    return call.readDirectoryAsync(view -> view.paymentMethodsOf(userId))
         .thenCompose(
             methods -> {
               CompletionStage<Void> deleted = CompletableFuture.completedFuture(null);
@@ -231,7 +231,7 @@ public final class PaymentMethodRpcHandler {
    */
   public <T> CompletionStage<T> deletingRemoved(
       String userId, CallContext call, Supplier<CompletionStage<T>> change) {
-    return call.readDirectory(view -> view.paymentMethodsOf(userId))
+    return call.readDirectoryAsync(view -> view.paymentMethodsOf(userId))
         .thenCompose(
             before ->
                 change
@@ -274,7 +274,7 @@ public final class PaymentMethodRpcHandler {
             .setRemovePaymentMethod(
                 RemovePaymentMethod.newBuilder().setUserId(call.userId()).setPaymentMethodId(id))
             .build();
-    return call.propose(call.requestKey(), Bytes.wrap(RequestIds.sha256(id)), command)
+    return call.proposeAsync(call.requestKey(), Bytes.wrap(RequestIds.sha256(id)), command)
         .thenApply(done -> Empty.getDefaultInstance());
   }
 

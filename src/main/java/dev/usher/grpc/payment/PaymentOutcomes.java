@@ -26,7 +26,7 @@ final class PaymentOutcomes {
                         ErrorReason.FIELD_INVALID,
                         "purchase",
                         "must be the name of a booking or an order"));
-    return call.read(name.eventId(), view -> find(view, name))
+    return call.readAsync(name.eventId(), view -> find(view, name))
         .thenApply(found -> found.orElseThrow(() -> ApiErrors.notFound(in.getPurchase())))
         .thenApply(state -> PaymentOutcome.newBuilder().setState(state).build());
   }

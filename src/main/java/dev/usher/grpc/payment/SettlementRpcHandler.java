@@ -32,7 +32,7 @@ public final class SettlementRpcHandler {
   private static final int MAX_PER_GROUP = 500;
 
   CompletionStage<ListPendingSettlementsResponse> list(CallContext call) {
-    return call.readAll(
+    return call.readAllAsync(
             view ->
                 Stream.concat(
                         view.pendingSettlements(MAX_PER_GROUP).stream(),
@@ -138,6 +138,6 @@ public final class SettlementRpcHandler {
                             .setUserId(call.userId())
                             .setReason(reason.strip())))
             .build();
-    return call.propose("", command).thenApply(done -> Empty.getDefaultInstance());
+    return call.proposeAsync("", command).thenApply(done -> Empty.getDefaultInstance());
   }
 }

@@ -26,26 +26,26 @@ public final class ReportGrpcService {
     var lookUps = new ScanPool(environment, "search", MAX_WAITING_LOOK_UPS);
     var search = new BookingSearch(sources, codes);
     var rpcs = all.requiring(LedgerGrpcService::requireLedger);
-    rpcs.unary(
+    rpcs.unaryAsync(
         ReportServiceGrpc.getSearchBookingsMethod(),
         (in, call) -> lookUps.run(() -> search.search(in, call)));
-    rpcs.unary(
+    rpcs.unaryAsync(
         ReportServiceGrpc.getGetBookingHistoryMethod(),
         (in, call) -> lookUps.run(() -> new BookingHistories(sources).history(in, call)));
-    rpcs.unary(
+    rpcs.unaryAsync(
         ReportServiceGrpc.getGetSalesReportMethod(),
         (in, call) -> scans.run(() -> new SalesReports(sources).report(in, call)));
-    rpcs.unary(
+    rpcs.unaryAsync(
         ReportServiceGrpc.getGetSeatReportMethod(),
         (in, call) -> SeatReports.report(sources.seats(), in, call));
-    rpcs.unary(
+    rpcs.unaryAsync(
         ReportServiceGrpc.getGetOwedReportMethod(),
         (in, call) ->
             scans.run(() -> new OwedReports(sources).report(OwedReports.MAX_ITEMS, call)));
-    rpcs.unary(
+    rpcs.unaryAsync(
         ReportServiceGrpc.getGetDoorListMethod(),
         (in, call) -> scans.run(() -> new DoorLists(sources).list(in, call)));
-    rpcs.unary(
+    rpcs.unaryAsync(
         ReportServiceGrpc.getSearchVisitorsMethod(),
         (in, call) -> lookUps.run(() -> VisitorSearch.search(sources, in, call)));
     rpcs.stream(

@@ -58,22 +58,22 @@ public final class RoomGrpcService {
   }
 
   public void register(RpcRegistry rpcs) {
-    rpcs.unary(
+    rpcs.unaryAsync(
         RoomServiceGrpc.getCreateRoomMethod(), (in, call) -> create(parseTerms(in, call), call));
-    rpcs.unary(
+    rpcs.unaryAsync(
         RoomServiceGrpc.getGetRoomMethod(),
         (in, call) -> findByName(in.getName(), call).thenApply(this::toProto));
-    rpcs.unary(
+    rpcs.unaryAsync(
         RoomServiceGrpc.getListRoomsMethod(),
         (in, call) -> rooms.read(RoomView::all, call.timeout()).thenApply(this::toProto));
-    rpcs.unary(RoomServiceGrpc.getRecordRoundMethod(), this::recordRound);
-    rpcs.unary(RoomServiceGrpc.getEndRoomMethod(), this::endRoom);
-    rpcs.unary(RoomServiceGrpc.getDeleteRoomMethod(), this::deleteRoom);
-    rpcs.unary(
+    rpcs.unaryAsync(RoomServiceGrpc.getRecordRoundMethod(), this::recordRound);
+    rpcs.unaryAsync(RoomServiceGrpc.getEndRoomMethod(), this::endRoom);
+    rpcs.unaryAsync(RoomServiceGrpc.getDeleteRoomMethod(), this::deleteRoom);
+    rpcs.unaryAsync(
         RoomServiceGrpc.getEnterRoomMethod(),
         (in, call) -> enter(parseName(in.getName(), call), call));
-    rpcs.unary(RoomServiceGrpc.getGetRoomEntryMethod(), this::getRoomEntry);
-    rpcs.unary(RoomServiceGrpc.getGetSealedListMethod(), this::getSealedList);
+    rpcs.unaryAsync(RoomServiceGrpc.getGetRoomEntryMethod(), this::getRoomEntry);
+    rpcs.unaryAsync(RoomServiceGrpc.getGetSealedListMethod(), this::getSealedList);
   }
 
   private static RoomTerms parseTerms(CreateRoomRequest in, CallContext call) {
@@ -311,7 +311,7 @@ public final class RoomGrpcService {
 
   private CompletionStage<SealedList> getSealedList(GetSealedListRequest in, CallContext call) {
     return findByName(in.getName(), call)
-        .thenCompose(room -> call.inTurn(() -> sealedList(room, in.getPageToken(), call)));
+        .thenCompose(room -> call.inTurnAsync(() -> sealedList(room, in.getPageToken(), call)));
   }
 
   private CompletionStage<SealedList> sealedList(RoomStatus room, String token, CallContext call) {

@@ -80,29 +80,29 @@ final class AuthGrpcService {
   }
 
   void register(RpcRegistry rpcs) {
-    rpcs.expensive(AuthServiceGrpc.getCreateUserMethod(), this::createUser);
-    rpcs.unary(AuthServiceGrpc.getGetUserMethod(), this::getUser);
-    rpcs.unary(AuthServiceGrpc.getListUsersMethod(), this::listUsers);
-    rpcs.unary(AuthServiceGrpc.getUpdateUserMethod(), this::updateUser);
-    rpcs.unary(AuthServiceGrpc.getEraseUserMethod(), this::eraseUser);
-    rpcs.expensive(AuthServiceGrpc.getChangePasswordMethod(), this::changePassword);
-    rpcs.unary(AuthServiceGrpc.getResetPasswordMethod(), this::resetPassword);
-    rpcs.unary(AuthServiceGrpc.getCreateTotpSecretMethod(), this::createTotpSecret);
-    rpcs.unary(AuthServiceGrpc.getEnableTotpMethod(), this::enableTotp);
-    rpcs.unary(AuthServiceGrpc.getDisableTotpMethod(), this::disableTotp);
-    rpcs.expensive(AuthServiceGrpc.getCreateSessionMethod(), this::createSession);
-    rpcs.unary(AuthServiceGrpc.getListSessionsMethod(), this::listSessions);
-    rpcs.unary(AuthServiceGrpc.getDeleteSessionMethod(), this::deleteSession);
-    rpcs.unary(AuthServiceGrpc.getCreateGuestSessionMethod(), buyers::createGuest);
-    rpcs.expensive(AuthServiceGrpc.getSignUpMethod(), buyers::signUp);
-    rpcs.unary(AuthServiceGrpc.getUpdateContactMethod(), this::updateContact);
-    rpcs.unary(
+    rpcs.expensiveAsync(AuthServiceGrpc.getCreateUserMethod(), this::createUser);
+    rpcs.unaryAsync(AuthServiceGrpc.getGetUserMethod(), this::getUser);
+    rpcs.unaryAsync(AuthServiceGrpc.getListUsersMethod(), this::listUsers);
+    rpcs.unaryAsync(AuthServiceGrpc.getUpdateUserMethod(), this::updateUser);
+    rpcs.unaryAsync(AuthServiceGrpc.getEraseUserMethod(), this::eraseUser);
+    rpcs.expensiveAsync(AuthServiceGrpc.getChangePasswordMethod(), this::changePassword);
+    rpcs.unaryAsync(AuthServiceGrpc.getResetPasswordMethod(), this::resetPassword);
+    rpcs.unaryAsync(AuthServiceGrpc.getCreateTotpSecretMethod(), this::createTotpSecret);
+    rpcs.unaryAsync(AuthServiceGrpc.getEnableTotpMethod(), this::enableTotp);
+    rpcs.unaryAsync(AuthServiceGrpc.getDisableTotpMethod(), this::disableTotp);
+    rpcs.expensiveAsync(AuthServiceGrpc.getCreateSessionMethod(), this::createSession);
+    rpcs.unaryAsync(AuthServiceGrpc.getListSessionsMethod(), this::listSessions);
+    rpcs.unaryAsync(AuthServiceGrpc.getDeleteSessionMethod(), this::deleteSession);
+    rpcs.unaryAsync(AuthServiceGrpc.getCreateGuestSessionMethod(), buyers::createGuest);
+    rpcs.expensiveAsync(AuthServiceGrpc.getSignUpMethod(), buyers::signUp);
+    rpcs.unaryAsync(AuthServiceGrpc.getUpdateContactMethod(), this::updateContact);
+    rpcs.unaryAsync(
         AuthServiceGrpc.getSendConfirmationLinkMethod(),
         (in, call) -> links.sendConfirmation(call));
-    rpcs.unary(AuthServiceGrpc.getConfirmEmailMethod(), buyers::confirmEmail);
-    rpcs.unary(AuthServiceGrpc.getSendPasswordLinkMethod(), links::sendPasswordLink);
-    rpcs.expensive(AuthServiceGrpc.getRecoverAccountMethod(), this::recoverAccount);
-    rpcs.unary(AuthServiceGrpc.getSendBookingLinksMethod(), links::sendBookingLinks);
+    rpcs.unaryAsync(AuthServiceGrpc.getConfirmEmailMethod(), buyers::confirmEmail);
+    rpcs.unaryAsync(AuthServiceGrpc.getSendPasswordLinkMethod(), links::sendPasswordLink);
+    rpcs.expensiveAsync(AuthServiceGrpc.getRecoverAccountMethod(), this::recoverAccount);
+    rpcs.unaryAsync(AuthServiceGrpc.getSendBookingLinksMethod(), links::sendBookingLinks);
   }
 
   private CompletionStage<User> createUser(CreateUserRequest in, CallContext call) {
@@ -453,7 +453,7 @@ final class AuthGrpcService {
   private CompletionStage<User> updateContact(UpdateContactRequest in, CallContext call) {
     return in.getPassword().isEmpty()
         ? buyers.updateContact(in, call)
-        : call.inTurn(() -> buyers.updateContact(in, call));
+        : call.inTurnAsync(() -> buyers.updateContact(in, call));
   }
 
   private CompletionStage<Session> recoverAccount(RecoverAccountRequest in, CallContext call) {

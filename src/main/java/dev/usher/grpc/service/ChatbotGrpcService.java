@@ -79,9 +79,9 @@ final class ChatbotGrpcService {
   }
 
   void register(RpcRegistry rpcs) {
-    rpcs.unary(ChatbotServiceGrpc.getSendMessageMethod(), this::sendMessage);
-    rpcs.unary(ChatbotServiceGrpc.getResetConversationMethod(), this::resetConversation);
-    rpcs.unary(
+    rpcs.unaryAsync(ChatbotServiceGrpc.getSendMessageMethod(), this::sendMessage);
+    rpcs.unaryAsync(ChatbotServiceGrpc.getResetConversationMethod(), this::resetConversation);
+    rpcs.unaryAsync(
         ChatbotServiceGrpc.getListIntentsMethod(),
         (in, call) -> CompletableFuture.completedFuture(listIntents(in, call)));
   }

@@ -7,6 +7,7 @@ import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.environment.Environment;
 import dev.usher.grpc.CallAuthorizer;
 import dev.usher.grpc.CallContext;
+import dev.usher.grpc.CallThreads;
 import dev.usher.grpc.DrainControl;
 import dev.usher.grpc.ExceptionMapper;
 import dev.usher.grpc.ExpensiveCalls;
@@ -240,7 +241,8 @@ final class ServiceHandlers {
             deps.seats(),
             directory,
             environment.random(),
-            new ExpensiveCalls(limits, system.executionContext())),
+            new ExpensiveCalls(limits, system.executionContext()),
+            new CallThreads(environment)),
         limits,
         deps.runtime().nanoTime(),
         deps.runtime().audit(),

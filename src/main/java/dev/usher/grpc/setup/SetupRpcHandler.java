@@ -35,9 +35,10 @@ public final class SetupRpcHandler {
   }
 
   public void register(RpcRegistry rpcs) {
-    rpcs.unary(
+    rpcs.unaryAsync(
         ClusterServiceGrpc.getCheckSetupMethod(),
-        (in, call) -> call.readDirectory(view -> view.house().current()).thenCompose(this::check));
+        (in, call) ->
+            call.readDirectoryAsync(view -> view.house().current()).thenCompose(this::check));
   }
 
   private CompletionStage<CheckSetupResponse> check(HouseRecord house) {

@@ -104,7 +104,7 @@ final class WaitlistLinks {
     var asked = Asked.of(in);
     mailer.requireProvedAddresses();
     var to = new AccountMails.Addressee(asked.address().email(), asked.address().language());
-    return call.read(
+    return call.readAsync(
             asked.eventId(),
             view -> view.event(asked.eventId()).filter(SeatGroupView.Event::published))
         .thenApply(found -> found.orElseThrow(() -> ApiErrors.notFound(in.getParent())))
@@ -133,7 +133,7 @@ final class WaitlistLinks {
 
   CompletionStage<OpenWaitlistLinkResponse> open(OpenWaitlistLinkRequest in, CallContext call) {
     var token = checked(in.getToken());
-    return call.readDirectory(LinkSigner::of)
+    return call.readDirectoryAsync(LinkSigner::of)
         .thenApply(signer -> new WaitlistTokens(signer.orElseThrow(WaitlistLinks::invalid)))
         .thenCompose(
             tokens ->
@@ -165,7 +165,7 @@ final class WaitlistLinks {
             owner -> {
               Supplier<CompletionStage<Optional<OwnedWish>>> find =
                   () ->
-                      call.read(
+                      call.readAsync(
                           asked.eventId(),
                           view -> answerTo(invitation, view, owner, asked.eventId()));
               return find.get()
@@ -231,12 +231,12 @@ final class WaitlistLinks {
       throw ApiErrors.of(
           ErrorReason.ACCOUNT_REQUIRED, "This offer is for an account. Log in to book it.");
     }
-    return call.read(wish.eventId(), view -> view.hold(wish.eventId(), wish.wishId()))
+    return call.readAsync(wish.eventId(), view -> view.hold(wish.eventId(), wish.wishId()))
         .thenApply(offer -> offer.map(live -> wish.owner()).orElseThrow(WaitlistLinks::invalid));
   }
 
   private CompletionStage<OwnedWish> wishOf(String token, CallContext call) {
-    return call.readDirectory(
+    return call.readDirectoryAsync(
             view ->
                 LinkSigner.of(view)
                     .flatMap(signer -> new WaitlistTokens(signer).checkWish(token, view::user)))

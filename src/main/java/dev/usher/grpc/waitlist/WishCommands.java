@@ -51,7 +51,7 @@ final class WishCommands {
             .setEventId(eventId)
             .setWishId(ResourceIds.wishId(userId, requestId))
             .setUserId(userId);
-    return call.read(
+    return call.readAsync(
             eventId,
             view -> view.event(eventId).filter(event -> event.published() || call.canSeeDrafts()))
         .thenApply(
@@ -92,7 +92,7 @@ final class WishCommands {
   /** Not found if the request is repeated after the wish was removed. */
   CompletionStage<Wish> readBack(String eventId, String wishId, CallContext call) {
     var read =
-        call.read(
+        call.readAsync(
             eventId,
             view ->
                 view.waitlist()
@@ -120,6 +120,6 @@ final class WishCommands {
     var key =
         RequestIds.idempotencyKey(
             ownerId.isEmpty() ? call.userId() : ownerId, "LeaveWaitlist", requestId);
-    return call.propose(key, command).thenApply(applied -> Empty.getDefaultInstance());
+    return call.proposeAsync(key, command).thenApply(applied -> Empty.getDefaultInstance());
   }
 }

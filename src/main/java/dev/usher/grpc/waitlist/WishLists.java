@@ -41,8 +41,8 @@ record WishLists(InstantSource clock) {
                 .toList();
     var wishes =
         isAny
-            ? call.readAll(query, Comparator.comparing(WishLists::position))
-            : call.read(eventId, query);
+            ? call.readAllAsync(query, Comparator.comparing(WishLists::position))
+            : call.readAsync(eventId, query);
     return wishes.thenApply(
         all -> {
           var page =
@@ -79,7 +79,7 @@ record WishLists(InstantSource clock) {
     if (!window.after().matches("[0-9]{0,18}")) {
       call.fields().add("page_token", "is not from this list");
     }
-    return call.read(
+    return call.readAsync(
             eventId,
             view ->
                 view.event(eventId)
@@ -89,7 +89,7 @@ record WishLists(InstantSource clock) {
         .thenCompose(
             listed ->
                 call.has(Role.BOX_OFFICE)
-                    ? call.readDirectory(view -> withOwners(listed, view))
+                    ? call.readDirectoryAsync(view -> withOwners(listed, view))
                     : CompletableFuture.completedStage(listed.response()));
   }
 

@@ -24,7 +24,7 @@ record WishOwners(SeatGroups seats, AccountDirectoryClient directory) {
 
   /** The account that has confirmed the address, or else the address's guest for this event. */
   CompletionStage<User> findOrCreate(Address address, WaitlistTokens tokens, CallContext call) {
-    return call.readDirectory(
+    return call.readDirectoryAsync(
             view -> CredentialFormat.account(view, address.email()).filter(User::emailConfirmed))
         .thenCompose(
             account -> {
@@ -78,11 +78,11 @@ record WishOwners(SeatGroups seats, AccountDirectoryClient directory) {
             isUnused ->
                 isUnused.contains(false)
                     ? CompletableFuture.completedStage(Optional.<User>empty())
-                    : call.propose("", Bytes.EMPTY, command.build())
+                    : call.proposeAsync("", Bytes.EMPTY, command.build())
                         .thenCompose(done -> find(id, call)));
   }
 
   private CompletionStage<Optional<User>> find(String id, CallContext call) {
-    return call.readDirectory(view -> view.user(id));
+    return call.readDirectoryAsync(view -> view.user(id));
   }
 }

@@ -1,0 +1,36 @@
+package dev.usher.environment;
+
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+
+/** The one place where a method of the API waits, for Raft, an actor or the payment provider. */
+public final class Waiting {
+  private Waiting() {}
+
+  /**
+   * Returns the stage's result, or throws its failure: an unchecked one as it is, and a checked
+   * one, such as a timeout, in a {@link CompletionException}. The stage must have its own timeout.
+   *
+   * @throws IllegalStateException unless the thread is virtual or from {@link Environment#pool},
+   *     even if the stage is done. An actor, a query or an event loop must never wait.
+   */
+  public static <T> T await(CompletionStage<T> stage) {
+    var thread = Thread.currentThread();
+    if (!thread.isVirtual() && !(thread instanceof PoolThread)) {
+      throw new IllegalStateException("the thread " + thread.getName() + " must not wait");
+    }
+    try {
+      return stage.toCompletableFuture().join();
+    } catch (CompletionException wrapper) {
+      throw wrapper.getCause() instanceof RuntimeException cause ? cause : wrapper;
+    }
+  }
+
+  /** A platform thread that may wait. */
+  static final class PoolThread extends Thread {
+    PoolThread(Runnable work, String name) {
+      super(work, name);
+      setDaemon(true);
+    }
+  }
+}
