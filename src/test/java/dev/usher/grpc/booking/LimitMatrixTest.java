@@ -2,6 +2,8 @@ package dev.usher.grpc.booking;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.Empty;
+import com.google.protobuf.Message;
 import dev.usher.chat.TestAssistant;
 import dev.usher.grpc.testing.ApiError;
 import dev.usher.grpc.testing.ApiScene;
@@ -10,11 +12,14 @@ import dev.usher.grpc.testing.GrpcTestClient;
 import dev.usher.seats.proto.PriceRecord;
 import dev.usher.seats.proto.SeatAccess;
 import dev.usher.seats.state.SeatGroupStateFixture;
+import io.grpc.Metadata;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -160,13 +165,38 @@ class LimitMatrixTest {
     TRANSFER
   }
 
+  /** How the seats that an entrance has given are paid. */
+  private enum Checkout {
+    ALREADY_PAID,
+    BANKS_PAGE,
+    CARD,
+    PAYPAL,
+    ORDER_BY_CARD,
+    ORDER_BY_IDEAL,
+    ORDER_BY_VOUCHER,
+    ORDER_BY_OLD_TICKETS,
+    CASH,
+    INVOICE,
+    ORDER_IN_CASH,
+    ORDER_PAID_LATER,
+    RESERVATION_IN_CASH
+  }
+
+  private static final Set<Entrance> WITHOUT_CODE =
+      Set.of(
+          Entrance.ASSISTANT,
+          Entrance.LOGIN,
+          Entrance.OFFER,
+          Entrance.SUBSCRIPTION,
+          Entrance.COUNTER_SERIES);
+
   @AutoClose private static final EdgeFixture edge = new EdgeFixture();
   private static String cash;
 
   @BeforeAll
   static void open() {
     ApiScene.prepare(edge);
-    cash = new ApiScene(edge).fill("$cash ");
+    cash = new ApiScene(edge).fill("$cash # $bankAccount");
   }
 
   static Stream<Arguments> cells() {
@@ -202,6 +232,64 @@ class LimitMatrixTest {
     }
   }
 
+  private static Stream<Checkout> checkoutsAfter(Entrance entrance) {
+    return switch (entrance) {
+      case HOLD ->
+          Stream.of(
+              Checkout.CARD,
+              Checkout.PAYPAL,
+              Checkout.ORDER_BY_CARD,
+              Checkout.ORDER_BY_IDEAL,
+              Checkout.ORDER_BY_VOUCHER,
+              Checkout.ORDER_BY_OLD_TICKETS);
+      case COUNTER_HOLD ->
+          Stream.of(
+              Checkout.CASH, Checkout.INVOICE, Checkout.ORDER_IN_CASH, Checkout.ORDER_PAID_LATER);
+      case BEST_SEATS, GUESTS_HOLD, ASSISTANT, CHANGE_OF_HOLD, LOGIN, OFFER ->
+          Stream.of(Checkout.CARD);
+      case SUBSCRIPTION -> Stream.of(Checkout.ORDER_BY_CARD);
+      case COUNTER_SERIES -> Stream.of(Checkout.ORDER_IN_CASH);
+      case THREE_D_SECURE -> Stream.of(Checkout.BANKS_PAGE);
+      case RESERVATION, NEW_SEATS, NEW_DATE -> Stream.of(Checkout.RESERVATION_IN_CASH);
+      case BOOKING, COUNTER_SALE, PAYMENT_BY_LINK, EXCHANGE -> Stream.of(Checkout.ALREADY_PAID);
+      // These are checkouts of HOLD.
+      case BOOKING_OF_HOLD, ORDER_OF_HOLD -> Stream.empty();
+      // These sell nothing.
+      case WISH, MOVE, TRANSFER -> Stream.empty();
+    };
+  }
+
+  static Stream<Arguments> waysToBuy() {
+    return Stream.of(Entrance.values())
+        .flatMap(
+            entrance -> checkoutsAfter(entrance).map(checkout -> Arguments.of(entrance, checkout)));
+  }
+
+  /** Of three tickets for the buyer and three for the code, a sale of two leaves exactly one. */
+  @ParameterizedTest(name = "{0}, then {1}")
+  @MethodSource("waysToBuy")
+  void aFinishedSaleUsesUpItsShareOfTheLimits(Entrance entrance, Checkout checkout) {
+    boolean hasCode = !WITHOUT_CODE.contains(entrance);
+    var sale = new Sale(entrance, hasCode ? Limit.CODE.within : Limit.BUYER.within);
+    // An event with a limit for each buyer sells nothing to guests.
+    boolean hasAccount = entrance != Entrance.GUESTS_HOLD;
+    if (hasAccount) {
+      sale.update("seat_limit_per_user", ": 3");
+    }
+    assertThat(sale.enter()).isEmpty();
+
+    sale.finish(checkout);
+
+    if (hasAccount) {
+      assertThat(sale.holdAsBuyer(Order.of("a-3", "a-4"))).isEqualTo(Limit.BUYER.reason);
+      assertThat(sale.holdAsBuyer(Order.of("a-3"))).isEmpty();
+    }
+    if (hasCode) {
+      assertThat(sale.holdAsClerk(Order.of("a-4", "a-5").withCode())).isEqualTo(Limit.CODE.reason);
+      assertThat(sale.holdAsClerk(Order.of("a-4").withCode())).isEmpty();
+    }
+  }
+
   /** One order at an event of its own. */
   private static final class Sale {
     private final ApiScene scene = new ApiScene(edge);
@@ -212,10 +300,20 @@ class LimitMatrixTest {
     /** The hold, booking or session that the order starts from. */
     private final String earlier;
 
+    /** Of the last {@link #call}. */
+    private Message response = Empty.getDefaultInstance();
+
     Sale(Entrance entrance, Order order) {
       this.entrance = entrance;
       this.order = order;
       publish(eventId);
+      if (!order.code().isEmpty()) {
+        scene.call(
+            "ORGANIZER",
+            "CreatePromoCode",
+            "parent: '$event' promo_code { code: 'SPRING' discount { percent: '10' }"
+                + " ticket_limit: 3 }");
+      }
       this.earlier = prepare();
     }
 
@@ -302,15 +400,9 @@ class LimitMatrixTest {
           book(List.of("a-5"));
           update("seat_limit_per_user", ": 3");
         }
-        case CODE -> {
-          scene.call(
-              "ORGANIZER",
-              "CreatePromoCode",
-              "parent: '$event' promo_code { code: 'SPRING' discount { percent: '10' }"
-                  + " ticket_limit: 3 }");
-          scene.call(
-              "bob", "CreateHold", hold("seats: '$event/seats/a-4'") + "promo_code: 'SPRING'");
-        }
+        case CODE ->
+            scene.call(
+                "bob", "CreateHold", hold("seats: '$event/seats/a-4'") + "promo_code: 'SPRING'");
         case KIND, COMPANION -> {}
         case TURN -> scene.get("$room");
         case EARLY -> update("sale_start_time", " { $soon }");
@@ -328,8 +420,20 @@ class LimitMatrixTest {
 
     /** The reason of the refusal; empty if the order got its seats. */
     String enter() {
+      return reasonOf(this::tryToEnter);
+    }
+
+    String holdAsBuyer(Order more) {
+      return reasonOf(() -> call(buyer(), "CreateHold", hold(more.named("seats"))));
+    }
+
+    String holdAsClerk(Order more) {
+      return reasonOf(() -> call("clerk", "HoldSeats", "parent: '$event' " + more.choice()));
+    }
+
+    private static String reasonOf(Supplier<String> attempt) {
       try {
-        return tryToEnter();
+        return attempt.get();
       } catch (StatusRuntimeException e) {
         var error = ApiError.of(e);
         return error.fields().isEmpty() ? error.reason() : error.message();
@@ -442,8 +546,103 @@ class LimitMatrixTest {
       };
     }
 
+    /** Pays for what {@link #enter} has got, and waits until the buyer has the tickets. */
+    void finish(Checkout checkout) {
+      if (entrance == Entrance.GUESTS_HOLD) {
+        scene.call(buyer(), "UpdateContact", "name: 'users/me' email: '$email'");
+      }
+      var card = "provider_payment_method: 'pm_card_visa'";
+      var customer = "customer { user: '$user' } ";
+      switch (checkout) {
+        case ALREADY_PAID -> {}
+        case BANKS_PAGE -> approve();
+        case CARD -> call(buyer(), "CreateBooking", ofHold() + card);
+        case PAYPAL -> {
+          call("owner", "CreateBooking", ofHold() + "way_to_pay: 'paypal'");
+          approve();
+        }
+        case ORDER_BY_CARD -> call("owner", "CreateOrder", basket("") + card);
+        case ORDER_BY_IDEAL -> {
+          var request = basket("") + "way_to_pay: 'ideal'";
+          call("owner", "CreateOrder", request);
+          approve();
+          // The fixture runs no recovery, so a repeated request delivers the order.
+          edge.awaitValue(
+              () -> text(scene.call("owner", "CreateOrder", request), "state"),
+              "STATE_CONFIRMED"::equals);
+        }
+        case ORDER_BY_VOUCHER ->
+            call("owner", "CreateOrder", basket("voucher_codes: '$giftCode'") + card);
+        case ORDER_BY_OLD_TICKETS -> {
+          publish("old-" + eventId);
+          var old = book(oldSeats().seats());
+          scene.put("$event", "events/" + eventId);
+          call("owner", "CreateOrder", basket("exchange: '" + old + "'"));
+        }
+        case CASH -> call("clerk", "SellTickets", ofHold() + customer + cash);
+        case INVOICE -> call("clerk", "SellTickets", ofHold() + customer + "$school");
+        case ORDER_IN_CASH -> call("clerk", "SellOrder", basket("") + customer + cash);
+        case ORDER_PAID_LATER -> {
+          call("clerk", "SellOrder", basket("") + customer + "pay_by_time { $soon }");
+          payInCash("PayOrder");
+        }
+        case RESERVATION_IN_CASH -> payInCash("PayBooking");
+      }
+      edge.awaitValue(
+          () ->
+              column(scene.call(buyer(), "ListBookings", "parent: '$event'"), "bookings", "state"),
+          states -> states.contains("STATE_CONFIRMED"));
+    }
+
+    private void approve() {
+      edge.answerAtBank(text(response, "name"), text(response, "next_action_uri"), true);
+    }
+
+    private void payInCash(String method) {
+      call("clerk", method, "name: '" + text(response, "name") + "' request_id: 'p$n' " + cash);
+    }
+
+    private String ofHold() {
+      return "parent: '$event' request_id: 'f$n' hold: '" + holds().getFirst() + "' ";
+    }
+
+    private String basket(String more) {
+      return "request_id: 'f$n' items { holds: ['"
+          + String.join("', '", holds())
+          + "'] "
+          + more
+          + " } ";
+    }
+
+    private List<String> holds() {
+      return switch (entrance) {
+        case SUBSCRIPTION, COUNTER_SERIES -> column(response, "parts", "hold");
+        case COUNTER_HOLD -> List.of(text(response, "name"));
+        default -> column(scene.call(buyer(), "ListHolds", "parent: '$event'"), "holds", "name");
+      };
+    }
+
+    private static String text(Message message, String field) {
+      return message.getField(message.getDescriptorForType().findFieldByName(field)).toString();
+    }
+
+    private static List<String> column(Message message, String list, String field) {
+      var items = (List<?>) message.getField(message.getDescriptorForType().findFieldByName(list));
+      return items.stream().map(item -> text((Message) item, field)).toList();
+    }
+
+    private Metadata buyer() {
+      return entrance == Entrance.GUESTS_HOLD
+          ? GrpcTestClient.bearer(earlier)
+          : scene.headersOf("owner");
+    }
+
     private String call(String caller, String method, String request) {
-      scene.call(caller, method, request);
+      return call(scene.headersOf(caller), method, request);
+    }
+
+    private String call(Metadata caller, String method, String request) {
+      response = scene.call(caller, method, request);
       return "";
     }
 
