@@ -2,13 +2,19 @@ package dev.usher.chat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.auth.AuthActor;
+import dev.usher.auth.AuthActorMessages;
+import dev.usher.auth.TestPasswordHasher;
 import dev.usher.auth.TestPrincipal;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryState;
+import dev.usher.environment.Environment;
 import dev.usher.raft.GroupId;
 import dev.usher.replica.statemachine.LocalReplica;
 import dev.usher.room.RoomFixture;
+import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -36,21 +42,14 @@ class ChatbotActorTest {
   }
 
   private ChatbotActor.ProcessTurn say(String text, String requestId) {
+    return say(TestPrincipal.customer("anna"), text, requestId);
+  }
+
+  private ChatbotActor.ProcessTurn say(
+      AuthActorMessages.Principal sender, String text, String requestId) {
     var turn =
         new ChatClient.Turn(
-            TestPrincipal.customer("anna"),
-            "c1",
-            text,
-            "pm_visa",
-            "",
-            requestId,
-            "",
-            false,
-            false,
-            null,
-            null,
-            false,
-            null,
+            sender, "c1", text, "pm_visa", "", requestId, "", false, false, null, null, false, null,
             null);
     return new ChatbotActor.ProcessTurn(turn, ChatFixture.TIMEOUT, user.ref());
   }
@@ -248,13 +247,29 @@ class ChatbotActorTest {
 
   @Test
   void messagesBetweenNodesAreSerializableAndDontPrintTheToken() {
-    var say = say("two tickets for the Tempest", "1");
+    var auth =
+        KIT.spawn(
+            AuthActor.create(
+                DIRECTORY.directory,
+                TestPasswordHasher.cheap(new SecureRandom()),
+                Environment.system(() -> Instant.ofEpochMilli(DIRECTORY.replica.time())),
+                AuthActor.AuthSettings.DEFAULT));
+    var login = KIT.<AuthActorMessages.AccountReply>createTestProbe();
+    auth.tell(new AuthActorMessages.CreateGuest("en", TIMEOUT, login.ref()));
+    var token = login.expectMessageClass(AuthActorMessages.LoggedIn.class, TIMEOUT).token();
+    var check = KIT.<AuthActorMessages.AuthenticateReply>createTestProbe();
+    auth.tell(new AuthActorMessages.Authenticate(token, true, TIMEOUT, check.ref()));
+    var sender =
+        check.expectMessageClass(AuthActorMessages.Authenticated.class, TIMEOUT).principal();
+    var say = say(sender, "two tickets for the Tempest", "1");
     var kit = KIT.serializationTestKit();
 
     kit.verifySerialization(say, true);
     kit.verifySerialization(new ChatbotActor.Stop(), true);
     var chat = spawn();
     chat.tell(say);
-    kit.verifySerialization(new ChatbotActor.TurnReply(hear()), true);
+    var reply = new ChatbotActor.TurnReply(hear());
+    kit.verifySerialization(reply, true);
+    assertThat(say + " " + reply).contains(sender.userId()).doesNotContain(token.value());
   }
 }
