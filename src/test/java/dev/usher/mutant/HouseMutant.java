@@ -3,6 +3,16 @@ package dev.usher.mutant;
 /** Small faults in money, limits and access, each with a test that must catch it. */
 enum HouseMutant {
   // Money.
+  A_LOST_DISPUTE_FREES_ITS_VOUCHERS(
+      "seats/booking/Orders",
+      "BookingMoney.has(order, ReversalRecord.State.STATE_DISPUTE_LOST)",
+      "order.getReversalsCount() < 0",
+      "seats.state.MoneyStatesTest"),
+  AN_ORDER_DOES_NOT_USE_UP_ITS_CODE(
+      "seats/order/HoldLockHandler",
+      "hold.getPromo(), hold.getSeatIdsCount());",
+      "hold.getPromo(), 0);",
+      "grpc.booking.LimitMatrixTest#aFinishedSaleUsesUpItsShareOfTheLimits#ORDER_BY_CARD"),
   VAT_INCLUDES_THE_FEE(
       "grpc/booking/TicketKinds",
       "vat(line.getPriceMinor() - line.getFeeMinor(),",
