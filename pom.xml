@@ -21,9 +21,9 @@
     <maven.compiler.release>21</maven.compiler.release>
 
     <scala.binary>2.13</scala.binary>
-    <!-- Every Pekko module has this one version: pekko-discovery stops here, and a mixed set refuses to start. -->
-    <pekko.version>1.2.1</pekko.version>
-    <pekko.http.version>1.3.0</pekko.http.version>
+    <!-- Every Pekko module has this one version: a mixed set refuses to start. -->
+    <pekko.version>1.7.0</pekko.version>
+    <pekko.http.version>1.4.2</pekko.http.version>
     <pekko.grpc.version>1.1.1</pekko.grpc.version>
     <protobuf.version>4.36.2</protobuf.version>
     <grpc.version>1.85.1</grpc.version>
@@ -125,6 +125,13 @@
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-cluster-sharding-typed_${scala.binary}</artifactId>
       <version>${pekko.version}</version>
+      <exclusions>
+        <!-- Stores remembered entities, and Usher remembers none. -->
+        <exclusion>
+          <groupId>org.lmdbjava</groupId>
+          <artifactId>lmdbjava</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.apache.pekko</groupId>
@@ -134,11 +141,6 @@
     <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-serialization-jackson_${scala.binary}</artifactId>
-      <version>${pekko.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.pekko</groupId>
-      <artifactId>pekko-discovery_${scala.binary}</artifactId>
       <version>${pekko.version}</version>
     </dependency>
     <dependency>
@@ -156,7 +158,11 @@
       <artifactId>pekko-grpc-runtime_${scala.binary}</artifactId>
       <version>${pekko.grpc.version}</version>
       <exclusions>
-        <!-- A second Netty, which only Pekko's gRPC client needs. -->
+        <!-- Only Pekko's gRPC client needs these two. -->
+        <exclusion>
+          <groupId>org.apache.pekko</groupId>
+          <artifactId>pekko-discovery_${scala.binary}</artifactId>
+        </exclusion>
         <exclusion>
           <groupId>io.grpc</groupId>
           <artifactId>grpc-netty-shaded</artifactId>
