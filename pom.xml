@@ -34,18 +34,18 @@
     <nullaway.version>0.14.3</nullaway.version>
     <googlejavaformat.version>1.28.0</googlejavaformat.version>
 
-    <!-- Tests with these tags run in `mvn verify`, after the package is made; `mvn test` leaves them out. -->
-    <usher.slow>slow,exhaustive</usher.slow>
-    <usher.slow.skip>false</usher.slow.skip>
-    <!-- The profile "exhaustive" changes both: it runs the tests with that tag, and others try more cases. -->
-    <usher.excluded>exhaustive</usher.excluded>
-    <usher.exhaustive>false</usher.exhaustive>
-    <!-- One of the slow tests makes the AOT cache. Without them, it is made in this phase. -->
-    <usher.training.phase>none</usher.training.phase>
+    <!-- Tags: `mvn test` runs the tests without one, `mvn verify` also "slow", and bin/check-release these. -->
+    <usher.excluded>release-raft,release-install,release-old,release-long</usher.excluded>
+    <usher.fast.excluded>slow,${usher.excluded}</usher.fast.excluded>
+    <maven.test.skip>false</maven.test.skip>
+    <usher.fast.skip>${maven.test.skip}</usher.fast.skip>
+    <usher.slow.skip>${maven.test.skip}</usher.slow.skip>
     <!-- These slow tests only compute, so they run beside the end-to-end tests, which often wait. -->
-    <usher.computing>**/sim/tla/*Test.java, **/sim/SimulationTest.java, **/sim/MutantTest.java, **/CrashMatrixTest.java, **/HouseSimulationTest.java, **/IntentModelTest.java, **/ArchitectureTest.java</usher.computing>
-    <!-- Error Prone and NullAway run before the package is made; "none" leaves them out, as bin/ does. -->
-    <usher.lint.phase>prepare-package</usher.lint.phase>
+    <usher.computing>**/CrashMatrixTest.java, **/HouseSimulationTest.java, **/IntentModelTest.java, **/ArchitectureTest.java</usher.computing>
+    <!-- Error Prone and NullAway; "none" leaves them out. -->
+    <usher.lint.phase>pre-integration-test</usher.lint.phase>
+    <!-- Usher is no library. -->
+    <maven.install.skip>true</maven.install.skip>
 
     <usher.jvm.opens>--add-opens=java.base/java.nio=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED</usher.jvm.opens>
     <usher.test.jvm>-Xmx2g -Dusher.build=${maven.build.timestamp} @src/build/jvm.options @src/build/simulator.options ${usher.jvm.opens} --add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</usher.test.jvm>
@@ -520,7 +520,7 @@
       </plugin>
       <plugin>
         <!--
-          The 200,000 lines generated from the protos are made and compiled only when a proto or this file changed.
+          The million lines generated from the protos are made and compiled only when a proto or this file changed.
           Then all classes are compiled again, because javac does not record which ones depend on the generated code.
           Within a phase, plugins run in the order of this file.
         -->
@@ -540,9 +540,9 @@
                 <checksum totalproperty="usher.protos.sum" todir="${project.build.directory}/protos" algorithm="SHA-256">
                   <fileset dir="${project.basedir}" includes="pom.xml,src/main/proto/**"/>
                 </checksum>
-                <available property="usher.protos.compiled" file="${project.build.directory}/protos/${usher.protos.sum}"/>
+                <available property="usher.protos.generated" file="${project.build.directory}/protos/${usher.protos.sum}"/>
                 <condition property="usher.protos.skip" value="true" else="false">
-                  <isset property="usher.protos.compiled"/>
+                  <isset property="usher.protos.generated"/>
                 </condition>
               </target>
             </configuration>
@@ -554,7 +554,7 @@
               <goal>run</goal>
             </goals>
             <configuration>
-              <target unless="usher.protos.compiled">
+              <target unless="usher.protos.generated">
                 <delete includeemptydirs="true">
                   <fileset dir="${project.build.directory}" erroronmissingdir="false"
                            includes="classes/**,test-classes/**,previous/**,generated-sources/**,maven-status/**,protos/**"/>
@@ -563,13 +563,13 @@
             </configuration>
           </execution>
           <execution>
-            <id>protos-compiled</id>
+            <id>protos-generated</id>
             <phase>generate-resources</phase>
             <goals>
               <goal>run</goal>
             </goals>
             <configuration>
-              <target unless="usher.protos.compiled">
+              <target unless="usher.protos.generated">
                 <mkdir dir="${project.build.directory}/protos"/>
                 <touch file="${project.build.directory}/protos/${usher.protos.sum}"/>
               </target>
@@ -623,10 +623,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.14.1</version>
-        <!--
-          Error Prone and NullAway cost as much as javac. They check in the execution "lint" of `mvn verify`, which
-          writes no classes, or in the profile "first-build"; all other executions compile without them.
-        -->
         <configuration>
           <!-- With the JVM options of javac.options: as in a node, code is optimized in small units. -->
           <fork>true</fork>
@@ -636,75 +632,24 @@
           <showWarnings>true</showWarnings>
           <compilerArgs>
             <arg>-J-XX:VMOptionsFile=src/build/javac.options</arg>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-            <arg>-Xplugin:ErrorProne @src/build/error-prone.options</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
           </compilerArgs>
-          <annotationProcessorPaths>
-            <path>
-              <groupId>com.google.errorprone</groupId>
-              <artifactId>error_prone_core</artifactId>
-              <version>${errorprone.version}</version>
-            </path>
-            <path>
-              <groupId>com.uber.nullaway</groupId>
-              <artifactId>nullaway</artifactId>
-              <version>${nullaway.version}</version>
-            </path>
-          </annotationProcessorPaths>
         </configuration>
         <executions>
-          <execution>
-            <id>compile-protos</id>
-            <phase>process-sources</phase>
-            <goals>
-              <goal>compile</goal>
-            </goals>
-            <configuration>
-              <skipMain>${usher.protos.skip}</skipMain>
-              <compileSourceRoots>
-                <compileSourceRoot>${project.build.directory}/generated-sources/protos</compileSourceRoot>
-              </compileSourceRoots>
-              <compilerArgs combine.self="override">
-                <arg>-J-XX:VMOptionsFile=src/build/javac.options</arg>
-              </compilerArgs>
-              <annotationProcessorPaths combine.self="override"/>
-            </configuration>
-          </execution>
           <execution>
             <!-- One phase early, so that `mvn compile` also runs "signatures" and "dependants". -->
             <id>default-compile</id>
             <phase>process-resources</phase>
             <configuration>
+              <!-- One javac for both, since it spends half of its time warming up. -->
               <compileSourceRoots>
+                <compileSourceRoot>${project.build.directory}/generated-sources/protos</compileSourceRoot>
                 <compileSourceRoot>src/main/java</compileSourceRoot>
               </compileSourceRoots>
-              <compilerArgs combine.self="override">
-                <arg>-J-XX:VMOptionsFile=src/build/javac.options</arg>
-              </compilerArgs>
-              <annotationProcessorPaths combine.self="override"/>
             </configuration>
           </execution>
           <execution>
             <id>default-testCompile</id>
             <phase>process-test-resources</phase>
-            <configuration>
-              <compilerArgs combine.self="override">
-                <arg>-J-XX:VMOptionsFile=src/build/javac.options</arg>
-              </compilerArgs>
-              <annotationProcessorPaths combine.self="override"/>
-            </configuration>
           </execution>
           <execution>
             <id>dependants</id>
@@ -716,10 +661,6 @@
               <compileSourceRoots>
                 <compileSourceRoot>src/main/java</compileSourceRoot>
               </compileSourceRoots>
-              <compilerArgs combine.self="override">
-                <arg>-J-XX:VMOptionsFile=src/build/javac.options</arg>
-              </compilerArgs>
-              <annotationProcessorPaths combine.self="override"/>
             </configuration>
           </execution>
           <execution>
@@ -728,14 +669,9 @@
             <goals>
               <goal>testCompile</goal>
             </goals>
-            <configuration>
-              <compilerArgs combine.self="override">
-                <arg>-J-XX:VMOptionsFile=src/build/javac.options</arg>
-              </compilerArgs>
-              <annotationProcessorPaths combine.self="override"/>
-            </configuration>
           </execution>
           <execution>
+            <!-- Error Prone and NullAway. It writes no classes. -->
             <id>lint</id>
             <phase>${usher.lint.phase}</phase>
             <goals>
@@ -750,7 +686,33 @@
               </compileSourceRoots>
               <compilerArgs combine.children="append">
                 <arg>--should-stop=ifNoError=FLOW</arg>
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <arg>-Xplugin:ErrorProne @src/build/error-prone.options</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
+                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
+                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
               </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
             </configuration>
           </execution>
         </executions>
@@ -767,15 +729,13 @@
             <include>**/*Properties.java</include>
           </includes>
           <trimStackTrace>false</trimStackTrace>
-          <systemPropertyVariables>
-            <usher.exhaustive>${usher.exhaustive}</usher.exhaustive>
-          </systemPropertyVariables>
         </configuration>
         <executions>
           <execution>
             <id>default-test</id>
             <configuration>
-              <excludedGroups>${usher.slow}</excludedGroups>
+              <skip>${usher.fast.skip}</skip>
+              <excludedGroups>${usher.fast.excluded}</excludedGroups>
               <systemPropertyVariables>
                 <usher.phase>fast tests</usher.phase>
               </systemPropertyVariables>
@@ -801,7 +761,7 @@
               <systemPropertyVariables>
                 <usher.phase>slow tests</usher.phase>
               </systemPropertyVariables>
-              <groups>${usher.slow}</groups>
+              <groups>slow</groups>
               <excludedGroups>${usher.excluded}</excludedGroups>
               <excludes>
                 <exclude>${usher.computing}</exclude>
@@ -815,23 +775,22 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <argLine>-Xmx1g -Dusher.build=${maven.build.timestamp} @src/build/jvm.options @src/build/simulator.options ${usher.jvm.opens}</argLine>
+          <argLine>-Xmx2g -Dusher.build=${maven.build.timestamp} @src/build/jvm.options @src/build/simulator.options ${usher.jvm.opens}</argLine>
           <includes>
             <include>**/*IT.java</include>
             <include>${usher.computing}</include>
           </includes>
           <excludedGroups>${usher.excluded}</excludedGroups>
-          <!-- The default is the jar, which contains all dependencies a second time. -->
+          <!-- Not the jar, which contains all dependencies a second time. -->
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
           <trimStackTrace>false</trimStackTrace>
           <environmentVariables>
-            <!-- The tests start some forty nodes, and none runs long enough for the optimizing compiler to pay for itself. -->
+            <!-- No node of a test runs long enough for the optimizing compiler to pay for itself. -->
             <JDK_JAVA_OPTIONS>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</JDK_JAVA_OPTIONS>
             <USHER_REHEARSAL>off</USHER_REHEARSAL>
           </environmentVariables>
           <systemPropertyVariables>
             <usher.jar>${project.build.directory}/usher.jar</usher.jar>
-            <usher.exhaustive>${usher.exhaustive}</usher.exhaustive>
             <usher.phase>end-to-end tests</usher.phase>
           </systemPropertyVariables>
           <properties>
@@ -862,6 +821,11 @@
         <version>3.4.2</version>
         <executions>
           <execution>
+            <!-- The execution "pack" makes the jar. -->
+            <id>default-jar</id>
+            <phase>none</phase>
+          </execution>
+          <execution>
             <!-- the simulator, for bin/usher simulate -->
             <goals>
               <goal>test-jar</goal>
@@ -873,77 +837,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-resources-plugin</artifactId>
         <version>3.3.1</version>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-shade-plugin</artifactId>
-        <version>3.6.2</version>
-        <executions>
-          <execution>
-            <phase>package</phase>
-            <goals>
-              <goal>shade</goal>
-            </goals>
-            <configuration>
-              <createDependencyReducedPom>false</createDependencyReducedPom>
-              <filters>
-                <filter>
-                  <artifact>*:*</artifact>
-                  <excludes>
-                    <exclude>META-INF/*.SF</exclude>
-                    <exclude>META-INF/*.DSA</exclude>
-                    <exclude>META-INF/*.RSA</exclude>
-                    <exclude>META-INF/versions/*/module-info.class</exclude>
-                    <exclude>META-INF/versions/*/OSGI-INF/MANIFEST.MF</exclude>
-                    <exclude>module-info.class</exclude>
-                    <exclude>META-INF/MANIFEST.MF</exclude>
-                    <!-- These would overwrite each other. META-INF/THIRD-PARTY.txt has them all. -->
-                    <exclude>LICENSE</exclude>
-                    <exclude>NOTICE</exclude>
-                    <exclude>META-INF/LICENSE*</exclude>
-                    <exclude>META-INF/NOTICE*</exclude>
-                    <exclude>META-INF/DEPENDENCIES</exclude>
-                    <exclude>**/*.proto</exclude>
-                  </excludes>
-                </filter>
-                <!-- IDNA needs none of the data for locales -->
-                <filter>
-                  <artifact>com.ibm.icu:icu4j</artifact>
-                  <excludes>
-                    <exclude>**/*.res</exclude>
-                    <exclude>**/brkitr/**</exclude>
-                  </excludes>
-                </filter>
-                <!-- our own generated classes of the two vendored Google definitions are used -->
-                <filter>
-                  <artifact>com.google.api.grpc:proto-google-common-protos</artifact>
-                  <excludes>
-                    <exclude>com/google/type/Money*</exclude>
-                    <exclude>com/google/api/FieldBehavior*</exclude>
-                  </excludes>
-                </filter>
-              </filters>
-              <transformers>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
-                  <resource>reference.conf</resource>
-                </transformer>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
-                  <resource>version.conf</resource>
-                </transformer>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
-                  <mainClass>dev.usher.Main</mainClass>
-                  <manifestEntries>
-                    <Add-Opens>java.base/java.nio java.base/sun.nio.ch</Add-Opens>
-                    <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
-                    <Multi-Release>true</Multi-Release>
-                    <Implementation-Version>${project.version}</Implementation-Version>
-                  </manifestEntries>
-                </transformer>
-              </transformers>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <!-- Lists what the jar contains. bin/package-deb runs it by its id. -->
@@ -966,7 +859,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- must follow the shade plugin: within a phase, plugins run in the order of this file -->
+        <!-- must follow the compiler plugin: within a phase, plugins run in the order of this file -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <version>3.6.2</version>
@@ -1031,28 +924,22 @@
             </configuration>
           </execution>
           <execution>
-            <!-- What the jar's classes cost to load is paid here once, not at every start of a node. bin/ asks for it by its id. -->
-            <id>training-run</id>
-            <phase>${usher.training.phase}</phase>
+            <id>pack</id>
+            <phase>package</phase>
             <goals>
               <goal>exec</goal>
             </goals>
             <configuration>
-              <!-- 1: no cache was made; nodes start without, and the end-to-end tests tell whether they start -->
-              <successCodes>
-                <successCode>0</successCode>
-                <successCode>1</successCode>
-              </successCodes>
               <executable>java</executable>
               <arguments>
-                <argument>-XX:+IgnoreUnrecognizedVMOptions</argument>
-                <argument>@conf/jvm.options</argument>
-                <argument>-XX:AOTCacheOutput=${project.build.directory}/usher.aot</argument>
-                <argument>-jar</argument>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-XX:+UseSerialGC</argument>
+                <argument>-classpath</argument>
+                <classpath/>
+                <argument>src/build/java/PackJar.java</argument>
                 <argument>${project.build.directory}/usher.jar</argument>
-                <argument>train</argument>
+                <argument>${project.version}</argument>
               </arguments>
-              <outputFile>${project.build.directory}/training-run.log</outputFile>
             </configuration>
           </execution>
         </executions>
@@ -1075,59 +962,7 @@
 
   <profiles>
     <profile>
-      <!-- A first build compiles every file, so it checks them in the same pass. "lint" would read them all again. -->
-      <id>first-build</id>
-      <activation>
-        <file>
-          <missing>target/protos</missing>
-        </file>
-        <property>
-          <name>!usher.lint.phase</name>
-        </property>
-      </activation>
-      <properties>
-        <usher.lint.phase>none</usher.lint.phase>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>compile-and-lint</id>
-                <phase>generate-resources</phase>
-                <goals>
-                  <goal>compile</goal>
-                </goals>
-                <configuration>
-                  <compileSourceRoots>
-                    <compileSourceRoot>src/main/java</compileSourceRoot>
-                  </compileSourceRoots>
-                </configuration>
-              </execution>
-              <execution>
-                <id>compile-and-lint-tests</id>
-                <phase>generate-test-resources</phase>
-                <goals>
-                  <goal>testCompile</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <!-- .ci/run always uses it -->
-      <id>exhaustive</id>
-      <properties>
-        <usher.excluded/>
-        <usher.exhaustive>true</usher.exhaustive>
-      </properties>
-    </profile>
-    <profile>
-      <!-- a test that is named runs, whatever its tags -->
+      <!-- A test that is named runs alone, whatever its tags. -->
       <id>named-test</id>
       <activation>
         <property>
@@ -1135,10 +970,22 @@
         </property>
       </activation>
       <properties>
-        <usher.slow/>
-        <usher.excluded/>
+        <usher.fast.excluded/>
         <usher.slow.skip>true</usher.slow.skip>
-        <usher.training.phase>pre-integration-test</usher.training.phase>
+      </properties>
+    </profile>
+    <profile>
+      <id>named-end-to-end-test</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <usher.excluded/>
+        <usher.fast.skip>true</usher.fast.skip>
+        <usher.slow.skip>true</usher.slow.skip>
+        <usher.lint.phase>none</usher.lint.phase>
       </properties>
     </profile>
   </profiles>

@@ -93,46 +93,57 @@ ensure_jar() {
 }
 
 build_jar() {
-  local skip=-Dmaven.test.skip=true target=$HOME_DIR/target
+  local skip=-Dmaven.test.skip=true log=$HOME_DIR/target/build.log
   jar_is_stale || return 0
   # -DskipTests compiles them and runs none.
   [ -n "${TESTS_JAR:-}" ] && skip=-DskipTests
-  if [ -d "$target/protos" ]; then
-    echo "usher: sources have changed; building $JAR again" >&2
-  else
-    echo "usher: building $JAR: Maven downloads the libraries and compiles, about two minutes on two cores" >&2
-  fi
-  if ! maven "$skip" -Dusher.lint.phase=none package; then
-    echo "usher: build failed; see the messages above." >&2
+  echo "usher: building $JAR" >&2
+  if ! (set -o pipefail && maven "$skip" package 2>&1 | tee "$log" | show_steps >&2); then
+    tail -n 40 "$log" >&2
+    echo "usher: build failed; all of Maven's messages are in $log" >&2
     return 1
   fi
   touch "$JAR.checked" ${TESTS_JAR:+"$TESTS_JAR.checked"}
-  # A start-up cache fits only the jar that it was made with.
-  if [ ! "$target/usher.aot" -nt "$JAR" ]; then
-    rm -f "$target/usher.aot"
-    touch "$target/usher.aot.due"
-  fi
-}
-
-# Makes the nodes' start-up cache if ensure_jar has built a jar since the last one. It needs JDK 25.
-ensure_cache() {
-  [ -f "$HOME_DIR/target/usher.aot.due" ] && [ "$(jdk_major "$JAVA_HOME")" -ge 25 ] || return 0
-  with_build_lock build_cache
-}
-
-build_cache() {
-  local target=$HOME_DIR/target
-  [ -f "$target/usher.aot.due" ] || return 0
-  echo "usher: playing a sale to make the nodes' start-up cache, once for each build; about a minute" >&2
-  if ! maven exec:exec@training-run || [ ! -f "$target/usher.aot" ]; then
-    echo "usher: no cache was made, so nodes start more slowly; see $target/training-run.log" >&2
-  fi
-  rm -f "$target/usher.aot.due"
 }
 
 maven() {
   # The build itself runs java from PATH.
-  (cd "$HOME_DIR" && PATH=$JAVA_HOME/bin:$PATH JAVA_HOME=$JAVA_HOME mvn -B -q "$@") >&2
+  (cd "$HOME_DIR" && PATH=$JAVA_HOME/bin:$PATH JAVA_HOME=$JAVA_HOME mvn -B "$@")
+}
+
+# Reads Maven's output, and prints a line when a step begins, with the time since the start.
+show_steps() {
+  local line step downloads=0
+  SECONDS=0
+  while IFS= read -r line; do
+    case $line in
+      *'Downloaded from'*)
+        ((++downloads % 200 == 1)) || continue
+        step="downloading libraries (file $downloads)"
+        ;;
+      *' --- protobuf'*) step='1/4 generating code from the protos' ;;
+      *'(default-compile) @'*) step='2/4 compiling, the longest step' ;;
+      *'(chat-model) @'*) step='3/4 training the assistant' ;;
+      *'(pack) @'*) step='4/4 packing the jar' ;;
+      *'BUILD SUCCESS'*) step='built' ;;
+      *) continue ;;
+    esac
+    printf 'usher: %2d:%02d %s\n' $((SECONDS / 60)) $((SECONDS % 60)) "$step"
+  done
+}
+
+# Makes the nodes' start-up cache, which needs JDK 25. The build deletes it when the jar changes.
+ensure_cache() {
+  [ ! -f "$HOME_DIR/target/usher.aot" ] && [ "$(jdk_major "$JAVA_HOME")" -ge 25 ] || return 0
+  with_build_lock build_cache
+}
+
+build_cache() {
+  local cache=$HOME_DIR/target/usher.aot log=$HOME_DIR/target/training-run.log
+  [ -f "$cache" ] && return 0
+  echo "usher: playing a sale to make the nodes' start-up cache, once for each build" >&2
+  "$JAVA_HOME/bin/java" "@$HOME_DIR/conf/jvm.options" "-XX:AOTCacheOutput=$cache" -jar "$JAR" train > "$log" 2>&1 ||
+    echo "usher: no cache was made, so nodes start more slowly; see $log" >&2
 }
 
 # Runs the function $1. Scripts that do so at the same time wait for each other.

@@ -69,32 +69,52 @@ class ScriptsTest {
   }
 
   @Test
-  void onlyNodesThatStayWaitForTheStartUpCacheAndOnlyOnce(@TempDir Path home) throws Exception {
+  void onlyABenchmarkWaitsForTheStartUpCacheAndOnlyOnce(@TempDir Path home) throws Exception {
+    checkOut(home, "touch target/usher.jar");
+
+    var demo = runIn(home, "usher", "demo");
+    var start = runIn(home, "start-node.sh", "1");
+    var first = runIn(home, "usher", "bench");
+    var second = runIn(home, "usher", "bench");
+
+    assertThat(demo.err()).contains("building").doesNotContain("cache");
+    assertThat(start.err()).isEmpty();
+    assertThat(demo.out() + start.out()).as("the cache that they find").isEmpty();
+    assertThat(first.err()).contains("make the nodes' start-up cache").hasLineCount(1);
+    assertThat(first.out()).isEqualTo("usher.aot\n");
+    assertThat(second.err()).isEmpty();
+  }
+
+  @Test
+  void aBuildShowsItsStepsAndWhyItFailed(@TempDir Path home) throws Exception {
+    checkOut(home, "echo '--- compile (default-compile) @ usher'; echo 'A.java: no ;'; exit 1");
+
+    var demo = runIn(home, "usher", "demo");
+
+    assertThat(demo.code()).isOne();
+    assertThat(demo.err()).containsSubsequence("2/4 compiling", "A.java: no ;", "build failed");
+  }
+
+  /** The scripts, with a JDK that prints the name of the cache if there is one. */
+  private static void checkOut(Path home, String maven) throws Exception {
     for (var script : List.of("usher", "jdk.sh", "start-node.sh")) {
       program(home.resolve("bin/" + script), Files.readString(Path.of("bin", script)));
     }
     program(home.resolve("jdk/bin/javac"), "#!/bin/sh\necho javac 25\n");
+    program(home.resolve("jdk/bin/mvn"), "#!/bin/sh\n" + maven);
     program(
-        home.resolve("jdk/bin/java"), "#!/bin/sh\nls " + home + "/target | grep -x usher.aot\n");
-    program(
-        home.resolve("jdk/bin/mvn"),
+        home.resolve("jdk/bin/java"),
         """
         #!/bin/sh
-        case $* in *package*) touch target/usher.jar ;; esac
-        case $* in *training-run*) touch target/usher.aot ;; esac
+        cd "$JAVA_HOME/../target"
+        case $* in *AOTCacheOutput*train) touch usher.aot ;; esac
+        ls | grep -x usher.aot
         """);
-    var jdk = "JAVA_HOME=" + home + "/jdk";
+  }
+
+  private static Result runIn(Path home, String script, String argument) throws Exception {
     var path = "PATH=" + home + "/jdk/bin:" + System.getenv("PATH");
-
-    var demo = run("env", jdk, path, home + "/bin/usher", "demo");
-    var first = run("env", jdk, path, home + "/bin/start-node.sh");
-    var second = run("env", jdk, path, home + "/bin/start-node.sh");
-
-    assertThat(demo.err()).contains("building").doesNotContain("cache");
-    assertThat(demo.out()).as("the cache that the demo finds").isEmpty();
-    assertThat(first.err()).contains("make the nodes' start-up cache").hasLineCount(1);
-    assertThat(first.out()).isEqualTo("usher.aot\n");
-    assertThat(second.err()).isEmpty();
+    return run("env", "JAVA_HOME=" + home + "/jdk", path, home + "/bin/" + script, argument);
   }
 
   private static void program(Path file, String text) throws Exception {
