@@ -1,7 +1,5 @@
 package dev.usher.payment.sandbox;
 
-import dev.usher.payment.sandbox.SandboxApi.Request;
-import dev.usher.payment.sandbox.SandboxApi.Response;
 import java.util.List;
 import java.util.regex.Pattern;
 

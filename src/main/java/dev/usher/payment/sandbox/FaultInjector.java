@@ -1,7 +1,6 @@
 package dev.usher.payment.sandbox;
 
 import dev.usher.payment.sandbox.FaultInjector.ActiveFaults.ActiveFault;
-import dev.usher.payment.sandbox.SandboxApi.Response;
 import dev.usher.payment.sandbox.StripeApiError.ApiException;
 import java.time.Duration;
 import java.util.Arrays;

@@ -1,5 +1,11 @@
 package dev.usher.payment.sandbox;
 
+import static dev.usher.payment.sandbox.Request.CUSTOMERS;
+import static dev.usher.payment.sandbox.Request.DISPUTES;
+import static dev.usher.payment.sandbox.Request.INTENTS;
+import static dev.usher.payment.sandbox.Request.METHODS;
+import static dev.usher.payment.sandbox.Request.REFUNDS;
+
 import dev.usher.payment.sandbox.FaultInjector.SandboxFault;
 import dev.usher.payment.sandbox.LedgerObject.PaymentIntentStatus;
 import dev.usher.payment.sandbox.PostRequestHandler.Decision;
@@ -11,14 +17,11 @@ import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -37,104 +40,10 @@ import javax.crypto.spec.SecretKeySpec;
  * </ul>
  */
 final class SandboxApi {
-  static final String INTENTS = "/v1/payment_intents";
-  static final String METHODS = "/v1/payment_methods";
-  static final String CUSTOMERS = "/v1/customers";
-  static final String REFUNDS = "/v1/refunds";
-  static final String DISPUTES = "/v1/disputes";
-
   /** After this time, the refund of a test card or to a bank account changes its status. */
   private static final Duration TEST_CARD_DELAY = Duration.ofSeconds(10);
 
   private static final int MAX_KEY_LENGTH = 255;
-
-  /** A path such as {@code /v1/payment_intents/pi_1/capture}. */
-  private static final Pattern OBJECT_ACTION =
-      Pattern.compile("^(/v1/\\w+)/(?!search$)([^/]*)(/\\w+|)$");
-
-  /**
-   * A request.
-   *
-   * @param form the body of a POST, the query string of a GET
-   * @param key the Idempotency-Key
-   * @param version the Stripe-Version
-   */
-  record Request(
-      String method,
-      String path,
-      String form,
-      String authorization,
-      Optional<String> key,
-      Optional<String> version) {
-    boolean isGet() {
-      return method.equals("GET");
-    }
-
-    /** The path with {@code ID} in place of an object's id. */
-    String pattern() {
-      return OBJECT_ACTION.matcher(path).replaceFirst("$1/ID$3");
-    }
-
-    /** The id in the path; empty if there is none. */
-    String id() {
-      var action = OBJECT_ACTION.matcher(path);
-      return action.matches() ? action.group(2) : "";
-    }
-
-    boolean isPost() {
-      return method.equals("POST");
-    }
-
-    @Override
-    public String toString() {
-      return method + " " + path;
-    }
-  }
-
-  /**
-   * A response.
-   *
-   * @param headers besides the content type
-   */
-  record Response(int status, String body, Format format, Map<String, String> headers) {
-    enum Format {
-      JSON,
-      HTML,
-      TEXT,
-      CSS,
-      SCRIPT
-    }
-
-    Response {
-      headers = Map.copyOf(headers);
-    }
-
-    static Response of(StripeApiError error) {
-      return json(error.status(), StripeJsonWriter.error(error, null).toString());
-    }
-
-    static Response json(int status, String body) {
-      return new Response(status, body, Format.JSON, Map.of());
-    }
-
-    static Response text(int status, String text) {
-      return new Response(status, text, Format.TEXT, Map.of());
-    }
-
-    static Response page(int status, String html) {
-      return new Response(status, html, Format.HTML, Map.of());
-    }
-
-    static Response redirect(String location) {
-      return page(303, "").withHeader("Location", location);
-    }
-
-    Response withHeader(String name, String value) {
-      var all = new HashMap<>(headers);
-      all.put(name, value);
-      return new Response(status, body, format, all);
-    }
-  }
 
   private final SandboxLedger ledger;
   private final PostRequestHandler commands;

@@ -2,8 +2,6 @@ package dev.usher.payment.sandbox;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.usher.payment.sandbox.SandboxApi.Request;
-import dev.usher.payment.sandbox.SandboxApi.Response;
 import dev.usher.payment.sandbox.StripeApiError.ApiException;
 import java.io.IOException;
 import java.net.ServerSocket;

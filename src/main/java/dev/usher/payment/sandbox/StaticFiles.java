@@ -1,6 +1,5 @@
 package dev.usher.payment.sandbox;
 
-import dev.usher.payment.sandbox.SandboxApi.Response;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

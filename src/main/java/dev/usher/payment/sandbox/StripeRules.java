@@ -1,10 +1,10 @@
 package dev.usher.payment.sandbox;
 
-import static dev.usher.payment.sandbox.SandboxApi.CUSTOMERS;
-import static dev.usher.payment.sandbox.SandboxApi.DISPUTES;
-import static dev.usher.payment.sandbox.SandboxApi.INTENTS;
-import static dev.usher.payment.sandbox.SandboxApi.METHODS;
-import static dev.usher.payment.sandbox.SandboxApi.REFUNDS;
+import static dev.usher.payment.sandbox.Request.CUSTOMERS;
+import static dev.usher.payment.sandbox.Request.DISPUTES;
+import static dev.usher.payment.sandbox.Request.INTENTS;
+import static dev.usher.payment.sandbox.Request.METHODS;
+import static dev.usher.payment.sandbox.Request.REFUNDS;
 
 import dev.usher.payment.stripe.StripeCurrency;
 import java.util.Arrays;

@@ -2,8 +2,6 @@ package dev.usher.payment.sandbox;
 
 import dev.usher.payment.sandbox.LedgerObject.PaymentIntent;
 import dev.usher.payment.sandbox.LedgerObject.PaymentIntentStatus;
-import dev.usher.payment.sandbox.SandboxApi.Request;
-import dev.usher.payment.sandbox.SandboxApi.Response;
 import dev.usher.payment.stripe.StripeCurrency;
 import java.math.BigDecimal;
 import java.net.URI;

@@ -86,7 +86,7 @@ public final class SimulatedSandbox {
     return request -> {
       var target = request.target().split("\\?", 2);
       var sent =
-          new SandboxApi.Request(
+          new Request(
               request.method(),
               target[0],
               target.length == 2 ? target[1] : request.form(),
@@ -97,8 +97,7 @@ public final class SimulatedSandbox {
       var answer =
           node.request(process, "the provider's " + operation.label(), () -> serve(node, sent));
       var response =
-          node.orElseAfter(
-                  answer.thenApply(Optional::of), timeout, Optional.<SandboxApi.Response>empty())
+          node.orElseAfter(answer.thenApply(Optional::of), timeout, Optional.<Response>empty())
               .join()
               .orElseThrow(InterruptedIOException::new);
       if (loop.millis() < resetsUntilMs && loop.chance(50)) {
@@ -113,7 +112,7 @@ public final class SimulatedSandbox {
     };
   }
 
-  private SandboxApi.Response serve(SimulatedProcess node, SandboxApi.Request request) {
+  private Response serve(SimulatedProcess node, Request request) {
     arrivals.add(
         new Arrival(
             loop.millis(),
@@ -149,11 +148,11 @@ public final class SimulatedSandbox {
         .forEach(fault -> loop.story().count("fault: provider " + fault.fault().label()));
   }
 
-  private SandboxApi.Response handle(SandboxApi.Request request) {
+  private Response handle(Request request) {
     try {
       return api.handle(request);
     } catch (StripeApiError.ApiException e) {
-      return SandboxApi.Response.of(e.error());
+      return Response.of(e.error());
     } catch (InterruptedException e) {
       throw new IllegalStateException("nobody interrupts a simulated thread", e);
     }
@@ -168,7 +167,7 @@ public final class SimulatedSandbox {
   public Optional<JsonNode> call(String method, String path, String form) {
     var response =
         handle(
-            new SandboxApi.Request(
+            new Request(
                 method,
                 path,
                 form,
@@ -179,8 +178,7 @@ public final class SimulatedSandbox {
       return response.status() >= 400
           ? Optional.empty()
           : Optional.of(
-              MAPPER.readTree(
-                  response.format() == SandboxApi.Response.Format.JSON ? response.body() : "{}"));
+              MAPPER.readTree(response.format() == Response.Format.JSON ? response.body() : "{}"));
     } catch (JsonProcessingException e) {
       throw new UncheckedIOException(e);
     }
