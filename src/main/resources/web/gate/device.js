@@ -28,8 +28,8 @@ export function setUp(changes) {
 }
 
 /** @param {EventJson} event */
-export const chooseEvent = ({ name, displayName, startTime, duration, timeZone }) =>
-  setUp({ wanted: undefined, event: { name, displayName, startTime, duration, timeZone } });
+export const chooseEvent = ({ name, displayName, startTime, duration, defaultDuration, timeZone }) =>
+  setUp({ wanted: undefined, event: { name, displayName, startTime, duration, defaultDuration, timeZone } });
 
 /**
  * The key is in the fragment, which a browser sends to no server.

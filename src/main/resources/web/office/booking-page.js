@@ -86,13 +86,13 @@ export const BookingPage = (props) => html`<${UnlessUnanswered}><${LiveBooking} 
 
 /** @param {{ event: string, booking: string }} props */
 function LiveBooking({ event, booking }) {
-  const { value: { places, duration } = {} } = useLoaded(() => loadHall(`events/${event}`), []);
+  const { value: { places, duration, defaultDuration } = {} } = useLoaded(() => loadHall(`events/${event}`), []);
   const state = useLoaded(() => load(bookingName(event, booking)), []);
   // The page stays in sight while it loads again, so that the focus stays too.
   const [last, setLast] = useState(state.value);
   useLayoutEffect(() => state.value && setLast(state.value), [state.value]);
   const show = (/** @type {Shown} */ shown) =>
-    html`<${Booking} shown=${{ ...shown, event: { ...shown.event, duration }, booking: { ...shown.booking, places } }} reload=${state.reload} />`;
+    html`<${Booking} shown=${{ ...shown, event: { ...shown.event, duration, defaultDuration }, booking: { ...shown.booking, places } }} reload=${state.reload} />`;
   return html`<${Loaded} state=${{ ...state, value: state.value ?? last }}>${show}<//>`;
 }
 

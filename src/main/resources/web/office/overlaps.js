@@ -1,4 +1,5 @@
 /** Asks before two performances are in one venue at the same time. `HallOverlaps` of the command line has the same rule. */
+import { endMsOf, lengthMsOf } from '../shared/event-length.js';
 import { ownWords } from '../shared/own-words.js';
 import { Note } from '../shared/parts.js';
 import { html, useState } from '../shared/preact.js';
@@ -15,25 +16,21 @@ const t = ownWords({
   en: {
     title: 'The hall is in use at that time',
     overlaps: (date = '', other = '') => `${date} overlaps ${other}`,
-    usual: 'An event without a length counts as two hours.',
+    usual: (minutes = 0) => `An event without a length counts as ${minutes} minutes.`,
     accept: 'This is intended',
   },
   de: {
     title: 'Der Saal ist zu dieser Zeit belegt',
     overlaps: (date = '', other = '') => `${date} überschneidet sich mit ${other}`,
-    usual: 'Eine Veranstaltung ohne Dauer zählt zwei Stunden.',
+    usual: (minutes = 0) => `Eine Veranstaltung ohne Dauer zählt ${minutes} Minuten.`,
     accept: 'Das ist so gewollt',
   },
 });
 
-const USUAL_LENGTH = '7200s';
 const MAX_LENGTH_MS = 86_400_000;
 
 /** @param {EventJson} event */
-function spanOf(event) {
-  const start = Date.parse(event.startTime ?? '');
-  return { event, start, end: start + Number.parseInt(event.duration ?? USUAL_LENGTH, 10) * 1_000 };
-}
+const spanOf = (event) => ({ event, start: Date.parse(event.startTime ?? ''), end: endMsOf(event) });
 
 /**
  * A form that has the `question` is not sent until it is answered. It should wait while `isLoading`.
@@ -44,8 +41,10 @@ export function useOverlaps(planned) {
   const stored = useLoaded(() => listEvents({ startsFrom: new Date(serverNow() - MAX_LENGTH_MS).toISOString() }), []);
   const [accepted, setAccepted] = useState('');
   const names = new Set(planned.map(({ name }) => name));
+  // A new event has not been at the server yet, and all events have one default.
+  const defaultDuration = stored.value?.[0]?.defaultDuration;
   const spans = [
-    ...planned,
+    ...planned.map((event) => ({ defaultDuration, ...event })),
     ...(stored.value ?? []).filter(({ name, cancellation }) => !cancellation && !names.has(name)),
   ].map(spanOf);
   const pairs = spans.slice(0, planned.length).flatMap(({ event, start, end }, i) => {
@@ -63,7 +62,7 @@ export function useOverlaps(planned) {
       ? html`
       <${Note} tone="question" title=${t.title}>
         <ul>${pairs.map(([own, other]) => html`<li>${t.overlaps(dateOf(own), `${other.displayName} (${dateOf(other)})`)}</li>`)}</ul>
-        ${pairs.flat().some(({ duration }) => !duration) && html`<p>${t.usual}</p>`}
+        ${pairs.flat().some(({ duration }) => !duration) && html`<p>${t.usual(lengthMsOf({ defaultDuration }) / 60_000)}</p>`}
         <${CheckField} label=${t.accept} required value=${accepted === times} onChange=${(/** @type {boolean} */ isOn) => setAccepted(isOn ? times : '')} />
       <//>`
       : html`<${Problem} error=${stored.error} retry=${stored.reload} />`;

@@ -1,4 +1,5 @@
 /** One ticket, as it is shown at the door and printed. */
+import { endMsOf } from '../shared/event-length.js';
 import { lastPart } from '../shared/ids.js';
 import { html } from '../shared/preact.js';
 import { serverNow } from '../shared/rpc.js';
@@ -34,12 +35,8 @@ export const seatOf = ({ name = '' }) => name.replace(/bookings\/.*\//, 'seats/'
 const returnEndMs = ({ startTime = '', refundEndTime = startTime, moveReturnEndTime = refundEndTime }) =>
   Math.max(Date.parse(refundEndTime), Date.parse(moveReturnEndTime));
 
-/** An event without a length counts as running for this long. */
-const USUAL_SECONDS = 4 * 3_600;
-
 /** @param {EventJson} event */
-export const isPast = ({ startTime = '', duration = '' }) =>
-  Date.parse(startTime) + 1_000 * (Number.parseFloat(duration) || USUAL_SECONDS) < serverNow();
+export const isPast = (event) => endMsOf(event) < serverNow();
 
 /**
  * The venue's street and city in one line.

@@ -1,10 +1,9 @@
 /** Which performance the counter and the gate most likely mean. */
+import { endMsOf } from '../shared/event-length.js';
 
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
 
 const HOUR_MS = 3_600_000;
-/** For an event that names no duration. */
-const USUAL_LENGTH_MS = 3 * HOUR_MS;
 const LATECOMERS_MS = HOUR_MS / 2;
 /** A show soon after midnight belongs to this evening. */
 const SOON_MS = 4 * HOUR_MS;
@@ -14,9 +13,10 @@ const ORDER = /** @type {const} */ (['today', 'running', 'later', 'over']);
 export const dayOf = (ms, timeZone) => new Date(ms).toLocaleDateString('en', { timeZone });
 
 /** @type {(event: EventJson, nowMs: number) => (typeof ORDER)[number]} */
-export function timingOf({ startTime = '', duration, timeZone }, nowMs) {
+export function timingOf(event, nowMs) {
+  const { startTime = '', timeZone } = event;
   const startMs = Date.parse(startTime);
-  if (nowMs > startMs + (Number.parseFloat(duration ?? '') * 1000 || USUAL_LENGTH_MS)) return 'over';
+  if (nowMs > endMsOf(event)) return 'over';
   if (nowMs > startMs + LATECOMERS_MS) return 'running';
   return startMs - nowMs < SOON_MS || dayOf(startMs, timeZone) === dayOf(nowMs, timeZone) ? 'today' : 'later';
 }

@@ -8,6 +8,7 @@ import dev.usher.api.catalog.v1.ListEventsRequest;
 import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.command.CliContext;
 import dev.usher.cli.term.ShortNames;
+import dev.usher.ticket.EventLength;
 import java.util.List;
 
 /**
@@ -15,9 +16,6 @@ import java.util.List;
  * asks by the same rule.
  */
 final class HallOverlaps {
-  /** Of an event that states no length. */
-  private static final Duration USUAL_LENGTH = Durations.fromHours(2);
-
   private static final Duration MAX_LENGTH = Durations.fromDays(1);
 
   private HallOverlaps() {}
@@ -54,7 +52,7 @@ final class HallOverlaps {
             EventClock.text(other.getStartTime(), other));
   }
 
-  private static boolean overlap(Event one, Event other) {
+  static boolean overlap(Event one, Event other) {
     return !one.getName().equals(other.getName())
         && one.getVenue().equals(other.getVenue())
         && !other.hasCancellation()
@@ -63,9 +61,17 @@ final class HallOverlaps {
   }
 
   private static boolean startsBeforeEnd(Event one, Event other) {
-    var end =
-        Timestamps.add(
-            other.getStartTime(), other.hasDuration() ? other.getDuration() : USUAL_LENGTH);
+    var end = Timestamps.add(other.getStartTime(), lengthOf(other));
     return Timestamps.compare(one.getStartTime(), end) < 0;
+  }
+
+  private static Duration lengthOf(Event event) {
+    if (event.hasDuration()) {
+      return event.getDuration();
+    }
+    // A node of an older release sends no default.
+    return event.hasDefaultDuration()
+        ? event.getDefaultDuration()
+        : Durations.fromMillis(EventLength.DEFAULT.toMillis());
   }
 }

@@ -12,6 +12,7 @@ import dev.usher.grpc.web.PictureRoute;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.proto.EventRecord;
+import dev.usher.ticket.EventLength;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.Collection;
@@ -87,6 +88,7 @@ public final class EventMapper {
             .setCity(row.getVenue().getCity())
             .setTimeZone(event.zone(clusterZone).getId())
             .setStartTime(Timestamps.fromMillis(row.getStartTimeMillis()))
+            .setDefaultDuration(Durations.fromMillis(EventLength.DEFAULT.toMillis()))
             .setSaleEndTime(end(event.saleEndMs()))
             .setRefundEndTime(end(event.refundEndMs()))
             .setState(state(row))

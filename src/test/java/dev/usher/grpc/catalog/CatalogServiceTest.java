@@ -28,6 +28,7 @@ import dev.usher.api.catalog.v1.ListVenuesRequest;
 import dev.usher.api.catalog.v1.ListVenuesResponse;
 import dev.usher.api.catalog.v1.PublishEventRequest;
 import dev.usher.api.catalog.v1.SeatingPlan;
+import dev.usher.api.catalog.v1.UpdateEventRequest;
 import dev.usher.api.catalog.v1.Venue;
 import dev.usher.grpc.testing.ApiError;
 import dev.usher.grpc.testing.EdgeFixture;
@@ -101,6 +102,28 @@ class CatalogServiceTest {
     event.getEventBuilder().setDuration(Durations.fromSeconds(90));
     assertThat(refused("CreateEvent", event.setEventId("macbeth-short").build()).fields())
         .containsExactly("event.duration");
+  }
+
+  @Test
+  void anEventWithoutALengthHasADefaultThatWritingItBackDoesNotStore() {
+    var read = call("CreateEvent", event("macbeth-open").build(), Event.getDefaultInstance());
+    assertThat(read.getDefaultDuration()).isEqualTo(Durations.fromHours(2));
+
+    var edited = read.toBuilder().clearEtag().setDefaultDuration(Durations.fromHours(5));
+    var update = UpdateEventRequest.newBuilder().setEvent(edited.setDescription("Witches"));
+    var withoutMask = call("UpdateEvent", update.build(), Event.getDefaultInstance());
+    update.getUpdateMaskBuilder().addPaths("*");
+    var whole = call("UpdateEvent", update.build(), Event.getDefaultInstance());
+    var create = event("macbeth-copy").setEvent(edited);
+    var copy = call("CreateEvent", create.build(), Event.getDefaultInstance());
+
+    assertThat(List.of(withoutMask, whole, copy))
+        .allSatisfy(
+            written -> {
+              assertThat(written.getDescription()).isEqualTo("Witches");
+              assertThat(written.hasDuration()).isFalse();
+              assertThat(written.getDefaultDuration()).isEqualTo(Durations.fromHours(2));
+            });
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.usher.grpc.web;
 
 import static dev.usher.grpc.web.WebModules.assertResults;
 
+import dev.usher.ticket.EventLength;
 import org.junit.jupiter.api.Test;
 
 /** The logic of counter and gate that needs no browser. */
@@ -50,6 +51,27 @@ class CounterModulesTest {
         timingOf(show('01T19:30'), ms('01T22:31')) -> over
         timingOf(show('01T10:00', '86400s'), ms('02T09:00')) -> running
         """);
+  }
+
+  @Test
+  void anEventWithoutALengthIsOverAfterTheServersDefault() throws Exception {
+    assertResults(
+        "staff/timing.js",
+        """
+        const startTime = '2030-03-01T19:00:00Z';
+        const after = (minutes, event) => timingOf({ startTime, ...event }, Date.parse(startTime) + minutes * 60000);
+        """,
+        """
+        after(60, { defaultDuration: '3600s' }) -> running
+        after(61, { defaultDuration: '3600s' }) -> over
+        after(61, { defaultDuration: '3600s', duration: '5400s' }) -> running
+        """);
+  }
+
+  @Test
+  void anEventFromAnOlderNodeHasTheDefaultLengthOfThisRelease() throws Exception {
+    assertResults(
+        "shared/event-length.js", "", "lengthMsOf({}) -> " + EventLength.DEFAULT.toMillis() + "\n");
   }
 
   @Test
