@@ -775,7 +775,8 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <argLine>-Xmx2g -Dusher.build=${maven.build.timestamp} @src/build/jvm.options @src/build/simulator.options ${usher.jvm.opens}</argLine>
+          <!-- This JVM runs the simulators, so it keeps the optimizing compiler. -->
+          <argLine>-XX:TieredStopAtLevel=4 -Xmx2g -Dusher.build=${maven.build.timestamp} @src/build/jvm.options @src/build/simulator.options ${usher.jvm.opens}</argLine>
           <includes>
             <include>**/*IT.java</include>
             <include>${usher.computing}</include>
@@ -797,6 +798,7 @@
             <!--
               One test of a cluster at a time: first those with a cluster of their own, then those that share one.
               A second thread runs the classes that are marked with @OnOneNode or @Execution(CONCURRENT).
+              Those that only compute are ordered last, so that the first thread takes them when it is done.
             -->
             <configurationParameters>
               junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation

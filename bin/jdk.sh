@@ -114,6 +114,7 @@ maven() {
 # Reads Maven's output, and prints a line when a step begins, with the time since the start.
 show_steps() {
   local line step downloads=0
+  # This is a subshell.
   SECONDS=0
   while IFS= read -r line; do
     case $line in

@@ -23,6 +23,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Dependencies between the packages of the production code. */
 @Execution(ExecutionMode.CONCURRENT)
+@Order(Integer.MAX_VALUE)
 @Tag("slow")
 class ArchitectureTest {
   private static final String ROOT = "dev.usher";

@@ -13,12 +13,14 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Every source file is as google-java-format writes it. To rewrite them: {@code mvn test
  * -Dtest=FormattingTest -Dusher.format=write}.
  */
+@Tag("slow")
 class FormattingTest {
   private static final int MAX_LINE_LENGTH = 100;
   private static final boolean WRITE = "write".equals(System.getProperty("usher.format"));

@@ -53,7 +53,7 @@ class GeneratedReferencesTest {
     var defaults = ConfigFactory.parseFile(SETTINGS.toFile()).getConfig("usher");
     for (var section : defaults.root().keySet()) {
       for (var name : defaults.getObject(section).keySet()) {
-        assertThat(text).containsSubsequence("## usher." + section, "`" + name);
+        assertThat(text.substring(text.indexOf("## usher." + section))).contains("`" + name);
       }
     }
     check("Settings", "[conf/usher.conf](../../conf/usher.conf)", text);

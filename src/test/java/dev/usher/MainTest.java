@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +37,7 @@ class MainTest {
   /** Those that the help does not list have tests of their own. */
   @ParameterizedTest
   @MethodSource("dev.usher.upgrade.ReleaseSample#all")
+  @Tag("slow")
   void hasEveryCommandAndOptionOfARelease(ReleaseSample sample) {
     var usages =
         ReleaseCli.usages(

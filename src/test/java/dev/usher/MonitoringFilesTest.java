@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Alert rules, dashboard, runbook and the list of metrics belong together. */
@@ -35,6 +36,7 @@ class MonitoringFilesTest {
 
   /** Skipped where Prometheus is not installed. */
   @Test
+  @Tag("slow")
   void alertRulesPassTheirTests() throws IOException, InterruptedException {
     assumeTrue(isOnPath("promtool"), "promtool is not installed");
     var promtool =

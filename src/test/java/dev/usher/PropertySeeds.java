@@ -11,9 +11,9 @@ import org.junit.platform.launcher.LauncherSession;
 import org.junit.platform.launcher.LauncherSessionListener;
 
 /**
- * Gives every property test the same samples in every build. With {@code CI=true} a property that
- * has passed runs again with a fresh seed, which is printed. {@code -Dusher.seed} takes another
- * seed or "random" instead, and {@code -Dusher.tries} another number of samples.
+ * Gives every property test the same samples in every build. In {@code bin/check-release} a
+ * property that has passed runs again with a fresh seed, which is printed. {@code -Dusher.seed}
+ * takes another seed or "random" instead, and {@code -Dusher.tries} another number of samples.
  *
  * <p>A property's statistics are checked once, over both runs, so a fresh seed only adds to the
  * counts.
@@ -51,6 +51,6 @@ public final class PropertySeeds implements AroundPropertyHook, LauncherSessionL
   }
 
   private static boolean addsFreshSeed() {
-    return "true".equals(System.getenv("CI")) && System.getProperty("usher.seed") == null;
+    return Boolean.getBoolean("usher.exhaustive") && System.getProperty("usher.seed") == null;
   }
 }

@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs {@code bin/check-protos}. Skipped without buf, or without the releases' commits. */
+@Tag("slow")
 class ProtoCheckTest {
   private static final int CANNOT_CHECK = 127;
 

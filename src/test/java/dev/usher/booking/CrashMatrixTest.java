@@ -8,6 +8,7 @@ import dev.usher.booking.SimulatedBookingNode.When;
 import java.time.Duration;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -23,7 +24,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  * and the audit must find no difference.
  */
 @Execution(ExecutionMode.CONCURRENT)
+@Order(Integer.MAX_VALUE)
 @Tag("slow")
+@Tag("more-cases")
 class CrashMatrixTest {
   private static final int SEEDS = Boolean.getBoolean("usher.exhaustive") ? 2 : 1;
 

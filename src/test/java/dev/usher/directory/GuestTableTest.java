@@ -125,7 +125,7 @@ class GuestTableTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("release-long")
   void atTheLimitAGuestReplacesOneWithoutAnAddressAndAccountsAreNotAffected() {
     int max = AccountDirectoryLimits.MAX_GUESTS;
     for (int i = 0; i < max; i++) {

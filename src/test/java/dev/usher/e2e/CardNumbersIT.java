@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
  * does the same in one JVM with all logging enabled.
  */
 @OnOneNode
+@Tag("release-long")
 class CardNumbersIT {
   /** All responses and command line output. */
   private final List<String> seen = new ArrayList<>();

@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A visitor uses the page of {@code usher demo --web} in a real browser. */
@@ -53,6 +54,7 @@ class DemoPageIT {
   }
 
   @Test
+  @Tag("release-long")
   void aRushSellsOutThroughAKillAndStaffFindTheirPages(EndToEndFixture fixture) throws IOException {
     var browser = fixture.browser();
     try (var demo = WebDemo.start(saleOfTheatre(fixture, "page-rush"), 0)) {

@@ -36,9 +36,9 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -47,10 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Order(1)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@EnabledIfSystemProperty(
-    named = "usher.faults",
-    matches = "true",
-    disabledReason = "run bin/check-faults")
+@Tag("release-raft")
 class FaultIT {
   private static final int BUYERS = 30;
 

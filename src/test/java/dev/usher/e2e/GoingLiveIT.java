@@ -44,12 +44,14 @@ import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Three nodes behind the shipped configuration of nginx, from the first certificate to the gate.
  */
+@Tag("release-install")
 class GoingLiveIT {
   private static final String FIRST = "127.0.0.1";
   private static final String SECOND = "127.0.0.2";

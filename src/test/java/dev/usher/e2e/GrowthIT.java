@@ -47,11 +47,13 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Adds and removes nodes while buyers book. Runs before the shared cluster starts. */
 @Order(1)
+@Tag("release-long")
 class GrowthIT {
   private static final double TIME_SCALE = 3;
   private static final Duration START_LIMIT = Duration.ofMinutes(2);

@@ -15,6 +15,7 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * served all pages is killed during the first sale, and stays down.
  */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("release-long")
 class HouseDayIT {
   private static final String CLERK = "clerk@example.org";
 

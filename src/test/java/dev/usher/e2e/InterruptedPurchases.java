@@ -23,7 +23,7 @@ import java.util.function.BooleanSupplier;
  * offers it. A pair is played by a guest in one of {@link #play} and {@link #playAcross}, and by an
  * account in the other.
  *
- * <p>Only the profile "exhaustive" plays all pairs. Otherwise each of the two methods plays every
+ * <p>Only {@code bin/check-release} plays all pairs. Otherwise each of the two methods plays every
  * step once, with a different interruption, and every interruption twice.
  */
 final class InterruptedPurchases implements AutoCloseable {

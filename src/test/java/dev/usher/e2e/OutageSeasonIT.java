@@ -51,6 +51,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -261,6 +262,7 @@ class OutageSeasonIT {
 
   @Test
   @Order(6)
+  @Tag("more-cases")
   void aHoldAndPaymentsOutliveTheNodeThatServedTheirPages() throws Exception {
     var page = fixture.browser().open(fixture.site() + "/" + fixture.event());
     BrowserBuyer.click(page, "Find the best seats");
@@ -283,6 +285,7 @@ class OutageSeasonIT {
   @ParameterizedTest
   @EnumSource(names = {"THREE_D_SECURE", "SILENT_PROVIDER"})
   @Order(7)
+  @Tag("release-long")
   void unfinishedPaymentsOutliveTheNodeThatServedTheirPages(Payment payment) throws Exception {
     InterruptedPurchases.playAcross(
         fixture, payment, () -> fixture.cluster().kill(nodes().getLast()));

@@ -48,6 +48,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,6 +64,7 @@ import org.junit.jupiter.params.provider.MethodSource;
     named = "usher.old.jar",
     matches = ".+",
     disabledReason = "run bin/check-upgrade")
+@Tag("old-jars")
 class UpgradeIT {
   private static final double TIME_SCALE = 5;
   private static final Duration LIMIT = Duration.ofMinutes(3);

@@ -4,35 +4,43 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.house.people.CancelledShowRefunds;
 import dev.usher.house.people.HouseFaults;
-import dev.usher.house.people.SimulatedStage;
+import java.security.SecureRandom;
 import java.util.Set;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 @Execution(ExecutionMode.CONCURRENT)
+@Order(Integer.MAX_VALUE)
 @Tag("slow")
 class HouseSimulationTest {
-  private static final int SEEDS =
-      Boolean.getBoolean("usher.exhaustive") ? HouseCoverage.MIN_SEEDS : 8;
-
+  /** {@link OneSeasonTest} plays the first seed. */
   @Test
   void everySeasonAddsUp() {
+    play(LongStream.rangeClosed(2, 30));
+  }
+
+  @Test
+  @Tag("release-long")
+  void freshSeasonsAddUpAndReachEverything() {
+    long first = new SecureRandom().nextInt(1_000_000_000);
+
+    var coverage = play(LongStream.range(first, first + HouseCoverage.MIN_SEEDS));
+
+    assertThat(coverage.missing()).as("what never took effect from seed %d on", first).isEmpty();
+  }
+
+  private static HouseCoverage play(LongStream seeds) {
     var coverage = new HouseCoverage();
-    for (long seed = 1; seed <= SEEDS; seed++) {
+    for (long seed : seeds.toArray()) {
       var run = HouseRun.of(seed);
       assertThat(run.failure()).withFailMessage(run::report).isEmpty();
       coverage.add(run);
     }
-    if (SEEDS >= HouseCoverage.MIN_SEEDS) {
-      assertThat(coverage.missing()).as("what never took effect").isEmpty();
-    }
-  }
-
-  @Test
-  void theStoryOfOrdersAddsUp() {
-    SimulatedStage.playOrderStory();
+    return coverage;
   }
 
   @Test

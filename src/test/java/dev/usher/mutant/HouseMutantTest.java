@@ -24,8 +24,7 @@ import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
 /** The test that a mutant names must pass without the mutant, and fail with it. */
-@Tag("slow")
-@Tag("exhaustive")
+@Tag("release-long")
 class HouseMutantTest {
   /** By class, or class and method. */
   private static final Map<String, Run> runsWithoutMutant = new HashMap<>();

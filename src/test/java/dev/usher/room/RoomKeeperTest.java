@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The draw and the pace, at ten turns a second. */
@@ -45,6 +46,7 @@ class RoomKeeperTest {
   }
 
   @Test
+  @Tag("slow")
   void tenThousandBuyTwoThousandSeatsAtTheFullPaceThoughTheLeaderChanges() {
     openAndClose(2_000, 10_000);
     int sold = 0;

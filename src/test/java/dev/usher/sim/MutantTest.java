@@ -10,8 +10,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests the simulator: it must find every known bug. */
 @Execution(ExecutionMode.CONCURRENT)
-@Tag("slow")
-@Tag("exhaustive")
+@Tag("release-raft")
 class MutantTest {
   private static final int MAX_SEEDS = 1000;
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Safety during faults, and liveness after them. */
 @Execution(ExecutionMode.CONCURRENT)
-@Tag("slow")
+@Tag("release-raft")
 class SimulationTest {
   @Test
   void aFixedSetOfSeedsIsSafeAndLive() {

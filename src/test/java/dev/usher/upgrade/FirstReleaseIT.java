@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
     named = "usher.first.jar",
     matches = ".+",
     disabledReason = "run bin/check-upgrade")
+@Tag("release-old")
 class FirstReleaseIT {
   private static final String OLD_SETTINGS =
       ReleaseSampleMaker.FREQUENT_SNAPSHOTS + "\nusher { raft.lease = off, log.hang-limit = 30 s }";

@@ -40,6 +40,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -60,6 +61,7 @@ import org.junit.jupiter.params.provider.MethodSource;
     disabledReason = "bin/check-upgrade runs it")
 @Execution(ExecutionMode.CONCURRENT)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("old-jars")
 class ReleaseReplayIT {
   private static final int LOGS = Integer.getInteger("usher.tries", 150);
   private static final int ENTRIES = 200;

@@ -16,11 +16,13 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /** Starts real processes. The readers themselves are tested in this one. */
+@Tag("slow")
 class ReaderProcessesTest {
   private static final Duration LONG = Duration.ofMinutes(10);
   private static final PlanOptions NO_OPTIONS = PlanOptions.getDefaultInstance();

@@ -149,7 +149,7 @@ class RoomCommandsTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("release-long")
   void aListAboveAHundredThousandEntriesComesInPagesAndVerifies() throws IOException {
     ok(ORGANIZER, ANNOUNCE);
     node.enter("gala", 1, 100_001);
@@ -204,6 +204,7 @@ class RoomCommandsTest {
   }
 
   @Test
+  @Tag("slow")
   void theIndependentScriptFindsTheSameOrderAndTheSameChanges() throws Exception {
     assumeTrue(hasNode(), "needs Node.js");
     var saved = drawAndSave();

@@ -10,6 +10,7 @@ import dev.usher.directory.proto.RoomCommand;
 import dev.usher.directory.room.RoomView.Turn;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Rooms that close at 100 ms, with round 7 due at 160 ms. */
@@ -168,6 +169,7 @@ class RoomTableTest {
   }
 
   @Test
+  @Tag("slow")
   void tenFullRoomsAreSealedAndRestoredAndTakeNoMore() {
     var users = IntStream.rangeClosed(1, 100_000).mapToObj(i -> "u" + i).toList();
     for (int room = 0; room < 10; room++) {

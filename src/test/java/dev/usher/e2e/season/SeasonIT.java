@@ -61,6 +61,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Order(1) // Before the shared cluster starts.
+@Tag("release-long")
 class SeasonIT {
   private static final String HAMLET_1 = "events/hamlet-1";
   private static final String HAMLET_2 = "events/hamlet-2";
@@ -504,7 +505,6 @@ class SeasonIT {
   }
 
   @Test
-  @Tag("exhaustive")
   void twentyThousandTicketsAreRefundedOnceWhileTheLeaderDiesAndAnotherEventSells() {
     outages.startNodes();
     fixture.assertSeatsAndMoneyAgree();

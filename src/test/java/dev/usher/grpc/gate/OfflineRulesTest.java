@@ -29,10 +29,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the rules by which the gate's page decides alone in Node.js, on a real list and codes. */
+@Tag("slow")
 class OfflineRulesTest {
   private static final String EVENT = "events/" + FIRST_EVENT;
   private static final String SCRIPT =

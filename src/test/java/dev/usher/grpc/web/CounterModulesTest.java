@@ -3,9 +3,11 @@ package dev.usher.grpc.web;
 import static dev.usher.grpc.web.WebModules.assertResults;
 
 import dev.usher.ticket.EventLength;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The logic of counter and gate that needs no browser. */
+@Tag("slow")
 class CounterModulesTest {
   @Test
   void aScannerIsToldFromAFastTypist() throws Exception {

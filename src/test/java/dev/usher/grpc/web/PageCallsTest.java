@@ -16,12 +16,14 @@ import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the pages' rpc.js in Node.js against a node whose errors arrive without {@code debug}. */
+@Tag("slow")
 class PageCallsTest {
   private static final String SET_UP =
       """

@@ -5,9 +5,11 @@ import static dev.usher.grpc.web.WebModules.assertResults;
 import dev.usher.error.ViolationCode;
 import java.util.EnumSet;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The staff pages put the codes of violations into words. */
+@Tag("slow")
 class ServerFaultsTest {
   private static final String MODULE = "staff/violation-words.js";
 

@@ -19,6 +19,7 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -94,6 +95,7 @@ class SharedResponsesTest {
 
   @ParameterizedTest
   @CsvSource({"1000, 0", "0, 1000"})
+  @Tag("slow")
   void theCacheFillsUpToItsBoundAndStillAnswersEverybody(int responseKib, int requestKib) {
     var shared = new SharedResponses();
     var body = ByteString.fromString("x".repeat(responseKib << 10));

@@ -2,9 +2,11 @@ package dev.usher.grpc.web;
 
 import static dev.usher.grpc.web.WebModules.assertResults;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the modules that read what staff type in Node.js. Each line is {@code CALL -> RESULT}. */
+@Tag("slow")
 class StaffInputTest {
   @Test
   void aNameIsNoFormulaInACsvFile() throws Exception {

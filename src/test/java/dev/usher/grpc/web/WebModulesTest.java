@@ -4,9 +4,11 @@ import static dev.usher.grpc.web.WebModules.assertResults;
 
 import java.nio.file.Files;
 import java.util.Base64;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The logic of the buyer's and the operator's pages that needs no browser. */
+@Tag("slow")
 class WebModulesTest {
   @Test
   void bothLanguagesHaveTheSameTexts() throws Exception {

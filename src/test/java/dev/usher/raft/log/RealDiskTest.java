@@ -13,10 +13,12 @@ import java.io.InputStreamReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The same as {@link LogFailureTest}, on a real file system with injected faults. */
+@Tag("slow")
 class RealDiskTest {
   private static final int SEGMENT_BYTES = 64 << 10;
   private static final WriteAheadLog.LogSettings OPTIONS =

@@ -17,6 +17,7 @@ import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SnapshotStoreTest {
@@ -80,6 +81,7 @@ class SnapshotStoreTest {
 
   /** One force at the end would hold up the log on the same disk. */
   @Test
+  @Tag("slow")
   void aLargeOneIsForcedInParts() throws IOException {
     SnapshotStore store = SnapshotStore.open(disk, DIRECTORY);
     int before = disk.forces();

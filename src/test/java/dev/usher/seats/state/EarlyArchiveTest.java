@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -41,6 +42,7 @@ class EarlyArchiveTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 2, 3, 5, 8})
+  @Tag("slow")
   void noCommandAndNoReadSeesADifference(int limit) {
     var keeping = withTwoEvents(keepingAtMost(Integer.MAX_VALUE));
     var archiving = withTwoEvents(keepingAtMost(limit));

@@ -29,6 +29,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -159,6 +160,7 @@ class EventCancellationTest {
 
   @ParameterizedTest
   @CsvSource({"200, 100, 50", "2000, 10, 700"})
+  @Tag("slow")
   void twentyThousandTicketsAreCreditedOnceInSmallSteps(int bookings, int seats, int inHeap) {
     var big = sold(bookings, seats, inHeap);
     assertThat(big.view().tableSizes().get("archived_bookings")).isGreaterThan(bookings / 2);

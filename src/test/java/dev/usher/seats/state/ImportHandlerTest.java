@@ -177,7 +177,7 @@ class ImportHandlerTest {
   }
 
   @Test
-  @Tag("slow")
+  @Tag("release-long")
   void aGroupTakes150000Tickets() {
     var plan =
         StandingAreas.add(Plan.getDefaultInstance(), "Yard", "Stalls", 15_000, List.of())

@@ -22,6 +22,7 @@ import dev.usher.seats.storage.ScratchFile;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The invoice is for two seats of 25.00. No booking stays in the heap. */
@@ -118,6 +119,7 @@ class InvoiceHandlerTest {
   }
 
   @Test
+  @Tag("slow")
   void aGroupWithTheMostOpenInvoicesIssuesTheNextOnceOneIsPaid() {
     var event = SeatGroupStateFixture.event("arena");
     var plan = event.getCreateEventBuilder().getPlanBuilder();

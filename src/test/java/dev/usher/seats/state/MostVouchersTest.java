@@ -10,8 +10,10 @@ import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.VoucherRecord;
 import dev.usher.ticket.BookingName;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("release-long")
 class MostVouchersTest {
   private final SeatGroupState state = new SeatGroupState();
   private long index;

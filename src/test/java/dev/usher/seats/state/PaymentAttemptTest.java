@@ -22,6 +22,7 @@ import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.storage.ScratchFile;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Unfinished payments, final refusals, and what the log says about a hold that has ended. */
@@ -204,6 +205,7 @@ class PaymentAttemptTest {
   }
 
   @Test
+  @Tag("slow")
   void anAttemptAboveTheLimitIsRejectedAndVoided() {
     for (int i = 0; i < SeatLimits.MAX_ATTEMPTS; i++) {
       group.propose(attempt(commit("b" + i, "user-" + i, 2500, "a-1"), TTL));

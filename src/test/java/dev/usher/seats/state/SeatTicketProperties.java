@@ -28,8 +28,10 @@ import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.Tag;
 
 /** Compares redemptions in random logs with a simple reference model. */
+@Tag("slow")
 class SeatTicketProperties {
   private static final int TRIES = 250;
 

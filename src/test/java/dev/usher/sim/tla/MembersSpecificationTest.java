@@ -12,8 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks joint consensus (Members.tla), and that each of its rules is needed. */
 @Execution(ExecutionMode.CONCURRENT)
-@Tag("slow")
-@Tag("exhaustive")
+@Tag("release-raft")
 class MembersSpecificationTest {
   @Test
   void everyStateWithinTheBoundsIsSafe() throws Exception {

@@ -20,8 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * checks all of them in one run.
  */
 @Execution(ExecutionMode.CONCURRENT)
-@Tag("slow")
-@Tag("exhaustive")
+@Tag("release-raft")
 class MutatedTraceTest {
   private static final Map<TraceMutation, TraceMutation.MutatedTrace> MUTATED =
       new EnumMap<>(TraceMutation.class);

@@ -14,8 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the specification within bounds, and that each of its rules is needed. */
 @Execution(ExecutionMode.CONCURRENT)
-@Tag("slow")
-@Tag("exhaustive")
+@Tag("release-raft")
 class SpecificationTest {
   /** A rule, its broken replacement (Mutants.tla), and the invariant that must be violated. */
   enum BrokenRule {

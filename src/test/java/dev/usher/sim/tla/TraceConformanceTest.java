@@ -15,8 +15,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** The specification allows everything that simulated nodes do during faults. */
 @Execution(ExecutionMode.CONCURRENT)
-@Tag("slow")
-@Tag("exhaustive")
+@Tag("release-raft")
 class TraceConformanceTest {
   @Test
   void aTroubledClusterOfThreeKeepsToTheSpecification() throws Exception {

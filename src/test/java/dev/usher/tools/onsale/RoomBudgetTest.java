@@ -16,12 +16,14 @@ import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * 10,000 pages wait for 1,000 seats, on a virtual clock. The keeper gives the turns, and each buyer
  * pays at any of three nodes, which may send six authorizations a second.
  */
+@Tag("slow")
 class RoomBudgetTest {
   private static final String GALA = "gala";
   private static final int ENTRIES = 10_000;

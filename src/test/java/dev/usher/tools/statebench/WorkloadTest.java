@@ -12,7 +12,7 @@ class WorkloadTest {
   private final BenchReplica replica = new BenchReplica();
 
   @Test
-  @Tag("slow")
+  @Tag("release-long")
   void aSaleAtFullSpeedStaysWithinTheLimitOfTheHeap() {
     IntStream.range(0, 3).forEach(event -> new Workload.FullSpeed().sell(event, replica));
 
@@ -36,6 +36,7 @@ class WorkloadTest {
   }
 
   @Test
+  @Tag("slow")
   void everyTimedQuestionButTheUnknownNumberHasAnAnswer() {
     new Workload.VenueHistory().sell(0, replica);
 

@@ -1,0 +1,21 @@
+package dev.usher.house;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.house.people.SimulatedStage;
+import org.junit.jupiter.api.Test;
+
+/** A quick look at the simulator of the house. {@link HouseSimulationTest} plays more. */
+class OneSeasonTest {
+  @Test
+  void aSeasonWithFaultsAddsUp() {
+    var run = HouseRun.of(1);
+
+    assertThat(run.failure()).withFailMessage(run::report).isEmpty();
+  }
+
+  @Test
+  void theStoryOfOrdersAddsUp() {
+    SimulatedStage.playOrderStory();
+  }
+}
