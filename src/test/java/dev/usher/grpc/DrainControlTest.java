@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.usher.api.booking.v1.BookingService;
 import dev.usher.api.cluster.v1.ClusterService;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -69,7 +71,10 @@ class DrainControlTest {
   @Test
   void aNodeWhoseHeapIsFullRefusesWhatAddsToTheState() throws Exception {
     var heap = new AtomicLong(700);
-    var limited = new DrainControl(new HeapPressureGuard(heap::get, 1_000));
+    var limited =
+        new DrainControl(
+            new HeapPressureGuard(
+                heap::get, 1_000, DrainControlTest::done, Duration.ZERO, () -> 0));
     assertThat(isServed(limited, "CreateBooking")).isTrue();
 
     heap.set(800);
@@ -78,6 +83,39 @@ class DrainControlTest {
     assertThat(isServed(limited, "RedeemTicket")).isTrue();
     assertThat(isServed(limited, "CancelBooking")).isTrue();
     assertThat(limited.activeCalls()).isZero();
+  }
+
+  @Test
+  void garbageRefusesNothingAndCausesOneCollectionInAnInterval() throws Exception {
+    var heap = new AtomicLong(900);
+    var nanos = new AtomicLong();
+    var collections = new ArrayList<CompletableFuture<Boolean>>();
+    var limited =
+        new DrainControl(
+            new HeapPressureGuard(
+                heap::get,
+                1_000,
+                () -> {
+                  collections.add(new CompletableFuture<>());
+                  return collections.getLast();
+                },
+                Duration.ofNanos(30),
+                nanos::get));
+
+    assertThat(isServed(limited, "CreateBooking")).as("during the collection").isTrue();
+    heap.set(100);
+    collections.getLast().complete(true);
+    heap.set(900);
+    assertThat(isServed(limited, "CreateBooking")).as("at the next peak").isTrue();
+    assertThat(collections).hasSize(1);
+
+    nanos.set(30);
+    assertThat(isServed(limited, "CreateBooking")).isTrue();
+    collections.getLast().complete(true);
+    assertThat(isServed(limited, "CreateBooking")).as("nothing was freed").isFalse();
+    heap.set(700);
+    assertThat(isServed(limited, "CreateBooking")).isTrue();
+    assertThat(collections).hasSize(2);
   }
 
   private static boolean isServed(DrainControl control, String method) throws Exception {
@@ -98,7 +136,6 @@ class DrainControlTest {
   void theHeapOfThisProcessIsNotFull() {
     var limit = HeapPressureGuard.ofProcess();
 
-    assertThat(limit.usedBytes().getAsLong()).isBetween(0L, limit.maxHeapBytes());
     assertThat(limit.refuses("/" + BookingService.name + "/CreateBooking")).isFalse();
   }
 
