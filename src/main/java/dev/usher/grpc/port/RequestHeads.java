@@ -5,6 +5,7 @@ import com.github.benmanes.caffeine.cache.LoadingCache;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.ArrayList;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
@@ -22,8 +23,9 @@ final class RequestHeads {
 
   static final int MAX_HEADERS = 128;
   private static final int MAX_KEPT_CHARACTERS = 128 << 10;
+  private static final Pattern STRAY_PERCENT = Pattern.compile("%(?!\\p{XDigit}{2})");
 
-  private final LoadingCache<String, Uri> uris = remember(Uri::create);
+  private final LoadingCache<String, Uri> uris = remember(RequestHeads::parseUri);
   private final LoadingCache<String, ContentType> types = remember(RequestHeads::parseType);
 
   private static <T> LoadingCache<String, T> remember(Function<String, T> parser) {
@@ -65,6 +67,20 @@ final class RequestHeads {
               + (query == null ? "" : "?" + query));
     } catch (IllegalUriException e) {
       throw new IllegalArgumentException("The address is malformed.", e);
+    }
+  }
+
+  /** People write links such as {@code /?campaign=50%off}, so a query never hides a page. */
+  private static Uri parseUri(String text) {
+    int query = text.indexOf('?');
+    if (query < 0) {
+      return Uri.create(text);
+    }
+    var page = text.substring(0, query);
+    try {
+      return Uri.create(page + STRAY_PERCENT.matcher(text.substring(query)).replaceAll("%25"));
+    } catch (IllegalUriException e) {
+      return Uri.create(page);
     }
   }
 
