@@ -232,7 +232,7 @@ final class ServiceHandlers {
         names, () -> deps.runtime().ready().getAsBoolean() && drainControl.isOpen(), drainControl);
   }
 
-  private CallAuthorizer authorizer() {
+  CallAuthorizer authorizer() {
     return new CallAuthorizer(
         system,
         deps.auth(),
