@@ -266,17 +266,28 @@ public final class CallAuthorizer {
     if (token.isEmpty() && policy.roles().isEmpty()) {
       return CompletableFuture.completedFuture(anonymous);
     }
-    return authenticate(
-            anonymous,
-            token.orElseThrow(CallAuthorizer::sessionRequired),
-            session != Policy.Session.SESSION_OPTIONAL_STALE)
-        .thenApply(
-            call -> count(requireScope(requireRole(call, policy), policy, request), policy.name()))
+    return requireCaller(anonymous, policy, token)
+        .thenApply(call -> count(requireScope(call, policy, request), policy.name()))
         .thenCompose(
             call ->
                 policy.declared().getBookingLink().isEmpty()
                     ? CompletableFuture.completedStage(call)
                     : bookings.identify(call, "", policy.linkedName(request)));
+  }
+
+  /** Checks session and role before a large request is read. Its call checks them again. */
+  CompletionStage<?> checkCaller(MethodPolicy policy, Metadata metadata, ClientAddress client) {
+    var anonymous = CallContext.detached(client, deadlineOf(policy, metadata));
+    return requireCaller(anonymous, policy, token(metadata));
+  }
+
+  private CompletionStage<CallContext> requireCaller(
+      CallContext anonymous, MethodPolicy policy, Optional<Secret> token) {
+    return authenticate(
+            anonymous,
+            token.orElseThrow(CallAuthorizer::sessionRequired),
+            policy.declared().getSession() != Policy.Session.SESSION_OPTIONAL_STALE)
+        .thenApply(call -> requireRole(call, policy));
   }
 
   private static String link(MethodPolicy policy, Metadata metadata) {

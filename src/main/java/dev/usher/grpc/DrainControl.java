@@ -28,7 +28,7 @@ public final class DrainControl {
   }
 
   /** Operators and load balancers need these on a draining node. */
-  private static final Set<String> SERVED_WHILE_DRAINING =
+  static final Set<String> SERVED_WHILE_DRAINING =
       Set.of(ClusterService.name, Health.name, RequestRouter.REFLECTION);
 
   private final HeapPressureGuard heapLimit;

@@ -8,10 +8,8 @@ import dev.usher.grpc.limit.ClientAddress;
 import dev.usher.grpc.port.HangUp;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
-import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
@@ -55,25 +53,20 @@ public record WaitingCalls(Admission admission, CallLimiter limits, LongSupplier
     } catch (ApiErrors.CallException malformed) {
       return rejections.reject(request, malformed);
     }
-    long bytes = request.entity() instanceof HttpEntity.Strict body ? body.getData().size() : 0;
-    if (!limits.holdBytes(client, bytes)) {
-      return rejections.reject(request, ApiErrors.overloaded());
-    }
     long startNanos = nanoTime.getAsLong();
     return admission
         .enter(
             line, client, timeout.map(all -> all.dividedBy(2)).orElse(MAX_WAIT), HangUp.of(request))
         .thenCompose(
-            answer -> {
-              limits.releaseBytes(client, bytes);
-              return switch (answer) {
-                case Admission.StillWaiting waiting ->
-                    rejections.reject(request, ApiErrors.inLine(waiting.place()));
-                case Admission.Admitted admitted ->
-                    call(handler, withTimeLeft(request, timeout, startNanos))
-                        .whenComplete((response, failure) -> admitted.end().run());
-              };
-            });
+            answer ->
+                switch (answer) {
+                  case Admission.StillWaiting waiting ->
+                      rejections.reject(request, ApiErrors.inLine(waiting.place()));
+                  case Admission.Admitted admitted ->
+                      handler
+                          .call(withTimeLeft(request, timeout, startNanos))
+                          .whenComplete((response, failure) -> admitted.end().run());
+                });
   }
 
   private HttpRequest withTimeLeft(
@@ -86,14 +79,5 @@ public record WaitingCalls(Admission admission, CallLimiter limits, LongSupplier
     return request
         .removeHeader(CallDeadline.HEADER)
         .addHeader(RawHeader.create(CallDeadline.HEADER, leftMs + "m"));
-  }
-
-  private static CompletionStage<HttpResponse> call(
-      RequestRouter.Handler handler, HttpRequest request) {
-    try {
-      return handler.apply(request);
-    } catch (Exception e) {
-      return CompletableFuture.failedFuture(e);
-    }
   }
 }

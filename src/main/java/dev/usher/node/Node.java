@@ -299,7 +299,7 @@ public final class Node {
       ActorSystem<?> system,
       EdgeServices.EdgeDependencies dependencies) {
     return await(
-        EdgeServices.bind(system, dependencies, port),
+        EdgeServices.bind(system, dependencies, port, settings.raft().electionTimeoutMax()),
         START_TIMEOUT,
         "the client port " + settings.ports().listen().client());
   }

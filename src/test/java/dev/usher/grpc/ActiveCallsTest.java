@@ -70,12 +70,13 @@ class ActiveCallsTest {
   }
 
   @Test
-  void aRequestWhoseCallerVanishesInTheMiddleCountsNoMore() throws IOException {
+  void aRequestThatIsStillArrivingDoesNotHoldUpADrain() throws IOException {
     try (var socket = beginAndStop("60S")) {
-      awaitActiveCalls(1);
-    }
+      assertThat(EdgeFixture.await(begin(HOLD, Empty.getDefaultInstance(), "60S")).isOk())
+          .isFalse();
 
-    awaitActiveCalls(0);
+      awaitActiveCalls(0);
+    }
   }
 
   @Test

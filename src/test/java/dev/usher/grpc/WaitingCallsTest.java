@@ -78,20 +78,6 @@ class WaitingCallsTest {
   }
 
   @Test
-  void theBodiesOfWaitingCallsCountAgainstTheAddress() throws Exception {
-    var large = HttpRequest.POST("/").withEntity(new byte[9 << 20]);
-
-    send(large);
-    assertThat(errors).isEmpty();
-    send(large);
-    assertThat(errors).hasSize(1);
-
-    responses.getFirst().complete(HttpResponse.create());
-    send(large);
-    assertThat(errors).hasSize(1);
-  }
-
-  @Test
   void aCallWhoseCallerHangsUpNeverStarts() throws Exception {
     var hangUp = new HangUp(new CompletableFuture<>());
     send(HttpRequest.POST("/gone").addAttribute(HangUp.KEY, hangUp));

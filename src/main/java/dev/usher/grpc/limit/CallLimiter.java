@@ -12,7 +12,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
-import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 
 /**
@@ -37,8 +36,14 @@ public final class CallLimiter {
   /** A response counts as one more request per chunk of this size. */
   private static final int RESPONSE_BYTES_PER_REQUEST = 32 << 10;
 
-  /** One address may use one of this many shares of the memory for incomplete requests. */
+  /** One address may use one of this many shares of the memory for open requests. */
   private static final int REQUEST_MEMORY_SHARES = 4;
+
+  /**
+   * When that memory is full, an address may still use one of this many shares. So a few addresses
+   * that fill it stop nobody's payment or scan.
+   */
+  private static final int GUARANTEED_SHARES = 1_024;
 
   private static final Duration BUSY_RETRY_DELAY = Duration.ofSeconds(1);
 
@@ -60,6 +65,9 @@ public final class CallLimiter {
   private final FloodGuard floods;
   private final PerCallerSerialQueue turns;
   private final InUse calls = new InUse();
+  private final InUse arrivingStreams = new InUse();
+  private final InUse arrivingCalls = new InUse();
+  private final InUse openCalls = new InUse();
   private final InUse streams = new InUse();
   private final InUse requestBytesByAddress = new InUse();
   private final AtomicLong requestBytes = new AtomicLong();
@@ -123,21 +131,21 @@ public final class CallLimiter {
     return floods.remainingBlock(network).isZero();
   }
 
-  /**
-   * Counts a request of any kind towards a {@linkplain FloodGuard block} of its address.
-   *
-   * @return whether the address is {@linkplain FloodGuard#isBusy busy}
-   */
-  public boolean received(HttpRequest request) {
-    var client = clientOf(request);
-    if (!client.isLimited()) {
-      return false;
+  /** Counts a request of any kind towards a {@linkplain FloodGuard block} of its address. */
+  public Usage received(ClientAddress client) {
+    countPoints(client, FloodGuard.REQUEST_POINTS);
+    return new Usage(client);
+  }
+
+  private void countPoints(ClientAddress client, long points) {
+    if (client.isLimited()) {
+      floods.count(client.network(), points);
     }
-    // Other bodies are counted as they arrive.
-    long bytes = request.entity() instanceof HttpEntity.Strict body ? body.getData().size() : 0;
-    floods.count(
-        client.network(), FloodGuard.REQUEST_POINTS + bytes / FloodGuard.REQUEST_BYTES_PER_POINT);
-    return floods.isBusy(client.network());
+  }
+
+  /** See {@link FloodGuard#isBusy}. */
+  public boolean isBusy(ClientAddress client) {
+    return client.isLimited() && floods.isBusy(client.network());
   }
 
   /** Counts a call by the address that it comes from. Empty if it may be made. */
@@ -238,16 +246,14 @@ public final class CallLimiter {
     return unfinishedOrders.getIfPresent(bookingId) != null;
   }
 
-  /** Empty if the caller may try a promo code, right or wrong. */
+  /** Empty if the caller may try a promo or voucher code, right or wrong. */
   public Optional<Refusal> checkWrongCodes(ClientAddress client, Optional<String> userId) {
     if (!client.isLimited()) {
       return Optional.empty();
     }
     var network = client.network();
-    return refusal(network, wrongCodesByAddress.peek(network), "unknown promo codes")
-        .or(
-            () ->
-                userId.flatMap(id -> refusal(wrongCodesByAccount.peek(id), "unknown promo codes")));
+    return refusal(network, wrongCodesByAddress.peek(network), "unknown codes")
+        .or(() -> userId.flatMap(id -> refusal(wrongCodesByAccount.peek(id), "unknown codes")));
   }
 
   /** Guesses that passed the check together are all counted, so the caller waits longer. */
@@ -341,27 +347,93 @@ public final class CallLimiter {
     return MethodPolicy.declaredFor(method).getCost() == cost;
   }
 
-  /** Counts bytes of a request that has not arrived completely. False if there are too many. */
-  public boolean holdBytes(ClientAddress client, long bytes) {
-    if (client.isLimited()) {
-      floods.count(client.network(), bytes / FloodGuard.REQUEST_BYTES_PER_POINT);
-      long share = settings.requestBytes() / REQUEST_MEMORY_SHARES;
-      if (!requestBytesByAddress.take(client.network(), bytes, share)) {
-        return false;
-      }
-    }
-    if (requestBytes.addAndGet(bytes) <= settings.requestBytes()) {
+  /** Counts bytes of an open request. False if there are too many. */
+  boolean holdBytes(ClientAddress client, long bytes) {
+    long max = settings.requestBytes();
+    long share = client.isLimited() ? max / REQUEST_MEMORY_SHARES : max;
+    boolean isFull = requestBytes.addAndGet(bytes) > max;
+    if (requestBytesByAddress.take(
+        client.network(), bytes, isFull ? max / GUARANTEED_SHARES : share)) {
       return true;
     }
-    releaseBytes(client, bytes);
+    requestBytes.addAndGet(-bytes);
     return false;
   }
 
-  public void releaseBytes(ClientAddress client, long bytes) {
-    if (client.isLimited()) {
-      requestBytesByAddress.release(client.network(), bytes);
-    }
+  void releaseBytes(ClientAddress client, long bytes) {
+    requestBytesByAddress.release(client.network(), bytes);
     requestBytes.addAndGet(-bytes);
+  }
+
+  /** What one request uses of the limits of its address. Not thread-safe. */
+  public final class Usage {
+    private final ClientAddress client;
+    private InUse arriving = arrivingCalls;
+    private boolean awaitsBody;
+    private boolean isOpenCall;
+    private long heldBytes;
+    private long uncountedTraffic;
+
+    private Usage(ClientAddress client) {
+      this.client = client;
+    }
+
+    /**
+     * Empty if the address may send one more body. A call also counts until its response has been
+     * read, since it keeps a connection of a proxy. Streams have their own limits.
+     */
+    public Optional<Refusal> awaitBody(boolean isStream) {
+      if (!client.isLimited()) {
+        return Optional.empty();
+      }
+      var network = client.network();
+      var block = floods.remainingBlock(network);
+      if (!block.isZero()) {
+        return refusal(network, block, "requests");
+      }
+      long maxOpen = (long) settings.callsPerAddress() + settings.connectionsPerAddress();
+      arriving = isStream ? arrivingStreams : arrivingCalls;
+      int maxArriving = isStream ? settings.streamsPerAddress() : settings.callsPerAddress();
+      awaitsBody = arriving.take(network, 1, maxArriving);
+      isOpenCall = !isStream && openCalls.take(network, 1, maxOpen);
+      return awaitsBody && (isStream || isOpenCall)
+          ? Optional.empty()
+          : refusal(network, BUSY_RETRY_DELAY, "concurrent calls");
+    }
+
+    public void bodyArrived() {
+      if (awaitsBody) {
+        awaitsBody = false;
+        arriving.release(client.network(), 1);
+      }
+    }
+
+    /** Counts received bytes towards a block, whether or not they are kept. */
+    public void countTraffic(long bytes) {
+      uncountedTraffic += bytes;
+      countPoints(client, uncountedTraffic / FloodGuard.REQUEST_BYTES_PER_POINT);
+      uncountedTraffic %= FloodGuard.REQUEST_BYTES_PER_POINT;
+    }
+
+    /** False if there is no memory for these bytes. */
+    public boolean hold(long bytes) {
+      if (!holdBytes(client, bytes)) {
+        return false;
+      }
+      heldBytes += bytes;
+      return true;
+    }
+
+    /** Idempotent. */
+    public void release() {
+      bodyArrived();
+      if (isOpenCall) {
+        isOpenCall = false;
+        openCalls.release(client.network(), 1);
+      }
+      releaseBytes(client, heldBytes);
+      heldBytes = 0;
+    }
   }
 
   /** Usage per caller. Callers with no usage are forgotten. */

@@ -13,7 +13,7 @@ import java.util.List;
  * @param wrongCodesPerAddress promo codes that do not exist
  * @param pointsPerAddress see {@link FloodGuard}
  * @param callsPerAddress concurrent calls
- * @param requestBytes of all callers together, in requests that have not arrived completely
+ * @param requestBytes of all callers together, in open requests
  */
 public record LimitSettings(
     List<String> trustedNetworks,

@@ -2,20 +2,18 @@ package dev.usher.grpc.payment;
 
 import static dev.usher.payment.PaymentWebhookHandler.MAX_BODY_BYTES;
 
+import dev.usher.grpc.RequestGuard;
 import dev.usher.payment.PaymentWebhookHandler;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCode;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
-import org.apache.pekko.util.ByteString;
 
 /** The payment provider's webhook. It is called from outside, so it is on the client port. */
 public final class PaymentHttpRoutes {
@@ -24,11 +22,9 @@ public final class PaymentHttpRoutes {
   private static final Duration BODY_TIMEOUT = Duration.ofSeconds(10);
 
   private final PaymentWebhookHandler webhook;
-  private final ActorSystem<?> system;
 
-  public PaymentHttpRoutes(PaymentWebhookHandler webhook, ActorSystem<?> system) {
+  public PaymentHttpRoutes(PaymentWebhookHandler webhook) {
     this.webhook = webhook;
-    this.system = system;
   }
 
   /** Empty for all other paths. */
@@ -47,7 +43,7 @@ public final class PaymentHttpRoutes {
         signature.isEmpty()
             ? "The Stripe-Signature header is missing.\n"
             : "Invalid event or signature.\n";
-    return readBody(request.entity())
+    return CompletableFuture.completedFuture(RequestGuard.bodyOf(request))
         .thenApply(
             body ->
                 !signature.isEmpty()
@@ -60,18 +56,11 @@ public final class PaymentHttpRoutes {
                     : text(StatusCodes.BAD_REQUEST, refusal));
   }
 
-  /** Reads on past the limit for a while: a caller who is cut off may not get the answer. */
-  private CompletionStage<ByteString> readBody(HttpEntity entity) {
-    return entity instanceof HttpEntity.Strict whole
-        ? CompletableFuture.completedFuture(whole.getData())
-        : entity
-            .withSizeLimit(4L * MAX_BODY_BYTES)
-            .getDataBytes()
-            .completionTimeout(BODY_TIMEOUT)
-            .runFold(
-                ByteString.emptyByteString(),
-                (body, part) -> body.size() > MAX_BODY_BYTES ? body : body.concat(part),
-                system);
+  /** Empty for all other paths. An event's signature can be checked only with its whole body. */
+  public static Optional<RequestGuard.BodyLimit> bodyLimit(String path) {
+    return path.equals(WEBHOOK_PATH)
+        ? Optional.of(new RequestGuard.BodyLimit(MAX_BODY_BYTES, BODY_TIMEOUT))
+        : Optional.empty();
   }
 
   private CompletionStage<HttpResponse> reject(StatusCode status, String message) {

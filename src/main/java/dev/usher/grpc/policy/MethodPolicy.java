@@ -77,7 +77,7 @@ public record MethodPolicy(
           ClusterService.description,
           Health.description);
 
-  private static final int DEFAULT_REQUEST_KIB = 64;
+  public static final int DEFAULT_REQUEST_BYTES = 64 << 10;
 
   /** The health service's proto is gRPC's, so its policy is here. */
   private static final Policy HEALTH =
@@ -133,6 +133,10 @@ public record MethodPolicy(
             : declared.getRolesList().stream()
                 .map(Role::valueOf)
                 .collect(Collectors.toUnmodifiableSet());
+    if (declared.getMaxRequestKib() << 10 > DEFAULT_REQUEST_BYTES
+        && (roles.isEmpty() || roles.contains(Role.CUSTOMER))) {
+      throw new IllegalArgumentException(name + " takes large requests, so it must be for staff");
+    }
     return new MethodPolicy(name, method, declared, roles, AuditRule.of(method, declared, roles));
   }
 
@@ -178,6 +182,6 @@ public record MethodPolicy(
   /** Size of the largest request of a method. */
   public static int maxRequestBytes(String name) {
     int kib = declaredFor(name).getMaxRequestKib();
-    return (kib == 0 ? DEFAULT_REQUEST_KIB : kib) << 10;
+    return kib == 0 ? DEFAULT_REQUEST_BYTES : kib << 10;
   }
 }

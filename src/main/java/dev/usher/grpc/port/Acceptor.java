@@ -6,6 +6,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.net.InetSocketAddress;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
 import java.util.function.Predicate;
 
 /** Sees each connection as it is accepted, so that limits hold before its TLS handshake. */
@@ -15,11 +16,13 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
   private final Predicate<Channel> admits;
   private final CompletableFuture<Channel> listener = new CompletableFuture<>();
   private final CompletableFuture<Void> unbound = new CompletableFuture<>();
+  private final Semaphore watcherConnections;
   private int open;
 
   Acceptor(ClientPort.PortOptions options, Predicate<Channel> admits) {
     this.options = options;
     this.admits = admits;
+    this.watcherConnections = new Semaphore(options.maxWatcherConnections());
   }
 
   @Override
@@ -63,7 +66,7 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
       context.fireChannelRegistered();
       context.pipeline().remove(this);
       if (admits.test(channel)) {
-        ConnectionWatch.start(channel, options.patience());
+        ConnectionWatch.start(channel, options.patience(), watcherConnections);
       } else {
         var unused = context.close();
       }

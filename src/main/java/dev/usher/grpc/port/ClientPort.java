@@ -50,12 +50,20 @@ public final class ClientPort {
     public PortOptions(InetSocketAddress address, Optional<ServerTls> tls) {
       this(address, tls, 8_192, Duration.ofSeconds(60));
     }
+
+    /** The rest is for calls. Behind a proxy, each stream and each call takes a connection. */
+    public int maxWatcherConnections() {
+      return maxConnections - maxConnections / 4;
+    }
   }
 
-  /** Runs on an event loop, so it must not block. */
+  /**
+   * Gets each request when its head arrives, with an empty entity of its content type. Runs on an
+   * event loop, so it must not block.
+   */
   @FunctionalInterface
   public interface RequestHandler {
-    CompletionStage<HttpResponse> apply(HttpRequest request) throws Exception;
+    CompletionStage<HttpResponse> apply(HttpRequest head, OpenRequest open) throws Exception;
   }
 
   /** A response body that needs no stream, and so no actor, for each reader. */

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,8 @@ final class ConnectionWatch {
 
   private final Channel channel;
   private final Set<HttpCall> calls = new HashSet<>();
+  private final Set<HttpCall> watches = new HashSet<>();
+  private final Semaphore watcherConnections;
   private @Nullable HttpConnection http;
   private int idleChecks;
   private int silentChecks;
@@ -36,12 +39,13 @@ final class ConnectionWatch {
   /** The last write of the latest HTTP/1.1 response. */
   private Future<?> lastResponse = Future.succeededFuture();
 
-  private ConnectionWatch(Channel channel) {
+  private ConnectionWatch(Channel channel, Semaphore watcherConnections) {
+    this.watcherConnections = watcherConnections;
     this.channel = channel;
   }
 
-  static void start(Channel channel, Duration patience) {
-    var watch = new ConnectionWatch(channel);
+  static void start(Channel channel, Duration patience, Semaphore watcherConnections) {
+    var watch = new ConnectionWatch(channel, watcherConnections);
     channel.attr(KEY).set(watch);
     long nanos = patience.toNanos() / CHECKS;
     var checks =
@@ -75,6 +79,18 @@ final class ConnectionWatch {
 
   void ended(HttpCall call) {
     calls.remove(call);
+    if (watches.remove(call) && watches.isEmpty()) {
+      watcherConnections.release();
+    }
+  }
+
+  /** A connection takes one permit, however many watches it has. */
+  boolean startWatching(HttpCall call) {
+    if (watches.isEmpty() && !watcherConnections.tryAcquire()) {
+      return false;
+    }
+    watches.add(call);
+    return true;
   }
 
   /**

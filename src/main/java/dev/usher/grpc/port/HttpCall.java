@@ -39,10 +39,10 @@ import org.slf4j.LoggerFactory;
  * One request and its response. Each part of a response is written only after the one before has
  * left, so a slow reader slows its source. Runs on the connection's event loop.
  */
-final class HttpCall {
+final class HttpCall implements OpenRequest {
 
-  /** A body that takes longer goes to the handler as a stream, under the handler's limits. */
-  private static final Duration BODY_WAIT = Duration.ofMillis(50);
+  /** For a refusal to reach a caller who is still sending. */
+  private static final Duration LINGER = Duration.ofSeconds(2);
 
   /** Each method has a lower limit, and reports it as an error. Above this the call is cut off. */
   private static final long MAX_REQUEST_BYTES = 64 << 20;
@@ -62,11 +62,11 @@ final class HttpCall {
   private final RequestBody body;
   private final boolean isHttp2;
   private final CompletableFuture<Void> hangUp = new CompletableFuture<>();
+  private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
   /** Completes when the response has been written, or never will be. */
   private final Promise<Void> responded = Promise.promise();
 
-  private boolean isStarted;
   private boolean isStream;
   private boolean isWriting;
   private int stalledChecks;
@@ -84,14 +84,6 @@ final class HttpCall {
   void serve(RequestHeads heads, ClientPort.RequestHandler handler) {
     connection.began(this);
     var earlier = isHttp2 ? Future.succeededFuture() : connection.queue(responded.future());
-    Runnable start =
-        () -> {
-          if (!isStarted && !hangUp.isDone()) {
-            isStarted = true;
-            earlier.onComplete(written -> then(call(heads, handler), this::respond));
-          }
-        };
-    var lateStart = loop.schedule(start, BODY_WAIT.toNanos(), TimeUnit.NANOSECONDS);
     out.closeHandler(
         closed -> {
           // A stream of HTTP/2 also closes when all went well, just before its last write
@@ -105,19 +97,58 @@ final class HttpCall {
           body.add(part);
           if (in.bytesRead() > MAX_REQUEST_BYTES) {
             abort();
-          } else if (body.isFull()) {
-            start.run();
           }
         });
     in.endHandler(
         end -> {
-          lateStart.cancel(false);
           body.complete();
-          start.run();
           if (responded.future().isComplete()) {
-            connection.ended(this);
+            finish();
           }
         });
+    earlier.onComplete(
+        written -> {
+          if (!hangUp.isDone()) {
+            then(call(heads, handler), this::respond);
+          }
+        });
+  }
+
+  @Override
+  public RequestBody body() {
+    return body;
+  }
+
+  @Override
+  public CompletionStage<?> ended() {
+    return ended;
+  }
+
+  @Override
+  public void endSoon() {
+    var timer = loop.schedule(this::abort, LINGER.toNanos(), TimeUnit.NANOSECONDS);
+    var unused = ended.thenRun(() -> timer.cancel(false));
+    if (isHttp2) {
+      responded.future().onComplete(written -> onLoopLater(this::stopSender));
+    }
+  }
+
+  /** The caller keeps the response (RFC 9113, section 8.1). */
+  private void stopSender() {
+    if (!ended.isDone()) {
+      out.reset(Http2Error.NO_ERROR.code());
+      hungUp();
+    }
+  }
+
+  @Override
+  public boolean startWatching() {
+    return !ended.isDone() && connection.startWatching(this);
+  }
+
+  private void finish() {
+    connection.ended(this);
+    ended.complete(null);
   }
 
   private CompletionStage<HttpResponse> call(
@@ -128,11 +159,12 @@ final class HttpCall {
       var caller = RemoteAddress.create((InetSocketAddress) connection.channel().remoteAddress());
       request =
           (head.method().isEntityAccepted()
-                  ? head.withEntity(body.toEntity(heads.contentType(in)))
+                  ? head.withEntity(heads.contentType(in), ByteString.emptyByteString())
                   : head)
               .addAttribute(AttributeKeys.remoteAddress, caller)
               .addAttribute(HangUp.KEY, new HangUp(hangUp));
     } catch (IllegalArgumentException malformed) {
+      endSoon();
       // Such a request passes no limit, but its next connection does.
       responded.future().onComplete(written -> in.connection().shutdown());
       return CompletableFuture.completedStage(
@@ -141,7 +173,7 @@ final class HttpCall {
               .withEntity(malformed.getMessage() + "\n"));
     }
     try {
-      return handler.apply(request).exceptionally(HttpCall::internalError);
+      return handler.apply(request, this).exceptionally(HttpCall::internalError);
     } catch (Exception e) {
       return CompletableFuture.completedStage(internalError(e));
     }
@@ -270,7 +302,7 @@ final class HttpCall {
           () -> {
             responded.tryComplete();
             if (body.isComplete()) {
-              connection.ended(this);
+              finish();
             }
           });
     }
@@ -351,7 +383,7 @@ final class HttpCall {
   }
 
   void hungUp() {
-    connection.ended(this);
+    finish();
     if (!responded.future().isComplete()) {
       hangUp.complete(null);
       responded.tryComplete();

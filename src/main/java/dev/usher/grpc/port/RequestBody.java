@@ -1,16 +1,16 @@
 package dev.usher.grpc.port;
 
+import io.netty.channel.EventLoop;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
-import java.util.Optional;
+import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
-import org.apache.pekko.http.javadsl.model.ContentType;
-import org.apache.pekko.http.javadsl.model.HttpEntities;
-import org.apache.pekko.http.javadsl.model.RequestEntity;
-import org.apache.pekko.japi.Pair;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.apache.pekko.NotUsed;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
@@ -19,24 +19,31 @@ import org.jspecify.annotations.Nullable;
  * The bytes of a request that have arrived and were not taken yet. While there are many, no more
  * are read. Runs on the connection's event loop.
  */
-final class RequestBody {
+public final class RequestBody {
 
-  static final int MAX_UNREAD_BYTES = 64 << 10;
+  private static final int MAX_UNREAD_BYTES = 64 << 10;
 
   private final HttpServerRequest request;
-  private final Executor loop;
+  private final EventLoop loop;
   private Buffer unread = Buffer.buffer(0);
   private boolean isComplete;
   private boolean isDropped;
+  private boolean isLate;
+  private long keptBytes;
+  private volatile long droppedBytes;
+  private @Nullable Future<?> timer;
   private @Nullable CompletableFuture<ByteString> wanted;
 
-  RequestBody(HttpServerRequest request, Executor loop) {
+  RequestBody(HttpServerRequest request, EventLoop loop) {
     this.request = request;
     this.loop = loop;
   }
 
   void add(Buffer part) {
-    if (!isDropped) {
+    if (isDropped) {
+      droppedBytes = request.bytesRead() - keptBytes;
+    } else {
+      keptBytes += part.length();
       unread.appendBuffer(part);
       if (isFull()) {
         request.pause();
@@ -47,6 +54,7 @@ final class RequestBody {
 
   void complete() {
     isComplete = true;
+    stopTimer();
     deliver();
   }
 
@@ -54,43 +62,58 @@ final class RequestBody {
     return isComplete;
   }
 
-  boolean isFull() {
+  private boolean isFull() {
     return unread.length() >= MAX_UNREAD_BYTES;
   }
 
   /** Fails its reader, and reads the rest: a caller who is cut off may not get the response. */
-  void drop() {
+  public void drop() {
     isDropped = true;
+    stopTimer();
     var unused = take();
     deliver();
   }
 
-  /** In one piece if it is complete, which spares the call a stream. */
-  RequestEntity toEntity(ContentType type) {
-    if (isComplete) {
-      return HttpEntities.create(type, take());
+  /** What has arrived after {@link #drop}. From any thread. */
+  public long droppedBytes() {
+    return droppedBytes;
+  }
+
+  /** Fails its reader with a {@link TimeoutException} unless the body is complete in time. */
+  public void limitTime(Duration timeout) {
+    if (!isComplete) {
+      Runnable late =
+          () -> {
+            isLate = true;
+            drop();
+          };
+      timer = loop.schedule(late, timeout.toNanos(), TimeUnit.NANOSECONDS);
     }
-    return HttpEntities.createChunked(
-        type,
-        Source.unfoldAsync(
-            this,
-            body ->
-                body.next()
-                    .thenApply(
-                        part ->
-                            part.isEmpty()
-                                ? Optional.empty()
-                                : Optional.of(Pair.create(body, part)))));
+  }
+
+  private void stopTimer() {
+    if (timer != null) {
+      timer.cancel(false);
+    }
+  }
+
+  public Source<ByteString, NotUsed> parts() {
+    return Source.repeat(this).mapAsync(1, RequestBody::next).takeWhile(ByteString::nonEmpty);
   }
 
   /** From any thread. An empty part is the end. */
-  private CompletionStage<ByteString> next() {
+  public CompletionStage<ByteString> next() {
     var part = new CompletableFuture<ByteString>();
-    loop.execute(
+    Runnable ask =
         () -> {
           wanted = part;
           deliver();
-        });
+        };
+    if (loop.inEventLoop()) {
+      ask.run();
+    } else {
+      loop.execute(ask);
+    }
     return part;
   }
 
@@ -101,7 +124,8 @@ final class RequestBody {
     }
     wanted = null;
     if (isDropped) {
-      reader.completeExceptionally(new CancellationException("the call has ended"));
+      reader.completeExceptionally(
+          isLate ? new TimeoutException() : new CancellationException("the call has ended"));
     } else {
       reader.complete(take());
     }

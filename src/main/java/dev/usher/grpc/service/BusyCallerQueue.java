@@ -17,7 +17,6 @@ import org.apache.pekko.http.javadsl.model.headers.RawHeader;
  * UNAVAILABLE.
  */
 final class BusyCallerQueue implements RequestRouter.Handler {
-  /** A full queue takes 32 MiB if every body has 64 KiB, the most that arrives in one piece. */
   static final int MAX_WAITING = 512;
 
   private static final HttpResponse FULL =
@@ -49,10 +48,6 @@ final class BusyCallerQueue implements RequestRouter.Handler {
     if (HangUp.of(request).isDone()) {
       return CompletableFuture.completedFuture(FULL);
     }
-    try {
-      return handler.apply(request);
-    } catch (Exception e) {
-      return CompletableFuture.failedFuture(e);
-    }
+    return handler.call(request);
   }
 }

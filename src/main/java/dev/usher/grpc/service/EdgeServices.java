@@ -13,6 +13,8 @@ import dev.usher.environment.Environment;
 import dev.usher.environment.trace.CallTracer;
 import dev.usher.grpc.CallAudit;
 import dev.usher.grpc.EdgeServer;
+import dev.usher.grpc.LeaderWatch;
+import dev.usher.grpc.RequestGuard;
 import dev.usher.grpc.RequestRouter;
 import dev.usher.grpc.RpcRegistry;
 import dev.usher.grpc.WaitingCalls;
@@ -35,6 +37,7 @@ import dev.usher.payment.HouseWays;
 import dev.usher.payment.PaymentClient;
 import dev.usher.payment.PaymentSetupCheck;
 import dev.usher.payment.PaymentWebhookHandler;
+import dev.usher.replica.Replica;
 import dev.usher.replica.cluster.ClusterControl;
 import dev.usher.replica.cluster.MemberControl;
 import dev.usher.room.WaitingRooms;
@@ -43,7 +46,9 @@ import dev.usher.upload.Uploads;
 import dev.usher.webhook.WebhookTransport;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.LongAdder;
@@ -163,23 +168,29 @@ public final class EdgeServices {
    * Binds the client port.
    *
    * @param port its address, and whether it uses TLS
+   * @param electionTimeout the longest that a follower waits before it starts an election
    * @return fails if the address cannot be bound
    */
   public static CompletionStage<EdgeServer> bind(
-      ActorSystem<?> system, EdgeDependencies deps, ClientPort.PortOptions port) {
-    return bind(system, deps, port, SeatWatch.WatchSettings.DEFAULT);
+      ActorSystem<?> system,
+      EdgeDependencies deps,
+      ClientPort.PortOptions port,
+      Duration electionTimeout) {
+    return bind(system, deps, port, electionTimeout, SeatWatch.WatchSettings.DEFAULT);
   }
 
   public static CompletionStage<EdgeServer> bind(
       ActorSystem<?> system,
       EdgeDependencies deps,
       ClientPort.PortOptions port,
+      Duration electionTimeout,
       SeatWatch.WatchSettings watchSettings) {
     var edge = new ServiceHandlers(system, deps);
     var rpcs = edge.register(watchSettings);
+    var leaders = watchLeaders(system, deps, electionTimeout);
     var router =
         new WebRouter(
-            new PaymentHttpRoutes(deps.payments().webhook(), system),
+            new PaymentHttpRoutes(deps.payments().webhook()),
             new PictureRoute(
                 pictureId ->
                     HouseGrpcService.findPicture(
@@ -189,6 +200,7 @@ public final class EdgeServices {
             new RequestRouter(
                 new PekkoEndpoints(rpcs, edge.exceptionMapper, system).byServiceName(),
                 edge.drainControl,
+                leaders,
                 new WaitingCalls(edge.admission, edge.limits, deps.runtime().nanoTime()),
                 edge.exceptionMapper,
                 edge.metrics,
@@ -222,12 +234,28 @@ public final class EdgeServices {
           if (!path.startsWith(Health.name, 1) && !path.startsWith(ClusterService.name, 1)) {
             requests.increment();
           }
-          return edge.limits.received(request) ? busyCallers.apply(request) : all.apply(request);
+          return edge.limits.isBusy(edge.limits.clientOf(request))
+              ? busyCallers.apply(request)
+              : all.apply(request);
         };
-    return ClientPort.bind(
-            port, edge.limits::admits, counted::apply, Materializer.matFromSystem(system))
+    var guard =
+        new RequestGuard(
+            edge.limits, edge.authorizer(), leaders, router, counted, system.executionContext());
+    return ClientPort.bind(port, edge.limits::admits, guard, Materializer.matFromSystem(system))
         .thenApply(
             binding ->
                 new EdgeServer(binding, edge.drainControl, edge.admission, requests::sum, system));
+  }
+
+  private static LeaderWatch watchLeaders(
+      ActorSystem<?> system, EdgeDependencies deps, Duration electionTimeout) {
+    var groups = new ArrayList<Replica<?>>(deps.seats().all());
+    groups.add(deps.payments().directory().replica());
+    var leaders = new LeaderWatch(groups);
+    system
+        .scheduler()
+        .scheduleWithFixedDelay(
+            electionTimeout, electionTimeout, leaders::check, system.executionContext());
+    return leaders;
   }
 }

@@ -11,7 +11,9 @@ import dev.usher.api.policy.v1.Policy;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.ExceptionMapper;
+import dev.usher.grpc.RequestGuard;
 import dev.usher.grpc.RequestRouter;
+import dev.usher.grpc.ValueLimit;
 import dev.usher.grpc.policy.MethodPolicy;
 import dev.usher.grpc.port.ClientPort;
 import dev.usher.text.TextFiles;
@@ -156,19 +158,15 @@ final class ConnectProtocol {
     if (policy.getCacheSeconds() > 1
         && policy.getSession() == Policy.Session.SESSION_IGNORED
         && encoding.get() == Encoding.JSON) {
-      return router
-          .readBody(request)
+      return CompletableFuture.completedFuture(RequestGuard.bodyOf(request))
           .thenCompose(message -> share(request, method, policy, message))
           .exceptionally(failure -> ConnectJson.errorResponse(exceptionMapper.toStatus(failure)));
     }
     if (path.endsWith(SharedSeatMaps.METHOD)
         && encoding.get() == Encoding.JSON_STREAM
         && !isCompressed(request)) {
-      return router
-          .readBody(request)
-          .thenCompose(
-              body ->
-                  watch(request.withEntity(Encoding.JSON_STREAM.contentType, body), body, method))
+      return CompletableFuture.completedFuture(RequestGuard.bodyOf(request))
+          .thenCompose(body -> watch(request, body, method))
           .exceptionally(
               failure ->
                   errorResponse(exceptionMapper.toStatus(failure), method, Encoding.JSON_STREAM));
@@ -176,10 +174,19 @@ final class ConnectProtocol {
     return call(request, method, encoding.get());
   }
 
+  /** The error in the encoding of a request whose body may not have arrived. */
+  HttpResponse refuse(HttpRequest head, Throwable error) {
+    var status = exceptionMapper.toStatus(error);
+    var method = methods.get(head.getUri().path());
+    return method == null
+        ? ConnectJson.errorResponse(status)
+        : errorResponse(status, method, Encoding.of(head).orElse(Encoding.JSON));
+  }
+
   /** A page's map is the same for everybody, unless the call has a deadline. */
   private CompletionStage<HttpResponse> watch(
       HttpRequest request, ByteString body, MethodDescriptor method) {
-    var wanted = parse(text(onlyMessage(body)), WatchSeatsRequest.newBuilder());
+    var wanted = parse(text(onlyMessage(body)), method, WatchSeatsRequest.newBuilder());
     if (!wanted.getAllowStale()
         || !wanted.getMapOnly()
         || request.getHeader("connect-timeout-ms").isPresent()
@@ -268,8 +275,7 @@ final class ConnectProtocol {
           HttpEntities.createChunked(
               ContentTypes.APPLICATION_GRPC_PROTO, request.entity().getDataBytes()));
     }
-    return router
-        .readBody(request)
+    return CompletableFuture.completedFuture(RequestGuard.bodyOf(request))
         .thenApply(
             body ->
                 HttpEntities.create(
@@ -303,7 +309,7 @@ final class ConnectProtocol {
   private static byte[] decode(ByteString body, MethodDescriptor method, Encoding encoding) {
     var message = encoding.isStream() ? onlyMessage(body) : body;
     return encoding.isJson()
-        ? parse(text(message), DynamicMessage.newBuilder(method.getInputType()))
+        ? parse(text(message), method, DynamicMessage.newBuilder(method.getInputType()))
             .build()
             .toByteArray()
         : message.toArrayUnsafe();
@@ -332,7 +338,9 @@ final class ConnectProtocol {
   }
 
   /** Refuses unknown fields: dropping a misspelt {@code expectedTotal} would drop its check. */
-  private static <B extends Message.Builder> B parse(String json, B message) {
+  private static <B extends Message.Builder> B parse(
+      String json, MethodDescriptor method, B message) {
+    ValueLimit.checkJson(json, method);
     JsonValueCheck.check(json, message.getDescriptorForType());
     try {
       JsonFormat.parser().merge(json.isBlank() ? "{}" : json, message);

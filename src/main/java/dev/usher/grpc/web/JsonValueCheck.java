@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 final class JsonValueCheck {
   private static final int MAX_NUMBER_LENGTH = 100;
 
+  /** A mask is one value in JSON, and a value for each path once it is parsed. */
+  private static final int MAX_MASK_LENGTH = 16 << 10;
+
   /** RFC 3339. Leading zeros may be missing, because releases accepted that. */
   private static final Pattern TIMESTAMP =
       Pattern.compile(
@@ -79,6 +82,11 @@ final class JsonValueCheck {
         switch (field.getMessageType().getFullName()) {
           case "google.protobuf.Timestamp" -> timestamp(text, path);
           case "google.protobuf.Duration" -> duration(text, path);
+          case "google.protobuf.FieldMask" -> {
+            if (text.length() > MAX_MASK_LENGTH) {
+              violations.add(path, "has too many paths");
+            }
+          }
           default -> message(json, field.getMessageType(), path + ".");
         }
       }

@@ -51,8 +51,10 @@ final class SessionCookie {
         .thenApply(response -> updateCookie(request.getUri().path(), response, secure));
   }
 
-  private static HttpRequest authorize(HttpRequest request) {
-    return token(request)
+  static HttpRequest authorize(HttpRequest request) {
+    return request
+        .getHeader(PAGE_HEADER)
+        .flatMap(page -> token(request))
         .map(
             token ->
                 request

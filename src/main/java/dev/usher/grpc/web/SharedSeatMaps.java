@@ -36,6 +36,8 @@ import org.jspecify.annotations.Nullable;
 public final class SharedSeatMaps {
 
   static final String METHOD = BookingServiceGrpc.getWatchSeatsMethod().getFullMethodName();
+
+  /** Reached only if pages share connections: the port limits the connections of watchers. */
   static final int MAX_WATCHERS = 10_000;
 
   /** Of all maps together. Changes that come faster are merged. */

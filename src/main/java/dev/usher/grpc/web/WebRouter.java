@@ -2,7 +2,10 @@ package dev.usher.grpc.web;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.usher.error.ErrorReason;
+import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.ExceptionMapper;
+import dev.usher.grpc.RequestGuard;
 import dev.usher.grpc.RequestRouter;
 import dev.usher.grpc.payment.PaymentHttpRoutes;
 import java.util.List;
@@ -23,11 +26,11 @@ import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 
 /**
- * Entry point of the client port. Passes gRPC to {@link RequestRouter}, JSON calls to it through
- * {@link ConnectProtocol}, and serves the pages. Pages of one node may call the others: browsers
- * treat each address as a site of its own, so these calls need CORS.
+ * Routes the requests that {@link RequestGuard} has admitted. Passes gRPC to {@link RequestRouter},
+ * JSON calls to it through {@link ConnectProtocol}, and serves the pages. Pages of one node may
+ * call the others: browsers treat each address as a site of its own, so these calls need CORS.
  */
-public final class WebRouter {
+public final class WebRouter implements RequestGuard.Routes {
   static final String CONFIG_PATH = "/page/config.json";
 
   /** Where a bank sends the buyer back, for 3-D Secure also within the checkout's frame. */
@@ -77,10 +80,46 @@ public final class WebRouter {
   }
 
   public CompletionStage<HttpResponse> handle(HttpRequest request) throws Exception {
-    if (request.entity().getContentType().mediaType().subType().startsWith("grpc")) {
+    if (isGrpc(request)) {
       return grpc.handle(request).thenApply(response -> cors.share(request, response));
     }
     return route(request).thenApply(response -> Https.withStrictTransport(request, response));
+  }
+
+  private static boolean isGrpc(HttpRequest request) {
+    return request.entity().getContentType().mediaType().subType().startsWith("grpc");
+  }
+
+  @Override
+  public Optional<RequestGuard.BodyLimit> bodyLimit(String path) {
+    return PaymentHttpRoutes.bodyLimit(path);
+  }
+
+  @Override
+  public HttpRequest withSession(HttpRequest head) {
+    return isGrpc(head) ? head : SessionCookie.authorize(head);
+  }
+
+  @Override
+  public CompletionStage<HttpResponse> refuse(HttpRequest head, Throwable error) {
+    if (isGrpc(head)) {
+      return grpc.reject(head, error).thenApply(response -> cors.share(head, response));
+    }
+    var response =
+        METHOD_PATH.matcher(head.getUri().path()).matches()
+            ? withCallHeaders(connect.refuse(head, error))
+            : refusalAsText(error);
+    return CompletableFuture.completedFuture(
+        Https.withStrictTransport(head, cors.share(head, response)));
+  }
+
+  private static HttpResponse refusalAsText(Throwable error) {
+    return error instanceof ApiErrors.CallException refusal
+            && (refusal.reason() == ErrorReason.RATE_LIMITED
+                || refusal.reason() == ErrorReason.OVERLOADED)
+        ? text(StatusCodes.TOO_MANY_REQUESTS, refusal.getMessage() + "\n")
+            .addHeader(RawHeader.create("Retry-After", "1"))
+        : text(StatusCodes.BAD_REQUEST, "The request is too large, or did not arrive in time.\n");
   }
 
   private CompletionStage<HttpResponse> route(HttpRequest request) throws Exception {

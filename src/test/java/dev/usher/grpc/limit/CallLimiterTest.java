@@ -7,6 +7,7 @@ import dev.usher.api.auth.v1.AuthService;
 import dev.usher.api.catalog.v1.CatalogService;
 import dev.usher.api.chatbot.v1.ChatbotService;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -137,6 +138,51 @@ class CallLimiterTest {
     assertThat(limits.holdBytes(BUYER, 25)).isTrue();
     limits.releaseBytes(FLOODER, 25);
     assertThat(limits.holdBytes(FLOODER, 25)).isTrue();
+  }
+
+  @Test
+  void addressesThatFillTheMemoryLeaveRoomForSmallRequestsOfOthers() {
+    var shipped =
+        new CallLimiter(
+            LimitSettings.from(
+                ConfigFactory.parseResources("usher.conf").getConfig("usher.limits")),
+            () -> nanos);
+    for (int i = 0; i < 4; i++) {
+      assertThat(shipped.holdBytes(new ClientAddress("192.0.2." + i, true), 16 << 20)).isTrue();
+    }
+
+    assertThat(shipped.holdBytes(BUYER, 64 << 10)).isTrue();
+    assertThat(shipped.holdBytes(BUYER, 1)).isFalse();
+  }
+
+  @Test
+  void callsWhoseResponsesAreNotReadAreLimitedApartFromStreams() {
+    var unread = List.of(limits.received(FLOODER), limits.received(FLOODER));
+    for (var call : unread) {
+      assertThat(call.awaitBody(false)).isEmpty();
+      call.bodyArrived();
+    }
+
+    assertThat(mayBegin(false)).isFalse();
+    assertThat(mayBegin(true)).isTrue();
+    unread.getFirst().release();
+    assertThat(mayBegin(false)).isTrue();
+  }
+
+  @Test
+  void allPagesOfAnAddressCanOpenTheirStreamsAtOnce() {
+    IntStream.range(0, 3)
+        .forEach(i -> assertThat(limits.received(FLOODER).awaitBody(true)).isEmpty());
+
+    assertThat(mayBegin(true)).isFalse();
+    assertThat(mayBegin(false)).isTrue();
+  }
+
+  private boolean mayBegin(boolean isStream) {
+    var request = limits.received(FLOODER);
+    var refusal = request.awaitBody(isStream);
+    request.release();
+    return refusal.isEmpty();
   }
 
   @Test

@@ -23,6 +23,7 @@ class MethodPolicyTest {
         List.of(
             Policy.getDefaultInstance(),
             read,
+            read.toBuilder().addRoles("CUSTOMER").setMaxRequestKib(65).build(),
             Policy.newBuilder().addRoles("CUSTOMER").build(),
             read.toBuilder().addRoles("CUSTOMR").build(),
             read.toBuilder()

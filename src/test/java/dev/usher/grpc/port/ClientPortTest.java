@@ -59,7 +59,7 @@ class ClientPortTest {
   private static final Duration LONG = Duration.ofMinutes(5);
   private static final String GET = "GET / HTTP/1.1\r\nHost: usher\r\n\r\n";
   private static final ClientPort.RequestHandler HELLO =
-      request -> ok(ByteString.fromString("hello"));
+      (request, exchange) -> ok(ByteString.fromString("hello"));
 
   @AutoClose("shutdownTestKit")
   private static final ActorTestKit kit = ActorTestKit.create();
@@ -81,11 +81,13 @@ class ClientPortTest {
   @EnumSource(names = {"HTTP_1_1", "HTTP_2"})
   void largeBodiesArriveWholeInBothDirections(HttpVersion version) {
     serve(
-        request ->
-            request
-                .entity()
-                .toStrict(LONG.toMillis(), kit.system())
-                .thenCompose(body -> ok(body.getData())));
+        (request, exchange) ->
+            exchange
+                .body()
+                .parts()
+                .runFold(
+                    ByteString.emptyByteString(), (all, part) -> all.concat(part), kit.system())
+                .thenCompose(ClientPortTest::ok));
     var sent = new byte[3_000_001];
     new Random(1).nextBytes(sent);
 
@@ -115,7 +117,7 @@ class ClientPortTest {
   void aCallerWhoHangsUpIsNoticed(HttpVersion version) {
     var received = new CompletableFuture<HttpRequest>();
     serve(
-        request -> {
+        (request, exchange) -> {
           received.complete(request);
           return new CompletableFuture<>();
         });
@@ -145,7 +147,7 @@ class ClientPortTest {
         Optional.empty(),
         10,
         Duration.ofSeconds(3),
-        request ->
+        (request, exchange) ->
             CompletableFuture.completedStage(
                 HttpResponse.create()
                     .withEntity(
@@ -167,7 +169,7 @@ class ClientPortTest {
         Optional.empty(),
         10,
         Duration.ofSeconds(3),
-        request -> {
+        (request, exchange) -> {
           served.incrementAndGet();
           var unused = HangUp.of(request).thenRun(() -> cutOff.complete(true));
           return ok(page);
@@ -196,7 +198,7 @@ class ClientPortTest {
 
   @Test
   void aCallerWhoAnswersNoPingIsGone() throws IOException {
-    serve(Optional.empty(), 10, SHORT, request -> new CompletableFuture<>());
+    serve(Optional.empty(), 10, SHORT, (request, exchange) -> new CompletableFuture<>());
     var socket = send("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n");
 
     // Empty settings, and GET http://u/ on stream 1.
@@ -238,6 +240,9 @@ class ClientPortTest {
     "GET /a?b=[c]|{d} HTTP/1.1, Host: usher, 200",
     "GET http://usher/a HTTP/1.1, Host: usher, 200",
     "GET / HTTP/1.0, Host: [::1]:7101, 200",
+    "GET /?campaign=50%off&b=% HTTP/1.1, Host: usher, 200",
+    "GET /?a=#b#c HTTP/1.1, Host: usher, 200",
+    "GET /%zz?a HTTP/1.1, Host: usher, 400",
     "GET /%zz HTTP/1.1, Host: usher, 400",
     "GET / HTTP/1.1, Accept: */*, 400",
     "BREW / HTTP/1.1, Host: usher, 400"
@@ -251,7 +256,7 @@ class ClientPortTest {
   @Test
   void aHandlerThatThrowsIsAnInternalError() throws IOException {
     serve(
-        request -> {
+        (request, exchange) -> {
           throw new IllegalStateException("broken");
         });
 

@@ -181,6 +181,13 @@ public final class EdgeFixture implements AutoCloseable {
   /** Of the client ports that are bound from now on. */
   public HouseWays ways = new HouseWays(List.of(WayToPay.values()), Map.of());
 
+  /** Of the client ports that are bound from now on. */
+  public ClientPort.PortOptions port =
+      new ClientPort.PortOptions(new InetSocketAddress("127.0.0.1", 0), Optional.empty());
+
+  /** Of the client ports that are bound from now on. */
+  public Duration electionTimeout = TIMEOUT;
+
   /** Of the client port that was bound last, for tests that play recovery. */
   public BookingDependencies backend;
 
@@ -365,11 +372,7 @@ public final class EdgeFixture implements AutoCloseable {
                 new CallAudit(audit, InstantSource.system()),
                 CallTracer.OFF));
     return await(
-        EdgeServices.bind(
-                kit.system(),
-                deps,
-                new ClientPort.PortOptions(new InetSocketAddress("127.0.0.1", 0), Optional.empty()),
-                watchSettings)
+        EdgeServices.bind(kit.system(), deps, port, electionTimeout, watchSettings)
             .toCompletableFuture());
   }
 
