@@ -14,6 +14,8 @@ import dev.usher.api.booking.v1.WatchSeatsRequest;
 import dev.usher.api.booking.v1.WatchSeatsResponse;
 import dev.usher.api.chatbot.v1.ChatbotService;
 import dev.usher.api.chatbot.v1.SendMessageRequest;
+import dev.usher.api.order.v1.CheckVoucherRequest;
+import dev.usher.api.order.v1.OrderService;
 import dev.usher.grpc.limit.LimitSettings;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.GrpcTestClient;
@@ -23,6 +25,7 @@ import io.grpc.Status.Code;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -84,6 +87,27 @@ class LimitsTest {
               method, order.setRequestId("r2").build(), from("203.0.113.7", TestAccounts.ALICE));
       assertThat(error.reason()).isEqualTo("RATE_LIMITED");
       assertThat(error.metadata()).doesNotContainKey("final");
+    }
+  }
+
+  @Test
+  void mistypedVouchersStopABuyerButNoClerk() {
+    var server = edge.bind(limits("wrong-codes-per-address = { per-minute = 1, burst = 1 }"));
+    var method = OrderService.name + "/CheckVoucher";
+    var typo = CheckVoucherRequest.newBuilder().setCode("mistyped").build();
+    try (var client = new GrpcTestClient(server.address())) {
+      var reasons =
+          Stream.of(
+                  TestAccounts.BOX_OFFICE,
+                  TestAccounts.BOB,
+                  TestAccounts.BOB,
+                  TestAccounts.BOX_OFFICE)
+              .map(
+                  token ->
+                      client.callExpectingError(method, typo, from("203.0.113.7", token)).reason());
+
+      assertThat(reasons)
+          .containsExactly("VOUCHER_UNKNOWN", "VOUCHER_UNKNOWN", "RATE_LIMITED", "VOUCHER_UNKNOWN");
     }
   }
 

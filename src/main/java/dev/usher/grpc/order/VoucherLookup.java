@@ -1,12 +1,14 @@
 package dev.usher.grpc.order;
 
 import dev.usher.auth.AuthActorMessages.Principal;
+import dev.usher.auth.Role;
 import dev.usher.auth.link.LinkSigners;
 import dev.usher.auth.link.VoucherCodes;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.limit.CallLimiter;
+import dev.usher.grpc.limit.ClientAddress;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.booking.VoucherStatus;
 import dev.usher.ticket.BookingName;
@@ -35,6 +37,11 @@ public record VoucherLookup(LinkSigners signers, CallLimiter limits) {
     if (typed.isEmpty()) {
       return CompletableFuture.completedStage(List.of());
     }
+    // These people can list all vouchers. An API key may pass on the guesses of others.
+    boolean seesAll =
+        (call.has(Role.BOX_OFFICE) || call.has(Role.FINANCE))
+            && call.principal().apiKey().isEmpty();
+    var client = seesAll ? new ClientAddress(call.client().ip(), false) : call.client();
     var userId = call.caller().map(Principal::userId);
     return codes(call)
         .thenCompose(
@@ -46,13 +53,13 @@ public record VoucherLookup(LinkSigners signers, CallLimiter limits) {
             found -> {
               // After the read, so that guesses which are sent together are limited too.
               limits
-                  .checkWrongCodes(call.client(), userId)
+                  .checkWrongCodes(client, userId)
                   .ifPresent(
                       refusal -> {
                         throw ApiErrors.rateLimited(refusal, "wrongCodes");
                       });
               if (found.stream().anyMatch(Optional::isEmpty)) {
-                limits.countWrongCode(call.client(), userId);
+                limits.countWrongCode(client, userId);
                 throw ApiErrors.of(
                     ErrorReason.VOUCHER_UNKNOWN, "No voucher has this code; check it.");
               }
