@@ -1,5 +1,7 @@
 package dev.usher.environment;
 
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
@@ -24,6 +26,18 @@ public final class Waiting {
     } catch (CompletionException wrapper) {
       throw wrapper.getCause() instanceof RuntimeException cause ? cause : wrapper;
     }
+  }
+
+  /** As {@link #await}, but any failure gives the fallback. */
+  public static <T> T awaitOrElse(CompletionStage<T> stage, T fallback) {
+    return await(stage.toCompletableFuture().exceptionally(failure -> fallback));
+  }
+
+  /** The results in the order of their stages. Throws a failure only once all have ended. */
+  public static <T> List<T> awaitAll(List<? extends CompletionStage<T>> stages) {
+    var futures = stages.stream().map(CompletionStage::toCompletableFuture).toList();
+    await(CompletableFuture.allOf(futures.toArray(CompletableFuture[]::new)));
+    return futures.stream().map(CompletableFuture::join).toList();
   }
 
   /** A platform thread that may wait. */

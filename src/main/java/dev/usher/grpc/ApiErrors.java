@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -100,6 +101,14 @@ public final class ApiErrors {
    * For a read that returns what the same call has just written. Without a leader it fails with
    * OUTCOME_UNKNOWN, since "nothing was done" would be wrong.
    */
+  public static <T> T readBack(Supplier<T> read) {
+    try {
+      return read.get();
+    } catch (GroupUnavailableException noLeader) {
+      throw outcomeUnknown();
+    }
+  }
+
   public static <T> CompletionStage<T> readBack(CompletionStage<T> read) {
     return read.exceptionally(
         failure -> {
@@ -108,6 +117,15 @@ public final class ApiErrors {
               ? outcomeUnknown()
               : new CompletionException(cause);
         });
+  }
+
+  /** As {@link #readBack}, for a further step that has no result. */
+  public static void followUp(Runnable step) {
+    try {
+      step.run();
+    } catch (GroupUnavailableException noLeader) {
+      throw outcomeUnknown();
+    }
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.usher.grpc;
 
 import static dev.usher.environment.Waiting.await;
+import static dev.usher.environment.Waiting.awaitAll;
 
 import com.google.protobuf.Empty;
 import com.google.protobuf.Message;
@@ -261,6 +262,17 @@ public final class CallContext {
     return await(seats().readAll(query, order, timeout()));
   }
 
+  /** As {@link #read}, from this node's replica, which may lag. It needs no leader. */
+  public <R> R readStale(String id, Function<SeatGroupView, R> query) {
+    return await(seats().groupOf(id).readStale(query));
+  }
+
+  /** As {@link #readStale}, of all seat groups as one list. */
+  public <R> List<R> readAllStale(Function<SeatGroupView, List<R>> query) {
+    var reads = seats().all().stream().map(group -> group.readStale(query)).toList();
+    return awaitAll(reads).stream().flatMap(List::stream).toList();
+  }
+
   /** Linearizable read of the system group. */
   public <R> R readDirectory(Function<AccountDirectoryView, R> query) {
     return await(directory().read(query, timeout()));
@@ -280,9 +292,24 @@ public final class CallContext {
 
   /** For a command that names no event or venue. */
   public Done propose(Replica<SeatGroupView> group, String key, SeatCommand command) {
+    return await(send(group, key, command));
+  }
+
+  /** Proposes commands that may be applied again, all at once. */
+  public void proposeAll(List<SeatCommand> commands) {
+    awaitAll(commands.stream().map(each -> send(seats().groupOf(each), "", each)).toList());
+  }
+
+  /** Proposes a command to every seat group at once. */
+  public List<Done> proposeToEachGroup(String key, SeatCommand command) {
+    return awaitAll(seats().all().stream().map(group -> send(group, key, command)).toList());
+  }
+
+  private CompletionStage<Done> send(
+      Replica<SeatGroupView> group, String key, SeatCommand command) {
     check();
-    var outcome = await(SeatGroups.propose(group, key, command, timeout()));
-    return ApiErrors.requireApplied(outcome, group.leader()).done();
+    return SeatGroups.propose(group, key, command, timeout())
+        .thenApply(outcome -> ApiErrors.requireApplied(outcome, group.leader()).done());
   }
 
   /** Proposes to the system group; see {@link AccountDirectoryClient#propose}. */

@@ -1,6 +1,8 @@
 package dev.usher.grpc;
 
 import static dev.usher.environment.Waiting.await;
+import static dev.usher.environment.Waiting.awaitAll;
+import static dev.usher.environment.Waiting.awaitOrElse;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,6 +12,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import dev.usher.environment.Environment;
 import dev.usher.environment.trace.CallTracer;
 import dev.usher.environment.trace.TraceContext;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -26,6 +29,28 @@ class CallThreadsTest {
     var stage = failedFuture(refusal).thenApply(String::valueOf);
 
     assertThat(resultOf(threads.start(() -> catchThrowable(() -> await(stage))))).isSameAs(refusal);
+  }
+
+  @Test
+  void waitingForSeveralStagesGivesTheirResultsInOrderOrAFailure() {
+    var refusal = ApiErrors.notFound("events/hamlet");
+    var slow = new CompletableFuture<Integer>();
+    var both = threads.start(() -> awaitAll(List.of(slow, completedFuture(2))));
+    var failed =
+        threads.start(() -> catchThrowable(() -> awaitAll(List.of(slow, failedFuture(refusal)))));
+
+    slow.complete(1);
+
+    assertThat(resultOf(both)).containsExactly(1, 2);
+    assertThat(resultOf(failed)).isSameAs(refusal);
+  }
+
+  @Test
+  void aFallbackHidesAFailureButNotAWaitOnTheWrongThread() {
+    CompletionStage<Integer> failed = failedFuture(ApiErrors.outcomeUnknown());
+
+    assertThat(resultOf(threads.start(() -> awaitOrElse(failed, 2)))).isEqualTo(2);
+    assertThatThrownBy(() -> awaitOrElse(failed, 2)).hasMessageEndingWith("must not wait");
   }
 
   @Test

@@ -21,6 +21,8 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /** For tests that call a handler without a server. */
@@ -62,6 +64,11 @@ public final class TestCalls {
         () -> 0,
         new CallAudit(audit, InstantSource.system()),
         CallTracer.OFF);
+  }
+
+  /** Runs a handler as a node does, on a thread that may wait. */
+  public static <T> CompletableFuture<T> start(Supplier<T> handler) {
+    return CompletableFuture.supplyAsync(handler, Environment.system().virtualThreads());
   }
 
   /** Always has a minute left. */
