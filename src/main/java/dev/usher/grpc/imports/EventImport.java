@@ -1,6 +1,6 @@
 package dev.usher.grpc.imports;
 
-import static dev.usher.grpc.ledger.ScanPool.await;
+import static dev.usher.environment.Waiting.await;
 
 import com.google.common.base.Suppliers;
 import com.google.common.collect.Lists;
@@ -149,10 +149,8 @@ final class EventImport {
 
   private List<Fate> preview(String eventId, SeatCommand command) {
     var result =
-        await(
-            call.readAsync(
-                eventId,
-                view -> view.imports().preview(command.getImportBookings(), view.timeMs())));
+        call.read(
+            eventId, view -> view.imports().preview(command.getImportBookings(), view.timeMs()));
     if (result.hasRefusal()) {
       throw ApiErrors.refusal(result.getRefusal());
     }
@@ -195,10 +193,7 @@ final class EventImport {
     valid.forEach(line -> byKey.remove(line.ticket().getKey()));
     byKey
         .keySet()
-        .retainAll(
-            await(
-                call.readAsync(
-                    eventId, view -> stillValid(eventId, view.imports(), byKey.keySet()))));
+        .retainAll(call.read(eventId, view -> stillValid(eventId, view.imports(), byKey.keySet())));
     byKey
         .values()
         .forEach(each -> problems.add(LineFault.CANCELLED_SINCE.at(each, each.getBarcode())));
@@ -224,9 +219,9 @@ final class EventImport {
       var create =
           DirectoryCommand.newBuilder()
               .setCreateRecipients(CreateRecipients.newBuilder().addAllRecipients(some));
-      await(call.proposeAsync("", Bytes.EMPTY, create.build()));
+      call.propose("", Bytes.EMPTY, create.build());
     }
-    return keepNew(eventId, bookings, await(call.proposeAsync("", command)).getFatesList());
+    return keepNew(eventId, bookings, call.propose("", command).getFatesList());
   }
 
   private ImportTicketsResponse summary(Collection<List<SoldLine>> byDate, int validCount) {

@@ -1,6 +1,6 @@
 package dev.usher.grpc.imports;
 
-import static dev.usher.grpc.ledger.ScanPool.await;
+import static dev.usher.environment.Waiting.await;
 
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
@@ -79,9 +79,7 @@ record ImportDates(SeriesRecord series, List<OneDate> all, List<OneDate> booked)
   }
 
   private static OneDate find(String eventId, CallContext call) {
-    return await(
-            call.readAsync(
-                eventId, view -> view.event(eventId).map(event -> OneDate.of(event, view))))
+    return call.read(eventId, view -> view.event(eventId).map(event -> OneDate.of(event, view)))
         .orElseThrow(() -> ApiErrors.notFound(ResourceNames.event(eventId)));
   }
 

@@ -1,5 +1,7 @@
 package dev.usher.grpc.imports;
 
+import static dev.usher.environment.Waiting.await;
+
 import dev.usher.api.imports.v1.ImportServiceGrpc;
 import dev.usher.api.imports.v1.ImportTicketsRequest;
 import dev.usher.api.imports.v1.ImportTicketsResponse;
@@ -23,7 +25,6 @@ import dev.usher.upload.proto.TicketsJob;
 import java.time.ZoneId;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.CompletionStage;
 
 /** Reads and imports sold tickets, on threads that no sale needs. */
 public record ImportGrpcService(
@@ -35,29 +36,26 @@ public record ImportGrpcService(
   private static final int MAX_SERIES_TICKETS = 100_000;
 
   public void register(RpcRegistry rpcs) {
-    rpcs.unaryAsync(ImportServiceGrpc.getImportTicketsMethod(), this::importTickets);
-    rpcs.unaryAsync(ImportServiceGrpc.getReadSoldTicketsMethod(), this::read);
+    rpcs.unary(ImportServiceGrpc.getImportTicketsMethod(), this::importTickets);
+    rpcs.unary(ImportServiceGrpc.getReadSoldTicketsMethod(), this::read);
   }
 
-  private CompletionStage<ReadSoldTicketsResponse> read(
-      ReadSoldTicketsRequest in, CallContext call) {
+  private ReadSoldTicketsResponse read(ReadSoldTicketsRequest in, CallContext call) {
     var byStart =
         Comparator.<KnownEvent>comparingLong(event -> event.getLabel().getStartTime().getSeconds())
             .thenComparing(KnownEvent::getEventId);
     boolean isOfSeries = !in.getSeries().isEmpty();
-    var known =
+    var events =
         isOfSeries
-            ? pool.run(() -> List.of(asEvent(in.getSeries(), call)))
-            : call.readAllAsync(this::openEvents, byStart);
-    return known
-        .thenApply(
-            events ->
-                TicketsJob.newBuilder()
-                    .addAllEvents(events)
-                    .setOfSubscribers(isOfSeries)
-                    .putAllAnswers(in.getAnswersMap())
-                    .build())
-        .thenCompose(job -> uploads.tickets(in.getFile(), job));
+            ? await(pool.run(() -> List.of(asEvent(in.getSeries(), call))))
+            : call.readAll(this::openEvents, byStart);
+    var job =
+        TicketsJob.newBuilder()
+            .addAllEvents(events)
+            .setOfSubscribers(isOfSeries)
+            .putAllAnswers(in.getAnswersMap())
+            .build();
+    return await(uploads.tickets(in.getFile(), job));
   }
 
   private KnownEvent asEvent(String series, CallContext call) {
@@ -95,20 +93,20 @@ public record ImportGrpcService(
     return known.build();
   }
 
-  private CompletionStage<ImportTicketsResponse> importTickets(
-      ImportTicketsRequest in, CallContext call) {
+  private ImportTicketsResponse importTickets(ImportTicketsRequest in, CallContext call) {
 
     if (in.getTicketsCount() > MAX_TICKETS) {
       call.fields()
           .add("tickets", "has more than " + MAX_TICKETS, ViolationCode.TOO_MANY, MAX_TICKETS);
     }
     if (in.getParent().startsWith("series/")) {
-      return pool.run(() -> importSubscribers(in, call));
+      return await(pool.run(() -> importSubscribers(in, call)));
     }
     var eventId = ResourceNames.parse(in.getParent(), "events", "parent", call.fields());
     ApiErrors.requireSupported(ClusterFeature.IMPORTED_TICKETS.isOn(call.seats().groupOf(eventId)));
-    return pool.run(
-        () -> new EventImport(ImportDates.ofEvent(eventId, call), in, signers, call).run());
+    return await(
+        pool.run(
+            () -> new EventImport(ImportDates.ofEvent(eventId, call), in, signers, call).run()));
   }
 
   private ImportTicketsResponse importSubscribers(ImportTicketsRequest in, CallContext call) {
