@@ -1,5 +1,6 @@
 package dev.usher.grpc.report;
 
+import static dev.usher.environment.Waiting.await;
 import static dev.usher.grpc.report.ReportSources.buyerOf;
 
 import dev.usher.api.booking.v1.Booking;
@@ -12,7 +13,6 @@ import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.booking.BookingProtoMapper;
 import dev.usher.grpc.booking.PartRefunds;
 import dev.usher.grpc.ledger.LedgerMapper;
-import dev.usher.grpc.ledger.ScanPool;
 import dev.usher.grpc.order.OrderProtoMapper;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.Orders;
@@ -68,7 +68,7 @@ final class BookingHistories {
         BookingHistory.newBuilder()
             .setTelephone(contact.getTelephone())
             .setNote(contact.getNote())
-            .setBooking(ScanPool.await(PartRefunds.add(stored.message(), call)))
+            .setBooking(await(PartRefunds.add(stored.message(), call)))
             .setBuyer(people.of(booking, buyerOf(booking)));
     if (!Orders.isOrder(name.eventId())) {
       history.setEvent(stored.event());

@@ -1,5 +1,6 @@
 package dev.usher.grpc.report;
 
+import static dev.usher.environment.Waiting.await;
 import static dev.usher.grpc.report.ReportSources.buyerOf;
 import static dev.usher.grpc.report.ReportSources.read;
 import static dev.usher.grpc.report.ReportSources.readAgain;
@@ -17,7 +18,6 @@ import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.booking.BookingProtoMapper;
 import dev.usher.grpc.booking.OldCodeLookup;
 import dev.usher.grpc.booking.TicketCodeService;
-import dev.usher.grpc.ledger.ScanPool;
 import dev.usher.grpc.report.NameQuery.Fit;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
@@ -104,8 +104,7 @@ public final class BookingSearch {
     call.check();
     var hits = new ArrayList<Hit>();
     hits.addAll(byCode(query, call));
-    for (var old :
-        ScanPool.await(new OldCodeLookup(sources.seats()).findAll(query, call.timeout()))) {
+    for (var old : await(new OldCodeLookup(sources.seats()).findAll(query, call.timeout()))) {
       hits.addAll(byId(old.eventId(), old.bookingId(), Match.MATCH_TICKET_CODE, call));
     }
     hits.addAll(byName(query, call));
@@ -169,7 +168,7 @@ public final class BookingSearch {
     if (query.length() < MIN_CODE_LENGTH) {
       return List.of();
     }
-    return ScanPool.await(codes.findGenuine(query, call.timeout()))
+    return await(codes.findGenuine(query, call.timeout()))
         .map(code -> byId(code.eventId(), code.bookingId(), Match.MATCH_TICKET_CODE, call))
         .orElse(List.of());
   }

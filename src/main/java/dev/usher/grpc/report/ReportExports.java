@@ -1,5 +1,7 @@
 package dev.usher.grpc.report;
 
+import static dev.usher.environment.Waiting.await;
+
 import com.google.protobuf.ByteString;
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.ledger.v1.ListEventBookingsRequest;
@@ -37,7 +39,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -59,7 +60,7 @@ final class ReportExports {
 
   /** Writes some rows, and returns the step for the following ones. */
   private interface Step {
-    CompletionStage<Optional<Step>> run(SheetWriter sheet, CallContext call);
+    Optional<Step> run(SheetWriter sheet, CallContext call);
   }
 
   /**
@@ -92,7 +93,8 @@ final class ReportExports {
         };
     var name = job.title() + (sheet instanceof XlsxSheetWriter ? ".xlsx" : ".csv");
     var gone = new CompletableFuture<Void>();
-    return Source.unfoldAsync(Optional.of(job.first()), step -> run(step, sheet, file, gone))
+    return Source.unfoldAsync(
+            Optional.of(job.first()), step -> call.start(() -> run(step, sheet, file, gone)))
         .mapConcat(messages -> messages)
         .zipWithIndex()
         .map(each -> each.second() == 0 ? each.first().setFileName(name) : each.first())
@@ -111,26 +113,21 @@ final class ReportExports {
             });
   }
 
-  private static CompletionStage<Optional<Pair<Optional<Step>, List<ExportReportResponse.Builder>>>>
-      run(
-          Optional<Step> step,
-          SheetWriter sheet,
-          ByteArrayOutputStream file,
-          CompletableFuture<Void> gone) {
+  private static Optional<Pair<Optional<Step>, List<ExportReportResponse.Builder>>> run(
+      Optional<Step> step,
+      SheetWriter sheet,
+      ByteArrayOutputStream file,
+      CompletableFuture<Void> gone) {
     if (step.isEmpty()) {
-      return CompletableFuture.completedStage(Optional.empty());
+      return Optional.empty();
     }
-    return step.get()
-        .run(sheet, CallContext.ofStep(gone::isDone))
-        .thenApply(
-            next -> {
-              if (next.isEmpty()) {
-                sheet.finish();
-              }
-              var messages = drain(file);
-              messages.getLast().setLast(next.isEmpty());
-              return Optional.of(Pair.create(next, messages));
-            });
+    var next = step.get().run(sheet, CallContext.ofStep(gone::isDone));
+    if (next.isEmpty()) {
+      sheet.finish();
+    }
+    var messages = drain(file);
+    messages.getLast().setLast(next.isEmpty());
+    return Optional.of(Pair.create(next, messages));
   }
 
   /** At least one message, so that the client sees progress. */
@@ -235,11 +232,12 @@ final class ReportExports {
 
   private Step whole(BiConsumer<SheetWriter, CallContext> write) {
     return (sheet, call) ->
-        scans.run(
-            () -> {
-              write.accept(sheet, call);
-              return Optional.empty();
-            });
+        await(
+            scans.run(
+                () -> {
+                  write.accept(sheet, call);
+                  return Optional.empty();
+                }));
   }
 
   /** The first step fixes the ends, so that records that are written meanwhile are left out. */
@@ -250,77 +248,84 @@ final class ReportExports {
           ErrorReason.FIELD_INVALID, "performance_days", "cannot select records of the ledger");
     }
     return (sheet, call) ->
-        scans.run(
-            () -> {
-              var zone = query.zone().orElseGet(() -> sources.houseZone(call));
-              var request = ListLedgerRecordsRequest.newBuilder().setPageSize(PAGE_SIZE);
-              var filter = request.getFilterBuilder().setEvent(in.getEvent());
-              filter.setStartTime(Timestamps.fromMillis(query.saleDays().startMs(zone)));
-              if (query.saleDays().last().isPresent()) {
-                filter.setEndTime(Timestamps.fromMillis(query.saleDays().endMs(zone)));
-              }
-              for (var group : sources.seats().all()) {
-                var name = group.group().value();
-                long last = ReportSources.read(group, view -> view.ledger().lastNumber(), call);
-                filter
-                    .addEndsBuilder()
-                    .setGroup(name)
-                    .setNumber(query.ends().getOrDefault(name, last));
-              }
-              return Optional.of(ledgerPage(request.build(), new LedgerRows(zone, sheet)));
-            });
+        await(
+            scans.run(
+                () -> {
+                  var zone = query.zone().orElseGet(() -> sources.houseZone(call));
+                  var request = ListLedgerRecordsRequest.newBuilder().setPageSize(PAGE_SIZE);
+                  var filter = request.getFilterBuilder().setEvent(in.getEvent());
+                  filter.setStartTime(Timestamps.fromMillis(query.saleDays().startMs(zone)));
+                  if (query.saleDays().last().isPresent()) {
+                    filter.setEndTime(Timestamps.fromMillis(query.saleDays().endMs(zone)));
+                  }
+                  for (var group : sources.seats().all()) {
+                    var name = group.group().value();
+                    long last = ReportSources.read(group, view -> view.ledger().lastNumber(), call);
+                    filter
+                        .addEndsBuilder()
+                        .setGroup(name)
+                        .setNumber(query.ends().getOrDefault(name, last));
+                  }
+                  return Optional.of(ledgerPage(request.build(), new LedgerRows(zone, sheet)));
+                }));
   }
 
   private Step ledgerPage(ListLedgerRecordsRequest request, LedgerRows rows) {
-    return (sheet, call) ->
-        new LedgerScan(sources.seats(), scans, sources.clusterZone())
-            .list(request, call)
-            .thenCompose(page -> LedgerNames.add(page, sources.directory()))
-            .thenApply(
-                page -> {
-                  rows.write(page);
-                  return next(page.getNextPageToken())
-                      .map(t -> ledgerPage(request.toBuilder().setPageToken(t).build(), rows));
-                });
+    var ledger = new LedgerScan(sources.seats(), scans, sources.clusterZone());
+    return (sheet, call) -> {
+      var page = await(LedgerNames.add(await(ledger.list(request, call)), sources.directory()));
+      return await(
+          scans.run(
+              () -> {
+                rows.write(page);
+                return next(page.getNextPageToken())
+                    .map(t -> ledgerPage(request.toBuilder().setPageToken(t).build(), rows));
+              }));
+    };
   }
 
   private Step bookings(String eventId) {
     return (sheet, call) ->
-        scans.run(
-            () -> {
-              var event = sources.requireEvent(eventId, call);
-              sheet.row(BookingRows.COLUMNS);
-              var request =
-                  ListEventBookingsRequest.newBuilder()
-                      .setParent(event.getName())
-                      .setPageSize(PAGE_SIZE);
-              return Optional.of(bookingsPage(request.build(), ZoneId.of(event.getTimeZone())));
-            });
+        await(
+            scans.run(
+                () -> {
+                  var event = sources.requireEvent(eventId, call);
+                  sheet.row(BookingRows.COLUMNS);
+                  var request =
+                      ListEventBookingsRequest.newBuilder()
+                          .setParent(event.getName())
+                          .setPageSize(PAGE_SIZE);
+                  return Optional.of(bookingsPage(request.build(), ZoneId.of(event.getTimeZone())));
+                }));
   }
 
   private Step bookingsPage(ListEventBookingsRequest request, ZoneId zone) {
-    return (sheet, call) ->
-        new EventBookingScan(sources.seats(), sources.directory(), scans)
-            .list(request, call)
-            .thenApply(
-                page -> {
-                  page.getBookingsList().forEach(each -> sheet.row(BookingRows.row(each, zone)));
-                  return next(page.getNextPageToken())
-                      .map(t -> bookingsPage(request.toBuilder().setPageToken(t).build(), zone));
-                });
+    var bookings = new EventBookingScan(sources.seats(), sources.directory(), scans);
+    return (sheet, call) -> {
+      var page = await(bookings.list(request, call));
+      return await(
+          scans.run(
+              () -> {
+                page.getBookingsList().forEach(each -> sheet.row(BookingRows.row(each, zone)));
+                return next(page.getNextPageToken())
+                    .map(t -> bookingsPage(request.toBuilder().setPageToken(t).build(), zone));
+              }));
+    };
   }
 
   private Step consents() {
     return (sheet, call) ->
-        scans.run(
-            () -> {
-              var house =
-                  ReportSources.read(
-                      sources.directory().replica(), AccountDirectoryView::house, call);
-              var shopUrl = house.current().getShopUri();
-              sheet.row(ConsentRows.COLUMNS);
-              return Optional.of(consentsAfter("", shopUrl.isEmpty() ? defaultShopUrl : shopUrl));
-            });
+        await(
+            scans.run(
+                () -> {
+                  var house =
+                      ReportSources.read(
+                          sources.directory().replica(), AccountDirectoryView::house, call);
+                  var shopUrl = house.current().getShopUri();
+                  sheet.row(ConsentRows.COLUMNS);
+                  return Optional.of(
+                      consentsAfter("", shopUrl.isEmpty() ? defaultShopUrl : shopUrl));
+                }));
   }
 
   private Step consentsAfter(String hash, String shopUrl) {
@@ -330,14 +335,15 @@ final class ReportExports {
                 .map(row -> ConsentMapper.toProto(row, view))
                 .toList();
     return (sheet, call) ->
-        scans.run(
-            () -> {
-              var page = ReportSources.readAgain(sources.directory().replica(), query, call);
-              page.forEach(consent -> sheet.row(ConsentRows.row(consent, shopUrl)));
-              return page.isEmpty()
-                  ? Optional.empty()
-                  : Optional.of(consentsAfter(page.getLast().getEmailSha256(), shopUrl));
-            });
+        await(
+            scans.run(
+                () -> {
+                  var page = ReportSources.readAgain(sources.directory().replica(), query, call);
+                  page.forEach(consent -> sheet.row(ConsentRows.row(consent, shopUrl)));
+                  return page.isEmpty()
+                      ? Optional.empty()
+                      : Optional.of(consentsAfter(page.getLast().getEmailSha256(), shopUrl));
+                }));
   }
 
   private static Optional<String> next(String pageToken) {

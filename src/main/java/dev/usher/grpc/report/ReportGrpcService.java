@@ -1,5 +1,7 @@
 package dev.usher.grpc.report;
 
+import static dev.usher.environment.Waiting.await;
+
 import dev.usher.api.report.v1.ReportServiceGrpc;
 import dev.usher.environment.Environment;
 import dev.usher.grpc.DrainControl;
@@ -26,28 +28,26 @@ public final class ReportGrpcService {
     var lookUps = new ScanPool(environment, "search", MAX_WAITING_LOOK_UPS);
     var search = new BookingSearch(sources, codes);
     var rpcs = all.requiring(LedgerGrpcService::requireLedger);
-    rpcs.unaryAsync(
+    rpcs.unary(
         ReportServiceGrpc.getSearchBookingsMethod(),
-        (in, call) -> lookUps.run(() -> search.search(in, call)));
-    rpcs.unaryAsync(
+        (in, call) -> await(lookUps.run(() -> search.search(in, call))));
+    rpcs.unary(
         ReportServiceGrpc.getGetBookingHistoryMethod(),
-        (in, call) -> lookUps.run(() -> new BookingHistories(sources).history(in, call)));
-    rpcs.unaryAsync(
+        (in, call) -> await(lookUps.run(() -> new BookingHistories(sources).history(in, call))));
+    rpcs.unary(
         ReportServiceGrpc.getGetSalesReportMethod(),
-        (in, call) -> scans.run(() -> new SalesReports(sources).report(in, call)));
-    rpcs.unaryAsync(
-        ReportServiceGrpc.getGetSeatReportMethod(),
-        (in, call) -> SeatReports.report(sources.seats(), in, call));
-    rpcs.unaryAsync(
+        (in, call) -> await(scans.run(() -> new SalesReports(sources).report(in, call))));
+    rpcs.unary(ReportServiceGrpc.getGetSeatReportMethod(), SeatReports::report);
+    rpcs.unary(
         ReportServiceGrpc.getGetOwedReportMethod(),
         (in, call) ->
-            scans.run(() -> new OwedReports(sources).report(OwedReports.MAX_ITEMS, call)));
-    rpcs.unaryAsync(
+            await(scans.run(() -> new OwedReports(sources).report(OwedReports.MAX_ITEMS, call))));
+    rpcs.unary(
         ReportServiceGrpc.getGetDoorListMethod(),
-        (in, call) -> scans.run(() -> new DoorLists(sources).list(in, call)));
-    rpcs.unaryAsync(
+        (in, call) -> await(scans.run(() -> new DoorLists(sources).list(in, call))));
+    rpcs.unary(
         ReportServiceGrpc.getSearchVisitorsMethod(),
-        (in, call) -> lookUps.run(() -> VisitorSearch.search(sources, in, call)));
+        (in, call) -> await(lookUps.run(() -> VisitorSearch.search(sources, in, call))));
     rpcs.stream(
         ReportServiceGrpc.getExportReportMethod(),
         (in, call) ->

@@ -1,5 +1,7 @@
 package dev.usher.grpc.report;
 
+import static dev.usher.environment.Waiting.await;
+
 import dev.usher.api.ledger.v1.RecordedEvent;
 import dev.usher.api.report.v1.Person;
 import dev.usher.directory.AccountDirectoryClient;
@@ -31,13 +33,13 @@ public record ReportSources(
   /** Linearizable. */
   static <V, T> T read(Replica<V> group, Function<V, T> query, CallContext call) {
     ScanPool.requireWanted(call);
-    return ScanPool.await(group.read(query, call.timeout()));
+    return await(group.read(query, call.timeout()));
   }
 
   /** After a {@link #read} of the same group, which has made this node's replica recent enough. */
   static <V, T> T readAgain(Replica<V> group, Function<V, T> query, CallContext call) {
     ScanPool.requireWanted(call);
-    return ScanPool.await(group.readStale(query));
+    return await(group.readStale(query));
   }
 
   ZoneId houseZone(CallContext call) {

@@ -9,11 +9,9 @@ import dev.usher.grpc.ResourceNames;
 import dev.usher.seats.CounterView;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroupView.Seat;
-import dev.usher.seats.SeatGroups;
 import dev.usher.seats.counter.CounterItems;
 import java.util.BitSet;
 import java.util.List;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -22,14 +20,10 @@ import java.util.stream.IntStream;
 final class SeatReports {
   private SeatReports() {}
 
-  static CompletionStage<SeatReport> report(
-      SeatGroups seats, GetSeatReportRequest in, CallContext call) {
+  static SeatReport report(GetSeatReportRequest in, CallContext call) {
     var eventId = ResourceNames.parse(in.getName(), "events", "name", call.fields());
-    call.check();
-    return seats
-        .groupOf(eventId)
-        .read(view -> view.event(eventId).map(event -> count(view, event)), call.timeout())
-        .thenApply(report -> report.orElseThrow(() -> ApiErrors.notFound(in.getName())));
+    return call.read(eventId, view -> view.event(eventId).map(event -> count(view, event)))
+        .orElseThrow(() -> ApiErrors.notFound(in.getName()));
   }
 
   private static SeatReport count(SeatGroupView view, SeatGroupView.Event event) {

@@ -10,6 +10,8 @@ import dev.usher.directory.AccountDirectoryState;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.proto.CreateUser;
 import dev.usher.directory.proto.DirectoryCommand;
+import dev.usher.environment.Environment;
+import dev.usher.grpc.BoundedPool;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.booking.TicketCodeService;
 import dev.usher.grpc.report.BookingSearch;
@@ -51,6 +53,7 @@ final class ReportBench {
   record Timing(String what, int rows, Duration cpu, Duration longestQuery) {}
 
   private final BenchReplica replica;
+  private final BoundedPool thread = new BoundedPool(Environment.system(), "bench", 1, 1);
   private final BookingSearch search;
   private final ReportSources sources;
   private long longestQueryNanos;
@@ -134,7 +137,12 @@ final class ReportBench {
                     .sum());
   }
 
+  /** A report waits for its reads, so it needs the thread of a pool. */
   private Timing time(String what, ToIntFunction<CallContext> work) {
+    return thread.run(() -> measure(what, work)).toCompletableFuture().join();
+  }
+
+  private Timing measure(String what, ToIntFunction<CallContext> work) {
     var unused = work.applyAsInt(CallContext.ofStep(() -> false));
     longestQueryNanos = 0;
     long startNanos = StateBenchCommand.cpuNanos();

@@ -35,6 +35,7 @@ import dev.usher.api.report.v1.SearchBookingsRequest;
 import dev.usher.api.report.v1.SearchBookingsResponse;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.grpc.CallContext;
+import dev.usher.grpc.TestCalls;
 import dev.usher.grpc.testing.ReportsFixture;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.proto.MoneyMovement;
@@ -115,6 +116,11 @@ class SalesReportTest {
         FINANCE);
   }
 
+  private static SalesReport run(
+      SalesReports reports, GetSalesReportRequest request, CallContext call) {
+    return TestCalls.start(() -> reports.report(request, call)).join();
+  }
+
   private ReportSources sources(SeatGroups seats) {
     return new ReportSources(
         seats, new AccountDirectoryClient(house.books.edge.system), ZoneId.of("Europe/Amsterdam"));
@@ -168,7 +174,11 @@ class SalesReportTest {
     assertThat(owed.getTotals(0).getTotal()).isEqualTo(eur(5950 - 2650));
     assertThat(owed.getEndsList()).isEqualTo(report(by(Grouping.GROUPING_DAY)).getEndsList());
     var cut =
-        new OwedReports(sources(house.books.edge.seats)).report(2, CallContext.ofStep(() -> false));
+        TestCalls.start(
+                () ->
+                    new OwedReports(sources(house.books.edge.seats))
+                        .report(2, CallContext.ofStep(() -> false)))
+            .join();
     assertThat(cut.getOmittedCount()).isEqualTo(1);
     assertThat(cut.getTotalsList()).isEqualTo(owed.getTotalsList());
   }
@@ -277,7 +287,7 @@ class SalesReportTest {
       var again = requests.get(i).addAllEnds(first.getEndsList()).setTimeZone(first.getTimeZone());
       assertThat(first.getCurrencies(0).getRowsList()).isNotEmpty();
       assertThat(report(again)).isEqualTo(first);
-      assertThat(other.report(again.build(), CallContext.ofStep(() -> false))).isEqualTo(first);
+      assertThat(run(other, again.build(), CallContext.ofStep(() -> false))).isEqualTo(first);
     }
   }
 
@@ -363,12 +373,12 @@ class SalesReportTest {
     var request = by(Grouping.GROUPING_DAY).build();
     var wanted = CallContext.ofStep(() -> false);
 
-    assertThat(new SalesReports(sources, 2).report(request, wanted).getCurrencies(0).getRowsCount())
+    assertThat(run(new SalesReports(sources, 2), request, wanted).getCurrencies(0).getRowsCount())
         .isEqualTo(2);
-    assertThatThrownBy(() -> new SalesReports(sources, 1).report(request, wanted))
+    assertThatThrownBy(() -> run(new SalesReports(sources, 1), request, wanted))
         .hasMessageContaining("choose fewer days");
     assertThatThrownBy(
-            () -> new SalesReports(sources).report(request, CallContext.ofStep(() -> true)))
+            () -> run(new SalesReports(sources), request, CallContext.ofStep(() -> true)))
         .hasMessageContaining("deadline");
   }
 }
