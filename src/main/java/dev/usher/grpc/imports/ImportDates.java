@@ -1,7 +1,5 @@
 package dev.usher.grpc.imports;
 
-import static dev.usher.environment.Waiting.await;
-
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
@@ -62,7 +60,7 @@ record ImportDates(SeriesRecord series, List<OneDate> all, List<OneDate> booked)
   }
 
   static ImportDates ofSeries(String name, String field, CallContext call) {
-    var series = await(SeriesRpcHandler.find(name, field, call));
+    var series = SeriesRpcHandler.find(name, field, call);
     if (!series.getSameSeat() || Subscriptions.dateCount(series) != series.getEventIdsCount()) {
       throw ApiErrors.invalidField(
           ErrorReason.FIELD_INVALID,

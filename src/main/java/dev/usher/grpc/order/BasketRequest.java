@@ -24,7 +24,6 @@ import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletionStage;
 
 /** The {@link OrderItems} of a request, before its vouchers are looked up. */
 record BasketRequest(
@@ -116,7 +115,7 @@ record BasketRequest(
   /**
    * @param request tells a repetition from another order; without the codes, which are secret
    */
-  CompletionStage<Basket> resolve(
+  Basket resolve(
       String userId,
       Message request,
       ExpectedAmount expected,
@@ -124,18 +123,11 @@ record BasketRequest(
       VoucherLookup vouchers,
       CallContext call) {
     ApiErrors.requireSupported(ClusterFeature.ORDERS.isOn(call.seats().all()));
-    return vouchers
-        .find(codes, call)
-        .thenApply(
-            found -> {
-              var ids =
-                  found.stream().map(each -> each.record().getVoucherId()).distinct().toList();
-              byte[] digest =
-                  RequestIds.sha256(
-                      HexFormat.of().formatHex(request.toByteArray()), String.join(" ", ids));
-              wanted.setRequestDigest(
-                  ByteString.copyFrom(digest, 0, SeatLimits.MAX_ORDER_DIGEST_BYTES));
-              return new Basket(orderId, userId, wanted.build(), currency, ids, expected, ttl);
-            });
+    var found = vouchers.find(codes, call);
+    var ids = found.stream().map(each -> each.record().getVoucherId()).distinct().toList();
+    byte[] digest =
+        RequestIds.sha256(HexFormat.of().formatHex(request.toByteArray()), String.join(" ", ids));
+    wanted.setRequestDigest(ByteString.copyFrom(digest, 0, SeatLimits.MAX_ORDER_DIGEST_BYTES));
+    return new Basket(orderId, userId, wanted.build(), currency, ids, expected, ttl);
   }
 }

@@ -1,5 +1,7 @@
 package dev.usher.grpc.order;
 
+import static dev.usher.environment.Waiting.await;
+
 import com.google.protobuf.Empty;
 import dev.usher.api.counter.v1.Tender;
 import dev.usher.api.order.v1.CounterOrderServiceGrpc;
@@ -44,8 +46,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 
 /** The orders that staff sell. */
@@ -65,10 +65,10 @@ public final class CounterOrderRpcHandler {
   }
 
   public void register(RpcRegistry rpcs) {
-    rpcs.unaryAsync(CounterOrderServiceGrpc.getQuoteCounterOrderMethod(), this::quote);
-    rpcs.unaryAsync(CounterOrderServiceGrpc.getSellOrderMethod(), this::sell);
-    rpcs.unaryAsync(CounterOrderServiceGrpc.getPayOrderMethod(), this::pay);
-    rpcs.unaryAsync(CounterOrderServiceGrpc.getListOpenOrdersMethod(), this::listOpen);
+    rpcs.unary(CounterOrderServiceGrpc.getQuoteCounterOrderMethod(), this::quote);
+    rpcs.unary(CounterOrderServiceGrpc.getSellOrderMethod(), this::sell);
+    rpcs.unary(CounterOrderServiceGrpc.getPayOrderMethod(), this::pay);
+    rpcs.unary(CounterOrderServiceGrpc.getListOpenOrdersMethod(), this::listOpen);
   }
 
   private static BasketRequest parse(OrderItems in, String id, CallContext call) {
@@ -80,19 +80,20 @@ public final class CounterOrderRpcHandler {
     return items;
   }
 
-  private CompletionStage<Order> quote(QuoteCounterOrderRequest in, CallContext call) {
-    return parse(in.getItems(), "quote", call)
-        .resolve(
-            call.userId(),
-            Empty.getDefaultInstance(),
-            ExpectedAmount.getDefaultInstance(),
-            TTL,
-            reads.vouchers(),
-            call)
-        .thenCompose(basket -> reads.quote(basket, call));
+  private Order quote(QuoteCounterOrderRequest in, CallContext call) {
+    var basket =
+        parse(in.getItems(), "quote", call)
+            .resolve(
+                call.userId(),
+                Empty.getDefaultInstance(),
+                ExpectedAmount.getDefaultInstance(),
+                TTL,
+                reads.vouchers(),
+                call);
+    return reads.quote(basket, call);
   }
 
-  private CompletionStage<Order> sell(SellOrderRequest in, CallContext call) {
+  private Order sell(SellOrderRequest in, CallContext call) {
     var payment = newPayment(in.getRequestId(), call);
     var id = ResourceIds.orderId(call.userId(), in.getRequestId());
     var items = parse(in.getItems(), id, call);
@@ -107,70 +108,56 @@ public final class CounterOrderRpcHandler {
     var withoutCodes =
         in.toBuilder().setItems(in.getItems().toBuilder().clearVoucherCodes()).build();
     ApiErrors.requireSupported(ClusterFeature.ORDERS.isOn(call.seats().all()));
-    var checked =
-        in.hasTender()
-            ? addTender(in.getTender(), payment, call)
-            : requireBeforeStart(payByMs, items.wanted().getPartsList(), call);
-    return checked
-        .thenCompose(valid -> customer.resolve(isUnproved, call))
-        .thenCompose(
-            userId -> items.resolve(userId, withoutCodes, expected, TTL, reads.vouchers(), call))
-        .thenCompose(basket -> reads.price(basket, call))
-        .thenCompose(
-            priced ->
-                OrderReads.saga(call).begin(id, priced.toBuilder().setPayByMillis(payByMs).build()))
-        .thenCompose(
-            order ->
-                in.hasTender()
-                    ? OrderReads.saga(call).payOrEnd(order, payment.build())
-                    : CompletableFuture.completedStage(order))
-        .thenCompose(order -> reads.outcome(order, call))
-        .thenCompose(order -> withGiftCodes(order, call))
-        .exceptionallyCompose(call::stepFailed);
+    if (in.hasTender()) {
+      addTender(in.getTender(), payment, call);
+    } else {
+      requireBeforeStart(payByMs, items.wanted().getPartsList(), call);
+    }
+    var userId = await(customer.resolve(isUnproved, call));
+    var basket = items.resolve(userId, withoutCodes, expected, TTL, reads.vouchers(), call);
+    var priced = reads.price(basket, call).toBuilder().setPayByMillis(payByMs).build();
+    var order = await(OrderReads.saga(call).begin(id, priced));
+    if (in.hasTender()) {
+      order = await(OrderReads.saga(call).payOrEnd(order, payment.build()));
+    }
+    return withGiftCodes(reads.outcome(order, call), call);
   }
 
-  private static CompletionStage<Void> requireBeforeStart(
-      long payByMs, List<OrderPart> parts, CallContext call) {
-    return call.readAllAsync(
+  private static void requireBeforeStart(long payByMs, List<OrderPart> parts, CallContext call) {
+    var events =
+        call.readAll(
             view ->
                 parts.stream()
                     .flatMap(part -> view.event(part.getBooking().getEventId()).stream())
                     .toList(),
-            Comparator.comparingLong(SeatGroupView.Event::startTimeMs))
-        .thenAccept(
-            events -> {
-              if (!events.isEmpty() && payByMs > events.getFirst().startTimeMs()) {
-                call.fields()
-                    .add(
-                        "pay_by_time",
-                        "is after the start of " + ResourceNames.event(events.getFirst().eventId()),
-                        ViolationCode.ORDER_DUE_OUT_OF_RANGE);
-              }
-              call.check();
-            });
+            Comparator.comparingLong(SeatGroupView.Event::startTimeMs));
+    if (!events.isEmpty() && payByMs > events.getFirst().startTimeMs()) {
+      call.fields()
+          .add(
+              "pay_by_time",
+              "is after the start of " + ResourceNames.event(events.getFirst().eventId()),
+              ViolationCode.ORDER_DUE_OUT_OF_RANGE);
+    }
+    call.check();
   }
 
-  private CompletionStage<Order> pay(PayOrderRequest in, CallContext call) {
+  private Order pay(PayOrderRequest in, CallContext call) {
     var payment = newPayment(in.getRequestId(), call);
     var expected = TillPayment.expected(in.getExpectedMoney(), "expected_money", call.fields());
-    return addMoney(in, payment, call)
-        .thenCompose(added -> OrderReads.find(in.getName(), call))
-        .thenApply(order -> requirePayable(order, expected))
-        .thenCompose(order -> OrderReads.saga(call).lockAll(order))
-        .thenCompose(order -> OrderReads.saga(call).pay(order, payment.build()))
-        .thenCompose(order -> reads.finish(order, call))
-        .thenCompose(
-            order -> {
-              if (order.hasRefusal()) {
-                throw notReserved(order.getName(), "has ended unpaid");
-              }
-              return withGiftCodes(order, call);
-            })
-        .exceptionallyCompose(call::stepFailed);
+    addMoney(in, payment, call);
+    var open = OrderReads.find(in.getName(), call);
+    requirePayable(open, expected);
+    var locked = await(OrderReads.saga(call).lockAll(open));
+    var paid = await(OrderReads.saga(call).pay(locked, payment.build()));
+    var order = reads.finish(paid, call);
+    if (order.hasRefusal()) {
+      throw notReserved(order.getName(), "has ended unpaid");
+    }
+    return withGiftCodes(order, call);
   }
 
   /** The amount of an order never changes, so the log need not check it again. */
-  private static StoredOrder requirePayable(StoredOrder order, ExpectedAmount expected) {
+  private static void requirePayable(StoredOrder order, ExpectedAmount expected) {
     if (order.terms().getStaffUserId().isEmpty()) {
       throw notReserved(Orders.name(order.id()), "is no order of the counter");
     }
@@ -180,7 +167,6 @@ public final class CounterOrderRpcHandler {
         && !due.equals(new BookingOrder.Price(expected.getMinor(), expected.getCurrency()))) {
       throw ApiErrors.refusal(BookingRefusals.priceChanged(due));
     }
-    return order;
   }
 
   private static ApiErrors.CallException notReserved(String name, String why) {
@@ -195,7 +181,7 @@ public final class CounterOrderRpcHandler {
         .setRequestId(ResourceIds.counterRequestId(call.userId(), requestId));
   }
 
-  private static CompletionStage<Void> addMoney(
+  private static void addMoney(
       PayOrderRequest in, PayOrderAtCounter.Builder payment, CallContext call) {
     if (in.hasTender() == in.hasBankTransfer()) {
       call.fields().add("tender", "give either tender or bank_transfer");
@@ -209,7 +195,8 @@ public final class CounterOrderRpcHandler {
           Map.of("roles", role.name()));
     }
     if (in.hasTender()) {
-      return addTender(in.getTender(), payment, call);
+      addTender(in.getTender(), payment, call);
+      return;
     }
     var reference =
         call.fields()
@@ -221,59 +208,51 @@ public final class CounterOrderRpcHandler {
         .addPaymentsBuilder()
         .setMethod(MoneyMovement.Method.METHOD_BANK_TRANSFER)
         .setReference(reference);
-    return CompletableFuture.completedStage(null);
   }
 
-  private static CompletionStage<Void> addTender(
+  private static void addTender(
       Tender tender, PayOrderAtCounter.Builder payment, CallContext call) {
     var till = TillPayment.parse(tender, call.fields());
-    return till.findShift(call).thenAccept(payment.addAllPayments(till.payments())::setShift);
+    payment.addAllPayments(till.payments()).setShift(await(till.findShift(call)));
   }
 
   /** The seller hands them to the customer. */
-  private CompletionStage<Order> withGiftCodes(Order order, CallContext call) {
+  private Order withGiftCodes(Order order, CallContext call) {
     if (order.getGiftsCount() == 0) {
-      return CompletableFuture.completedStage(order);
+      return order;
     }
-    return ApiErrors.readBack(
-        reads.read(
-            call,
-            mapper -> {
-              var shown = order.toBuilder();
-              for (var gift : shown.getGiftsBuilderList()) {
-                mapper
-                    .view()
-                    .voucher(gift.getVoucher().getNumber())
-                    .map(mapper::withCode)
-                    .ifPresent(gift::setVoucher);
-              }
-              return shown.build();
-            }));
+    return ApiErrors.readBack(() -> reads.read(call, mapper -> withGiftCodes(order, mapper)));
   }
 
-  private CompletionStage<ListOpenOrdersResponse> listOpen(
-      ListOpenOrdersRequest in, CallContext call) {
+  private static Order withGiftCodes(Order order, OrderProtoMapper mapper) {
+    var shown = order.toBuilder();
+    for (var gift : shown.getGiftsBuilderList()) {
+      mapper
+          .view()
+          .voucher(gift.getVoucher().getNumber())
+          .map(mapper::withCode)
+          .ifPresent(gift::setVoucher);
+    }
+    return shown.build();
+  }
+
+  private ListOpenOrdersResponse listOpen(ListOpenOrdersRequest in, CallContext call) {
     var window = PAGES.window(in.getPageSize(), in.getPageToken(), call.fields());
-    return call.readAsync(BookingName.ORDERS, view -> view.orders().open())
-        .thenCompose(
-            open -> {
-              var sorted = new TreeMap<String, StoredOrder>();
-              open.stream()
-                  .filter(StoredOrder::waitsAtCounter)
-                  .forEach(order -> sorted.put(position(order), order));
-              var page =
-                  PAGES.pageOfNext(
-                      List.copyOf(sorted.tailMap(window.after(), false).values()),
-                      window,
-                      CounterOrderRpcHandler::position);
-              return page.items().isEmpty()
-                  ? CompletableFuture.completedStage(ListOpenOrdersResponse.getDefaultInstance())
-                  : reads
-                      .read(call, mapper -> page.items().stream().map(mapper::order).toList())
-                      .thenCompose(
-                          orders ->
-                              call.readDirectoryAsync(view -> withCustomers(page, orders, view)));
-            });
+    var open = call.read(BookingName.ORDERS, view -> view.orders().open());
+    var sorted = new TreeMap<String, StoredOrder>();
+    open.stream()
+        .filter(StoredOrder::waitsAtCounter)
+        .forEach(order -> sorted.put(position(order), order));
+    var page =
+        PAGES.pageOfNext(
+            List.copyOf(sorted.tailMap(window.after(), false).values()),
+            window,
+            CounterOrderRpcHandler::position);
+    if (page.items().isEmpty()) {
+      return ListOpenOrdersResponse.getDefaultInstance();
+    }
+    var orders = reads.read(call, mapper -> page.items().stream().map(mapper::order).toList());
+    return call.readDirectory(view -> withCustomers(page, orders, view));
   }
 
   private static String position(StoredOrder open) {

@@ -1,5 +1,7 @@
 package dev.usher.grpc.order;
 
+import static dev.usher.environment.Waiting.await;
+
 import dev.usher.api.booking.v1.BookingPdf;
 import dev.usher.api.order.v1.GetOrderPdfRequest;
 import dev.usher.api.order.v1.GetVoucherPdfRequest;
@@ -24,8 +26,6 @@ import dev.usher.seats.proto.VoucherRecord;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 
 /** Prints orders and vouchers. */
@@ -42,39 +42,32 @@ public record OrderPdfRpcHandler(
   private record Found(VoucherStatus status, String code, String userId) {}
 
   public void register(RpcRegistry rpcs) {
-    rpcs.unaryAsync(OrderServiceGrpc.getGetOrderPdfMethod(), this::order);
-    rpcs.unaryAsync(OrderServiceGrpc.getGetVoucherPdfMethod(), this::voucher);
+    rpcs.unary(OrderServiceGrpc.getGetOrderPdfMethod(), this::order);
+    rpcs.unary(OrderServiceGrpc.getGetVoucherPdfMethod(), this::voucher);
   }
 
-  private CompletionStage<BookingPdf> order(GetOrderPdfRequest in, CallContext call) {
+  private BookingPdf order(GetOrderPdfRequest in, CallContext call) {
     var paper = PdfRpcHandler.parsePaper(in.getPaper(), call);
     var language =
         call.fields().limited("language", in.getLanguage(), PdfRpcHandler.MAX_LANGUAGE_LENGTH);
-    return OrderReads.find(in.getName(), call)
-        .thenCompose(order -> read(order, language, call))
-        .thenCompose(
-            found -> pdfs.file(found.fileName(), printer -> printer.printOrder(found, paper)));
+    var order = OrderReads.find(in.getName(), call);
+    var found = read(order, language, call);
+    return await(pdfs.file(found.fileName(), printer -> printer.printOrder(found, paper)));
   }
 
-  private CompletionStage<OrderPapers> read(StoredOrder order, String language, CallContext call) {
+  private OrderPapers read(StoredOrder order, String language, CallContext call) {
     if (!order.isPaid() && !order.waitsAtCounter()) {
       var name = Orders.name(order.id());
       throw ApiErrors.of(
           ErrorReason.TICKET_UNPAID, name + " is neither paid nor reserved.", Map.of("name", name));
     }
-    return reader(order.record().getUserId(), language, call)
-        .thenCompose(
-            reader ->
-                OrderPapers.read(
-                    order,
-                    reader.house(),
-                    reader.language(),
-                    papers,
-                    call.seats(),
-                    call.timeout()));
+    var reader = reader(order.record().getUserId(), language, call);
+    return await(
+        OrderPapers.read(
+            order, reader.house(), reader.language(), papers, call.seats(), call.timeout()));
   }
 
-  private CompletionStage<BookingPdf> voucher(GetVoucherPdfRequest in, CallContext call) {
+  private BookingPdf voucher(GetVoucherPdfRequest in, CallContext call) {
     var id = ResourceNames.parse(in.getName(), "vouchers", "name", call.fields());
     var paper = PdfRpcHandler.parsePaper(in.getPaper(), call);
     var language =
@@ -88,24 +81,16 @@ public record OrderPdfRpcHandler(
               ViolationCode.TOO_MANY_LINES,
               MAX_DEDICATION_LINES);
     }
-    var opened =
-        in.getSource().isEmpty()
-            ? CompletableFuture.<Predicate<VoucherStatus>>completedStage(any -> true)
-            : OrderReads.givenBy(in.getSource(), "source", call);
-    return opened
-        .thenCompose(
-            isOpened ->
-                new OrderReads(vouchers, clock).read(call, mapper -> find(mapper, id, isOpened)))
-        .thenApply(
-            found ->
-                found
-                    .filter(each -> OrderReads.isStaff(call) || each.userId().equals(call.userId()))
-                    .orElseThrow(() -> ApiErrors.notFound(in.getName())))
-        .thenCompose(found -> read(found, language, call))
-        .thenCompose(
-            found ->
-                pdfs.file(
-                    found.fileName(), printer -> printer.printVoucher(found, dedication, paper)));
+    Predicate<VoucherStatus> isOpened =
+        in.getSource().isEmpty() ? any -> true : OrderReads.givenBy(in.getSource(), "source", call);
+    var found =
+        new OrderReads(vouchers, clock)
+            .read(call, mapper -> find(mapper, id, isOpened))
+            .filter(each -> OrderReads.isStaff(call) || each.userId().equals(call.userId()))
+            .orElseThrow(() -> ApiErrors.notFound(in.getName()));
+    var voucher = read(found, language, call);
+    return await(
+        pdfs.file(voucher.fileName(), printer -> printer.printVoucher(voucher, dedication, paper)));
   }
 
   /** A link opens only the vouchers of its own booking or order. */
@@ -131,34 +116,25 @@ public record OrderPdfRpcHandler(
         : voucher.getOwnerId();
   }
 
-  private CompletionStage<VoucherPaper> read(Found found, String language, CallContext call) {
+  private VoucherPaper read(Found found, String language, CallContext call) {
     var voucher = found.status().record();
-    return call.seats()
-        .withDispute(found.status(), call.timeout())
-        .thenCompose(
-            status -> {
-              var refusal = status.check(1, voucher.getCurrency(), clock.millis());
-              if (refusal.isPresent()) {
-                throw ApiErrors.refusal(refusal.get());
-              }
-              return reader(found.userId(), language, call);
-            })
-        .thenCompose(
-            reader ->
-                papers
-                    .letterhead(reader.house())
-                    .thenApply(
-                        house ->
-                            new VoucherPaper(
-                                house,
-                                house.wordsFor(reader.language()),
-                                reader.house().zone(papers.clusterZone()),
-                                voucher,
-                                found.code())));
+    var status = await(call.seats().withDispute(found.status(), call.timeout()));
+    var refusal = status.check(1, voucher.getCurrency(), clock.millis());
+    if (refusal.isPresent()) {
+      throw ApiErrors.refusal(refusal.get());
+    }
+    var reader = reader(found.userId(), language, call);
+    var house = await(papers.letterhead(reader.house()));
+    return new VoucherPaper(
+        house,
+        house.wordsFor(reader.language()),
+        reader.house().zone(papers.clusterZone()),
+        voucher,
+        found.code());
   }
 
-  private static CompletionStage<Reader> reader(String userId, String language, CallContext call) {
-    return call.readDirectoryAsync(
+  private static Reader reader(String userId, String language, CallContext call) {
+    return call.readDirectory(
         view ->
             new Reader(
                 view.house(),

@@ -1,5 +1,7 @@
 package dev.usher.grpc.order;
 
+import static dev.usher.environment.Waiting.await;
+
 import com.google.protobuf.Empty;
 import dev.usher.api.booking.v1.CreateBookingRequest;
 import dev.usher.api.order.v1.CancelOrderRequest;
@@ -33,13 +35,10 @@ import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.ExpectedAmount;
 import dev.usher.ticket.BookingName;
-import dev.usher.ticket.WayToPay;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
@@ -73,50 +72,42 @@ public final class OrderRpcHandler {
 
   public void register(RpcRegistry rpcs) {
     var vouchers = new OwnVoucherRpcHandler(bookings, reads, buyers.access(), environment);
-    rpcs.unaryAsync(OrderServiceGrpc.getQuoteOrderMethod(), this::quote);
-    rpcs.unaryAsync(OrderServiceGrpc.getCreateOrderMethod(), this::create);
-    rpcs.unaryAsync(OrderServiceGrpc.getGetOrderMethod(), this::get);
-    rpcs.unaryAsync(OrderServiceGrpc.getListOrdersMethod(), (in, call) -> list(call));
-    rpcs.unaryAsync(OrderServiceGrpc.getCancelOrderMethod(), this::cancel);
-    rpcs.unaryAsync(OrderServiceGrpc.getCheckVoucherMethod(), vouchers::check);
-    rpcs.unaryAsync(OrderServiceGrpc.getListCreditMethod(), vouchers::listCredit);
-    rpcs.unaryAsync(OrderServiceGrpc.getTakeCreditMethod(), vouchers::takeCredit);
-    rpcs.unaryAsync(OrderServiceGrpc.getReturnVoucherMethod(), vouchers::returnGift);
+    rpcs.unary(OrderServiceGrpc.getQuoteOrderMethod(), this::quote);
+    rpcs.unary(OrderServiceGrpc.getCreateOrderMethod(), this::create);
+    rpcs.unary(OrderServiceGrpc.getGetOrderMethod(), this::get);
+    rpcs.unary(OrderServiceGrpc.getListOrdersMethod(), (in, call) -> list(call));
+    rpcs.unary(OrderServiceGrpc.getCancelOrderMethod(), this::cancel);
+    rpcs.unary(OrderServiceGrpc.getCheckVoucherMethod(), vouchers::check);
+    rpcs.unary(OrderServiceGrpc.getListCreditMethod(), vouchers::listCredit);
+    rpcs.unary(OrderServiceGrpc.getTakeCreditMethod(), vouchers::takeCredit);
+    rpcs.unary(OrderServiceGrpc.getReturnVoucherMethod(), vouchers::returnGift);
   }
 
-  private CompletionStage<Order> get(GetOrderRequest in, CallContext call) {
-    return OrderReads.find(in.getName(), call)
-        .thenCompose(
-            order -> {
-              var email =
-                  call.user()
-                      .filter(
-                          user ->
-                              user.userId().equals(order.record().getUserId())
-                                  && !call.principal().sessionId().isEmpty())
-                      .map(buyer -> buyer.addressOf(BookingName.ORDERS, order.id()).getEmail())
-                      .orElse("");
-              return reads
-                  .show(order, call)
-                  .thenApply(shown -> shown.toBuilder().setEmail(email).build());
-            });
+  private Order get(GetOrderRequest in, CallContext call) {
+    var order = OrderReads.find(in.getName(), call);
+    var email =
+        call.user()
+            .filter(
+                user ->
+                    user.userId().equals(order.record().getUserId())
+                        && !call.principal().sessionId().isEmpty())
+            .map(buyer -> buyer.addressOf(BookingName.ORDERS, order.id()).getEmail())
+            .orElse("");
+    return reads.show(order, call).toBuilder().setEmail(email).build();
   }
 
-  private CompletionStage<Order> quote(QuoteOrderRequest in, CallContext call) {
+  private Order quote(QuoteOrderRequest in, CallContext call) {
     var way = PaymentChoice.parseWay(in.getWayToPay(), call);
-    return BasketRequest.parse(in.getItems(), "quote", call.fields())
-        .resolve(
-            call.userId(),
-            Empty.getDefaultInstance(),
-            ExpectedAmount.getDefaultInstance(),
-            TTL,
-            reads.vouchers(),
-            call)
-        .thenCompose(basket -> reads.quote(basket, call))
-        .thenApply(quote -> requirePayable(quote, way, call));
-  }
-
-  private Order requirePayable(Order quote, WayToPay way, CallContext call) {
+    var basket =
+        BasketRequest.parse(in.getItems(), "quote", call.fields())
+            .resolve(
+                call.userId(),
+                Empty.getDefaultInstance(),
+                ExpectedAmount.getDefaultInstance(),
+                TTL,
+                reads.vouchers(),
+                call);
+    var quote = reads.quote(basket, call);
     var why =
         MoneyCodec.parse(quote.getMoney(), "items", call.fields())
             .filter(money -> money.minor() > 0)
@@ -127,7 +118,7 @@ public final class OrderRpcHandler {
     return quote;
   }
 
-  private CompletionStage<Order> create(CreateOrderRequest in, CallContext call) {
+  private Order create(CreateOrderRequest in, CallContext call) {
     var id =
         ResourceIds.orderId(
             call.userId(),
@@ -152,12 +143,13 @@ public final class OrderRpcHandler {
             .clearInteractive()
             .setItems(in.getItems().toBuilder().clearVoucherCodes())
             .build();
-    return items
-        .resolve(call.userId(), withoutCodes, expected.build(), TTL, reads.vouchers(), call)
-        .thenCompose(
-            basket -> buyers.order(how, payment.order(), call, () -> place(basket, payment, call)))
-        .thenCompose(result -> answer(id, result, call))
-        .exceptionallyCompose(call::stepFailed);
+    var basket =
+        items.resolve(call.userId(), withoutCodes, expected.build(), TTL, reads.vouchers(), call);
+    var result =
+        await(
+            buyers.order(
+                how, payment.order(), call, () -> call.start(() -> place(basket, payment, call))));
+    return answer(id, result, call);
   }
 
   /** The request with which the saga pays the open order. */
@@ -184,75 +176,53 @@ public final class OrderRpcHandler {
         order, how.getInteractive(), BookingRecord.State.STATE_CONFIRMED, choice.cardUse());
   }
 
-  private CompletionStage<BookingCoordinator.Result> place(
+  private BookingCoordinator.Result place(
       Basket basket, BookingCoordinator.BookingRequest payment, CallContext call) {
-    return reads
-        .price(basket, call)
-        .thenCompose(priced -> OrderReads.saga(call).begin(basket.orderId(), priced))
-        .thenCompose(
-            order ->
-                order.isUndecided()
-                    // The rest of the time is for the delivery.
-                    ? bookings.book(payment, call.timeout().multipliedBy(3).dividedBy(4))
-                    : CompletableFuture.completedStage(
-                        OrderProtoMapper.refusalOf(order)
-                            .<BookingCoordinator.Result>map(BookingCoordinator.Refused::new)
-                            .orElseGet(() -> new BookingCoordinator.Booked(order.record()))));
+    var priced = reads.price(basket, call);
+    var order = await(OrderReads.saga(call).begin(basket.orderId(), priced));
+    if (order.isUndecided()) {
+      // The rest of the time is for the delivery.
+      return await(bookings.book(payment, call.timeout().multipliedBy(3).dividedBy(4)));
+    }
+    return OrderProtoMapper.refusalOf(order)
+        .<BookingCoordinator.Result>map(BookingCoordinator.Refused::new)
+        .orElseGet(() -> new BookingCoordinator.Booked(order.record()));
   }
 
   /**
    * The log does not hear of a card that is declined at once, but an order's holds wait for that.
    */
-  private CompletionStage<Order> answer(
-      String id, BookingCoordinator.Result result, CallContext call) {
+  private Order answer(String id, BookingCoordinator.Result result, CallContext call) {
     if (result instanceof BookingCoordinator.Unavailable(var reason, var message)) {
       throw ApiErrors.ofReasonName(reason, message, ApiErrors.RETRY_DELAY);
     }
     var saga = OrderReads.saga(call);
-    var current =
+    var order =
         result instanceof BookingCoordinator.Refused(var refusal)
-            ? saga.refuse(id, refusal)
-            : ApiErrors.readBack(saga.read(id)).thenApply(Optional::orElseThrow);
-    return current.thenCompose(order -> reads.outcome(order, call));
+            ? await(saga.refuse(id, refusal))
+            : ApiErrors.readBack(() -> await(saga.read(id))).orElseThrow();
+    return reads.outcome(order, call);
   }
 
-  private CompletionStage<Order> cancel(CancelOrderRequest in, CallContext call) {
+  private Order cancel(CancelOrderRequest in, CallContext call) {
     var cancelled = BookingRefusals.orderCancelled(in.getName());
-    return OrderReads.find(in.getName(), call)
-        .thenCompose(order -> stopPayment(order, call))
-        .thenCompose(order -> OrderReads.saga(call).refuse(order.id(), cancelled))
-        .thenCompose(
-            order ->
-                environment
-                    .orElseAfter(
-                        bookings.refund(order.record()),
-                        call.timeout().dividedBy(2),
-                        order.record())
-                    .thenApply(voided -> new StoredOrder(voided, order.attempt(), order.refusal())))
-        .thenCompose(order -> reads.finish(order, call))
-        .exceptionallyCompose(call::stepFailed);
+    var order = OrderReads.find(in.getName(), call);
+    if (order.attempt().isPresent()
+        && !inHalfTheTime(bookings.stopPayment(order.attempt().get()), false, call)) {
+      throw ApiErrors.of(
+          ErrorReason.PROVIDER_UNAVAILABLE,
+          "The payment may still go through, so the order stays open; try again.");
+    }
+    var ended = await(OrderReads.saga(call).refuse(order.id(), cancelled));
+    var voided = inHalfTheTime(bookings.refund(ended.record()), ended.record(), call);
+    return reads.finish(new StoredOrder(voided, ended.attempt(), ended.refusal()), call);
   }
 
-  private CompletionStage<StoredOrder> stopPayment(StoredOrder order, CallContext call) {
-    return order
-        .attempt()
-        .map(
-            open ->
-                environment.orElseAfter(
-                    bookings.stopPayment(open), call.timeout().dividedBy(2), false))
-        .orElse(CompletableFuture.completedFuture(true))
-        .thenApply(
-            isDecided -> {
-              if (!isDecided) {
-                throw ApiErrors.of(
-                    ErrorReason.PROVIDER_UNAVAILABLE,
-                    "The payment may still go through, so the order stays open; try again.");
-              }
-              return order;
-            });
+  private <T> T inHalfTheTime(CompletionStage<T> step, T ifLate, CallContext call) {
+    return await(environment.orElseAfter(step, call.timeout().dividedBy(2), ifLate));
   }
 
-  private CompletionStage<ListOrdersResponse> list(CallContext call) {
+  private ListOrdersResponse list(CallContext call) {
     record Listed(User buyer, StoredOrder order) {}
     var newest = UserBookingsQuery.newestOrders(call.userId(), MAX_LISTED);
     BiFunction<SeatGroupView, User, Stream<Listed>> query =
@@ -265,25 +235,24 @@ public final class OrderRpcHandler {
     var openFirst =
         Comparator.<Listed, Boolean>comparing(each -> !each.order().isOpen())
             .thenComparing(each -> each.order().record(), newest.order());
-    return call.readAsync(
-            BookingName.ORDERS, view -> query.apply(view, call.user().orElseThrow()).toList())
-        .thenCombine(
+    var caller = call.user().orElseThrow();
+    var group = call.seats().groupOf(BookingName.ORDERS);
+    var own = group.read(view -> query.apply(view, caller).toList(), call.timeout());
+    var ofGuests =
+        await(
             buyers
                 .access()
                 .ofGuests(
-                    query, each -> Orders.ref(each.order().id()), openFirst, MAX_LISTED, call),
-            (own, ofGuests) ->
-                Stream.concat(own.stream(), ofGuests.stream()).sorted(openFirst).toList())
-        .thenCompose(
-            orders ->
-                orders.isEmpty()
-                    ? CompletableFuture.completedStage(List.<Order>of())
-                    : reads.read(
-                        call,
-                        mapper ->
-                            orders.stream()
-                                .map(each -> mapper.readBy(each.buyer()).order(each.order()))
-                                .toList()))
-        .thenApply(orders -> ListOrdersResponse.newBuilder().addAllOrders(orders).build());
+                    query, each -> Orders.ref(each.order().id()), openFirst, MAX_LISTED, call));
+    var all = Stream.concat(await(own).stream(), ofGuests.stream()).sorted(openFirst).toList();
+    if (all.isEmpty()) {
+      return ListOrdersResponse.getDefaultInstance();
+    }
+    var orders =
+        reads.read(
+            call,
+            mapper ->
+                all.stream().map(each -> mapper.readBy(each.buyer()).order(each.order())).toList());
+    return ListOrdersResponse.newBuilder().addAllOrders(orders).build();
   }
 }

@@ -1,6 +1,6 @@
 package dev.usher.grpc.order;
 
-import static dev.usher.grpc.order.SeriesRpcHandler.each;
+import static dev.usher.environment.Waiting.await;
 
 import com.google.protobuf.ByteString;
 import com.google.rpc.Code;
@@ -15,7 +15,6 @@ import dev.usher.booking.order.OrderSaga;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
-import dev.usher.grpc.ExceptionMapper;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.account.BookingAccess;
 import dev.usher.grpc.booking.BuyerRules;
@@ -27,7 +26,6 @@ import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CreateHold;
-import dev.usher.seats.proto.DeleteHold;
 import dev.usher.seats.proto.ExpectedAmount;
 import dev.usher.seats.proto.OrderPart;
 import dev.usher.seats.proto.OrderTerms;
@@ -42,10 +40,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -70,44 +64,39 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
     }
   }
 
-  private CompletionStage<Offer> offer(String name, CallContext call) {
-    return SeriesRpcHandler.find(name, "name", call)
-        .thenCompose(series -> keptSeats(series, call).thenApply(kept -> new Offer(series, kept)));
+  private Offer offer(String name, CallContext call) {
+    var series = SeriesRpcHandler.find(name, "name", call);
+    return new Offer(series, keptSeats(series, call));
   }
 
-  private CompletionStage<List<String>> keptSeats(SeriesRecord series, CallContext call) {
+  private List<String> keptSeats(SeriesRecord series, CallContext call) {
     var oldId = series.getRenewedSeriesId();
     if (call.user().isEmpty() || reads.clock().millis() >= series.getRenewEndTimeMillis()) {
-      return CompletableFuture.completedStage(List.of());
+      return List.of();
     }
-    return call.readAsync(
+    var old =
+        call.read(
             BookingName.ORDERS,
-            view -> view.orders().series(oldId).orElse(SeriesRecord.getDefaultInstance()))
-        .thenCompose(old -> each(old.getEventIdsList(), id -> ownBookings(id, call)))
-        .thenApply(
-            found ->
-                found.stream()
-                    .flatMap(List::stream)
-                    .filter(booking -> booking.getSeriesId().equals(oldId))
-                    .collect(Collectors.groupingBy(BookingRecord::getUserId))
-                    .values()
-                    .stream()
-                    .flatMap(own -> Subscriptions.seatsOf(own).stream())
-                    .distinct()
-                    .sorted()
-                    .toList());
+            view -> view.orders().series(oldId).orElse(SeriesRecord.getDefaultInstance()));
+    return old.getEventIdsList().stream()
+        .flatMap(id -> ownBookings(id, call))
+        .filter(booking -> booking.getSeriesId().equals(oldId))
+        .collect(Collectors.groupingBy(BookingRecord::getUserId))
+        .values()
+        .stream()
+        .flatMap(own -> Subscriptions.seatsOf(own).stream())
+        .distinct()
+        .sorted()
+        .toList();
   }
 
   /** With those that the counter or an import has made for the caller's confirmed address. */
-  private CompletionStage<List<BookingRecord>> ownBookings(String eventId, CallContext call) {
+  private Stream<BookingRecord> ownBookings(String eventId, CallContext call) {
     var query = UserBookingsQuery.oldest(call.userId(), MAX_BOOKINGS).atEvent(eventId);
-    return call.readAsync(eventId, view -> view.bookingsOf(query))
-        .thenCombine(
-            buyers.access().ofGuests(query, call),
-            (own, ofGuests) ->
-                Stream.concat(
-                        own.stream(), ofGuests.stream().map(BookingAccess.UserBooking::booking))
-                    .toList());
+    var own = call.seats().groupOf(eventId).read(view -> view.bookingsOf(query), call.timeout());
+    var ofGuests = await(buyers.access().ofGuests(query, call));
+    return Stream.concat(
+        await(own).stream(), ofGuests.stream().map(BookingAccess.UserBooking::booking));
   }
 
   private static List<String> chosen(List<String> names, SeriesRecord series, CallContext call) {
@@ -123,34 +112,30 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
     return ids.isEmpty() ? series.getEventIdsList() : ids;
   }
 
-  CompletionStage<SeriesSeats> seats(GetSeriesSeatsRequest in, CallContext call) {
-    return offer(in.getName(), call)
-        .thenCompose(
-            offer ->
-                each(chosen(in.getEventsList(), offer.series(), call), id -> Hall.read(id, call))
-                    .thenApply(
-                        halls -> {
-                          var open = Hall.inAll(halls, offer::has);
-                          var taken = new BitSet();
-                          halls.getFirst().seats().stream()
-                              .filter(seat -> !open.contains(seat.seatId()))
-                              .forEach(seat -> taken.set(seat.position()));
-                          var answer =
-                              SeriesSeats.newBuilder()
-                                  .addAllKeptSeatIds(
-                                      offer.kept().stream().filter(open::contains).toList());
-                          answer
-                              .getMapBuilder()
-                              .setSeatingPlan(ResourceNames.seatingPlan(halls.getFirst().planId()))
-                              .setBooked(ByteString.copyFrom(taken.toByteArray()));
-                          return answer.build();
-                        }));
+  SeriesSeats seats(GetSeriesSeatsRequest in, CallContext call) {
+    var offer = offer(in.getName(), call);
+    var eventIds = chosen(in.getEventsList(), offer.series(), call);
+    var halls = eventIds.stream().map(id -> Hall.read(id, call)).toList();
+    var open = Hall.inAll(halls, offer::has);
+    var taken = new BitSet();
+    halls.getFirst().seats().stream()
+        .filter(seat -> !open.contains(seat.seatId()))
+        .forEach(seat -> taken.set(seat.position()));
+    var answer =
+        SeriesSeats.newBuilder()
+            .addAllKeptSeatIds(offer.kept().stream().filter(open::contains).toList());
+    answer
+        .getMapBuilder()
+        .setSeatingPlan(ResourceNames.seatingPlan(halls.getFirst().planId()))
+        .setBooked(ByteString.copyFrom(taken.toByteArray()));
+    return answer.build();
   }
 
   /** The seats of one date. */
   record Hall(SeatGroupView.Event event, String planId, List<SeatGroupView.Seat> seats) {
-    static CompletionStage<Hall> read(String eventId, CallContext call) {
-      return call.readAsync(
+    static Hall read(String eventId, CallContext call) {
+      var found =
+          call.read(
               eventId,
               view ->
                   view.event(eventId)
@@ -158,9 +143,8 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
                       .flatMap(
                           event ->
                               view.seatMap(eventId)
-                                  .map(map -> new Hall(event, map.planId(), view.seats(eventId)))))
-          .thenApply(
-              found -> found.orElseThrow(() -> ApiErrors.notFound(ResourceNames.event(eventId))));
+                                  .map(map -> new Hall(event, map.planId(), view.seats(eventId)))));
+      return found.orElseThrow(() -> ApiErrors.notFound(ResourceNames.event(eventId)));
     }
 
     /** The ids of the seats that fit at every date. */
@@ -175,7 +159,7 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
     }
   }
 
-  CompletionStage<Order> hold(HoldSeriesRequest in, CallContext call) {
+  Order hold(HoldSeriesRequest in, CallContext call) {
     call.checkWithRequestId();
     var role = in.getAtCounter() ? Role.BOX_OFFICE : Role.CUSTOMER;
     if (!call.has(role)) {
@@ -184,22 +168,25 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
           "Only the box office holds seats at_counter, and only customers without it.",
           Map.of("roles", role.name()));
     }
-    return offer(in.getName(), call)
-        .thenCompose(
-            offer -> {
-              var holds = parse(in, offer, call);
-              if (!in.getAtCounter()) {
-                requireOnSale(offer, holds);
-              }
-              var counted = new AtomicInteger();
-              return each(
-                      holds,
-                      hold ->
-                          propose(hold, in.getAtCounter(), call)
-                              .thenApply(held -> counted.addAndGet(seatCount(hold))))
-                  .thenCompose(held -> quote(holds, in.getAtCounter(), call))
-                  .exceptionallyCompose(failure -> giveBack(holds, counted.get(), failure, call));
-            });
+    var offer = offer(in.getName(), call);
+    var holds = parse(in, offer, call);
+    if (!in.getAtCounter()) {
+      requireOnSale(offer, holds);
+    }
+    int heldSeats = 0;
+    try {
+      for (var hold : holds) {
+        propose(hold, in.getAtCounter(), call);
+        heldSeats += seatCount(hold);
+      }
+      return quote(holds, in.getAtCounter(), call);
+    } catch (ApiErrors.CallException error) {
+      // A call that is to be repeated keeps its holds.
+      if (error.reason().code() != Code.UNAVAILABLE) {
+        giveBack(holds, heldSeats, call);
+      }
+      throw error;
+    }
   }
 
   /** In the order of the series, so that one of two rivals gets all dates. */
@@ -271,33 +258,33 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
    * It needs no request key: a live hold is found by its id, and one that was given back is made
    * anew.
    */
-  private CompletionStage<SeatOutcome.Applied> propose(
-      CreateHold hold, boolean atCounter, CallContext call) {
-    Function<SeatOutcome, SeatOutcome.Applied> require =
-        outcome -> {
-          if (outcome instanceof SeatOutcome.Refused refused) {
-            throw ApiErrors.refusal(OrderSaga.naming(partOf(hold), refused.refusal()));
-          }
-          return ApiErrors.requireApplied(
-              outcome, call.seats().groupOf(hold.getEventId()).leader());
-        };
+  private void propose(CreateHold hold, boolean atCounter, CallContext call) {
+    var spelled = await(SeatRequests.spell(hold.toBuilder(), call));
+    if (atCounter) {
+      var command = SeatCommand.newBuilder().setHoldAtCounter(spelled).build();
+      requireHeld(hold, await(call.seats().propose("", command, call.timeout())), call);
+    } else {
+      await(
+          buyers.hold(
+              spelled.toBuilder(),
+              seatCount(hold),
+              call,
+              marked ->
+                  call.start(
+                      () ->
+                          requireHeld(
+                              hold,
+                              await(buyers.turns().hold("", marked, call.timeout())),
+                              call))));
+    }
+  }
 
-    return SeatRequests.spell(hold.toBuilder(), call)
-        .thenCompose(
-            spelled ->
-                atCounter
-                    ? call.seats()
-                        .propose(
-                            "",
-                            SeatCommand.newBuilder().setHoldAtCounter(spelled).build(),
-                            call.timeout())
-                        .thenApply(require)
-                    : buyers.hold(
-                        spelled.toBuilder(),
-                        seatCount(hold),
-                        call,
-                        command ->
-                            buyers.turns().hold("", command, call.timeout()).thenApply(require)));
+  private static SeatOutcome.Applied requireHeld(
+      CreateHold hold, SeatOutcome outcome, CallContext call) {
+    if (outcome instanceof SeatOutcome.Refused refused) {
+      throw ApiErrors.refusal(OrderSaga.naming(partOf(hold), refused.refusal()));
+    }
+    return ApiErrors.requireApplied(outcome, call.seats().groupOf(hold.getEventId()).leader());
   }
 
   private static int seatCount(CreateHold hold) {
@@ -313,8 +300,7 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
         .build();
   }
 
-  private CompletionStage<Order> quote(
-      List<CreateHold> holds, boolean atCounter, CallContext call) {
+  private Order quote(List<CreateHold> holds, boolean atCounter, CallContext call) {
     var wanted =
         OrderTerms.newBuilder()
             .addAllParts(holds.stream().map(SeriesHolds::partOf).toList())
@@ -331,29 +317,19 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
         call);
   }
 
-  /** What cannot be given back now expires. A call that is to be repeated keeps its holds. */
-  private CompletionStage<Order> giveBack(
-      List<CreateHold> holds, int countedSeats, Throwable failure, CallContext call) {
-    boolean isRefused =
-        ExceptionMapper.unwrap(failure) instanceof ApiErrors.CallException error
-            && error.reason().code() != Code.UNAVAILABLE;
-    if (isRefused && countedSeats > 0) {
-      buyers.seatsRefused(countedSeats, call);
+  /** What cannot be given back now expires. */
+  private void giveBack(List<CreateHold> holds, int heldSeats, CallContext call) {
+    if (heldSeats > 0) {
+      buyers.seatsRefused(heldSeats, call);
     }
-    return each(
-            isRefused ? holds : List.<CreateHold>of(),
-            hold ->
-                call.seats()
-                    .propose(
-                        "",
-                        SeatCommand.newBuilder()
-                            .setDeleteHold(
-                                DeleteHold.newBuilder()
-                                    .setEventId(hold.getEventId())
-                                    .setHoldId(hold.getHoldId())
-                                    .setUserId(hold.getUserId()))
-                            .build(),
-                        call.timeout()))
-        .thenCompose(deleted -> CompletableFuture.failedStage(failure));
+    for (var hold : holds) {
+      var command = SeatCommand.newBuilder();
+      command
+          .getDeleteHoldBuilder()
+          .setEventId(hold.getEventId())
+          .setHoldId(hold.getHoldId())
+          .setUserId(hold.getUserId());
+      await(call.seats().propose("", command.build(), call.timeout()));
+    }
   }
 }

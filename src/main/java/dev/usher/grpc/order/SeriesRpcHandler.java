@@ -1,5 +1,7 @@
 package dev.usher.grpc.order;
 
+import static dev.usher.environment.Waiting.await;
+
 import com.google.protobuf.Empty;
 import dev.usher.api.order.v1.DeleteSeriesRequest;
 import dev.usher.api.order.v1.ListSeriesRequest;
@@ -16,7 +18,6 @@ import dev.usher.grpc.RpcRegistry;
 import dev.usher.grpc.booking.BuyerRules;
 import dev.usher.grpc.ledger.ScanPool;
 import dev.usher.seats.SeatGroupView;
-import dev.usher.seats.proto.Done;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeriesRecord;
 import dev.usher.seats.proto.SetSeries;
@@ -24,8 +25,6 @@ import dev.usher.ticket.BookingName;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /** Defines and lists series. */
@@ -41,17 +40,17 @@ public final class SeriesRpcHandler {
       ScanPool scans,
       InstantSource clock) {
     var holds = new SeriesHolds(buyers, new OrderReads(vouchers, clock));
-    rpcs.unaryAsync(SeriesServiceGrpc.getSaveSeriesMethod(), SeriesRpcHandler::save);
-    rpcs.unaryAsync(SeriesServiceGrpc.getDeleteSeriesMethod(), SeriesRpcHandler::delete);
-    rpcs.unaryAsync(SeriesServiceGrpc.getListSeriesMethod(), SeriesRpcHandler::list);
-    rpcs.expensiveAsync(SeriesServiceGrpc.getGetSeriesSeatsMethod(), holds::seats);
-    rpcs.unaryAsync(SeriesServiceGrpc.getHoldSeriesMethod(), holds::hold);
-    rpcs.unaryAsync(
+    rpcs.unary(SeriesServiceGrpc.getSaveSeriesMethod(), SeriesRpcHandler::save);
+    rpcs.unary(SeriesServiceGrpc.getDeleteSeriesMethod(), SeriesRpcHandler::delete);
+    rpcs.unary(SeriesServiceGrpc.getListSeriesMethod(), SeriesRpcHandler::list);
+    rpcs.expensive(SeriesServiceGrpc.getGetSeriesSeatsMethod(), holds::seats);
+    rpcs.unary(SeriesServiceGrpc.getHoldSeriesMethod(), holds::hold);
+    rpcs.unary(
         SeriesServiceGrpc.getRenewSeriesMethod(),
-        (in, call) -> scans.run(() -> Subscribers.renew(in, call)));
-    rpcs.unaryAsync(
+        (in, call) -> await(scans.run(() -> Subscribers.renew(in, call))));
+    rpcs.unary(
         SeriesServiceGrpc.getListSubscribersMethod(),
-        (in, call) -> scans.run(() -> Subscribers.list(in, call)));
+        (in, call) -> await(scans.run(() -> Subscribers.list(in, call))));
   }
 
   private static boolean seesAll(CallContext call) {
@@ -63,96 +62,65 @@ public final class SeriesRpcHandler {
         && series.getEventIdsList().stream().allMatch(call.eventsInScope());
   }
 
-  public static CompletionStage<SeriesRecord> find(String name, String field, CallContext call) {
+  public static SeriesRecord find(String name, String field, CallContext call) {
     var id = ResourceNames.parse(name, "series", field, call.fields());
-    return call.readAsync(BookingName.ORDERS, view -> view.orders().series(id))
-        .thenApply(
-            found ->
-                found
-                    .filter(series -> isVisible(series, call))
-                    .orElseThrow(() -> ApiErrors.notFound(name)));
+    return call.read(BookingName.ORDERS, view -> view.orders().series(id))
+        .filter(series -> isVisible(series, call))
+        .orElseThrow(() -> ApiErrors.notFound(name));
   }
 
-  /** Takes a step for each item, one after the other, and stops at the first that fails. */
-  static <T, R> CompletionStage<List<R>> each(List<T> items, Function<T, CompletionStage<R>> step) {
-    var results = new ArrayList<R>();
-    CompletionStage<?> all = CompletableFuture.completedStage(results);
-    for (var item : items) {
-      all = all.thenCompose(before -> step.apply(item)).thenAccept(results::add);
-    }
-    return all.thenApply(done -> results);
-  }
-
-  static CompletionStage<Done> propose(String key, SetSeries.Builder command, CallContext call) {
-    return call.proposeAsync(
+  static void propose(String key, SetSeries.Builder command, CallContext call) {
+    call.propose(
         call.seats().groupOf(BookingName.ORDERS),
         key,
         SeatCommand.newBuilder().setSetSeries(command).build());
   }
 
-  private static CompletionStage<Series> save(SaveSeriesRequest in, CallContext call) {
+  private static Series save(SaveSeriesRequest in, CallContext call) {
     var series = SeriesMapper.parse(in.getSeries(), call.fields());
     call.checkWithRequestId();
-    return each(
-            List.copyOf(series.getEventIdsList()),
-            id ->
-                call.readAsync(id, view -> view.event(id))
-                    .thenApply(
-                        found ->
-                            found.orElseThrow(() -> ApiErrors.notFound(ResourceNames.event(id)))))
-        .thenAccept(events -> SeriesMapper.fit(series, events, call.fields()))
-        .thenCompose(
-            fitted ->
-                call.readAsync(
-                    BookingName.ORDERS,
-                    view ->
-                        view.orders()
-                            .series(series.getSeriesId())
-                            .orElse(SeriesRecord.getDefaultInstance())))
-        .thenCompose(
-            old ->
-                propose(
-                    call.requestKey(),
-                    SetSeries.newBuilder()
-                        .setSeries(
-                            series
-                                .setRenewedSeriesId(old.getRenewedSeriesId())
-                                .setRenewEndTimeMillis(old.getRenewEndTimeMillis())),
-                    call))
-        .thenCompose(
-            saved -> ApiErrors.readBack(find(in.getSeries().getName(), "series.name", call)))
-        .thenApply(saved -> SeriesMapper.toProto(saved, true));
+    var events = new ArrayList<SeatGroupView.Event>();
+    for (var id : series.getEventIdsList()) {
+      var event = call.read(id, view -> view.event(id));
+      events.add(event.orElseThrow(() -> ApiErrors.notFound(ResourceNames.event(id))));
+    }
+    SeriesMapper.fit(series, events, call.fields());
+    var old =
+        call.read(BookingName.ORDERS, view -> view.orders().series(series.getSeriesId()))
+            .orElse(SeriesRecord.getDefaultInstance());
+    series.setRenewedSeriesId(old.getRenewedSeriesId());
+    series.setRenewEndTimeMillis(old.getRenewEndTimeMillis());
+    propose(call.requestKey(), SetSeries.newBuilder().setSeries(series), call);
+    var saved = ApiErrors.readBack(() -> find(in.getSeries().getName(), "series.name", call));
+    return SeriesMapper.toProto(saved, true);
   }
 
-  private static CompletionStage<Empty> delete(DeleteSeriesRequest in, CallContext call) {
-    return find(in.getName(), "name", call)
-        .thenCompose(
-            series -> propose("", SetSeries.newBuilder().setSeries(series).setDeletes(true), call))
-        .thenApply(done -> Empty.getDefaultInstance());
+  private static Empty delete(DeleteSeriesRequest in, CallContext call) {
+    var series = find(in.getName(), "name", call);
+    propose("", SetSeries.newBuilder().setSeries(series).setDeletes(true), call);
+    return Empty.getDefaultInstance();
   }
 
-  private static CompletionStage<ListSeriesResponse> list(ListSeriesRequest in, CallContext call) {
+  private static ListSeriesResponse list(ListSeriesRequest in, CallContext call) {
     var pages = new Paginator("ListSeries", PAGE_SIZE, PAGE_SIZE);
     var window = pages.window(in.getPageSize(), in.getPageToken(), call.fields());
     Function<SeatGroupView, List<SeriesRecord>> query = view -> view.orders().allSeries();
-    return (seesAll(call)
-            ? call.readAsync(BookingName.ORDERS, query)
-            : call.seats().groupOf(BookingName.ORDERS).readStale(query))
-        .thenApply(
-            all -> {
-              var page =
-                  pages.page(
-                      all.stream().filter(series -> isVisible(series, call)).toList(),
-                      window,
-                      series -> series.getSeriesId().compareTo(window.after()) > 0,
-                      SeriesRecord::getSeriesId);
-              return ListSeriesResponse.newBuilder()
-                  .addAllSeries(
-                      page.items().stream()
-                          .map(series -> SeriesMapper.toProto(series, seesAll(call)))
-                          .toList())
-                  .setNextPageToken(page.nextToken())
-                  .build();
-            });
+    var all =
+        seesAll(call)
+            ? call.read(BookingName.ORDERS, query)
+            : call.readStale(BookingName.ORDERS, query);
+    var page =
+        pages.page(
+            all.stream().filter(series -> isVisible(series, call)).toList(),
+            window,
+            series -> series.getSeriesId().compareTo(window.after()) > 0,
+            SeriesRecord::getSeriesId);
+    return ListSeriesResponse.newBuilder()
+        .addAllSeries(
+            page.items().stream()
+                .map(series -> SeriesMapper.toProto(series, seesAll(call)))
+                .toList())
+        .setNextPageToken(page.nextToken())
+        .build();
   }
 }

@@ -1,7 +1,5 @@
 package dev.usher.grpc.order;
 
-import static dev.usher.grpc.ledger.ScanPool.await;
-
 import com.google.common.collect.Lists;
 import dev.usher.api.order.v1.ListSubscribersRequest;
 import dev.usher.api.order.v1.ListSubscribersResponse;
@@ -28,7 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Finds the subscribers of a series in its events' bookings, and keeps their seats. It blocks. */
+/** Finds the subscribers of a series in its events' bookings, and keeps their seats. */
 final class Subscribers {
   private static final int BOOKINGS_PER_READ = 500;
   private static final int PAGE_SIZE = 5_000;
@@ -62,9 +60,8 @@ final class Subscribers {
 
   private static List<BookingRecord> page(String eventId, String afterId, CallContext call) {
     ScanPool.requireWanted(call);
-    return await(
-            call.readAsync(
-                eventId, view -> view.bookingsAfter(eventId, afterId, BOOKINGS_PER_READ)))
+    return call
+        .read(eventId, view -> view.bookingsAfter(eventId, afterId, BOOKINGS_PER_READ))
         .stream()
         .filter(booking -> booking.getEventId().equals(eventId))
         .toList();
@@ -73,14 +70,13 @@ final class Subscribers {
   static ListSubscribersResponse list(ListSubscribersRequest in, CallContext call) {
     var pages = new Paginator("ListSubscribers " + in.getName(), PAGE_SIZE, PAGE_SIZE);
     var window = pages.window(in.getPageSize(), in.getPageToken(), call.fields());
-    var all = bookings(await(SeriesRpcHandler.find(in.getName(), "name", call)), call);
+    var all = bookings(SeriesRpcHandler.find(in.getName(), "name", call), call);
     var page =
         pages.pageOfNext(
             List.copyOf(all.tailMap(window.after(), false).entrySet()), window, Map.Entry::getKey);
     var users =
-        await(
-                call.readDirectoryAsync(
-                    view -> page.items().stream().map(own -> view.user(own.getKey())).toList()))
+        call.readDirectory(
+                view -> page.items().stream().map(own -> view.user(own.getKey())).toList())
             .iterator();
     var answer = ListSubscribersResponse.newBuilder().setNextPageToken(page.nextToken());
     for (var own : page.items()) {
@@ -106,12 +102,12 @@ final class Subscribers {
 
   static RenewSeriesResponse renew(RenewSeriesRequest in, CallContext call) {
     long endMs = SeriesMapper.millis(in.getRenewEndTime(), "renew_end_time", call.fields());
-    var series = await(SeriesRpcHandler.find(in.getName(), "name", call));
-    var old = await(SeriesRpcHandler.find(in.getRenewedSeries(), "renewed_series", call));
+    var series = SeriesRpcHandler.find(in.getName(), "name", call);
+    var old = SeriesRpcHandler.find(in.getRenewedSeries(), "renewed_series", call);
     if (!series.getSameSeat() || !old.getSameSeat() || series.equals(old)) {
       call.fields().add("renewed_series", "must be another series, and both must have same_seat");
     }
-    if (endMs <= await(call.readAsync(BookingName.ORDERS, SeatGroupView::timeMs))) {
+    if (endMs <= call.read(BookingName.ORDERS, SeatGroupView::timeMs)) {
       call.fields().add("renew_end_time", "must be in the future");
     }
     var label = Subscriptions.renewalBlock(series.getSeriesId());
@@ -123,7 +119,7 @@ final class Subscribers {
             .toList();
     var dates =
         series.getEventIdsList().stream()
-            .map(id -> await(SeriesHolds.Hall.read(id, call)))
+            .map(id -> SeriesHolds.Hall.read(id, call))
             .filter(hall -> !hall.event().row().hasCancellation())
             .toList();
     var open =
@@ -142,18 +138,12 @@ final class Subscribers {
                 .setLabel(label)
                 .setReleaseTimeMillis(endMs)
                 .setSelection(SeatSelection.newBuilder().addAllSeatIds(seatIds));
-        await(call.proposeAsync("", SeatCommand.newBuilder().setBlockSeats(block).build()));
+        call.propose("", SeatCommand.newBuilder().setBlockSeats(block).build());
       }
     }
-    await(
-        SeriesRpcHandler.propose(
-            "",
-            SetSeries.newBuilder()
-                .setSeries(
-                    series.toBuilder()
-                        .setRenewedSeriesId(old.getSeriesId())
-                        .setRenewEndTimeMillis(endMs)),
-            call));
+    var renewing =
+        series.toBuilder().setRenewedSeriesId(old.getSeriesId()).setRenewEndTimeMillis(endMs);
+    SeriesRpcHandler.propose("", SetSeries.newBuilder().setSeries(renewing), call);
     return RenewSeriesResponse.newBuilder()
         .setKeptCount(kept.size())
         .addAllTakenSeatIds(theirs.stream().filter(id -> !open.contains(id)).toList())

@@ -13,7 +13,6 @@ import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.VoucherRecord;
 import dev.usher.ticket.BookingName;
 import dev.usher.ticket.BookingNumber;
-import java.util.concurrent.CompletionStage;
 
 /** Tells what has happened to a voucher, from the ledger. */
 final class VoucherHistories {
@@ -21,22 +20,20 @@ final class VoucherHistories {
 
   private VoucherHistories() {}
 
-  static CompletionStage<VoucherHistory> of(VoucherStatus status, long nowMs, CallContext call) {
+  static VoucherHistory of(VoucherStatus status, long nowMs, CallContext call) {
     var voucher = status.record();
-    return call.readAsync(
+    var all =
+        call.read(
             BookingName.ORDERS,
-            view -> view.ledger().ofBooking(BookingName.ORDERS, voucher.getVoucherId()))
-        .thenApply(all -> all.subList(Math.max(0, all.size() - MAX_ENTRIES), all.size()))
-        .thenCompose(
-            last ->
-                call.readDirectoryAsync(
-                    people -> last.stream().map(record -> entry(record, voucher, people)).toList()))
-        .thenApply(
-            entries ->
-                VoucherHistory.newBuilder()
-                    .setVoucher(OrderProtoMapper.voucher(status, nowMs))
-                    .addAllEntries(entries)
-                    .build());
+            view -> view.ledger().ofBooking(BookingName.ORDERS, voucher.getVoucherId()));
+    var last = all.subList(Math.max(0, all.size() - MAX_ENTRIES), all.size());
+    var entries =
+        call.readDirectory(
+            people -> last.stream().map(record -> entry(record, voucher, people)).toList());
+    return VoucherHistory.newBuilder()
+        .setVoucher(OrderProtoMapper.voucher(status, nowMs))
+        .addAllEntries(entries)
+        .build();
   }
 
   private static VoucherHistory.Entry entry(

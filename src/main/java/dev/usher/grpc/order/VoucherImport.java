@@ -1,6 +1,6 @@
 package dev.usher.grpc.order;
 
-import static dev.usher.grpc.ledger.ScanPool.await;
+import static dev.usher.environment.Waiting.await;
 
 import com.google.common.collect.Lists;
 import dev.usher.api.order.v1.ImportVouchersRequest;
@@ -22,26 +22,22 @@ import dev.usher.upload.proto.VouchersJob;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 
 /** Checks a whole file of vouchers, and then makes the new ones, some in each log entry. */
 record VoucherImport(VoucherLookup vouchers, UploadCalls uploads, ScanPool pool, Clock clock) {
 
-  CompletionStage<ImportVouchersResponse> run(ImportVouchersRequest in, CallContext call) {
+  ImportVouchersResponse run(ImportVouchersRequest in, CallContext call) {
     var job = VouchersJob.newBuilder().putAllAnswers(in.getAnswersMap());
     try {
       job.setCurrency(AmountReader.currency(in.getCurrencyCode()));
     } catch (InvalidTextException e) {
       call.fields().add("currency_code", e);
     }
-    return call.readDirectoryAsync(view -> view.house().zone(clock.getZone()))
-        .thenCompose(zone -> uploads.vouchers(in.getFile(), job.setTimeZone(zone.getId()).build()))
-        .thenCompose(
-            file ->
-                file.getReport().getQuestionsCount() > 0
-                    ? CompletableFuture.completedStage(file.getReport())
-                    : pool.run(() -> add(file, job.getCurrency(), in.getValidateOnly(), call)));
+    var zone = call.readDirectory(view -> view.house().zone(clock.getZone()));
+    var file = await(uploads.vouchers(in.getFile(), job.setTimeZone(zone.getId()).build()));
+    return file.getReport().getQuestionsCount() > 0
+        ? file.getReport()
+        : await(pool.run(() -> add(file, job.getCurrency(), in.getValidateOnly(), call)));
   }
 
   private ImportVouchersResponse add(
@@ -51,7 +47,7 @@ record VoucherImport(VoucherLookup vouchers, UploadCalls uploads, ScanPool pool,
         Math.max(
             0,
             SeatLimits.MAX_VOUCHERS
-                - await(call.readAsync(BookingName.ORDERS, view -> view.orders().voucherCount())));
+                - call.read(BookingName.ORDERS, view -> view.orders().voucherCount()));
     var added = findNew(file.getLinesList(), currency, report, call);
     if (added.size() > room) {
       call.fields()
@@ -75,7 +71,7 @@ record VoucherImport(VoucherLookup vouchers, UploadCalls uploads, ScanPool pool,
     for (var some : Lists.partition(added, SeatLimits.MAX_VOUCHERS_PER_ENTRY)) {
       var command = SeatCommand.newBuilder();
       command.getIssueVouchersBuilder().setStaffUserId(call.userId()).addAllVouchers(some);
-      await(call.proposeAsync(call.seats().groupOf(BookingName.ORDERS), "", command.build()));
+      call.propose(call.seats().groupOf(BookingName.ORDERS), "", command.build());
     }
     return report.setImported(true).build();
   }
@@ -86,19 +82,15 @@ record VoucherImport(VoucherLookup vouchers, UploadCalls uploads, ScanPool pool,
       String currency,
       ImportVouchersResponse.Builder report,
       CallContext call) {
-    var codes = await(vouchers.codes(call));
+    var codes = vouchers.codes(call);
     var added = new ArrayList<VoucherRecord>();
     for (var some : Lists.partition(lines, SeatLimits.MAX_VOUCHERS_PER_ENTRY)) {
       ScanPool.requireWanted(call);
       var found =
-          await(
-              call.seats()
-                  .groupOf(BookingName.ORDERS)
-                  .readStale(
-                      view ->
-                          some.stream()
-                              .map(line -> codes.find(line.getCode(), view.orders()))
-                              .toList()));
+          call.readStale(
+              BookingName.ORDERS,
+              view ->
+                  some.stream().map(line -> codes.find(line.getCode(), view.orders())).toList());
       for (int i = 0; i < some.size(); i++) {
         var line = some.get(i);
         var known = found.get(i).map(VoucherStatus::record).orElse(null);

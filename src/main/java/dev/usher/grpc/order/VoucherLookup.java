@@ -1,5 +1,7 @@
 package dev.usher.grpc.order;
 
+import static dev.usher.environment.Waiting.await;
+
 import dev.usher.auth.AuthActorMessages.Principal;
 import dev.usher.auth.Role;
 import dev.usher.auth.link.LinkSigners;
@@ -14,28 +16,25 @@ import dev.usher.seats.booking.VoucherStatus;
 import dev.usher.ticket.BookingName;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 
 /** Finds vouchers by their codes. Every entrance passes here, so that wrong ones are counted. */
 public record VoucherLookup(LinkSigners signers, CallLimiter limits) {
   static final int MAX_CODE_LENGTH = 100;
 
-  CompletionStage<VoucherCodes> codes(CallContext call) {
+  /** Makes checking the limit and counting a guess one step. */
+  private static final Object GUESSES = new Object();
+
+  VoucherCodes codes(CallContext call) {
     ApiErrors.requireSupported(ClusterFeature.GUESTS.isOn(call.directory().replica()));
-    return signers
-        .get(call.timeout())
-        .thenApply(
-            signer ->
-                new VoucherCodes(
-                    signer.orElseThrow(
-                        () -> ApiErrors.noLeader(call.directory().replica().leader()))));
+    var signer = await(signers.get(call.timeout()));
+    return new VoucherCodes(
+        signer.orElseThrow(() -> ApiErrors.noLeader(call.directory().replica().leader())));
   }
 
   /** Fails with VOUCHER_UNKNOWN at the first wrong code. */
-  CompletionStage<List<VoucherStatus>> find(List<String> typed, CallContext call) {
+  List<VoucherStatus> find(List<String> typed, CallContext call) {
     if (typed.isEmpty()) {
-      return CompletableFuture.completedStage(List.of());
+      return List.of();
     }
     // These people can list all vouchers. An API key may pass on the guesses of others.
     boolean seesAll =
@@ -43,27 +42,22 @@ public record VoucherLookup(LinkSigners signers, CallLimiter limits) {
             && call.principal().apiKey().isEmpty();
     var client = seesAll ? new ClientAddress(call.client().ip(), false) : call.client();
     var userId = call.caller().map(Principal::userId);
-    return codes(call)
-        .thenCompose(
-            codes ->
-                call.readAsync(
-                    BookingName.ORDERS,
-                    view -> typed.stream().map(code -> codes.find(code, view.orders())).toList()))
-        .thenApply(
-            found -> {
-              // After the read, so that guesses which are sent together are limited too.
-              limits
-                  .checkWrongCodes(client, userId)
-                  .ifPresent(
-                      refusal -> {
-                        throw ApiErrors.rateLimited(refusal, "wrongCodes");
-                      });
-              if (found.stream().anyMatch(Optional::isEmpty)) {
-                limits.countWrongCode(client, userId);
-                throw ApiErrors.of(
-                    ErrorReason.VOUCHER_UNKNOWN, "No voucher has this code; check it.");
-              }
-              return found.stream().map(Optional::orElseThrow).toList();
-            });
+    var codes = codes(call);
+    var found =
+        call.read(
+            BookingName.ORDERS,
+            view -> typed.stream().map(code -> codes.find(code, view.orders())).toList());
+    // After the read, so that guesses which are sent together are limited too.
+    synchronized (GUESSES) {
+      var refusal = limits.checkWrongCodes(client, userId);
+      if (refusal.isPresent()) {
+        throw ApiErrors.rateLimited(refusal.get(), "wrongCodes");
+      }
+      if (found.stream().anyMatch(Optional::isEmpty)) {
+        limits.countWrongCode(client, userId);
+        throw ApiErrors.of(ErrorReason.VOUCHER_UNKNOWN, "No voucher has this code; check it.");
+      }
+    }
+    return found.stream().map(Optional::orElseThrow).toList();
   }
 }

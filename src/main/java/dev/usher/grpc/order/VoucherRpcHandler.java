@@ -1,12 +1,16 @@
 package dev.usher.grpc.order;
 
+import static dev.usher.environment.Waiting.await;
+
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.order.v1.ExtendVoucherRequest;
+import dev.usher.api.order.v1.GetVoucherHistoryRequest;
 import dev.usher.api.order.v1.IssueVoucherRequest;
 import dev.usher.api.order.v1.ListVouchersRequest;
 import dev.usher.api.order.v1.ListVouchersResponse;
 import dev.usher.api.order.v1.Voucher;
+import dev.usher.api.order.v1.VoucherHistory;
 import dev.usher.api.order.v1.VoucherServiceGrpc;
 import dev.usher.booking.ResourceIds;
 import dev.usher.error.ErrorReason;
@@ -32,7 +36,6 @@ import java.time.Clock;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -53,28 +56,23 @@ public final class VoucherRpcHandler {
   }
 
   public void register(RpcRegistry rpcs) {
-    rpcs.unaryAsync(VoucherServiceGrpc.getListVouchersMethod(), this::list);
-    rpcs.unaryAsync(
-        VoucherServiceGrpc.getGetVoucherHistoryMethod(),
-        (in, call) ->
-            find(parseName(in.getName(), call), call)
-                .thenCompose(
-                    voucher -> VoucherHistories.of(voucher, reads.clock().millis(), call)));
-    rpcs.unaryAsync(
+    rpcs.unary(VoucherServiceGrpc.getListVouchersMethod(), this::list);
+    rpcs.unary(VoucherServiceGrpc.getGetVoucherHistoryMethod(), this::history);
+    rpcs.unary(
         VoucherServiceGrpc.getShowVoucherCodeMethod(),
         (in, call) -> withCode(parseName(in.getName(), call), call));
     var writes =
         rpcs.requiring(
             call -> ApiErrors.requireSupported(ClusterFeature.ORDERS.isOn(call.seats().all())));
-    writes.unaryAsync(VoucherServiceGrpc.getIssueVoucherMethod(), this::issue);
-    writes.unaryAsync(VoucherServiceGrpc.getExtendVoucherMethod(), this::extend);
-    writes.unaryAsync(
+    writes.unary(VoucherServiceGrpc.getIssueVoucherMethod(), this::issue);
+    writes.unary(VoucherServiceGrpc.getExtendVoucherMethod(), this::extend);
+    writes.unary(
         VoucherServiceGrpc.getVoidVoucherMethod(),
         (in, call) -> change(newChange(in.getName(), in.getReason(), call).setVoided(true), call));
-    writes.unaryAsync(VoucherServiceGrpc.getImportVouchersMethod(), imports::run);
+    writes.unary(VoucherServiceGrpc.getImportVouchersMethod(), imports::run);
   }
 
-  private CompletionStage<ListVouchersResponse> list(ListVouchersRequest in, CallContext call) {
+  private ListVouchersResponse list(ListVouchersRequest in, CallContext call) {
     var query =
         Characters.trim(
             call.fields().limited("query", in.getQuery(), VoucherLookup.MAX_CODE_LENGTH));
@@ -84,22 +82,23 @@ public final class VoucherRpcHandler {
     }
     var found =
         query.isEmpty()
-            ? call.readAsync(BookingName.ORDERS, view -> newest(view.orders(), window))
+            ? call.read(BookingName.ORDERS, view -> newest(view.orders(), window))
             : search(query, call);
-    return found
-        .thenCompose(next -> OrderReads.withDisputes(next, call))
-        .thenApply(
-            next ->
-                PAGES.pageOfNext(
-                    next.stream().map(this::show).toList(),
-                    window,
-                    voucher -> Integer.toString(voucher.getNumber())))
-        .thenApply(
-            page ->
-                ListVouchersResponse.newBuilder()
-                    .addAllVouchers(page.items())
-                    .setNextPageToken(page.nextToken())
-                    .build());
+    var next = OrderReads.withDisputes(found, call);
+    var page =
+        PAGES.pageOfNext(
+            next.stream().map(this::show).toList(),
+            window,
+            voucher -> Integer.toString(voucher.getNumber()));
+    return ListVouchersResponse.newBuilder()
+        .addAllVouchers(page.items())
+        .setNextPageToken(page.nextToken())
+        .build();
+  }
+
+  private VoucherHistory history(GetVoucherHistoryRequest in, CallContext call) {
+    var voucher = find(parseName(in.getName(), call), call);
+    return VoucherHistories.of(voucher, reads.clock().millis(), call);
   }
 
   private static List<VoucherStatus> newest(OrderView view, Paginator.Window window) {
@@ -111,16 +110,16 @@ public final class VoucherRpcHandler {
         .toList();
   }
 
-  private CompletionStage<List<VoucherStatus>> search(String query, CallContext call) {
+  private List<VoucherStatus> search(String query, CallContext call) {
     var number = NUMBER.matcher(query);
     return number.matches()
-        ? call.readAsync(
+        ? call.read(
             BookingName.ORDERS,
             view -> view.orders().voucher(Integer.parseInt(number.group(1))).stream().toList())
         : reads.vouchers().find(List.of(query), call);
   }
 
-  private CompletionStage<Voucher> issue(IssueVoucherRequest in, CallContext call) {
+  private Voucher issue(IssueVoucherRequest in, CallContext call) {
     var id =
         ResourceIds.voucherId(
             call.userId(),
@@ -137,36 +136,30 @@ public final class VoucherRpcHandler {
             BasketRequest.amount(in.getAmount(), "amount", new HashSet<>(), call.fields()))
         .setCurrency(in.getAmount().getCurrencyCode())
         .setExpireTimeMillis(in.hasExpireTime() ? parseExpiry(in.getExpireTime(), call) : 0);
-    return call.proposeAsync(call.seats().groupOf(BookingName.ORDERS), "", command.build())
-        .thenCompose(done -> ApiErrors.readBack(withCode(id, call)))
-        .thenApply(
-            voucher -> {
-              if (!voucher.getInitial().equals(in.getAmount())) {
-                throw ApiErrors.invalidField(
-                    ErrorReason.REQUEST_ID_REUSED,
-                    "request_id",
-                    "was used before with another amount; use a new id");
-              }
-              return voucher;
-            });
+    call.propose(call.seats().groupOf(BookingName.ORDERS), "", command.build());
+    var voucher = ApiErrors.readBack(() -> withCode(id, call));
+    if (!voucher.getInitial().equals(in.getAmount())) {
+      throw ApiErrors.invalidField(
+          ErrorReason.REQUEST_ID_REUSED,
+          "request_id",
+          "was used before with another amount; use a new id");
+    }
+    return voucher;
   }
 
   /** An earlier expiry would let the box office do what only finance may. */
-  private CompletionStage<Voucher> extend(ExtendVoucherRequest in, CallContext call) {
+  private Voucher extend(ExtendVoucherRequest in, CallContext call) {
     long expiryMs = in.hasExpireTime() ? parseExpiry(in.getExpireTime(), call) : 0;
     var change = newChange(in.getName(), in.getReason(), call).setExpireTimeMillis(expiryMs);
-    return find(change.getVoucherId(), call)
-        .thenCompose(
-            voucher -> {
-              if (expiryMs != 0 && !voucher.isExpired(expiryMs)) {
-                call.fields()
-                    .add(
-                        "expire_time",
-                        "is too early: the voucher is valid for longer already",
-                        ViolationCode.EXPIRES_SOONER);
-              }
-              return change(change, call);
-            });
+    var voucher = find(change.getVoucherId(), call);
+    if (expiryMs != 0 && !voucher.isExpired(expiryMs)) {
+      call.fields()
+          .add(
+              "expire_time",
+              "is too early: the voucher is valid for longer already",
+              ViolationCode.EXPIRES_SOONER);
+    }
+    return change(change, call);
   }
 
   private static ChangeVoucher.Builder newChange(String name, String reason, CallContext call) {
@@ -176,28 +169,27 @@ public final class VoucherRpcHandler {
         .setReason(parseReason(reason, call));
   }
 
-  private CompletionStage<Voucher> change(ChangeVoucher.Builder change, CallContext call) {
-    return call.proposeAsync(
-            call.seats().groupOf(BookingName.ORDERS),
-            call.requestKey(),
-            SeatCommand.newBuilder().setChangeVoucher(change).build())
-        .thenCompose(done -> ApiErrors.readBack(find(change.getVoucherId(), call)))
-        .thenApply(this::show);
+  private Voucher change(ChangeVoucher.Builder change, CallContext call) {
+    call.propose(
+        call.seats().groupOf(BookingName.ORDERS),
+        call.requestKey(),
+        SeatCommand.newBuilder().setChangeVoucher(change).build());
+    return show(ApiErrors.readBack(() -> find(change.getVoucherId(), call)));
   }
 
-  private static CompletionStage<VoucherStatus> find(String id, CallContext call) {
-    return call.readAsync(BookingName.ORDERS, view -> view.orders().voucher(id))
-        .thenApply(found -> found.orElseThrow(() -> ApiErrors.notFound(VoucherStatus.name(id))))
-        .thenCompose(voucher -> call.seats().withDispute(voucher, call.timeout()));
+  private static VoucherStatus find(String id, CallContext call) {
+    var found = call.read(BookingName.ORDERS, view -> view.orders().voucher(id));
+    var voucher = found.orElseThrow(() -> ApiErrors.notFound(VoucherStatus.name(id)));
+    return await(call.seats().withDispute(voucher, call.timeout()));
   }
 
   private Voucher show(VoucherStatus voucher) {
     return OrderProtoMapper.voucher(voucher, reads.clock().millis()).build();
   }
 
-  private CompletionStage<Voucher> withCode(String id, CallContext call) {
-    return find(id, call)
-        .thenCompose(voucher -> reads.read(call, mapper -> mapper.withCode(voucher)));
+  private Voucher withCode(String id, CallContext call) {
+    var voucher = find(id, call);
+    return reads.read(call, mapper -> mapper.withCode(voucher));
   }
 
   private static String parseName(String name, CallContext call) {
