@@ -1,5 +1,7 @@
 package dev.usher.grpc.exchange;
 
+import static dev.usher.environment.Waiting.await;
+
 import com.google.protobuf.ByteString;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.exchange.v1.ExchangeServiceGrpc;
@@ -11,7 +13,6 @@ import dev.usher.booking.BookingCoordinator;
 import dev.usher.booking.ResourceIds;
 import dev.usher.booking.exchange.ExchangeOrder;
 import dev.usher.booking.exchange.ExchangeSaga;
-import dev.usher.booking.exchange.ExchangeSaga.Exchanged;
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.environment.Environment;
@@ -47,8 +48,6 @@ import dev.usher.seats.proto.SellTickets;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /** Exchanges tickets, and moves them to other seats. */
@@ -59,12 +58,11 @@ public record ExchangeRpcHandler(
     var rpcs =
         all.requiring(
             call -> ApiErrors.requireSupported(ClusterFeature.BOX_OFFICE.isOn(call.seats().all())));
-    rpcs.unaryAsync(ExchangeServiceGrpc.getMoveTicketMethod(), this::move);
-    rpcs.unaryAsync(ExchangeServiceGrpc.getExchangeTicketsMethod(), this::exchange);
+    rpcs.unary(ExchangeServiceGrpc.getMoveTicketMethod(), this::move);
+    rpcs.unary(ExchangeServiceGrpc.getExchangeTicketsMethod(), this::exchange);
   }
 
-  private CompletionStage<ExchangeTicketsResponse> exchange(
-      ExchangeTicketsRequest in, CallContext call) {
+  private ExchangeTicketsResponse exchange(ExchangeTicketsRequest in, CallContext call) {
     var lock = parseLock(in, call);
     var terms = parseTerms(in, lock.getLock().getNewBooking().getEventId(), call);
     var payment =
@@ -72,57 +70,47 @@ public record ExchangeRpcHandler(
             .filter(ExchangeTicketsRequest::hasTender)
             .map(paid -> TillPayment.parse(paid.getTender(), call.fields()));
     call.check();
-    var shift =
-        payment
-            .map(
-                paid ->
-                    paid.findShift(call)
-                        .thenAccept(ref -> terms.addAllPayments(paid.payments()).setShift(ref)))
-            .orElseGet(() -> CompletableFuture.completedStage(null));
-    return shift
-        .thenCompose(found -> SeatRequests.spell(terms.getSeats().toBuilder(), call))
-        .thenApply(spelled -> new ExchangeOrder(lock, terms.setSeats(spelled).build()))
-        .thenCompose(
-            order ->
-                in.getValidateOnly()
-                    ? preview(order, call)
-                    : passAddress(order, call).thenCompose(passed -> run(order, call)));
+    payment.ifPresent(
+        paid -> terms.addAllPayments(paid.payments()).setShift(await(paid.findShift(call))));
+    var spelled = await(SeatRequests.spell(terms.getSeats().toBuilder(), call));
+    var order = new ExchangeOrder(lock, terms.setSeats(spelled).build());
+    if (in.getValidateOnly()) {
+      return preview(order, call);
+    }
+    passAddress(order, call);
+    return run(order, call);
   }
 
   /**
    * The new booking goes where the old one does, also if its guest has given another address since.
    */
-  private CompletionStage<Void> passAddress(ExchangeOrder order, CallContext call) {
+  private void passAddress(ExchangeOrder order, CallContext call) {
     var old = order.oldBooking();
     var next = order.newBooking();
-    return call.readAsync(
+    var userId =
+        call.read(
             old.getEventId(),
             view ->
-                view.booking(old.getEventId(), old.getBookingId()).map(BookingRecord::getUserId))
-        .thenCompose(userId -> call.readDirectoryAsync(view -> userId.flatMap(view::user)))
-        .thenCompose(
-            buyer -> {
-              var user = buyer.orElse(null);
-              if (user == null) {
-                return CompletableFuture.completedStage(null);
-              }
-              var email = user.addressOf(old.getEventId(), old.getBookingId()).getEmail();
-              // The second holds after a repeated request, whose new booking may have been
-              // redirected since.
-              if (email.equals(user.email())
-                  || !user.addressOf(next.getEventId(), next.getBookingId())
-                      .getEmail()
-                      .equals(user.email())) {
-                return CompletableFuture.completedStage(null);
-              }
-              var command = DirectoryCommand.newBuilder();
-              command
-                  .getSetBookingAddressBuilder()
-                  .setUserId(user.userId())
-                  .setBooking(User.bookingKey(next.getEventId(), next.getBookingId()))
-                  .setEmail(email);
-              return call.proposeAsync("", Bytes.EMPTY, command.build());
-            });
+                view.booking(old.getEventId(), old.getBookingId()).map(BookingRecord::getUserId));
+    var user = call.readDirectory(view -> userId.flatMap(view::user)).orElse(null);
+    if (user == null) {
+      return;
+    }
+    var email = user.addressOf(old.getEventId(), old.getBookingId()).getEmail();
+    // The second holds after a repeated request, whose new booking may have been redirected since.
+    if (email.equals(user.email())
+        || !user.addressOf(next.getEventId(), next.getBookingId())
+            .getEmail()
+            .equals(user.email())) {
+      return;
+    }
+    var command = DirectoryCommand.newBuilder();
+    command
+        .getSetBookingAddressBuilder()
+        .setUserId(user.userId())
+        .setBooking(User.bookingKey(next.getEventId(), next.getBookingId()))
+        .setEmail(email);
+    call.propose("", Bytes.EMPTY, command.build());
   }
 
   private static ExchangeCommand parseLock(ExchangeTicketsRequest in, CallContext call) {
@@ -180,63 +168,44 @@ public record ExchangeRpcHandler(
     return terms;
   }
 
-  private CompletionStage<ExchangeTicketsResponse> preview(ExchangeOrder order, CallContext call) {
-    return read(
+  private ExchangeTicketsResponse preview(ExchangeOrder order, CallContext call) {
+    var locked =
+        read(
             order.oldBooking().getEventId(),
             view -> view.exchanges().previewLock(order.lock(), view.timeMs()),
-            call)
-        .thenCompose(locked -> preview(locked.getBooking(), order.sale(locked.getBooking()), call))
-        .thenApply(sums -> ExchangeTicketsResponse.newBuilder().setSums(sums).build());
-  }
-
-  private CompletionStage<ExchangeSums> preview(
-      BookingRecord old, SellTickets command, CallContext call) {
+            call);
+    var old = locked.getBooking();
+    var command = order.sale(old);
     var choice = command.getSeats();
-    return read(
+    var quote =
+        read(
             choice.getEventId(),
             view -> view.counter().quote(choice, view.revision(), view.timeMs()),
-            call)
-        .thenApply(
-            quote -> {
-              var sale = new ExchangeSale(quote.getHold(), command);
-              var refusal = sale.checkPrice();
-              if (refusal.isPresent()) {
-                throw ApiErrors.refusal(refusal.get());
-              }
-              return sums(sale.price(), choice.getEventId(), old, laterPayout(old, sale.price()));
-            });
+            call);
+    var sale = new ExchangeSale(quote.getHold(), command);
+    var refusal = sale.checkPrice();
+    if (refusal.isPresent()) {
+      throw ApiErrors.refusal(refusal.get());
+    }
+    var sums = sums(sale.price(), choice.getEventId(), old, laterPayout(old, sale.price()));
+    return ExchangeTicketsResponse.newBuilder().setSums(sums).build();
   }
 
-  private CompletionStage<Done> read(
-      String eventId, Function<SeatGroupView, SeatResult> query, CallContext call) {
-    return call.readAsync(eventId, query)
-        .thenApply(
-            result -> {
-              if (result.hasRefusal()) {
-                throw ApiErrors.refusal(result.getRefusal());
-              }
-              return result.getDone();
-            });
+  private Done read(String eventId, Function<SeatGroupView, SeatResult> query, CallContext call) {
+    var result = call.read(eventId, query);
+    if (result.hasRefusal()) {
+      throw ApiErrors.refusal(result.getRefusal());
+    }
+    return result.getDone();
   }
 
-  private CompletionStage<ExchangeTicketsResponse> run(ExchangeOrder order, CallContext call) {
-    return new ExchangeSaga(call.seats(), call.timeout().dividedBy(2))
-        .run(order)
-        .exceptionallyCompose(call::stepFailed)
-        .thenCompose(
-            both ->
-                refund(both.oldBooking(), call)
-                    .thenApply(old -> new Exchanged(old, both.newBooking())))
-        .thenCompose(both -> answer(both, call));
-  }
+  private ExchangeTicketsResponse run(ExchangeOrder order, CallContext call) {
+    var both = await(new ExchangeSaga(call.seats(), call.timeout().dividedBy(2)).run(order));
 
-  /** Tries the refund of a surplus once, and leaves it to recovery if that takes long. */
-  private CompletionStage<BookingRecord> refund(BookingRecord old, CallContext call) {
-    return environment.orElseAfter(bookings.refund(old), call.timeout().dividedBy(2), old);
-  }
-
-  private CompletionStage<ExchangeTicketsResponse> answer(Exchanged both, CallContext call) {
-    var old = both.oldBooking();
+    // Tries the refund of a surplus once, and leaves it to recovery if that takes long.
+    var refund = bookings.refund(both.oldBooking());
+    var old =
+        await(environment.orElseAfter(refund, call.timeout().dividedBy(2), both.oldBooking()));
     var sold = both.newBooking();
     var exchange = Exchanges.find(old, Exchanges.refOf(sold)).orElseThrow();
     var price = ExchangePrice.asSold(sold, exchange);
@@ -248,9 +217,11 @@ public record ExchangeRpcHandler(
         ExchangeTicketsResponse.newBuilder()
             .setOldBooking(HolderViews.of(old, call.userId(), true).orElseThrow())
             .setSums(sums(price, sold.getEventId(), old, payout));
-    return ticketCodes
-        .sign(HolderViews.of(sold, call.userId(), true).orElseThrow(), call.timeout())
-        .thenApply(signed -> response.setNewBooking(signed).build());
+    var signed =
+        await(
+            ticketCodes.sign(
+                HolderViews.of(sold, call.userId(), true).orElseThrow(), call.timeout()));
+    return response.setNewBooking(signed).build();
   }
 
   /** What the old booking will owe at the counter once its tickets are returned. */
@@ -277,7 +248,7 @@ public record ExchangeRpcHandler(
     return sums.build();
   }
 
-  private CompletionStage<Booking> move(MoveTicketRequest in, CallContext call) {
+  private Booking move(MoveTicketRequest in, CallContext call) {
     var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", call.fields());
     var eventId = name.eventId();
     var command =
@@ -297,7 +268,7 @@ public record ExchangeRpcHandler(
       call.fields().add("new_seats", "the tickets have these seats already");
     }
     call.checkWithRequestId();
-    return call.proposeAsync(SeatCommand.newBuilder().setMoveTickets(command).build())
-        .thenApply(done -> HolderViews.of(done.getBooking(), call.userId(), true).orElseThrow());
+    var done = call.propose(SeatCommand.newBuilder().setMoveTickets(command).build());
+    return HolderViews.of(done.getBooking(), call.userId(), true).orElseThrow();
   }
 }
