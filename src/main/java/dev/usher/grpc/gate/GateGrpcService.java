@@ -16,14 +16,13 @@ import dev.usher.grpc.RpcRegistry;
 import dev.usher.grpc.booking.TicketCodeService;
 import dev.usher.grpc.ledger.ScanPool;
 import dev.usher.replica.ClusterFeature;
+import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.proto.KeptScan;
 import dev.usher.ticket.QrCode;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 
 /** Admission to events. */
 public final class GateGrpcService {
@@ -33,7 +32,16 @@ public final class GateGrpcService {
   private static final int MAX_LINK_LENGTH = 700;
 
   private record Conflicts(
-      GateMapper mapper, List<KeptScan> all, boolean isFull, int unlistedCount) {}
+      GateMapper mapper, List<KeptScan> all, boolean isFull, int unlistedCount) {
+    static Conflicts of(String eventId, SeatGroupView view) {
+      var scans = view.scans();
+      return new Conflicts(
+          GateMapper.of(eventId, view),
+          scans.conflicts(eventId),
+          scans.isFull(eventId),
+          scans.unlistedCount(eventId));
+    }
+  }
 
   private final TicketListRpcHandler tickets;
   private final ScanRpcHandler scans;
@@ -46,73 +54,59 @@ public final class GateGrpcService {
   }
 
   public void register(RpcRegistry rpcs) {
-    rpcs.unaryAsync(
+    rpcs.unary(
         GateServiceGrpc.getListGateTicketsMethod(),
         (in, call) -> tickets.list(eventOf(in.getParent(), call), in.getSyncToken(), call));
-    rpcs.unaryAsync(
+    rpcs.unary(
         GateServiceGrpc.getScanTicketMethod(),
         (in, call) -> scans.scan(eventOf(in.getParent(), call), in.getScan(), call));
-    rpcs.unaryAsync(
+    rpcs.unary(
         GateServiceGrpc.getRecordScansMethod(),
         (in, call) -> scans.record(eventOf(in.getParent(), call), in.getScansList(), call));
-    rpcs.unaryAsync(GateServiceGrpc.getUndoScanMethod(), this::undoScan);
-    rpcs.unaryAsync(
+    rpcs.unary(GateServiceGrpc.getUndoScanMethod(), this::undoScan);
+    rpcs.unary(
         GateServiceGrpc.getGetAttendanceMethod(),
         (in, call) -> tickets.count(eventOf(in.getParent(), call), call));
-    rpcs.unaryAsync(
+    rpcs.unary(
         GateServiceGrpc.getListScanConflictsMethod(),
         (in, call) -> conflicts(eventOf(in.getParent(), call), in, call));
-    rpcs.unaryAsync(GateServiceGrpc.getDrawSetupLinkMethod(), this::drawSetupLink);
+    rpcs.unary(GateServiceGrpc.getDrawSetupLinkMethod(), this::drawSetupLink);
   }
 
-  private CompletionStage<GateTicket> undoScan(UndoScanRequest in, CallContext call) {
+  private GateTicket undoScan(UndoScanRequest in, CallContext call) {
     var ticket = ResourceNames.parseTicket(in.getName(), "name", call.fields());
     call.check();
     requireGates(ticket.eventId(), call);
     return scans.undo(ticket, in, call);
   }
 
-  private CompletionStage<DrawSetupLinkResponse> drawSetupLink(
-      DrawSetupLinkRequest in, CallContext call) {
+  private DrawSetupLinkResponse drawSetupLink(DrawSetupLinkRequest in, CallContext call) {
     var uri = call.fields().required("uri", in.getUri(), MAX_LINK_LENGTH);
     call.check();
-    return CompletableFuture.completedStage(
-        DrawSetupLinkResponse.newBuilder().setQrCodeSvg(QrCode.svg(uri)).build());
+    return DrawSetupLinkResponse.newBuilder().setQrCodeSvg(QrCode.svg(uri)).build();
   }
 
-  private CompletionStage<ListScanConflictsResponse> conflicts(
+  private ListScanConflictsResponse conflicts(
       String eventId, ListScanConflictsRequest in, CallContext call) {
     var pages = new Paginator("ListScanConflicts/" + eventId, 100, 1000);
     var window = pages.window(in.getPageSize(), in.getPageToken(), call.fields());
-    return call.readAsync(
-            eventId,
-            view ->
-                view.event(eventId)
-                    .map(
-                        event ->
-                            new Conflicts(
-                                GateMapper.of(eventId, view),
-                                view.scans().conflicts(eventId),
-                                view.scans().isFull(eventId),
-                                view.scans().unlistedCount(eventId))))
-        .thenApply(found -> found.orElseThrow(() -> ApiErrors.notFound(in.getParent())))
-        .thenApply(
-            found -> {
-              var page =
-                  pages.page(
-                      found.all().stream()
-                          .sorted(Comparator.comparingLong(KeptScan::getRecordNumber))
-                          .toList(),
-                      window,
-                      scan -> position(scan).compareTo(window.after()) > 0,
-                      GateGrpcService::position);
-              return ListScanConflictsResponse.newBuilder()
-                  .addAllConflicts(page.items().stream().map(found.mapper()::conflict).toList())
-                  .setNextPageToken(page.nextToken())
-                  .setFull(found.isFull())
-                  .setUnlistedCount(found.unlistedCount())
-                  .build();
-            });
+    var found =
+        call.read(eventId, view -> view.event(eventId).map(event -> Conflicts.of(eventId, view)))
+            .orElseThrow(() -> ApiErrors.notFound(in.getParent()));
+    var page =
+        pages.page(
+            found.all().stream()
+                .sorted(Comparator.comparingLong(KeptScan::getRecordNumber))
+                .toList(),
+            window,
+            scan -> position(scan).compareTo(window.after()) > 0,
+            GateGrpcService::position);
+    return ListScanConflictsResponse.newBuilder()
+        .addAllConflicts(page.items().stream().map(found.mapper()::conflict).toList())
+        .setNextPageToken(page.nextToken())
+        .setFull(found.isFull())
+        .setUnlistedCount(found.unlistedCount())
+        .build();
   }
 
   /** Sorts as the numbers do. */

@@ -1,5 +1,8 @@
 package dev.usher.grpc.gate;
 
+import static dev.usher.environment.Waiting.await;
+
+import com.google.common.collect.Lists;
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.gate.v1.GateTicket;
 import dev.usher.api.gate.v1.RecordScansResponse;
@@ -19,7 +22,6 @@ import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.ScannedTickets;
 import dev.usher.seats.gate.ScanRules;
 import dev.usher.seats.proto.ApplyScans;
-import dev.usher.seats.proto.Done;
 import dev.usher.seats.proto.ScanOrigin;
 import dev.usher.seats.proto.ScanRecord;
 import dev.usher.seats.proto.SeatCommand;
@@ -30,8 +32,6 @@ import dev.usher.ticket.TicketCode;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 
 /** Reads the codes of scans and proposes them, and undoes scans. */
 final class ScanRpcHandler {
@@ -48,15 +48,14 @@ final class ScanRpcHandler {
     this.pool = pool;
   }
 
-  CompletionStage<ScanResult> scan(String eventId, Scan scan, CallContext call) {
+  ScanResult scan(String eventId, Scan scan, CallContext call) {
     check("scan", scan, call.fields());
     call.check();
-    return read(eventId, scan, false, call)
-        .thenCompose(read -> propose(eventId, List.of(read), call))
-        .thenApply(List::getFirst);
+    var read = read(eventId, scan, false, call);
+    return propose(eventId, List.of(read), call).getFirst();
   }
 
-  CompletionStage<RecordScansResponse> record(String eventId, List<Scan> scans, CallContext call) {
+  RecordScansResponse record(String eventId, List<Scan> scans, CallContext call) {
     if (scans.size() > MAX_SCANS_PER_UPLOAD) {
       call.fields()
           .add(
@@ -69,35 +68,18 @@ final class ScanRpcHandler {
       check("scans[" + i + "]", scans.get(i), call.fields());
     }
     call.check();
-    CompletionStage<RecordScansResponse.Builder> response =
-        CompletableFuture.completedStage(RecordScansResponse.newBuilder());
-    for (int i = 0; i < scans.size(); i += ScanRules.MAX_SCANS_PER_ENTRY) {
-      var part = scans.subList(i, Math.min(scans.size(), i + ScanRules.MAX_SCANS_PER_ENTRY));
-      response =
-          response.thenCompose(
-              sofar ->
-                  pool.run(() -> readAll(eventId, part, call))
-                      .thenCompose(read -> propose(eventId, read, call))
-                      .thenApply(sofar::addAllResults));
+    var response = RecordScansResponse.newBuilder();
+    for (var part : Lists.partition(scans, ScanRules.MAX_SCANS_PER_ENTRY)) {
+      var read =
+          await(
+              pool.run(() -> part.stream().map(scan -> read(eventId, scan, true, call)).toList()));
+      response.addAllResults(propose(eventId, read, call));
     }
-    return response.thenApply(RecordScansResponse.Builder::build);
+    return response.build();
   }
 
   private static void check(String field, Scan scan, Violations violations) {
     violations.required(field + ".scan_id", scan.getScanId(), RequestIds.MAX_ID_LENGTH);
-  }
-
-  private List<ReadScan> readAll(String eventId, List<Scan> scans, CallContext call) {
-    return scans.stream().map(scan -> ScanPool.await(read(eventId, scan, true, call))).toList();
-  }
-
-  private CompletionStage<ReadScan> read(
-      String eventId, Scan scan, boolean isOffline, CallContext call) {
-    var verified =
-        scan.hasTicket()
-            ? CompletableFuture.completedStage(named(scan.getTicket()))
-            : codes.verify(scan.getCode(), eventId, call.timeout());
-    return verified.thenApply(verification -> read(eventId, scan, isOffline, verification));
   }
 
   private static TicketCode.Verification named(String ticket) {
@@ -108,8 +90,11 @@ final class ScanRpcHandler {
         .orElseGet(TicketCode.Unreadable::new);
   }
 
-  private static ReadScan read(
-      String eventId, Scan scan, boolean isOffline, TicketCode.Verification verification) {
+  private ReadScan read(String eventId, Scan scan, boolean isOffline, CallContext call) {
+    var verification =
+        scan.hasTicket()
+            ? named(scan.getTicket())
+            : await(codes.verify(scan.getCode(), eventId, call.timeout()));
     var record = ScanRecord.newBuilder().setOrigin(origin(scan, isOffline));
     var scanned = scan.getCode();
     switch (verification) {
@@ -153,16 +138,11 @@ final class ScanRpcHandler {
     }
   }
 
-  private CompletionStage<List<ScanResult>> propose(
-      String eventId, List<ReadScan> scans, CallContext call) {
+  private List<ScanResult> propose(String eventId, List<ReadScan> scans, CallContext call) {
     var command = ApplyScans.newBuilder().setEventId(eventId);
     scans.forEach(scan -> command.addScans(scan.record()));
-    return call.proposeAsync("", SeatCommand.newBuilder().setApplyScans(command).build())
-        .thenCompose(
-            done -> mapper(eventId, call).thenApply(mapper -> results(scans, done, mapper)));
-  }
-
-  private static List<ScanResult> results(List<ReadScan> scans, Done done, GateMapper mapper) {
+    var done = call.propose("", SeatCommand.newBuilder().setApplyScans(command).build());
+    var mapper = mapper(eventId, call);
     var results = new ArrayList<ScanResult>();
     for (var scan : scans) {
       results.add(
@@ -171,8 +151,7 @@ final class ScanRpcHandler {
     return results;
   }
 
-  CompletionStage<GateTicket> undo(
-      ResourceNames.TicketResource ticket, UndoScanRequest in, CallContext call) {
+  GateTicket undo(ResourceNames.TicketResource ticket, UndoScanRequest in, CallContext call) {
     call.checkWithRequestId();
     var command =
         UndoRedemption.newBuilder()
@@ -182,15 +161,13 @@ final class ScanRpcHandler {
             .setRevision(in.getRevision())
             .setStaffUserId(call.userId());
 
-    return call.proposeAsync(SeatCommand.newBuilder().setUndoRedemption(command).build())
-        .thenApply(done -> ScannedTickets.of(done.getBooking(), ticket.seatId()))
-        .thenCompose(
-            undone ->
-                mapper(ticket.eventId(), call).thenApply(mapper -> mapper.ticket(undone).build()));
+    var done = call.propose(SeatCommand.newBuilder().setUndoRedemption(command).build());
+    var undone = ScannedTickets.of(done.getBooking(), ticket.seatId());
+    var mapper = mapper(ticket.eventId(), call);
+    return mapper.ticket(undone).build();
   }
 
-  private CompletionStage<GateMapper> mapper(String eventId, CallContext call) {
-    return ApiErrors.readBack(
-        call.seats().groupOf(eventId).readStale(view -> GateMapper.of(eventId, view)));
+  private GateMapper mapper(String eventId, CallContext call) {
+    return ApiErrors.readBack(() -> call.readStale(eventId, view -> GateMapper.of(eventId, view)));
   }
 }

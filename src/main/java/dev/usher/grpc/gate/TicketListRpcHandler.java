@@ -1,6 +1,6 @@
 package dev.usher.grpc.gate;
 
-import static dev.usher.grpc.ledger.ScanPool.await;
+import static dev.usher.environment.Waiting.await;
 
 import dev.usher.api.gate.v1.Attendance;
 import dev.usher.api.gate.v1.GateBooking;
@@ -20,7 +20,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.TreeSet;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -89,21 +88,20 @@ final class TicketListRpcHandler {
     this.pool = pool;
   }
 
-  CompletionStage<ListGateTicketsResponse> list(
-      String eventId, String syncToken, CallContext call) {
+  ListGateTicketsResponse list(String eventId, String syncToken, CallContext call) {
     var tokens = new Paginator("ListGateTickets/" + eventId, 1, 1);
     // A device that cannot go on from its token gets the whole list.
     var text = tokens.window(0, syncToken, new Violations()).after();
-    return head(eventId, call)
-        .thenCompose(head -> pool.run(() -> page(head, Position.parse(text, head), tokens, call)))
-        .thenCombine(
-            codes.list(call.timeout()),
-            (page, keys) -> page.addAllTicketKeys(keys.getTicketKeysList()).build());
+    var keys = call.start(() -> await(codes.list(call.timeout())));
+    var head = head(eventId, call);
+    var page = await(pool.run(() -> page(head, Position.parse(text, head), tokens, call)));
+    return page.addAllTicketKeys(await(keys).getTicketKeysList()).build();
   }
 
   /** Linearizable, so this node's replica is recent enough for the reads that follow. */
-  private CompletionStage<Head> head(String eventId, CallContext call) {
-    return call.readAsync(
+  private Head head(String eventId, CallContext call) {
+    var found =
+        call.read(
             eventId,
             view ->
                 view.event(eventId)
@@ -115,9 +113,8 @@ final class TicketListRpcHandler {
                                 view.ledger().lastNumber(),
                                 event.row().hasCancellation(),
                                 view.scans().conflictCount(eventId),
-                                view.scans().unlistedCount(eventId))))
-        .thenApply(
-            found -> found.orElseThrow(() -> ApiErrors.notFound(ResourceNames.event(eventId))));
+                                view.scans().unlistedCount(eventId))));
+    return found.orElseThrow(() -> ApiErrors.notFound(ResourceNames.event(eventId)));
   }
 
   private ListGateTicketsResponse.Builder page(
@@ -205,8 +202,9 @@ final class TicketListRpcHandler {
     return await(seats.groupOf(head.mapper().eventId()).readStale(query));
   }
 
-  CompletionStage<Attendance> count(String eventId, CallContext call) {
-    return head(eventId, call).thenCompose(head -> pool.run(() -> count(head, call)));
+  Attendance count(String eventId, CallContext call) {
+    var head = head(eventId, call);
+    return await(pool.run(() -> count(head, call)));
   }
 
   private Attendance count(Head head, CallContext call) {
