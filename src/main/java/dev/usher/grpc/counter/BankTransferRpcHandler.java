@@ -13,14 +13,13 @@ import dev.usher.seats.proto.RecordBankTransfer;
 import dev.usher.seats.proto.RecordPayout;
 import dev.usher.seats.proto.SeatCommand;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 
 /** Records what the house's bank statement says about a booking. */
 final class BankTransferRpcHandler {
 
   private BankTransferRpcHandler() {}
 
-  static CompletionStage<Booking> record(RecordBankTransferRequest in, CallContext call) {
+  static Booking record(RecordBankTransferRequest in, CallContext call) {
     NewInvoice.requireSupported(call);
     var transfer = parse(in, call);
     var command = SeatCommand.newBuilder();
@@ -33,8 +32,8 @@ final class BankTransferRpcHandler {
           call.fields().add("kind", "is required", ViolationCode.REQUIRED);
     }
     call.check();
-    return call.proposeAsync("", command.build())
-        .thenApply(done -> BookingProtoMapper.booking(done.getBooking()).orElseThrow());
+    var done = call.propose("", command.build());
+    return BookingProtoMapper.booking(done.getBooking()).orElseThrow();
   }
 
   private static RecordBankTransfer.Builder parse(RecordBankTransferRequest in, CallContext call) {

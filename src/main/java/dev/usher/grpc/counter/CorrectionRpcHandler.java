@@ -14,12 +14,11 @@ import dev.usher.seats.proto.CorrectKind;
 import dev.usher.seats.proto.CorrectMethod;
 import dev.usher.seats.proto.Correction;
 import dev.usher.seats.proto.SeatCommand;
-import java.util.concurrent.CompletionStage;
 
 /** Corrects a wrong method or a wrong kind of ticket. */
 record CorrectionRpcHandler(CounterLog log) {
   /** Finance may call it too, so the booking has no ticket codes. */
-  CompletionStage<Booking> method(CorrectMethodRequest in, CallContext call) {
+  Booking method(CorrectMethodRequest in, CallContext call) {
     var right = TillPayment.parseWithoutShift(in.getTender(), call.fields());
     var command =
         CorrectMethod.newBuilder()
@@ -30,11 +29,11 @@ record CorrectionRpcHandler(CounterLog log) {
             .addAllPayments(right.payments())
             .setCurrency(right.cashPart().currency());
     call.check();
-    return call.proposeAsync("", SeatCommand.newBuilder().setCorrectMethod(command).build())
-        .thenApply(done -> BookingProtoMapper.booking(done.getBooking()).orElseThrow());
+    var done = call.propose("", SeatCommand.newBuilder().setCorrectMethod(command).build());
+    return BookingProtoMapper.booking(done.getBooking()).orElseThrow();
   }
 
-  CompletionStage<Booking> kind(CorrectKindRequest in, CallContext call) {
+  Booking kind(CorrectKindRequest in, CallContext call) {
     var correction = parseName(in.getName(), call);
     ResourceNames.validateId(in.getKindId(), "kind_id", call.fields());
     var command =
@@ -48,27 +47,20 @@ record CorrectionRpcHandler(CounterLog log) {
       return preview(command.setCorrection(correction).build(), call);
     }
     command.setCorrection(withCause(correction, in.getReason(), in.getRequestId(), call));
-    if (!in.hasTender()) {
-      return log.change(SeatCommand.newBuilder().setCorrectKind(command), call);
+    if (in.hasTender()) {
+      var payment = TillPayment.parse(in.getTender(), call.fields());
+      command.addAllPayments(payment.payments()).setShift(payment.findShift(call));
     }
-    var payment = TillPayment.parse(in.getTender(), call.fields());
-    call.check();
-    return payment
-        .findShift(call)
-        .thenApply(command.addAllPayments(payment.payments())::setShift)
-        .thenCompose(paid -> log.change(SeatCommand.newBuilder().setCorrectKind(paid), call));
+    return log.change(SeatCommand.newBuilder().setCorrectKind(command), call);
   }
 
-  private static CompletionStage<Booking> preview(CorrectKind command, CallContext call) {
-    return call.readAsync(
-            command.getCorrection().getEventId(), view -> view.counter().preview(command))
-        .thenApply(
-            result -> {
-              if (result.hasRefusal()) {
-                throw ApiErrors.refusal(result.getRefusal());
-              }
-              return BookingProtoMapper.booking(result.getDone().getBooking()).orElseThrow();
-            });
+  private static Booking preview(CorrectKind command, CallContext call) {
+    var result =
+        call.read(command.getCorrection().getEventId(), view -> view.counter().preview(command));
+    if (result.hasRefusal()) {
+      throw ApiErrors.refusal(result.getRefusal());
+    }
+    return BookingProtoMapper.booking(result.getDone().getBooking()).orElseThrow();
   }
 
   private static Correction.Builder parseName(String booking, CallContext call) {

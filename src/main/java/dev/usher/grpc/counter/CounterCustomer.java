@@ -1,5 +1,7 @@
 package dev.usher.grpc.counter;
 
+import static dev.usher.environment.Waiting.await;
+
 import dev.usher.api.counter.v1.Customer;
 import dev.usher.booking.ResourceIds;
 import dev.usher.directory.AccountDirectoryView.User;
@@ -12,8 +14,6 @@ import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.account.BuyerRpcHandler;
 import dev.usher.raft.Bytes;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 
 /**
@@ -60,36 +60,30 @@ public record CounterCustomer(String userId, boolean isAccount, CreateRecipient 
    * of an account whose address is unproved it takes a guest with that address: the tickets go to
    * the mailbox, and the account shows them once it is confirmed.
    */
-  public CompletionStage<String> resolve(Predicate<User> isUnproved, CallContext call) {
+  public String resolve(Predicate<User> isUnproved, CallContext call) {
     if (isNobody()) {
-      return CompletableFuture.completedStage(guest.getUserId());
+      return guest.getUserId();
     }
     if (isAccount) {
       // A repeated request stays with its guest, also if the account was confirmed since.
-      return call.readDirectoryAsync(
-              view -> view.user(guest.getUserId()).or(() -> view.userByEmail(guest.getEmail())))
-          .thenApply(found -> found.orElseThrow(CounterCustomer::noAccount))
-          .thenCompose(
-              user ->
-                  user.guest() || isUnproved.test(user)
-                      ? createGuest(call)
-                      : CompletableFuture.completedStage(user.userId()));
+      var found =
+          call.readDirectory(
+              view -> view.user(guest.getUserId()).or(() -> view.userByEmail(guest.getEmail())));
+      var user = found.orElseThrow(CounterCustomer::noAccount);
+      return user.guest() || isUnproved.test(user) ? createGuest(call) : user.userId();
     }
     if (!userId.isEmpty()) {
-      return call.directory()
-          .user(userId, call.timeout())
-          .thenApply(
-              found ->
-                  found
-                      .map(User::userId)
-                      .orElseThrow(() -> ApiErrors.notFound(ResourceNames.user(userId))));
+      return await(call.directory().user(userId, call.timeout()))
+          .map(User::userId)
+          .orElseThrow(() -> ApiErrors.notFound(ResourceNames.user(userId)));
     }
     return createGuest(call);
   }
 
-  private CompletionStage<String> createGuest(CallContext call) {
+  private String createGuest(CallContext call) {
     var create = DirectoryCommand.newBuilder().setCreateRecipient(guest).build();
-    return call.proposeAsync("", Bytes.EMPTY, create).thenApply(created -> guest.getUserId());
+    call.propose("", Bytes.EMPTY, create);
+    return guest.getUserId();
   }
 
   private static ApiErrors.CallException noAccount() {

@@ -21,28 +21,27 @@ public final class CounterGrpcService {
     var open = new OpenBookingRpcHandler(log, clock);
     var shifts = new ShiftRpcHandler();
     var rpcs = all.requiring(CounterGrpcService::requireCounter);
-    rpcs.unaryAsync(CounterServiceGrpc.getQuoteSeatsMethod(), sales::quote);
-    rpcs.unaryAsync(CounterServiceGrpc.getHoldSeatsMethod(), sales::hold);
-    rpcs.unaryAsync(CounterServiceGrpc.getReleaseSeatsMethod(), sales::release);
-    rpcs.unaryAsync(CounterServiceGrpc.getSellTicketsMethod(), sales::sell);
-    rpcs.unaryAsync(CounterServiceGrpc.getReserveTicketsMethod(), sales::reserve);
-    rpcs.unaryAsync(CounterServiceGrpc.getUpdateReservationMethod(), ReservationUpdate::run);
-    rpcs.unaryAsync(CounterServiceGrpc.getPayBookingMethod(), open::pay);
-    rpcs.unaryAsync(CounterServiceGrpc.getRecordPayoutMethod(), open::payOut);
-    rpcs.unaryAsync(CounterServiceGrpc.getListReservationsMethod(), open::reservations);
-    rpcs.unaryAsync(CounterServiceGrpc.getListPayoutsDueMethod(), open::payoutsDue);
-    rpcs.unaryAsync(CounterServiceGrpc.getListOpenInvoicesMethod(), open::openInvoices);
-    rpcs.unaryAsync(
-        CounterServiceGrpc.getRecordBankTransferMethod(), BankTransferRpcHandler::record);
-    rpcs.unaryAsync(CounterServiceGrpc.getOpenShiftMethod(), shifts::open);
-    rpcs.unaryAsync(CounterServiceGrpc.getGetShiftMethod(), shifts::get);
-    rpcs.unaryAsync(CounterServiceGrpc.getListShiftsMethod(), shifts::list);
-    rpcs.unaryAsync(CounterServiceGrpc.getCloseShiftMethod(), shifts::close);
+    rpcs.unary(CounterServiceGrpc.getQuoteSeatsMethod(), sales::quote);
+    rpcs.unary(CounterServiceGrpc.getHoldSeatsMethod(), sales::hold);
+    rpcs.unary(CounterServiceGrpc.getReleaseSeatsMethod(), sales::release);
+    rpcs.unary(CounterServiceGrpc.getSellTicketsMethod(), sales::sell);
+    rpcs.unary(CounterServiceGrpc.getReserveTicketsMethod(), sales::reserve);
+    rpcs.unary(CounterServiceGrpc.getUpdateReservationMethod(), ReservationUpdate::run);
+    rpcs.unary(CounterServiceGrpc.getPayBookingMethod(), open::pay);
+    rpcs.unary(CounterServiceGrpc.getRecordPayoutMethod(), open::payOut);
+    rpcs.unary(CounterServiceGrpc.getListReservationsMethod(), open::reservations);
+    rpcs.unary(CounterServiceGrpc.getListPayoutsDueMethod(), open::payoutsDue);
+    rpcs.unary(CounterServiceGrpc.getListOpenInvoicesMethod(), open::openInvoices);
+    rpcs.unary(CounterServiceGrpc.getRecordBankTransferMethod(), BankTransferRpcHandler::record);
+    rpcs.unary(CounterServiceGrpc.getOpenShiftMethod(), shifts::open);
+    rpcs.unary(CounterServiceGrpc.getGetShiftMethod(), shifts::get);
+    rpcs.unary(CounterServiceGrpc.getListShiftsMethod(), shifts::list);
+    rpcs.unary(CounterServiceGrpc.getCloseShiftMethod(), shifts::close);
     var corrections = new CorrectionRpcHandler(log);
     var newer = all.requiring(CounterGrpcService::requireTill);
-    newer.unaryAsync(CounterServiceGrpc.getAddShiftEntryMethod(), shifts::addEntry);
-    newer.unaryAsync(CounterServiceGrpc.getCorrectMethodMethod(), corrections::method);
-    newer.unaryAsync(CounterServiceGrpc.getCorrectKindMethod(), corrections::kind);
+    newer.unary(CounterServiceGrpc.getAddShiftEntryMethod(), shifts::addEntry);
+    newer.unary(CounterServiceGrpc.getCorrectMethodMethod(), corrections::method);
+    newer.unary(CounterServiceGrpc.getCorrectKindMethod(), corrections::kind);
   }
 
   private static void requireCounter(CallContext call) {

@@ -1,5 +1,7 @@
 package dev.usher.grpc.counter;
 
+import static dev.usher.environment.Waiting.await;
+
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
 import dev.usher.api.booking.v1.Booking;
@@ -26,13 +28,12 @@ import dev.usher.seats.proto.CreateHold;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SellTickets;
 import java.util.HexFormat;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 
 /** Quotes, holds, sells and reserves seats at the counter. */
 record CounterSaleRpcHandler(CounterLog log, Predicate<User> isUnproved) {
 
-  CompletionStage<Hold> quote(QuoteSeatsRequest in, CallContext call) {
+  Hold quote(QuoteSeatsRequest in, CallContext call) {
     var seats = parseChoice(in.getParent(), in.getChoice(), call);
     var changed =
         in.getReservation().isEmpty()
@@ -43,42 +44,36 @@ record CounterSaleRpcHandler(CounterLog log, Predicate<User> isUnproved) {
       call.fields().add("reservation", "must be a reservation of the same event");
     }
     call.check();
-    return SeatRequests.spell(seats, call)
-        .thenCompose(
-            spelled ->
-                call.readAsync(
-                    spelled.getEventId(),
-                    view ->
-                        changed == null
-                            ? view.counter().quote(spelled, view.revision(), view.timeMs())
-                            : view.counter()
-                                .quoteChange(
-                                    changed.id(), spelled, view.revision(), view.timeMs())))
-        .thenApply(
-            result -> {
-              if (result.hasRefusal()) {
-                throw ApiErrors.refusal(result.getRefusal());
-              }
-              return BookingProtoMapper.hold(result.getDone().getHold()).toBuilder()
-                  .clearName()
-                  .clearState()
-                  .clearExpireTime()
-                  .build();
-            });
+    var spelled = await(SeatRequests.spell(seats, call));
+    var result =
+        call.read(
+            spelled.getEventId(),
+            view ->
+                changed == null
+                    ? view.counter().quote(spelled, view.revision(), view.timeMs())
+                    : view.counter()
+                        .quoteChange(changed.id(), spelled, view.revision(), view.timeMs()));
+    if (result.hasRefusal()) {
+      throw ApiErrors.refusal(result.getRefusal());
+    }
+    return BookingProtoMapper.hold(result.getDone().getHold()).toBuilder()
+        .clearName()
+        .clearState()
+        .clearExpireTime()
+        .build();
   }
 
-  CompletionStage<Hold> hold(HoldSeatsRequest in, CallContext call) {
+  Hold hold(HoldSeatsRequest in, CallContext call) {
     var seats = parseChoice(in.getParent(), in.getChoice(), call);
     call.checkWithRequestId();
 
     seats.setHoldId(ResourceIds.holdId(call.userId(), call.requestKey()));
-    return SeatRequests.spell(seats, call)
-        .thenApply(spelled -> SeatCommand.newBuilder().setHoldAtCounter(spelled))
-        .thenCompose(command -> call.proposeAsync(command.build()))
-        .thenApply(done -> BookingProtoMapper.hold(done.getHold()));
+    var spelled = await(SeatRequests.spell(seats, call));
+    var done = call.propose(SeatCommand.newBuilder().setHoldAtCounter(spelled).build());
+    return BookingProtoMapper.hold(done.getHold());
   }
 
-  CompletionStage<Empty> release(ReleaseSeatsRequest in, CallContext call) {
+  Empty release(ReleaseSeatsRequest in, CallContext call) {
     var name = ResourceNames.parseEventResource(in.getName(), "holds", "name", call.fields());
     call.check();
     var command = SeatCommand.newBuilder();
@@ -87,10 +82,11 @@ record CounterSaleRpcHandler(CounterLog log, Predicate<User> isUnproved) {
         .setEventId(name.eventId())
         .setHoldId(name.id())
         .setUserId(call.userId());
-    return call.proposeAsync("", command.build()).thenApply(done -> Empty.getDefaultInstance());
+    call.propose("", command.build());
+    return Empty.getDefaultInstance();
   }
 
-  CompletionStage<Booking> sell(SellTicketsRequest in, CallContext call) {
+  Booking sell(SellTicketsRequest in, CallContext call) {
     var sale = parseSale(in, call);
     var customer = CounterCustomer.parse(in.getCustomer(), sale.getBookingId(), call);
     sale.setExpected(TillPayment.expected(in.getExpectedTotal(), call.fields()))
@@ -102,20 +98,15 @@ record CounterSaleRpcHandler(CounterLog log, Predicate<User> isUnproved) {
     if (in.hasTender() != sale.getFreeReason().isEmpty()) {
       call.fields().add("tender", "give either tender or free_reason");
     }
-    if (!in.hasTender()) {
-      call.check();
-      return propose(sale, customer, call);
+    if (in.hasTender()) {
+      var payment = TillPayment.parse(in.getTender(), call.fields());
+      sale.addAllPayments(payment.payments()).setShift(payment.findShift(call));
     }
-    var payment = TillPayment.parse(in.getTender(), call.fields());
     call.check();
-    return payment
-        .findShift(call)
-        .thenCompose(
-            shift ->
-                propose(sale.addAllPayments(payment.payments()).setShift(shift), customer, call));
+    return log.change(complete(sale, customer, call), call);
   }
 
-  private CompletionStage<Booking> sellOnInvoice(
+  private Booking sellOnInvoice(
       SellTicketsRequest in, SellTickets.Builder sale, CounterCustomer customer, CallContext call) {
     var invoice =
         NewInvoice.parse(in.getInvoice(), sale.getSeats().getEventId(), sale.getBookingId(), call);
@@ -126,15 +117,12 @@ record CounterSaleRpcHandler(CounterLog log, Predicate<User> isUnproved) {
       call.fields().add("customer", "is required for an invoice", ViolationCode.REQUIRED);
     }
     call.check();
-    return complete(sale.setInvoiceDays(invoice.days()), customer, call)
-        .thenCompose(
-            command ->
-                invoice
-                    .prepareSale(sale.getUserId(), call)
-                    .thenCompose(named -> log.change(command, call)));
+    var command = complete(sale.setInvoiceDays(invoice.days()), customer, call);
+    invoice.prepareSale(sale.getUserId(), call);
+    return log.change(command, call);
   }
 
-  CompletionStage<Booking> reserve(ReserveTicketsRequest in, CallContext call) {
+  Booking reserve(ReserveTicketsRequest in, CallContext call) {
     var common =
         SellTicketsRequest.newBuilder()
             .setParent(in.getParent())
@@ -159,11 +147,9 @@ record CounterSaleRpcHandler(CounterLog log, Predicate<User> isUnproved) {
       ApiErrors.requireSupported(ReservationLinks.areOn(call));
     }
     call.check();
-    return complete(sale, customer, call)
-        .thenCompose(
-            command ->
-                ReservationFields.store(contact, command.getSellTickets(), call)
-                    .thenCompose(stored -> log.change(command, call)));
+    var command = complete(sale, customer, call);
+    ReservationFields.store(contact, command.getSellTickets(), call);
+    return log.change(command, call);
   }
 
   /** Reads the seats and the request id. */
@@ -183,18 +169,11 @@ record CounterSaleRpcHandler(CounterLog log, Predicate<User> isUnproved) {
     return SeatRequests.ofSale(eventId, choice, "", call);
   }
 
-  private CompletionStage<Booking> propose(
+  private SeatCommand.Builder complete(
       SellTickets.Builder sale, CounterCustomer customer, CallContext call) {
-    return complete(sale, customer, call).thenCompose(command -> log.change(command, call));
-  }
-
-  private CompletionStage<SeatCommand.Builder> complete(
-      SellTickets.Builder sale, CounterCustomer customer, CallContext call) {
-    return SeatRequests.spell(sale.getSeats().toBuilder(), call)
-        .thenAccept(sale::setSeats)
-        .thenCompose(spelled -> customer.resolve(isUnproved, call))
-        .thenApply(userId -> withDigest(sale.setUserId(userId).setNoCustomer(customer.isNobody())))
-        .thenApply(SeatCommand.newBuilder()::setSellTickets);
+    sale.setSeats(await(SeatRequests.spell(sale.getSeats().toBuilder(), call)));
+    sale.setUserId(customer.resolve(isUnproved, call)).setNoCustomer(customer.isNobody());
+    return SeatCommand.newBuilder().setSellTickets(withDigest(sale));
   }
 
   /** Leaves out whether the shift is closed, which may differ when the request is repeated. */

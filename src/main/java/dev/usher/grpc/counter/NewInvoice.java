@@ -13,8 +13,6 @@ import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.proto.BookingRecord;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 
 /**
  * The {@link InvoiceTerms} of a request. The buyer is stored before the sale, so that no copy of
@@ -49,45 +47,33 @@ record NewInvoice(ReceiptBuyer buyer, int days) {
   }
 
   /** A repeated request leaves the buyer alone, who may have been corrected since. */
-  CompletionStage<Void> prepareSale(String userId, CallContext call) {
-    return booking(call)
-        .thenCompose(
-            found ->
-                found.isEmpty() ? nameBuyer(userId, call) : CompletableFuture.completedStage(null));
+  void prepareSale(String userId, CallContext call) {
+    if (booking(call).isEmpty()) {
+      nameBuyer(userId, call);
+    }
   }
 
-  CompletionStage<Void> prepareReservation(CallContext call) {
-    return booking(call)
-        .thenCompose(
-            found ->
-                found
-                    .filter(booking -> booking.getState() == BookingRecord.State.STATE_RESERVED)
-                    .map(
-                        booking ->
-                            nameBuyer(
-                                booking.getCounter().getNoCustomer() ? "" : booking.getUserId(),
-                                call))
-                    .orElseGet(() -> CompletableFuture.completedStage(null)));
+  void prepareReservation(CallContext call) {
+    var booking = booking(call).orElse(null);
+    if (booking != null && booking.getState() == BookingRecord.State.STATE_RESERVED) {
+      nameBuyer(booking.getCounter().getNoCustomer() ? "" : booking.getUserId(), call);
+    }
   }
 
-  private CompletionStage<Optional<BookingRecord>> booking(CallContext call) {
-    return call.readAsync(
+  private Optional<BookingRecord> booking(CallContext call) {
+    return call.read(
         buyer.getEventId(), view -> view.booking(buyer.getEventId(), buyer.getBookingId()));
   }
 
-  private CompletionStage<Void> nameBuyer(String userId, CallContext call) {
+  private void nameBuyer(String userId, CallContext call) {
     var command =
         DirectoryCommand.newBuilder().setSetReceiptBuyer(buyer.toBuilder().setUserId(userId));
-    return call.readDirectoryAsync(view -> view.house().current().getBankAccount())
-        .thenCompose(
-            account -> {
-              if (account.isEmpty()) {
-                throw ApiErrors.of(
-                    ErrorReason.NO_BANK_ACCOUNT,
-                    "The house has named no bank account, so an invoice cannot say where to pay.");
-              }
-              return call.proposeAsync("", Bytes.EMPTY, command.build());
-            })
-        .thenAccept(applied -> {});
+    var account = call.readDirectory(view -> view.house().current().getBankAccount());
+    if (account.isEmpty()) {
+      throw ApiErrors.of(
+          ErrorReason.NO_BANK_ACCOUNT,
+          "The house has named no bank account, so an invoice cannot say where to pay.");
+    }
+    call.propose("", Bytes.EMPTY, command.build());
   }
 }

@@ -32,7 +32,6 @@ import dev.usher.seats.proto.SeatCommand;
 import java.time.Clock;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
@@ -41,7 +40,7 @@ record OpenBookingRpcHandler(CounterLog log, Clock clock) {
   private static final int DEFAULT_PAGE_SIZE = 100;
   private static final int MAX_PAGE_SIZE = 1000;
 
-  CompletionStage<Booking> pay(PayBookingRequest in, CallContext call) {
+  Booking pay(PayBookingRequest in, CallContext call) {
     var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", call.fields());
 
     var command = SeatCommand.newBuilder();
@@ -60,18 +59,17 @@ record OpenBookingRpcHandler(CounterLog log, Clock clock) {
       }
       call.check();
       pay.setInvoiceDays(invoice.days());
-      return invoice.prepareReservation(call).thenCompose(named -> log.change(command, call));
+      invoice.prepareReservation(call);
+      return log.change(command, call);
     }
     var payment = TillPayment.parse(in.getTender(), call.fields());
     pay.addAllPayments(payment.payments());
     call.check();
-    return payment
-        .findShift(call)
-        .thenApply(pay::setShift)
-        .thenCompose(complete -> log.change(command, call));
+    pay.setShift(payment.findShift(call));
+    return log.change(command, call);
   }
 
-  CompletionStage<Booking> payOut(RecordPayoutRequest in, CallContext call) {
+  Booking payOut(RecordPayoutRequest in, CallContext call) {
     var name = ResourceNames.parseBookingOrOrder(in.getName(), "name", call.fields());
     var command = SeatCommand.newBuilder();
     RecordPayout.Builder payout =
@@ -94,10 +92,8 @@ record OpenBookingRpcHandler(CounterLog log, Clock clock) {
     var payment = TillPayment.parse(in.getTender(), call.fields());
     payout.setMoney(payment.money()).setCashPartMinor(payment.cashPart().minor());
     call.check();
-    return payment
-        .findShift(call)
-        .thenApply(payout::setShift)
-        .thenCompose(complete -> log.change(command, call));
+    payout.setShift(payment.findShift(call));
+    return log.change(command, call);
   }
 
   static String requestId(String given, CallContext call) {
@@ -105,47 +101,39 @@ record OpenBookingRpcHandler(CounterLog log, Clock clock) {
         call.userId(), call.fields().required("request_id", given, RequestIds.MAX_ID_LENGTH));
   }
 
-  CompletionStage<ListReservationsResponse> reservations(
-      ListReservationsRequest in, CallContext call) {
+  ListReservationsResponse reservations(ListReservationsRequest in, CallContext call) {
     var listing =
         new Listing("ListReservations", in.getParent(), in.getPageSize(), in.getPageToken());
-    return list(listing, CounterView::reservations, call)
-        .thenApply(
-            page ->
-                ListReservationsResponse.newBuilder()
-                    .addAllBookings(page.items())
-                    .setNextPageToken(page.nextToken())
-                    .build());
+    var page = list(listing, CounterView::reservations, call);
+    return ListReservationsResponse.newBuilder()
+        .addAllBookings(page.items())
+        .setNextPageToken(page.nextToken())
+        .build();
   }
 
-  CompletionStage<ListPayoutsDueResponse> payoutsDue(ListPayoutsDueRequest in, CallContext call) {
+  ListPayoutsDueResponse payoutsDue(ListPayoutsDueRequest in, CallContext call) {
     var listing =
         new Listing("ListPayoutsDue", in.getParent(), in.getPageSize(), in.getPageToken());
-    return list(listing, CounterView::payoutsDue, call)
-        .thenApply(
-            page ->
-                ListPayoutsDueResponse.newBuilder()
-                    .addAllBookings(page.items())
-                    .setNextPageToken(page.nextToken())
-                    .build());
+    var page = list(listing, CounterView::payoutsDue, call);
+    return ListPayoutsDueResponse.newBuilder()
+        .addAllBookings(page.items())
+        .setNextPageToken(page.nextToken())
+        .build();
   }
 
-  CompletionStage<ListOpenInvoicesResponse> openInvoices(
-      ListOpenInvoicesRequest in, CallContext call) {
+  ListOpenInvoicesResponse openInvoices(ListOpenInvoicesRequest in, CallContext call) {
     var listing =
         new Listing("ListOpenInvoices", in.getParent(), in.getPageSize(), in.getPageToken());
-    return list(listing, CounterView::openInvoices, call)
-        .thenApply(
-            page ->
-                ListOpenInvoicesResponse.newBuilder()
-                    .addAllBookings(page.items())
-                    .setNextPageToken(page.nextToken())
-                    .build());
+    var page = list(listing, CounterView::openInvoices, call);
+    return ListOpenInvoicesResponse.newBuilder()
+        .addAllBookings(page.items())
+        .setNextPageToken(page.nextToken())
+        .build();
   }
 
   private record Listing(String method, String parent, int pageSize, String pageToken) {}
 
-  private CompletionStage<Paginator.Page<CounterBooking>> list(
+  private Paginator.Page<CounterBooking> list(
       Listing in,
       BiFunction<CounterView, CounterView.Page, List<BookingRecord>> table,
       CallContext call) {
@@ -158,19 +146,16 @@ record OpenBookingRpcHandler(CounterLog log, Clock clock) {
     var wanted = new CounterView.Page(isOfAll ? "" : eventId, window.after(), window.size() + 1);
     Function<SeatGroupView, List<BookingRecord>> query =
         view -> table.apply(view.counter(), wanted);
-    var found =
+    var next =
         isOfAll
-            ? call.readAllAsync(query, Comparator.comparing(OpenBookingRpcHandler::position))
-            : call.readAsync(eventId, query);
-    return found
-        .thenApply(next -> pages.pageOfNext(next, window, OpenBookingRpcHandler::position))
-        .thenCompose(
-            page ->
-                call.readDirectoryAsync(
-                    view ->
-                        new Paginator.Page<>(
-                            page.items().stream().map(each -> withCustomer(each, view)).toList(),
-                            page.nextToken())));
+            ? call.readAll(query, Comparator.comparing(OpenBookingRpcHandler::position))
+            : call.read(eventId, query);
+    var page = pages.pageOfNext(next, window, OpenBookingRpcHandler::position);
+    return call.readDirectory(
+        view ->
+            new Paginator.Page<>(
+                page.items().stream().map(each -> withCustomer(each, view)).toList(),
+                page.nextToken()));
   }
 
   private static String position(BookingRecord booking) {

@@ -10,8 +10,6 @@ import dev.usher.grpc.CallContext;
 import dev.usher.grpc.Violations;
 import dev.usher.raft.Bytes;
 import dev.usher.seats.proto.SellTickets;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 
 /** Reads what ReserveTickets and UpdateReservation have in common. */
 public final class ReservationFields {
@@ -50,10 +48,9 @@ public final class ReservationFields {
   }
 
   /** Before the reservation is made. A repeated request leaves alone what was corrected since. */
-  static CompletionStage<Void> store(
-      ReservationContact contact, SellTickets sale, CallContext call) {
+  static void store(ReservationContact contact, SellTickets sale, CallContext call) {
     if (isEmpty(contact)) {
-      return CompletableFuture.completedStage(null);
+      return;
     }
     var eventId = sale.getSeats().getEventId();
     var command =
@@ -64,11 +61,10 @@ public final class ReservationFields {
                     .setBookingId(sale.getBookingId())
                     .setUserId(sale.getUserId()))
             .build();
-    return call.readAsync(eventId, view -> view.booking(eventId, sale.getBookingId()).isPresent())
-        .thenCompose(
-            exists ->
-                exists
-                    ? CompletableFuture.completedStage(null)
-                    : call.proposeAsync("", Bytes.EMPTY, command));
+    boolean exists =
+        call.read(eventId, view -> view.booking(eventId, sale.getBookingId()).isPresent());
+    if (!exists) {
+      call.propose("", Bytes.EMPTY, command);
+    }
   }
 }

@@ -1,5 +1,7 @@
 package dev.usher.grpc.counter;
 
+import static dev.usher.environment.Waiting.await;
+
 import dev.usher.booking.ResourceIds;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
@@ -9,11 +11,8 @@ import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.ChangeReservation;
-import dev.usher.seats.proto.Done;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SellTickets;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 
 /**
  * Moves a reservation to another event, which may be in another group: makes the new one, then ends
@@ -23,7 +22,7 @@ import java.util.concurrent.CompletionStage;
  * @param change has the seats of the new event
  */
 record ReservationMove(BookingRecord old, ChangeReservation change, CallContext call) {
-  CompletionStage<BookingRecord> run() {
+  BookingRecord run() {
     var eventId = change.getSeats().getEventId();
     var bookingId =
         ResourceIds.exchangeId(call.userId(), old.getBookingId(), eventId, call.requestKey());
@@ -36,50 +35,44 @@ record ReservationMove(BookingRecord old, ChangeReservation change, CallContext 
                     .setNoCustomer(old.getCounter().getNoCustomer())
                     .setPayByMillis(change.getPayByMillis()))
             .build();
-    return call.readAsync(eventId, view -> view.booking(eventId, bookingId).isPresent())
-        .thenCompose(
-            isRepeated -> isRepeated ? CompletableFuture.completedStage(null) : prepare(sale))
-        .thenCompose(
-            prepared ->
-                call.proposeAsync("", SeatCommand.newBuilder().setSellTickets(sale).build()))
-        .thenCompose(done -> finish(done.getBooking()));
+    boolean isRepeated = call.read(eventId, view -> view.booking(eventId, bookingId).isPresent());
+    if (!isRepeated) {
+      prepare(sale);
+    }
+    var done = call.propose("", SeatCommand.newBuilder().setSellTickets(sale).build());
+    return finish(done.getBooking());
   }
 
-  private CompletionStage<Void> prepare(SellTickets sale) {
+  private void prepare(SellTickets sale) {
     requireOpen(old, change.getRevision());
-    return call.readDirectoryAsync(
-            view -> view.reservationContact(old.getEventId(), old.getBookingId()))
-        .thenCompose(contact -> ReservationFields.store(contact, sale, call))
-        .thenCompose(stored -> call.readDirectoryAsync(view -> view.user(old.getUserId())))
-        .thenCompose(
-            customer ->
-                customer.isEmpty()
-                    ? CompletableFuture.completedStage(null)
-                    : ReservationLinks.passAddressOn(
-                        customer.get(),
-                        old,
-                        sale.getSeats().getEventId(),
-                        sale.getBookingId(),
-                        call));
+    var contact =
+        call.readDirectory(view -> view.reservationContact(old.getEventId(), old.getBookingId()));
+    ReservationFields.store(contact, sale, call);
+    var customer = call.readDirectory(view -> view.user(old.getUserId()));
+    if (customer.isPresent()) {
+      await(
+          ReservationLinks.passAddressOn(
+              customer.get(), old, sale.getSeats().getEventId(), sale.getBookingId(), call));
+    }
   }
 
-  private CompletionStage<BookingRecord> finish(BookingRecord next) {
+  private BookingRecord finish(BookingRecord next) {
     boolean isLost = !BookingStatus.hasSeats(next) && !next.getCounter().hasSuccessor();
     if (isLost && !old.getCounter().getSuccessor().equals(Exchanges.refOf(next))) {
       requireOpen(next, 0);
     }
-    return replace(old, change.getRevision(), next)
-        .exceptionallyCompose(
-            failure ->
-                ReservationUpdate.isTooLate(failure)
-                    ? replace(next, 0, old)
-                        .thenCompose(undone -> CompletableFuture.failedStage(failure))
-                    : CompletableFuture.failedStage(failure))
-        .thenApply(done -> next);
+    try {
+      replace(old, change.getRevision(), next);
+    } catch (ApiErrors.CallException error) {
+      if (ReservationUpdate.isTooLate(error)) {
+        replace(next, 0, old);
+      }
+      throw error;
+    }
+    return next;
   }
 
-  private CompletionStage<Done> replace(
-      BookingRecord ending, long revision, BookingRecord successor) {
+  private void replace(BookingRecord ending, long revision, BookingRecord successor) {
     var command = SeatCommand.newBuilder();
     command
         .getReplaceReservationBuilder()
@@ -87,7 +80,7 @@ record ReservationMove(BookingRecord old, ChangeReservation change, CallContext 
         .setBookingId(ending.getBookingId())
         .setRevision(revision)
         .setSuccessor(Exchanges.refOf(successor));
-    return call.proposeAsync("", command.build());
+    call.propose("", command.build());
   }
 
   private static void requireOpen(BookingRecord reservation, long revision) {

@@ -1,5 +1,7 @@
 package dev.usher.grpc.counter;
 
+import static dev.usher.environment.Waiting.await;
+
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.counter.v1.UpdateReservationRequest;
 import dev.usher.directory.AccountDirectoryView.User;
@@ -8,7 +10,6 @@ import dev.usher.directory.proto.ReservationContact;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
-import dev.usher.grpc.ExceptionMapper;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
@@ -19,13 +20,10 @@ import dev.usher.grpc.booking.SeatRequests;
 import dev.usher.raft.Bytes;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.ChangeReservation;
-import dev.usher.seats.proto.Done;
 import dev.usher.seats.proto.SeatCommand;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 
 /**
  * One call of UpdateReservation. The seat group comes first, also if only the contact changes: it
@@ -36,7 +34,7 @@ import java.util.concurrent.CompletionStage;
  * @param email empty if it stays
  */
 record ReservationUpdate(ReservationContact contact, String email, CallContext call) {
-  static CompletionStage<Booking> run(UpdateReservationRequest in, CallContext call) {
+  static Booking run(UpdateReservationRequest in, CallContext call) {
     var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", call.fields());
     var eventId =
         in.getNewEvent().isEmpty()
@@ -56,21 +54,16 @@ record ReservationUpdate(ReservationContact contact, String email, CallContext c
     }
     ApiErrors.requireSupported(ReservationLinks.areOn(call));
 
-    var spelled =
-        seats == null
-            ? CompletableFuture.completedStage(change)
-            : SeatRequests.spell(seats, call).thenApply(change::setSeats);
-    return spelled
-        .thenCompose(
-            complete ->
-                call.readAsync(name.eventId(), view -> view.booking(name.eventId(), name.id())))
-        .thenApply(found -> found.orElseThrow(() -> ApiErrors.notFound(in.getName())))
-        .thenCompose(
-            old ->
-                moves
-                    ? new ReservationMove(old, change.build(), call).run()
-                    : update.apply(old, change.build()))
-        .thenApply(changed -> BookingProtoMapper.booking(changed).orElseThrow());
+    if (seats != null) {
+      change.setSeats(await(SeatRequests.spell(seats, call)));
+    }
+    var found = call.read(name.eventId(), view -> view.booking(name.eventId(), name.id()));
+    var old = found.orElseThrow(() -> ApiErrors.notFound(in.getName()));
+    var changed =
+        moves
+            ? new ReservationMove(old, change.build(), call).run()
+            : update.apply(old, change.build());
+    return BookingProtoMapper.booking(changed).orElseThrow();
   }
 
   private static ChangeReservation.Builder parseChange(
@@ -110,19 +103,14 @@ record ReservationUpdate(ReservationContact contact, String email, CallContext c
     return !email.isEmpty() || !contact.equals(ReservationContact.getDefaultInstance());
   }
 
-  private CompletionStage<BookingRecord> apply(BookingRecord old, ChangeReservation change) {
+  private BookingRecord apply(BookingRecord old, ChangeReservation change) {
     if (!needsCustomer()) {
       return propose(call.requestKey(), change);
     }
-    return call.readDirectoryAsync(view -> view.user(old.getUserId()))
-        .thenApply(this::requireEditable)
-        .thenCompose(
-            customer ->
-                propose(call.requestKey(), change)
-                    .thenCompose(
-                        changed ->
-                            storeContact(changed)
-                                .thenCompose(stored -> readdress(customer, changed))));
+    var customer = requireEditable(call.readDirectory(view -> view.user(old.getUserId())));
+    var changed = propose(call.requestKey(), change);
+    storeContact(changed);
+    return readdress(customer, changed);
   }
 
   private User requireEditable(Optional<User> found) {
@@ -142,22 +130,22 @@ record ReservationUpdate(ReservationContact contact, String email, CallContext c
     return customer;
   }
 
-  private CompletionStage<Void> storeContact(BookingRecord reservation) {
+  private void storeContact(BookingRecord reservation) {
     var row =
         contact.toBuilder()
             .setEventId(reservation.getEventId())
             .setBookingId(reservation.getBookingId())
             .setUserId(reservation.getUserId());
     var command = DirectoryCommand.newBuilder().setSetReservationContact(row).build();
-    return call.proposeAsync(
+    call.propose(
         call.requestKey(),
         Bytes.wrap(RequestIds.sha256(HexFormat.of().formatHex(command.toByteArray()), email)),
         command);
   }
 
-  private CompletionStage<BookingRecord> readdress(User guest, BookingRecord reservation) {
+  private BookingRecord readdress(User guest, BookingRecord reservation) {
     if (email.isEmpty()) {
-      return CompletableFuture.completedStage(reservation);
+      return reservation;
     }
     var address = guest.addressOf(reservation.getEventId(), reservation.getBookingId());
     var command = DirectoryCommand.newBuilder();
@@ -177,24 +165,25 @@ record ReservationUpdate(ReservationContact contact, String email, CallContext c
             .setConfirm(true)
             .build();
     var key = RequestIds.idempotencyKey(call.userId(), "ConfirmReservation", call.requestId());
-    return call.proposeAsync(key, Bytes.wrap(RequestIds.sha256(email)), command.build())
-        .thenCompose(stored -> propose(key, confirm))
-        .exceptionallyCompose(
-            failure ->
-                isTooLate(failure)
-                    ? CompletableFuture.completedStage(reservation)
-                    : CompletableFuture.failedStage(failure));
+    try {
+      call.propose(key, Bytes.wrap(RequestIds.sha256(email)), command.build());
+      return propose(key, confirm);
+    } catch (ApiErrors.CallException error) {
+      if (isTooLate(error)) {
+        return reservation;
+      }
+      throw error;
+    }
   }
 
-  private CompletionStage<BookingRecord> propose(String key, ChangeReservation change) {
-    return call.proposeAsync(key, SeatCommand.newBuilder().setChangeReservation(change).build())
-        .thenApply(Done::getBooking);
+  private BookingRecord propose(String key, ChangeReservation change) {
+    return call.propose(key, SeatCommand.newBuilder().setChangeReservation(change).build())
+        .getBooking();
   }
 
   /** Whether the reservation has ended or changed, so that every repetition is refused too. */
-  static boolean isTooLate(Throwable failure) {
-    return ExceptionMapper.unwrap(failure) instanceof ApiErrors.CallException error
-        && Set.of(ErrorReason.NOT_RESERVED, ErrorReason.ETAG_MISMATCH, ErrorReason.EVENT_CANCELLED)
-            .contains(error.reason());
+  static boolean isTooLate(ApiErrors.CallException error) {
+    return Set.of(ErrorReason.NOT_RESERVED, ErrorReason.ETAG_MISMATCH, ErrorReason.EVENT_CANCELLED)
+        .contains(error.reason());
   }
 }

@@ -1,5 +1,8 @@
 package dev.usher.grpc.counter;
 
+import static dev.usher.environment.Waiting.await;
+import static dev.usher.environment.Waiting.awaitAll;
+
 import com.google.protobuf.util.Timestamps;
 import com.google.type.Money;
 import dev.usher.api.counter.v1.AddShiftEntryRequest;
@@ -35,7 +38,6 @@ import dev.usher.seats.proto.ShiftTotals;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /**
@@ -47,7 +49,7 @@ final class ShiftRpcHandler {
   private static final int DEFAULT_PAGE_SIZE = 50;
   private static final int MAX_PAGE_SIZE = 500;
 
-  CompletionStage<Shift> open(OpenShiftRequest in, CallContext call) {
+  Shift open(OpenShiftRequest in, CallContext call) {
     var tillId = ResourceNames.parse(in.getParent(), "tills", "parent", call.fields());
     if (!tillId.isEmpty()) {
       ResourceNames.validateId(tillId, "parent", call.fields());
@@ -67,14 +69,11 @@ final class ShiftRpcHandler {
                 ClusterFeature.TILL.isOn(call.directory().replica()) ? tillName : "")
             .setFloatMinor(cash.minor())
             .setCurrency(cash.currency());
-    return call.proposeAsync(
-            "", Bytes.EMPTY, DirectoryCommand.newBuilder().setStartShift(start).build())
-        .thenCompose(
-            done ->
-                ApiErrors.readBack(
-                    call.readDirectoryAsync(
-                            view -> view.shifts().openedBy(tillId, start.getRequestId()))
-                        .thenCompose(shift -> describe(shift.orElseThrow(), call))));
+    call.propose("", Bytes.EMPTY, DirectoryCommand.newBuilder().setStartShift(start).build());
+    var shift =
+        ApiErrors.readBack(
+            () -> call.readDirectory(view -> view.shifts().openedBy(tillId, start.getRequestId())));
+    return ApiErrors.readBack(() -> describe(shift.orElseThrow(), call));
   }
 
   private static MoneyCodec.Amount parseCash(Money money, String field, Violations violations) {
@@ -85,13 +84,13 @@ final class ShiftRpcHandler {
     return cash;
   }
 
-  CompletionStage<Shift> get(GetShiftRequest in, CallContext call) {
+  Shift get(GetShiftRequest in, CallContext call) {
     var name = ShiftName.parse(in.getName(), "name", call.fields());
     call.check();
-    return name.read(call).thenCompose(shift -> describe(shift, call));
+    return describe(await(name.read(call)), call);
   }
 
-  CompletionStage<ListShiftsResponse> list(ListShiftsRequest in, CallContext call) {
+  ListShiftsResponse list(ListShiftsRequest in, CallContext call) {
     var tillId = ResourceNames.parse(in.getParent(), "tills", "parent", call.fields());
     var pages = new Paginator("ListShifts " + tillId, DEFAULT_PAGE_SIZE, MAX_PAGE_SIZE);
     var window = pages.window(in.getPageSize(), in.getPageToken(), call.fields());
@@ -102,32 +101,31 @@ final class ShiftRpcHandler {
             isOfAll
                 ? shift.getStart().getTillId()
                 : Long.toString(Long.MAX_VALUE - shift.getNumber());
-    return call.readDirectoryAsync(
-            view -> isOfAll ? view.shifts().newest() : view.shifts().ofTill(tillId))
-        .thenApply(
-            shifts ->
-                pages.page(
-                    shifts,
-                    window,
-                    shift -> position.apply(shift).compareTo(window.after()) > 0,
-                    position))
-        .thenCompose(
-            page ->
-                allOf(page.items().stream().map(shift -> describe(shift, call)).toList())
-                    .thenApply(
-                        shifts ->
-                            ListShiftsResponse.newBuilder()
-                                .addAllShifts(
-                                    shifts.stream().map(ShiftRpcHandler::withoutEntries).toList())
-                                .setNextPageToken(page.nextToken())
-                                .build()));
+    var shifts =
+        call.readDirectory(view -> isOfAll ? view.shifts().newest() : view.shifts().ofTill(tillId));
+    var page =
+        pages.page(
+            shifts, window, shift -> position.apply(shift).compareTo(window.after()) > 0, position);
+    var described =
+        awaitAll(
+            page.items().stream()
+                .map(
+                    shift ->
+                        shift.hasEnd()
+                            ? CompletableFuture.completedStage(closed(shift))
+                            : call.start(() -> describe(shift, call)))
+                .toList());
+    return ListShiftsResponse.newBuilder()
+        .addAllShifts(described.stream().map(ShiftRpcHandler::withoutEntries).toList())
+        .setNextPageToken(page.nextToken())
+        .build();
   }
 
   private static Shift withoutEntries(Shift shift) {
     return shift.toBuilder().clearEntries().build();
   }
 
-  CompletionStage<Shift> addEntry(AddShiftEntryRequest in, CallContext call) {
+  Shift addEntry(AddShiftEntryRequest in, CallContext call) {
     var name = ShiftName.parse(in.getName(), "name", call.fields());
     long minor =
         in.hasCashToSafe()
@@ -149,15 +147,13 @@ final class ShiftRpcHandler {
         .setToSafeMinor(minor)
         .setNote(call.fields().lines("note", in.getNote(), ShiftTable.MAX_NOTE_LENGTH));
     call.check();
-    return name.find(call)
-        .thenApply(shift -> requireCurrency(shift, in.getCashToSafe().getCurrencyCode()))
-        .thenCompose(shift -> call.proposeAsync("", Bytes.EMPTY, command.build()))
-        .thenCompose(
-            done ->
-                ApiErrors.readBack(name.read(call).thenCompose(shift -> describe(shift, call))));
+    var shift = await(name.find(call));
+    requireCurrency(shift, in.getCashToSafe().getCurrencyCode());
+    call.propose("", Bytes.EMPTY, command.build());
+    return ApiErrors.readBack(() -> describe(await(name.read(call)), call));
   }
 
-  CompletionStage<Shift> close(CloseShiftRequest in, CallContext call) {
+  Shift close(CloseShiftRequest in, CallContext call) {
     var name = ShiftName.parse(in.getName(), "name", call.fields());
     var counted = parseCash(in.getCountedCash(), "counted_cash", call.fields());
     call.check();
@@ -167,16 +163,13 @@ final class ShiftRpcHandler {
             .setNumber(name.number())
             .setUserId(call.userId())
             .setCountedMinor(counted.minor());
-    return name.find(call)
-        .thenCompose(shift -> fence(requireCurrency(shift, counted.currency()), call))
-        .thenCompose(
-            totals ->
-                call.proposeAsync(
-                    "",
-                    Bytes.EMPTY,
-                    DirectoryCommand.newBuilder().setEndShift(end.setSums(sum(totals))).build()))
-        .thenCompose(done -> ApiErrors.readBack(name.read(call)))
-        .thenCompose(shift -> describe(shift, call));
+    var shift = await(name.find(call));
+    var totals = fence(requireCurrency(shift, counted.currency()), call);
+    call.propose(
+        "",
+        Bytes.EMPTY,
+        DirectoryCommand.newBuilder().setEndShift(end.setSums(sum(totals))).build());
+    return describe(ApiErrors.readBack(() -> await(name.read(call))), call);
   }
 
   /**
@@ -192,19 +185,10 @@ final class ShiftRpcHandler {
     return shift;
   }
 
-  private CompletionStage<List<ShiftTotals>> fence(ShiftRecord shift, CallContext call) {
+  private List<ShiftTotals> fence(ShiftRecord shift, CallContext call) {
     var fence = FenceShift.newBuilder().setShift(ShiftName.refOf(shift));
     var command = SeatCommand.newBuilder().setFenceShift(fence).build();
-    return allOf(
-        call.seats().all().stream()
-            .map(group -> call.proposeAsync(group, "", command).thenApply(Done::getShift))
-            .toList());
-  }
-
-  private static <T> CompletionStage<List<T>> allOf(List<CompletionStage<T>> stages) {
-    var futures = stages.stream().map(CompletionStage::toCompletableFuture).toList();
-    return CompletableFuture.allOf(futures.toArray(CompletableFuture[]::new))
-        .thenApply(done -> futures.stream().map(CompletableFuture::join).toList());
+    return call.proposeToEachGroup("", command).stream().map(Done::getShift).toList();
   }
 
   private static ShiftSums sum(List<ShiftTotals> totals) {
@@ -217,21 +201,20 @@ final class ShiftRpcHandler {
   }
 
   /** Reads the sums of a shift that is not closed from the seat groups. */
-  private CompletionStage<Shift> describe(ShiftRecord shift, CallContext call) {
+  private Shift describe(ShiftRecord shift, CallContext call) {
     if (shift.hasEnd()) {
-      return CompletableFuture.completedStage(closed(shift));
+      return closed(shift);
     }
-    return call.readAllAsync(
+    var totals =
+        call.readAll(
             view -> List.of(view.counter().shift(shift.getStart().getTillId(), shift.getNumber())),
-            Comparator.comparingLong(ShiftTotals::getNumber))
-        .thenApply(
-            totals ->
-                message(shift, sum(totals))
-                    .setState(
-                        totals.stream().anyMatch(ShiftTotals::getFenced)
-                            ? Shift.State.STATE_CLOSING
-                            : Shift.State.STATE_OPEN)
-                    .build());
+            Comparator.comparingLong(ShiftTotals::getNumber));
+    return message(shift, sum(totals))
+        .setState(
+            totals.stream().anyMatch(ShiftTotals::getFenced)
+                ? Shift.State.STATE_CLOSING
+                : Shift.State.STATE_OPEN)
+        .build();
   }
 
   private static Shift closed(ShiftRecord shift) {

@@ -1,5 +1,7 @@
 package dev.usher.grpc.counter;
 
+import static dev.usher.environment.Waiting.await;
+
 import com.google.type.Money;
 import dev.usher.api.counter.v1.Tender;
 import dev.usher.error.ViolationCode;
@@ -11,7 +13,6 @@ import dev.usher.seats.proto.ExpectedAmount;
 import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.ShiftRef;
 import java.util.List;
-import java.util.concurrent.CompletionStage;
 
 /**
  * The {@link Tender} of a request.
@@ -103,10 +104,8 @@ public record TillPayment(MoneyMovement money, MoneyCodec.Amount cashPart, Shift
    * Fails with NOT_FOUND for a shift that never was. A closed one is left to the seat group, which
    * alone can tell a late payment from a repeated one.
    */
-  public CompletionStage<ShiftRef> findShift(CallContext call) {
-    return shift
-        .find(call)
-        .thenApply(found -> ShiftRpcHandler.requireCurrency(found, cashPart.currency()))
-        .thenApply(ShiftName::refOf);
+  public ShiftRef findShift(CallContext call) {
+    var found = await(shift.find(call));
+    return ShiftName.refOf(ShiftRpcHandler.requireCurrency(found, cashPart.currency()));
   }
 }

@@ -70,8 +70,7 @@ public record ExchangeRpcHandler(
             .filter(ExchangeTicketsRequest::hasTender)
             .map(paid -> TillPayment.parse(paid.getTender(), call.fields()));
     call.check();
-    payment.ifPresent(
-        paid -> terms.addAllPayments(paid.payments()).setShift(await(paid.findShift(call))));
+    payment.ifPresent(paid -> terms.addAllPayments(paid.payments()).setShift(paid.findShift(call)));
     var spelled = await(SeatRequests.spell(terms.getSeats().toBuilder(), call));
     var order = new ExchangeOrder(lock, terms.setSeats(spelled).build());
     if (in.getValidateOnly()) {

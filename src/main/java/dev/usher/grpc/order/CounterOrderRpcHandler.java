@@ -113,7 +113,7 @@ public final class CounterOrderRpcHandler {
     } else {
       requireBeforeStart(payByMs, items.wanted().getPartsList(), call);
     }
-    var userId = await(customer.resolve(isUnproved, call));
+    var userId = customer.resolve(isUnproved, call);
     var basket = items.resolve(userId, withoutCodes, expected, TTL, reads.vouchers(), call);
     var priced = reads.price(basket, call).toBuilder().setPayByMillis(payByMs).build();
     var order = await(OrderReads.saga(call).begin(id, priced));
@@ -213,7 +213,7 @@ public final class CounterOrderRpcHandler {
   private static void addTender(
       Tender tender, PayOrderAtCounter.Builder payment, CallContext call) {
     var till = TillPayment.parse(tender, call.fields());
-    payment.addAllPayments(till.payments()).setShift(await(till.findShift(call)));
+    payment.addAllPayments(till.payments()).setShift(till.findShift(call));
   }
 
   /** The seller hands them to the customer. */
