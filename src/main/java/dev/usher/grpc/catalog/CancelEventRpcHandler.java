@@ -12,8 +12,6 @@ import dev.usher.seats.proto.CancelEvent;
 import dev.usher.seats.proto.CancellationSums;
 import dev.usher.seats.proto.SeatCommand;
 import java.time.Clock;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 
 /** Cancels an event, or adds up what that would give back. */
 final class CancelEventRpcHandler {
@@ -26,7 +24,7 @@ final class CancelEventRpcHandler {
     this.clock = clock;
   }
 
-  CompletionStage<CancelEventResponse> cancel(CancelEventRequest in, CallContext call) {
+  CancelEventResponse cancel(CancelEventRequest in, CallContext call) {
     var eventId = ResourceNames.parse(in.getName(), "events", "name", call.fields());
     var cancel =
         CancelEvent.newBuilder()
@@ -40,21 +38,17 @@ final class CancelEventRpcHandler {
     var command = SeatCommand.newBuilder().setCancelEvent(cancel).build();
     if (in.getValidateOnly()) {
       CatalogProposer.requireVersion(command, call.seats().groupOf(eventId).clusterVersion());
-      return read(eventId, call)
-          .thenCompose(
-              event ->
-                  addRest(credited(event), cancel, "", call)
-                      .thenApply(sums -> response(event, sums)));
+      var event = read(eventId, call);
+      return response(event, addRest(credited(event), cancel, call));
     }
-    return CatalogProposer.propose(command, call)
-        .thenCompose(done -> ApiErrors.readBack(read(eventId, call)))
-        .thenApply(event -> response(event, credited(event)));
+    CatalogProposer.propose(command, call);
+    var event = ApiErrors.readBack(() -> read(eventId, call));
+    return response(event, credited(event));
   }
 
-  private CompletionStage<SeatGroupView.Event> read(String eventId, CallContext call) {
-    return call.readAsync(eventId, view -> view.event(eventId))
-        .thenApply(
-            event -> event.orElseThrow(() -> ApiErrors.notFound(ResourceNames.event(eventId))));
+  private SeatGroupView.Event read(String eventId, CallContext call) {
+    var event = call.read(eventId, view -> view.event(eventId));
+    return event.orElseThrow(() -> ApiErrors.notFound(ResourceNames.event(eventId)));
   }
 
   private static CancellationSums credited(SeatGroupView.Event event) {
@@ -62,20 +56,23 @@ final class CancelEventRpcHandler {
   }
 
   /** Reads page by page, so that the group goes on selling in between. */
-  private CompletionStage<CancellationSums> addRest(
-      CancellationSums before, CancelEvent cancel, String afterBookingId, CallContext call) {
-    long nowMs = clock.millis();
-    return call.readAsync(
-            cancel.getEventId(), view -> view.previewCancellation(cancel, afterBookingId, nowMs))
-        .thenCompose(
-            preview ->
-                switch (preview) {
-                  case SeatGroupView.Refused(var refusal) -> throw CatalogProposer.error(refusal);
-                  case SeatGroupView.CancellationPage(var sums, var lastBookingId) ->
-                      lastBookingId.isEmpty()
-                          ? CompletableFuture.completedStage(plus(before, sums))
-                          : addRest(plus(before, sums), cancel, lastBookingId, call);
-                });
+  private CancellationSums addRest(
+      CancellationSums credited, CancelEvent cancel, CallContext call) {
+    var total = credited;
+    var lastBookingId = "";
+    do {
+      var after = lastBookingId;
+      long nowMs = clock.millis();
+      switch (call.read(
+          cancel.getEventId(), view -> view.previewCancellation(cancel, after, nowMs))) {
+        case SeatGroupView.Refused(var refusal) -> throw CatalogProposer.error(refusal);
+        case SeatGroupView.CancellationPage(var sums, var last) -> {
+          total = plus(total, sums);
+          lastBookingId = last;
+        }
+      }
+    } while (!lastBookingId.isEmpty());
+    return total;
   }
 
   private static CancellationSums plus(CancellationSums a, CancellationSums b) {

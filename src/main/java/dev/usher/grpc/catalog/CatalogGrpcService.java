@@ -20,26 +20,25 @@ public final class CatalogGrpcService {
     var runs = new RunRpcHandler(clock, venues, events);
     var pictures = new PictureRpcHandler(events, uploads);
     var cancellations = new CancelEventRpcHandler(clock);
-    rpcs.unaryAsync(
+    rpcs.unary(
         BookingServiceGrpc.getImportPromoCodesMethod(),
         new CodeImportRpcHandler(uploads)::importCodes);
-    rpcs.unaryAsync(CatalogServiceGrpc.getCreateVenueMethod(), venues::create);
-    rpcs.unaryAsync(CatalogServiceGrpc.getGetVenueMethod(), venues::get);
-    rpcs.expensiveAsync(CatalogServiceGrpc.getGetVenuePlanMethod(), venues::plan);
-    rpcs.unaryAsync(CatalogServiceGrpc.getListVenuesMethod(), venues::list);
-    rpcs.unaryAsync(CatalogServiceGrpc.getUpdateVenueMethod(), venues::update);
-    rpcs.unaryAsync(
-        CatalogServiceGrpc.getCorrectVenuePlanMethod(), new PlanRpcHandler(clock)::correct);
-    rpcs.unaryAsync(CatalogServiceGrpc.getDeleteVenueMethod(), venues::delete);
-    rpcs.expensiveAsync(CatalogServiceGrpc.getGetSeatingPlanMethod(), venues::getSeatingPlan);
-    rpcs.unaryAsync(CatalogServiceGrpc.getCreateEventMethod(), events::create);
-    rpcs.unaryAsync(CatalogServiceGrpc.getCreateRunMethod(), runs::create);
-    rpcs.unaryAsync(CatalogServiceGrpc.getSetEventPictureMethod(), pictures::set);
-    rpcs.unaryAsync(CatalogServiceGrpc.getDeleteEventMethod(), events::delete);
-    rpcs.unaryAsync(CatalogServiceGrpc.getGetEventMethod(), events::get);
-    rpcs.unaryAsync(CatalogServiceGrpc.getListEventsMethod(), events::list);
-    rpcs.unaryAsync(CatalogServiceGrpc.getCancelEventMethod(), cancellations::cancel);
-    rpcs.unaryAsync(CatalogServiceGrpc.getPublishEventMethod(), events::publish);
-    rpcs.unaryAsync(CatalogServiceGrpc.getUpdateEventMethod(), events::update);
+    rpcs.unary(CatalogServiceGrpc.getCreateVenueMethod(), venues::create);
+    rpcs.unary(CatalogServiceGrpc.getGetVenueMethod(), venues::get);
+    rpcs.expensive(CatalogServiceGrpc.getGetVenuePlanMethod(), venues::plan);
+    rpcs.unary(CatalogServiceGrpc.getListVenuesMethod(), venues::list);
+    rpcs.unary(CatalogServiceGrpc.getUpdateVenueMethod(), venues::update);
+    rpcs.unary(CatalogServiceGrpc.getCorrectVenuePlanMethod(), new PlanRpcHandler(clock)::correct);
+    rpcs.unary(CatalogServiceGrpc.getDeleteVenueMethod(), venues::delete);
+    rpcs.expensive(CatalogServiceGrpc.getGetSeatingPlanMethod(), venues::getSeatingPlan);
+    rpcs.unary(CatalogServiceGrpc.getCreateEventMethod(), events::create);
+    rpcs.unary(CatalogServiceGrpc.getCreateRunMethod(), runs::create);
+    rpcs.unary(CatalogServiceGrpc.getSetEventPictureMethod(), pictures::set);
+    rpcs.unary(CatalogServiceGrpc.getDeleteEventMethod(), events::delete);
+    rpcs.unary(CatalogServiceGrpc.getGetEventMethod(), events::get);
+    rpcs.unary(CatalogServiceGrpc.getListEventsMethod(), events::list);
+    rpcs.unary(CatalogServiceGrpc.getCancelEventMethod(), cancellations::cancel);
+    rpcs.unary(CatalogServiceGrpc.getPublishEventMethod(), events::publish);
+    rpcs.unary(CatalogServiceGrpc.getUpdateEventMethod(), events::update);
   }
 }

@@ -1,5 +1,7 @@
 package dev.usher.grpc.catalog;
 
+import static dev.usher.environment.Waiting.await;
+
 import dev.usher.error.ErrorReason;
 import dev.usher.error.RefusalCodes;
 import dev.usher.grpc.ApiErrors;
@@ -9,29 +11,24 @@ import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatOutcome;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatCommand;
-import java.util.concurrent.CompletionStage;
 
 /** Proposes the commands of CatalogService, unless some node is too old to apply them. */
 final class CatalogProposer {
   private CatalogProposer() {}
 
   /** As {@link CallContext#propose(SeatCommand)}, with errors that name the field. */
-  static CompletionStage<SeatOutcome.Applied> propose(SeatCommand command, CallContext call) {
+  static SeatOutcome.Applied propose(SeatCommand command, CallContext call) {
     return propose(call.requestKey(), command, call);
   }
 
-  static CompletionStage<SeatOutcome.Applied> propose(
-      String key, SeatCommand command, CallContext call) {
+  static SeatOutcome.Applied propose(String key, SeatCommand command, CallContext call) {
     var group = call.seats().groupOf(command);
     requireVersion(command, group.clusterVersion());
-    return SeatGroups.propose(group, key, command, call.timeout())
-        .thenApply(
-            outcome -> {
-              if (outcome instanceof SeatOutcome.Refused refused) {
-                throw error(refused.refusal());
-              }
-              return ApiErrors.requireApplied(outcome, group.leader());
-            });
+    var outcome = await(SeatGroups.propose(group, key, command, call.timeout()));
+    if (outcome instanceof SeatOutcome.Refused refused) {
+      throw error(refused.refusal());
+    }
+    return ApiErrors.requireApplied(outcome, group.leader());
   }
 
   /** A refusal of one field becomes a field violation. */

@@ -13,30 +13,23 @@ import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SetPromoCode;
 import dev.usher.text.PromoCodeKeys;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 
 /** Gives an event the promo codes of a file. A repeated call adds those that are missing. */
 record CodeImportRpcHandler(UploadCalls uploads) {
   private static final int PROPOSALS_AT_ONCE = 50;
 
-  CompletionStage<ImportPromoCodesResponse> importCodes(
-      ImportPromoCodesRequest in, CallContext call) {
+  ImportPromoCodesResponse importCodes(ImportPromoCodesRequest in, CallContext call) {
     var eventId = ResourceNames.parse(in.getParent(), "events", "parent", call.fields());
     var terms = PromoCodeRpcHandler.parseTerms(eventId, in.getPromoCode(), call).build();
     call.check();
-    return uploads
-        .codes(in.getFile(), in.getAnswersMap())
-        .thenCompose(
-            file ->
-                call.readAsync(eventId, view -> keys(view, eventId))
-                    .thenApply(keys -> keys.orElseThrow(() -> ApiErrors.notFound(in.getParent())))
-                    .thenCompose(
-                        keys -> add(file.toBuilder(), keys, terms, in.getValidateOnly(), call)));
+    var file = uploads.codes(in.getFile(), in.getAnswersMap());
+    var keys =
+        call.read(eventId, view -> keys(view, eventId))
+            .orElseThrow(() -> ApiErrors.notFound(in.getParent()));
+    return add(file.toBuilder(), keys, terms, in.getValidateOnly(), call);
   }
 
   private static Optional<Set<String>> keys(SeatGroupView view, String eventId) {
@@ -48,7 +41,7 @@ record CodeImportRpcHandler(UploadCalls uploads) {
                     .collect(Collectors.toSet()));
   }
 
-  private static CompletionStage<ImportPromoCodesResponse> add(
+  private static ImportPromoCodesResponse add(
       ImportPromoCodesResponse.Builder file,
       Set<String> keys,
       SetPromoCode terms,
@@ -80,20 +73,9 @@ record CodeImportRpcHandler(UploadCalls uploads) {
                   .formatted(commands.size(), room));
     }
     call.check();
-    return proposeAll(validateOnly ? List.of() : commands, call).thenApply(done -> file.build());
-  }
-
-  private static CompletionStage<Void> proposeAll(List<SeatCommand> commands, CallContext call) {
-    CompletionStage<Void> done = CompletableFuture.completedStage(null);
-    for (var some : Lists.partition(commands, PROPOSALS_AT_ONCE)) {
-      done =
-          done.thenCompose(
-              before ->
-                  CompletableFuture.allOf(
-                      some.stream()
-                          .map(command -> call.proposeAsync("", command).toCompletableFuture())
-                          .toArray(CompletableFuture[]::new)));
+    if (!validateOnly) {
+      Lists.partition(commands, PROPOSALS_AT_ONCE).forEach(call::proposeAll);
     }
-    return done;
+    return file.build();
   }
 }

@@ -1,5 +1,7 @@
 package dev.usher.grpc.catalog;
 
+import static dev.usher.environment.Waiting.await;
+
 import com.google.protobuf.Empty;
 import dev.usher.api.catalog.v1.CreateEventRequest;
 import dev.usher.api.catalog.v1.DeleteEventRequest;
@@ -32,8 +34,6 @@ import java.time.Clock;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /** Creates, changes and reads events. */
@@ -54,7 +54,7 @@ final class EventRpcHandler {
     this.ticketCodes = ticketCodes;
   }
 
-  CompletionStage<Event> create(CreateEventRequest in, CallContext call) {
+  Event create(CreateEventRequest in, CallContext call) {
     var eventId = ResourceNames.validateId(in.getEventId(), "event_id", call.fields());
     var venueId =
         ResourceNames.parse(in.getEvent().getVenue(), "venues", "event.venue", call.fields());
@@ -66,57 +66,44 @@ final class EventRpcHandler {
             .build();
     var prices = EventPrices.parse(in.getEvent(), call.fields());
     call.checkWithRequestId();
-    return checkTimes(row, call)
-        .thenCompose(checked -> venues.ownId(venueId, call))
-        .thenCompose(id -> call.readAsync(id, view -> VenueWithPlan.of(view, id)))
-        .thenApply(
-            found -> found.orElseThrow(() -> ApiErrors.notFound(ResourceNames.venue(venueId))))
-        .thenCompose(
-            venue ->
-                CatalogProposer.propose(
-                        createCommand(
-                            row.toBuilder().setVenueId(venue.venue().venueId()).build(),
-                            prices.spelledAs(venue.venue().categories()),
-                            venue),
-                        call)
-                    .thenCompose(done -> attach(eventId, venue.venue(), call)))
-        .thenCompose(done -> ApiErrors.readBack(read(eventId, true, call)));
+    checkTimes(row, call);
+    var id = venues.ownId(venueId, call);
+    var found = call.read(id, view -> VenueWithPlan.of(view, id));
+    var venue = found.orElseThrow(() -> ApiErrors.notFound(ResourceNames.venue(venueId)));
+    CatalogProposer.propose(
+        createCommand(
+            row.toBuilder().setVenueId(venue.venue().venueId()).build(),
+            prices.spelledAs(venue.venue().categories()),
+            venue),
+        call);
+    attach(eventId, venue.venue(), call);
+    return ApiErrors.readBack(() -> read(eventId, true, call));
   }
 
   /** Takes the new draft back if its venue was deleted meanwhile. */
-  private CompletionStage<Void> attach(
-      String eventId, SeatGroupView.Venue venue, CallContext call) {
+  private void attach(String eventId, SeatGroupView.Venue venue, CallContext call) {
     var key = RequestIds.idempotencyKey(call.userId(), "UndoCreateEvent", call.requestId());
     var undo =
         SeatCommand.newBuilder().setDeleteEvent(DeleteEvent.newBuilder().setEventId(eventId));
-    return ApiErrors.readBack(venues.attach(eventId, venue, call))
-        .thenCompose(
-            exists ->
-                exists
-                    ? CompletableFuture.completedStage(null)
-                    : CatalogProposer.propose(key, undo.build(), call)
-                        .thenAccept(
-                            undone -> {
-                              throw ApiErrors.notFound(ResourceNames.venue(venue.venueId()));
-                            }));
+    boolean exists = ApiErrors.readBack(() -> venues.attach(eventId, venue, call));
+    if (!exists) {
+      CatalogProposer.propose(key, undo.build(), call);
+      throw ApiErrors.notFound(ResourceNames.venue(venue.venueId()));
+    }
   }
 
   /** The repeated create of an event that exists stays possible after its start. */
-  private CompletionStage<Void> checkTimes(EventRecord row, CallContext call) {
+  private void checkTimes(EventRecord row, CallContext call) {
     var problems = EventTimes.problems(EventRecord.getDefaultInstance(), row, clock.millis(), true);
     if (problems.isEmpty()) {
-      return CompletableFuture.completedStage(null);
+      return;
     }
-    return call.readAsync(row.getEventId(), view -> view.event(row.getEventId()))
-        .thenAccept(
-            existing -> {
-              if (existing.isEmpty()) {
-                problems.forEach(
-                    (path, problem) ->
-                        call.fields().add("event." + path, problem, RefusalCodes.of(problem)));
-              }
-              call.check();
-            });
+    var existing = call.read(row.getEventId(), view -> view.event(row.getEventId()));
+    if (existing.isEmpty()) {
+      problems.forEach(
+          (path, problem) -> call.fields().add("event." + path, problem, RefusalCodes.of(problem)));
+    }
+    call.check();
   }
 
   private record VenueWithPlan(SeatGroupView.Venue venue, Plan plan) {
@@ -136,7 +123,7 @@ final class EventRpcHandler {
     return SeatCommand.newBuilder().setCreateEvent(command).build();
   }
 
-  CompletionStage<Event> update(UpdateEventRequest in, CallContext call) {
+  Event update(UpdateEventRequest in, CallContext call) {
     var event = in.getEvent();
     var eventId = ResourceNames.parse(event.getName(), "events", "event.name", call.fields());
     var paths =
@@ -159,50 +146,44 @@ final class EventRpcHandler {
     CatalogProposer.requireVersion(
         SeatCommand.newBuilder().setUpdateEvent(update).build(),
         call.seats().groupOf(eventId).clusterVersion());
-    return withCategoriesOfPlan(update, call)
-        .thenCompose(
-            spelled -> in.getValidateOnly() ? preview(spelled, call) : store(spelled, call));
+    var spelled = withCategoriesOfPlan(update, call);
+    return in.getValidateOnly() ? preview(spelled, call) : store(spelled, call);
   }
 
-  private CompletionStage<UpdateEvent> withCategoriesOfPlan(UpdateEvent update, CallContext call) {
+  private UpdateEvent withCategoriesOfPlan(UpdateEvent update, CallContext call) {
     var values = update.getPrices().getValues();
     if (values.getPricesCount() + values.getKindsCount() == 0) {
-      return CompletableFuture.completedStage(update);
+      return update;
     }
-    return call.readAsync(update.getEventId(), view -> view.seatNames(update.getEventId()))
-        .thenApply(names -> names.map(SeatGroupView.SeatNames::categories).orElse(List.of()))
-        .thenApply(categories -> new EventPrices(update.getPrices()).spelledAs(categories))
-        .thenApply(prices -> update.toBuilder().setPrices(prices.update()).build());
+    var names = call.read(update.getEventId(), view -> view.seatNames(update.getEventId()));
+    var categories = names.map(SeatGroupView.SeatNames::categories).orElse(List.of());
+    var prices = new EventPrices(update.getPrices()).spelledAs(categories);
+    return update.toBuilder().setPrices(prices.update()).build();
   }
 
-  private CompletionStage<Event> store(UpdateEvent update, CallContext call) {
+  private Event store(UpdateEvent update, CallContext call) {
     var eventId = update.getEventId();
     var command = SeatCommand.newBuilder().setUpdateEvent(update).build();
     // Before the move, in case this node stops; and after it, in case a key is replaced meanwhile.
-    return keepTicketsValid(update, call)
-        .thenCompose(kept -> CatalogProposer.propose(command, call))
-        .thenCompose(
-            done ->
-                ApiErrors.readBack(
-                    keepTicketsValid(update.toBuilder().clearRevision().build(), call)))
-        .thenCompose(done -> ApiErrors.readBack(read(eventId, true, call)));
+    keepTicketsValid(update, call);
+    CatalogProposer.propose(command, call);
+    ApiErrors.followUp(() -> keepTicketsValid(update.toBuilder().clearRevision().build(), call));
+    return ApiErrors.readBack(() -> read(eventId, true, call));
   }
 
   /** Codes that were signed with a replaced key must last until the new start. */
-  private CompletionStage<Void> keepTicketsValid(UpdateEvent update, CallContext call) {
+  private void keepTicketsValid(UpdateEvent update, CallContext call) {
     if (!update.getFieldsList().contains("start_time")) {
-      return CompletableFuture.completedStage(null);
+      return;
     }
     long nowMs = clock.millis();
-    return call.readAsync(update.getEventId(), view -> view.preview(update, nowMs))
-        .thenCompose(
-            preview ->
-                preview instanceof SeatGroupView.Event event && event.row().getMoveTimeMillis() > 0
-                    ? ticketCodes.keepOldKeysFor(event.startTimeMs(), call)
-                    : CompletableFuture.completedStage(null));
+    var preview = call.read(update.getEventId(), view -> view.preview(update, nowMs));
+    if (preview instanceof SeatGroupView.Event event && event.row().getMoveTimeMillis() > 0) {
+      await(ticketCodes.keepOldKeysFor(event.startTimeMs(), call));
+    }
   }
 
-  CompletionStage<Empty> delete(DeleteEventRequest in, CallContext call) {
+  Empty delete(DeleteEventRequest in, CallContext call) {
     var eventId = ResourceNames.parse(in.getName(), "events", "name", call.fields());
     var delete =
         DeleteEvent.newBuilder()
@@ -210,48 +191,45 @@ final class EventRpcHandler {
             .setRevision(Etags.parse("etag", in.getEtag(), call.fields()));
     call.checkWithRequestId();
     var command = SeatCommand.newBuilder().setDeleteEvent(delete).build();
-    return CatalogProposer.propose(command, call).thenApply(done -> Empty.getDefaultInstance());
+    CatalogProposer.propose(command, call);
+    return Empty.getDefaultInstance();
   }
 
-  private CompletionStage<Event> preview(UpdateEvent update, CallContext call) {
+  private Event preview(UpdateEvent update, CallContext call) {
     long nowMs = clock.millis();
-    return call.readAsync(update.getEventId(), view -> view.preview(update, nowMs))
-        .thenApply(
-            preview ->
-                switch (preview) {
-                  case SeatGroupView.Event event -> toProto(event);
-                  case SeatGroupView.Refused(var refusal) -> throw CatalogProposer.error(refusal);
-                });
+    var preview = call.read(update.getEventId(), view -> view.preview(update, nowMs));
+    return switch (preview) {
+      case SeatGroupView.Event event -> toProto(event);
+      case SeatGroupView.Refused(var refusal) -> throw CatalogProposer.error(refusal);
+    };
   }
 
-  CompletionStage<Event> publish(PublishEventRequest in, CallContext call) {
+  Event publish(PublishEventRequest in, CallContext call) {
     var eventId = ResourceNames.parse(in.getName(), "events", "name", call.fields());
     call.checkWithRequestId();
     var command =
         SeatCommand.newBuilder()
             .setPublishEvent(PublishEvent.newBuilder().setEventId(eventId))
             .build();
-    return CatalogProposer.propose(command, call)
-        .thenCompose(done -> ApiErrors.readBack(read(eventId, true, call)));
+    CatalogProposer.propose(command, call);
+    return ApiErrors.readBack(() -> read(eventId, true, call));
   }
 
-  CompletionStage<Event> get(GetEventRequest in, CallContext call) {
+  Event get(GetEventRequest in, CallContext call) {
     var eventId = ResourceNames.parse(in.getName(), "events", "name", call.fields());
     call.check();
     return read(eventId, call.canSeeDrafts(), call);
   }
 
-  CompletionStage<Event> read(String eventId, boolean withDrafts, CallContext call) {
-    return call.readAsync(eventId, view -> view.event(eventId))
-        .thenApply(
-            event ->
-                event
-                    .filter(e -> e.published() || withDrafts)
-                    .map(this::toProto)
-                    .orElseThrow(() -> ApiErrors.notFound(ResourceNames.event(eventId))));
+  Event read(String eventId, boolean withDrafts, CallContext call) {
+    var event = call.read(eventId, view -> view.event(eventId));
+    return event
+        .filter(e -> e.published() || withDrafts)
+        .map(this::toProto)
+        .orElseThrow(() -> ApiErrors.notFound(ResourceNames.event(eventId)));
   }
 
-  CompletionStage<ListEventsResponse> list(ListEventsRequest in, CallContext call) {
+  ListEventsResponse list(ListEventsRequest in, CallContext call) {
     boolean withDrafts = call.canSeeDrafts();
     var isInScope = call.eventsInScope();
     var query = EventQuery.parse(in, call.fields());
@@ -260,23 +238,17 @@ final class EventRpcHandler {
     var window = pages.window(in.getPageSize(), in.getPageToken(), call.fields());
     call.check();
     Function<SeatGroupView.Event, String> position = query::position;
-    return call.readAllAsync(SeatGroupView::events, Comparator.comparing(position))
-        .thenApply(
-            all ->
-                all.stream()
-                    .filter(e -> e.published() || withDrafts)
-                    .filter(e -> isInScope.test(e.eventId()))
-                    .filter(query::matches)
-                    .toList())
-        .thenApply(
-            all -> {
-              var page =
-                  pages.page(
-                      all, window, e -> position.apply(e).compareTo(window.after()) > 0, position);
-              var response = ListEventsResponse.newBuilder().setNextPageToken(page.nextToken());
-              page.items().forEach(event -> response.addEvents(toProto(event)));
-              return response.build();
-            });
+    var all =
+        call.readAll(SeatGroupView::events, Comparator.comparing(position)).stream()
+            .filter(e -> e.published() || withDrafts)
+            .filter(e -> isInScope.test(e.eventId()))
+            .filter(query::matches)
+            .toList();
+    var page =
+        pages.page(all, window, e -> position.apply(e).compareTo(window.after()) > 0, position);
+    var response = ListEventsResponse.newBuilder().setNextPageToken(page.nextToken());
+    page.items().forEach(event -> response.addEvents(toProto(event)));
+    return response.build();
   }
 
   private Event toProto(SeatGroupView.Event event) {

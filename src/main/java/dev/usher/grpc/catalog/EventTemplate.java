@@ -17,8 +17,6 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 
 /**
  * What a date that is added to a run takes from an existing one. Translations need no copy, since
@@ -32,10 +30,9 @@ record EventTemplate(
   record Block(String label, long releaseMs, List<String> seatIds) {}
 
   /** Fails with NOT_FOUND. */
-  static CompletionStage<EventTemplate> read(String eventId, CallContext call) {
-    return call.readAsync(eventId, view -> view.event(eventId).map(event -> of(view, event)))
-        .thenApply(
-            found -> found.orElseThrow(() -> ApiErrors.notFound(ResourceNames.event(eventId))));
+  static EventTemplate read(String eventId, CallContext call) {
+    return call.read(eventId, view -> view.event(eventId).map(event -> of(view, event)))
+        .orElseThrow(() -> ApiErrors.notFound(ResourceNames.event(eventId)));
   }
 
   private static EventTemplate of(SeatGroupView view, SeatGroupView.Event event) {
@@ -74,22 +71,17 @@ record EventTemplate(
    * A repeated call completes a draft, and keeps its codes and picture. A published event stays as
    * it is.
    */
-  CompletionStage<?> copyTo(String eventId, long nowMs, CallContext call) {
-    return call.readAsync(
+  void copyTo(String eventId, long nowMs, CallContext call) {
+    var commands =
+        call.read(
             eventId,
             view ->
                 view.event(eventId)
                     .filter(date -> !date.published())
-                    .map(draft -> commands(view, draft, nowMs)))
-        .thenCompose(commands -> proposeEach(commands.orElse(List.of()), call));
-  }
-
-  private static CompletionStage<?> proposeEach(List<SeatCommand> commands, CallContext call) {
-    CompletionStage<?> done = CompletableFuture.completedStage(null);
-    for (var command : commands) {
-      done = done.thenCompose(before -> CatalogProposer.propose("", command, call));
+                    .map(draft -> commands(view, draft, nowMs)));
+    for (var command : commands.orElse(List.of())) {
+      CatalogProposer.propose("", command, call);
     }
-    return done;
   }
 
   private List<SeatCommand> commands(SeatGroupView view, SeatGroupView.Event draft, long nowMs) {

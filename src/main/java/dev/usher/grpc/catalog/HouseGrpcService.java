@@ -1,5 +1,7 @@
 package dev.usher.grpc.catalog;
 
+import static dev.usher.environment.Waiting.await;
+
 import com.google.protobuf.ByteString;
 import dev.usher.api.house.v1.GetHouseRequest;
 import dev.usher.api.house.v1.House;
@@ -12,7 +14,6 @@ import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.HouseSettings;
 import dev.usher.directory.proto.DirectoryCommand;
-import dev.usher.directory.proto.HouseLogo;
 import dev.usher.directory.proto.HouseRecord;
 import dev.usher.directory.proto.UpdateHouse;
 import dev.usher.error.ErrorReason;
@@ -28,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** The settings of the house, and its logo. */
@@ -49,25 +49,24 @@ public final class HouseGrpcService {
   }
 
   public void register(RpcRegistry rpcs) {
-    rpcs.unaryAsync(HouseServiceGrpc.getGetHouseMethod(), this::getHouse);
-    rpcs.unaryAsync(HouseServiceGrpc.getUpdateHouseMethod(), this::update);
-    rpcs.unaryAsync(HouseServiceGrpc.getSetHouseLogoMethod(), this::setLogo);
-    rpcs.unaryAsync(
-        HouseServiceGrpc.getListTranslationsMethod(), (in, call) -> translations.listPublic(in));
-    rpcs.unaryAsync(HouseServiceGrpc.getListHouseTextsMethod(), translations::listAll);
-    rpcs.unaryAsync(HouseServiceGrpc.getSetTranslationsMethod(), this::translate);
+    rpcs.unary(HouseServiceGrpc.getGetHouseMethod(), this::getHouse);
+    rpcs.unary(HouseServiceGrpc.getUpdateHouseMethod(), this::update);
+    rpcs.unary(HouseServiceGrpc.getSetHouseLogoMethod(), this::setLogo);
+    rpcs.unary(HouseServiceGrpc.getListTranslationsMethod(), translations::listPublic);
+    rpcs.unary(HouseServiceGrpc.getListHouseTextsMethod(), translations::listAll);
+    rpcs.unary(HouseServiceGrpc.getSetTranslationsMethod(), this::translate);
   }
 
-  private CompletionStage<House> getHouse(GetHouseRequest in, CallContext call) {
-    return (in.getAllowStale() ? call.directory().house() : read(call))
-        .thenApply(house -> HouseMapper.toProto(house, clusterZone, in.getOmitTexts()));
+  private House getHouse(GetHouseRequest in, CallContext call) {
+    var house = in.getAllowStale() ? await(call.directory().house()) : read(call);
+    return HouseMapper.toProto(house, clusterZone, in.getOmitTexts());
   }
 
-  private CompletionStage<HouseSettings> read(CallContext call) {
-    return call.readDirectoryAsync(AccountDirectoryView::house);
+  private HouseSettings read(CallContext call) {
+    return call.readDirectory(AccountDirectoryView::house);
   }
 
-  private CompletionStage<House> update(UpdateHouseRequest in, CallContext call) {
+  private House update(UpdateHouseRequest in, CallContext call) {
     var house = in.getHouse();
     boolean isOnlyLogo =
         in.hasLogoContent()
@@ -84,109 +83,73 @@ public final class HouseGrpcService {
             .setVersion(Etags.parse("house.etag", house.getEtag(), call.fields()));
     UploadCalls.checkPicture("logo_content", in.getLogoContent(), PictureUse.LOGO, call.fields());
     call.checkWithRequestId();
-    return withinRole(update, call)
-        .thenCompose(
-            allowed ->
-                in.hasLogoContent()
-                    ? withLogo(allowed, "logo_content", in.getLogoContent())
-                    : CompletableFuture.completedStage(allowed.build()))
-        .thenCompose(command -> propose(command, call));
+    var allowed = withinRole(update, call);
+    var command =
+        in.hasLogoContent()
+            ? withLogo(allowed, "logo_content", in.getLogoContent())
+            : allowed.build();
+    return propose(command, call);
   }
 
   /**
    * Others may send an operator's setting unchanged. It is then left out of the update, which so
    * cannot undo what an operator changes meanwhile.
    */
-  private CompletionStage<UpdateHouse.Builder> withinRole(
-      UpdateHouse.Builder update, CallContext call) {
+  private UpdateHouse.Builder withinRole(UpdateHouse.Builder update, CallContext call) {
     var fields = List.copyOf(update.getFieldsList());
     if (call.has(Role.OPERATOR) || fields.stream().noneMatch(OPERATOR_SETTINGS::contains)) {
-      return CompletableFuture.completedStage(update);
+      return update;
     }
-    return read(call)
-        .thenApply(
-            house -> {
-              update.clearFields();
-              for (var name : fields) {
-                var field = HouseRecord.getDescriptor().findFieldByName(name);
-                if (!OPERATOR_SETTINGS.contains(name)) {
-                  update.addFields(name);
-                } else if (!update
-                    .getValues()
-                    .getField(field)
-                    .equals(house.current().getField(field))) {
-                  throw ApiErrors.of(
-                      ErrorReason.ROLE_REQUIRED,
-                      "Changing " + name + " requires the role OPERATOR. Nothing was changed.",
-                      Map.of("roles", Role.OPERATOR.name()));
-                }
-              }
-              return update;
-            });
+    var house = read(call);
+    update.clearFields();
+    for (var name : fields) {
+      var field = HouseRecord.getDescriptor().findFieldByName(name);
+      if (!OPERATOR_SETTINGS.contains(name)) {
+        update.addFields(name);
+      } else if (!update.getValues().getField(field).equals(house.current().getField(field))) {
+        throw ApiErrors.of(
+            ErrorReason.ROLE_REQUIRED,
+            "Changing " + name + " requires the role OPERATOR. Nothing was changed.",
+            Map.of("roles", Role.OPERATOR.name()));
+      }
+    }
+    return update;
   }
 
-  private CompletionStage<House> setLogo(SetHouseLogoRequest in, CallContext call) {
+  private House setLogo(SetHouseLogoRequest in, CallContext call) {
     UploadCalls.checkPicture("content", in.getContent(), PictureUse.LOGO, call.fields());
     var update =
         UpdateHouse.newBuilder().setVersion(Etags.parse("etag", in.getEtag(), call.fields()));
     call.checkWithRequestId();
-    return withLogo(update, "content", in.getContent())
-        .thenCompose(command -> propose(command, call));
+    var command = withLogo(update, "content", in.getContent());
+    return propose(command, call);
   }
 
-  private CompletionStage<UpdateHouse> withLogo(
-      UpdateHouse.Builder update, String field, ByteString file) {
-    return uploads
-        .picture(field, file, PictureUse.LOGO)
-        .thenApply(
-            logo -> {
-              update
-                  .getLogoBuilder()
-                  .setPictureId(logo.getPictureId())
-                  .setContent(logo.getContent());
-              return update.build();
-            });
+  private UpdateHouse withLogo(UpdateHouse.Builder update, String field, ByteString file) {
+    var logo = uploads.picture(field, file, PictureUse.LOGO);
+    update.getLogoBuilder().setPictureId(logo.getPictureId()).setContent(logo.getContent());
+    return update.build();
   }
 
-  private CompletionStage<House> translate(SetTranslationsRequest in, CallContext call) {
+  private House translate(SetTranslationsRequest in, CallContext call) {
     var update = translations.parse(in, call.fields());
     call.checkWithRequestId();
     return propose(update, call);
   }
 
-  private CompletionStage<House> propose(UpdateHouse update, CallContext call) {
+  private House propose(UpdateHouse update, CallContext call) {
     Bytes fingerprint = new StateDigest().add(update).finish();
-    return call.proposeAsync(
-            call.requestKey(),
-            fingerprint,
-            DirectoryCommand.newBuilder().setUpdateHouse(update).build())
-        .thenCompose(applied -> ApiErrors.readBack(read(call)))
-        .thenApply(house -> HouseMapper.toProto(house, clusterZone, false));
+    call.propose(
+        call.requestKey(),
+        fingerprint,
+        DirectoryCommand.newBuilder().setUpdateHouse(update).build());
+    var house = ApiErrors.readBack(() -> read(call));
+    return HouseMapper.toProto(house, clusterZone, false);
   }
 
   /** Finds the logo or the picture of an event, also one that has not reached this node yet. */
   public static CompletionStage<Optional<ByteString>> findPicture(
       AccountDirectoryClient directory, SeatGroups seats, String pictureId) {
-    return directory
-        .house()
-        .thenApply(house -> logo(house, pictureId))
-        .thenCompose(
-            found ->
-                found.isPresent()
-                    ? CompletableFuture.completedStage(found)
-                    : PictureRpcHandler.find(seats, pictureId))
-        .thenCompose(
-            found ->
-                found.isPresent()
-                    ? CompletableFuture.completedStage(found)
-                    : directory.read(
-                        view -> logo(view.house(), pictureId), PictureRpcHandler.READ_TIMEOUT));
-  }
-
-  private static Optional<ByteString> logo(HouseSettings house, String pictureId) {
-    return house
-        .logo()
-        .filter(logo -> logo.getPictureId().equals(pictureId))
-        .map(HouseLogo::getContent);
+    return PublicCatalog.picture(directory, seats, pictureId);
   }
 }

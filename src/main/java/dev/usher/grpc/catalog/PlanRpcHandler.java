@@ -1,5 +1,7 @@
 package dev.usher.grpc.catalog;
 
+import static dev.usher.environment.Waiting.await;
+
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.catalog.v1.CorrectVenuePlanRequest;
 import dev.usher.api.catalog.v1.CorrectVenuePlanResponse;
@@ -24,9 +26,7 @@ import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
+import java.util.function.Consumer;
 
 /**
  * Corrects the plan of a venue and its coming events, which may be in any group. Each event gets
@@ -47,7 +47,7 @@ final class PlanRpcHandler {
     this.clock = clock;
   }
 
-  CompletionStage<CorrectVenuePlanResponse> correct(CorrectVenuePlanRequest in, CallContext call) {
+  CorrectVenuePlanResponse correct(CorrectVenuePlanRequest in, CallContext call) {
     var venueId = ResourceNames.parse(in.getName(), "venues", "name", call.fields());
     long revision = Etags.parse("etag", in.getEtag(), call.fields());
     var prices = EventPrices.byCurrency(in.getPricesList(), call.fields());
@@ -58,27 +58,24 @@ final class PlanRpcHandler {
         .all()
         .forEach(group -> CatalogProposer.requireVersion(any, group.clusterVersion()));
     // In this order, a correction that ends in between makes the events refuse, and is not undone.
-    return comingShows(venueId, call)
-        .thenCompose(
-            shows ->
-                hall(venueId, call)
-                    .thenCompose(
-                        hall -> new Correction(hall, revision, prices, in, call).run(shows)));
+    var shows = comingShows(venueId, call);
+    var hall = hall(venueId, call);
+    return new Correction(hall, revision, prices, in, call).run(shows);
   }
 
-  private static CompletionStage<Hall> hall(String venueId, CallContext call) {
-    return call.readAsync(
+  private static Hall hall(String venueId, CallContext call) {
+    var found =
+        call.read(
             venueId,
             view ->
                 view.venue(venueId)
-                    .map(venue -> new Hall(venue, view.planOfVenue(venueId).orElseThrow())))
-        .thenApply(
-            found -> found.orElseThrow(() -> ApiErrors.notFound(ResourceNames.venue(venueId))));
+                    .map(venue -> new Hall(venue, view.planOfVenue(venueId).orElseThrow())));
+    return found.orElseThrow(() -> ApiErrors.notFound(ResourceNames.venue(venueId)));
   }
 
-  private CompletionStage<List<Show>> comingShows(String venueId, CallContext call) {
+  private List<Show> comingShows(String venueId, CallContext call) {
     long nowMs = clock.millis();
-    return call.readAllAsync(
+    return call.readAll(
         view ->
             view.events().stream()
                 .filter(event -> event.venueId().equals(venueId))
@@ -93,7 +90,7 @@ final class PlanRpcHandler {
         Comparator.comparingLong(show -> show.event().startTimeMs()));
   }
 
-  /** One call. Its stages run one after the other. */
+  /** One call. */
   private static final class Correction {
     private final CallContext call;
     private final boolean isPreview;
@@ -136,15 +133,19 @@ final class PlanRpcHandler {
       return command.getSeatsCount() + command.getRemovedSeatIdsCount() == 0;
     }
 
-    CompletionStage<CorrectVenuePlanResponse> run(List<Show> shows) {
+    CorrectVenuePlanResponse run(List<Show> shows) {
       var steps = shows.stream().map(this::step).filter(step -> !isEmpty(step.command())).toList();
-      var checked = each(steps, this::check);
-      return isPreview
-          ? checked.thenApply(done -> response.setPlan(VenueMapper.seatingPlan("", plan)).build())
-          : checked
-              .thenCompose(done -> each(steps, this::correctEvent))
-              .thenCompose(done -> correctVenue())
-              .thenApply(done -> response.setComplete(!isRefused).build());
+      each(steps, this::check);
+      if (isPreview) {
+        return response.setPlan(VenueMapper.seatingPlan("", plan)).build();
+      }
+
+      each(steps, this::correctEvent);
+      if (!isRefused && !isEmpty(ofVenue)) {
+        CatalogProposer.propose(
+            "", SeatCommand.newBuilder().setCorrectVenuePlan(ofVenue).build(), call);
+      }
+      return response.setComplete(!isRefused).build();
     }
 
     private Step step(Show show) {
@@ -168,57 +169,37 @@ final class PlanRpcHandler {
                   PlanCorrections.countRenamed(show.plan(), show.booked()::get, command)));
     }
 
-    private CompletionStage<Void> each(
-        List<Step> steps, Function<Step, CompletionStage<Void>> action) {
-      CompletionStage<Void> all = CompletableFuture.completedStage(null);
+    private void each(List<Step> steps, Consumer<Step> action) {
       for (var step : steps) {
-        all =
-            all.thenCompose(
-                done -> {
-                  if (call.isExpired()) {
-                    throw ApiErrors.outcomeUnknown();
-                  }
-                  return action.apply(step);
-                });
+        if (call.isExpired()) {
+          throw ApiErrors.outcomeUnknown();
+        }
+        action.accept(step);
       }
-      return all;
     }
 
-    private CompletionStage<Void> check(Step step) {
-      return call.readAsync(step.command().getId(), view -> view.previewCorrection(step.command()))
-          .thenAccept(
-              problem -> {
-                if (problem.isPresent() && !isPreview) {
-                  throw CatalogProposer.error(problem.get());
-                }
-                problem.ifPresent(refusal -> refuse(step, refusal));
-              });
+    private void check(Step step) {
+      var problem =
+          call.read(step.command().getId(), view -> view.previewCorrection(step.command()));
+      if (problem.isPresent() && !isPreview) {
+        throw CatalogProposer.error(problem.get());
+      }
+      problem.ifPresent(refusal -> refuse(step, refusal));
     }
 
-    private CompletionStage<Void> correctEvent(Step step) {
+    private void correctEvent(Step step) {
       if (isRefused) {
-        return CompletableFuture.completedStage(null);
+        return;
       }
       var command = SeatCommand.newBuilder().setCorrectEventPlan(step.command()).build();
-      return call.seats()
-          .propose("", command, call.timeout())
-          .thenAccept(
-              outcome -> {
-                switch (outcome) {
-                  case SeatOutcome.Applied applied -> step.result().setState(State.STATE_CORRECTED);
-                  case SeatOutcome.Refused refused -> refuse(step, refused.refusal());
-                  // Earlier events may have changed.
-                  case SeatOutcome.Rejected rejected -> throw ApiErrors.outcomeUnknown();
-                  case SeatOutcome.Unknown unknown -> throw ApiErrors.outcomeUnknown();
-                }
-              });
-    }
-
-    private CompletionStage<?> correctVenue() {
-      return isRefused || isEmpty(ofVenue)
-          ? CompletableFuture.completedStage(null)
-          : CatalogProposer.propose(
-              "", SeatCommand.newBuilder().setCorrectVenuePlan(ofVenue).build(), call);
+      var outcome = await(call.seats().propose("", command, call.timeout()));
+      switch (outcome) {
+        case SeatOutcome.Applied applied -> step.result().setState(State.STATE_CORRECTED);
+        case SeatOutcome.Refused refused -> refuse(step, refused.refusal());
+        // Earlier events may have changed.
+        case SeatOutcome.Rejected rejected -> throw ApiErrors.outcomeUnknown();
+        case SeatOutcome.Unknown unknown -> throw ApiErrors.outcomeUnknown();
+      }
     }
 
     private void refuse(Step step, Refusal refusal) {

@@ -9,7 +9,6 @@ import dev.usher.error.ErrorReason;
 import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
-import dev.usher.grpc.ExceptionMapper;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
 import dev.usher.text.InvalidTextException;
@@ -22,12 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /** Expands the dates of a run into events, and creates them one after the other. */
 final class RunRpcHandler {
@@ -47,17 +41,13 @@ final class RunRpcHandler {
     this.events = events;
   }
 
-  CompletionStage<CreateRunResponse> create(CreateRunRequest in, CallContext call) {
+  CreateRunResponse create(CreateRunRequest in, CallContext call) {
     if (in.getLike().isEmpty()) {
-      return create(in, eventId -> CompletableFuture.completedStage(null), call);
+      return create(in, eventId -> {}, call);
     }
-    return EventTemplate.read(
-            ResourceNames.parse(in.getLike(), "events", "like", call.fields()), call)
-        .thenCompose(like -> createLike(like, in, call));
-  }
-
-  private CompletionStage<CreateRunResponse> createLike(
-      EventTemplate like, CreateRunRequest in, CallContext call) {
+    var like =
+        EventTemplate.read(
+            ResourceNames.parse(in.getLike(), "events", "like", call.fields()), call);
     var settings = like.settings(clock);
     var event = in.hasEvent() ? in.getEvent() : settings;
     var currencies = event.getPricesList().stream().map(each -> each.getPrice().getCurrencyCode());
@@ -74,8 +64,7 @@ final class RunRpcHandler {
   /**
    * @param finish gets the id of each event once it exists
    */
-  private CompletionStage<CreateRunResponse> create(
-      CreateRunRequest in, Function<String, CompletionStage<?>> finish, CallContext call) {
+  private CreateRunResponse create(CreateRunRequest in, Consumer<String> finish, CallContext call) {
     ResourceNames.validateId(in.getRunId(), "run_id", call.fields());
     call.fields().limited("run_id", in.getRunId(), MAX_RUN_ID_LENGTH);
     var event = in.getEvent();
@@ -95,10 +84,13 @@ final class RunRpcHandler {
               MAX_EVENTS);
     }
     call.check();
-    return venues
-        .read(venueId, call)
-        .thenApply(venue -> ownZone.isEmpty() ? venue.getTimeZone() : ownZone)
-        .thenCompose(zone -> createEach(expand(in, ZoneId.of(zone)), finish, call));
+    var venue = venues.read(venueId, call);
+    var zone = ownZone.isEmpty() ? venue.getTimeZone() : ownZone;
+    var response = CreateRunResponse.newBuilder();
+    for (var request : expand(in, ZoneId.of(zone))) {
+      response.addResults(createOne(request, response.getResultsCount() == 0, finish, call));
+    }
+    return response.build();
   }
 
   /** Earliest first. Throws INVALID_ARGUMENT if any date is wrong. */
@@ -150,28 +142,9 @@ final class RunRpcHandler {
     }
   }
 
-  private CompletionStage<CreateRunResponse> createEach(
-      List<CreateEventRequest> requests,
-      Function<String, CompletionStage<?>> finish,
-      CallContext call) {
-    CompletionStage<CreateRunResponse.Builder> response =
-        CompletableFuture.completedStage(CreateRunResponse.newBuilder());
-    for (var request : requests) {
-      response =
-          response.thenCompose(
-              soFar ->
-                  createOne(request, soFar.getResultsCount() == 0, finish, call)
-                      .thenApply(soFar::addResults));
-    }
-    return response.thenApply(CreateRunResponse.Builder::build);
-  }
-
   /** What is wrong with the first event, other than its id, is wrong with the run. */
-  private CompletionStage<CreateRunResponse.Result> createOne(
-      CreateEventRequest request,
-      boolean isFirst,
-      Function<String, CompletionStage<?>> finish,
-      CallContext call) {
+  private CreateRunResponse.Result createOne(
+      CreateEventRequest request, boolean isFirst, Consumer<String> finish, CallContext call) {
     var result =
         CreateRunResponse.Result.newBuilder()
             .setName(ResourceNames.event(request.getEventId()))
@@ -179,25 +152,20 @@ final class RunRpcHandler {
     if (call.isExpired()) {
       throw ApiErrors.outcomeUnknown();
     }
-    var isCreated = new AtomicBoolean();
-    return CompletableFuture.completedStage(request)
-        .thenCompose(next -> events.create(next, call.withRequest(next)))
-        .thenRun(() -> isCreated.set(true))
-        .thenCompose(created -> finish.apply(request.getEventId()))
-        .handle(
-            (done, failure) -> {
-              if (failure == null) {
-                return result.build();
-              }
-              if (ExceptionMapper.unwrap(failure) instanceof ApiErrors.CallException error
-                  && (!isFirst || isCreated.get() || error.reason() == ErrorReason.EVENT_EXISTS)) {
-                return result
-                    .setErrorReason(error.reason().name())
-                    .setViolationCode(error.violationCode())
-                    .setErrorMessage((isCreated.get() ? INCOMPLETE : "") + error.getMessage())
-                    .build();
-              }
-              throw new CompletionException(ExceptionMapper.unwrap(failure));
-            });
+    boolean isCreated = false;
+    try {
+      events.create(request, call.withRequest(request));
+      isCreated = true;
+      finish.accept(request.getEventId());
+    } catch (ApiErrors.CallException error) {
+      if (isFirst && !isCreated && error.reason() != ErrorReason.EVENT_EXISTS) {
+        throw error;
+      }
+      result
+          .setErrorReason(error.reason().name())
+          .setViolationCode(error.violationCode())
+          .setErrorMessage((isCreated ? INCOMPLETE : "") + error.getMessage());
+    }
+    return result.build();
   }
 }

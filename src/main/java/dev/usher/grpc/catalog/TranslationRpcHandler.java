@@ -1,5 +1,7 @@
 package dev.usher.grpc.catalog;
 
+import static dev.usher.environment.Waiting.await;
+
 import dev.usher.api.house.v1.ListHouseTextsRequest;
 import dev.usher.api.house.v1.ListTranslationsRequest;
 import dev.usher.api.house.v1.SetTranslationsRequest;
@@ -31,8 +33,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
@@ -49,51 +49,35 @@ public record TranslationRpcHandler(
 
   private record Show(SeatGroupView.Event event, SeatPlan plan) {}
 
-  private record Repertoire(List<Show> shows, List<SeriesRecord> series) {}
-
   /** Only what published events use: the title of a draft is a secret in every language. */
-  CompletionStage<Translations> listPublic(ListTranslationsRequest in) {
+  Translations listPublic(ListTranslationsRequest in, CallContext call) {
     var language = language(in.getLanguageCode());
-    CompletionStage<Stream<Show>> shows = CompletableFuture.completedStage(Stream.empty());
-    for (var group : seats.all()) {
-      shows =
-          shows.thenCombine(
-              group.readStale(this::shows), (others, more) -> Stream.concat(others, more.stream()));
-    }
-    var published =
-        shows.thenCombine(
-            seats.groupOf(BookingName.ORDERS).readStale(view -> view.orders().allSeries()),
-            (all, series) ->
-                new Repertoire(
-                    all.filter(show -> show.event().published()).toList(),
-                    series.stream().filter(SeriesRecord::getPublished).toList()));
-    return published.thenCombine(
-        directory.house(),
-        (all, house) ->
-            listOf(
-                translated(texts(house, all), house, language)
-                    .filter(each -> !each.getText().isEmpty())
-                    .filter(
-                        each -> !in.getOmitTexts() || each.getSubject() != Subject.SUBJECT_LEGAL)));
+    var shows = call.readAllStale(this::shows);
+    var series = call.readStale(BookingName.ORDERS, view -> view.orders().allSeries());
+    var house = await(directory.house());
+    var texts =
+        texts(
+            house,
+            shows.stream().filter(show -> show.event().published()).toList(),
+            series.stream().filter(SeriesRecord::getPublished).toList());
+    return listOf(
+        translated(texts, house, language)
+            .filter(each -> !each.getText().isEmpty())
+            .filter(each -> !in.getOmitTexts() || each.getSubject() != Subject.SUBJECT_LEGAL));
   }
 
-  CompletionStage<Translations> listAll(ListHouseTextsRequest in, CallContext call) {
+  Translations listAll(ListHouseTextsRequest in, CallContext call) {
     var language = language(in.getLanguageCode());
-    return call.readAllAsync(
-            this::shows, Comparator.comparingLong(show -> show.event().startTimeMs()))
-        .thenCombine(
-            call.readAsync(BookingName.ORDERS, view -> view.orders().allSeries()), Repertoire::new)
-        .thenCombine(
-            call.readDirectoryAsync(AccountDirectoryView::house),
-            (all, house) -> {
-              var texts = texts(house, all);
-              house.translations().all().stream()
-                  .filter(stored -> stored.getLanguage().equals(language))
-                  .forEach(
-                      stored ->
-                          texts.putIfAbsent(stored.getOriginal(), Subject.SUBJECT_UNSPECIFIED));
-              return listOf(translated(texts, house, language));
-            });
+    var byStart = Comparator.<Show>comparingLong(show -> show.event().startTimeMs());
+    var shows = seats.readAll(this::shows, byStart, call.timeout());
+    var series =
+        seats.groupOf(BookingName.ORDERS).read(view -> view.orders().allSeries(), call.timeout());
+    var house = call.readDirectory(AccountDirectoryView::house);
+    var texts = texts(house, await(shows), await(series));
+    house.translations().all().stream()
+        .filter(stored -> stored.getLanguage().equals(language))
+        .forEach(stored -> texts.putIfAbsent(stored.getOriginal(), Subject.SUBJECT_UNSPECIFIED));
+    return listOf(translated(texts, house, language));
   }
 
   private List<Show> shows(SeatGroupView view) {
@@ -105,8 +89,8 @@ public record TranslationRpcHandler(
   }
 
   /** Each once, by subject. */
-  private static Map<String, Subject> texts(HouseSettings house, Repertoire all) {
-    var shows = all.shows();
+  private static Map<String, Subject> texts(
+      HouseSettings house, List<Show> shows, List<SeriesRecord> allSeries) {
     var texts = new LinkedHashMap<String, Subject>();
     BiConsumer<Subject, Stream<String>> add =
         (subject, some) ->
@@ -132,7 +116,7 @@ public record TranslationRpcHandler(
                         event.getCancellation().getReason())));
     add.accept(
         Subject.SUBJECT_EVENT,
-        all.series().stream()
+        allSeries.stream()
             .flatMap(series -> Stream.of(series.getDisplayName(), series.getDescription())));
     add.accept(
         Subject.SUBJECT_VENUE,

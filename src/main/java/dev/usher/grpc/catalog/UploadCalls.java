@@ -1,5 +1,7 @@
 package dev.usher.grpc.catalog;
 
+import static dev.usher.environment.Waiting.await;
+
 import com.google.protobuf.ByteString;
 import dev.usher.api.booking.v1.ImportPromoCodesResponse;
 import dev.usher.api.catalog.v1.PlanOptions;
@@ -19,39 +21,34 @@ import dev.usher.upload.proto.VouchersJob;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /**
  * Reads the files in requests. A file that is refused is an invalid field, which no client repeats
  * at another node. A reader that is unavailable is OVERLOADED.
  */
 public record UploadCalls(Uploads uploads) {
-  CompletionStage<PlanImport.Result> plan(ByteString file, PlanOptions options) {
-    return uploads.plan(file, options).exceptionally(failure -> fail("seating_plan", failure));
+  PlanImport.Result plan(ByteString file, PlanOptions options) {
+    return result("seating_plan", () -> await(uploads.plan(file, options)));
   }
 
   /** The picture to store, with an id that is derived from it. Both are empty for an empty file. */
-  CompletionStage<PictureRecord> picture(String field, ByteString file, PictureUse use) {
+  PictureRecord picture(String field, ByteString file, PictureUse use) {
     return file.isEmpty()
-        ? CompletableFuture.completedStage(PictureRecord.getDefaultInstance())
-        : uploads
-            .picture(file, use)
-            .thenApply(UploadCalls::withId)
-            .exceptionally(failure -> fail(field, failure));
+        ? PictureRecord.getDefaultInstance()
+        : result(field, () -> withId(await(uploads.picture(file, use))));
   }
 
-  public CompletionStage<ReadSoldTicketsResponse> tickets(ByteString file, TicketsJob job) {
-    return uploads.tickets(file, job).exceptionally(failure -> fail("file", failure));
+  public ReadSoldTicketsResponse tickets(ByteString file, TicketsJob job) {
+    return result("file", () -> await(uploads.tickets(file, job)));
   }
 
-  CompletionStage<ImportPromoCodesResponse> codes(ByteString file, Map<String, String> answers) {
-    return uploads.codes(file, answers).exceptionally(failure -> fail("file", failure));
+  ImportPromoCodesResponse codes(ByteString file, Map<String, String> answers) {
+    return result("file", () -> await(uploads.codes(file, answers)));
   }
 
-  public CompletionStage<OldVouchers> vouchers(ByteString file, VouchersJob job) {
-    return uploads.vouchers(file, job).exceptionally(failure -> fail("file", failure));
+  public OldVouchers vouchers(ByteString file, VouchersJob job) {
+    return result("file", () -> await(uploads.vouchers(file, job)));
   }
 
   /** Finds the faults that need no reader. */
@@ -75,14 +72,16 @@ public record UploadCalls(Uploads uploads) {
     return PictureRecord.newBuilder().setPictureId(id).setContent(content).build();
   }
 
-  private static <T> T fail(String field, Throwable failure) {
-    if (failure.getCause() instanceof InvalidTextException refusal) {
+  private static <T> T result(String field, Supplier<T> read) {
+    try {
+      return read.get();
+    } catch (Uploads.UnavailableException unavailable) {
+      throw ApiErrors.overloaded();
+    } catch (InvalidTextException refusal) {
       var violations = new Violations();
       violations.add(field, refusal);
       violations.check();
+      throw refusal;
     }
-    throw failure.getCause() instanceof Uploads.UnavailableException
-        ? ApiErrors.overloaded()
-        : new CompletionException(failure);
   }
 }

@@ -16,8 +16,6 @@ import dev.usher.upload.planfile.PlanImport;
 import dev.usher.upload.table.Questions;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 
 /**
  * A parsed CreateVenue request.
@@ -33,24 +31,23 @@ record VenueImport(CreateVenue venue, List<String> findings, List<ImportQuestion
   }
 
   /**
-   * Each fault of the seating plan becomes a violation by the time the stage completes.
+   * Each fault of the seating plan becomes a violation.
    *
    * @param hasOldNodes the cluster is below version 5
    */
-  static CompletionStage<VenueImport> parse(
+  static VenueImport parse(
       CreateVenueRequest in, boolean hasOldNodes, UploadCalls uploads, Violations violations) {
     var venue = details(in, violations);
     var options = in.getPlanOptions().toBuilder();
     if (in.getSeatingPlan().isEmpty() && options.getStandingCount() == 0) {
       violations.add("seating_plan", "is required, unless plan_options has a standing area");
-      return CompletableFuture.completedStage(new VenueImport(venue.build(), List.of()));
+      return new VenueImport(venue.build(), List.of());
     }
     // A file that older nodes have imported must not be refused because of an area's text.
     options.setNoStanding(options.getNoStanding() || hasOldNodes);
-    return uploads
-        .plan(in.getSeatingPlan(), options.build())
-        .thenApply(plan -> withPlan(venue, plan, in, violations))
-        .thenApply(parsed -> hasOldNodes ? parsed.forOldNodes() : parsed);
+    var plan = uploads.plan(in.getSeatingPlan(), options.build());
+    var parsed = withPlan(venue, plan, in, violations);
+    return hasOldNodes ? parsed.forOldNodes() : parsed;
   }
 
   private static VenueImport withPlan(

@@ -1,5 +1,7 @@
 package dev.usher.grpc.catalog;
 
+import static dev.usher.environment.Waiting.await;
+
 import com.google.protobuf.Empty;
 import dev.usher.api.catalog.v1.CreateVenueRequest;
 import dev.usher.api.catalog.v1.DeleteVenueRequest;
@@ -18,7 +20,6 @@ import dev.usher.grpc.CallContext;
 import dev.usher.grpc.Paginator;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.replica.ClusterFeature;
-import dev.usher.replica.Replica;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.proto.CopyVenueDetails;
 import dev.usher.seats.proto.DeleteVenue;
@@ -30,10 +31,9 @@ import dev.usher.upgrade.Version4Plans;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /**
@@ -61,42 +61,31 @@ final class VenueRpcHandler {
         .forEach(group -> CatalogProposer.requireVersion(command, group.clusterVersion()));
   }
 
-  CompletionStage<Venue> create(CreateVenueRequest in, CallContext call) {
-    return VenueImport.parse(in, !canChange(call), uploads, call.fields())
-        .thenCompose(parsed -> create(parsed, in, call));
-  }
-
-  private CompletionStage<Venue> create(
-      VenueImport parsed, CreateVenueRequest in, CallContext call) {
+  Venue create(CreateVenueRequest in, CallContext call) {
+    var parsed = VenueImport.parse(in, !canChange(call), uploads, call.fields());
     if (call.isExpired()) {
       throw ApiErrors.deadlineExceeded();
     }
     call.checkWithRequestId();
-    var defaultZone =
-        call.readDirectoryAsync(AccountDirectoryView::house)
-            .thenApply(house -> house.zone(clusterZone).getId());
-    if (in.getValidateOnly()) {
-      return defaultZone.thenApply(zone -> parsed.preview(zone, in.getPreviewPlan()));
-    }
-    return defaultZone.thenCompose(
-        zone -> orRepeated(parsed, in, call).thenCompose(imported -> store(imported, zone, call)));
+    var zone = call.readDirectory(AccountDirectoryView::house).zone(clusterZone).getId();
+    return in.getValidateOnly()
+        ? parsed.preview(zone, in.getPreviewPlan())
+        : store(orRepeated(parsed, in, call), zone, call);
   }
 
-  private CompletionStage<VenueImport> orRepeated(
-      VenueImport parsed, CreateVenueRequest in, CallContext call) {
+  private VenueImport orRepeated(VenueImport parsed, CreateVenueRequest in, CallContext call) {
     var id = in.getVenueId();
-    return call.readAsync(
+    var stored =
+        call.read(
             id,
             view ->
-                view.venue(id).flatMap(venue -> view.plan(id).map(plan -> Map.entry(venue, plan))))
-        .thenApply(
-            stored ->
-                stored
-                    .map(old -> parsed.repeating(old.getKey(), old.getValue(), in.getPlanOptions()))
-                    .orElse(parsed));
+                view.venue(id).flatMap(venue -> view.plan(id).map(plan -> Map.entry(venue, plan))));
+    return stored
+        .map(old -> parsed.repeating(old.getKey(), old.getValue(), in.getPlanOptions()))
+        .orElse(parsed);
   }
 
-  private CompletionStage<Venue> store(VenueImport imported, String defaultZone, CallContext call) {
+  private Venue store(VenueImport imported, String defaultZone, CallContext call) {
     boolean hasAliases = ClusterFeature.ID_ALIASES.isOn(call.seats().all());
     var venue =
         (hasAliases ? imported.venue() : Version4Plans.withoutAliases(imported.venue()))
@@ -108,70 +97,61 @@ final class VenueRpcHandler {
     if (!venue.getBestSeatId().isEmpty()) {
       requireVersionEverywhere(command, call);
     }
-    return CatalogProposer.propose(command, call)
-        .thenCompose(done -> ApiErrors.readBack(read(venue.getVenueId(), call)))
-        .thenApply(created -> created.toBuilder().addAllFindings(imported.findings()).build());
+    CatalogProposer.propose(command, call);
+    var created = ApiErrors.readBack(() -> read(venue.getVenueId(), call));
+    return created.toBuilder().addAllFindings(imported.findings()).build();
   }
 
-  CompletionStage<Venue> get(GetVenueRequest in, CallContext call) {
+  Venue get(GetVenueRequest in, CallContext call) {
     var venueId = ResourceNames.parse(in.getName(), "venues", "name", call.fields());
     call.check();
-    return ownId(venueId, call).thenCompose(id -> read(id, call));
+    return read(ownId(venueId, call), call);
   }
 
   /** The id itself, unless no venue has it and exactly one has it as its alias. */
-  CompletionStage<String> ownId(String id, CallContext call) {
-    return find(id, call)
-        .thenCompose(
-            found ->
-                found.isPresent()
-                    ? CompletableFuture.completedStage(id)
-                    : call.readAllAsync(
-                            view ->
-                                view.venues().stream()
-                                    .filter(venue -> venue.aliasId().equals(id))
-                                    .toList(),
-                            Comparator.comparing(SeatGroupView.Venue::venueId))
-                        .thenApply(named -> named.size() == 1 ? named.getFirst().venueId() : id));
+  String ownId(String id, CallContext call) {
+    if (find(id, call).isPresent()) {
+      return id;
+    }
+    var named =
+        call.readAll(
+            view -> view.venues().stream().filter(venue -> venue.aliasId().equals(id)).toList(),
+            Comparator.comparing(SeatGroupView.Venue::venueId));
+    return named.size() == 1 ? named.getFirst().venueId() : id;
   }
 
-  CompletionStage<SeatingPlan> plan(GetVenuePlanRequest in, CallContext call) {
+  SeatingPlan plan(GetVenuePlanRequest in, CallContext call) {
     var venueId = ResourceNames.parse(in.getName(), "venues", "name", call.fields());
-    return call.readAsync(venueId, view -> view.plan(venueId))
-        .thenApply(plan -> plan.orElseThrow(() -> ApiErrors.notFound(in.getName())))
-        .thenApply(plan -> VenueMapper.seatingPlan("", plan));
+    var plan =
+        call.read(venueId, view -> view.plan(venueId))
+            .orElseThrow(() -> ApiErrors.notFound(in.getName()));
+    return VenueMapper.seatingPlan("", plan);
   }
 
-  CompletionStage<Venue> read(String venueId, CallContext call) {
-    return call.readAsync(venueId, view -> view.venue(venueId))
-        .thenApply(
-            venue ->
-                venue
-                    .map(found -> VenueMapper.toProto(found, clusterZone))
-                    .orElseThrow(() -> ApiErrors.notFound(ResourceNames.venue(venueId))));
+  Venue read(String venueId, CallContext call) {
+    var venue = call.read(venueId, view -> view.venue(venueId));
+    return venue
+        .map(found -> VenueMapper.toProto(found, clusterZone))
+        .orElseThrow(() -> ApiErrors.notFound(ResourceNames.venue(venueId)));
   }
 
-  CompletionStage<ListVenuesResponse> list(ListVenuesRequest in, CallContext call) {
+  ListVenuesResponse list(ListVenuesRequest in, CallContext call) {
     var window = VENUE_PAGES.window(in.getPageSize(), in.getPageToken(), call.fields());
-    return call.readAllAsync(
-            SeatGroupView::venues, Comparator.comparing(SeatGroupView.Venue::venueId))
-        .thenApply(
-            all -> {
-              var page =
-                  VENUE_PAGES.page(
-                      all,
-                      window,
-                      venue -> venue.venueId().compareTo(window.after()) > 0,
-                      SeatGroupView.Venue::venueId);
-              var response = ListVenuesResponse.newBuilder().setNextPageToken(page.nextToken());
-              page.items()
-                  .forEach(venue -> response.addVenues(VenueMapper.toProto(venue, clusterZone)));
-              return response.build();
-            });
+    var all =
+        call.readAll(SeatGroupView::venues, Comparator.comparing(SeatGroupView.Venue::venueId));
+    var page =
+        VENUE_PAGES.page(
+            all,
+            window,
+            venue -> venue.venueId().compareTo(window.after()) > 0,
+            SeatGroupView.Venue::venueId);
+    var response = ListVenuesResponse.newBuilder().setNextPageToken(page.nextToken());
+    page.items().forEach(venue -> response.addVenues(VenueMapper.toProto(venue, clusterZone)));
+    return response.build();
   }
 
   /** Repeating the call completes one that has not reached all events. */
-  CompletionStage<Venue> update(UpdateVenueRequest in, CallContext call) {
+  Venue update(UpdateVenueRequest in, CallContext call) {
     var venue = in.getVenue();
     var venueId = ResourceNames.parse(venue.getName(), "venues", "venue.name", call.fields());
     var paths =
@@ -190,43 +170,34 @@ final class VenueRpcHandler {
     call.checkWithRequestId();
     var command = SeatCommand.newBuilder().setUpdateVenue(update).build();
     requireVersionEverywhere(command, call);
-    return checkBestSeat(venueId, update.getValues().getBestSeatId(), call)
-        .thenCompose(valid -> CatalogProposer.propose(command, call))
-        .thenCompose(done -> ApiErrors.readBack(find(venueId, call)))
-        .thenApply(found -> found.orElseThrow(() -> ApiErrors.notFound(venue.getName())))
-        .thenCompose(
-            updated ->
-                ApiErrors.readBack(copyToEvents(updated, call))
-                    .thenApply(copied -> VenueMapper.toProto(updated, clusterZone)));
+    checkBestSeat(venueId, update.getValues().getBestSeatId(), call);
+    CatalogProposer.propose(command, call);
+    var found = ApiErrors.readBack(() -> find(venueId, call));
+    var updated = found.orElseThrow(() -> ApiErrors.notFound(venue.getName()));
+    ApiErrors.followUp(() -> copyToEvents(updated, call));
+    return VenueMapper.toProto(updated, clusterZone);
   }
 
-  private CompletionStage<Void> checkBestSeat(String venueId, String seatId, CallContext call) {
+  private void checkBestSeat(String venueId, String seatId, CallContext call) {
     if (seatId.isEmpty()) {
-      return CompletableFuture.completedStage(null);
+      return;
     }
-    return call.readAsync(venueId, view -> view.plan(venueId))
-        .thenAccept(
-            plan -> {
-              plan.ifPresent(found -> VenueMapper.checkBestSeat(seatId, found, call.fields()));
-              call.check();
-            });
+    var plan = call.read(venueId, view -> view.plan(venueId));
+    plan.ifPresent(found -> VenueMapper.checkBestSeat(seatId, found, call.fields()));
+    call.check();
   }
 
-  private CompletionStage<Optional<SeatGroupView.Venue>> find(String venueId, CallContext call) {
-    return call.readAsync(venueId, view -> view.venue(venueId));
+  private Optional<SeatGroupView.Venue> find(String venueId, CallContext call) {
+    return call.read(venueId, view -> view.venue(venueId));
   }
 
-  private CompletionStage<Void> copyToEvents(SeatGroupView.Venue venue, CallContext call) {
+  private void copyToEvents(SeatGroupView.Venue venue, CallContext call) {
     var copy =
         CopyVenueDetails.newBuilder()
             .setVenueId(venue.venueId())
             .setDetails(venue.details())
             .setStaffUserId(call.userId());
-    var command = SeatCommand.newBuilder().setCopyVenueDetails(copy).build();
-    return CompletableFuture.allOf(
-        call.seats().all().stream()
-            .map(group -> call.proposeAsync(group, "", command).toCompletableFuture())
-            .toArray(CompletableFuture[]::new));
+    call.proposeToEachGroup("", SeatCommand.newBuilder().setCopyVenueDetails(copy).build());
   }
 
   /**
@@ -236,26 +207,24 @@ final class VenueRpcHandler {
    * @param copied the venue as the event has copied it
    * @return false if the venue is deleted
    */
-  CompletionStage<Boolean> attach(String eventId, SeatGroupView.Venue copied, CallContext call) {
+  boolean attach(String eventId, SeatGroupView.Venue copied, CallContext call) {
     if (!canChange(call)) {
-      return CompletableFuture.completedStage(true);
+      return true;
     }
     var venueId = copied.venueId();
     var group = call.seats().groupOf(venueId);
     var use = SeatCommand.newBuilder().setUseVenue(UseVenue.newBuilder().setVenueId(venueId));
-    CompletionStage<?> used =
-        group.equals(call.seats().groupOf(eventId))
-            ? CompletableFuture.completedStage(null)
-            : call.proposeAsync(group, "", use.build());
-    return used.thenCompose(done -> find(venueId, call))
-        .thenCompose(
-            venue ->
-                venue.isEmpty() || venue.get().details().equals(copied.details())
-                    ? CompletableFuture.completedStage(venue.isPresent())
-                    : copyToEvents(venue.get(), call).thenApply(done -> true));
+    if (!group.equals(call.seats().groupOf(eventId))) {
+      call.propose(group, "", use.build());
+    }
+    var venue = find(venueId, call);
+    if (venue.isPresent() && !venue.get().details().equals(copied.details())) {
+      copyToEvents(venue.get(), call);
+    }
+    return venue.isPresent();
   }
 
-  CompletionStage<Empty> delete(DeleteVenueRequest in, CallContext call) {
+  Empty delete(DeleteVenueRequest in, CallContext call) {
     var venueId = ResourceNames.parse(in.getName(), "venues", "name", call.fields());
     var delete =
         DeleteVenue.newBuilder()
@@ -263,61 +232,43 @@ final class VenueRpcHandler {
             .setRevision(Etags.parse("etag", in.getEtag(), call.fields()));
     call.checkWithRequestId();
     requireVersionEverywhere(SeatCommand.newBuilder().setDeleteVenue(delete).build(), call);
-    return call.readAsync(venueId, SeatGroupView::revision)
-        .thenCompose(
-            revision ->
-                requireNoEvents(venueId, call)
-                    .thenApply(none -> delete.setCheckedRevision(revision)))
-        .thenApply(checked -> SeatCommand.newBuilder().setDeleteVenue(checked).build())
-        .thenCompose(command -> CatalogProposer.propose(command, call))
-        .thenApply(done -> Empty.getDefaultInstance());
+    delete.setCheckedRevision(call.read(venueId, SeatGroupView::revision));
+    requireNoEvents(venueId, call);
+    CatalogProposer.propose(SeatCommand.newBuilder().setDeleteVenue(delete).build(), call);
+    return Empty.getDefaultInstance();
   }
 
-  private CompletionStage<Void> requireNoEvents(String venueId, CallContext call) {
-    return call.readAllAsync(
+  private void requireNoEvents(String venueId, CallContext call) {
+    var events =
+        call.readAll(
             view -> view.events().stream().filter(e -> e.venueId().equals(venueId)).toList(),
-            Comparator.comparing(SeatGroupView.Event::eventId))
-        .thenAccept(
-            events -> {
-              if (!events.isEmpty()) {
-                var name = ResourceNames.venue(venueId);
-                throw ApiErrors.of(
-                    ErrorReason.RESOURCE_IN_USE,
-                    "%s has events, such as %s, and cannot be deleted."
-                        .formatted(name, events.getFirst().eventId()),
-                    Map.of("name", name));
-              }
-            });
+            Comparator.comparing(SeatGroupView.Event::eventId));
+    if (!events.isEmpty()) {
+      var name = ResourceNames.venue(venueId);
+      throw ApiErrors.of(
+          ErrorReason.RESOURCE_IN_USE,
+          "%s has events, such as %s, and cannot be deleted."
+              .formatted(name, events.getFirst().eventId()),
+          Map.of("name", name));
+    }
   }
 
   /**
    * The name stands for the content, so a lagging replica is as good as any, unless the plan is
    * new.
    */
-  CompletionStage<SeatingPlan> getSeatingPlan(GetSeatingPlanRequest in, CallContext call) {
+  SeatingPlan getSeatingPlan(GetSeatingPlanRequest in, CallContext call) {
     var planId = ResourceNames.parse(in.getName(), "seatingPlans", "name", call.fields());
     call.check();
-    return findPlan(call, group -> group.readStale(view -> view.seatingPlan(planId)))
-        .thenCompose(
-            found ->
-                found.isPresent()
-                    ? CompletableFuture.completedFuture(found)
-                    : findPlan(
-                        call,
-                        group -> group.read(view -> view.seatingPlan(planId), call.timeout())))
-        .thenApply(found -> found.orElseThrow(() -> ApiErrors.notFound(in.getName())))
-        .thenApply(plan -> VenueMapper.seatingPlan(in.getName(), plan));
-  }
-
-  private CompletionStage<Optional<Plan>> findPlan(
-      CallContext call, Function<Replica<SeatGroupView>, CompletionStage<Optional<Plan>>> read) {
-    CompletionStage<Optional<Plan>> found = CompletableFuture.completedFuture(Optional.empty());
-    for (var group : call.seats().all()) {
-      found =
-          found.thenCompose(
-              plan ->
-                  plan.isPresent() ? CompletableFuture.completedFuture(plan) : read.apply(group));
+    Function<SeatGroupView, Optional<Plan>> query = view -> view.seatingPlan(planId);
+    for (boolean isStale : List.of(true, false)) {
+      for (var group : call.seats().all()) {
+        var plan = await(isStale ? group.readStale(query) : group.read(query, call.timeout()));
+        if (plan.isPresent()) {
+          return VenueMapper.seatingPlan(in.getName(), plan.get());
+        }
+      }
     }
-    return found;
+    throw ApiErrors.notFound(in.getName());
   }
 }

@@ -55,7 +55,7 @@ public record ImportGrpcService(
             .setOfSubscribers(isOfSeries)
             .putAllAnswers(in.getAnswersMap())
             .build();
-    return await(uploads.tickets(in.getFile(), job));
+    return uploads.tickets(in.getFile(), job);
   }
 
   private KnownEvent asEvent(String series, CallContext call) {

@@ -34,7 +34,7 @@ record VoucherImport(VoucherLookup vouchers, UploadCalls uploads, ScanPool pool,
       call.fields().add("currency_code", e);
     }
     var zone = call.readDirectory(view -> view.house().zone(clock.getZone()));
-    var file = await(uploads.vouchers(in.getFile(), job.setTimeZone(zone.getId()).build()));
+    var file = uploads.vouchers(in.getFile(), job.setTimeZone(zone.getId()).build());
     return file.getReport().getQuestionsCount() > 0
         ? file.getReport()
         : await(pool.run(() -> add(file, job.getCurrency(), in.getValidateOnly(), call)));

@@ -26,6 +26,7 @@ import dev.usher.api.catalog.v1.SeatingPlan;
 import dev.usher.api.catalog.v1.Venue;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.TestCalls;
 import dev.usher.grpc.Violations;
 import dev.usher.grpc.testing.ApiError;
 import dev.usher.grpc.testing.EdgeFixture;
@@ -180,7 +181,10 @@ class VenueImportTest {
 
     var uploads = new UploadCalls(Uploads.inThisProcess());
     var parsed =
-        VenueImport.parse(request("club", file).build(), true, uploads, new Violations())
+        TestCalls.start(
+                () ->
+                    VenueImport.parse(
+                        request("club", file).build(), true, uploads, new Violations()))
             .toCompletableFuture()
             .join();
 
@@ -206,7 +210,10 @@ class VenueImportTest {
   void whileTheReaderIsUnavailableAClientMayTryAnotherNode() {
     var uploads = new UploadCalls(TestUploads.availableWhile(() -> false));
 
-    var parsed = VenueImport.parse(request("busy", CLUB).build(), false, uploads, new Violations());
+    var parsed =
+        TestCalls.start(
+            () ->
+                VenueImport.parse(request("busy", CLUB).build(), false, uploads, new Violations()));
 
     assertThatThrownBy(parsed.toCompletableFuture()::join)
         .cause()
