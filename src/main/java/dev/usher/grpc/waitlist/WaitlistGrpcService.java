@@ -20,18 +20,18 @@ public final class WaitlistGrpcService {
     var commands = new WishCommands(access, mailer, clock);
     var lists = new WishLists(clock);
     var links = new WaitlistLinks(commands, access, auth, mailer, clock);
-    rpcs.unaryAsync(WaitlistServiceGrpc.getJoinWaitlistMethod(), commands::join);
-    rpcs.unaryAsync(WaitlistServiceGrpc.getListWishesMethod(), lists::own);
-    rpcs.unaryAsync(
+    rpcs.unary(WaitlistServiceGrpc.getJoinWaitlistMethod(), commands::join);
+    rpcs.unary(WaitlistServiceGrpc.getListWishesMethod(), lists::own);
+    rpcs.unary(
         WaitlistServiceGrpc.getLeaveWaitlistMethod(),
         (in, call) -> commands.leave(in.getName(), call.userId(), call));
-    rpcs.unaryAsync(WaitlistServiceGrpc.getListWaitlistMethod(), lists::ofEvent);
-    rpcs.unaryAsync(
+    rpcs.unary(WaitlistServiceGrpc.getListWaitlistMethod(), lists::ofEvent);
+    rpcs.unary(
         WaitlistServiceGrpc.getRemoveWishMethod(),
         (in, call) -> commands.leave(in.getName(), "", call));
-    rpcs.unaryAsync(WaitlistServiceGrpc.getSendWaitlistLinkMethod(), links::send);
-    rpcs.unaryAsync(WaitlistServiceGrpc.getOpenWaitlistLinkMethod(), links::open);
-    rpcs.unaryAsync(WaitlistServiceGrpc.getLeaveWaitlistByLinkMethod(), links::leave);
-    rpcs.unaryAsync(WaitlistServiceGrpc.getCreateOfferSessionMethod(), links::createSession);
+    rpcs.unary(WaitlistServiceGrpc.getSendWaitlistLinkMethod(), links::send);
+    rpcs.unary(WaitlistServiceGrpc.getOpenWaitlistLinkMethod(), links::open);
+    rpcs.unary(WaitlistServiceGrpc.getLeaveWaitlistByLinkMethod(), links::leave);
+    rpcs.unary(WaitlistServiceGrpc.getCreateOfferSessionMethod(), links::createSession);
   }
 }

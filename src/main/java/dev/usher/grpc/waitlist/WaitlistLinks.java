@@ -1,5 +1,7 @@
 package dev.usher.grpc.waitlist;
 
+import static dev.usher.environment.Waiting.await;
+
 import com.google.protobuf.Empty;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.usher.api.auth.v1.Session;
@@ -8,7 +10,6 @@ import dev.usher.api.waitlist.v1.LeaveWaitlistByLinkRequest;
 import dev.usher.api.waitlist.v1.OpenWaitlistLinkRequest;
 import dev.usher.api.waitlist.v1.OpenWaitlistLinkResponse;
 import dev.usher.api.waitlist.v1.SendWaitlistLinkRequest;
-import dev.usher.api.waitlist.v1.Wish;
 import dev.usher.auth.AuthActorMessages;
 import dev.usher.auth.link.LinkSigner;
 import dev.usher.auth.link.WaitlistTokens;
@@ -18,7 +19,6 @@ import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
-import dev.usher.grpc.ExceptionMapper;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
 import dev.usher.grpc.account.AuthClient;
@@ -34,9 +34,7 @@ import dev.usher.seats.proto.WishRecord;
 import dev.usher.seats.proto.WishTerms;
 import java.time.InstantSource;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /**
  * The waiting list for people without a session. A link shows and leaves one wish. It gives a
@@ -100,94 +98,61 @@ final class WaitlistLinks {
     }
   }
 
-  CompletionStage<Empty> send(SendWaitlistLinkRequest in, CallContext call) {
+  Empty send(SendWaitlistLinkRequest in, CallContext call) {
     var asked = Asked.of(in);
     mailer.requireProvedAddresses();
     var to = new AccountMails.Addressee(asked.address().email(), asked.address().language());
-    return call.readAsync(
+    var found =
+        call.read(
             asked.eventId(),
-            view -> view.event(asked.eventId()).filter(SeatGroupView.Event::published))
-        .thenApply(found -> found.orElseThrow(() -> ApiErrors.notFound(in.getParent())))
-        .thenCompose(
-            event ->
-                requireJoinable(event, asked.terms())
-                    .thenCompose(
-                        joinable ->
-                            mailer.sendInvitation(
-                                to, event, asked.invitation(clock.millis()), call)));
+            view -> view.event(asked.eventId()).filter(SeatGroupView.Event::published));
+    var event = found.orElseThrow(() -> ApiErrors.notFound(in.getParent()));
+    requireJoinable(event, asked.terms(), call);
+    return await(mailer.sendInvitation(to, event, asked.invitation(clock.millis()), call));
   }
 
   /** Nobody should fetch a mail only to be refused. */
-  private CompletionStage<Void> requireJoinable(SeatGroupView.Event event, WishTerms terms) {
+  private void requireJoinable(SeatGroupView.Event event, WishTerms terms, CallContext call) {
     var spelled = WishCommands.spelledAs(event, terms);
-    return seats
-        .groupOf(event.eventId())
-        .readStale(view -> view.previewWish(event.eventId(), spelled, clock.millis()))
-        .thenAccept(
-            refusal -> {
-              if (refusal.isPresent()) {
-                throw ApiErrors.refusal(refusal.get());
-              }
-            });
+    var refusal =
+        call.readStale(
+            event.eventId(), view -> view.previewWish(event.eventId(), spelled, clock.millis()));
+    if (refusal.isPresent()) {
+      throw ApiErrors.refusal(refusal.get());
+    }
   }
 
-  CompletionStage<OpenWaitlistLinkResponse> open(OpenWaitlistLinkRequest in, CallContext call) {
+  OpenWaitlistLinkResponse open(OpenWaitlistLinkRequest in, CallContext call) {
     var token = checked(in.getToken());
-    return call.readDirectoryAsync(LinkSigner::of)
-        .thenApply(signer -> new WaitlistTokens(signer.orElseThrow(WaitlistLinks::invalid)))
-        .thenCompose(
-            tokens ->
-                tokens
-                    .checkInvitation(token, clock.millis())
-                    .map(invitation -> join(invitation, tokens, call))
-                    .orElseGet(() -> wishOf(token, call))
-                    .thenCompose(owned -> describe(owned, tokens, call)));
+    var signer = call.readDirectory(LinkSigner::of);
+    var tokens = new WaitlistTokens(signer.orElseThrow(WaitlistLinks::invalid));
+    var owned =
+        tokens
+            .checkInvitation(token, clock.millis())
+            .map(invitation -> join(invitation, tokens, call))
+            .orElseGet(() -> wishOf(token, call));
+    var wish = commands.readBack(owned.eventId(), owned.wishId(), call);
+    return OpenWaitlistLinkResponse.newBuilder().setWish(wish).setToken(tokens.of(owned)).build();
   }
 
-  private CompletionStage<OpenWaitlistLinkResponse> describe(
-      OwnedWish owned, WaitlistTokens tokens, CallContext call) {
-    return commands
-        .readBack(owned.eventId(), owned.wishId(), call)
-        .thenApply(
-            wish ->
-                OpenWaitlistLinkResponse.newBuilder()
-                    .setWish(wish)
-                    .setToken(tokens.of(owned))
-                    .build());
-  }
-
-  private CompletionStage<OwnedWish> join(
-      Invitation invitation, WaitlistTokens tokens, CallContext call) {
+  private OwnedWish join(Invitation invitation, WaitlistTokens tokens, CallContext call) {
     var asked = Asked.of(invitation);
-    return new WishOwners(seats, call.directory())
-        .findOrCreate(asked.address(), tokens, call)
-        .thenCompose(
-            owner -> {
-              Supplier<CompletionStage<Optional<OwnedWish>>> find =
-                  () ->
-                      call.readAsync(
-                          asked.eventId(),
-                          view -> answerTo(invitation, view, owner, asked.eventId()));
-              return find.get()
-                  .thenCompose(
-                      found ->
-                          found.isPresent()
-                              ? CompletableFuture.completedStage(found)
-                              : joinOnce(asked, owner, call).thenCompose(joined -> find.get()));
-            })
-        .thenApply(found -> found.orElseThrow(WaitlistLinks::invalid));
-  }
-
-  /** A mail program may open the link at the same time as its reader. */
-  private CompletionStage<?> joinOnce(Asked asked, User owner, CallContext call) {
-    return commands
-        .join(asked.eventId(), asked.terms(), owner.userId(), call)
-        .exceptionallyCompose(
-            failure ->
-                ExceptionMapper.unwrap(failure) instanceof ApiErrors.CallException error
-                        && error.reason() == ErrorReason.WISH_EXISTS
-                    ? CompletableFuture.completedStage(Wish.getDefaultInstance())
-                    : CompletableFuture.failedStage(failure));
+    var owner = new WishOwners(seats, call.directory()).findOrCreate(asked.address(), tokens, call);
+    Function<SeatGroupView, Optional<OwnedWish>> query =
+        view -> answerTo(invitation, view, owner, asked.eventId());
+    var earlier = call.read(asked.eventId(), query);
+    if (earlier.isPresent()) {
+      return earlier.get();
+    }
+    try {
+      commands.join(asked.eventId(), asked.terms(), owner.userId(), call);
+    } catch (ApiErrors.CallException error) {
+      // A mail program may open the link at the same time as its reader.
+      if (error.reason() != ErrorReason.WISH_EXISTS) {
+        throw error;
+      }
+    }
+    return call.read(asked.eventId(), query).orElseThrow(WaitlistLinks::invalid);
   }
 
   /** The owner's wish, unless it is older than the invitation and over. */
@@ -204,43 +169,41 @@ final class WaitlistLinks {
         .map(wish -> new OwnedWish(owner, eventId, wish.getWishId()));
   }
 
-  CompletionStage<Empty> leave(LeaveWaitlistByLinkRequest in, CallContext call) {
-    return wishOf(checked(in.getToken()), call)
-        .thenCompose(
-            wish ->
-                commands.leave(
-                    ResourceNames.wish(wish.eventId(), wish.wishId()),
-                    wish.owner().userId(),
-                    call));
+  Empty leave(LeaveWaitlistByLinkRequest in, CallContext call) {
+    var wish = wishOf(checked(in.getToken()), call);
+    return commands.leave(
+        ResourceNames.wish(wish.eventId(), wish.wishId()), wish.owner().userId(), call);
   }
 
-  CompletionStage<Session> createSession(CreateOfferSessionRequest in, CallContext call) {
-    return wishOf(checked(in.getToken()), call)
-        .thenCompose(wish -> guestWithOffer(wish, call))
-        .thenCompose(
-            guest ->
-                auth.request(
-                    AuthActorMessages.LoggedIn.class,
-                    replyTo -> new AuthActorMessages.ResumeGuest(guest, call.timeout(), replyTo),
-                    call,
-                    UserMapper::newSession));
+  Session createSession(CreateOfferSessionRequest in, CallContext call) {
+    var wish = wishOf(checked(in.getToken()), call);
+    var guest = guestWithOffer(wish, call);
+    return UserMapper.newSession(
+        await(
+            auth.request(
+                AuthActorMessages.LoggedIn.class,
+                replyTo -> new AuthActorMessages.ResumeGuest(guest, call.timeout(), replyTo),
+                call,
+                same -> same)));
   }
 
-  private CompletionStage<User> guestWithOffer(OwnedWish wish, CallContext call) {
+  private User guestWithOffer(OwnedWish wish, CallContext call) {
     if (!wish.owner().guest()) {
       throw ApiErrors.of(
           ErrorReason.ACCOUNT_REQUIRED, "This offer is for an account. Log in to book it.");
     }
-    return call.readAsync(wish.eventId(), view -> view.hold(wish.eventId(), wish.wishId()))
-        .thenApply(offer -> offer.map(live -> wish.owner()).orElseThrow(WaitlistLinks::invalid));
+    return call.read(wish.eventId(), view -> view.hold(wish.eventId(), wish.wishId()))
+        .map(live -> wish.owner())
+        .orElseThrow(WaitlistLinks::invalid);
   }
 
-  private CompletionStage<OwnedWish> wishOf(String token, CallContext call) {
-    return call.readDirectoryAsync(
+  private OwnedWish wishOf(String token, CallContext call) {
+    var wish =
+        call.readDirectory(
             view ->
                 LinkSigner.of(view)
-                    .flatMap(signer -> new WaitlistTokens(signer).checkWish(token, view::user)))
-        .thenApply(wish -> wish.orElseThrow(WaitlistLinks::invalid));
+                    .flatMap(signer -> new WaitlistTokens(signer).checkWish(token, view::user)));
+    return wish.orElseThrow(WaitlistLinks::invalid);
   }
 
   private static String checked(String given) {

@@ -1,5 +1,7 @@
 package dev.usher.grpc.waitlist;
 
+import static dev.usher.environment.Waiting.await;
+
 import com.google.protobuf.Empty;
 import dev.usher.api.waitlist.v1.JoinWaitlistRequest;
 import dev.usher.api.waitlist.v1.Wish;
@@ -19,7 +21,8 @@ import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.WishTerms;
 import dev.usher.text.Names;
 import java.time.InstantSource;
-import java.util.concurrent.CompletionStage;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Joins and leaves a waiting list, for the owner of a session or of a link. */
@@ -34,7 +37,7 @@ final class WishCommands {
     this.turns = new TurnCheck(access.seats(), access.directory());
   }
 
-  CompletionStage<Wish> join(JoinWaitlistRequest in, CallContext call) {
+  Wish join(JoinWaitlistRequest in, CallContext call) {
     var eventId = ResourceNames.parse(in.getParent(), "events", "parent", call.fields());
     var terms = WishMapper.terms(in.getWish(), call.fields());
     call.checkWithRequestId();
@@ -43,7 +46,7 @@ final class WishCommands {
   }
 
   /** For a user whose address is proved. */
-  CompletionStage<Wish> join(String eventId, WishTerms terms, String userId, CallContext call) {
+  Wish join(String eventId, WishTerms terms, String userId, CallContext call) {
     var requestId = call.requestId();
     var key = RequestIds.idempotencyKey(userId, "JoinWaitlist", requestId);
     var join =
@@ -51,16 +54,15 @@ final class WishCommands {
             .setEventId(eventId)
             .setWishId(ResourceIds.wishId(userId, requestId))
             .setUserId(userId);
-    return call.readAsync(
+    var found =
+        call.read(
             eventId,
-            view -> view.event(eventId).filter(event -> event.published() || call.canSeeDrafts()))
-        .thenApply(
-            found -> found.orElseThrow(() -> ApiErrors.notFound(ResourceNames.event(eventId))))
-        .thenApply(event -> join.setTerms(spelledAs(event, terms)).build())
-        .thenCompose(command -> turns.joinWaitlist(key, command, call.timeout()))
-        .thenApply(
-            outcome -> ApiErrors.requireApplied(outcome, call.seats().groupOf(eventId).leader()))
-        .thenCompose(applied -> readBack(eventId, join.getWishId(), call));
+            view -> view.event(eventId).filter(event -> event.published() || call.canSeeDrafts()));
+    var event = found.orElseThrow(() -> ApiErrors.notFound(ResourceNames.event(eventId)));
+    var command = join.setTerms(spelledAs(event, terms)).build();
+    var outcome = await(turns.joinWaitlist(key, command, call.timeout()));
+    ApiErrors.requireApplied(outcome, call.seats().groupOf(eventId).leader());
+    return readBack(eventId, join.getWishId(), call);
   }
 
   /** The log compares names exactly. */
@@ -90,24 +92,20 @@ final class WishCommands {
   }
 
   /** Not found if the request is repeated after the wish was removed. */
-  CompletionStage<Wish> readBack(String eventId, String wishId, CallContext call) {
-    var read =
-        call.readAsync(
-            eventId,
-            view ->
-                view.waitlist()
-                    .find(eventId, wishId)
-                    .map(wish -> WishMapper.wish(view, wish, clock.millis())));
-    return ApiErrors.readBack(read)
-        .thenApply(
-            wish ->
-                wish.orElseThrow(() -> ApiErrors.notFound(ResourceNames.wish(eventId, wishId))));
+  Wish readBack(String eventId, String wishId, CallContext call) {
+    Function<SeatGroupView, Optional<Wish>> query =
+        view ->
+            view.waitlist()
+                .find(eventId, wishId)
+                .map(wish -> WishMapper.wish(view, wish, clock.millis()));
+    var wish = ApiErrors.readBack(() -> call.read(eventId, query));
+    return wish.orElseThrow(() -> ApiErrors.notFound(ResourceNames.wish(eventId, wishId)));
   }
 
   /**
    * @param ownerId empty for staff
    */
-  CompletionStage<Empty> leave(String wishName, String ownerId, CallContext call) {
+  Empty leave(String wishName, String ownerId, CallContext call) {
     var name = ResourceNames.parseEventResource(wishName, "wishes", "name", call.fields());
     var requestId = call.requestId();
     call.check();
@@ -120,6 +118,7 @@ final class WishCommands {
     var key =
         RequestIds.idempotencyKey(
             ownerId.isEmpty() ? call.userId() : ownerId, "LeaveWaitlist", requestId);
-    return call.proposeAsync(key, command).thenApply(applied -> Empty.getDefaultInstance());
+    call.propose(key, command);
+    return Empty.getDefaultInstance();
   }
 }

@@ -18,8 +18,6 @@ import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /** Lists wishes, for their owner and for staff. */
@@ -27,7 +25,7 @@ record WishLists(InstantSource clock) {
   private static final int DEFAULT_PAGE_SIZE = 100;
   private static final int MAX_PAGE_SIZE = 500;
 
-  CompletionStage<ListWishesResponse> own(ListWishesRequest in, CallContext call) {
+  ListWishesResponse own(ListWishesRequest in, CallContext call) {
     var eventId = ResourceNames.parse(in.getParent(), "events", "parent", call.fields());
     var pages = pages("ListWishes " + call.userId() + " " + eventId);
     var window = pages.window(in.getPageSize(), in.getPageToken(), call.fields());
@@ -39,23 +37,17 @@ record WishLists(InstantSource clock) {
                 .filter(wish -> isAny || wish.getEventId().equals(eventId))
                 .map(wish -> WishMapper.wish(view, wish, clock.millis()))
                 .toList();
-    var wishes =
+    var all =
         isAny
-            ? call.readAllAsync(query, Comparator.comparing(WishLists::position))
-            : call.readAsync(eventId, query);
-    return wishes.thenApply(
-        all -> {
-          var page =
-              pages.page(
-                  all,
-                  window,
-                  wish -> position(wish).compareTo(window.after()) > 0,
-                  WishLists::position);
-          return ListWishesResponse.newBuilder()
-              .addAllWishes(page.items())
-              .setNextPageToken(page.nextToken())
-              .build();
-        });
+            ? call.readAll(query, Comparator.comparing(WishLists::position))
+            : call.read(eventId, query);
+    var page =
+        pages.page(
+            all, window, wish -> position(wish).compareTo(window.after()) > 0, WishLists::position);
+    return ListWishesResponse.newBuilder()
+        .addAllWishes(page.items())
+        .setNextPageToken(page.nextToken())
+        .build();
   }
 
   private static Paginator pages(String scope) {
@@ -72,25 +64,24 @@ record WishLists(InstantSource clock) {
    */
   private record Listed(ListWaitlistResponse response, List<String> userIds) {}
 
-  CompletionStage<ListWaitlistResponse> ofEvent(ListWaitlistRequest in, CallContext call) {
+  ListWaitlistResponse ofEvent(ListWaitlistRequest in, CallContext call) {
     var eventId = ResourceNames.parse(in.getParent(), "events", "parent", call.fields());
     var pages = pages("ListWaitlist " + eventId);
     var window = pages.window(in.getPageSize(), in.getPageToken(), call.fields());
     if (!window.after().matches("[0-9]{0,18}")) {
       call.fields().add("page_token", "is not from this list");
     }
-    return call.readAsync(
+    var found =
+        call.read(
             eventId,
             view ->
                 view.event(eventId)
                     .filter(event -> event.published() || call.canSeeDrafts())
-                    .map(event -> read(view, eventId, pages, window)))
-        .thenApply(found -> found.orElseThrow(() -> ApiErrors.notFound(in.getParent())))
-        .thenCompose(
-            listed ->
-                call.has(Role.BOX_OFFICE)
-                    ? call.readDirectoryAsync(view -> withOwners(listed, view))
-                    : CompletableFuture.completedStage(listed.response()));
+                    .map(event -> read(view, eventId, pages, window)));
+    var listed = found.orElseThrow(() -> ApiErrors.notFound(in.getParent()));
+    return call.has(Role.BOX_OFFICE)
+        ? call.readDirectory(view -> withOwners(listed, view))
+        : listed.response();
   }
 
   private Listed read(
