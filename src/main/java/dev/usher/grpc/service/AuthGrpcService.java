@@ -1,5 +1,7 @@
 package dev.usher.grpc.service;
 
+import static dev.usher.environment.Waiting.await;
+
 import com.google.protobuf.Empty;
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.auth.v1.AuthServiceGrpc;
@@ -53,8 +55,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 
 /** Accounts and sessions. */
 final class AuthGrpcService {
@@ -80,32 +80,32 @@ final class AuthGrpcService {
   }
 
   void register(RpcRegistry rpcs) {
-    rpcs.expensiveAsync(AuthServiceGrpc.getCreateUserMethod(), this::createUser);
-    rpcs.unaryAsync(AuthServiceGrpc.getGetUserMethod(), this::getUser);
-    rpcs.unaryAsync(AuthServiceGrpc.getListUsersMethod(), this::listUsers);
-    rpcs.unaryAsync(AuthServiceGrpc.getUpdateUserMethod(), this::updateUser);
-    rpcs.unaryAsync(AuthServiceGrpc.getEraseUserMethod(), this::eraseUser);
-    rpcs.expensiveAsync(AuthServiceGrpc.getChangePasswordMethod(), this::changePassword);
-    rpcs.unaryAsync(AuthServiceGrpc.getResetPasswordMethod(), this::resetPassword);
-    rpcs.unaryAsync(AuthServiceGrpc.getCreateTotpSecretMethod(), this::createTotpSecret);
-    rpcs.unaryAsync(AuthServiceGrpc.getEnableTotpMethod(), this::enableTotp);
-    rpcs.unaryAsync(AuthServiceGrpc.getDisableTotpMethod(), this::disableTotp);
-    rpcs.expensiveAsync(AuthServiceGrpc.getCreateSessionMethod(), this::createSession);
-    rpcs.unaryAsync(AuthServiceGrpc.getListSessionsMethod(), this::listSessions);
-    rpcs.unaryAsync(AuthServiceGrpc.getDeleteSessionMethod(), this::deleteSession);
+    rpcs.expensive(AuthServiceGrpc.getCreateUserMethod(), this::createUser);
+    rpcs.unary(AuthServiceGrpc.getGetUserMethod(), this::getUser);
+    rpcs.unary(AuthServiceGrpc.getListUsersMethod(), this::listUsers);
+    rpcs.unary(AuthServiceGrpc.getUpdateUserMethod(), this::updateUser);
+    rpcs.unary(AuthServiceGrpc.getEraseUserMethod(), this::eraseUser);
+    rpcs.expensive(AuthServiceGrpc.getChangePasswordMethod(), this::changePassword);
+    rpcs.unary(AuthServiceGrpc.getResetPasswordMethod(), this::resetPassword);
+    rpcs.unary(AuthServiceGrpc.getCreateTotpSecretMethod(), this::createTotpSecret);
+    rpcs.unary(AuthServiceGrpc.getEnableTotpMethod(), this::enableTotp);
+    rpcs.unary(AuthServiceGrpc.getDisableTotpMethod(), this::disableTotp);
+    rpcs.expensive(AuthServiceGrpc.getCreateSessionMethod(), this::createSession);
+    rpcs.unary(AuthServiceGrpc.getListSessionsMethod(), this::listSessions);
+    rpcs.unary(AuthServiceGrpc.getDeleteSessionMethod(), this::deleteSession);
     rpcs.unaryAsync(AuthServiceGrpc.getCreateGuestSessionMethod(), buyers::createGuest);
     rpcs.expensiveAsync(AuthServiceGrpc.getSignUpMethod(), buyers::signUp);
-    rpcs.unaryAsync(AuthServiceGrpc.getUpdateContactMethod(), this::updateContact);
-    rpcs.unaryAsync(
+    rpcs.unary(AuthServiceGrpc.getUpdateContactMethod(), this::updateContact);
+    rpcs.unary(
         AuthServiceGrpc.getSendConfirmationLinkMethod(),
-        (in, call) -> links.sendConfirmation(call));
+        (in, call) -> await(links.sendConfirmation(call)));
     rpcs.unaryAsync(AuthServiceGrpc.getConfirmEmailMethod(), buyers::confirmEmail);
     rpcs.unaryAsync(AuthServiceGrpc.getSendPasswordLinkMethod(), links::sendPasswordLink);
-    rpcs.expensiveAsync(AuthServiceGrpc.getRecoverAccountMethod(), this::recoverAccount);
+    rpcs.expensive(AuthServiceGrpc.getRecoverAccountMethod(), this::recoverAccount);
     rpcs.unaryAsync(AuthServiceGrpc.getSendBookingLinksMethod(), links::sendBookingLinks);
   }
 
-  private CompletionStage<User> createUser(CreateUserRequest in, CallContext call) {
+  private User createUser(CreateUserRequest in, CallContext call) {
     var email = call.fields().required("user.email", in.getUser().getEmail(), MAX_EMAIL_LENGTH);
     var name =
         call.fields()
@@ -122,40 +122,40 @@ final class AuthGrpcService {
     }
     var origin = buyers.countAccount(call);
     var timeout = call.timeout();
-    return auth.<AuthActorMessages.CreateUserReply>ask(
-            replyTo ->
-                new AuthActorMessages.CreateUser(
-                    email,
-                    name,
-                    new Secret(in.getPassword()),
-                    roles,
-                    origin,
-                    key,
-                    timeout,
-                    replyTo),
-            timeout)
-        .thenApply(
-            reply ->
-                switch (reply) {
-                  case AuthActorMessages.UserCreated created -> UserMapper.user(created.user());
-                  case AuthActorMessages.Refused refused -> throw AuthClient.error(refused);
-                });
+    var reply =
+        await(
+            auth.<AuthActorMessages.CreateUserReply>ask(
+                replyTo ->
+                    new AuthActorMessages.CreateUser(
+                        email,
+                        name,
+                        new Secret(in.getPassword()),
+                        roles,
+                        origin,
+                        key,
+                        timeout,
+                        replyTo),
+                timeout));
+    return switch (reply) {
+      case AuthActorMessages.UserCreated created -> UserMapper.user(created.user());
+      case AuthActorMessages.Refused refused -> throw AuthClient.error(refused);
+    };
   }
 
-  private CompletionStage<User> getUser(GetUserRequest in, CallContext call) {
+  private User getUser(GetUserRequest in, CallContext call) {
     var userId = BuyerRpcHandler.userOrGuestId(in.getName(), call);
     boolean seesAccount = userId.equals(call.userId()) || call.has(Role.OPERATOR);
     var timeout = call.timeout();
-    return auth.<AuthActorMessages.GetUserReply>ask(
-            replyTo -> new AuthActorMessages.GetUser(userId, timeout, replyTo), timeout)
-        .thenApply(
-            reply ->
-                switch (reply) {
-                  case AuthActorMessages.FoundUser found when seesAccount || found.user().guest() ->
-                      UserMapper.user(found.user());
-                  case AuthActorMessages.FoundUser hidden -> throw ApiErrors.notFound(in.getName());
-                  case AuthActorMessages.Refused refused -> throw AuthClient.error(refused);
-                });
+    var reply =
+        await(
+            auth.<AuthActorMessages.GetUserReply>ask(
+                replyTo -> new AuthActorMessages.GetUser(userId, timeout, replyTo), timeout));
+    return switch (reply) {
+      case AuthActorMessages.FoundUser found when seesAccount || found.user().guest() ->
+          UserMapper.user(found.user());
+      case AuthActorMessages.FoundUser hidden -> throw ApiErrors.notFound(in.getName());
+      case AuthActorMessages.Refused refused -> throw AuthClient.error(refused);
+    };
   }
 
   /** The id of the caller, or for operators of any account. */
@@ -169,7 +169,7 @@ final class AuthGrpcService {
     return userId;
   }
 
-  private CompletionStage<ListUsersResponse> listUsers(ListUsersRequest in, CallContext call) {
+  private ListUsersResponse listUsers(ListUsersRequest in, CallContext call) {
     call.fields().limited("email", in.getEmail(), MAX_EMAIL_LENGTH);
     if (in.getGuests() && in.getEmail().isBlank()) {
       call.fields().add("email", "is required to list guests", ViolationCode.REQUIRED);
@@ -183,26 +183,28 @@ final class AuthGrpcService {
             "ListUsers " + role + (in.getGuests() ? " guests " : " ") + in.getEmail(), 100, 1000);
     var window = pages.window(in.getPageSize(), in.getPageToken(), call.fields());
     call.check();
-    return auth.request(
-        AuthActorMessages.UserPage.class,
-        replyTo ->
-            new AuthActorMessages.ListUsers(
-                in.getEmail(),
-                in.getGuests(),
-                role,
-                window.after(),
-                window.size(),
-                call.timeout(),
-                replyTo),
-        call,
-        page ->
-            ListUsersResponse.newBuilder()
-                .addAllUsers(page.users().stream().map(UserMapper::user).toList())
-                .setNextPageToken(page.next().isEmpty() ? "" : pages.encodeToken(page.next()))
-                .build());
+    var page =
+        await(
+            auth.request(
+                AuthActorMessages.UserPage.class,
+                replyTo ->
+                    new AuthActorMessages.ListUsers(
+                        in.getEmail(),
+                        in.getGuests(),
+                        role,
+                        window.after(),
+                        window.size(),
+                        call.timeout(),
+                        replyTo),
+                call,
+                same -> same));
+    return ListUsersResponse.newBuilder()
+        .addAllUsers(page.users().stream().map(UserMapper::user).toList())
+        .setNextPageToken(page.next().isEmpty() ? "" : pages.encodeToken(page.next()))
+        .build();
   }
 
-  private CompletionStage<User> updateUser(UpdateUserRequest in, CallContext call) {
+  private User updateUser(UpdateUserRequest in, CallContext call) {
     var userId = userId(in.getUser().getName(), "user.name", call);
     var paths = Set.copyOf(in.getUpdateMask().getPathsList());
     if (paths.isEmpty() || !UPDATABLE.containsAll(paths)) {
@@ -217,160 +219,151 @@ final class AuthGrpcService {
     var etag = call.etag(in.getEtag(), call.directory().replica());
     boolean needsProof =
         in.getFoundByEmail() && paths.contains("roles") && !roles.equals(Set.of(Role.CUSTOMER));
-    return (needsProof ? requireProved(userId, call) : CompletableFuture.completedStage(null))
-        .thenCompose(
-            proved ->
-                auth.request(
-                    AuthActorMessages.FoundUser.class,
-                    replyTo ->
-                        new AuthActorMessages.UpdateUser(
-                            userId,
-                            Optional.of(roles).filter(any -> paths.contains("roles")),
-                            Optional.of(in.getUser().getDisabled())
-                                .filter(any -> paths.contains("disabled")),
-                            etag,
-                            key,
-                            call.timeout(),
-                            replyTo),
-                    call,
-                    changed -> UserMapper.user(changed.user())));
+    if (needsProof) {
+      requireProved(userId, call);
+    }
+    var changed =
+        await(
+            auth.request(
+                AuthActorMessages.FoundUser.class,
+                replyTo ->
+                    new AuthActorMessages.UpdateUser(
+                        userId,
+                        Optional.of(roles).filter(any -> paths.contains("roles")),
+                        Optional.of(in.getUser().getDisabled())
+                            .filter(any -> paths.contains("disabled")),
+                        etag,
+                        key,
+                        call.timeout(),
+                        replyTo),
+                call,
+                same -> same));
+    return UserMapper.user(changed.user());
   }
 
-  private CompletionStage<Void> requireProved(String userId, CallContext call) {
-    return auth.<AuthActorMessages.GetUserReply>ask(
-            replyTo -> new AuthActorMessages.GetUser(userId, call.timeout(), replyTo),
-            call.timeout())
-        .thenAccept(
-            reply -> {
-              if (reply instanceof AuthActorMessages.Refused refused) {
-                throw AuthClient.error(refused);
-              }
-              if (reply instanceof AuthActorMessages.FoundUser(var user)
-                  && links.isUnproved(user)) {
-                throw ApiErrors.of(
-                    ErrorReason.EMAIL_UNCONFIRMED,
-                    "This account has not confirmed its address, so anybody may have created it."
-                        + " Have its owner confirm it, or name the account by an id that you have"
-                        + " from them.");
-              }
-            });
+  private void requireProved(String userId, CallContext call) {
+    var reply =
+        await(
+            auth.<AuthActorMessages.GetUserReply>ask(
+                replyTo -> new AuthActorMessages.GetUser(userId, call.timeout(), replyTo),
+                call.timeout()));
+    if (reply instanceof AuthActorMessages.Refused refused) {
+      throw AuthClient.error(refused);
+    }
+    if (reply instanceof AuthActorMessages.FoundUser(var user) && links.isUnproved(user)) {
+      throw ApiErrors.of(
+          ErrorReason.EMAIL_UNCONFIRMED,
+          "This account has not confirmed its address, so anybody may have created it."
+              + " Have its owner confirm it, or name the account by an id that you have"
+              + " from them.");
+    }
   }
 
-  private CompletionStage<Empty> eraseUser(EraseUserRequest in, CallContext call) {
+  private Empty eraseUser(EraseUserRequest in, CallContext call) {
     var userId = userId(in.getName(), "name", call);
     call.checkWithRequestId();
     var key = call.requestKey();
-    return proveIfOwn(userId, Optional.of(in.getPassword()), in.getTotpCode(), call)
-        .thenCompose(proved -> cards.deleteAllAtProvider(userId, call))
-        .thenCompose(
-            deleted ->
-                auth.request(
-                    AuthActorMessages.Done.class,
-                    replyTo ->
-                        new AuthActorMessages.EraseUser(userId, key, call.timeout(), replyTo),
-                    call,
-                    AuthGrpcService::empty));
+    if (userId.equals(call.userId())) {
+      await(buyers.proveOwner(Optional.of(in.getPassword()), in.getTotpCode(), call));
+    }
+    await(cards.deleteAllAtProvider(userId, call));
+    await(
+        auth.request(
+            AuthActorMessages.Done.class,
+            replyTo -> new AuthActorMessages.EraseUser(userId, key, call.timeout(), replyTo),
+            call,
+            same -> same));
+    return Empty.getDefaultInstance();
   }
 
-  private CompletionStage<Void> proveIfOwn(
-      String userId, Optional<String> password, String totpCode, CallContext call) {
-    return userId.equals(call.userId())
-        ? buyers.proveOwner(password, totpCode, call)
-        : CompletableFuture.completedStage(null);
-  }
-
-  private CompletionStage<Empty> changePassword(ChangePasswordRequest in, CallContext call) {
+  private Empty changePassword(ChangePasswordRequest in, CallContext call) {
     call.fields().required("email", in.getEmail(), MAX_EMAIL_LENGTH);
     call.fields().required("password", in.getPassword(), MAX_PASSWORD_LENGTH);
     call.fields().required("new_password", in.getNewPassword(), MAX_PASSWORD_LENGTH);
     call.fields().limited("totp_code", in.getTotpCode(), MAX_CODE_LENGTH);
     call.check();
-    return auth.request(
-        AuthActorMessages.Done.class,
-        replyTo ->
-            new AuthActorMessages.ChangePassword(
-                credentials(in.getEmail(), in.getPassword(), in.getTotpCode(), call),
-                new Secret(in.getNewPassword()),
-                call.caller(),
-                call.timeout(),
-                replyTo),
-        call,
-        done -> {
-          links.notify(
-              view -> CredentialFormat.account(view, in.getEmail()), Change.PASSWORD, call);
-          return empty(done);
-        });
+    await(
+        auth.request(
+            AuthActorMessages.Done.class,
+            replyTo ->
+                new AuthActorMessages.ChangePassword(
+                    credentials(in.getEmail(), in.getPassword(), in.getTotpCode(), call),
+                    new Secret(in.getNewPassword()),
+                    call.caller(),
+                    call.timeout(),
+                    replyTo),
+            call,
+            same -> same));
+    links.notify(view -> CredentialFormat.account(view, in.getEmail()), Change.PASSWORD, call);
+    return Empty.getDefaultInstance();
   }
 
-  private CompletionStage<ResetPasswordResponse> resetPassword(
-      ResetPasswordRequest in, CallContext call) {
+  private ResetPasswordResponse resetPassword(ResetPasswordRequest in, CallContext call) {
     var userId = userId(in.getName(), "name", call);
-    return auth.request(
-        AuthActorMessages.TemporaryPassword.class,
-        replyTo -> new AuthActorMessages.ResetPassword(userId, call.timeout(), replyTo),
-        call,
-        reset -> {
-          links.notify(view -> view.user(userId), Change.PASSWORD, call);
-          links.offerNewLinks(userId, call);
-          return ResetPasswordResponse.newBuilder()
-              .setTemporaryPassword(reset.password().value())
-              .setExpireTime(Timestamps.fromMillis(reset.expireTimeMs()))
-              .build();
-        });
+    var reset =
+        await(
+            auth.request(
+                AuthActorMessages.TemporaryPassword.class,
+                replyTo -> new AuthActorMessages.ResetPassword(userId, call.timeout(), replyTo),
+                call,
+                same -> same));
+    links.notify(view -> view.user(userId), Change.PASSWORD, call);
+    links.offerNewLinks(userId, call);
+    return ResetPasswordResponse.newBuilder()
+        .setTemporaryPassword(reset.password().value())
+        .setExpireTime(Timestamps.fromMillis(reset.expireTimeMs()))
+        .build();
   }
 
-  private CompletionStage<TotpSecret> createTotpSecret(
-      CreateTotpSecretRequest in, CallContext call) {
-    return auth.request(
-        AuthActorMessages.NewTotpSecret.class,
-        replyTo -> new AuthActorMessages.CreateTotpSecret(call.userId(), call.timeout(), replyTo),
-        call,
-        created ->
-            TotpSecret.newBuilder()
-                .setSecret(created.secret().value())
-                .setUri(created.uri().value())
-                .setQrCodeSvg(QrCode.svg(created.uri().value()))
-                .build());
+  private TotpSecret createTotpSecret(CreateTotpSecretRequest in, CallContext call) {
+    var created =
+        await(
+            auth.request(
+                AuthActorMessages.NewTotpSecret.class,
+                replyTo ->
+                    new AuthActorMessages.CreateTotpSecret(call.userId(), call.timeout(), replyTo),
+                call,
+                same -> same));
+    return TotpSecret.newBuilder()
+        .setSecret(created.secret().value())
+        .setUri(created.uri().value())
+        .setQrCodeSvg(QrCode.svg(created.uri().value()))
+        .build();
   }
 
-  private CompletionStage<EnableTotpResponse> enableTotp(EnableTotpRequest in, CallContext call) {
+  private EnableTotpResponse enableTotp(EnableTotpRequest in, CallContext call) {
     call.fields().required("password", in.getPassword(), MAX_PASSWORD_LENGTH);
     call.fields().required("secret", in.getSecret(), MAX_CODE_LENGTH);
     call.fields().required("totp_code", in.getTotpCode(), MAX_CODE_LENGTH);
     call.check();
-    if (call.user().orElseThrow().account().getTotpSecret().isEmpty()) {
-      return setTotp(in, call);
+    boolean replaces = !call.user().orElseThrow().account().getTotpSecret().isEmpty();
+    if (replaces) {
+      await(buyers.proveOwner(Optional.empty(), in.getOldTotpCode(), call));
     }
-    return buyers
-        .proveOwner(Optional.empty(), in.getOldTotpCode(), call)
-        .thenCompose(proved -> setTotp(in, call))
-        .thenApply(
-            response -> {
-              links.notify(view -> view.user(call.userId()), Change.SECOND_FACTOR, call);
-              return response;
-            });
+    var enabled =
+        await(
+            auth.request(
+                AuthActorMessages.RecoveryCodes.class,
+                replyTo ->
+                    new AuthActorMessages.EnableTotp(
+                        call.userId(),
+                        new Secret(in.getPassword()),
+                        call.client().ip(),
+                        new Secret(in.getSecret()),
+                        new Secret(in.getTotpCode()),
+                        call.timeout(),
+                        replyTo),
+                call,
+                same -> same));
+    if (replaces) {
+      links.notify(view -> view.user(call.userId()), Change.SECOND_FACTOR, call);
+    }
+    return EnableTotpResponse.newBuilder()
+        .addAllRecoveryCodes(enabled.codes().stream().map(Secret::value).toList())
+        .build();
   }
 
-  private CompletionStage<EnableTotpResponse> setTotp(EnableTotpRequest in, CallContext call) {
-    return auth.request(
-        AuthActorMessages.RecoveryCodes.class,
-        replyTo ->
-            new AuthActorMessages.EnableTotp(
-                call.userId(),
-                new Secret(in.getPassword()),
-                call.client().ip(),
-                new Secret(in.getSecret()),
-                new Secret(in.getTotpCode()),
-                call.timeout(),
-                replyTo),
-        call,
-        enabled ->
-            EnableTotpResponse.newBuilder()
-                .addAllRecoveryCodes(enabled.codes().stream().map(Secret::value).toList())
-                .build());
-  }
-
-  private CompletionStage<Empty> disableTotp(DisableTotpRequest in, CallContext call) {
+  private Empty disableTotp(DisableTotpRequest in, CallContext call) {
     var userId = userId(in.getName(), "name", call);
     boolean isOwn = userId.equals(call.userId());
     if (isOwn) {
@@ -378,57 +371,57 @@ final class AuthGrpcService {
     }
     call.check();
     var password = Optional.of(new Secret(in.getPassword())).filter(any -> isOwn);
-    return proveIfOwn(userId, Optional.empty(), in.getTotpCode(), call)
-        .thenCompose(
-            proved ->
-                auth.request(
-                    AuthActorMessages.FoundUser.class,
-                    replyTo ->
-                        new AuthActorMessages.DisableTotp(
-                            userId, password, call.client().ip(), call.timeout(), replyTo),
-                    call,
-                    before -> {
-                      if (!before.user().account().getTotpSecret().isEmpty()) {
-                        links.notify(before.user(), Change.SECOND_FACTOR, call);
-                      }
-                      return Empty.getDefaultInstance();
-                    }));
+    if (isOwn) {
+      await(buyers.proveOwner(Optional.empty(), in.getTotpCode(), call));
+    }
+    var before =
+        await(
+            auth.request(
+                AuthActorMessages.FoundUser.class,
+                replyTo ->
+                    new AuthActorMessages.DisableTotp(
+                        userId, password, call.client().ip(), call.timeout(), replyTo),
+                call,
+                same -> same));
+    if (!before.user().account().getTotpSecret().isEmpty()) {
+      links.notify(before.user(), Change.SECOND_FACTOR, call);
+    }
+    return Empty.getDefaultInstance();
   }
 
-  private CompletionStage<Session> createSession(CreateSessionRequest in, CallContext call) {
+  private Session createSession(CreateSessionRequest in, CallContext call) {
     var email = call.fields().required("email", in.getEmail(), MAX_EMAIL_LENGTH);
     call.fields().required("password", in.getPassword(), MAX_PASSWORD_LENGTH);
     call.fields().limited("totp_code", in.getTotpCode(), MAX_CODE_LENGTH);
     call.check();
     var timeout = call.timeout();
     var credentials = credentials(email, in.getPassword(), in.getTotpCode(), call);
-    return auth.<AuthActorMessages.LoginReply>ask(
-            replyTo -> new AuthActorMessages.Login(credentials, timeout, replyTo), timeout)
-        .thenCompose(
-            reply ->
-                switch (reply) {
-                  case AuthActorMessages.LoggedIn created -> buyers.withHoldsOfGuest(created, call);
-                  case AuthActorMessages.Refused refused -> throw AuthClient.error(refused);
-                });
+    var reply =
+        await(
+            auth.<AuthActorMessages.LoginReply>ask(
+                replyTo -> new AuthActorMessages.Login(credentials, timeout, replyTo), timeout));
+    return switch (reply) {
+      case AuthActorMessages.LoggedIn created -> await(buyers.withHoldsOfGuest(created, call));
+      case AuthActorMessages.Refused refused -> throw AuthClient.error(refused);
+    };
   }
 
-  private CompletionStage<ListSessionsResponse> listSessions(
-      ListSessionsRequest in, CallContext call) {
+  private ListSessionsResponse listSessions(ListSessionsRequest in, CallContext call) {
     var userId = userId(in.getParent(), "parent", call);
-    return auth.request(
-        AuthActorMessages.UserSessions.class,
-        replyTo -> new AuthActorMessages.ListSessions(userId, call.timeout(), replyTo),
-        call,
-        found ->
-            ListSessionsResponse.newBuilder()
-                .addAllSessions(
-                    found.sessions().stream()
-                        .map(session -> UserMapper.session(session).build())
-                        .toList())
-                .build());
+    var found =
+        await(
+            auth.request(
+                AuthActorMessages.UserSessions.class,
+                replyTo -> new AuthActorMessages.ListSessions(userId, call.timeout(), replyTo),
+                call,
+                same -> same));
+    return ListSessionsResponse.newBuilder()
+        .addAllSessions(
+            found.sessions().stream().map(session -> UserMapper.session(session).build()).toList())
+        .build();
   }
 
-  private CompletionStage<Empty> deleteSession(DeleteSessionRequest in, CallContext call) {
+  private Empty deleteSession(DeleteSessionRequest in, CallContext call) {
     var ids = ResourceNames.match(in.getName(), "users", "sessions").orElse(List.of());
     if (ids.isEmpty()) {
       call.fields().add("name", "must be users/{user}/sessions/{session}");
@@ -440,29 +433,29 @@ final class AuthGrpcService {
       throw ApiErrors.notFound(in.getName());
     }
     var timeout = call.timeout();
-    return auth.<AuthActorMessages.LogoutReply>ask(
-            replyTo -> new AuthActorMessages.Logout(userId, sessionId, timeout, replyTo), timeout)
-        .thenApply(
-            reply ->
-                switch (reply) {
-                  case AuthActorMessages.LoggedOut out -> Empty.getDefaultInstance();
-                  case AuthActorMessages.Refused refused -> throw AuthClient.error(refused);
-                });
+    var reply =
+        await(
+            auth.<AuthActorMessages.LogoutReply>ask(
+                replyTo -> new AuthActorMessages.Logout(userId, sessionId, timeout, replyTo),
+                timeout));
+    return switch (reply) {
+      case AuthActorMessages.LoggedOut out -> Empty.getDefaultInstance();
+      case AuthActorMessages.Refused refused -> throw AuthClient.error(refused);
+    };
   }
 
-  private CompletionStage<User> updateContact(UpdateContactRequest in, CallContext call) {
+  private User updateContact(UpdateContactRequest in, CallContext call) {
     return in.getPassword().isEmpty()
-        ? buyers.updateContact(in, call)
-        : call.inTurnAsync(() -> buyers.updateContact(in, call));
+        ? await(buyers.updateContact(in, call))
+        : call.inTurn(() -> await(buyers.updateContact(in, call)));
   }
 
-  private CompletionStage<Session> recoverAccount(RecoverAccountRequest in, CallContext call) {
-    return cards.deletingRemoved(
-        LinkSigner.claimedUserId(in.getToken().strip()), call, () -> buyers.recover(in, call));
-  }
-
-  private static Empty empty(AuthActorMessages.Done done) {
-    return Empty.getDefaultInstance();
+  private Session recoverAccount(RecoverAccountRequest in, CallContext call) {
+    return await(
+        cards.deletingRemoved(
+            LinkSigner.claimedUserId(in.getToken().strip()),
+            call,
+            () -> call.start(() -> await(buyers.recover(in, call)))));
   }
 
   private static AuthActorMessages.Credentials credentials(

@@ -1,5 +1,7 @@
 package dev.usher.grpc.service;
 
+import static dev.usher.environment.Waiting.await;
+
 import com.google.protobuf.Empty;
 import dev.usher.api.chatbot.v1.ChatbotService;
 import dev.usher.api.chatbot.v1.ChatbotServiceGrpc;
@@ -35,8 +37,6 @@ import java.util.IllformedLocaleException;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
@@ -79,15 +79,12 @@ final class ChatbotGrpcService {
   }
 
   void register(RpcRegistry rpcs) {
-    rpcs.unaryAsync(ChatbotServiceGrpc.getSendMessageMethod(), this::sendMessage);
-    rpcs.unaryAsync(ChatbotServiceGrpc.getResetConversationMethod(), this::resetConversation);
-    rpcs.unaryAsync(
-        ChatbotServiceGrpc.getListIntentsMethod(),
-        (in, call) -> CompletableFuture.completedFuture(listIntents(in, call)));
+    rpcs.unary(ChatbotServiceGrpc.getSendMessageMethod(), this::sendMessage);
+    rpcs.unary(ChatbotServiceGrpc.getResetConversationMethod(), this::resetConversation);
+    rpcs.unary(ChatbotServiceGrpc.getListIntentsMethod(), this::listIntents);
   }
 
-  private CompletionStage<SendMessageResponse> sendMessage(
-      SendMessageRequest in, CallContext call) {
+  private SendMessageResponse sendMessage(SendMessageRequest in, CallContext call) {
     var user = sender(call);
     var text = call.fields().required("text", in.getText(), MAX_TEXT_LENGTH);
     var requestId = call.requestId();
@@ -130,39 +127,32 @@ final class ChatbotGrpcService {
               call.isGuest() ? call.client().network() : user.userId()));
     }
     var code = PromoCodeMention.in(text).map(PromoCodeMention::code).orElse(given);
-    IntFunction<CompletionStage<ChatClient.Reply>> send =
+    IntFunction<ChatClient.Turn> turn =
         guestSeats ->
-            chats.send(
-                new ChatClient.Turn(
-                    user,
-                    conversation,
-                    text,
-                    paymentMethod,
-                    token,
-                    requestId,
-                    language,
-                    in.getInPage(),
-                    in.getConfirmed(),
-                    booking.map(ids -> ids.get(0)).orElse(event),
-                    booking.map(ids -> ids.get(1)).orElse(""),
-                    in.getEventIsNew(),
-                    code,
-                    buyers.bind(call) ? allowance(guestSeats, call) : null),
-                call.timeout());
-    return rules
-        .admitCode(code, call)
-        .thenCompose(admitted -> send.apply(0))
-        .thenCompose(
-            reply ->
-                buyers.bind(call) && seatsWanted(reply) > 0
-                    ? sendWithSeats(send, seatsWanted(reply), call)
-                    : CompletableFuture.completedStage(reply))
-        .thenApply(reply -> countOrder(reply, call))
-        .thenApply(
-            reply ->
-                ChatMessages.response(conversation, reply)
-                    .setNeedsSession(call.caller().isEmpty() && seatsWanted(reply) > 0)
-                    .build());
+            new ChatClient.Turn(
+                user,
+                conversation,
+                text,
+                paymentMethod,
+                token,
+                requestId,
+                language,
+                in.getInPage(),
+                in.getConfirmed(),
+                booking.map(ids -> ids.get(0)).orElse(event),
+                booking.map(ids -> ids.get(1)).orElse(""),
+                in.getEventIsNew(),
+                code,
+                buyers.bind(call) ? allowance(guestSeats, call) : null);
+    await(rules.admitCode(code, call));
+    var reply = await(chats.send(turn.apply(0), call.timeout()));
+    if (buyers.bind(call) && seatsWanted(reply) > 0) {
+      reply = sendWithSeats(turn, seatsWanted(reply), call);
+    }
+    countOrder(reply, call);
+    return ChatMessages.response(conversation, reply)
+        .setNeedsSession(call.caller().isEmpty() && seatsWanted(reply) > 0)
+        .build();
   }
 
   private Principal sender(CallContext call) {
@@ -184,18 +174,15 @@ final class ChatbotGrpcService {
    * Repeats a guest's turn once its seats are counted. As in CreateHold, refused seats cost
    * nothing.
    */
-  private CompletionStage<ChatClient.Reply> sendWithSeats(
-      IntFunction<CompletionStage<ChatClient.Reply>> send, int seats, CallContext call) {
+  private ChatClient.Reply sendWithSeats(
+      IntFunction<ChatClient.Turn> turn, int seats, CallContext call) {
     buyers.countSeats(call, seats);
-    return send.apply(seats)
-        .thenApply(
-            reply -> {
-              var use = reply.seatUse();
-              if (use != null && use.held() == 0) {
-                buyers.seatsRefused(call, seats);
-              }
-              return reply;
-            });
+    var reply = await(chats.send(turn.apply(seats), call.timeout()));
+    var use = reply.seatUse();
+    if (use != null && use.held() == 0) {
+      buyers.seatsRefused(call, seats);
+    }
+    return reply;
   }
 
   private ChatClient.GuestAllowance allowance(int seats, CallContext call) {
@@ -208,7 +195,7 @@ final class ChatbotGrpcService {
     return new ChatClient.GuestAllowance(guests.sharePercent(), seats, !call.isGuest(), cardWaitMs);
   }
 
-  private ChatClient.Reply countOrder(ChatClient.Reply reply, CallContext call) {
+  private void countOrder(ChatClient.Reply reply, CallContext call) {
     var use = reply.seatUse();
     if (use != null && use.orderId() != null) {
       var bookingId = ResourceIds.bookingId(call.userId(), use.orderId());
@@ -218,7 +205,6 @@ final class ChatbotGrpcService {
         limits.guests().orderPaid(call.client(), bookingId, use.paid(), true);
       }
     }
-    return reply;
   }
 
   private static int seatsWanted(ChatClient.Reply reply) {
@@ -254,18 +240,14 @@ final class ChatbotGrpcService {
     return id;
   }
 
-  private CompletionStage<Empty> resetConversation(ResetConversationRequest in, CallContext call) {
+  private Empty resetConversation(ResetConversationRequest in, CallContext call) {
     var conversation = parseConversation(in.getConversation(), call.fields());
     call.check();
-    return chats
-        .reset(call.userId(), conversation, call.timeout())
-        .thenApply(
-            found -> {
-              if (!found) {
-                throw ApiErrors.notFound(in.getConversation());
-              }
-              return Empty.getDefaultInstance();
-            });
+    var found = await(chats.reset(call.userId(), conversation, call.timeout()));
+    if (!found) {
+      throw ApiErrors.notFound(in.getConversation());
+    }
+    return Empty.getDefaultInstance();
   }
 
   /** Repeating the first message continues the same conversation (AIP-155). */
