@@ -1,5 +1,7 @@
 package dev.usher.grpc.payment;
 
+import static dev.usher.environment.Waiting.await;
+
 import dev.usher.api.payment.v1.CancelPaymentRequest;
 import dev.usher.api.payment.v1.CapturePaymentRequest;
 import dev.usher.api.payment.v1.CheckPaymentSetupRequest;
@@ -25,12 +27,9 @@ import dev.usher.payment.PaymentSetupCheck;
 import java.nio.ByteBuffer;
 import java.time.InstantSource;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 
 /**
  * Payments outside bookings. The payment of a booking is changed by its saga only, so that it
@@ -51,33 +50,28 @@ public final class NonBookingPaymentRpcHandler {
     this.clock = clock;
   }
 
-  CompletionStage<CheckPaymentSetupResponse> checkSetup(
-      CheckPaymentSetupRequest in, CallContext call) {
+  CheckPaymentSetupResponse checkSetup(CheckPaymentSetupRequest in, CallContext call) {
     var amount = parseAmount(in.getAmount(), "amount", call.fields());
     call.check();
-    return setupCheck
-        .run(call.userId(), amount.minor(), amount.currency())
-        .thenApply(
-            findings -> {
-              var response = CheckPaymentSetupResponse.newBuilder();
-              for (var finding : findings) {
-                response
-                    .addFindingsBuilder()
-                    .setSubject(finding.subject())
-                    .setStatus(
-                        switch (finding.status()) {
-                          case OK -> Finding.Status.STATUS_OK;
-                          case WARNING -> Finding.Status.STATUS_WARNING;
-                          case FAILED -> Finding.Status.STATUS_FAILED;
-                          case SKIPPED -> Finding.Status.STATUS_SKIPPED;
-                        })
-                    .setMessage(finding.message());
-              }
-              return response.build();
-            });
+    var findings = await(setupCheck.run(call.userId(), amount.minor(), amount.currency()));
+    var response = CheckPaymentSetupResponse.newBuilder();
+    for (var finding : findings) {
+      response
+          .addFindingsBuilder()
+          .setSubject(finding.subject())
+          .setStatus(
+              switch (finding.status()) {
+                case OK -> Finding.Status.STATUS_OK;
+                case WARNING -> Finding.Status.STATUS_WARNING;
+                case FAILED -> Finding.Status.STATUS_FAILED;
+                case SKIPPED -> Finding.Status.STATUS_SKIPPED;
+              })
+          .setMessage(finding.message());
+    }
+    return response.build();
   }
 
-  CompletionStage<Payment> create(CreatePaymentRequest in, CallContext call) {
+  Payment create(CreatePaymentRequest in, CallContext call) {
     var amount = parseAmount(in.getPayment().getAmount(), "payment.amount", call.fields());
     var methodId =
         ResourceNames.parsePaymentMethod(in.getPaymentMethod(), "payment_method", call.fields());
@@ -97,34 +91,15 @@ public final class NonBookingPaymentRpcHandler {
             true,
             clock.millis(),
             "");
-    return requireOwnedMethod(methodId, call)
-        .thenCompose(owned -> findExisting(authorization, call))
-        .thenCompose(
-            existing ->
-                existing.isEmpty()
-                    ? authorize(authorization, call)
-                    : CompletableFuture.completedFuture(
-                        repeatedResponse(existing.getFirst(), authorization)));
-  }
-
-  private CompletionStage<Boolean> requireOwnedMethod(String methodId, CallContext call) {
-    return call.readDirectoryAsync(view -> view.ownsPaymentMethod(call.userId(), methodId))
-        .thenApply(
-            owned -> {
-              if (!owned) {
-                throw ApiErrors.notFound(ResourceNames.paymentMethod(methodId));
-              }
-              return true;
-            });
-  }
-
-  /** The provider's idempotency keys expire, so a repeated request is looked up first. */
-  private CompletionStage<List<PaymentProvider.Payment>> findExisting(
-      AuthorizationRequest authorization, CallContext call) {
-    return payments
-        .withTimeout(call.timeout())
-        .findByBooking(authorization)
-        .thenApply(PaymentGrpcService.PaymentMessages::requireFound);
+    if (!call.readDirectory(view -> view.ownsPaymentMethod(call.userId(), methodId))) {
+      throw ApiErrors.notFound(ResourceNames.paymentMethod(methodId));
+    }
+    // The provider's idempotency keys expire, so a repeated request is looked up first.
+    var lookup = await(payments.withTimeout(call.timeout()).findByBooking(authorization));
+    var existing = PaymentGrpcService.PaymentMessages.requireFound(lookup);
+    return existing.isEmpty()
+        ? authorize(authorization, call)
+        : repeatedResponse(existing.getFirst(), authorization);
   }
 
   private static Payment repeatedResponse(
@@ -144,22 +119,17 @@ public final class NonBookingPaymentRpcHandler {
     return PaymentGrpcService.PaymentMessages.of(existing);
   }
 
-  private CompletionStage<Payment> authorize(AuthorizationRequest authorization, CallContext call) {
-    return payments
-        .withTimeout(call.timeout())
-        .authorize(authorization)
-        .thenCompose(
-            outcome ->
-                switch (outcome) {
-                  case PaymentProvider.Authorized(var id) -> find(id, call);
-                  case PaymentProvider.RequiresAction(var id, var page) -> find(id, call);
-                  case PaymentProvider.Declined no ->
-                      throw PaymentGrpcService.PaymentMessages.declined(no);
-                  case PaymentProvider.RequestRejected no -> throw rejected(no);
-                  case PaymentProvider.NotSent no -> throw ApiErrors.overloaded();
-                  case PaymentProvider.OutcomeUnknown none -> throw ApiErrors.outcomeUnknown();
-                })
-        .thenApply(PaymentGrpcService.PaymentMessages::of);
+  private Payment authorize(AuthorizationRequest authorization, CallContext call) {
+    var outcome = await(payments.withTimeout(call.timeout()).authorize(authorization));
+    return PaymentGrpcService.PaymentMessages.of(
+        switch (outcome) {
+          case PaymentProvider.Authorized(var id) -> find(id, call);
+          case PaymentProvider.RequiresAction(var id, var page) -> find(id, call);
+          case PaymentProvider.Declined no -> throw PaymentGrpcService.PaymentMessages.declined(no);
+          case PaymentProvider.RequestRejected no -> throw rejected(no);
+          case PaymentProvider.NotSent no -> throw ApiErrors.overloaded();
+          case PaymentProvider.OutcomeUnknown none -> throw ApiErrors.outcomeUnknown();
+        });
   }
 
   private static ApiErrors.CallException rejected(PaymentProvider.RequestRejected no) {
@@ -172,7 +142,7 @@ public final class NonBookingPaymentRpcHandler {
         : PaymentGrpcService.PaymentMessages.rejected(no);
   }
 
-  CompletionStage<Payment> capture(CapturePaymentRequest in, CallContext call) {
+  Payment capture(CapturePaymentRequest in, CallContext call) {
     var id = ResourceNames.parse(in.getName(), "payments", "name", call.fields());
     var part =
         in.hasAmount()
@@ -180,79 +150,65 @@ public final class NonBookingPaymentRpcHandler {
             : Optional.<Amount>empty();
     call.fields().limited("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH);
     call.check();
-    return findStandalone(id, call)
-        .thenCompose(
-            payment -> {
-              part.ifPresent(amount -> requireWithin(amount, payment));
-              var minor = part.map(a -> OptionalLong.of(a.minor())).orElse(OptionalLong.empty());
-              return payments
-                  .withTimeout(call.timeout())
-                  .capture(id, idempotencyKey(payment), minor);
-            })
-        .thenApply(NonBookingPaymentRpcHandler::requireSettled)
-        .thenApply(
-            captured -> {
-              if (part.isPresent() && captured.capturedMinor() != part.get().minor()) {
-                throw stateError("another amount was captured before", "amount_captured");
-              }
-              return PaymentGrpcService.PaymentMessages.of(captured);
-            });
+    var payment = findStandalone(id, call);
+    part.ifPresent(amount -> requireWithin(amount, payment));
+    var minor = part.map(a -> OptionalLong.of(a.minor())).orElse(OptionalLong.empty());
+    var captured =
+        requireSettled(
+            await(
+                payments.withTimeout(call.timeout()).capture(id, idempotencyKey(payment), minor)));
+    if (part.isPresent() && captured.capturedMinor() != part.get().minor()) {
+      throw stateError("another amount was captured before", "amount_captured");
+    }
+    return PaymentGrpcService.PaymentMessages.of(captured);
   }
 
-  CompletionStage<Payment> cancel(CancelPaymentRequest in, CallContext call) {
+  Payment cancel(CancelPaymentRequest in, CallContext call) {
     var id = ResourceNames.parse(in.getName(), "payments", "name", call.fields());
     call.fields().limited("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH);
     call.check();
-    return findStandalone(id, call)
-        .thenCompose(
-            payment ->
-                payments.withTimeout(call.timeout()).voidAuthorization(id, idempotencyKey(payment)))
-        .thenApply(NonBookingPaymentRpcHandler::requireSettled)
-        .thenApply(PaymentGrpcService.PaymentMessages::of);
+    var payment = findStandalone(id, call);
+    var outcome =
+        await(payments.withTimeout(call.timeout()).voidAuthorization(id, idempotencyKey(payment)));
+    return PaymentGrpcService.PaymentMessages.of(requireSettled(outcome));
   }
 
-  CompletionStage<Payment> refund(CreateRefundRequest in, CallContext call) {
+  Payment refund(CreateRefundRequest in, CallContext call) {
     var id = ResourceNames.parse(in.getParent(), "payments", "parent", call.fields());
     var amount = parseAmount(in.getAmount(), "amount", call.fields());
     var requestId =
         call.fields().required("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH);
     call.check();
     int number = ByteBuffer.wrap(digest(call, requestId)).getInt() & Integer.MAX_VALUE;
-    return findStandalone(id, call)
-        .thenCompose(
-            payment -> {
-              requireWithin(amount, payment);
-              return payments
-                  .withTimeout(call.timeout())
-                  .refund(id, idempotencyKey(payment), amount.minor(), number);
-            })
-        .thenApply(NonBookingPaymentRpcHandler::requireSettled)
-        .thenApply(PaymentGrpcService.PaymentMessages::of);
+    var payment = findStandalone(id, call);
+    requireWithin(amount, payment);
+    var outcome =
+        await(
+            payments
+                .withTimeout(call.timeout())
+                .refund(id, idempotencyKey(payment), amount.minor(), number));
+    return PaymentGrpcService.PaymentMessages.of(requireSettled(outcome));
   }
 
   /** Throws PAYMENT_OF_BOOKING for the payment of a booking. */
-  private CompletionStage<PaymentProvider.Payment> findStandalone(String id, CallContext call) {
-    return find(id, call)
-        .thenApply(
-            payment -> {
-              if (!payment.bookingName().isEmpty()) {
-                throw ApiErrors.of(
-                    ErrorReason.PAYMENT_OF_BOOKING,
-                    "The payment belongs to "
-                        + payment.bookingName()
-                        + " and changes with it. To refund it, cancel the booking.",
-                    Map.of("booking", payment.bookingName()));
-              }
-              return payment;
-            });
+  private PaymentProvider.Payment findStandalone(String id, CallContext call) {
+    var payment = find(id, call);
+    if (!payment.bookingName().isEmpty()) {
+      throw ApiErrors.of(
+          ErrorReason.PAYMENT_OF_BOOKING,
+          "The payment belongs to "
+              + payment.bookingName()
+              + " and changes with it. To refund it, cancel the booking.",
+          Map.of("booking", payment.bookingName()));
+    }
+    return payment;
   }
 
-  private CompletionStage<PaymentProvider.Payment> find(String id, CallContext call) {
-    return payments
-        .withTimeout(call.timeout())
-        .find(id)
-        .thenApply(PaymentGrpcService.PaymentMessages::requireFound)
-        .thenApply(found -> found.orElseThrow(() -> ApiErrors.notFound(ResourceNames.payment(id))));
+  private PaymentProvider.Payment find(String id, CallContext call) {
+    var found =
+        PaymentGrpcService.PaymentMessages.requireFound(
+            await(payments.withTimeout(call.timeout()).find(id)));
+    return found.orElseThrow(() -> ApiErrors.notFound(ResourceNames.payment(id)));
   }
 
   private static PaymentProvider.Payment requireSettled(SettlementOutcome outcome) {

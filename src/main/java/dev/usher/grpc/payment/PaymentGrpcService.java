@@ -1,5 +1,7 @@
 package dev.usher.grpc.payment;
 
+import static dev.usher.environment.Waiting.await;
+
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.payment.v1.GetPaymentRequest;
 import dev.usher.api.payment.v1.ListPaymentsRequest;
@@ -17,7 +19,6 @@ import dev.usher.error.ErrorReason;
 import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
-import dev.usher.grpc.ExceptionMapper;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.Paginator;
 import dev.usher.grpc.ResourceNames;
@@ -28,8 +29,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /** Payment methods, payments and reconciliation. */
@@ -43,7 +42,7 @@ public final class PaymentGrpcService {
   private final NonBookingPaymentRpcHandler calls;
   private final PaymentMethodRpcHandler methods;
   private final PaymentReconciliation reconciliation;
-  private final Function<CallContext, CompletionStage<List<String>>> reportCheck;
+  private final Function<CallContext, List<String>> reportCheck;
   private final SettlementRpcHandler settlements;
 
   /**
@@ -54,7 +53,7 @@ public final class PaymentGrpcService {
       NonBookingPaymentRpcHandler calls,
       PaymentMethodRpcHandler methods,
       PaymentReconciliation reconciliation,
-      Function<CallContext, CompletionStage<List<String>>> reportCheck,
+      Function<CallContext, List<String>> reportCheck,
       SettlementRpcHandler settlements) {
     this.payments = payments;
     this.calls = calls;
@@ -65,40 +64,35 @@ public final class PaymentGrpcService {
   }
 
   public void register(RpcRegistry rpcs) {
-    rpcs.unaryAsync(PaymentServiceGrpc.getCreatePaymentMethodMethod(), methods::create);
-    rpcs.unaryAsync(PaymentServiceGrpc.getListPaymentMethodsMethod(), methods::list);
-    rpcs.unaryAsync(PaymentServiceGrpc.getDeletePaymentMethodMethod(), methods::delete);
-    rpcs.unaryAsync(PaymentServiceGrpc.getGetPaymentMethod(), this::getPayment);
-    rpcs.unaryAsync(PaymentServiceGrpc.getGetPaymentOutcomeMethod(), PaymentOutcomes::get);
-    rpcs.unaryAsync(PaymentServiceGrpc.getListPaymentsMethod(), this::listPayments);
-    rpcs.unaryAsync(PaymentServiceGrpc.getCreatePaymentMethod(), calls::create);
-    rpcs.unaryAsync(PaymentServiceGrpc.getCapturePaymentMethod(), calls::capture);
-    rpcs.unaryAsync(PaymentServiceGrpc.getCancelPaymentMethod(), calls::cancel);
-    rpcs.unaryAsync(PaymentServiceGrpc.getCreateRefundMethod(), calls::refund);
-    rpcs.unaryAsync(PaymentServiceGrpc.getCheckPaymentSetupMethod(), calls::checkSetup);
-    rpcs.unaryAsync(PaymentServiceGrpc.getReconcilePaymentsMethod(), this::reconcilePayments);
-    rpcs.unaryAsync(
+    rpcs.unary(PaymentServiceGrpc.getCreatePaymentMethodMethod(), methods::create);
+    rpcs.unary(PaymentServiceGrpc.getListPaymentMethodsMethod(), methods::list);
+    rpcs.unary(PaymentServiceGrpc.getDeletePaymentMethodMethod(), methods::delete);
+    rpcs.unary(PaymentServiceGrpc.getGetPaymentMethod(), this::getPayment);
+    rpcs.unary(PaymentServiceGrpc.getGetPaymentOutcomeMethod(), PaymentOutcomes::get);
+    rpcs.unary(PaymentServiceGrpc.getListPaymentsMethod(), this::listPayments);
+    rpcs.unary(PaymentServiceGrpc.getCreatePaymentMethod(), calls::create);
+    rpcs.unary(PaymentServiceGrpc.getCapturePaymentMethod(), calls::capture);
+    rpcs.unary(PaymentServiceGrpc.getCancelPaymentMethod(), calls::cancel);
+    rpcs.unary(PaymentServiceGrpc.getCreateRefundMethod(), calls::refund);
+    rpcs.unary(PaymentServiceGrpc.getCheckPaymentSetupMethod(), calls::checkSetup);
+    rpcs.unary(PaymentServiceGrpc.getReconcilePaymentsMethod(), this::reconcilePayments);
+    rpcs.unary(
         PaymentServiceGrpc.getListPendingSettlementsMethod(), (in, call) -> settlements.list(call));
-    rpcs.unaryAsync(PaymentServiceGrpc.getWriteOffSettlementMethod(), settlements::writeOff);
+    rpcs.unary(PaymentServiceGrpc.getWriteOffSettlementMethod(), settlements::writeOff);
   }
 
-  private CompletionStage<Payment> getPayment(GetPaymentRequest in, CallContext call) {
+  private Payment getPayment(GetPaymentRequest in, CallContext call) {
     var paymentId = ResourceNames.parse(in.getName(), "payments", "name", call.fields());
     call.check();
-    return payments
-        .withTimeout(call.timeout())
-        .find(paymentId)
-        .thenApply(PaymentMessages::requireFound)
-        .thenApply(
-            payment ->
-                payment
-                    .filter(p -> p.userId().equals(call.userId()) || call.has(Role.FINANCE))
-                    .map(PaymentMessages::of)
-                    .orElseThrow(() -> ApiErrors.notFound(in.getName())));
+    var payment =
+        PaymentMessages.requireFound(await(payments.withTimeout(call.timeout()).find(paymentId)));
+    return payment
+        .filter(p -> p.userId().equals(call.userId()) || call.has(Role.FINANCE))
+        .map(PaymentMessages::of)
+        .orElseThrow(() -> ApiErrors.notFound(in.getName()));
   }
 
-  private CompletionStage<ListPaymentsResponse> listPayments(
-      ListPaymentsRequest in, CallContext call) {
+  private ListPaymentsResponse listPayments(ListPaymentsRequest in, CallContext call) {
     var userId = parseUser(in.getUser(), call);
     var pages =
         new Paginator("ListPayments " + userId.orElse("-"), DEFAULT_PAGE_SIZE, MAX_PAGE_SIZE);
@@ -110,11 +104,11 @@ public final class PaymentGrpcService {
           "Only finance may list the payments of other users.",
           Map.of("roles", Role.FINANCE.name()));
     }
-    return payments
-        .withTimeout(call.timeout())
-        .list(userId, window.size(), window.after())
-        .thenApply(PaymentMessages::requireFound)
-        .thenApply(page -> response(page, pages));
+    var page =
+        PaymentMessages.requireFound(
+            await(
+                payments.withTimeout(call.timeout()).list(userId, window.size(), window.after())));
+    return response(page, pages);
   }
 
   /** The user whose payments are listed; empty for all users. */
@@ -142,12 +136,14 @@ public final class PaymentGrpcService {
     return response.build();
   }
 
-  private CompletionStage<ReconcilePaymentsResponse> reconcilePayments(
+  private ReconcilePaymentsResponse reconcilePayments(
       ReconcilePaymentsRequest in, CallContext call) {
-    return reconciliation
-        .run(in.getRepair(), startMs(in, call), call::isExpired)
-        .thenCompose(report -> reportCheck.apply(call).thenApply(found -> response(report, found)))
-        .exceptionally(PaymentGrpcService::toError);
+    try {
+      var report = await(reconciliation.run(in.getRepair(), startMs(in, call), call::isExpired));
+      return response(report, reportCheck.apply(call));
+    } catch (PaymentReconciliation.PaymentsUnavailableException unavailable) {
+      throw PaymentMessages.providerUnavailable();
+    }
   }
 
   private static long startMs(ReconcilePaymentsRequest in, CallContext call) {
@@ -157,13 +153,6 @@ public final class PaymentGrpcService {
     }
     call.check();
     return Timestamps.toMillis(in.getStartTime());
-  }
-
-  private static ReconcilePaymentsResponse toError(Throwable failure) {
-    throw ExceptionMapper.unwrap(failure)
-            instanceof PaymentReconciliation.PaymentsUnavailableException
-        ? PaymentMessages.providerUnavailable()
-        : new CompletionException(failure);
   }
 
   private static ReconcilePaymentsResponse response(

@@ -1,5 +1,8 @@
 package dev.usher.grpc.payment;
 
+import static dev.usher.environment.Waiting.await;
+import static dev.usher.environment.Waiting.awaitOrElse;
+
 import com.google.protobuf.Empty;
 import dev.usher.api.payment.v1.Card;
 import dev.usher.api.payment.v1.CreatePaymentMethodRequest;
@@ -26,7 +29,6 @@ import dev.usher.payment.DeclineLimiter;
 import dev.usher.payment.PaymentClient;
 import dev.usher.payment.PaymentProvider;
 import dev.usher.raft.Bytes;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -57,7 +59,7 @@ public final class PaymentMethodRpcHandler {
     this.limits = limits;
   }
 
-  CompletionStage<PaymentMethod> create(CreatePaymentMethodRequest in, CallContext call) {
+  PaymentMethod create(CreatePaymentMethodRequest in, CallContext call) {
     var card = parseCard(in, call.fields());
     call.checkWithRequestId();
     // Stripe asks the issuer as soon as a card is stored.
@@ -69,32 +71,29 @@ public final class PaymentMethodRpcHandler {
             });
     var key = call.requestKey();
     limits.checkCards(call, key);
-    return payments
-        .withTimeout(call.timeout())
-        .createPaymentMethod(card, call.userId(), key)
-        .thenCompose(
-            outcome ->
-                switch (outcome) {
-                  case PaymentProvider.MethodCreated method -> {
-                    limits.countCard(call, key);
-                    yield save(method, key, call);
-                  }
-                  case PaymentProvider.Declined no -> {
-                    declines.recordDecline(call.userId(), key);
-                    throw PaymentGrpcService.PaymentMessages.declined(no);
-                  }
-                  case PaymentProvider.RequestRejected no when !isAboutTheCard(no) ->
-                      throw PaymentGrpcService.PaymentMessages.rejected(no);
-                  case PaymentProvider.RequestRejected no ->
-                      throw ApiErrors.invalidField(
-                          ErrorReason.FIELD_INVALID,
-                          in.hasCard() ? "card" : "provider_payment_method",
-                          no.message());
-                  case PaymentProvider.OutcomeUnknown none -> {
-                    limits.countCard(call, key);
-                    throw PaymentGrpcService.PaymentMessages.providerUnavailable();
-                  }
-                });
+    var outcome =
+        await(payments.withTimeout(call.timeout()).createPaymentMethod(card, call.userId(), key));
+    return switch (outcome) {
+      case PaymentProvider.MethodCreated method -> {
+        limits.countCard(call, key);
+        yield save(method, key, call);
+      }
+      case PaymentProvider.Declined no -> {
+        declines.recordDecline(call.userId(), key);
+        throw PaymentGrpcService.PaymentMessages.declined(no);
+      }
+      case PaymentProvider.RequestRejected no when !isAboutTheCard(no) ->
+          throw PaymentGrpcService.PaymentMessages.rejected(no);
+      case PaymentProvider.RequestRejected no ->
+          throw ApiErrors.invalidField(
+              ErrorReason.FIELD_INVALID,
+              in.hasCard() ? "card" : "provider_payment_method",
+              no.message());
+      case PaymentProvider.OutcomeUnknown none -> {
+        limits.countCard(call, key);
+        throw PaymentGrpcService.PaymentMessages.providerUnavailable();
+      }
+    };
   }
 
   /** If not, the cause is the shop's account at the provider, and no other card would do. */
@@ -122,8 +121,7 @@ public final class PaymentMethodRpcHandler {
   }
 
   /** Stores the owner in the directory; only the owner may pay with the card. */
-  private CompletionStage<PaymentMethod> save(
-      PaymentProvider.MethodCreated method, String key, CallContext call) {
+  private PaymentMethod save(PaymentProvider.MethodCreated method, String key, CallContext call) {
     var saved =
         new AccountDirectoryView.PaymentMethod(
             method.paymentMethodId(),
@@ -146,112 +144,69 @@ public final class PaymentMethodRpcHandler {
     // Not derived from the card number, which could be guessed from its digest.
     var fingerprint =
         Bytes.wrap(RequestIds.sha256(saved.paymentMethodId(), saved.brand(), saved.last4()));
-    return call.directory()
-        .propose(key, fingerprint, command, call.timeout())
-        .thenCompose(outcome -> deleteIfOverLimit(outcome, saved.paymentMethodId(), call))
-        .thenApply(
-            outcome -> ApiErrors.requireApplied(outcome, call.directory().replica().leader()))
-        .thenApply(done -> PaymentGrpcService.PaymentMessages.of(saved));
+    var outcome = await(call.directory().propose(key, fingerprint, command, call.timeout()));
+    if (outcome instanceof AccountDirectoryOutcome.Refused refused
+        && refused.refusal().getReason().equals(ErrorReason.PAYMENT_METHOD_LIMIT.name())) {
+      // A payment method that the directory refused must not stay at the provider.
+      await(deleteAtProvider(saved.paymentMethodId(), call));
+    }
+    ApiErrors.requireApplied(outcome, call.directory().replica().leader());
+    return PaymentGrpcService.PaymentMessages.of(saved);
   }
 
-  /** A payment method that the directory refused must not stay at the provider. */
-  private CompletionStage<AccountDirectoryOutcome> deleteIfOverLimit(
-      AccountDirectoryOutcome outcome, String id, CallContext call) {
-    return outcome instanceof AccountDirectoryOutcome.Refused refused
-            && refused.refusal().getReason().equals(ErrorReason.PAYMENT_METHOD_LIMIT.name())
-        ? deleteAtProvider(id, call).thenApply(any -> outcome)
-        : CompletableFuture.completedStage(outcome);
-  }
-
-  CompletionStage<ListPaymentMethodsResponse> list(ListPaymentMethodsRequest in, CallContext call) {
+  ListPaymentMethodsResponse list(ListPaymentMethodsRequest in, CallContext call) {
     var window = PAGES.window(in.getPageSize(), in.getPageToken(), call.fields());
-    return call.readDirectoryAsync(view -> view.paymentMethodsOf(call.userId()))
-        .thenApply(
-            own -> {
-              var page =
-                  PAGES.page(
-                      own,
-                      window,
-                      method -> method.paymentMethodId().compareTo(window.after()) > 0,
-                      AccountDirectoryView.PaymentMethod::paymentMethodId);
-              var response =
-                  ListPaymentMethodsResponse.newBuilder().setNextPageToken(page.nextToken());
-              page.items()
-                  .forEach(
-                      method ->
-                          response.addPaymentMethods(
-                              PaymentGrpcService.PaymentMessages.of(method)));
-              return response.build();
-            });
+    var own = call.readDirectory(view -> view.paymentMethodsOf(call.userId()));
+    var page =
+        PAGES.page(
+            own,
+            window,
+            method -> method.paymentMethodId().compareTo(window.after()) > 0,
+            AccountDirectoryView.PaymentMethod::paymentMethodId);
+    var response = ListPaymentMethodsResponse.newBuilder().setNextPageToken(page.nextToken());
+    page.items()
+        .forEach(
+            method -> response.addPaymentMethods(PaymentGrpcService.PaymentMessages.of(method)));
+    return response.build();
   }
 
   /**
    * Deletes at the provider first. After a crash in between, the payment method is declined and can
    * be deleted again; in the other order it could no longer be deleted at the provider.
    */
-  CompletionStage<Empty> delete(DeletePaymentMethodRequest in, CallContext call) {
+  Empty delete(DeletePaymentMethodRequest in, CallContext call) {
     var id = ResourceNames.parsePaymentMethod(in.getName(), "name", call.fields());
     call.checkWithRequestId();
-    return call.readDirectoryAsync(view -> view.ownsPaymentMethod(call.userId(), id))
-        .thenCompose(
-            owned ->
-                owned
-                    ? deleteAtProvider(id, call)
-                    : CompletableFuture.completedStage(new PaymentProvider.Deleted()))
-        .thenCompose(
-            outcome ->
-                switch (outcome) {
-                  case PaymentProvider.Deleted deleted -> remove(id, call);
-                  case PaymentProvider.OutcomeUnknown none ->
-                      throw PaymentGrpcService.PaymentMessages.providerUnavailable();
-                });
+    if (call.readDirectory(view -> view.ownsPaymentMethod(call.userId(), id))) {
+      requireDeleted(await(deleteAtProvider(id, call)));
+    }
+    return remove(id, call);
   }
 
   /**
    * Must run before the user is erased; afterwards the user's cards can no longer be identified.
    */
-  public CompletionStage<Void> deleteAllAtProvider(String userId, CallContext call) {
-    return call.readDirectoryAsync(view -> view.paymentMethodsOf(userId))
-        .thenCompose(
-            methods -> {
-              CompletionStage<Void> deleted = CompletableFuture.completedFuture(null);
-              for (var method : methods) {
-                deleted =
-                    deleted
-                        .thenCompose(done -> deleteAtProvider(method.paymentMethodId(), call))
-                        .thenAccept(PaymentMethodRpcHandler::requireDeleted);
-              }
-              return deleted;
-            });
+  public void deleteAllAtProvider(String userId, CallContext call) {
+    for (var method : call.readDirectory(view -> view.paymentMethodsOf(userId))) {
+      requireDeleted(await(deleteAtProvider(method.paymentMethodId(), call)));
+    }
   }
 
   /**
    * Runs a change that may remove a user's payment methods, and then tries once to delete those at
    * the provider. Nobody can pay with them either way.
    */
-  public <T> CompletionStage<T> deletingRemoved(
-      String userId, CallContext call, Supplier<CompletionStage<T>> change) {
-    return call.readDirectoryAsync(view -> view.paymentMethodsOf(userId))
-        .thenCompose(
-            before ->
-                change
-                    .get()
-                    .thenApply(
-                        result -> {
-                          for (var method : before) {
-                            var id = method.paymentMethodId();
-                            call.directory()
-                                .replica()
-                                .readStale(view -> view.paymentMethod(id))
-                                .thenAccept(
-                                    left -> {
-                                      if (left.isEmpty()) {
-                                        var unused = deleteAtProvider(id, call);
-                                      }
-                                    });
-                          }
-                          return result;
-                        }));
+  public <T> T deletingRemoved(String userId, CallContext call, Supplier<T> change) {
+    var before = call.readDirectory(view -> view.paymentMethodsOf(userId));
+    var result = change.get();
+    for (var method : before) {
+      var id = method.paymentMethodId();
+      var isGone = call.directory().replica().readStale(view -> view.paymentMethod(id).isEmpty());
+      if (awaitOrElse(isGone, false)) {
+        var unused = deleteAtProvider(id, call);
+      }
+    }
+    return result;
   }
 
   private static void requireDeleted(PaymentProvider.DeleteOutcome outcome) {
@@ -268,14 +223,14 @@ public final class PaymentMethodRpcHandler {
   }
 
   /** Proposed even if it is already deleted, so that a repeated request has the same outcome. */
-  private CompletionStage<Empty> remove(String id, CallContext call) {
+  private Empty remove(String id, CallContext call) {
     var command =
         DirectoryCommand.newBuilder()
             .setRemovePaymentMethod(
                 RemovePaymentMethod.newBuilder().setUserId(call.userId()).setPaymentMethodId(id))
             .build();
-    return call.proposeAsync(call.requestKey(), Bytes.wrap(RequestIds.sha256(id)), command)
-        .thenApply(done -> Empty.getDefaultInstance());
+    call.propose(call.requestKey(), Bytes.wrap(RequestIds.sha256(id)), command);
+    return Empty.getDefaultInstance();
   }
 
   /** Checks the format of a card. Its errors must not echo the input. */

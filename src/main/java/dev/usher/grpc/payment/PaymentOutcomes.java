@@ -11,13 +11,12 @@ import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.ticket.BookingName;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 
 /** What anybody may learn who has the address to which a bank sends the buyer back. */
 final class PaymentOutcomes {
   private PaymentOutcomes() {}
 
-  static CompletionStage<PaymentOutcome> get(GetPaymentOutcomeRequest in, CallContext call) {
+  static PaymentOutcome get(GetPaymentOutcomeRequest in, CallContext call) {
     var name =
         BookingName.parse(in.getPurchase())
             .orElseThrow(
@@ -26,9 +25,9 @@ final class PaymentOutcomes {
                         ErrorReason.FIELD_INVALID,
                         "purchase",
                         "must be the name of a booking or an order"));
-    return call.readAsync(name.eventId(), view -> find(view, name))
-        .thenApply(found -> found.orElseThrow(() -> ApiErrors.notFound(in.getPurchase())))
-        .thenApply(state -> PaymentOutcome.newBuilder().setState(state).build());
+    var found = call.read(name.eventId(), view -> find(view, name));
+    var state = found.orElseThrow(() -> ApiErrors.notFound(in.getPurchase()));
+    return PaymentOutcome.newBuilder().setState(state).build();
   }
 
   private static Optional<State> find(SeatGroupView view, BookingName name) {

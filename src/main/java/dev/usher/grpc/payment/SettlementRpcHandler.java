@@ -21,7 +21,6 @@ import dev.usher.seats.proto.WriteOffSettlement;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
 /**
@@ -31,21 +30,20 @@ import java.util.stream.Stream;
 public final class SettlementRpcHandler {
   private static final int MAX_PER_GROUP = 500;
 
-  CompletionStage<ListPendingSettlementsResponse> list(CallContext call) {
-    return call.readAllAsync(
+  ListPendingSettlementsResponse list(CallContext call) {
+    var bookings =
+        call.readAll(
             view ->
                 Stream.concat(
                         view.pendingSettlements(MAX_PER_GROUP).stream(),
                         view.withOpenReversals(MAX_PER_GROUP).stream())
                     .distinct()
                     .toList(),
-            Comparator.comparingLong(BookingRecord::getCreateTimeMillis))
-        .thenApply(
-            bookings ->
-                ListPendingSettlementsResponse.newBuilder()
-                    .addAllSettlements(
-                        bookings.stream().flatMap(booking -> toMessages(booking).stream()).toList())
-                    .build());
+            Comparator.comparingLong(BookingRecord::getCreateTimeMillis));
+    return ListPendingSettlementsResponse.newBuilder()
+        .addAllSettlements(
+            bookings.stream().flatMap(booking -> toMessages(booking).stream()).toList())
+        .build();
   }
 
   private static List<PendingSettlement> toMessages(BookingRecord booking) {
@@ -119,7 +117,7 @@ public final class SettlementRpcHandler {
         .build();
   }
 
-  CompletionStage<Empty> writeOff(WriteOffSettlementRequest in, CallContext call) {
+  Empty writeOff(WriteOffSettlementRequest in, CallContext call) {
     var name = ResourceNames.parseBookingOrOrder(in.getBooking(), "booking", call.fields());
     var reason = call.fields().requiredLines("reason", in.getReason(), SeatLimits.MAX_TEXT_LENGTH);
     if (in.getRefundNumber() < 0) {
@@ -138,6 +136,7 @@ public final class SettlementRpcHandler {
                             .setUserId(call.userId())
                             .setReason(reason.strip())))
             .build();
-    return call.proposeAsync("", command).thenApply(done -> Empty.getDefaultInstance());
+    call.propose("", command);
+    return Empty.getDefaultInstance();
   }
 }

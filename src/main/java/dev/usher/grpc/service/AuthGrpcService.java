@@ -266,7 +266,7 @@ final class AuthGrpcService {
     if (userId.equals(call.userId())) {
       await(buyers.proveOwner(Optional.of(in.getPassword()), in.getTotpCode(), call));
     }
-    await(cards.deleteAllAtProvider(userId, call));
+    cards.deleteAllAtProvider(userId, call);
     await(
         auth.request(
             AuthActorMessages.Done.class,
@@ -451,11 +451,10 @@ final class AuthGrpcService {
   }
 
   private Session recoverAccount(RecoverAccountRequest in, CallContext call) {
-    return await(
-        cards.deletingRemoved(
-            LinkSigner.claimedUserId(in.getToken().strip()),
-            call,
-            () -> call.start(() -> await(buyers.recover(in, call)))));
+    return cards.deletingRemoved(
+        LinkSigner.claimedUserId(in.getToken().strip()),
+        call,
+        () -> await(buyers.recover(in, call)));
   }
 
   private static AuthActorMessages.Credentials credentials(

@@ -63,7 +63,6 @@ import dev.usher.grpc.service.EdgeServices.EdgeDependencies;
 import dev.usher.grpc.setup.SetupRpcHandler;
 import dev.usher.grpc.waitlist.WaitlistGrpcService;
 import dev.usher.replica.ClusterFeature;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.grpc.ServiceDescription;
@@ -207,10 +206,7 @@ final class ServiceHandlers {
         new NonBookingPaymentRpcHandler(backend.client(), backend.setupCheck(), environment),
         cards,
         backend.reconciliation(),
-        call ->
-            CompletableFuture.supplyAsync(
-                () -> ReportCheck.run(reportSources(), environment.instant(), call),
-                environment.virtualThreads()),
+        call -> ReportCheck.run(reportSources(), environment.instant(), call),
         new SettlementRpcHandler());
   }
 
