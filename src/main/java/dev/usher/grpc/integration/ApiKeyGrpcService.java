@@ -1,5 +1,7 @@
 package dev.usher.grpc.integration;
 
+import static dev.usher.environment.Waiting.awaitAll;
+
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
 import com.google.protobuf.Timestamp;
@@ -31,8 +33,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.random.RandomGenerator;
 
 /** Creates, lists, rotates and revokes API keys. */
@@ -50,21 +50,21 @@ public final class ApiKeyGrpcService {
   }
 
   public void register(RpcRegistry rpcs) {
-    rpcs.unaryAsync(ApiKeyServiceGrpc.getCreateApiKeyMethod(), this::create);
-    rpcs.unaryAsync(ApiKeyServiceGrpc.getGetCurrentApiKeyMethod(), this::getCurrentApiKey);
-    rpcs.unaryAsync(ApiKeyServiceGrpc.getListApiKeysMethod(), (in, call) -> list(call));
-    rpcs.unaryAsync(ApiKeyServiceGrpc.getRotateApiKeyMethod(), this::rotate);
-    rpcs.unaryAsync(ApiKeyServiceGrpc.getRevokeApiKeyMethod(), this::revoke);
+    rpcs.unary(ApiKeyServiceGrpc.getCreateApiKeyMethod(), this::create);
+    rpcs.unary(ApiKeyServiceGrpc.getGetCurrentApiKeyMethod(), this::getCurrentApiKey);
+    rpcs.unary(ApiKeyServiceGrpc.getListApiKeysMethod(), (in, call) -> list(call));
+    rpcs.unary(ApiKeyServiceGrpc.getRotateApiKeyMethod(), this::rotate);
+    rpcs.unary(ApiKeyServiceGrpc.getRevokeApiKeyMethod(), this::revoke);
   }
 
-  private CompletionStage<ApiKey> create(CreateApiKeyRequest in, CallContext call) {
+  private ApiKey create(CreateApiKeyRequest in, CallContext call) {
     var grant = parseGrant(in.getApiKey(), call.fields()).setCreatorId(call.userId()).build();
     call.checkWithRequestId();
     requireManager(call, grant);
     var writer = new DirectoryWriter(call, in);
     var command = ApiKeyCommand.newBuilder().setKeyId(writer.newId("k")).setCreate(grant);
-    return requireEvents(grant.getEventIdsList(), call)
-        .thenCompose(found -> withNewSecret(writer, command));
+    requireEvents(grant.getEventIdsList(), call);
+    return withNewSecret(writer, command);
   }
 
   private static ApiKeyGrant.Builder parseGrant(ApiKey key, Violations violations) {
@@ -109,60 +109,51 @@ public final class ApiKeyGrpcService {
   }
 
   /** A mistyped event would otherwise show only at the door. */
-  private CompletionStage<Void> requireEvents(List<String> eventIds, CallContext call) {
-    return CompletableFuture.allOf(
+  private void requireEvents(List<String> eventIds, CallContext call) {
+    var reads =
         eventIds.stream()
-            .map(
-                id ->
-                    call.readAsync(id, view -> view.event(id).isPresent())
-                        .thenAccept(
-                            exists -> {
-                              if (!exists) {
-                                throw ApiErrors.notFound(ResourceNames.event(id));
-                              }
-                            })
-                        .toCompletableFuture())
-            .toArray(CompletableFuture<?>[]::new));
+            .map(id -> call.seats().groupOf(id).read(view -> view.event(id), call.timeout()))
+            .toList();
+    int missing = awaitAll(reads).indexOf(Optional.empty());
+    if (missing >= 0) {
+      throw ApiErrors.notFound(ResourceNames.event(eventIds.get(missing)));
+    }
   }
 
-  private CompletionStage<ApiKey> withNewSecret(
-      DirectoryWriter writer, ApiKeyCommand.Builder command) {
+  private ApiKey withNewSecret(DirectoryWriter writer, ApiKeyCommand.Builder command) {
     var secret = CredentialFormat.apiKey(random);
     var digest = ByteString.copyFrom(CredentialFormat.digest(secret).unsafeArray());
     var keyId = command.getKeyId();
-    return writer
-        .apply(
+    var found =
+        writer.apply(
             DirectoryCommand.newBuilder().setApiKey(command.setSecretSha256(digest)),
-            view -> view.apiKeys().find(keyId))
-        .thenApply(found -> found.orElseThrow(() -> ApiErrors.notFound(name(keyId))))
-        .thenApply(
-            row ->
-                toProto(row)
-                    .setSecret(row.getSecretSha256().equals(digest) ? secret.value() : "")
-                    .build());
+            view -> view.apiKeys().find(keyId));
+    var row = found.orElseThrow(() -> ApiErrors.notFound(name(keyId)));
+    return toProto(row)
+        .setSecret(row.getSecretSha256().equals(digest) ? secret.value() : "")
+        .build();
   }
 
-  private CompletionStage<ApiKey> getCurrentApiKey(GetCurrentApiKeyRequest in, CallContext call) {
-    return find(call.userId(), call)
-        .thenApply(found -> found.orElseThrow(() -> ApiErrors.notFound(name("current"))))
-        .thenApply(row -> toProto(row).build());
+  private ApiKey getCurrentApiKey(GetCurrentApiKeyRequest in, CallContext call) {
+    var found = find(call.userId(), call);
+    var row = found.orElseThrow(() -> ApiErrors.notFound(name("current")));
+    return toProto(row).build();
   }
 
-  private CompletionStage<ListApiKeysResponse> list(CallContext call) {
+  private ListApiKeysResponse list(CallContext call) {
     requirePerson(call);
     boolean seesAll = call.has(Role.OPERATOR) || call.has(Role.AUDITOR);
-    return call.readDirectoryAsync(view -> view.apiKeys().all())
-        .thenApply(
-            rows ->
-                rows.stream()
-                    .filter(row -> seesAll || ApiKeyTable.isGateKey(row.getGrant()))
-                    .sorted(Comparator.comparingLong(ApiKeyState::getCreateTimeMillis).reversed())
-                    .map(row -> toProto(row).build())
-                    .toList())
-        .thenApply(keys -> ListApiKeysResponse.newBuilder().addAllApiKeys(keys).build());
+    var rows = call.readDirectory(view -> view.apiKeys().all());
+    var keys =
+        rows.stream()
+            .filter(row -> seesAll || ApiKeyTable.isGateKey(row.getGrant()))
+            .sorted(Comparator.comparingLong(ApiKeyState::getCreateTimeMillis).reversed())
+            .map(row -> toProto(row).build())
+            .toList();
+    return ListApiKeysResponse.newBuilder().addAllApiKeys(keys).build();
   }
 
-  private CompletionStage<ApiKey> rotate(RotateApiKeyRequest in, CallContext call) {
+  private ApiKey rotate(RotateApiKeyRequest in, CallContext call) {
     var keyId = ResourceNames.parse(in.getName(), COLLECTION, "name", call.fields());
     var rotation = ApiKeyRotation.newBuilder();
     long overlapMs = Durations.isValid(in.getOverlap()) ? Durations.toMillis(in.getOverlap()) : -1;
@@ -175,33 +166,25 @@ public final class ApiKeyGrpcService {
     call.checkWithRequestId();
     var command =
         ApiKeyCommand.newBuilder().setKeyId(keyId).setRotate(rotation.setOverlapMillis(overlapMs));
-    return find(keyId, call)
-        .thenCompose(
-            found -> {
-              requireManager(
-                  call, found.orElseThrow(() -> ApiErrors.notFound(in.getName())).getGrant());
-              return withNewSecret(new DirectoryWriter(call, in), command);
-            });
+    var found = find(keyId, call);
+    requireManager(call, found.orElseThrow(() -> ApiErrors.notFound(in.getName())).getGrant());
+    return withNewSecret(new DirectoryWriter(call, in), command);
   }
 
-  private CompletionStage<Empty> revoke(RevokeApiKeyRequest in, CallContext call) {
+  private Empty revoke(RevokeApiKeyRequest in, CallContext call) {
     var keyId = ResourceNames.parse(in.getName(), COLLECTION, "name", call.fields());
     var writer = new DirectoryWriter(call, in);
     call.check();
     var command =
         DirectoryCommand.newBuilder()
             .setApiKey(ApiKeyCommand.newBuilder().setKeyId(keyId).setRevoke(true));
-    return find(keyId, call)
-        .thenCompose(
-            found -> {
-              requireManager(
-                  call, found.orElseThrow(() -> ApiErrors.notFound(in.getName())).getGrant());
-              return writer.apply(command, view -> Empty.getDefaultInstance());
-            });
+    var found = find(keyId, call);
+    requireManager(call, found.orElseThrow(() -> ApiErrors.notFound(in.getName())).getGrant());
+    return writer.apply(command, view -> Empty.getDefaultInstance());
   }
 
-  private CompletionStage<Optional<ApiKeyState>> find(String keyId, CallContext call) {
-    return call.readDirectoryAsync(view -> view.apiKeys().find(keyId));
+  private Optional<ApiKeyState> find(String keyId, CallContext call) {
+    return call.readDirectory(view -> view.apiKeys().find(keyId));
   }
 
   private static void requireManager(CallContext call, ApiKeyGrant grant) {

@@ -8,7 +8,6 @@ import dev.usher.grpc.CallContext;
 import dev.usher.grpc.RequestIds;
 import dev.usher.replica.statemachine.StateDigest;
 import java.util.HexFormat;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /** Changes the system group for one request, at most once. */
@@ -21,11 +20,10 @@ record DirectoryWriter(CallContext call, Message request) {
   }
 
   /** Applies the command, then runs the query. */
-  <R> CompletionStage<R> apply(
-      DirectoryCommand.Builder command, Function<AccountDirectoryView, R> query) {
+  <R> R apply(DirectoryCommand.Builder command, Function<AccountDirectoryView, R> query) {
     // The fingerprint is the request's: the command has a new secret each time.
-    return call.proposeAsync(requestKey(), new StateDigest().add(request).finish(), command.build())
-        .thenCompose(applied -> ApiErrors.readBack(call.readDirectoryAsync(query)));
+    call.propose(requestKey(), new StateDigest().add(request).finish(), command.build());
+    return ApiErrors.readBack(() -> call.readDirectory(query));
   }
 
   /** Stored keys of these methods have the request's name in place of the method's. */

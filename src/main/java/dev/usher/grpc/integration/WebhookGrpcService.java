@@ -1,5 +1,8 @@
 package dev.usher.grpc.integration;
 
+import static dev.usher.environment.Waiting.await;
+import static dev.usher.environment.Waiting.awaitAll;
+
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
 import com.google.protobuf.Message;
@@ -36,8 +39,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 
 /**
  * Manages webhook endpoints. Each change is one command of the system group, so none is half done;
@@ -53,19 +54,16 @@ public final class WebhookGrpcService {
   }
 
   public void register(RpcRegistry rpcs) {
-    rpcs.unaryAsync(WebhookServiceGrpc.getCreateWebhookEndpointMethod(), this::create);
-    rpcs.unaryAsync(WebhookServiceGrpc.getListWebhookEndpointsMethod(), this::listWebhookEndpoints);
-    rpcs.unaryAsync(
-        WebhookServiceGrpc.getUpdateWebhookEndpointMethod(), this::updateWebhookEndpoint);
-    rpcs.unaryAsync(WebhookServiceGrpc.getRotateWebhookSecretMethod(), this::rotateWebhookSecret);
-    rpcs.unaryAsync(WebhookServiceGrpc.getResumeWebhookEndpointMethod(), this::resume);
-    rpcs.unaryAsync(WebhookServiceGrpc.getSendTestWebhookMethod(), this::sendTest);
-    rpcs.unaryAsync(
-        WebhookServiceGrpc.getDeleteWebhookEndpointMethod(), this::deleteWebhookEndpoint);
+    rpcs.unary(WebhookServiceGrpc.getCreateWebhookEndpointMethod(), this::create);
+    rpcs.unary(WebhookServiceGrpc.getListWebhookEndpointsMethod(), this::listWebhookEndpoints);
+    rpcs.unary(WebhookServiceGrpc.getUpdateWebhookEndpointMethod(), this::updateWebhookEndpoint);
+    rpcs.unary(WebhookServiceGrpc.getRotateWebhookSecretMethod(), this::rotateWebhookSecret);
+    rpcs.unary(WebhookServiceGrpc.getResumeWebhookEndpointMethod(), this::resume);
+    rpcs.unary(WebhookServiceGrpc.getSendTestWebhookMethod(), this::sendTest);
+    rpcs.unary(WebhookServiceGrpc.getDeleteWebhookEndpointMethod(), this::deleteWebhookEndpoint);
   }
 
-  private CompletionStage<WebhookEndpoint> create(
-      CreateWebhookEndpointRequest in, CallContext call) {
+  private WebhookEndpoint create(CreateWebhookEndpointRequest in, CallContext call) {
     var target = WebhookMapper.parse(in.getWebhookEndpoint(), poster.rule(), call.fields());
     var writer = writer(call, in);
     var command =
@@ -73,35 +71,25 @@ public final class WebhookGrpcService {
             .setEndpointId(writer.newId("w"))
             .setCreate(target)
             .setSecret(newSecret());
-    return call.seats()
-        .readEach((group, view) -> view.ledger().lastNumber(), call.timeout())
-        .thenCompose(ends -> apply(writer, command.addAllStartNumbers(ends)));
+    var ends =
+        await(call.seats().readEach((group, view) -> view.ledger().lastNumber(), call.timeout()));
+    return apply(writer, command.addAllStartNumbers(ends));
   }
 
-  private CompletionStage<ListWebhookEndpointsResponse> listWebhookEndpoints(
+  private ListWebhookEndpointsResponse listWebhookEndpoints(
       ListWebhookEndpointsRequest in, CallContext call) {
-    return call.readDirectoryAsync(AccountDirectoryView::webhookEndpoints)
-        .thenCompose(rows -> list(rows, call));
-  }
-
-  private CompletionStage<ListWebhookEndpointsResponse> list(
-      List<WebhookState> rows, CallContext call) {
-    var response =
-        CompletableFuture.completedStage(
-            ListWebhookEndpointsResponse.newBuilder().addAllKnownTypes(WebhookMessage.TYPES));
-    for (var row :
-        rows.stream()
+    var endpoints =
+        call.readDirectory(AccountDirectoryView::webhookEndpoints).stream()
             .sorted(Comparator.comparingLong(WebhookState::getCreateTimeMillis))
-            .toList()) {
-      response =
-          response.thenCombine(
-              withStatus(row, call), (all, endpoint) -> all.addWebhookEndpoints(endpoint));
-    }
-    return response.thenApply(ListWebhookEndpointsResponse.Builder::build);
+            .map(row -> call.start(() -> withStatus(row, call)))
+            .toList();
+    return ListWebhookEndpointsResponse.newBuilder()
+        .addAllKnownTypes(WebhookMessage.TYPES)
+        .addAllWebhookEndpoints(awaitAll(endpoints))
+        .build();
   }
 
-  private CompletionStage<WebhookEndpoint> updateWebhookEndpoint(
-      UpdateWebhookEndpointRequest in, CallContext call) {
+  private WebhookEndpoint updateWebhookEndpoint(UpdateWebhookEndpointRequest in, CallContext call) {
     var endpoint = in.getWebhookEndpoint();
     var command =
         commandFor("webhook_endpoint.name", endpoint.getName(), call.fields())
@@ -110,15 +98,13 @@ public final class WebhookGrpcService {
     return apply(writer(call, in), command);
   }
 
-  private CompletionStage<WebhookEndpoint> rotateWebhookSecret(
-      RotateWebhookSecretRequest in, CallContext call) {
+  private WebhookEndpoint rotateWebhookSecret(RotateWebhookSecretRequest in, CallContext call) {
     var command =
         commandFor("name", in.getName(), call.fields()).setRotate(true).setSecret(newSecret());
     return apply(writer(call, in), command);
   }
 
-  private CompletionStage<WebhookEndpoint> resume(
-      ResumeWebhookEndpointRequest in, CallContext call) {
+  private WebhookEndpoint resume(ResumeWebhookEndpointRequest in, CallContext call) {
     var groups = call.seats().all().stream().map(group -> group.group().value()).toList();
     var command = commandFor("name", in.getName(), call.fields()).setResume(true);
     var group = in.getGroup().isEmpty() && groups.size() == 1 ? groups.getFirst() : in.getGroup();
@@ -132,15 +118,17 @@ public final class WebhookGrpcService {
     }
     var writer = writer(call, in);
     long startMs = Timestamps.toMillis(in.getStartTime());
-    CompletionStage<List<Long>> starts =
-        in.hasStartTime()
-            ? call.seats()
-                .readEach(
-                    (number, view) -> view.ledger().firstNumberAt(startMs) - 1, call.timeout())
-            : find(command.getEndpointId(), call)
-                .thenCompose(row -> WebhookProgress.read(row, call.seats(), call.timeout()))
-                .thenApply(all -> all.stream().map(each -> start(each, group, in)).toList());
-    return starts.thenCompose(numbers -> apply(writer, command.addAllStartNumbers(numbers)));
+    if (in.hasStartTime()) {
+      var starts =
+          call.seats()
+              .readEach((number, view) -> view.ledger().firstNumberAt(startMs) - 1, call.timeout());
+      return apply(writer, command.addAllStartNumbers(await(starts)));
+    }
+    var row = find(command.getEndpointId(), call);
+    for (var progress : await(WebhookProgress.read(row, call.seats(), call.timeout()))) {
+      command.addStartNumbers(start(progress, group, in));
+    }
+    return apply(writer, command);
   }
 
   private static long start(
@@ -162,25 +150,18 @@ public final class WebhookGrpcService {
     return in.getFirstNumber() - 1;
   }
 
-  private CompletionStage<SendTestWebhookResponse> sendTest(
-      SendTestWebhookRequest in, CallContext call) {
+  private SendTestWebhookResponse sendTest(SendTestWebhookRequest in, CallContext call) {
     var endpointId =
         ResourceNames.parse(in.getName(), WebhookMapper.COLLECTION, "name", call.fields());
     call.check();
-    return find(endpointId, call)
-        .thenApplyAsync(
-            row ->
-                poster.post(
-                    row,
-                    WebhookMessage.test(in.getName(), environment.instant()),
-                    Collections.min(List.of(WebhookPoster.TIMEOUT, call.timeout()))),
-            environment.virtualThreads())
-        .thenApply(
-            problem -> SendTestWebhookResponse.newBuilder().setProblem(problem.orElse("")).build());
+    var row = find(endpointId, call);
+    var timeout = Collections.min(List.of(WebhookPoster.TIMEOUT, call.timeout()));
+    var problem =
+        poster.post(row, WebhookMessage.test(in.getName(), environment.instant()), timeout);
+    return SendTestWebhookResponse.newBuilder().setProblem(problem.orElse("")).build();
   }
 
-  private CompletionStage<Empty> deleteWebhookEndpoint(
-      DeleteWebhookEndpointRequest in, CallContext call) {
+  private Empty deleteWebhookEndpoint(DeleteWebhookEndpointRequest in, CallContext call) {
     var command = commandFor("name", in.getName(), call.fields()).setDelete(true);
     return writer(call, in)
         .apply(
@@ -206,36 +187,32 @@ public final class WebhookGrpcService {
   }
 
   /** The response has the secret only if this command has set it. */
-  private CompletionStage<WebhookEndpoint> apply(
-      DirectoryWriter writer, WebhookCommand.Builder command) {
+  private WebhookEndpoint apply(DirectoryWriter writer, WebhookCommand.Builder command) {
     var endpointId = command.getEndpointId();
-    return writer
-        .apply(
+    var found =
+        writer.apply(
             DirectoryCommand.newBuilder().setWebhook(command),
-            view -> view.webhookEndpoint(endpointId))
-        .thenApply(found -> require(found, endpointId))
-        .thenCompose(
-            row -> {
-              var secret =
-                  row.getSecret().equals(command.getSecret())
-                      ? WebhookMessage.secretText(row.getSecret())
-                      : "";
-              return ApiErrors.readBack(withStatus(row, writer.call()))
-                  .thenApply(endpoint -> endpoint.toBuilder().setSecret(secret).build());
-            });
+            view -> view.webhookEndpoint(endpointId));
+    var row = require(found, endpointId);
+    var secret =
+        row.getSecret().equals(command.getSecret())
+            ? WebhookMessage.secretText(row.getSecret())
+            : "";
+    var endpoint = ApiErrors.readBack(() -> withStatus(row, writer.call()));
+    return endpoint.toBuilder().setSecret(secret).build();
   }
 
-  private CompletionStage<WebhookState> find(String endpointId, CallContext call) {
-    return call.readDirectoryAsync(view -> view.webhookEndpoint(endpointId))
-        .thenApply(found -> require(found, endpointId));
+  private WebhookState find(String endpointId, CallContext call) {
+    var found = call.readDirectory(view -> view.webhookEndpoint(endpointId));
+    return require(found, endpointId);
   }
 
   private static WebhookState require(Optional<WebhookState> found, String endpointId) {
     return found.orElseThrow(() -> ApiErrors.notFound(WebhookMapper.name(endpointId)));
   }
 
-  private CompletionStage<WebhookEndpoint> withStatus(WebhookState row, CallContext call) {
-    return WebhookProgress.read(row, call.seats(), call.timeout())
-        .thenApply(groups -> WebhookMapper.toProto(row, groups, environment.millis()));
+  private WebhookEndpoint withStatus(WebhookState row, CallContext call) {
+    var groups = await(WebhookProgress.read(row, call.seats(), call.timeout()));
+    return WebhookMapper.toProto(row, groups, environment.millis());
   }
 }
