@@ -28,15 +28,13 @@ import dev.usher.text.Characters;
 import dev.usher.ticket.BookingNumber;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 
 /** Queues the mails that staff ask for. */
 final class HolderMails {
   private static final int BOOKINGS_PER_READ = 500;
   private static final int MAX_LISTED = 100;
 
-  CompletionStage<ResendTicketsResponse> resend(ResendTicketsRequest in, CallContext call) {
+  ResendTicketsResponse resend(ResendTicketsRequest in, CallContext call) {
     var name = ResourceNames.parseBookingOrOrder(in.getName(), "name", call.fields());
     call.checkWithRequestId();
     var group = call.seats().groupOf(name.eventId());
@@ -45,33 +43,29 @@ final class HolderMails {
             .setQueueTickets(
                 QueueTickets.newBuilder().setEventId(name.eventId()).setBookingId(name.id()))
             .build();
-    return call.readAsync(name.eventId(), view -> view.booking(name.eventId(), name.id()))
-        .thenApply(found -> found.orElseThrow(() -> ApiErrors.notFound(in.getName())))
-        .thenApply(booking -> requireTickets(booking, in.getName()))
-        .thenCompose(booking -> call.readDirectoryAsync(view -> view.user(booking.getUserId())))
-        .thenApply(
-            buyer ->
-                buyer
-                    .map(user -> user.addressOf(name.eventId(), name.id()).getEmail())
-                    .filter(JobMailer::isMailable)
-                    .orElseThrow(
-                        () ->
-                            ApiErrors.of(
-                                ErrorReason.EMAIL_REQUIRED,
-                                "The buyer is erased or has no address. Print the tickets"
-                                    + " instead.")))
-        .thenCompose(
-            email ->
-                propose(group, command, call)
-                    .thenApply(done -> ResendTicketsResponse.newBuilder().setEmail(email).build()));
+    var found = call.read(name.eventId(), view -> view.booking(name.eventId(), name.id()));
+    var booking = found.orElseThrow(() -> ApiErrors.notFound(in.getName()));
+    requireTickets(booking, in.getName());
+    var buyer = call.readDirectory(view -> view.user(booking.getUserId()));
+    var email =
+        buyer
+            .map(user -> user.addressOf(name.eventId(), name.id()).getEmail())
+            .filter(JobMailer::isMailable)
+            .orElseThrow(
+                () ->
+                    ApiErrors.of(
+                        ErrorReason.EMAIL_REQUIRED,
+                        "The buyer is erased or has no address. Print the tickets instead."));
+    propose(group, command, call);
+    return ResendTicketsResponse.newBuilder().setEmail(email).build();
   }
 
-  private static BookingRecord requireTickets(BookingRecord booking, String name) {
+  private static void requireTickets(BookingRecord booking, String name) {
     if (Orders.isOrder(booking.getEventId())) {
       if (!booking.getOrder().getDelivered()) {
         throw ApiErrors.of(ErrorReason.TICKET_UNPAID, name + " is not paid.", Map.of("name", name));
       }
-      return booking;
+      return;
     }
     var reason =
         switch (BookingStatus.withoutEvent(booking).status()) {
@@ -91,10 +85,9 @@ final class HolderMails {
     if (reason != null) {
       throw ApiErrors.of(reason, name + " has no valid ticket.", Map.of("name", name));
     }
-    return booking;
   }
 
-  CompletionStage<MessageHoldersResponse> message(MessageHoldersRequest in, CallContext call) {
+  MessageHoldersResponse message(MessageHoldersRequest in, CallContext call) {
     var eventId = ResourceNames.parse(in.getName(), "events", "name", call.fields());
     var subject = Characters.singleSpaced(in.getSubject());
     var text = Characters.trim(in.getText().replaceAll("\\R", "\n"));
@@ -114,44 +107,33 @@ final class HolderMails {
     var group = call.seats().groupOf(eventId);
     requireVersion(group);
     var command = MailCommand.newBuilder().setQueueMessage(message).build();
-    return call.readAsync(eventId, view -> view.event(eventId))
-        .thenApply(event -> event.orElseThrow(() -> ApiErrors.notFound(in.getName())))
-        .thenCompose(event -> count(eventId, "", MessageHoldersResponse.newBuilder(), call))
-        .thenCompose(
-            counts ->
-                in.getValidateOnly()
-                    ? CompletableFuture.completedStage(counts)
-                    : propose(group, command, call).thenApply(done -> counts));
+    if (call.read(eventId, view -> view.event(eventId)).isEmpty()) {
+      throw ApiErrors.notFound(in.getName());
+    }
+    var counts = count(eventId, call);
+    if (!in.getValidateOnly()) {
+      propose(group, command, call);
+    }
+    return counts;
   }
 
   /** Reads page by page, so that the group goes on selling in between. */
-  private CompletionStage<MessageHoldersResponse> count(
-      String eventId, String afterId, MessageHoldersResponse.Builder counts, CallContext call) {
-    return call.seats()
-        .groupOf(eventId)
-        .readStale(view -> view.bookingsAfter(eventId, afterId, BOOKINGS_PER_READ))
-        .thenApply(all -> all.stream().filter(each -> each.getEventId().equals(eventId)).toList())
-        .thenCompose(
-            page ->
-                add(page.stream().filter(BookingStatus::hasSeats).toList(), counts, call)
-                    .thenCompose(
-                        sums ->
-                            page.size() < BOOKINGS_PER_READ
-                                ? CompletableFuture.completedStage(sums.build())
-                                : count(eventId, page.getLast().getBookingId(), sums, call)));
-  }
-
-  private CompletionStage<MessageHoldersResponse.Builder> add(
-      List<BookingRecord> bookings, MessageHoldersResponse.Builder counts, CallContext call) {
-    return call.readDirectoryAsync(
-            view -> bookings.stream().map(booking -> reached(view, booking)).toList())
-        .thenApply(
-            reached -> {
-              for (int i = 0; i < bookings.size(); i++) {
-                add(bookings.get(i), reached.get(i), counts);
-              }
-              return counts;
-            });
+  private MessageHoldersResponse count(String eventId, CallContext call) {
+    var counts = MessageHoldersResponse.newBuilder();
+    List<BookingRecord> page = List.of();
+    do {
+      var afterId = page.isEmpty() ? "" : page.getLast().getBookingId();
+      var next =
+          call.readStale(eventId, view -> view.bookingsAfter(eventId, afterId, BOOKINGS_PER_READ));
+      page = next.stream().filter(each -> each.getEventId().equals(eventId)).toList();
+      var valid = page.stream().filter(BookingStatus::hasSeats).toList();
+      var reached =
+          call.readDirectory(view -> valid.stream().map(each -> reached(view, each)).toList());
+      for (int i = 0; i < valid.size(); i++) {
+        add(valid.get(i), reached.get(i), counts);
+      }
+    } while (page.size() >= BOOKINGS_PER_READ);
+    return counts.build();
   }
 
   private static void add(
@@ -184,14 +166,12 @@ final class HolderMails {
             .count();
   }
 
-  CompletionStage<?> propose(Replica<SeatGroupView> group, MailCommand command, CallContext call) {
-
+  private static void propose(Replica<SeatGroupView> group, MailCommand command, CallContext call) {
     requireVersion(group);
-    return call.proposeAsync(
-        group, call.requestKey(), SeatCommand.newBuilder().setMail(command).build());
+    call.propose(group, call.requestKey(), SeatCommand.newBuilder().setMail(command).build());
   }
 
-  private static void requireVersion(Replica<SeatGroupView> group) {
+  static void requireVersion(Replica<SeatGroupView> group) {
     ApiErrors.requireSupported(ClusterFeature.LEDGER.isOn(group));
   }
 }

@@ -1,5 +1,7 @@
 package dev.usher.grpc.mail;
 
+import static dev.usher.environment.Waiting.await;
+
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.mail.v1.GroupMailStatus;
 import dev.usher.api.mail.v1.MailServiceGrpc;
@@ -14,6 +16,7 @@ import dev.usher.environment.Environment;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
+import dev.usher.grpc.ExceptionMapper;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.RpcRegistry;
 import dev.usher.mail.AccountMails;
@@ -29,13 +32,12 @@ import dev.usher.seats.proto.MailCursor;
 import dev.usher.seats.proto.MailJob;
 import dev.usher.seats.proto.ReleaseMail;
 import dev.usher.seats.proto.RetryFailedMail;
+import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SkipMail;
 import dev.usher.text.EmailAddresses;
 import dev.usher.text.InvalidTextException;
 import dev.usher.ticket.BookingNumber;
 import java.util.Comparator;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
@@ -64,13 +66,13 @@ public final class MailGrpcService {
 
   public void register(RpcRegistry rpcs) {
     var whileOn = rpcs.requiring(call -> requireOn());
-    whileOn.unaryAsync(MailServiceGrpc.getResendTicketsMethod(), holders::resend);
-    whileOn.unaryAsync(MailServiceGrpc.getMessageHoldersMethod(), holders::message);
-    whileOn.unaryAsync(MailServiceGrpc.getSendTestMailMethod(), this::test);
-    rpcs.unaryAsync(MailServiceGrpc.getGetMailStatusMethod(), (in, call) -> status(call));
-    rpcs.unaryAsync(MailServiceGrpc.getReleaseQuarantinedMailMethod(), this::release);
-    rpcs.unaryAsync(MailServiceGrpc.getSkipMailBacklogMethod(), this::skip);
-    whileOn.unaryAsync(MailServiceGrpc.getResendFailedMailMethod(), this::resendFailed);
+    whileOn.unary(MailServiceGrpc.getResendTicketsMethod(), holders::resend);
+    whileOn.unary(MailServiceGrpc.getMessageHoldersMethod(), holders::message);
+    whileOn.unary(MailServiceGrpc.getSendTestMailMethod(), this::test);
+    rpcs.unary(MailServiceGrpc.getGetMailStatusMethod(), (in, call) -> status(call));
+    rpcs.unary(MailServiceGrpc.getReleaseQuarantinedMailMethod(), this::release);
+    rpcs.unary(MailServiceGrpc.getSkipMailBacklogMethod(), this::skip);
+    whileOn.unary(MailServiceGrpc.getResendFailedMailMethod(), this::resendFailed);
   }
 
   private void requireOn() {
@@ -81,7 +83,7 @@ public final class MailGrpcService {
     }
   }
 
-  private CompletionStage<SendTestMailResponse> test(SendTestMailRequest in, CallContext call) {
+  private SendTestMailResponse test(SendTestMailRequest in, CallContext call) {
     String address;
     try {
       address = EmailAddresses.read(in.getEmail());
@@ -89,85 +91,76 @@ public final class MailGrpcService {
       throw ApiErrors.invalidField(
           ErrorReason.EMAIL_MALFORMED, "email", String.valueOf(e.getMessage()), e.code());
     }
-    var sent =
-        atOnce
-            .test(new AccountMails.Addressee(address, ""))
-            .thenApply(
-                delivery ->
-                    delivery.verdict() == MailTransport.Verdict.ACCEPTED
-                        ? ""
-                        : "the mail server answered " + delivery.status());
-    return environment
-        .orTimeout(sent, call.timeout())
-        .exceptionally(
-            failure ->
-                failure instanceof TimeoutException || failure.getCause() == null
-                    ? "the mail server has not answered in time; check its host, port and tls"
-                    : String.valueOf(failure.getCause().getMessage()))
-        .thenApply(
-            problem ->
-                SendTestMailResponse.newBuilder()
-                    .setProblem(problem)
-                    .setNode(local.node())
-                    .setDestination(local.destination())
-                    .build());
+    return SendTestMailResponse.newBuilder()
+        .setProblem(problemOfMailTo(address, call))
+        .setNode(local.node())
+        .setDestination(local.destination())
+        .build();
+  }
+
+  /** Empty if the mail server has accepted the mail. */
+  private String problemOfMailTo(String address, CallContext call) {
+    var sent = atOnce.test(new AccountMails.Addressee(address, ""));
+    try {
+      var delivery = await(environment.orTimeout(sent, call.timeout()));
+      return delivery.verdict() == MailTransport.Verdict.ACCEPTED
+          ? ""
+          : "the mail server answered " + delivery.status();
+    } catch (RuntimeException failure) {
+      var cause = ExceptionMapper.unwrap(failure);
+      return cause instanceof TimeoutException
+          ? "the mail server has not answered in time; check its host, port and tls"
+          : String.valueOf(cause.getMessage());
+    }
   }
 
   private static void requireVersion6(CallContext call) {
     ApiErrors.requireSupported(ClusterFeature.MAIL_QUARANTINE.isOn(call.seats().all()));
   }
 
-  private CompletionStage<MailStatus> resendFailed(ResendFailedMailRequest in, CallContext call) {
+  private MailStatus resendFailed(ResendFailedMailRequest in, CallContext call) {
     requireVersion6(call);
     var retry =
         MailCommand.newBuilder().setRetryFailed(RetryFailedMail.getDefaultInstance()).build();
     return inAllGroups(retry, call);
   }
 
-  private CompletionStage<MailStatus> release(ReleaseQuarantinedMailRequest in, CallContext call) {
+  private MailStatus release(ReleaseQuarantinedMailRequest in, CallContext call) {
     requireVersion6(call);
     var release = MailCommand.newBuilder().setRelease(ReleaseMail.getDefaultInstance()).build();
     return inAllGroups(release, call);
   }
 
-  private CompletionStage<MailStatus> skip(SkipMailBacklogRequest in, CallContext call) {
+  private MailStatus skip(SkipMailBacklogRequest in, CallContext call) {
     var skip = MailCommand.newBuilder().setSkip(SkipMail.getDefaultInstance()).build();
     return inAllGroups(skip, call);
   }
 
-  private CompletionStage<MailStatus> inAllGroups(MailCommand command, CallContext call) {
+  private MailStatus inAllGroups(MailCommand command, CallContext call) {
     call.checkWithRequestId();
-    var applied =
-        call.seats().all().stream()
-            .map(group -> holders.propose(group, command, call))
-            .map(CompletionStage::toCompletableFuture)
-            .toArray(CompletableFuture[]::new);
-    return CompletableFuture.allOf(applied).thenCompose(done -> ApiErrors.readBack(status(call)));
+    call.seats().all().forEach(HolderMails::requireVersion);
+    call.proposeToEachGroup(call.requestKey(), SeatCommand.newBuilder().setMail(command).build());
+    return ApiErrors.readBack(() -> status(call));
   }
 
-  private CompletionStage<MailStatus> status(CallContext call) {
-    CompletionStage<MailStatus.Builder> status =
-        call.readAllAsync(
-                view -> view.mail().failures(MAX_FAILURES),
-                Comparator.comparingLong(FailedMail::getTimeMillis).reversed())
-            .thenApply(
-                failures ->
-                    MailStatus.newBuilder()
-                        .setNode(local.node())
-                        .setDestination(local.destination())
-                        .setProblem(local.problem().get())
-                        .addAllFailures(
-                            failures.stream()
-                                .limit(MAX_FAILURES)
-                                .map(MailGrpcService::failure)
-                                .toList()));
-    for (var group : call.seats().all()) {
-      status =
-          status.thenCombine(
-              group.read(MailProgress::of, call.timeout()),
-              (all, progress) -> all.addGroups(status(group, progress)));
+  private MailStatus status(CallContext call) {
+    var groups = call.seats().all();
+    var progress = call.seats().readEach((number, view) -> MailProgress.of(view), call.timeout());
+    var failures =
+        call.readAll(
+            view -> view.mail().failures(MAX_FAILURES),
+            Comparator.comparingLong(FailedMail::getTimeMillis).reversed());
+    var status =
+        MailStatus.newBuilder()
+            .setNode(local.node())
+            .setDestination(local.destination())
+            .setProblem(local.problem().get())
+            .addAllFailures(
+                failures.stream().limit(MAX_FAILURES).map(MailGrpcService::failure).toList());
+    for (int i = 0; i < groups.size(); i++) {
+      status.addGroups(status(groups.get(i), await(progress).get(i)));
     }
-    return status.thenApply(MailStatus.Builder::build);
+    return status.build();
   }
 
   private static UndeliveredMail failure(FailedMail mail) {
