@@ -1,5 +1,7 @@
 package dev.usher.grpc.room;
 
+import static dev.usher.environment.Waiting.await;
+
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
 import com.google.protobuf.util.Timestamps;
@@ -7,6 +9,7 @@ import dev.usher.api.room.v1.CreateRoomRequest;
 import dev.usher.api.room.v1.DeleteRoomRequest;
 import dev.usher.api.room.v1.EndRoomRequest;
 import dev.usher.api.room.v1.GetRoomEntryRequest;
+import dev.usher.api.room.v1.GetRoomRequest;
 import dev.usher.api.room.v1.GetSealedListRequest;
 import dev.usher.api.room.v1.ListRoomsResponse;
 import dev.usher.api.room.v1.RecordRoundRequest;
@@ -36,12 +39,10 @@ import dev.usher.room.WaitingRooms;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** Announces, enters, reads and ends waiting rooms. */
@@ -58,18 +59,13 @@ public final class RoomGrpcService {
   }
 
   public void register(RpcRegistry rpcs) {
-    rpcs.unaryAsync(
-        RoomServiceGrpc.getCreateRoomMethod(), (in, call) -> create(parseTerms(in, call), call));
-    rpcs.unaryAsync(
-        RoomServiceGrpc.getGetRoomMethod(),
-        (in, call) -> findByName(in.getName(), call).thenApply(this::toProto));
-    rpcs.unaryAsync(
-        RoomServiceGrpc.getListRoomsMethod(),
-        (in, call) -> rooms.read(RoomView::all, call.timeout()).thenApply(this::toProto));
-    rpcs.unaryAsync(RoomServiceGrpc.getRecordRoundMethod(), this::recordRound);
-    rpcs.unaryAsync(RoomServiceGrpc.getEndRoomMethod(), this::endRoom);
-    rpcs.unaryAsync(RoomServiceGrpc.getDeleteRoomMethod(), this::deleteRoom);
-    rpcs.unaryAsync(
+    rpcs.unary(RoomServiceGrpc.getCreateRoomMethod(), this::create);
+    rpcs.unaryAsync(RoomServiceGrpc.getGetRoomMethod(), this::getRoom);
+    rpcs.unary(RoomServiceGrpc.getListRoomsMethod(), (in, call) -> list(call));
+    rpcs.unary(RoomServiceGrpc.getRecordRoundMethod(), this::recordRound);
+    rpcs.unary(RoomServiceGrpc.getEndRoomMethod(), this::endRoom);
+    rpcs.unary(RoomServiceGrpc.getDeleteRoomMethod(), this::deleteRoom);
+    rpcs.unary(
         RoomServiceGrpc.getEnterRoomMethod(),
         (in, call) -> enter(parseName(in.getName(), call), call));
     rpcs.unaryAsync(RoomServiceGrpc.getGetRoomEntryMethod(), this::getRoomEntry);
@@ -102,12 +98,12 @@ public final class RoomGrpcService {
     return terms.addAllEventIds(eventIds).build();
   }
 
-  private CompletionStage<Room> create(RoomTerms terms, CallContext call) {
+  private Room create(CreateRoomRequest in, CallContext call) {
+    var terms = parseTerms(in, call);
     requireVersion();
-    return checkEvents(terms, call)
-        .thenCompose(checked -> rooms.complete(terms).exceptionally(RoomGrpcService::noBeacon))
-        .thenCompose(complete -> propose(RoomCommand.newBuilder().setAnnounce(complete), call))
-        .thenCompose(applied -> ApiErrors.readBack(markEvents(terms.getRoomId(), call)));
+    checkEvents(terms, call);
+    propose(RoomCommand.newBuilder().setAnnounce(withRound(terms)), call);
+    return ApiErrors.readBack(() -> markEvents(terms.getRoomId(), call));
   }
 
   private void requireVersion() {
@@ -116,67 +112,57 @@ public final class RoomGrpcService {
             && ClusterFeature.WAITING_ROOMS.isOn(rooms.seats().all()));
   }
 
-  private CompletionStage<Void> checkEvents(RoomTerms terms, CallContext call) {
+  private void checkEvents(RoomTerms terms, CallContext call) {
     var eventIds = terms.getEventIdsList();
-    return rooms
-        .seats()
-        .readAll(
+    var events =
+        call.readAll(
             view -> eventIds.stream().flatMap(id -> view.event(id).stream()).toList(),
-            Comparator.comparing(event -> event.eventId()),
-            call.timeout())
-        .thenAccept(
-            events -> {
-              for (var eventId : eventIds) {
-                var name = ResourceNames.event(eventId);
-                var event =
-                    events.stream()
-                        .filter(found -> found.eventId().equals(eventId))
-                        .findFirst()
-                        .orElseThrow(() -> ApiErrors.notFound(name));
-                if (event.row().hasCancellation()) {
-                  throw ApiErrors.of(ErrorReason.EVENT_CLOSED, name + " is cancelled.");
-                }
-                if (event.saleEndMs() <= terms.getCloseTimeMillis()) {
-                  throw ApiErrors.invalidField(
-                      ErrorReason.FIELD_INVALID,
-                      "room.close_time",
-                      "must be before the sale of " + name + " ends",
-                      ViolationCode.ROOM_CLOSES_TOO_LATE);
-                }
-              }
-            });
+            Comparator.comparing(event -> event.eventId()));
+    for (var eventId : eventIds) {
+      var name = ResourceNames.event(eventId);
+      var event =
+          events.stream()
+              .filter(found -> found.eventId().equals(eventId))
+              .findFirst()
+              .orElseThrow(() -> ApiErrors.notFound(name));
+      if (event.row().hasCancellation()) {
+        throw ApiErrors.of(ErrorReason.EVENT_CLOSED, name + " is cancelled.");
+      }
+      if (event.saleEndMs() <= terms.getCloseTimeMillis()) {
+        throw ApiErrors.invalidField(
+            ErrorReason.FIELD_INVALID,
+            "room.close_time",
+            "must be before the sale of " + name + " ends",
+            ViolationCode.ROOM_CLOSES_TOO_LATE);
+      }
+    }
   }
 
-  private static RoomTerms noBeacon(Throwable failure) {
-    throw ApiErrors.of(
-        ErrorReason.BEACON_UNAVAILABLE,
-        "The beacon does not answer, so no round can be announced: "
-            + ExceptionMapper.unwrap(failure).getMessage());
+  private RoomTerms withRound(RoomTerms terms) {
+    try {
+      return await(rooms.complete(terms));
+    } catch (RuntimeException failure) {
+      throw ApiErrors.of(
+          ErrorReason.BEACON_UNAVAILABLE,
+          "The beacon does not answer, so no round can be announced: "
+              + ExceptionMapper.unwrap(failure).getMessage());
+    }
   }
 
-  private CompletionStage<AccountDirectoryOutcome.Applied> propose(
-      RoomCommand.Builder command, CallContext call) {
-    return rooms.propose(command, call.timeout()).thenApply(this::requireApplied);
+  private void propose(RoomCommand.Builder command, CallContext call) {
+    requireApplied(await(rooms.propose(command, call.timeout())));
   }
 
-  private AccountDirectoryOutcome.Applied requireApplied(AccountDirectoryOutcome outcome) {
-    return ApiErrors.requireApplied(outcome, rooms.directory().replica().leader());
+  private void requireApplied(AccountDirectoryOutcome outcome) {
+    ApiErrors.requireApplied(outcome, rooms.directory().replica().leader());
   }
 
-  private CompletionStage<Room> markEvents(String roomId, CallContext call) {
-    return find(roomId, call).thenCompose(room -> markEvents(room, call));
-  }
-
-  private CompletionStage<Room> markEvents(RoomStatus room, CallContext call) {
-    return rooms
-        .markEvents(room, call.timeout())
-        .thenApply(
-            isDone -> {
-              if (!isDone) {
-                throw ApiErrors.outcomeUnknown();
-              }
-              return toProto(room);
-            });
+  private Room markEvents(String roomId, CallContext call) {
+    var room = await(find(roomId, call));
+    if (!await(rooms.markEvents(room, call.timeout()))) {
+      throw ApiErrors.outcomeUnknown();
+    }
+    return toProto(room);
   }
 
   private CompletionStage<RoomStatus> find(String roomId, CallContext call) {
@@ -185,8 +171,12 @@ public final class RoomGrpcService {
         .thenApply(room -> room.orElseThrow(() -> ApiErrors.notFound(ResourceNames.room(roomId))));
   }
 
-  private CompletionStage<RoomStatus> findByName(String name, CallContext call) {
-    return find(parseName(name, call), call);
+  private CompletionStage<Room> getRoom(GetRoomRequest in, CallContext call) {
+    return find(parseName(in.getName(), call), call).thenApply(this::toProto);
+  }
+
+  private RoomStatus findByName(String name, CallContext call) {
+    return await(find(parseName(name, call), call));
   }
 
   private static String parseName(String name, CallContext call) {
@@ -199,13 +189,14 @@ public final class RoomGrpcService {
     return RoomMapper.room(room, clock.millis());
   }
 
-  private ListRoomsResponse toProto(List<RoomStatus> all) {
+  private ListRoomsResponse list(CallContext call) {
+    var all = await(rooms.read(RoomView::all, call.timeout()));
     return ListRoomsResponse.newBuilder()
         .addAllRooms(all.stream().map(this::toProto).toList())
         .build();
   }
 
-  private CompletionStage<Room> recordRound(RecordRoundRequest in, CallContext call) {
+  private Room recordRound(RecordRoundRequest in, CallContext call) {
     var randomness = in.getRandomness().strip();
     if (in.getRound() <= 0) {
       call.fields().add("round", "is required", ViolationCode.REQUIRED);
@@ -220,69 +211,61 @@ public final class RoomGrpcService {
             .setRound(in.getRound())
             .setRandomness(ByteString.fromHex(randomness))
             .setTypedIn(true);
-    return findByName(in.getName(), call)
-        .thenCompose(
-            room -> propose(RoomCommand.newBuilder().setDraw(draw.setRoomId(room.id())), call))
-        .thenCompose(applied -> ApiErrors.readBack(findByName(in.getName(), call)))
-        .thenApply(this::toProto);
+    var room = findByName(in.getName(), call);
+    propose(RoomCommand.newBuilder().setDraw(draw.setRoomId(room.id())), call);
+    return toProto(ApiErrors.readBack(() -> findByName(in.getName(), call)));
   }
 
-  private CompletionStage<Room> endRoom(EndRoomRequest in, CallContext call) {
-    return findByName(in.getName(), call)
-        .thenCompose(room -> propose(RoomCommand.newBuilder().setEndRoomId(room.id()), call))
-        .thenCompose(
-            applied -> ApiErrors.readBack(markEvents(parseName(in.getName(), call), call)));
+  private Room endRoom(EndRoomRequest in, CallContext call) {
+    var room = findByName(in.getName(), call);
+    propose(RoomCommand.newBuilder().setEndRoomId(room.id()), call);
+    return ApiErrors.readBack(() -> markEvents(parseName(in.getName(), call), call));
   }
 
   /** Afterwards nothing would release the events, so that comes first. */
-  private CompletionStage<Empty> deleteRoom(DeleteRoomRequest in, CallContext call) {
+  private Empty deleteRoom(DeleteRoomRequest in, CallContext call) {
     var roomId = parseName(in.getName(), call);
-    return markEvents(roomId, call)
-        .thenCompose(room -> propose(RoomCommand.newBuilder().setDeleteRoomId(roomId), call))
-        .thenApply(applied -> Empty.getDefaultInstance());
+    markEvents(roomId, call);
+    propose(RoomCommand.newBuilder().setDeleteRoomId(roomId), call);
+    return Empty.getDefaultInstance();
   }
 
   /** Only the first call of an account that may enter reaches the log. */
-  private CompletionStage<RoomEntry> enter(String roomId, CallContext call) {
-    Supplier<CompletionStage<RoomEntry>> noResult =
-        () -> CompletableFuture.failedStage(ApiErrors.outcomeUnknown());
-    return entryOrElse(
-        roomId,
-        call,
-        () ->
-            rooms
-                .enter(roomId, call.userId())
-                .exceptionally(queueFull -> overloaded())
-                .thenApply(this::requireApplied)
-                .thenCompose(applied -> ApiErrors.readBack(entryOrElse(roomId, call, noResult))));
+  private RoomEntry enter(String roomId, CallContext call) {
+    var earlier = entryIfAllowed(roomId, call);
+    if (earlier.isPresent()) {
+      return earlier.get();
+    }
+    AccountDirectoryOutcome outcome;
+    try {
+      outcome = await(rooms.enter(roomId, call.userId()));
+    } catch (RuntimeException queueFull) {
+      throw ApiErrors.overloaded();
+    }
+    requireApplied(outcome);
+    return ApiErrors.readBack(() -> entryIfAllowed(roomId, call))
+        .orElseThrow(ApiErrors::outcomeUnknown);
   }
 
-  private static AccountDirectoryOutcome overloaded() {
-    throw ApiErrors.overloaded();
-  }
-
-  /** The caller's entry, or the error why it cannot have one, or else {@code ifAllowed}. */
-  private CompletionStage<RoomEntry> entryOrElse(
-      String roomId, CallContext call, Supplier<CompletionStage<RoomEntry>> ifAllowed) {
+  /** Empty if the caller has not entered yet. Throws if the caller may not enter. */
+  private Optional<RoomEntry> entryIfAllowed(String roomId, CallContext call) {
     record Found(Optional<Entrant> entrant, Optional<DirectoryRefusal> refusal) {}
-    return rooms
-        .read(
-            view ->
-                new Found(
-                    view.entrant(roomId, call.userId()), view.checkEntry(roomId, call.userId())),
-            call.timeout())
-        .thenCompose(
-            found -> {
-              if (found.entrant().isPresent()) {
-                return withPlace(found.entrant().get());
-              }
-              if (found.refusal().isPresent()) {
-                var refusal = found.refusal().get();
-                throw ApiErrors.ofReasonName(
-                    refusal.getReason(), refusal.getMessage(), Duration.ZERO);
-              }
-              return ifAllowed.get();
-            });
+    var found =
+        await(
+            rooms.read(
+                view ->
+                    new Found(
+                        view.entrant(roomId, call.userId()),
+                        view.checkEntry(roomId, call.userId())),
+                call.timeout()));
+    if (found.entrant().isPresent()) {
+      return Optional.of(await(withPlace(found.entrant().get())));
+    }
+    if (found.refusal().isPresent()) {
+      var refusal = found.refusal().get();
+      throw ApiErrors.ofReasonName(refusal.getReason(), refusal.getMessage(), Duration.ZERO);
+    }
+    return Optional.empty();
   }
 
   private CompletionStage<RoomEntry> withPlace(Entrant entrant) {
@@ -309,12 +292,16 @@ public final class RoomGrpcService {
                                 "You have no entry in " + in.getName() + "."))));
   }
 
+  /** Stages, so that encoding the large response belongs to the caller's turn too. */
   private CompletionStage<SealedList> getSealedList(GetSealedListRequest in, CallContext call) {
-    return findByName(in.getName(), call)
-        .thenCompose(room -> call.inTurnAsync(() -> sealedList(room, in.getPageToken(), call)));
+    return find(parseName(in.getName(), call), call)
+        .thenCompose(
+            room ->
+                call.inTurnAsync(
+                    () -> call.start(() -> sealedList(room, in.getPageToken(), call))));
   }
 
-  private CompletionStage<SealedList> sealedList(RoomStatus room, String token, CallContext call) {
+  private SealedList sealedList(RoomStatus room, String token, CallContext call) {
     if (!room.isSealed()) {
       throw ApiErrors.of(
           ErrorReason.ROOM_STATE,
@@ -324,11 +311,11 @@ public final class RoomGrpcService {
     int skip = token.isEmpty() ? 0 : parsePageToken(token, count);
     int end = skip + ENTRIES_PER_PAGE;
     var page = SealedList.newBuilder().setNextPageToken(end < count ? Integer.toString(end) : "");
-    return rooms
-        .read(view -> view.sealedPseudonyms(room.id(), skip, ENTRIES_PER_PAGE), call.timeout())
-        .thenApplyAsync(
-            pseudonyms -> page.setText(DrawTexts.lines(skip + 1, pseudonyms)).build(),
-            rooms.environment().virtualThreads());
+    var pseudonyms =
+        await(
+            rooms.read(
+                view -> view.sealedPseudonyms(room.id(), skip, ENTRIES_PER_PAGE), call.timeout()));
+    return page.setText(DrawTexts.lines(skip + 1, pseudonyms)).build();
   }
 
   /** A page has one token, the count of entries before it, so that caches keep it once. */
