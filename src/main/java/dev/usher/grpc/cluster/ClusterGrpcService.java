@@ -1,5 +1,8 @@
 package dev.usher.grpc.cluster;
 
+import static dev.usher.environment.Waiting.await;
+import static dev.usher.environment.Waiting.awaitAll;
+
 import dev.usher.api.cluster.v1.ClusterServiceGrpc;
 import dev.usher.api.cluster.v1.ClusterStatus;
 import dev.usher.api.cluster.v1.GetMetricsResponse;
@@ -31,7 +34,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
@@ -59,35 +61,31 @@ public final class ClusterGrpcService {
   }
 
   public void register(RpcRegistry rpcs) {
-    rpcs.unaryAsync(
+    rpcs.unary(
         ClusterServiceGrpc.getGetClusterStatusMethod(),
-        (in, call) -> cluster.status().thenApply(ClusterGrpcService::message));
+        (in, call) -> message(await(cluster.status())));
     rpcs.stream(ClusterServiceGrpc.getExportSnapshotMethod(), snapshots::export);
-    rpcs.unaryAsync(ClusterServiceGrpc.getVerifyConsistencyMethod(), this::verifyConsistency);
+    rpcs.unary(ClusterServiceGrpc.getVerifyConsistencyMethod(), this::verifyConsistency);
     rpcs.stream(ClusterServiceGrpc.getWatchClusterMethod(), (in, call) -> watch.watch());
-    rpcs.unaryAsync(ClusterServiceGrpc.getGetMetricsMethod(), (in, call) -> readMetrics());
-    rpcs.unaryAsync(ClusterServiceGrpc.getTransferLeadershipMethod(), this::transferLeadership);
-    rpcs.unaryAsync(ClusterServiceGrpc.getAddMemberMethod(), members::add);
-    rpcs.unaryAsync(ClusterServiceGrpc.getPromoteMemberMethod(), members::promote);
-    rpcs.unaryAsync(ClusterServiceGrpc.getRemoveMemberMethod(), members::remove);
-    rpcs.unaryAsync(ClusterServiceGrpc.getDrainMemberMethod(), members::drain);
-    rpcs.unaryAsync(ClusterServiceGrpc.getUndrainMemberMethod(), members::undrain);
+    rpcs.unary(ClusterServiceGrpc.getGetMetricsMethod(), (in, call) -> readMetrics());
+    rpcs.unary(ClusterServiceGrpc.getTransferLeadershipMethod(), this::transferLeadership);
+    rpcs.unary(ClusterServiceGrpc.getAddMemberMethod(), members::add);
+    rpcs.unary(ClusterServiceGrpc.getPromoteMemberMethod(), members::promote);
+    rpcs.unary(ClusterServiceGrpc.getRemoveMemberMethod(), members::remove);
+    rpcs.unary(ClusterServiceGrpc.getDrainMemberMethod(), members::drain);
+    rpcs.unary(ClusterServiceGrpc.getUndrainMemberMethod(), members::undrain);
   }
 
-  private CompletionStage<VerifyConsistencyResponse> verifyConsistency(
+  private VerifyConsistencyResponse verifyConsistency(
       VerifyConsistencyRequest in, CallContext call) {
     var group =
         in.getGroup().isEmpty()
             ? Optional.<GroupId>empty()
             : parseGroup(in.getGroup(), call.fields());
     call.check();
-    return cluster
-        .status()
-        .thenCompose(
-            nodes -> {
-              group.ifPresent(one -> requireKnown(nodes, one, Optional.empty()));
-              return compareDigests(group.map(List::of).orElseGet(() -> groups(nodes)), call);
-            });
+    var nodes = await(cluster.status());
+    group.ifPresent(one -> requireKnown(nodes, one, Optional.empty()));
+    return compareDigests(group.map(List::of).orElseGet(() -> groups(nodes)), call);
   }
 
   private static List<GroupId> groups(List<NodeReport> nodes) {
@@ -104,21 +102,13 @@ public final class ClusterGrpcService {
    * Queries all groups concurrently, so that an unreachable node costs one timeout and not one per
    * group.
    */
-  private CompletionStage<VerifyConsistencyResponse> compareDigests(
-      List<GroupId> groups, CallContext call) {
+  private VerifyConsistencyResponse compareDigests(List<GroupId> groups, CallContext call) {
     // Half is left for proposing the entries after which the states are compared.
     var timeout = call.timeout().dividedBy(2);
-    var comparisons =
-        groups.stream()
-            .map(group -> cluster.digests(group, timeout).toCompletableFuture())
-            .toList();
-    return CompletableFuture.allOf(comparisons.toArray(CompletableFuture[]::new))
-        .thenApply(
-            all -> {
-              var response = VerifyConsistencyResponse.newBuilder();
-              comparisons.forEach(digests -> response.addGroups(message(digests.join())));
-              return response.build();
-            });
+    var comparisons = groups.stream().map(group -> cluster.digests(group, timeout)).toList();
+    var response = VerifyConsistencyResponse.newBuilder();
+    awaitAll(comparisons).forEach(digests -> response.addGroups(message(digests)));
+    return response.build();
   }
 
   private static GroupConsistency message(ClusterControl.GroupDigests digests) {
@@ -153,45 +143,38 @@ public final class ClusterGrpcService {
     };
   }
 
-  private CompletionStage<GetMetricsResponse> readMetrics() {
+  private GetMetricsResponse readMetrics() {
     try {
-      return metrics.get().thenApply(text -> GetMetricsResponse.newBuilder().setText(text).build());
+      var text = await(metrics.get());
+      return GetMetricsResponse.newBuilder().setText(text).build();
     } catch (RejectedExecutionException tooMany) {
       throw ApiErrors.overloaded();
     }
   }
 
-  private CompletionStage<ClusterStatus> transferLeadership(
-      TransferLeadershipRequest in, CallContext call) {
+  private ClusterStatus transferLeadership(TransferLeadershipRequest in, CallContext call) {
     var group = parseGroup(in.getGroup(), call.fields());
     var target =
         in.getTarget().isEmpty()
             ? Optional.<NodeId>empty()
             : parseId(in.getTarget(), "nodes", "target", NodeId::new, call.fields());
     call.checkWithRequestId();
-    return cluster
-        .status()
-        .thenCompose(
-            nodes -> {
-              requireKnown(nodes, group.orElseThrow(), target);
-              return cluster.transferLeadership(group.orElseThrow(), target);
-            })
-        .thenCompose(
-            result ->
-                switch (result) {
-                  case DONE -> cluster.status();
-                  case ABORTED ->
-                      throw ApiErrors.of(
-                          ErrorReason.TRANSFER_ABORTED,
-                          "The target did not catch up in time; the leader has not changed.",
-                          Map.of("group", in.getGroup()));
-                  case NO_LEADER ->
-                      throw ApiErrors.of(
-                          ErrorReason.NO_LEADER,
-                          "The group has no reachable leader. Try again.",
-                          Map.of("group", in.getGroup()));
-                })
-        .thenApply(ClusterGrpcService::message);
+    var nodes = await(cluster.status());
+    requireKnown(nodes, group.orElseThrow(), target);
+    var result = await(cluster.transferLeadership(group.orElseThrow(), target));
+    return switch (result) {
+      case DONE -> message(await(cluster.status()));
+      case ABORTED ->
+          throw ApiErrors.of(
+              ErrorReason.TRANSFER_ABORTED,
+              "The target did not catch up in time; the leader has not changed.",
+              Map.of("group", in.getGroup()));
+      case NO_LEADER ->
+          throw ApiErrors.of(
+              ErrorReason.NO_LEADER,
+              "The group has no reachable leader. Try again.",
+              Map.of("group", in.getGroup()));
+    };
   }
 
   static Optional<GroupId> parseGroup(String name, Violations violations) {

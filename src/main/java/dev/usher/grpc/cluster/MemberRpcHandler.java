@@ -1,5 +1,7 @@
 package dev.usher.grpc.cluster;
 
+import static dev.usher.environment.Waiting.await;
+
 import dev.usher.api.cluster.v1.AddMemberRequest;
 import dev.usher.api.cluster.v1.ClusterStatus;
 import dev.usher.api.cluster.v1.DrainMemberRequest;
@@ -32,29 +34,29 @@ public final class MemberRpcHandler {
     this.cluster = cluster;
   }
 
-  CompletionStage<ClusterStatus> add(AddMemberRequest in, CallContext call) {
+  ClusterStatus add(AddMemberRequest in, CallContext call) {
     var address = parseAddress(in.getPeerAddress(), call.fields());
     return change(
         in.getName(), call, (node, timeout) -> members.add(node, address.orElseThrow(), timeout));
   }
 
-  CompletionStage<ClusterStatus> promote(PromoteMemberRequest in, CallContext call) {
+  ClusterStatus promote(PromoteMemberRequest in, CallContext call) {
     return change(in.getName(), call, members::promote);
   }
 
-  CompletionStage<ClusterStatus> remove(RemoveMemberRequest in, CallContext call) {
+  ClusterStatus remove(RemoveMemberRequest in, CallContext call) {
     return change(in.getName(), call, members::remove);
   }
 
-  CompletionStage<ClusterStatus> drain(DrainMemberRequest in, CallContext call) {
+  ClusterStatus drain(DrainMemberRequest in, CallContext call) {
     return change(in.getName(), call, members::drain);
   }
 
-  CompletionStage<ClusterStatus> undrain(UndrainMemberRequest in, CallContext call) {
+  ClusterStatus undrain(UndrainMemberRequest in, CallContext call) {
     return change(in.getName(), call, members::undrain);
   }
 
-  private CompletionStage<ClusterStatus> change(
+  private ClusterStatus change(
       String name,
       CallContext call,
       BiFunction<NodeId, Duration, CompletionStage<MemberControl.MemberOutcome>> change) {
@@ -62,20 +64,16 @@ public final class MemberRpcHandler {
     call.checkWithRequestId();
     // The rest is for reading the status that is returned.
     var timeout = call.timeout().multipliedBy(9).dividedBy(10);
-    return change
-        .apply(node.orElseThrow(), timeout)
-        .thenCompose(
-            outcome ->
-                switch (outcome) {
-                  case MemberControl.MemberOutcome.Done done -> cluster.status();
-                  case MemberControl.MemberOutcome.NoSuchMember unknown ->
-                      throw ApiErrors.notFound(name);
-                  case MemberControl.MemberOutcome.Rejected rejected ->
-                      throw error(ErrorReason.MEMBER_NOT_POSSIBLE, rejected.reason(), name);
-                  case MemberControl.MemberOutcome.Incomplete incomplete ->
-                      throw error(ErrorReason.MEMBER_NOT_YET, incomplete.reason(), name);
-                })
-        .thenApply(ClusterGrpcService::message);
+    var outcome = await(change.apply(node.orElseThrow(), timeout));
+    return switch (outcome) {
+      case MemberControl.MemberOutcome.Done done ->
+          ClusterGrpcService.message(await(cluster.status()));
+      case MemberControl.MemberOutcome.NoSuchMember unknown -> throw ApiErrors.notFound(name);
+      case MemberControl.MemberOutcome.Rejected rejected ->
+          throw error(ErrorReason.MEMBER_NOT_POSSIBLE, rejected.reason(), name);
+      case MemberControl.MemberOutcome.Incomplete incomplete ->
+          throw error(ErrorReason.MEMBER_NOT_YET, incomplete.reason(), name);
+    };
   }
 
   private static ApiErrors.CallException error(ErrorReason reason, String cause, String name) {

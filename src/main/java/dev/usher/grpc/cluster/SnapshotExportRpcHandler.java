@@ -1,5 +1,7 @@
 package dev.usher.grpc.cluster;
 
+import static dev.usher.environment.Waiting.await;
+
 import dev.usher.api.cluster.v1.ExportSnapshotRequest;
 import dev.usher.api.cluster.v1.ExportSnapshotResponse;
 import dev.usher.backup.SnapshotExportIterator;
@@ -7,15 +9,12 @@ import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.DrainControl;
-import dev.usher.grpc.ExceptionMapper;
 import dev.usher.raft.GroupId;
 import dev.usher.replica.GroupUnavailableException;
 import dev.usher.replica.cluster.ClusterControl;
 import dev.usher.replica.statemachine.StateExport;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.stream.BackpressureTimeoutException;
@@ -59,7 +58,7 @@ public final class SnapshotExportRpcHandler {
                   + MAX_EXPORTS
                   + " snapshots. Use another node, or try again later."));
     }
-    return Source.completionStage(state(group, call))
+    return Source.completionStage(call.start(() -> state(group, call)))
         .flatMapConcat(
             state -> Source.fromIterator(() -> new SnapshotExportIterator(cluster.name(), state)))
         .map(
@@ -86,22 +85,12 @@ public final class SnapshotExportRpcHandler {
             });
   }
 
-  private CompletionStage<StateExport> state(GroupId group, CallContext call) {
-    return cluster
-        .status()
-        .thenCompose(
-            nodes -> {
-              ClusterGrpcService.requireKnown(nodes, group, Optional.empty());
-              return cluster.export(group, call.timeout());
-            })
-        .exceptionally(
-            failure -> {
-              var cause = ExceptionMapper.unwrap(failure);
-              throw cause instanceof GroupUnavailableException
-                  ? ApiErrors.noLeader(Optional.empty())
-                  : cause instanceof ApiErrors.CallException error
-                      ? error
-                      : new CompletionException(cause);
-            });
+  private StateExport state(GroupId group, CallContext call) {
+    try {
+      ClusterGrpcService.requireKnown(await(cluster.status()), group, Optional.empty());
+      return await(cluster.export(group, call.timeout()));
+    } catch (GroupUnavailableException unavailable) {
+      throw ApiErrors.noLeader(Optional.empty());
+    }
   }
 }
