@@ -1,10 +1,13 @@
 package dev.usher.grpc.setup;
 
+import static dev.usher.environment.Waiting.await;
+
 import dev.usher.api.cluster.v1.CheckSetupResponse;
 import dev.usher.api.cluster.v1.ClusterServiceGrpc;
 import dev.usher.api.cluster.v1.SetupFinding;
 import dev.usher.directory.proto.HouseRecord;
 import dev.usher.environment.Environment;
+import dev.usher.grpc.CallContext;
 import dev.usher.grpc.RpcRegistry;
 import dev.usher.replica.cluster.ClusterControl;
 import java.util.ArrayList;
@@ -35,26 +38,20 @@ public final class SetupRpcHandler {
   }
 
   public void register(RpcRegistry rpcs) {
-    rpcs.unaryAsync(
-        ClusterServiceGrpc.getCheckSetupMethod(),
-        (in, call) ->
-            call.readDirectoryAsync(view -> view.house().current()).thenCompose(this::check));
+    rpcs.unary(ClusterServiceGrpc.getCheckSetupMethod(), (in, call) -> check(call));
   }
 
-  private CompletionStage<CheckSetupResponse> check(HouseRecord house) {
+  private CheckSetupResponse check(CallContext call) {
+    var house = call.readDirectory(view -> view.house().current());
+    var probed = probes.run(house.getShopUri());
     long startMs = environment.monotonicMillis();
-    return cluster
-        .status()
-        .thenApply(nodes -> NodeFindings.of(nodes, environment.monotonicMillis() - startMs))
-        .thenCombine(
-            probes.run(house.getShopUri()),
-            (ofNodes, probed) -> {
-              var findings = new ArrayList<>(List.of(seller(house), texts(house)));
-              findings.addAll(ofNodes);
-              findings.addAll(probed);
-              findings.sort(Comparator.comparing(finding -> Diagnosis.valueOf(finding.getCode())));
-              return CheckSetupResponse.newBuilder().addAllFindings(findings).build();
-            });
+    var nodes = await(cluster.status());
+    var ofNodes = NodeFindings.of(nodes, environment.monotonicMillis() - startMs);
+    var findings = new ArrayList<>(List.of(seller(house), texts(house)));
+    findings.addAll(ofNodes);
+    findings.addAll(await(probed));
+    findings.sort(Comparator.comparing(finding -> Diagnosis.valueOf(finding.getCode())));
+    return CheckSetupResponse.newBuilder().addAllFindings(findings).build();
   }
 
   private static SetupFinding seller(HouseRecord house) {
