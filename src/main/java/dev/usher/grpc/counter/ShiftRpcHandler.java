@@ -1,6 +1,5 @@
 package dev.usher.grpc.counter;
 
-import static dev.usher.environment.Waiting.await;
 import static dev.usher.environment.Waiting.awaitAll;
 
 import com.google.protobuf.util.Timestamps;
@@ -87,7 +86,7 @@ final class ShiftRpcHandler {
   Shift get(GetShiftRequest in, CallContext call) {
     var name = ShiftName.parse(in.getName(), "name", call.fields());
     call.check();
-    return describe(await(name.read(call)), call);
+    return describe(name.read(call), call);
   }
 
   ListShiftsResponse list(ListShiftsRequest in, CallContext call) {
@@ -147,10 +146,10 @@ final class ShiftRpcHandler {
         .setToSafeMinor(minor)
         .setNote(call.fields().lines("note", in.getNote(), ShiftTable.MAX_NOTE_LENGTH));
     call.check();
-    var shift = await(name.find(call));
+    var shift = name.find(call);
     requireCurrency(shift, in.getCashToSafe().getCurrencyCode());
     call.propose("", Bytes.EMPTY, command.build());
-    return ApiErrors.readBack(() -> describe(await(name.read(call)), call));
+    return ApiErrors.readBack(() -> describe(name.read(call), call));
   }
 
   Shift close(CloseShiftRequest in, CallContext call) {
@@ -163,13 +162,13 @@ final class ShiftRpcHandler {
             .setNumber(name.number())
             .setUserId(call.userId())
             .setCountedMinor(counted.minor());
-    var shift = await(name.find(call));
+    var shift = name.find(call);
     var totals = fence(requireCurrency(shift, counted.currency()), call);
     call.propose(
         "",
         Bytes.EMPTY,
         DirectoryCommand.newBuilder().setEndShift(end.setSums(sum(totals))).build());
-    return describe(ApiErrors.readBack(() -> await(name.read(call))), call);
+    return describe(ApiErrors.readBack(() -> name.read(call)), call);
   }
 
   /**

@@ -1,7 +1,5 @@
 package dev.usher.grpc.counter;
 
-import static dev.usher.environment.Waiting.await;
-
 import com.google.type.Money;
 import dev.usher.api.counter.v1.Tender;
 import dev.usher.error.ViolationCode;
@@ -105,7 +103,7 @@ public record TillPayment(MoneyMovement money, MoneyCodec.Amount cashPart, Shift
    * alone can tell a late payment from a repeated one.
    */
   public ShiftRef findShift(CallContext call) {
-    var found = await(shift.find(call));
+    var found = shift.find(call);
     return ShiftName.refOf(ShiftRpcHandler.requireCurrency(found, cashPart.currency()));
   }
 }

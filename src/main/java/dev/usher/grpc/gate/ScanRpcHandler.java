@@ -71,8 +71,7 @@ final class ScanRpcHandler {
     var response = RecordScansResponse.newBuilder();
     for (var part : Lists.partition(scans, ScanRules.MAX_SCANS_PER_ENTRY)) {
       var read =
-          await(
-              pool.run(() -> part.stream().map(scan -> read(eventId, scan, true, call)).toList()));
+          pool.run(() -> part.stream().map(scan -> read(eventId, scan, true, call)).toList());
       response.addAllResults(propose(eventId, read, call));
     }
     return response.build();

@@ -94,7 +94,7 @@ final class TicketListRpcHandler {
     var text = tokens.window(0, syncToken, new Violations()).after();
     var keys = call.start(() -> await(codes.list(call.timeout())));
     var head = head(eventId, call);
-    var page = await(pool.run(() -> page(head, Position.parse(text, head), tokens, call)));
+    var page = pool.run(() -> page(head, Position.parse(text, head), tokens, call));
     return page.addAllTicketKeys(await(keys).getTicketKeysList()).build();
   }
 
@@ -204,7 +204,7 @@ final class TicketListRpcHandler {
 
   Attendance count(String eventId, CallContext call) {
     var head = head(eventId, call);
-    return await(pool.run(() -> count(head, call)));
+    return pool.run(() -> count(head, call));
   }
 
   private Attendance count(Head head, CallContext call) {

@@ -1,7 +1,5 @@
 package dev.usher.grpc.imports;
 
-import static dev.usher.environment.Waiting.await;
-
 import dev.usher.api.imports.v1.ImportServiceGrpc;
 import dev.usher.api.imports.v1.ImportTicketsRequest;
 import dev.usher.api.imports.v1.ImportTicketsResponse;
@@ -47,7 +45,7 @@ public record ImportGrpcService(
     boolean isOfSeries = !in.getSeries().isEmpty();
     var events =
         isOfSeries
-            ? await(pool.run(() -> List.of(asEvent(in.getSeries(), call))))
+            ? pool.run(() -> List.of(asEvent(in.getSeries(), call)))
             : call.readAll(this::openEvents, byStart);
     var job =
         TicketsJob.newBuilder()
@@ -100,13 +98,12 @@ public record ImportGrpcService(
           .add("tickets", "has more than " + MAX_TICKETS, ViolationCode.TOO_MANY, MAX_TICKETS);
     }
     if (in.getParent().startsWith("series/")) {
-      return await(pool.run(() -> importSubscribers(in, call)));
+      return pool.run(() -> importSubscribers(in, call));
     }
     var eventId = ResourceNames.parse(in.getParent(), "events", "parent", call.fields());
     ApiErrors.requireSupported(ClusterFeature.IMPORTED_TICKETS.isOn(call.seats().groupOf(eventId)));
-    return await(
-        pool.run(
-            () -> new EventImport(ImportDates.ofEvent(eventId, call), in, signers, call).run()));
+    return pool.run(
+        () -> new EventImport(ImportDates.ofEvent(eventId, call), in, signers, call).run());
   }
 
   private ImportTicketsResponse importSubscribers(ImportTicketsRequest in, CallContext call) {

@@ -1,5 +1,7 @@
 package dev.usher.grpc.ledger;
 
+import static dev.usher.environment.Waiting.await;
+
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.ledger.v1.EventBooking;
 import dev.usher.api.ledger.v1.ListEventBookingsRequest;
@@ -21,7 +23,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.TreeSet;
-import java.util.concurrent.CompletionStage;
 
 /**
  * Lists the bookings of events for staff. The ids of a page are found on a thread of the {@link
@@ -74,8 +75,7 @@ public final class EventBookingScan {
     this.scans = scans;
   }
 
-  public CompletionStage<ListEventBookingsResponse> list(
-      ListEventBookingsRequest in, CallContext call) {
+  public ListEventBookingsResponse list(ListEventBookingsRequest in, CallContext call) {
     var eventId =
         in.getParent().equals(ResourceNames.event(ResourceNames.ANY))
             ? ""
@@ -103,19 +103,19 @@ public final class EventBookingScan {
   private List<String> eventIds(String eventId, CallContext call) {
     ScanPool.requireWanted(call);
     if (eventId.isEmpty()) {
-      return ScanPool.await(
+      return await(
           seats.readAll(
               view -> view.events().stream().map(SeatGroupView.Event::eventId).toList(),
               Comparator.<String>naturalOrder(),
               call.timeout()));
     }
-    return ScanPool.await(seats.groupOf(eventId).read(view -> view.event(eventId), call.timeout()))
+    return await(seats.groupOf(eventId).read(view -> view.event(eventId), call.timeout()))
         .map(event -> List.of(eventId))
         .orElseThrow(() -> ApiErrors.notFound(ResourceNames.event(eventId)));
   }
 
   private List<EventBooking> withBuyers(List<Booking> bookings, CallContext call) {
-    return ScanPool.await(
+    return await(
         directory.read(
             view -> bookings.stream().map(booking -> withBuyer(booking, view)).toList(),
             call.timeout()));
@@ -176,7 +176,7 @@ public final class EventBookingScan {
     private List<SoldBooking> nextIds(String eventId, SoldBooking after) {
       ScanPool.requireWanted(call);
       var next = new TreeSet<>(ORDER_OF_SALE);
-      ScanPool.await(seats.groupOf(eventId).readStale(view -> view.soldBookings(eventId)))
+      await(seats.groupOf(eventId).readStale(view -> view.soldBookings(eventId)))
           .forEach(
               sold -> {
                 idsRead++;
@@ -195,7 +195,7 @@ public final class EventBookingScan {
     private void add(String eventId, List<SoldBooking> ids) {
       ScanPool.requireWanted(call);
       List<BookingStatus> records =
-          ScanPool.await(
+          await(
               seats
                   .groupOf(eventId)
                   .readStale(

@@ -23,15 +23,13 @@ public final class LedgerGrpcService {
     var ledger = new LedgerScan(seats, scans, clusterZone);
     var bookings = new EventBookingScan(seats, directory, scans);
     var withLedger = rpcs.requiring(LedgerGrpcService::requireLedger);
-    withLedger.unaryAsync(LedgerServiceGrpc.getGetReceiptMethod(), receipts::get);
-    withLedger.unaryAsync(LedgerServiceGrpc.getListReceiptsMethod(), receipts::list);
-    rpcs.unaryAsync(LedgerServiceGrpc.getSetReceiptBuyerMethod(), receipts::setBuyer);
-    withLedger.unaryAsync(
-        LedgerServiceGrpc.getListLedgerRecordsMethod(),
-        (in, call) -> ledger.list(in, call).thenCompose(page -> LedgerNames.add(page, directory)));
-    withLedger.unaryAsync(LedgerServiceGrpc.getListShiftRecordsMethod(), ledger::listOfShift);
-    withLedger.unaryAsync(LedgerServiceGrpc.getSummarizeLedgerMethod(), ledger::summarize);
-    rpcs.unaryAsync(LedgerServiceGrpc.getListEventBookingsMethod(), bookings::list);
+    withLedger.unary(LedgerServiceGrpc.getGetReceiptMethod(), receipts::get);
+    withLedger.unary(LedgerServiceGrpc.getListReceiptsMethod(), receipts::list);
+    rpcs.unary(LedgerServiceGrpc.getSetReceiptBuyerMethod(), receipts::setBuyer);
+    withLedger.unary(LedgerServiceGrpc.getListLedgerRecordsMethod(), ledger::listWithNames);
+    withLedger.unary(LedgerServiceGrpc.getListShiftRecordsMethod(), ledger::listOfShift);
+    withLedger.unary(LedgerServiceGrpc.getSummarizeLedgerMethod(), ledger::summarize);
+    rpcs.unary(LedgerServiceGrpc.getListEventBookingsMethod(), bookings::list);
   }
 
   /** An empty ledger would say that nothing was sold. */

@@ -1,13 +1,15 @@
 package dev.usher.grpc.ledger;
 
+import static dev.usher.environment.Waiting.await;
+
 import dev.usher.api.ledger.v1.ListLedgerRecordsResponse;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.proto.ShiftRecord;
 import dev.usher.grpc.ResourceNames;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.CompletionStage;
 
 /**
  * Gives a page of records the names of its staff and tills. It reads this node's replica, so the
@@ -16,13 +18,13 @@ import java.util.concurrent.CompletionStage;
 public final class LedgerNames {
   private LedgerNames() {}
 
-  public static CompletionStage<ListLedgerRecordsResponse> add(
+  public static ListLedgerRecordsResponse add(
       ListLedgerRecordsResponse page, AccountDirectoryClient directory) {
     return add(page, ShiftRecord.getDefaultInstance(), directory);
   }
 
   /** Also names those who opened, amended and closed the shift. */
-  static CompletionStage<ListLedgerRecordsResponse> add(
+  static ListLedgerRecordsResponse add(
       ListLedgerRecordsResponse page, ShiftRecord shift, AccountDirectoryClient directory) {
     var names = new TreeSet<String>();
     for (var record : page.getRecordsList()) {
@@ -32,18 +34,18 @@ public final class LedgerNames {
     names.add(ResourceNames.user(shift.getStart().getUserId()));
     names.add(ResourceNames.user(shift.getEnd().getUserId()));
     shift.getAmendmentsList().forEach(each -> names.add(ResourceNames.user(each.getUserId())));
-    return directory
-        .replica()
-        .readStale(
-            view -> {
-              var named = page.toBuilder();
-              for (var name : names) {
-                ofUser(name, view)
-                    .or(() -> ofTill(name, view))
-                    .ifPresent(words -> named.putDisplayNames(name, words));
-              }
-              return named.build();
-            });
+    return await(directory.replica().readStale(view -> withNames(page, names, view)));
+  }
+
+  private static ListLedgerRecordsResponse withNames(
+      ListLedgerRecordsResponse page, Set<String> names, AccountDirectoryView view) {
+    var named = page.toBuilder();
+    for (var name : names) {
+      ofUser(name, view)
+          .or(() -> ofTill(name, view))
+          .ifPresent(words -> named.putDisplayNames(name, words));
+    }
+    return named.build();
   }
 
   private static Optional<String> ofUser(String name, AccountDirectoryView view) {

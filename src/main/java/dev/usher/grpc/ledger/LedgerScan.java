@@ -1,5 +1,7 @@
 package dev.usher.grpc.ledger;
 
+import static dev.usher.environment.Waiting.await;
+
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.ledger.v1.LedgerPosition;
 import dev.usher.api.ledger.v1.LedgerSummary;
@@ -20,7 +22,6 @@ import java.time.Duration;
 import java.time.ZoneId;
 import java.util.HexFormat;
 import java.util.TreeMap;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 
 /** Lists and adds up the records that match a filter. */
@@ -53,32 +54,30 @@ public final class LedgerScan {
     this.clusterZone = clusterZone;
   }
 
-  public CompletionStage<ListLedgerRecordsResponse> list(
-      ListLedgerRecordsRequest in, CallContext call) {
+  public ListLedgerRecordsResponse list(ListLedgerRecordsRequest in, CallContext call) {
     return list(in, record -> true, call);
   }
 
+  ListLedgerRecordsResponse listWithNames(ListLedgerRecordsRequest in, CallContext call) {
+    return LedgerNames.add(list(in, call), call.directory());
+  }
+
   /** Reads to the end of the ledger, since a method can be corrected after the close. */
-  CompletionStage<ListLedgerRecordsResponse> listOfShift(
-      ListShiftRecordsRequest in, CallContext call) {
+  ListLedgerRecordsResponse listOfShift(ListShiftRecordsRequest in, CallContext call) {
     var name = ShiftName.parse(in.getParent(), "parent", call.fields());
     var request =
         ListLedgerRecordsRequest.newBuilder()
             .setPageSize(in.getPageSize())
             .setPageToken(in.getPageToken());
-    return name.read(call)
-        .thenCompose(
-            shift -> {
-              request
-                  .getFilterBuilder()
-                  .setStartTime(
-                      Timestamps.fromMillis(shift.getOpenTimeMillis() - CLOCK_MARGIN.toMillis()));
-              return list(request.build(), name::hasMoneyOf, call)
-                  .thenCompose(page -> LedgerNames.add(page, shift, call.directory()));
-            });
+    var shift = name.read(call);
+    request
+        .getFilterBuilder()
+        .setStartTime(Timestamps.fromMillis(shift.getOpenTimeMillis() - CLOCK_MARGIN.toMillis()));
+    var page = list(request.build(), name::hasMoneyOf, call);
+    return LedgerNames.add(page, shift, call.directory());
   }
 
-  private CompletionStage<ListLedgerRecordsResponse> list(
+  private ListLedgerRecordsResponse list(
       ListLedgerRecordsRequest in, Predicate<LedgerRecord> isWanted, CallContext call) {
     var query = LedgerQuery.parse(in.getFilter(), seats, call.fields());
     var scope = "ListLedgerRecords/" + HexFormat.of().formatHex(in.getFilter().toByteArray());
@@ -135,13 +134,13 @@ public final class LedgerScan {
   private static LedgerQuery.Range read(
       LedgerQuery query, Replica<SeatGroupView> group, long fromNumber, CallContext call) {
     ScanPool.requireWanted(call);
-    return ScanPool.await(
+    return await(
         group.read(
             view -> query.range(LedgerQuery.name(group), view.ledger(), fromNumber),
             call.timeout()));
   }
 
-  CompletionStage<LedgerSummary> summarize(SummarizeLedgerRequest in, CallContext call) {
+  LedgerSummary summarize(SummarizeLedgerRequest in, CallContext call) {
     var query = LedgerQuery.parse(in.getFilter(), seats, call.fields());
     call.check();
     return scans.run(() -> summary(query, call));

@@ -28,8 +28,6 @@ import java.time.ZoneId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 
 /**
  * Reads receipts and credit notes, and names their buyer. Those of another buyer are NOT_FOUND,
@@ -44,7 +42,7 @@ final class ReceiptRpcHandler {
     this.clusterZone = clusterZone;
   }
 
-  CompletionStage<Receipt> get(GetReceiptRequest in, CallContext call) {
+  Receipt get(GetReceiptRequest in, CallContext call) {
     var number =
         Optional.of(in.getName())
             .filter(name -> name.startsWith(COLLECTION))
@@ -55,18 +53,16 @@ final class ReceiptRpcHandler {
                         ErrorReason.FIELD_INVALID,
                         "name",
                         "must be receipts/ and a number, such as receipts/A-000128"));
-    return call.readAllAsync(
+    var records =
+        call.readAll(
             view -> recordsAround(view, number, call),
-            Comparator.comparingLong(LedgerRecord::getNumber))
-        .thenCompose(records -> documents(records, call))
-        .thenApply(
-            documents ->
-                documents.stream()
-                    .filter(document -> document.record().getReceipt().equals(number))
-                    .map(LedgerMapper::receipt)
-                    .findFirst()
-                    .orElseThrow(
-                        () -> ApiErrors.notFound(COLLECTION + ReceiptNumbers.format(number))));
+            Comparator.comparingLong(LedgerRecord::getNumber));
+    var documents = documents(records, call);
+    return documents.stream()
+        .filter(document -> document.record().getReceipt().equals(number))
+        .map(LedgerMapper::receipt)
+        .findFirst()
+        .orElseThrow(() -> ApiErrors.notFound(COLLECTION + ReceiptNumbers.format(number)));
   }
 
   /** The records of the booking that has this receipt. */
@@ -79,45 +75,39 @@ final class ReceiptRpcHandler {
         .orElse(List.of());
   }
 
-  CompletionStage<ListReceiptsResponse> list(ListReceiptsRequest in, CallContext call) {
+  ListReceiptsResponse list(ListReceiptsRequest in, CallContext call) {
     var booking =
         ResourceNames.parseEventResource(in.getParent(), "bookings", "parent", call.fields());
-    return call.readAsync(
-            booking.eventId(), view -> recordsOf(view, booking.eventId(), booking.id(), call))
-        .thenApply(records -> records.orElseThrow(() -> ApiErrors.notFound(in.getParent())))
-        .thenCompose(records -> documents(records, call))
-        .thenApply(
-            documents ->
-                ListReceiptsResponse.newBuilder()
-                    .addAllReceipts(documents.stream().map(LedgerMapper::receipt).toList())
-                    .build());
+    var records =
+        call.read(booking.eventId(), view -> recordsOf(view, booking.eventId(), booking.id(), call))
+            .orElseThrow(() -> ApiErrors.notFound(in.getParent()));
+    var documents = documents(records, call);
+    return ListReceiptsResponse.newBuilder()
+        .addAllReceipts(documents.stream().map(LedgerMapper::receipt).toList())
+        .build();
   }
 
-  CompletionStage<Empty> setBuyer(SetReceiptBuyerRequest in, CallContext call) {
+  Empty setBuyer(SetReceiptBuyerRequest in, CallContext call) {
     var name =
         ResourceNames.parseEventResource(in.getParent(), "bookings", "parent", call.fields());
     var buyer = parseBuyer(in, call.fields()).setEventId(name.eventId()).setBookingId(name.id());
     call.checkWithRequestId();
     ApiErrors.requireSupported(ClusterFeature.RECEIPT_BUYERS.isOn(call.directory().replica()));
     buyer.setEtag(call.etag(in.getEtag(), call.directory().replica()));
-    return call.readAsync(name.eventId(), view -> bookingOf(view, name.eventId(), name.id(), call))
-        .thenCompose(
-            found -> {
-              var booking = found.orElseThrow(() -> ApiErrors.notFound(in.getParent()));
-              if (booking.getReceiptsCount() == 0) {
-                throw ApiErrors.notFound(in.getParent() + "/receipts");
-              }
-              buyer.setUserId(booking.getCounter().getNoCustomer() ? "" : booking.getUserId());
-              var command = DirectoryCommand.newBuilder().setSetReceiptBuyer(buyer).build();
-              return call.proposeAsync(
-                  call.requestKey(),
-                  Bytes.wrap(
-                      RequestIds.sha256(
-                          in.getParent(),
-                          buyer.getDisplayName() + "\n" + buyer.getPostalAddress())),
-                  command);
-            })
-        .thenApply(applied -> Empty.getDefaultInstance());
+    var found = call.read(name.eventId(), view -> bookingOf(view, name.eventId(), name.id(), call));
+    var booking = found.orElseThrow(() -> ApiErrors.notFound(in.getParent()));
+    if (booking.getReceiptsCount() == 0) {
+      throw ApiErrors.notFound(in.getParent() + "/receipts");
+    }
+    buyer.setUserId(booking.getCounter().getNoCustomer() ? "" : booking.getUserId());
+    var command = DirectoryCommand.newBuilder().setSetReceiptBuyer(buyer).build();
+    call.propose(
+        call.requestKey(),
+        Bytes.wrap(
+            RequestIds.sha256(
+                in.getParent(), buyer.getDisplayName() + "\n" + buyer.getPostalAddress())),
+        command);
+    return Empty.getDefaultInstance();
   }
 
   private static ReceiptBuyer.Builder parseBuyer(SetReceiptBuyerRequest in, Violations violations) {
@@ -140,14 +130,14 @@ final class ReceiptRpcHandler {
         .filter(booking -> isStaff || booking.getUserId().equals(call.userId()));
   }
 
-  private CompletionStage<List<ReceiptDocument>> documents(
-      List<LedgerRecord> ofBooking, CallContext call) {
+  private List<ReceiptDocument> documents(List<LedgerRecord> ofBooking, CallContext call) {
     if (ofBooking.isEmpty()) {
-      return CompletableFuture.completedStage(List.of());
+      return List.of();
     }
     var first = ofBooking.getFirst();
-    return call.readDirectoryAsync(
-            view -> ReceiptParties.of(view, first.getEvent().getEventId(), first.getBookingId()))
-        .thenApply(parties -> ReceiptDocument.allOf(ofBooking, parties, clusterZone));
+    var parties =
+        call.readDirectory(
+            view -> ReceiptParties.of(view, first.getEvent().getEventId(), first.getBookingId()));
+    return ReceiptDocument.allOf(ofBooking, parties, clusterZone);
   }
 }

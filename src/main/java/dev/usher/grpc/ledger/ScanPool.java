@@ -1,5 +1,7 @@
 package dev.usher.grpc.ledger;
 
+import static dev.usher.environment.Waiting.await;
+
 import dev.usher.environment.Environment;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.BoundedPool;
@@ -27,8 +29,12 @@ public final class ScanPool {
     threads = new BoundedPool(environment, name, MAX_RUNNING, maxWaiting);
   }
 
-  /** Fails with OVERLOADED if too many scans wait. */
-  public <T> CompletionStage<T> run(Supplier<T> scan) {
+  /** Waits for the scan. Fails with OVERLOADED if too many scans wait. */
+  public <T> T run(Supplier<T> scan) {
+    return await(start(scan));
+  }
+
+  <T> CompletionStage<T> start(Supplier<T> scan) {
     return threads.run(() -> retriable(scan));
   }
 
@@ -46,9 +52,5 @@ public final class ScanPool {
     if (call.isExpired()) {
       throw ApiErrors.deadlineExceeded();
     }
-  }
-
-  public static <T> T await(CompletionStage<T> read) {
-    return read.toCompletableFuture().join();
   }
 }

@@ -1,5 +1,7 @@
 package dev.usher.grpc.ledger;
 
+import static dev.usher.environment.Waiting.await;
+
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.proto.ShiftRecord;
 import dev.usher.directory.till.ShiftTable;
@@ -10,8 +12,6 @@ import dev.usher.grpc.Violations;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.ShiftRef;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 
 /** The ids in {@code tills/{till}/shifts/{shift}}. */
 public record ShiftName(String tillId, long number) {
@@ -36,19 +36,14 @@ public record ShiftName(String tillId, long number) {
   }
 
   /** From this node's replica, which may not know of its close; else like {@link #read}. */
-  public CompletionStage<ShiftRecord> find(CallContext call) {
-    return call.directory()
-        .replica()
-        .readStale(this::in)
-        .thenCompose(
-            local -> local.map(CompletableFuture::completedStage).orElseGet(() -> read(call)));
+  public ShiftRecord find(CallContext call) {
+    return await(call.directory().replica().readStale(this::in)).orElseGet(() -> read(call));
   }
 
   /** Linearizable. Fails with NOT_FOUND. */
-  public CompletionStage<ShiftRecord> read(CallContext call) {
-    return call.readDirectoryAsync(this::in)
-        .thenApply(
-            found -> found.orElseThrow(() -> ApiErrors.notFound(ShiftTable.name(tillId, number))));
+  public ShiftRecord read(CallContext call) {
+    return call.readDirectory(this::in)
+        .orElseThrow(() -> ApiErrors.notFound(ShiftTable.name(tillId, number)));
   }
 
   private Optional<ShiftRecord> in(AccountDirectoryView view) {

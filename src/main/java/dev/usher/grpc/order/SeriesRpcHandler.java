@@ -1,7 +1,5 @@
 package dev.usher.grpc.order;
 
-import static dev.usher.environment.Waiting.await;
-
 import com.google.protobuf.Empty;
 import dev.usher.api.order.v1.DeleteSeriesRequest;
 import dev.usher.api.order.v1.ListSeriesRequest;
@@ -47,10 +45,10 @@ public final class SeriesRpcHandler {
     rpcs.unary(SeriesServiceGrpc.getHoldSeriesMethod(), holds::hold);
     rpcs.unary(
         SeriesServiceGrpc.getRenewSeriesMethod(),
-        (in, call) -> await(scans.run(() -> Subscribers.renew(in, call))));
+        (in, call) -> scans.run(() -> Subscribers.renew(in, call)));
     rpcs.unary(
         SeriesServiceGrpc.getListSubscribersMethod(),
-        (in, call) -> await(scans.run(() -> Subscribers.list(in, call))));
+        (in, call) -> scans.run(() -> Subscribers.list(in, call)));
   }
 
   private static boolean seesAll(CallContext call) {

@@ -1,7 +1,5 @@
 package dev.usher.grpc.order;
 
-import static dev.usher.environment.Waiting.await;
-
 import com.google.common.collect.Lists;
 import dev.usher.api.order.v1.ImportVouchersRequest;
 import dev.usher.api.order.v1.ImportVouchersResponse;
@@ -37,7 +35,7 @@ record VoucherImport(VoucherLookup vouchers, UploadCalls uploads, ScanPool pool,
     var file = uploads.vouchers(in.getFile(), job.setTimeZone(zone.getId()).build());
     return file.getReport().getQuestionsCount() > 0
         ? file.getReport()
-        : await(pool.run(() -> add(file, job.getCurrency(), in.getValidateOnly(), call)));
+        : pool.run(() -> add(file, job.getCurrency(), in.getValidateOnly(), call));
   }
 
   private ImportVouchersResponse add(

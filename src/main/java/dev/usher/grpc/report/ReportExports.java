@@ -1,7 +1,5 @@
 package dev.usher.grpc.report;
 
-import static dev.usher.environment.Waiting.await;
-
 import com.google.protobuf.ByteString;
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.ledger.v1.ListEventBookingsRequest;
@@ -232,12 +230,11 @@ final class ReportExports {
 
   private Step whole(BiConsumer<SheetWriter, CallContext> write) {
     return (sheet, call) ->
-        await(
-            scans.run(
-                () -> {
-                  write.accept(sheet, call);
-                  return Optional.empty();
-                }));
+        scans.run(
+            () -> {
+              write.accept(sheet, call);
+              return Optional.empty();
+            });
   }
 
   /** The first step fixes the ends, so that records that are written meanwhile are left out. */
@@ -248,84 +245,78 @@ final class ReportExports {
           ErrorReason.FIELD_INVALID, "performance_days", "cannot select records of the ledger");
     }
     return (sheet, call) ->
-        await(
-            scans.run(
-                () -> {
-                  var zone = query.zone().orElseGet(() -> sources.houseZone(call));
-                  var request = ListLedgerRecordsRequest.newBuilder().setPageSize(PAGE_SIZE);
-                  var filter = request.getFilterBuilder().setEvent(in.getEvent());
-                  filter.setStartTime(Timestamps.fromMillis(query.saleDays().startMs(zone)));
-                  if (query.saleDays().last().isPresent()) {
-                    filter.setEndTime(Timestamps.fromMillis(query.saleDays().endMs(zone)));
-                  }
-                  for (var group : sources.seats().all()) {
-                    var name = group.group().value();
-                    long last = ReportSources.read(group, view -> view.ledger().lastNumber(), call);
-                    filter
-                        .addEndsBuilder()
-                        .setGroup(name)
-                        .setNumber(query.ends().getOrDefault(name, last));
-                  }
-                  return Optional.of(ledgerPage(request.build(), new LedgerRows(zone, sheet)));
-                }));
+        scans.run(
+            () -> {
+              var zone = query.zone().orElseGet(() -> sources.houseZone(call));
+              var request = ListLedgerRecordsRequest.newBuilder().setPageSize(PAGE_SIZE);
+              var filter = request.getFilterBuilder().setEvent(in.getEvent());
+              filter.setStartTime(Timestamps.fromMillis(query.saleDays().startMs(zone)));
+              if (query.saleDays().last().isPresent()) {
+                filter.setEndTime(Timestamps.fromMillis(query.saleDays().endMs(zone)));
+              }
+              for (var group : sources.seats().all()) {
+                var name = group.group().value();
+                long last = ReportSources.read(group, view -> view.ledger().lastNumber(), call);
+                filter
+                    .addEndsBuilder()
+                    .setGroup(name)
+                    .setNumber(query.ends().getOrDefault(name, last));
+              }
+              return Optional.of(ledgerPage(request.build(), new LedgerRows(zone, sheet)));
+            });
   }
 
   private Step ledgerPage(ListLedgerRecordsRequest request, LedgerRows rows) {
     var ledger = new LedgerScan(sources.seats(), scans, sources.clusterZone());
     return (sheet, call) -> {
-      var page = await(LedgerNames.add(await(ledger.list(request, call)), sources.directory()));
-      return await(
-          scans.run(
-              () -> {
-                rows.write(page);
-                return next(page.getNextPageToken())
-                    .map(t -> ledgerPage(request.toBuilder().setPageToken(t).build(), rows));
-              }));
+      var page = LedgerNames.add(ledger.list(request, call), sources.directory());
+      return scans.run(
+          () -> {
+            rows.write(page);
+            return next(page.getNextPageToken())
+                .map(t -> ledgerPage(request.toBuilder().setPageToken(t).build(), rows));
+          });
     };
   }
 
   private Step bookings(String eventId) {
     return (sheet, call) ->
-        await(
-            scans.run(
-                () -> {
-                  var event = sources.requireEvent(eventId, call);
-                  sheet.row(BookingRows.COLUMNS);
-                  var request =
-                      ListEventBookingsRequest.newBuilder()
-                          .setParent(event.getName())
-                          .setPageSize(PAGE_SIZE);
-                  return Optional.of(bookingsPage(request.build(), ZoneId.of(event.getTimeZone())));
-                }));
+        scans.run(
+            () -> {
+              var event = sources.requireEvent(eventId, call);
+              sheet.row(BookingRows.COLUMNS);
+              var request =
+                  ListEventBookingsRequest.newBuilder()
+                      .setParent(event.getName())
+                      .setPageSize(PAGE_SIZE);
+              return Optional.of(bookingsPage(request.build(), ZoneId.of(event.getTimeZone())));
+            });
   }
 
   private Step bookingsPage(ListEventBookingsRequest request, ZoneId zone) {
     var bookings = new EventBookingScan(sources.seats(), sources.directory(), scans);
     return (sheet, call) -> {
-      var page = await(bookings.list(request, call));
-      return await(
-          scans.run(
-              () -> {
-                page.getBookingsList().forEach(each -> sheet.row(BookingRows.row(each, zone)));
-                return next(page.getNextPageToken())
-                    .map(t -> bookingsPage(request.toBuilder().setPageToken(t).build(), zone));
-              }));
+      var page = bookings.list(request, call);
+      return scans.run(
+          () -> {
+            page.getBookingsList().forEach(each -> sheet.row(BookingRows.row(each, zone)));
+            return next(page.getNextPageToken())
+                .map(t -> bookingsPage(request.toBuilder().setPageToken(t).build(), zone));
+          });
     };
   }
 
   private Step consents() {
     return (sheet, call) ->
-        await(
-            scans.run(
-                () -> {
-                  var house =
-                      ReportSources.read(
-                          sources.directory().replica(), AccountDirectoryView::house, call);
-                  var shopUrl = house.current().getShopUri();
-                  sheet.row(ConsentRows.COLUMNS);
-                  return Optional.of(
-                      consentsAfter("", shopUrl.isEmpty() ? defaultShopUrl : shopUrl));
-                }));
+        scans.run(
+            () -> {
+              var house =
+                  ReportSources.read(
+                      sources.directory().replica(), AccountDirectoryView::house, call);
+              var shopUrl = house.current().getShopUri();
+              sheet.row(ConsentRows.COLUMNS);
+              return Optional.of(consentsAfter("", shopUrl.isEmpty() ? defaultShopUrl : shopUrl));
+            });
   }
 
   private Step consentsAfter(String hash, String shopUrl) {
@@ -335,15 +326,14 @@ final class ReportExports {
                 .map(row -> ConsentMapper.toProto(row, view))
                 .toList();
     return (sheet, call) ->
-        await(
-            scans.run(
-                () -> {
-                  var page = ReportSources.readAgain(sources.directory().replica(), query, call);
-                  page.forEach(consent -> sheet.row(ConsentRows.row(consent, shopUrl)));
-                  return page.isEmpty()
-                      ? Optional.empty()
-                      : Optional.of(consentsAfter(page.getLast().getEmailSha256(), shopUrl));
-                }));
+        scans.run(
+            () -> {
+              var page = ReportSources.readAgain(sources.directory().replica(), query, call);
+              page.forEach(consent -> sheet.row(ConsentRows.row(consent, shopUrl)));
+              return page.isEmpty()
+                  ? Optional.empty()
+                  : Optional.of(consentsAfter(page.getLast().getEmailSha256(), shopUrl));
+            });
   }
 
   private static Optional<String> next(String pageToken) {

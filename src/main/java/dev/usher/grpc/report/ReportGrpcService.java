@@ -1,7 +1,5 @@
 package dev.usher.grpc.report;
 
-import static dev.usher.environment.Waiting.await;
-
 import dev.usher.api.report.v1.ReportServiceGrpc;
 import dev.usher.environment.Environment;
 import dev.usher.grpc.DrainControl;
@@ -30,24 +28,24 @@ public final class ReportGrpcService {
     var rpcs = all.requiring(LedgerGrpcService::requireLedger);
     rpcs.unary(
         ReportServiceGrpc.getSearchBookingsMethod(),
-        (in, call) -> await(lookUps.run(() -> search.search(in, call))));
+        (in, call) -> lookUps.run(() -> search.search(in, call)));
     rpcs.unary(
         ReportServiceGrpc.getGetBookingHistoryMethod(),
-        (in, call) -> await(lookUps.run(() -> new BookingHistories(sources).history(in, call))));
+        (in, call) -> lookUps.run(() -> new BookingHistories(sources).history(in, call)));
     rpcs.unary(
         ReportServiceGrpc.getGetSalesReportMethod(),
-        (in, call) -> await(scans.run(() -> new SalesReports(sources).report(in, call))));
+        (in, call) -> scans.run(() -> new SalesReports(sources).report(in, call)));
     rpcs.unary(ReportServiceGrpc.getGetSeatReportMethod(), SeatReports::report);
     rpcs.unary(
         ReportServiceGrpc.getGetOwedReportMethod(),
         (in, call) ->
-            await(scans.run(() -> new OwedReports(sources).report(OwedReports.MAX_ITEMS, call))));
+            scans.run(() -> new OwedReports(sources).report(OwedReports.MAX_ITEMS, call)));
     rpcs.unary(
         ReportServiceGrpc.getGetDoorListMethod(),
-        (in, call) -> await(scans.run(() -> new DoorLists(sources).list(in, call))));
+        (in, call) -> scans.run(() -> new DoorLists(sources).list(in, call)));
     rpcs.unary(
         ReportServiceGrpc.getSearchVisitorsMethod(),
-        (in, call) -> await(lookUps.run(() -> VisitorSearch.search(sources, in, call))));
+        (in, call) -> lookUps.run(() -> VisitorSearch.search(sources, in, call)));
     rpcs.stream(
         ReportServiceGrpc.getExportReportMethod(),
         (in, call) ->

@@ -367,7 +367,7 @@ class LedgerServiceTest {
     var request = ListLedgerRecordsRequest.newBuilder();
     var all = new ArrayList<LedgerRecord>();
     do {
-      var page = ScanPool.await(ledger.list(request.build(), TestCalls.anonymous()));
+      var page = TestCalls.start(() -> ledger.list(request.build(), TestCalls.anonymous())).join();
       assertThat(page.getRecordsList()).hasSize(1);
       all.addAll(page.getRecordsList());
       request.setPageToken(page.getNextPageToken());
@@ -378,7 +378,7 @@ class LedgerServiceTest {
     var scan = new EventBookingScan(seats, directory, new ScanPool(Environment.system()), limits);
     var next = ListEventBookingsRequest.newBuilder().setParent("events/-");
     for (var booking : List.of(alices, bobs)) {
-      var page = ScanPool.await(scan.list(next.build(), TestCalls.anonymous()));
+      var page = TestCalls.start(() -> scan.list(next.build(), TestCalls.anonymous())).join();
       assertThat(page.getBookingsList())
           .map(found -> found.getBooking().getName())
           .containsExactly(booking.getName());

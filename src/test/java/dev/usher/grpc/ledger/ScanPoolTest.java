@@ -17,17 +17,19 @@ class ScanPoolTest {
         IntStream.range(0, ScanPool.MAX_RUNNING + ScanPool.MAX_WAITING)
             .mapToObj(
                 i ->
-                    pool.run(
+                    pool.start(
                         () -> {
                           release.join();
                           return Thread.currentThread();
                         }))
             .toList();
 
-    var refused = pool.run(() -> 0);
+    var refused = pool.start(() -> 0);
     release.complete(null);
 
-    assertThatThrownBy(() -> ScanPool.await(refused)).hasMessageContaining("Too many requests");
-    assertThat(accepted.stream().map(ScanPool::await).distinct()).hasSize(2);
+    assertThatThrownBy(refused.toCompletableFuture()::join)
+        .hasMessageContaining("Too many requests");
+    assertThat(accepted.stream().map(scan -> scan.toCompletableFuture().join()).distinct())
+        .hasSize(2);
   }
 }
