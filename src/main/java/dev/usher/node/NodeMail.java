@@ -52,7 +52,8 @@ final class NodeMail implements AutoCloseable {
     var defaults = Letterhead.plain(settings.mail().from(), shopUrl(settings));
     var codes = new TicketCodeService(directory, seats, random);
     var logos = new LetterheadLogo(outside.uploads(), environment);
-    var papers = new PapersReader(codes::codes, logos, defaults, settings.chatZone());
+    var papers =
+        new PapersReader(codes.signerOn(environment), logos, defaults, settings.chatZone());
     var printer = outside.printer();
     var mailer =
         new JobMailer(

@@ -19,14 +19,11 @@ import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
-import dev.usher.seats.proto.Done;
 import dev.usher.seats.proto.RedirectTickets;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.ticket.BookingName;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 
 /**
  * Shows and corrects the address of a booking or order. The system group takes the new address
@@ -38,24 +35,21 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
   private static final int MAX_CORRECTIONS_BY_BUYER = 5;
 
   /** A link may have been passed on, so it does not reveal the address. */
-  CompletionStage<Booking> withEmail(Booking booking, CallContext call) {
+  static Booking withEmail(Booking booking, CallContext call) {
     var buyerId =
         ResourceNames.match(booking.getUser(), "users").map(ids -> ids.getFirst()).orElse("");
     if (!call.has(Role.BOX_OFFICE)
         && (!buyerId.equals(call.userId()) || call.principal().sessionId().isEmpty())) {
-      return CompletableFuture.completedStage(booking);
+      return booking;
     }
     var ids = ResourceNames.match(booking.getName(), "events", "bookings").orElseThrow();
-    return call.readDirectoryAsync(view -> view.user(buyerId))
-        .thenApply(
-            buyer ->
-                buyer
-                    .map(user -> user.addressOf(ids.getFirst(), ids.getLast()).getEmail())
-                    .orElse(""))
-        .thenApply(email -> booking.toBuilder().setEmail(email).build());
+    var buyer = call.readDirectory(view -> view.user(buyerId));
+    var email =
+        buyer.map(user -> user.addressOf(ids.getFirst(), ids.getLast()).getEmail()).orElse("");
+    return booking.toBuilder().setEmail(email).build();
   }
 
-  CompletionStage<Booking> redirect(RedirectBookingRequest in, CallContext call) {
+  Booking redirect(RedirectBookingRequest in, CallContext call) {
     var name = ResourceNames.parseBookingOrOrder(in.getName(), "name", call.fields());
     call.checkWithRequestId();
     var email = BuyerRpcHandler.email(in.getEmail());
@@ -64,51 +58,38 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
     ApiErrors.requireSupported(
         ClusterFeature.PROVED_ADDRESSES.isOn(List.of(group, call.directory().replica())));
 
-    return call.readAsync(name.eventId(), view -> view.booking(name.eventId(), name.id()))
-        .thenApply(
-            found ->
-                found
-                    .filter(
-                        booking ->
-                            Orders.isOrder(name.eventId())
-                                ? booking.getOrder().getDelivered()
-                                : BookingProtoMapper.booking(booking).isPresent()
-                                    && booking.getAttemptEndValue() == 0)
-                    .filter(
-                        booking ->
-                            call.has(Role.BOX_OFFICE) || booking.getUserId().equals(call.userId()))
-                    .orElseThrow(() -> ApiErrors.notFound(in.getName())))
-        .thenCompose(
-            booking ->
-                buyerOf(booking, call)
-                    .thenCompose(buyer -> setAddress(buyer, booking, email, call))
-                    .thenCompose(set -> buyerOf(booking, call))
-                    .thenCompose(buyer -> renewParts(buyer, booking, call))
-                    .thenCompose(buyer -> mailAgain(buyer, booking, call)));
+    var booking =
+        call.read(name.eventId(), view -> view.booking(name.eventId(), name.id()))
+            .filter(
+                each ->
+                    Orders.isOrder(name.eventId())
+                        ? each.getOrder().getDelivered()
+                        : BookingProtoMapper.booking(each).isPresent()
+                            && each.getAttemptEndValue() == 0)
+            .filter(each -> call.has(Role.BOX_OFFICE) || each.getUserId().equals(call.userId()))
+            .orElseThrow(() -> ApiErrors.notFound(in.getName()));
+    setAddress(buyerOf(booking, call), booking, email, call);
+    var buyer = buyerOf(booking, call); // with the new address
+    renewParts(buyer, booking, call);
+    return mailAgain(buyer, booking, call);
   }
 
-  private CompletionStage<User> buyerOf(BookingRecord booking, CallContext call) {
-    return call.readDirectoryAsync(view -> view.user(booking.getUserId()))
-        .thenApply(
-            buyer -> {
-              if (buyer.isEmpty()) {
-                throw ApiErrors.of(
-                    ErrorReason.EMAIL_REQUIRED,
-                    "The buyer is erased or unknown. Print the tickets instead.");
-              }
-              if (!buyer.get().isGuestOf(booking.getEventId(), booking.getBookingId())) {
-                throw ApiErrors.invalidField(
-                    ErrorReason.FIELD_INVALID,
-                    "name",
-                    "must be the booking of a guest; that of an account goes to the account's"
-                        + " address");
-              }
-              return buyer.get();
-            });
+  private User buyerOf(BookingRecord booking, CallContext call) {
+    var buyer = call.readDirectory(view -> view.user(booking.getUserId()));
+    if (buyer.isEmpty()) {
+      throw ApiErrors.of(
+          ErrorReason.EMAIL_REQUIRED, "The buyer is erased or unknown. Print the tickets instead.");
+    }
+    if (!buyer.get().isGuestOf(booking.getEventId(), booking.getBookingId())) {
+      throw ApiErrors.invalidField(
+          ErrorReason.FIELD_INVALID,
+          "name",
+          "must be the booking of a guest; that of an account goes to the account's address");
+    }
+    return buyer.get();
   }
 
-  private CompletionStage<?> setAddress(
-      User buyer, BookingRecord booking, String email, CallContext call) {
+  private void setAddress(User buyer, BookingRecord booking, String email, CallContext call) {
     var address = buyer.addressOf(booking.getEventId(), booking.getBookingId());
     if (!call.has(Role.BOX_OFFICE)) {
       if (address.getLinkVersion() >= MAX_CORRECTIONS_BY_BUYER
@@ -134,36 +115,31 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
           User.bookingKey(part.getBooking().getEventId(), part.getBooking().getBookingId()));
     }
     var fingerprint = Bytes.wrap(RequestIds.sha256(address.getBooking(), email));
-    return call.proposeAsync(
+    call.propose(
         call.requestKey(),
         fingerprint,
         DirectoryCommand.newBuilder().setSetBookingAddress(command).build());
   }
 
-  private static CompletionStage<User> renewParts(
-      User buyer, BookingRecord order, CallContext call) {
+  private static void renewParts(User buyer, BookingRecord order, CallContext call) {
     var email = buyer.addressOf(order.getEventId(), order.getBookingId()).getEmail();
-    CompletionStage<?> renewed = CompletableFuture.completedStage(buyer);
     for (var part : order.getOrder().getPartsList()) {
       var ref = part.getBooking();
       if (buyer.addressOf(ref.getEventId(), ref.getBookingId()).getEmail().equals(email)) {
-        renewed = renewed.thenCompose(before -> renewPart(buyer, ref, call));
+        renewPart(buyer, ref, call);
       }
     }
-    return renewed.thenApply(all -> buyer);
   }
 
   /** After a restore a part may have no booking. */
-  private static CompletionStage<Done> renewPart(User buyer, BookingRef part, CallContext call) {
+  private static void renewPart(User buyer, BookingRef part, CallContext call) {
     var command =
         SeatCommand.newBuilder().setRedirectTickets(renewal(buyer, part, call).setWithOrder(true));
-    return call.readAsync(
-            part.getEventId(), view -> view.booking(part.getEventId(), part.getBookingId()))
-        .thenCompose(
-            found ->
-                found.filter(Orders::isPart).isPresent()
-                    ? call.proposeAsync("", command.build())
-                    : CompletableFuture.completedStage(Done.getDefaultInstance()));
+    var found =
+        call.read(part.getEventId(), view -> view.booking(part.getEventId(), part.getBookingId()));
+    if (found.filter(Orders::isPart).isPresent()) {
+      call.propose("", command.build());
+    }
   }
 
   private static RedirectTickets.Builder renewal(User buyer, BookingRef booking, CallContext call) {
@@ -175,23 +151,16 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
             buyer.addressOf(booking.getEventId(), booking.getBookingId()).getLinkVersion());
   }
 
-  private CompletionStage<Booking> mailAgain(User buyer, BookingRecord booking, CallContext call) {
+  private Booking mailAgain(User buyer, BookingRecord booking, CallContext call) {
     var address = buyer.addressOf(booking.getEventId(), booking.getBookingId());
     boolean isBuyer = buyer.userId().equals(call.userId());
     var command = renewal(buyer, Exchanges.refOf(booking), call);
-    return call.proposeAsync(SeatCommand.newBuilder().setRedirectTickets(command).build())
-        .thenApply(Done::getBooking)
-        .thenCompose(
-            record -> {
-              var seen =
-                  HolderViews.of(record, call.userId(), !isBuyer).orElseThrow().toBuilder()
-                      .setEmail(address.getEmail())
-                      .build();
-              return isBuyer
-                  ? buyers
-                      .signer(call)
-                      .thenApply(signer -> BuyerRules.withLink(seen, buyer, record, signer))
-                  : CompletableFuture.completedStage(seen);
-            });
+    var record =
+        call.propose(SeatCommand.newBuilder().setRedirectTickets(command).build()).getBooking();
+    var seen =
+        HolderViews.of(record, call.userId(), !isBuyer).orElseThrow().toBuilder()
+            .setEmail(address.getEmail())
+            .build();
+    return isBuyer ? BuyerRules.withLink(seen, buyer, record, buyers.signer(call)) : seen;
   }
 }

@@ -22,7 +22,6 @@ import dev.usher.seats.proto.SeatSelection;
 import dev.usher.seats.proto.UnblockSeats;
 import dev.usher.text.InvalidTextException;
 import dev.usher.text.Names;
-import java.util.concurrent.CompletionStage;
 
 /** Blocks and unblocks seats, and lists the blocks. */
 final class BlockRpcHandler {
@@ -32,7 +31,7 @@ final class BlockRpcHandler {
     return call.has(Role.ORGANIZER) || call.has(Role.BOX_OFFICE);
   }
 
-  CompletionStage<BlockChange> block(BlockSeatsRequest in, CallContext call) {
+  BlockChange block(BlockSeatsRequest in, CallContext call) {
     var eventId = ResourceNames.parse(in.getParent(), "events", "parent", call.fields());
     var command =
         BlockSeats.newBuilder()
@@ -51,12 +50,11 @@ final class BlockRpcHandler {
     call.checkWithRequestId();
     command.setEtag(call.etag(in.getEtag(), call.seats().groupOf(eventId)));
 
-    return spelled(command.getSelection(), eventId, call)
-        .thenApply(found -> SeatCommand.newBuilder().setBlockSeats(command.setSelection(found)))
-        .thenCompose(whole -> propose(eventId, whole.build(), call));
+    command.setSelection(spelled(command.getSelection(), eventId, call));
+    return propose(eventId, SeatCommand.newBuilder().setBlockSeats(command).build(), call);
   }
 
-  CompletionStage<BlockChange> unblock(UnblockSeatsRequest in, CallContext call) {
+  BlockChange unblock(UnblockSeatsRequest in, CallContext call) {
     var eventId = ResourceNames.parse(in.getParent(), "events", "parent", call.fields());
     var command =
         UnblockSeats.newBuilder()
@@ -70,9 +68,8 @@ final class BlockRpcHandler {
     }
     call.checkWithRequestId();
 
-    return spelled(command.getSelection(), eventId, call)
-        .thenApply(found -> SeatCommand.newBuilder().setUnblockSeats(command.setSelection(found)))
-        .thenCompose(whole -> propose(eventId, whole.build(), call));
+    command.setSelection(spelled(command.getSelection(), eventId, call));
+    return propose(eventId, SeatCommand.newBuilder().setUnblockSeats(command).build(), call);
   }
 
   private static String label(String typed, Violations violations) {
@@ -108,52 +105,42 @@ final class BlockRpcHandler {
     return selection.build();
   }
 
-  private CompletionStage<SeatSelection.Builder> spelled(
-      SeatSelection typed, String eventId, CallContext call) {
-    return new SeatScope(typed.getSection(), typed.getRow(), typed.getCategory())
-        .spelledAs(eventId, call)
-        .thenApply(
-            scope ->
-                typed.toBuilder()
-                    .setSection(scope.section())
-                    .setRow(scope.row())
-                    .setCategory(scope.category()));
+  private SeatSelection.Builder spelled(SeatSelection typed, String eventId, CallContext call) {
+    var scope =
+        new SeatScope(typed.getSection(), typed.getRow(), typed.getCategory())
+            .spelledAs(eventId, call);
+    return typed.toBuilder()
+        .setSection(scope.section())
+        .setRow(scope.row())
+        .setCategory(scope.category());
   }
 
-  private CompletionStage<BlockChange> propose(
-      String eventId, SeatCommand command, CallContext call) {
-    return call.proposeAsync(command)
-        .thenApply(
-            done -> {
-              var change = done.getBlockChange();
-              var message =
-                  BlockChange.newBuilder()
-                      .setSeatCount(change.getSeatCount())
-                      .setCompanionCount(change.getCompanionCount())
-                      .setSkippedCount(change.getSkippedCount());
-              change
-                  .getSeatIdsList()
-                  .forEach(id -> message.addSeats(ResourceNames.seat(eventId, id)));
-              return message.build();
-            });
+  private BlockChange propose(String eventId, SeatCommand command, CallContext call) {
+    var done = call.propose(command);
+    var change = done.getBlockChange();
+    var message =
+        BlockChange.newBuilder()
+            .setSeatCount(change.getSeatCount())
+            .setCompanionCount(change.getCompanionCount())
+            .setSkippedCount(change.getSkippedCount());
+    change.getSeatIdsList().forEach(id -> message.addSeats(ResourceNames.seat(eventId, id)));
+    return message.build();
   }
 
-  CompletionStage<ListBlocksResponse> list(ListBlocksRequest in, CallContext call) {
+  ListBlocksResponse list(ListBlocksRequest in, CallContext call) {
     var eventId = ResourceNames.parse(in.getParent(), "events", "parent", call.fields());
-    return call.readAsync(
+    var found =
+        call.read(
             eventId,
             view ->
                 view.event(eventId)
                     .filter(event -> event.published() || call.canSeeDrafts())
-                    .map(event -> view.blocks(eventId)))
-        .thenApply(
-            found -> {
-              var response = ListBlocksResponse.newBuilder();
-              found
-                  .orElseThrow(() -> ApiErrors.notFound(in.getParent()))
-                  .forEach(block -> response.addBlocks(toProto(block)));
-              return response.build();
-            });
+                    .map(event -> view.blocks(eventId)));
+    var response = ListBlocksResponse.newBuilder();
+    found
+        .orElseThrow(() -> ApiErrors.notFound(in.getParent()))
+        .forEach(block -> response.addBlocks(toProto(block)));
+    return response.build();
   }
 
   private static Block toProto(SeatBlock block) {

@@ -28,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.function.BiFunction;
@@ -76,55 +75,40 @@ public final class BookingGrpcService {
     var addresses = new AddressRpcHandler(mails, buyers);
     var transfers = new TransferRpcHandler(mails, buyers);
     rpcs.unaryAsync(BookingServiceGrpc.getListSeatsMethod(), this::listSeats);
-    rpcs.expensiveAsync(BookingServiceGrpc.getSuggestSeatsMethod(), offers::suggest);
+    rpcs.expensive(BookingServiceGrpc.getSuggestSeatsMethod(), offers::suggest);
     rpcs.stream(BookingServiceGrpc.getWatchSeatsMethod(), this::watchSeats);
-    rpcs.unaryAsync(BookingServiceGrpc.getBlockSeatsMethod(), blocks::block);
-    rpcs.unaryAsync(BookingServiceGrpc.getUnblockSeatsMethod(), blocks::unblock);
-    rpcs.unaryAsync(BookingServiceGrpc.getListBlocksMethod(), blocks::list);
-    rpcs.unaryAsync(BookingServiceGrpc.getCreatePromoCodeMethod(), promoCodes::create);
-    rpcs.unaryAsync(BookingServiceGrpc.getUpdatePromoCodeMethod(), promoCodes::update);
-    rpcs.unaryAsync(BookingServiceGrpc.getListPromoCodesMethod(), promoCodes::list);
-    rpcs.unaryAsync(BookingServiceGrpc.getDeletePromoCodeMethod(), promoCodes::delete);
-    rpcs.unaryAsync(BookingServiceGrpc.getCheckPromoCodeMethod(), promoCodes::check);
-    rpcs.unaryAsync(BookingServiceGrpc.getFindPromoCodeMethod(), promoCodes::find);
-    rpcs.unaryAsync(BookingServiceGrpc.getCreateHoldMethod(), holds::create);
-    rpcs.unaryAsync(BookingServiceGrpc.getGetHoldMethod(), holds::get);
-    rpcs.unaryAsync(BookingServiceGrpc.getListHoldsMethod(), holds::list);
-    rpcs.unaryAsync(BookingServiceGrpc.getUpdateHoldMethod(), holds::update);
-    rpcs.unaryAsync(BookingServiceGrpc.getExtendHoldMethod(), holds::extend);
-    rpcs.unaryAsync(BookingServiceGrpc.getDeleteHoldMethod(), holds::delete);
-    rpcs.unaryAsync(BookingServiceGrpc.getCreateBookingMethod(), bookings::create);
-    rpcs.unaryAsync(BookingServiceGrpc.getPayReservationMethod(), bookings::payReservation);
-    rpcs.unaryAsync(
-        BookingServiceGrpc.getGetBookingMethod(),
-        (in, call) ->
-            bookings
-                .get(in, call)
-                .thenCompose(found -> PartRefunds.add(found, call))
-                .thenCompose(booking -> transfers.withRecipients(booking, call))
-                .thenCompose(
-                    booking ->
-                        in.getIncludeEmail()
-                            ? addresses.withEmail(booking, call)
-                            : CompletableFuture.completedStage(booking)));
-    rpcs.unaryAsync(BookingServiceGrpc.getRedirectBookingMethod(), addresses::redirect);
-    rpcs.unaryAsync(BookingServiceGrpc.getGetBookingPdfMethod(), pdfs::get);
-    rpcs.unaryAsync(BookingServiceGrpc.getGetBookingCalendarMethod(), pdfs::calendar);
-    rpcs.unaryAsync(
-        BookingServiceGrpc.getListBookingsMethod(),
-        (in, call) -> bookings.list(in, call).thenCompose(found -> PartRefunds.add(found, call)));
-    rpcs.unaryAsync(
-        BookingServiceGrpc.getCancelBookingMethod(),
-        (in, call) -> bookings.cancel(in, call).thenCompose(found -> PartRefunds.add(found, call)));
-    rpcs.unaryAsync(BookingServiceGrpc.getReturnTicketsMethod(), credits::returnTickets);
-    rpcs.unaryAsync(BookingServiceGrpc.getCreditTicketsMethod(), credits::creditTickets);
-    rpcs.unaryAsync(BookingServiceGrpc.getTransferTicketMethod(), transfers::transfer);
-    rpcs.unaryAsync(BookingServiceGrpc.getReissueTicketMethod(), transfers::reissue);
-    rpcs.unaryAsync(BookingServiceGrpc.getRedeemTicketMethod(), this::redeemTicket);
-    rpcs.unaryAsync(
+    rpcs.unary(BookingServiceGrpc.getBlockSeatsMethod(), blocks::block);
+    rpcs.unary(BookingServiceGrpc.getUnblockSeatsMethod(), blocks::unblock);
+    rpcs.unary(BookingServiceGrpc.getListBlocksMethod(), blocks::list);
+    rpcs.unary(BookingServiceGrpc.getCreatePromoCodeMethod(), promoCodes::create);
+    rpcs.unary(BookingServiceGrpc.getUpdatePromoCodeMethod(), promoCodes::update);
+    rpcs.unary(BookingServiceGrpc.getListPromoCodesMethod(), promoCodes::list);
+    rpcs.unary(BookingServiceGrpc.getDeletePromoCodeMethod(), promoCodes::delete);
+    rpcs.unary(BookingServiceGrpc.getCheckPromoCodeMethod(), promoCodes::check);
+    rpcs.unary(BookingServiceGrpc.getFindPromoCodeMethod(), promoCodes::find);
+    rpcs.unary(BookingServiceGrpc.getCreateHoldMethod(), holds::create);
+    rpcs.unary(BookingServiceGrpc.getGetHoldMethod(), holds::get);
+    rpcs.unary(BookingServiceGrpc.getListHoldsMethod(), holds::list);
+    rpcs.unary(BookingServiceGrpc.getUpdateHoldMethod(), holds::update);
+    rpcs.unary(BookingServiceGrpc.getExtendHoldMethod(), holds::extend);
+    rpcs.unary(BookingServiceGrpc.getDeleteHoldMethod(), holds::delete);
+    rpcs.unary(BookingServiceGrpc.getCreateBookingMethod(), bookings::create);
+    rpcs.unary(BookingServiceGrpc.getPayReservationMethod(), bookings::payReservation);
+    rpcs.unary(BookingServiceGrpc.getGetBookingMethod(), bookings::get);
+    rpcs.unary(BookingServiceGrpc.getRedirectBookingMethod(), addresses::redirect);
+    rpcs.unary(BookingServiceGrpc.getGetBookingPdfMethod(), pdfs::get);
+    rpcs.unary(BookingServiceGrpc.getGetBookingCalendarMethod(), pdfs::calendar);
+    rpcs.unary(BookingServiceGrpc.getListBookingsMethod(), bookings::list);
+    rpcs.unary(BookingServiceGrpc.getCancelBookingMethod(), bookings::cancel);
+    rpcs.unary(BookingServiceGrpc.getReturnTicketsMethod(), credits::returnTickets);
+    rpcs.unary(BookingServiceGrpc.getCreditTicketsMethod(), credits::creditTickets);
+    rpcs.unary(BookingServiceGrpc.getTransferTicketMethod(), transfers::transfer);
+    rpcs.unary(BookingServiceGrpc.getReissueTicketMethod(), transfers::reissue);
+    rpcs.unary(BookingServiceGrpc.getRedeemTicketMethod(), this::redeemTicket);
+    rpcs.unary(
         BookingServiceGrpc.getListTicketKeysMethod(),
         (in, call) -> ticketCodes.list(call.timeout()));
-    rpcs.unaryAsync(BookingServiceGrpc.getRotateTicketKeyMethod(), ticketCodes::rotate);
+    rpcs.unary(BookingServiceGrpc.getRotateTicketKeyMethod(), ticketCodes::rotate);
   }
 
   private CompletionStage<ListSeatsResponse> listSeats(ListSeatsRequest in, CallContext call) {
@@ -151,7 +135,7 @@ public final class BookingGrpcService {
                 .filter(event -> event.published() || withDrafts)
                 .map(event -> read.apply(view, event));
     var group = call.seats().groupOf(eventId);
-    var found = in.getAllowStale() ? group.readStale(query) : call.readAsync(eventId, query);
+    var found = in.getAllowStale() ? group.readStale(query) : group.read(query, call.timeout());
     return found.thenApply(result -> result.orElseThrow(() -> ApiErrors.notFound(in.getParent())));
   }
 
@@ -205,7 +189,7 @@ public final class BookingGrpcService {
         .via(drainControl.untilDraining());
   }
 
-  private CompletionStage<Ticket> redeemTicket(RedeemTicketRequest in, CallContext call) {
+  private Ticket redeemTicket(RedeemTicketRequest in, CallContext call) {
     var requestId = call.requestId();
     var admittedEvent =
         in.getEvent().isEmpty()
@@ -216,16 +200,8 @@ public final class BookingGrpcService {
         call.fields().add("name", "must be empty when code is given");
       }
       call.check();
-      return ticketCodes
-          .read(in.getCode(), admittedEvent, call.timeout())
-          .thenCompose(
-              code ->
-                  redeem(
-                      ticketOf(code),
-                      OptionalInt.of(code.issue()),
-                      admittedEvent,
-                      requestId,
-                      call));
+      var code = ticketCodes.read(in.getCode(), admittedEvent, call.timeout());
+      return redeem(ticketOf(code), OptionalInt.of(code.issue()), admittedEvent, requestId, call);
     }
     var ticket = ResourceNames.parseTicket(in.getName(), "name", call.fields());
     call.check();
@@ -240,7 +216,7 @@ public final class BookingGrpcService {
    * @param issue of the scanned code; empty if the ticket was named
    * @param admittedEvent id of the only event whose tickets are accepted; empty for any
    */
-  private CompletionStage<Ticket> redeem(
+  private Ticket redeem(
       ResourceNames.TicketResource ticket,
       OptionalInt issue,
       String admittedEvent,
@@ -266,7 +242,7 @@ public final class BookingGrpcService {
                     .setByName(issue.isEmpty() && hasIssues)
                     .setRedemptionId(ResourceIds.redemptionId(call.userId(), requestId)))
             .build();
-    return call.proposeAsync(command)
-        .thenApply(done -> BookingProtoMapper.ticket(name, done.getRedemption()));
+    var done = call.propose(command);
+    return BookingProtoMapper.ticket(name, done.getRedemption());
   }
 }

@@ -1,5 +1,7 @@
 package dev.usher.grpc.booking;
 
+import static dev.usher.environment.Waiting.await;
+
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.CancelBookingRequest;
 import dev.usher.api.booking.v1.CreateBookingRequest;
@@ -37,8 +39,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -65,16 +65,14 @@ public final class BookingRpcHandler {
     this.clock = clock;
   }
 
-  CompletionStage<Booking> create(CreateBookingRequest in, CallContext call) {
+  Booking create(CreateBookingRequest in, CallContext call) {
     var request = parseOrder(in, "", call);
     return buyers.tryCode(
-        request.order().promoKey(),
-        call,
-        () -> withOwnSeatIds(request, in, call).thenCompose(own -> book(own, in, call)));
+        request.order().promoKey(), call, () -> book(withOwnSeatIds(request, in, call), in, call));
   }
 
   /** Answers without codes and link, since a repetition may come after those were renewed. */
-  CompletionStage<Booking> payReservation(PayReservationRequest in, CallContext call) {
+  Booking payReservation(PayReservationRequest in, CallContext call) {
     var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", call.fields());
     ApiErrors.requireSupported(ReservationLinks.areOn(call));
     var order =
@@ -88,83 +86,63 @@ public final class BookingRpcHandler {
       order.setExpectedTotal(in.getExpectedTotal());
     }
     var request = parseOrder(order.build(), name.id(), call);
-    return call.readAsync(name.eventId(), view -> view.booking(name.eventId(), name.id()))
-        .thenApply(
-            found ->
-                found
-                    .filter(booking -> booking.getUserId().equals(call.userId()))
-                    .orElseThrow(() -> ApiErrors.notFound(in.getName())))
-        .thenCompose(
-            reservation ->
-                ReservationLinks.passAddressOn(
-                    call.user().orElseThrow(),
-                    reservation,
-                    name.eventId(),
-                    request.order().bookingId(),
-                    call))
-        .thenCompose(passed -> place(request, order.build(), call))
-        .thenApply(result -> toBooking(result, request.order()));
+    var reservation =
+        call.read(name.eventId(), view -> view.booking(name.eventId(), name.id()))
+            .filter(booking -> booking.getUserId().equals(call.userId()))
+            .orElseThrow(() -> ApiErrors.notFound(in.getName()));
+    ReservationLinks.passAddressOn(
+        call.user().orElseThrow(), reservation, name.eventId(), request.order().bookingId(), call);
+    var result = place(request, order.build(), call);
+    return toBooking(result, request.order());
   }
 
   /** The saga knows seats only by their own ids. For a hold, the log replaces the aliases. */
-  private CompletionStage<BookingCoordinator.BookingRequest> withOwnSeatIds(
+  private BookingCoordinator.BookingRequest withOwnSeatIds(
       BookingCoordinator.BookingRequest request, CreateBookingRequest in, CallContext call) {
     var eventId = request.order().eventId();
     if (request.order().seatIds().isEmpty()) {
-      return CompletableFuture.completedStage(request);
+      return request;
     }
     var ids =
         in.getBooking().getSeatsList().stream()
             .map(name -> name.substring(name.lastIndexOf('/') + 1))
             .toList();
-    return call.seats()
-        .groupOf(eventId)
-        .readStale(view -> view.planOfEvent(eventId))
-        .thenCompose(
-            plan ->
-                plan.isPresent()
-                    ? CompletableFuture.completedStage(plan)
-                    : call.readAsync(eventId, view -> view.planOfEvent(eventId)))
-        .thenApply(
-            plan -> {
-              var own = plan.map(found -> found.ownIds(ids)).orElse(ids);
-              if (own.equals(ids)) {
-                return request;
-              }
-              var renamed = in.toBuilder();
-              renamed
-                  .getBookingBuilder()
-                  .clearSeats()
-                  .addAllSeats(own.stream().map(id -> in.getParent() + "/seats/" + id).toList());
-              return parseOrder(renamed.build(), "", call);
-            });
+    var own =
+        call.readStale(eventId, view -> view.planOfEvent(eventId))
+            .or(() -> call.read(eventId, view -> view.planOfEvent(eventId)))
+            .map(found -> found.ownIds(ids))
+            .orElse(ids);
+    if (own.equals(ids)) {
+      return request;
+    }
+    var renamed = in.toBuilder();
+    renamed
+        .getBookingBuilder()
+        .clearSeats()
+        .addAllSeats(own.stream().map(id -> in.getParent() + "/seats/" + id).toList());
+    return parseOrder(renamed.build(), "", call);
   }
 
-  private CompletionStage<Booking> book(
+  private Booking book(
       BookingCoordinator.BookingRequest request, CreateBookingRequest in, CallContext call) {
-    return place(request, in, call)
-        .thenCompose(
-            result -> {
-              var record =
-                  result instanceof BookingCoordinator.Booked(var booked)
-                      ? Optional.of(booked)
-                      : Optional.<BookingRecord>empty();
-              return buyers.withLink(toBooking(result, request.order()), record, call);
-            })
-        .thenCompose(booking -> ticketCodes.sign(booking, call.timeout()));
+    var result = place(request, in, call);
+    var record =
+        result instanceof BookingCoordinator.Booked(var booked)
+            ? Optional.of(booked)
+            : Optional.<BookingRecord>empty();
+    var booking = buyers.withLink(toBooking(result, request.order()), record, call);
+    return ticketCodes.sign(booking, call.timeout());
   }
 
-  private CompletionStage<BookingCoordinator.Result> place(
+  private BookingCoordinator.Result place(
       BookingCoordinator.BookingRequest request, CreateBookingRequest in, CallContext call) {
-    return buyers
-        .order(in, request.order(), call, () -> bookings.book(request, call.timeout()))
-        .thenApply(
-            result -> {
-              if (result instanceof BookingCoordinator.Refused refused && refused.isOutcome()) {
-                throw ApiErrors.refusal(markedFinal(refused.refusal()));
-              }
-              return result;
-            });
+    var result =
+        buyers.order(
+            in, request.order(), call, () -> await(bookings.book(request, call.timeout())));
+    if (result instanceof BookingCoordinator.Refused refused && refused.isOutcome()) {
+      throw ApiErrors.refusal(markedFinal(refused.refusal()));
+    }
+    return result;
   }
 
   /** The mark comes first, because long metadata is cut. */
@@ -258,7 +236,7 @@ public final class BookingRpcHandler {
     return name.id();
   }
 
-  CompletionStage<Booking> cancel(CancelBookingRequest in, CallContext call) {
+  Booking cancel(CancelBookingRequest in, CallContext call) {
     var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", call.fields());
     var requestId = call.requestId();
     call.fields().lines("reason", in.getReason(), SeatLimits.MAX_TEXT_LENGTH);
@@ -281,9 +259,8 @@ public final class BookingRpcHandler {
             name.id(),
             in.getReason().strip(),
             in.getUnfinishedOnly());
-    return bookings
-        .cancel(cancellation, call.timeout())
-        .thenApply(result -> toBooking(result, call.userId()));
+    var result = await(bookings.cancel(cancellation, call.timeout()));
+    return PartRefunds.add(toBooking(result, call.userId()), call);
   }
 
   private static boolean isStaff(CallContext call) {
@@ -316,56 +293,51 @@ public final class BookingRpcHandler {
     };
   }
 
-  CompletionStage<Booking> get(GetBookingRequest in, CallContext call) {
+  Booking get(GetBookingRequest in, CallContext call) {
     var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", call.fields());
-    call.check();
-    record Found(Optional<BookingRecord> record, Optional<Booking> booking) {}
-    return call.readAsync(
-            name.eventId(),
-            view -> {
-              var stored = view.booking(name.eventId(), name.id());
-              long nowMs = Math.max(view.timeMs(), clock.millis());
-              return new Found(
-                  stored,
-                  stored
-                      .map(view::status)
-                      .flatMap(each -> HolderViews.withActions(each, call, isStaff(call), nowMs))
-                      .map(
-                          found ->
-                              in.getIncludeSeats()
-                                  ? BookingProtoMapper.withSeats(found, name.eventId(), view)
-                                  : found)
-                      .map(found -> BookingProtoMapper.withMailProblem(found, name, view.mail()))
-                      .map(
-                          found ->
-                              ReservationLinks.withPayment(found, stored.orElseThrow(), view, call))
-                      .or(
-                          () ->
-                              view.attempt(name.eventId(), name.id())
-                                  .map(BookingProtoMapper::booking)));
-            })
-        .thenCompose(
-            found ->
-                buyers
-                    .withLink(
-                        found
-                            .booking()
-                            .filter(
-                                b ->
-                                    b.getUser().equals(ResourceNames.user(call.userId()))
-                                        || b.getReceived()
-                                        || isStaff(call))
-                            .orElseThrow(() -> ApiErrors.notFound(in.getName())),
-                        found.record(),
-                        call)
-                    .thenCompose(
-                        booking -> ReservationLinks.add(booking, found.record(), buyers, call)))
-        .thenCompose(booking -> ticketCodes.sign(booking, call.timeout()))
-        .thenApply(
-            booking -> in.getIncludeQrCodes() ? TicketCodeService.withQrCodes(booking) : booking);
+    var found = call.read(name.eventId(), view -> find(view, name, in, call));
+    var caller = ResourceNames.user(call.userId());
+    var booking =
+        found
+            .booking()
+            .filter(each -> each.getUser().equals(caller) || each.getReceived() || isStaff(call))
+            .orElseThrow(() -> ApiErrors.notFound(in.getName()));
+    booking = buyers.withLink(booking, found.record(), call);
+    booking = ReservationLinks.add(booking, found.record(), buyers, call);
+    booking = ticketCodes.sign(booking, call.timeout());
+    if (in.getIncludeQrCodes()) {
+      booking = TicketCodeService.withQrCodes(booking);
+    }
+    booking = PartRefunds.add(booking, call);
+    booking = TransferRpcHandler.withRecipients(booking, call);
+    return in.getIncludeEmail() ? AddressRpcHandler.withEmail(booking, call) : booking;
   }
 
-  CompletionStage<ListBookingsResponse> list(ListBookingsRequest in, CallContext call) {
+  private record Found(Optional<BookingRecord> record, Optional<Booking> booking) {}
+
+  private Found find(
+      SeatGroupView view,
+      ResourceNames.EventResource name,
+      GetBookingRequest in,
+      CallContext call) {
+    var stored = view.booking(name.eventId(), name.id());
+    long nowMs = Math.max(view.timeMs(), clock.millis());
+    return new Found(
+        stored,
+        stored
+            .map(view::status)
+            .flatMap(each -> HolderViews.withActions(each, call, isStaff(call), nowMs))
+            .map(
+                found ->
+                    in.getIncludeSeats()
+                        ? BookingProtoMapper.withSeats(found, name.eventId(), view)
+                        : found)
+            .map(found -> BookingProtoMapper.withMailProblem(found, name, view.mail()))
+            .map(found -> ReservationLinks.withPayment(found, stored.orElseThrow(), view, call))
+            .or(() -> view.attempt(name.eventId(), name.id()).map(BookingProtoMapper::booking)));
+  }
+
+  ListBookingsResponse list(ListBookingsRequest in, CallContext call) {
     if (in.getUnfinished()) {
       return listUnfinished(in, call);
     }
@@ -387,28 +359,18 @@ public final class BookingRpcHandler {
                 .toList();
     var own =
         eventId.equals(ResourceNames.ANY)
-            ? call.readAllAsync(read, order)
-            : call.readAsync(eventId, read);
-    return own.thenCombine(
-            buyers.access().ofGuests(page, call),
-            (mine, ofGuests) ->
-                Stream.concat(mine.stream(), ofGuests.stream()).sorted(order).toList())
-        .thenCompose(
-            next ->
-                next.isEmpty()
-                    ? CompletableFuture.completedStage(ListBookingsResponse.getDefaultInstance())
-                    : buyers
-                        .signer(call)
-                        .thenApply(
-                            signer ->
-                                response(
-                                    pages.pageOfNext(
-                                        next, window, each -> position(each.booking())),
-                                    signer)));
+            ? call.seats().readAll(read, order, call.timeout())
+            : call.seats().groupOf(eventId).read(read, call.timeout());
+    var ofGuests = await(buyers.access().ofGuests(page, call));
+    var next = Stream.concat(await(own).stream(), ofGuests.stream()).sorted(order).toList();
+    if (next.isEmpty()) {
+      return ListBookingsResponse.getDefaultInstance();
+    }
+    var listed = pages.pageOfNext(next, window, each -> position(each.booking()));
+    return PartRefunds.add(response(listed, buyers.signer(call)), call);
   }
 
-  private CompletionStage<ListBookingsResponse> listUnfinished(
-      ListBookingsRequest in, CallContext call) {
+  private ListBookingsResponse listUnfinished(ListBookingsRequest in, CallContext call) {
     var listing =
         new OwnListing<PaymentAttempt>(
             "ListBookings unfinished",
@@ -417,14 +379,11 @@ public final class BookingRpcHandler {
             attempt ->
                 OwnListing.position(
                     attempt.getCreateTimeMillis(), attempt.getOrder().getBookingId()));
-    return listing
-        .read(in.getParent(), in.getPageSize(), in.getPageToken(), call)
-        .thenApply(
-            page ->
-                ListBookingsResponse.newBuilder()
-                    .addAllBookings(page.items().stream().map(BookingProtoMapper::booking).toList())
-                    .setNextPageToken(page.nextToken())
-                    .build());
+    var page = listing.read(in.getParent(), in.getPageSize(), in.getPageToken(), call);
+    return ListBookingsResponse.newBuilder()
+        .addAllBookings(page.items().stream().map(BookingProtoMapper::booking).toList())
+        .setNextPageToken(page.nextToken())
+        .build();
   }
 
   private static UserBookingsQuery after(

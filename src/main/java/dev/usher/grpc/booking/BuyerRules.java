@@ -1,5 +1,7 @@
 package dev.usher.grpc.booking;
 
+import static dev.usher.environment.Waiting.awaitOrElse;
+
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.CreateBookingRequest;
 import dev.usher.auth.AuthActorMessages.Principal;
@@ -12,7 +14,6 @@ import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
-import dev.usher.grpc.ExceptionMapper;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.account.BookingAccess;
 import dev.usher.grpc.account.BuyerLimits;
@@ -22,10 +23,7 @@ import dev.usher.seats.booking.Orders;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CreateHold;
 import dev.usher.text.PromoCodeKeys;
-import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -64,29 +62,22 @@ public final class BuyerRules {
   }
 
   /** Proposes a hold. That of a guest is marked for the log, and counted by network address. */
-  public <T> CompletionStage<T> hold(
-      CreateHold.Builder hold,
-      int seatCount,
-      CallContext call,
-      Function<CreateHold, CompletionStage<T>> propose) {
+  public <T> T hold(
+      CreateHold.Builder hold, int seatCount, CallContext call, Function<CreateHold, T> propose) {
     if (!holdsAsGuest(call)) {
       return propose.apply(hold.build());
     }
     unproved.countSeats(call, seatCount);
     hold.setTtlMillis(Math.min(hold.getTtlMillis(), SeatLimits.MAX_GUEST_HOLD_TTL.toMillis()));
-    return propose
-        .apply(
-            hold.setGuestSharePercent(limits.guests().sharePercent())
-                .setOfAccount(!call.isGuest())
-                .build())
-        .whenComplete(
-            (held, failure) -> {
-              if (failure != null
-                  && ExceptionMapper.unwrap(failure) instanceof ApiErrors.CallException error
-                  && error.reason() != ErrorReason.OUTCOME_UNKNOWN) {
-                unproved.seatsRefused(call, seatCount);
-              }
-            });
+    hold.setGuestSharePercent(limits.guests().sharePercent()).setOfAccount(!call.isGuest());
+    try {
+      return propose.apply(hold.build());
+    } catch (ApiErrors.CallException error) {
+      if (error.reason() != ErrorReason.OUTCOME_UNKNOWN) {
+        unproved.seatsRefused(call, seatCount);
+      }
+      throw error;
+    }
   }
 
   /** For seats that a call has held, and gives back because others were refused. */
@@ -99,56 +90,50 @@ public final class BuyerRules {
    *
    * @param promoKey empty if the call has no code
    */
-  <T> CompletionStage<T> tryCode(
-      String promoKey, CallContext call, Supplier<CompletionStage<T>> work) {
+  <T> T tryCode(String promoKey, CallContext call, Supplier<T> work) {
     if (promoKey.isEmpty()) {
       return work.get();
     }
     var userId = call.caller().map(Principal::userId);
     require(limits.checkWrongCodes(call.client(), userId), "wrongCodes");
-    return work.get()
-        .exceptionallyCompose(
-            failure ->
-                isGuess(promoKey, failure, call)
-                    .thenCompose(
-                        isGuess -> {
-                          if (isGuess) {
-                            limits.countWrongCode(call.client(), userId);
-                          }
-                          return CompletableFuture.failedStage(failure);
-                        }));
+    try {
+      return work.get();
+    } catch (ApiErrors.CallException error) {
+      if (error.reason() == ErrorReason.PROMO_CODE_UNKNOWN && isGuess(promoKey, call)) {
+        limits.countWrongCode(call.client(), userId);
+      }
+      throw error;
+    }
   }
 
   /** Counts a code that the assistant will try, or throws if the caller has guessed too often. */
-  public CompletionStage<Void> admitCode(String typed, CallContext call) {
+  public void admitCode(String typed, CallContext call) {
     if (typed.isEmpty()) {
-      return CompletableFuture.completedStage(null);
+      return;
     }
     var userId = call.caller().map(Principal::userId);
     require(limits.checkWrongCodes(call.client(), userId), "wrongCodes");
-    return EventCode.findAll(PromoCodeKeys.of(typed), call)
-        .thenAccept(
-            found -> {
-              if (found.isEmpty()) {
-                limits.countWrongCode(call.client(), userId);
-              }
-            });
+    var found = EventCode.findAll(PromoCodeKeys.of(typed), call);
+    if (found.isEmpty()) {
+      limits.countWrongCode(call.client(), userId);
+    }
   }
 
   /** A newsletter's code is tried at every event that its reader looks at. */
-  private CompletionStage<Boolean> isGuess(String promoKey, Throwable failure, CallContext call) {
-    return ExceptionMapper.unwrap(failure) instanceof ApiErrors.CallException error
-            && error.reason() == ErrorReason.PROMO_CODE_UNKNOWN
-        ? EventCode.findAll(promoKey, call).thenApply(List::isEmpty).exceptionally(unread -> true)
-        : CompletableFuture.completedStage(false);
+  private static boolean isGuess(String promoKey, CallContext call) {
+    try {
+      return EventCode.findAll(promoKey, call).isEmpty();
+    } catch (RuntimeException unread) {
+      return true;
+    }
   }
 
   /** Places an order, or throws if the caller may not, and counts its outcome. */
-  public CompletionStage<BookingCoordinator.Result> order(
+  public BookingCoordinator.Result order(
       CreateBookingRequest in,
       BookingOrder order,
       CallContext call,
-      Supplier<CompletionStage<BookingCoordinator.Result>> book) {
+      Supplier<BookingCoordinator.Result> book) {
     var bookingId = order.bookingId();
     if (call.isGuest() && order.reservationId().isEmpty()) {
       checkGuestOrder(in, order, call);
@@ -168,15 +153,12 @@ public final class BuyerRules {
     if (seatCount > 0) {
       unproved.countSeats(call, seatCount);
     }
-    return book.get()
-        .thenApply(
-            result -> {
-              if (seatCount > 0 && !mayBeFree(result)) {
-                unproved.seatsRefused(call, seatCount);
-              }
-              countPayment(in, bookingId, result, call);
-              return result;
-            });
+    var result = book.get();
+    if (seatCount > 0 && !mayBeFree(result)) {
+      unproved.seatsRefused(call, seatCount);
+    }
+    countPayment(in, bookingId, result, call);
+    return result;
   }
 
   private static boolean hasCard(CreateBookingRequest in) {
@@ -238,12 +220,11 @@ public final class BuyerRules {
    *
    * @param record absent while the payment is unfinished
    */
-  CompletionStage<Booking> withLink(
-      Booking booking, Optional<BookingRecord> record, CallContext call) {
+  Booking withLink(Booking booking, Optional<BookingRecord> record, CallContext call) {
     if (call.user().isEmpty()
         || !(booking.getUser().equals(ResourceNames.user(call.userId()))
             || booking.getReceived())) {
-      return CompletableFuture.completedStage(booking);
+      return booking;
     }
     var ids = ResourceNames.match(booking.getName(), "events", "bookings").orElseThrow();
     var stored =
@@ -253,7 +234,8 @@ public final class BuyerRules {
                     .setEventId(ids.getFirst())
                     .setBookingId(ids.getLast())
                     .build());
-    return signer(call).thenApply(signer -> withLink(booking, call.user().get(), stored, signer));
+    var signer = signer(call);
+    return withLink(booking, call.user().get(), stored, signer);
   }
 
   static Booking withLink(
@@ -265,8 +247,8 @@ public final class BuyerRules {
   }
 
   /** Empty if the secret cannot be read: bookings then come without links. */
-  CompletionStage<Optional<LinkSigner>> signer(CallContext call) {
-    return signers.get(call.timeout().dividedBy(2)).exceptionally(noLeader -> Optional.empty());
+  Optional<LinkSigner> signer(CallContext call) {
+    return awaitOrElse(signers.get(call.timeout().dividedBy(2)), Optional.empty());
   }
 
   private static void require(Optional<CallLimiter.Refusal> refusal, String limit) {

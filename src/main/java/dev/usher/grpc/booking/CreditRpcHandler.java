@@ -1,5 +1,8 @@
 package dev.usher.grpc.booking;
 
+import static dev.usher.environment.Waiting.await;
+import static dev.usher.environment.Waiting.awaitOrElse;
+
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.Credit;
 import dev.usher.api.booking.v1.CreditTicketsRequest;
@@ -27,10 +30,9 @@ import dev.usher.seats.proto.ReturnTickets;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.StaffAction;
 import dev.usher.ticket.BookingName;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 
 /** Returns and credits tickets. */
 public final class CreditRpcHandler {
@@ -42,7 +44,7 @@ public final class CreditRpcHandler {
     this.environment = environment;
   }
 
-  CompletionStage<ReturnTicketsResponse> returnTickets(ReturnTicketsRequest in, CallContext call) {
+  ReturnTicketsResponse returnTickets(ReturnTicketsRequest in, CallContext call) {
     var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", call.fields());
     var command =
         ReturnTickets.newBuilder()
@@ -70,23 +72,17 @@ public final class CreditRpcHandler {
       }
       command.setStaff(staff(call, reason));
     }
-    return run(
+    var done =
+        run(
             name.eventId(),
             SeatCommand.newBuilder().setReturnTickets(command).build(),
             in.getValidateOnly(),
-            call)
-        .thenCompose(
-            done ->
-                booking(done, call)
-                    .thenApply(
-                        booking ->
-                            ReturnTicketsResponse.newBuilder()
-                                .setBooking(booking)
-                                .setCredit(credit(done))
-                                .build()));
+            call);
+    var booking = booking(done, call);
+    return ReturnTicketsResponse.newBuilder().setBooking(booking).setCredit(credit(done)).build();
   }
 
-  CompletionStage<CreditTicketsResponse> creditTickets(CreditTicketsRequest in, CallContext call) {
+  CreditTicketsResponse creditTickets(CreditTicketsRequest in, CallContext call) {
     var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", call.fields());
     var reason = call.fields().requiredLines("reason", in.getReason(), SeatLimits.MAX_TEXT_LENGTH);
     var command =
@@ -110,20 +106,14 @@ public final class CreditRpcHandler {
       call.fields().required("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH);
     }
     call.check();
-    return run(
+    var done =
+        run(
             name.eventId(),
             SeatCommand.newBuilder().setCreditTickets(command).build(),
             in.getValidateOnly(),
-            call)
-        .thenCompose(
-            done ->
-                booking(done, call)
-                    .thenApply(
-                        booking ->
-                            CreditTicketsResponse.newBuilder()
-                                .setBooking(booking)
-                                .setCredit(credit(done))
-                                .build()));
+            call);
+    var booking = booking(done, call);
+    return CreditTicketsResponse.newBuilder().setBooking(booking).setCredit(credit(done)).build();
   }
 
   private static List<String> parseSeats(
@@ -135,63 +125,54 @@ public final class CreditRpcHandler {
     return StaffAction.newBuilder().setUserId(call.userId()).setReason(reason).build();
   }
 
-  private CompletionStage<Done> run(
-      String eventId, SeatCommand command, boolean validateOnly, CallContext call) {
+  private Done run(String eventId, SeatCommand command, boolean validateOnly, CallContext call) {
     var group = call.seats().groupOf(eventId);
     ApiErrors.requireSupported(ClusterFeature.LEDGER.isOn(group));
     if (validateOnly) {
       long nowMs = environment.millis();
-      return call.readAsync(eventId, view -> view.previewCredit(command, nowMs))
-          .thenApply(
-              result -> {
-                if (result.hasRefusal()) {
-                  throw ApiErrors.refusal(result.getRefusal());
-                }
-                return result.getDone();
-              });
+      var result = call.read(eventId, view -> view.previewCredit(command, nowMs));
+      if (result.hasRefusal()) {
+        throw ApiErrors.refusal(result.getRefusal());
+      }
+      return result.getDone();
     }
-    var allowed =
-        command.getReturnTickets().getAsCredit()
-            ? requireRoomForCredit(call)
-            : CompletableFuture.<Void>completedStage(null);
-    return allowed
-        .thenCompose(room -> call.proposeAsync(command))
-        .thenCompose(
-            done ->
-                settle(done.getBooking(), call)
-                    .thenApply(booking -> done.toBuilder().setBooking(booking).build()));
+    if (command.getReturnTickets().getAsCredit()) {
+      requireRoomForCredit(call);
+    }
+    var done = call.propose(command);
+    var booking = settle(done.getBooking(), call);
+    return done.toBuilder().setBooking(booking).build();
   }
 
   /**
    * Tries the refund once, and leaves it to recovery if that takes long. Reads the booking first:
    * the stored result of a repeated request may have a refund that was written off since.
    */
-  private CompletionStage<BookingRecord> settle(BookingRecord changed, CallContext call) {
+  private BookingRecord settle(BookingRecord changed, CallContext call) {
     var timeout = call.timeout().dividedBy(2);
-    var refunded =
-        call.seats()
-            .groupOf(changed.getEventId())
-            .read(view -> view.booking(changed.getEventId(), changed.getBookingId()), timeout)
-            .thenCompose(current -> bookings.refund(current.orElseThrow()))
-            .exceptionally(failure -> changed);
-    return environment.orElseAfter(refunded, timeout, changed);
+    var refunded = call.start(() -> refund(changed, timeout, call));
+    return awaitOrElse(environment.orElseAfter(refunded, timeout, changed), changed);
+  }
+
+  private BookingRecord refund(BookingRecord changed, Duration timeout, CallContext call) {
+    var group = call.seats().groupOf(changed.getEventId());
+    var current =
+        await(
+            group.read(
+                view -> view.booking(changed.getEventId(), changed.getBookingId()), timeout));
+    return await(bookings.refund(current.orElseThrow()));
   }
 
   /** Once credit is due its voucher cannot be refused, so the limit is checked before. */
-  public static CompletionStage<Void> requireRoomForCredit(CallContext call) {
+  public static void requireRoomForCredit(CallContext call) {
     ApiErrors.requireSupported(ClusterFeature.ORDERS.isOn(call.seats().all()));
-    return call.seats()
-        .groupOf(BookingName.ORDERS)
-        .readStale(view -> view.orders().checkRoomForVoucher())
-        .thenAccept(
-            full -> {
-              if (full.isPresent()) {
-                throw ApiErrors.refusal(full.get());
-              }
-            });
+    var full = call.readStale(BookingName.ORDERS, view -> view.orders().checkRoomForVoucher());
+    if (full.isPresent()) {
+      throw ApiErrors.refusal(full.get());
+    }
   }
 
-  private static CompletionStage<Booking> booking(Done done, CallContext call) {
+  private static Booking booking(Done done, CallContext call) {
     return PartRefunds.add(BookingProtoMapper.booking(done.getBooking()).orElseThrow(), call);
   }
 

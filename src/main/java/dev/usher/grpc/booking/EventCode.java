@@ -6,27 +6,15 @@ import dev.usher.seats.event.EventRows;
 import dev.usher.seats.promo.PromoCodeRules;
 import dev.usher.seats.proto.PromoCodeStatus;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.stream.Stream;
 
 /** A promo code with its event. Many events can have a code that is spelled the same. */
 record EventCode(SeatGroupView.Event event, PromoCodeStatus code) {
   /** At all events that the caller may see, from this node's replicas. */
-  static CompletionStage<List<EventCode>> findAll(String key, CallContext call) {
-    CompletionStage<Stream<EventCode>> all = CompletableFuture.completedStage(Stream.empty());
-    for (var group : call.seats().all()) {
-      all =
-          all.thenCombine(
-              group.readStale(view -> find(view, key)),
-              (others, more) -> Stream.concat(others, more.stream()));
-    }
-    return all.thenApply(
-        found ->
-            found
-                .filter(each -> each.event.published() || call.canSeeDrafts())
-                .filter(each -> call.eventsInScope().test(each.event.eventId()))
-                .toList());
+  static List<EventCode> findAll(String key, CallContext call) {
+    return call.readAllStale(view -> find(view, key)).stream()
+        .filter(each -> each.event.published() || call.canSeeDrafts())
+        .filter(each -> call.eventsInScope().test(each.event.eventId()))
+        .toList();
   }
 
   private static List<EventCode> find(SeatGroupView view, String key) {

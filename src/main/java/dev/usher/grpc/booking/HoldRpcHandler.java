@@ -1,5 +1,7 @@
 package dev.usher.grpc.booking;
 
+import static dev.usher.environment.Waiting.await;
+
 import com.google.protobuf.Empty;
 import com.google.protobuf.util.Durations;
 import dev.usher.api.booking.v1.CreateHoldRequest;
@@ -25,25 +27,23 @@ import dev.usher.seats.proto.ExtendHold;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.UpdateHold;
 import java.time.Duration;
-import java.util.concurrent.CompletionStage;
 
 /** Creates, changes and reads the caller's holds. */
 record HoldRpcHandler(BuyerRules buyers) {
   private static final Duration DEFAULT_HOLD_TTL = Duration.ofMinutes(15);
 
-  CompletionStage<Hold> get(GetHoldRequest in, CallContext call) {
+  Hold get(GetHoldRequest in, CallContext call) {
     var name = ResourceNames.parseEventResource(in.getName(), "holds", "name", call.fields());
-    return call.readAsync(
-            name.eventId(), view -> view.holdStatus(name.eventId(), name.id(), call.userId()))
-        .thenApply(
-            status ->
-                status
-                    .filter(found -> in.getShowEnded() || found instanceof HoldStatus.Live)
-                    .map(BookingProtoMapper::hold)
-                    .orElseThrow(() -> ApiErrors.notFound(in.getName())));
+    var status =
+        call.read(
+            name.eventId(), view -> view.holdStatus(name.eventId(), name.id(), call.userId()));
+    return status
+        .filter(found -> in.getShowEnded() || found instanceof HoldStatus.Live)
+        .map(BookingProtoMapper::hold)
+        .orElseThrow(() -> ApiErrors.notFound(in.getName()));
   }
 
-  CompletionStage<ListHoldsResponse> list(ListHoldsRequest in, CallContext call) {
+  ListHoldsResponse list(ListHoldsRequest in, CallContext call) {
     var listing =
         new OwnListing<HoldStatus.Live>(
             "ListHolds",
@@ -51,17 +51,14 @@ record HoldRpcHandler(BuyerRules buyers) {
             live -> live.hold().getEventId(),
             live ->
                 OwnListing.position(live.hold().getCreateTimeMillis(), live.hold().getHoldId()));
-    return listing
-        .read(in.getParent(), in.getPageSize(), in.getPageToken(), call)
-        .thenApply(
-            page ->
-                ListHoldsResponse.newBuilder()
-                    .addAllHolds(page.items().stream().map(BookingProtoMapper::hold).toList())
-                    .setNextPageToken(page.nextToken())
-                    .build());
+    var page = listing.read(in.getParent(), in.getPageSize(), in.getPageToken(), call);
+    return ListHoldsResponse.newBuilder()
+        .addAllHolds(page.items().stream().map(BookingProtoMapper::hold).toList())
+        .setNextPageToken(page.nextToken())
+        .build();
   }
 
-  CompletionStage<Hold> create(CreateHoldRequest in, CallContext call) {
+  Hold create(CreateHoldRequest in, CallContext call) {
     var eventId = ResourceNames.parse(in.getParent(), "events", "parent", call.fields());
     var hold = CreateHold.newBuilder().setEventId(eventId).setUserId(call.userId());
     var choice =
@@ -81,30 +78,17 @@ record HoldRpcHandler(BuyerRules buyers) {
     StandingRequests.requireAllowed(in.getStandingList(), call);
     hold.setByStaff(hasLines && call.has(Role.BOX_OFFICE));
     hold.setHoldId(ResourceIds.holdId(call.userId(), requestId));
-    return SeatRequests.spell(hold, call)
-        .thenCompose(spelled -> proposeHold(spelled.toBuilder(), seatCount, call));
+    var spelled = SeatRequests.spell(hold, call).toBuilder();
+    return buyers.tryCode(
+        spelled.getPromoKey(),
+        call,
+        () -> buyers.hold(spelled, seatCount, call, marked -> propose(marked, call)));
   }
 
-  private CompletionStage<Hold> proposeHold(
-      CreateHold.Builder hold, int seatCount, CallContext call) {
-    var group = call.seats().groupOf(hold.getEventId());
-    var key = call.requestKey();
-    return buyers
-        .tryCode(
-            hold.getPromoKey(),
-            call,
-            () ->
-                buyers.hold(
-                    hold,
-                    seatCount,
-                    call,
-                    command ->
-                        buyers
-                            .turns()
-                            .hold(key, command, call.timeout())
-                            .thenApply(
-                                outcome -> ApiErrors.requireApplied(outcome, group.leader()))))
-        .thenApply(applied -> BookingProtoMapper.hold(applied.done().getHold()));
+  private Hold propose(CreateHold hold, CallContext call) {
+    var outcome = await(buyers.turns().hold(call.requestKey(), hold, call.timeout()));
+    var leader = call.seats().groupOf(hold.getEventId()).leader();
+    return BookingProtoMapper.hold(ApiErrors.requireApplied(outcome, leader).done().getHold());
   }
 
   /** The maximum is checked when the command is applied. */
@@ -120,7 +104,7 @@ record HoldRpcHandler(BuyerRules buyers) {
     return Durations.toMillis(ttl);
   }
 
-  CompletionStage<Hold> update(UpdateHoldRequest in, CallContext call) {
+  Hold update(UpdateHoldRequest in, CallContext call) {
     var name = ResourceNames.parseEventResource(in.getName(), "holds", "name", call.fields());
     var update =
         UpdateHold.newBuilder()
@@ -134,12 +118,11 @@ record HoldRpcHandler(BuyerRules buyers) {
     }
     call.checkWithRequestId();
     var command = SeatCommand.newBuilder().setUpdateHold(update).build();
-    return buyers
-        .tryCode(update.getPromoKey(), call, () -> call.proposeAsync(command))
-        .thenApply(done -> BookingProtoMapper.hold(done.getHold()));
+    var done = buyers.tryCode(update.getPromoKey(), call, () -> call.propose(command));
+    return BookingProtoMapper.hold(done.getHold());
   }
 
-  CompletionStage<Hold> extend(ExtendHoldRequest in, CallContext call) {
+  Hold extend(ExtendHoldRequest in, CallContext call) {
     var name = ResourceNames.parseEventResource(in.getName(), "holds", "name", call.fields());
     var ttlMs = parseTtl(in.hasTtl(), in.getTtl(), call.fields());
     call.checkWithRequestId();
@@ -153,10 +136,11 @@ record HoldRpcHandler(BuyerRules buyers) {
                     .setTtlMillis(ttlMs)
                     .setByGuest(buyers.holdsAsGuest(call)))
             .build();
-    return call.proposeAsync(command).thenApply(done -> BookingProtoMapper.hold(done.getHold()));
+    var done = call.propose(command);
+    return BookingProtoMapper.hold(done.getHold());
   }
 
-  CompletionStage<Empty> delete(DeleteHoldRequest in, CallContext call) {
+  Empty delete(DeleteHoldRequest in, CallContext call) {
     var name = ResourceNames.parseEventResource(in.getName(), "holds", "name", call.fields());
     call.checkWithRequestId();
     var command =
@@ -167,6 +151,7 @@ record HoldRpcHandler(BuyerRules buyers) {
                     .setHoldId(name.id())
                     .setUserId(call.userId()))
             .build();
-    return call.proposeAsync(command).thenApply(done -> Empty.getDefaultInstance());
+    call.propose(command);
+    return Empty.getDefaultInstance();
   }
 }

@@ -1,5 +1,7 @@
 package dev.usher.grpc.booking;
 
+import static dev.usher.environment.Waiting.await;
+
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.seats.ImportView;
@@ -10,8 +12,6 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 
 /** Finds imported tickets by their old barcodes. Such a barcode stands for the code of issue 0. */
 public record OldCodeLookup(SeatGroups seats) {
@@ -21,30 +21,29 @@ public record OldCodeLookup(SeatGroups seats) {
    *
    * @param eventId if it is empty, a barcode of several events fails
    */
-  CompletionStage<Optional<TicketCode>> find(String barcode, String eventId, Duration timeout) {
+  Optional<TicketCode> find(String barcode, String eventId, Duration timeout) {
     var digest = OldCode.digest(barcode).orElse("");
     if (eventId.isEmpty()) {
-      return findAll(barcode, timeout).thenApply(OldCodeLookup::only);
+      return only(findAll(barcode, timeout));
     }
-    var found = seats.groupOf(eventId).read(view -> view.imports().find(eventId, digest), timeout);
+    var found =
+        await(seats.groupOf(eventId).read(view -> view.imports().find(eventId, digest), timeout));
     for (var group : seats.all()) {
-      found =
-          found.thenCompose(
-              sofar ->
-                  sofar.isPresent()
-                      ? CompletableFuture.completedStage(sofar)
-                      : group.readStale(view -> view.imports().find(digest).stream().findFirst()));
+      if (found.isEmpty()) {
+        found = await(group.readStale(view -> view.imports().find(digest).stream().findFirst()));
+      }
     }
-    return found.thenApply(ticket -> ticket.map(OldCodeLookup::code));
+    return found.map(OldCodeLookup::code);
   }
 
   /** At most one for each event. */
-  public CompletionStage<List<TicketCode>> findAll(String barcode, Duration timeout) {
+  public List<TicketCode> findAll(String barcode, Duration timeout) {
     var digest = OldCode.digest(barcode).orElse("");
-    return seats.readAll(
-        view -> view.imports().find(digest).stream().map(OldCodeLookup::code).toList(),
-        Comparator.comparing(TicketCode::eventId),
-        timeout);
+    return await(
+        seats.readAll(
+            view -> view.imports().find(digest).stream().map(OldCodeLookup::code).toList(),
+            Comparator.comparing(TicketCode::eventId),
+            timeout));
   }
 
   private static Optional<TicketCode> only(List<TicketCode> tickets) {

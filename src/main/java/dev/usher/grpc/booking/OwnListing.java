@@ -6,7 +6,6 @@ import dev.usher.grpc.ResourceNames;
 import dev.usher.seats.SeatGroupView;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /**
@@ -29,8 +28,7 @@ record OwnListing<T>(
     return String.format("%016x", createTimeMs) + id;
   }
 
-  CompletionStage<Paginator.Page<T>> read(
-      String parent, int pageSize, String pageToken, CallContext call) {
+  Paginator.Page<T> read(String parent, int pageSize, String pageToken, CallContext call) {
     var eventId = ResourceNames.parse(parent, "events", "parent", call.fields());
     var pages =
         new Paginator(
@@ -38,19 +36,14 @@ record OwnListing<T>(
     var window = pages.window(pageSize, pageToken, call.fields());
     call.check();
     var order = Comparator.comparing(position);
-    var found =
+    var all =
         eventId.equals(ResourceNames.ANY)
-            ? call.readAllAsync(query, order)
-            : call.readAsync(eventId, query)
-                .thenApply(
-                    all ->
-                        all.stream()
-                            .filter(item -> eventOf.apply(item).equals(eventId))
-                            .sorted(order)
-                            .toList());
-    return found.thenApply(
-        all ->
-            pages.page(
-                all, window, item -> position.apply(item).compareTo(window.after()) > 0, position));
+            ? call.readAll(query, order)
+            : call.read(eventId, query).stream()
+                .filter(item -> eventOf.apply(item).equals(eventId))
+                .sorted(order)
+                .toList();
+    return pages.page(
+        all, window, item -> position.apply(item).compareTo(window.after()) > 0, position);
   }
 }

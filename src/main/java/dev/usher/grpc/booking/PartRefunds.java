@@ -1,38 +1,50 @@
 package dev.usher.grpc.booking;
 
+import static dev.usher.environment.Waiting.await;
+import static dev.usher.environment.Waiting.awaitOrElse;
+
+import com.google.common.collect.Lists;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.ListBookingsResponse;
 import dev.usher.booking.tender.SeatSteps;
 import dev.usher.grpc.CallContext;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.ticket.BookingName;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
+import java.util.ArrayList;
 
 /** Adds to the part of an order what has become of its refunds. */
 public final class PartRefunds {
+  /** Each takes one of the threads that all calls share. */
+  private static final int READS_AT_ONCE = 25;
+
   private PartRefunds() {}
 
   /** Never fails: if the order cannot be read in time, they stay pending. */
-  public static CompletionStage<Booking> add(Booking booking, CallContext call) {
+  public static Booking add(Booking booking, CallContext call) {
     if (booking.getOrderRefundsCount() == 0) {
-      return CompletableFuture.completedStage(booking);
+      return booking;
     }
     var log = new SeatSteps(call.seats(), call.timeout().dividedBy(4));
     var name = BookingName.parse(booking.getName()).orElseThrow();
-    return log.read(name.eventId(), name.bookingId())
-        .thenApply(found -> asShown(found.orElseThrow(), booking))
-        .thenCompose(part -> call.seats().refundsOf(part, log.timeout()))
-        .thenApply(trail -> BookingProtoMapper.withOrderRefunds(booking.toBuilder(), trail).build())
-        .exceptionally(failure -> booking);
+    try {
+      var part = await(log.read(name.eventId(), name.bookingId())).orElseThrow();
+      var trail = await(call.seats().refundsOf(asShown(part, booking), log.timeout()));
+      return BookingProtoMapper.withOrderRefunds(booking.toBuilder(), trail).build();
+    } catch (RuntimeException unread) {
+      return booking;
+    }
   }
 
-  static CompletionStage<ListBookingsResponse> add(ListBookingsResponse page, CallContext call) {
-    var all = CompletableFuture.completedStage(page.toBuilder().clearBookings());
-    for (var booking : page.getBookingsList()) {
-      all = all.thenCombine(add(booking, call), ListBookingsResponse.Builder::addBookings);
+  static ListBookingsResponse add(ListBookingsResponse page, CallContext call) {
+    var bookings = new ArrayList<>(page.getBookingsList());
+    var parts = bookings.stream().filter(each -> each.getOrderRefundsCount() > 0).toList();
+    for (var some : Lists.partition(parts, READS_AT_ONCE)) {
+      var reads = some.stream().map(part -> call.start(() -> add(part, call))).toList();
+      for (int i = 0; i < some.size(); i++) {
+        bookings.set(bookings.indexOf(some.get(i)), awaitOrElse(reads.get(i), some.get(i)));
+      }
     }
-    return all.thenApply(ListBookingsResponse.Builder::build);
+    return page.toBuilder().clearBookings().addAllBookings(bookings).build();
   }
 
   /** Without the refunds that are newer than the answer. */

@@ -1,5 +1,7 @@
 package dev.usher.grpc.booking;
 
+import static dev.usher.environment.Waiting.await;
+
 import com.google.protobuf.ByteString;
 import dev.usher.api.booking.v1.BookingCalendar;
 import dev.usher.api.booking.v1.BookingPdf;
@@ -29,7 +31,6 @@ import dev.usher.seats.proto.TicketLine;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /** Prints bookings, on one thread of its own, and writes their calendar files. */
@@ -51,17 +52,15 @@ public final class PdfRpcHandler {
 
   private record Reader(ReceiptParties parties, String language) {}
 
-  CompletionStage<BookingPdf> get(GetBookingPdfRequest in, CallContext call) {
+  BookingPdf get(GetBookingPdfRequest in, CallContext call) {
     var paper = parsePaper(in.getPaper(), call);
     if (in.getContent() == Content.UNRECOGNIZED) {
       call.fields().add("content", "is not a known content");
     }
-    return read(in.getName(), in.getLanguage(), call)
-        .thenCompose(
-            found ->
-                in.getContent() == Content.CONTENT_RESERVATION
-                    ? printReservation(found, paper, call)
-                    : thread.run(() -> print(found, in, paper)));
+    var found = read(in.getName(), in.getLanguage(), call);
+    return in.getContent() == Content.CONTENT_RESERVATION
+        ? printReservation(found, paper, call)
+        : await(thread.run(() -> print(found, in, paper)));
   }
 
   public static Paper parsePaper(GetBookingPdfRequest.Paper paper, CallContext call) {
@@ -76,34 +75,29 @@ public final class PdfRpcHandler {
     };
   }
 
-  public CompletionStage<BookingPdf> file(String name, Function<PdfPrinter, ByteString> print) {
-    return thread.run(
-        () -> BookingPdf.newBuilder().setFileName(name).setContent(print.apply(printer)).build());
+  public BookingPdf file(String name, Function<PdfPrinter, ByteString> print) {
+    var content = await(thread.run(() -> print.apply(printer)));
+    return BookingPdf.newBuilder().setFileName(name).setContent(content).build();
   }
 
   /** A link may have been passed on, so only staff get the customer's name. */
-  private CompletionStage<BookingPdf> printReservation(
-      BookingPapers found, Paper paper, CallContext call) {
+  private BookingPdf printReservation(BookingPapers found, Paper paper, CallContext call) {
     var refusal = Reservations.checkOpen(found.booking());
     if (refusal.isPresent()) {
       throw ApiErrors.refusal(refusal.get());
     }
-    return call.readDirectoryAsync(view -> view.user(found.booking().getUserId()))
-        .thenApply(
-            user ->
-                user.filter(any -> call.has(Role.BOX_OFFICE))
-                    .map(AccountDirectoryView.User::displayName)
-                    .orElse(""))
-        .thenCompose(
-            name ->
-                file(
-                    found.words().say("file.reservation", found.number()) + ".pdf",
-                    on -> on.printReservation(found, name, paper)));
+    var name =
+        call.readDirectory(view -> view.user(found.booking().getUserId()))
+            .filter(any -> call.has(Role.BOX_OFFICE))
+            .map(AccountDirectoryView.User::displayName)
+            .orElse("");
+    return file(
+        found.words().say("file.reservation", found.number()) + ".pdf",
+        on -> on.printReservation(found, name, paper));
   }
 
-  CompletionStage<BookingCalendar> calendar(GetBookingCalendarRequest in, CallContext call) {
-    return read(in.getName(), in.getLanguage(), call)
-        .thenApply(found -> calendar(found, in.getName()));
+  BookingCalendar calendar(GetBookingCalendarRequest in, CallContext call) {
+    return calendar(read(in.getName(), in.getLanguage(), call), in.getName());
   }
 
   private static BookingCalendar calendar(BookingPapers papers, String name) {
@@ -117,29 +111,21 @@ public final class PdfRpcHandler {
     return BookingCalendar.newBuilder().setFileName(file.name()).setContent(file.content()).build();
   }
 
-  private CompletionStage<BookingPapers> read(
-      String bookingName, String wantedLanguage, CallContext call) {
+  private BookingPapers read(String bookingName, String wantedLanguage, CallContext call) {
     var name = ResourceNames.parseEventResource(bookingName, "bookings", "name", call.fields());
     var language = call.fields().limited("language", wantedLanguage, MAX_LANGUAGE_LENGTH);
     call.check();
     var group = call.seats().groupOf(name.eventId());
     ApiErrors.requireSupported(ClusterFeature.LEDGER.isOn(group));
     boolean isStaff = call.has(Role.BOX_OFFICE) || call.has(Role.FINANCE);
-    return call.readAsync(
-            name.eventId(), view -> PapersReader.find(view, name.eventId(), name.id()))
-        .thenApply(
-            found ->
-                found
-                    .flatMap(
-                        stored -> isStaff ? Optional.of(stored) : readBy(stored, call.userId()))
-                    .orElseThrow(() -> ApiErrors.notFound(bookingName)))
-        .thenCompose(
-            stored ->
-                call.readDirectoryAsync(view -> reader(view, stored, language))
-                    .thenCompose(
-                        reader ->
-                            papers.complete(
-                                stored, reader.parties(), reader.language(), call.timeout())));
+    var found =
+        call.read(name.eventId(), view -> PapersReader.find(view, name.eventId(), name.id()));
+    var stored =
+        found
+            .flatMap(each -> isStaff ? Optional.of(each) : readBy(each, call.userId()))
+            .orElseThrow(() -> ApiErrors.notFound(bookingName));
+    var reader = call.readDirectory(view -> reader(view, stored, language));
+    return await(papers.complete(stored, reader.parties(), reader.language(), call.timeout()));
   }
 
   private static Optional<BookingPapers.Stored> readBy(BookingPapers.Stored stored, String userId) {

@@ -36,7 +36,7 @@ import dev.usher.text.PromoCodeKeys;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Creates, changes, lists and deletes promo codes, and tells a visitor what one does. */
@@ -71,16 +71,16 @@ public final class PromoCodeRpcHandler {
     return key;
   }
 
-  CompletionStage<PromoCode> create(CreatePromoCodeRequest in, CallContext call) {
+  PromoCode create(CreatePromoCodeRequest in, CallContext call) {
     return set(in.getParent(), in.getPromoCode(), false, "", call);
   }
 
-  CompletionStage<PromoCode> update(UpdatePromoCodeRequest in, CallContext call) {
+  PromoCode update(UpdatePromoCodeRequest in, CallContext call) {
     return set(in.getParent(), in.getPromoCode(), true, in.getEtag(), call);
   }
 
   /** Each field is read by itself; the log checks the code as a whole. */
-  private CompletionStage<PromoCode> set(
+  private PromoCode set(
       String parent, PromoCode in, boolean replace, String etag, CallContext call) {
     var eventId = ResourceNames.parse(parent, "events", "parent", call.fields());
     var spelling =
@@ -159,7 +159,7 @@ public final class PromoCodeRpcHandler {
     }
   }
 
-  CompletionStage<PromoCode> delete(DeletePromoCodeRequest in, CallContext call) {
+  PromoCode delete(DeletePromoCodeRequest in, CallContext call) {
     var eventId = ResourceNames.parse(in.getParent(), "events", "parent", call.fields());
     var key = requiredKey(in.getPromoCode(), call.fields());
     call.checkWithRequestId();
@@ -168,33 +168,28 @@ public final class PromoCodeRpcHandler {
   }
 
   /** The event is read first, so that nothing can fail after the change. */
-  private CompletionStage<PromoCode> propose(
-      String eventId, SeatCommand command, CallContext call) {
-    return call.readAsync(eventId, view -> view.event(eventId))
-        .thenApply(
-            found -> found.orElseThrow(() -> ApiErrors.notFound(ResourceNames.event(eventId))))
-        .thenCompose(
-            event ->
-                call.proposeAsync(command).thenApply(done -> toProto(done.getPromoCode(), event)));
+  private PromoCode propose(String eventId, SeatCommand command, CallContext call) {
+    var found = call.read(eventId, view -> view.event(eventId));
+    var event = found.orElseThrow(() -> ApiErrors.notFound(ResourceNames.event(eventId)));
+    var done = call.propose(command);
+    return toProto(done.getPromoCode(), event);
   }
 
   private record EventCodes(SeatGroupView.Event event, List<PromoCodeStatus> codes) {}
 
-  CompletionStage<ListPromoCodesResponse> list(ListPromoCodesRequest in, CallContext call) {
+  ListPromoCodesResponse list(ListPromoCodesRequest in, CallContext call) {
     var eventId = ResourceNames.parse(in.getParent(), "events", "parent", call.fields());
-    return call.readAsync(
+    var read =
+        call.read(
             eventId,
             view ->
                 view.event(eventId)
                     .filter(event -> event.published() || call.canSeeDrafts())
-                    .map(event -> new EventCodes(event, view.promoCodes(eventId))))
-        .thenApply(
-            read -> {
-              var found = read.orElseThrow(() -> ApiErrors.notFound(in.getParent()));
-              var response = ListPromoCodesResponse.newBuilder();
-              found.codes().forEach(code -> response.addPromoCodes(toProto(code, found.event())));
-              return response.build();
-            });
+                    .map(event -> new EventCodes(event, view.promoCodes(eventId))));
+    var found = read.orElseThrow(() -> ApiErrors.notFound(in.getParent()));
+    var response = ListPromoCodesResponse.newBuilder();
+    found.codes().forEach(code -> response.addPromoCodes(toProto(code, found.event())));
+    return response.build();
   }
 
   private static PromoCode toProto(PromoCodeStatus status, SeatGroupView.Event event) {
@@ -241,28 +236,26 @@ public final class PromoCodeRpcHandler {
       List<SeatGroupView.Seat> seats,
       long nowMs) {}
 
-  CompletionStage<PromoCodeOffer> check(CheckPromoCodeRequest in, CallContext call) {
+  PromoCodeOffer check(CheckPromoCodeRequest in, CallContext call) {
     var eventId = ResourceNames.parse(in.getParent(), "events", "parent", call.fields());
     var key = requiredKey(in.getPromoCode(), call.fields());
     call.check();
+    Function<SeatGroupView, Optional<Lookup>> query =
+        view ->
+            view.event(eventId)
+                .filter(event -> event.published() || call.canSeeDrafts())
+                .map(event -> lookUp(view, event, key));
     return buyers.tryCode(
         key,
         call,
         () ->
-            call.readAsync(
-                    eventId,
-                    view ->
-                        view.event(eventId)
-                            .filter(event -> event.published() || call.canSeeDrafts())
-                            .map(event -> lookUp(view, event, key)))
-                .thenApply(
-                    found -> offer(found.orElseThrow(() -> ApiErrors.notFound(in.getParent())))));
+            offer(call.read(eventId, query).orElseThrow(() -> ApiErrors.notFound(in.getParent()))));
   }
 
-  CompletionStage<FindPromoCodeResponse> find(FindPromoCodeRequest in, CallContext call) {
+  FindPromoCodeResponse find(FindPromoCodeRequest in, CallContext call) {
     var key = requiredKey(in.getPromoCode(), call.fields());
     call.check();
-    return buyers.tryCode(key, call, () -> EventCode.findAll(key, call).thenApply(this::usable));
+    return buyers.tryCode(key, call, () -> usable(EventCode.findAll(key, call)));
   }
 
   private FindPromoCodeResponse usable(List<EventCode> found) {

@@ -13,8 +13,6 @@ import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.proto.BookingRecord;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 
 /** The link of a reservation, and the way from there to the booking that replaces it. */
 public final class ReservationLinks {
@@ -48,7 +46,7 @@ public final class ReservationLinks {
     return shown.build();
   }
 
-  static CompletionStage<Booking> add(
+  static Booking add(
       Booking booking, Optional<BookingRecord> found, BuyerRules buyers, CallContext call) {
     var record =
         found
@@ -56,15 +54,13 @@ public final class ReservationLinks {
             .filter(each -> call.has(Role.BOX_OFFICE) || each.getUserId().equals(call.userId()))
             .orElse(null);
     if (record == null || !areOn(call)) {
-      return CompletableFuture.completedStage(booking);
+      return booking;
     }
-    return call.readDirectoryAsync(view -> view.user(record.getUserId()))
-        .thenCombine(
-            buyers.signer(call),
-            (customer, signer) ->
-                customer.isPresent() && signer.isPresent()
-                    ? signed(booking, record, customer.get(), signer.get())
-                    : booking);
+    var customer = call.readDirectory(view -> view.user(record.getUserId()));
+    var signer = buyers.signer(call);
+    return customer.isPresent() && signer.isPresent()
+        ? signed(booking, record, customer.get(), signer.get())
+        : booking;
   }
 
   private static Booking signed(
@@ -93,7 +89,7 @@ public final class ReservationLinks {
   }
 
   /** If an open reservation has an address of its own, gives it to the booking that will follow. */
-  public static CompletionStage<Void> passAddressOn(
+  public static void passAddressOn(
       User customer,
       BookingRecord reservation,
       String eventId,
@@ -102,7 +98,7 @@ public final class ReservationLinks {
     var email = addressOf(customer, reservation);
     var next = customer.addressOf(eventId, bookingId);
     if (!Reservations.isOpen(reservation) || email.equals(next.getEmail())) {
-      return CompletableFuture.completedStage(null);
+      return;
     }
     var command = DirectoryCommand.newBuilder();
     command
@@ -110,7 +106,7 @@ public final class ReservationLinks {
         .setUserId(customer.userId())
         .setBooking(next.getBooking())
         .setEmail(email);
-    return call.proposeAsync("", Bytes.EMPTY, command.build());
+    call.propose("", Bytes.EMPTY, command.build());
   }
 
   private static String addressOf(User customer, BookingRecord booking) {

@@ -15,7 +15,6 @@ import dev.usher.seats.SeatOffers;
 import dev.usher.seats.proto.BestSeats;
 import dev.usher.text.Names;
 import java.util.Set;
-import java.util.concurrent.CompletionStage;
 
 /** {@code SuggestSeats}: chooses from a copy of the seats on this node. */
 final class SeatOfferRpcHandler {
@@ -23,7 +22,7 @@ final class SeatOfferRpcHandler {
 
   private record Reading(Event event, EventSeatList seats) {}
 
-  CompletionStage<SuggestSeatsResponse> suggest(SuggestSeatsRequest in, CallContext call) {
+  SuggestSeatsResponse suggest(SuggestSeatsRequest in, CallContext call) {
     var eventId = ResourceNames.parse(in.getParent(), "events", "parent", call.fields());
     if (in.getCount() < 1 || in.getCount() > SeatLimits.MAX_SEATS_PER_BOOKING) {
       call.fields()
@@ -44,14 +43,14 @@ final class SeatOfferRpcHandler {
     }
     call.check();
     boolean withDrafts = call.canSeeDrafts();
-    return call.seats()
-        .groupOf(eventId)
-        .readStale(
+    var read =
+        call.readStale(
+            eventId,
             view ->
                 view.event(eventId)
                     .filter(event -> event.published() || withDrafts)
-                    .map(event -> new Reading(event, view.seats(eventId))))
-        .thenApply(read -> offers(in, read.orElseThrow(() -> ApiErrors.notFound(in.getParent()))));
+                    .map(event -> new Reading(event, view.seats(eventId))));
+    return offers(in, read.orElseThrow(() -> ApiErrors.notFound(in.getParent())));
   }
 
   private static SuggestSeatsResponse offers(SuggestSeatsRequest in, Reading read) {

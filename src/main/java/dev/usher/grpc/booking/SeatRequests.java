@@ -10,8 +10,6 @@ import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.proto.BestSeats;
 import dev.usher.seats.proto.CreateHold;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 
 /** Reads which seats a hold or a sale at the counter asks for, and their kinds. */
 public final class SeatRequests {
@@ -98,17 +96,15 @@ public final class SeatRequests {
   }
 
   /** The hold with the section, row and category of its best seats as the event spells them. */
-  public static CompletionStage<CreateHold> spell(CreateHold.Builder hold, CallContext call) {
+  public static CreateHold spell(CreateHold.Builder hold, CallContext call) {
     if (!hold.hasBest()) {
-      return CompletableFuture.completedStage(hold.build());
+      return hold.build();
     }
     var best = hold.getBestBuilder();
-    return new SeatScope(best.getSection(), best.getRow(), best.getCategory())
-        .spelledAs(hold.getEventId(), call)
-        .thenApply(
-            scope -> {
-              best.setSection(scope.section()).setRow(scope.row()).setCategory(scope.category());
-              return hold.build();
-            });
+    var scope =
+        new SeatScope(best.getSection(), best.getRow(), best.getCategory())
+            .spelledAs(hold.getEventId(), call);
+    best.setSection(scope.section()).setRow(scope.row()).setCategory(scope.category());
+    return hold.build();
   }
 }

@@ -4,8 +4,6 @@ import dev.usher.grpc.CallContext;
 import dev.usher.seats.SeatGroupView.SeatNames;
 import dev.usher.text.Names;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 
 /**
@@ -17,19 +15,14 @@ record SeatScope(String section, String row, String category) {
    * Unknown and ambiguous names stay as they are, for the log to refuse. Reads nothing if there is
    * no name, and asks the leader only if this node does not have the event yet.
    */
-  CompletionStage<SeatScope> spelledAs(String eventId, CallContext call) {
+  SeatScope spelledAs(String eventId, CallContext call) {
     if (section.isEmpty() && row.isEmpty() && category.isEmpty()) {
-      return CompletableFuture.completedStage(this);
+      return this;
     }
-    var group = call.seats().groupOf(eventId);
-    return group
-        .readStale(view -> view.seatNames(eventId))
-        .thenCompose(
-            names ->
-                names.isPresent()
-                    ? CompletableFuture.completedStage(names)
-                    : call.readAsync(eventId, view -> view.seatNames(eventId)))
-        .thenApply(names -> names.map(this::spelledAs).orElse(this));
+    return call.readStale(eventId, view -> view.seatNames(eventId))
+        .or(() -> call.read(eventId, view -> view.seatNames(eventId)))
+        .map(this::spelledAs)
+        .orElse(this);
   }
 
   private SeatScope spelledAs(SeatNames names) {

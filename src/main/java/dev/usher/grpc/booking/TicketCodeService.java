@@ -1,5 +1,7 @@
 package dev.usher.grpc.booking;
 
+import static dev.usher.environment.Waiting.await;
+
 import com.google.protobuf.ByteString;
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.booking.v1.Booking;
@@ -12,6 +14,8 @@ import dev.usher.directory.proto.CreateTicketKey;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.directory.proto.ExtendTicketKeys;
 import dev.usher.directory.proto.RotateTicketKey;
+import dev.usher.document.PapersReader;
+import dev.usher.environment.Environment;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
@@ -32,7 +36,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -95,12 +98,17 @@ public final class TicketCodeService {
   }
 
   /** Adds the codes to a booking's tickets. Leaves them out if the key cannot be read in time. */
-  public CompletionStage<Booking> sign(Booking booking, Duration timeout) {
-    return booking.getTicketsCount() == 0
-        ? CompletableFuture.completedStage(booking)
-        : keys(timeout)
-            .exceptionally(noLeader -> Optional.empty())
-            .thenApply(keys -> keys.map(k -> sign(booking, k.signer())).orElse(booking));
+  public Booking sign(Booking booking, Duration timeout) {
+    if (booking.getTicketsCount() == 0) {
+      return booking;
+    }
+    Optional<Keys> keys;
+    try {
+      keys = keys(timeout);
+    } catch (RuntimeException noLeader) {
+      return booking;
+    }
+    return keys.map(k -> sign(booking, k.signer())).orElse(booking);
   }
 
   private static Booking sign(Booking booking, TicketSigner signer) {
@@ -121,37 +129,38 @@ public final class TicketCodeService {
     return signed.build();
   }
 
+  /** For callers that must not wait. */
+  public PapersReader.CodeSigner signerOn(Environment environment) {
+    return (booking, timeout) ->
+        CompletableFuture.supplyAsync(() -> codes(booking, timeout), environment.virtualThreads());
+  }
+
   /**
    * The codes that admit, by seat id, whoever holds them. Fails if the key cannot be read in time.
    */
-  public CompletionStage<Map<String, String>> codes(BookingRecord record, Duration timeout) {
+  private Map<String, String> codes(BookingRecord record, Duration timeout) {
     var booking =
         BookingProtoMapper.booking(record)
             .map(found -> HolderViews.forStaff(found, record))
             .orElse(Booking.getDefaultInstance());
-    return keys(timeout)
-        .thenApply(
-            keys -> {
-              var signed = sign(booking, keys.orElseThrow().signer());
-              var codes = new HashMap<String, String>();
-              for (var ticket : signed.getTicketsList()) {
-                if (!ticket.getCode().isEmpty()) {
-                  var ids = ResourceNames.match(ticket.getName(), "events", "bookings", "tickets");
-                  codes.put(ids.orElseThrow().getLast(), ticket.getCode());
-                }
-              }
-              return codes;
-            });
+    var keys = keys(timeout);
+    var signed = sign(booking, keys.orElseThrow().signer());
+    var codes = new HashMap<String, String>();
+    for (var ticket : signed.getTicketsList()) {
+      if (!ticket.getCode().isEmpty()) {
+        var ids = ResourceNames.match(ticket.getName(), "events", "bookings", "tickets");
+        codes.put(ids.orElseThrow().getLast(), ticket.getCode());
+      }
+    }
+    return codes;
   }
 
   /** Empty unless the text is the code of a ticket that a key of this cluster has signed. */
-  public CompletionStage<Optional<TicketCode>> findGenuine(String text, Duration timeout) {
-    return keys(timeout)
-        .thenApply(
-            keys ->
-                keys.isPresent() && keys.get().verify(text) instanceof TicketCode.Genuine genuine
-                    ? Optional.of(genuine.ticket())
-                    : Optional.empty());
+  public Optional<TicketCode> findGenuine(String text, Duration timeout) {
+    var keys = keys(timeout);
+    return keys.isPresent() && keys.get().verify(text) instanceof TicketCode.Genuine genuine
+        ? Optional.of(genuine.ticket())
+        : Optional.empty();
   }
 
   static Booking withQrCodes(Booking booking) {
@@ -164,8 +173,8 @@ public final class TicketCodeService {
     return drawn.build();
   }
 
-  public CompletionStage<ListTicketKeysResponse> list(Duration timeout) {
-    return keys(timeout).thenApply(TicketCodeService::response);
+  public ListTicketKeysResponse list(Duration timeout) {
+    return response(keys(timeout));
   }
 
   private static ListTicketKeysResponse response(Optional<Keys> keys) {
@@ -178,78 +187,60 @@ public final class TicketCodeService {
    * Replaces the signing key. Codes signed with the old key stay valid until all existing events
    * are over, or expire now if old keys are revoked.
    */
-  CompletionStage<ListTicketKeysResponse> rotate(RotateTicketKeyRequest in, CallContext call) {
+  ListTicketKeysResponse rotate(RotateTicketKeyRequest in, CallContext call) {
     call.checkWithRequestId();
-    var expireMs =
-        in.getRevokeOldKeys()
-            ? CompletableFuture.completedStage(0L)
-            : lastEventEndMs(call.timeout());
-    return expireMs
-        .thenCompose(
-            ms ->
-                call.proposeAsync(
-                    call.requestKey(),
-                    Bytes.wrap(new byte[] {(byte) (in.getRevokeOldKeys() ? 1 : 0)}),
-                    DirectoryCommand.newBuilder()
-                        .setRotateTicketKey(
-                            RotateTicketKey.newBuilder()
-                                .setPrivateKey(newKey())
-                                .setOldKeyExpireTimeMillis(ms))
-                        .build()))
-        .thenCompose(rotated -> ApiErrors.readBack(followMoves(expireMs, call)))
-        .thenCompose(followed -> ApiErrors.readBack(newestKeys(call.timeout())))
-        .thenApply(TicketCodeService::response);
-  }
-
-  /** An event may have moved while the key was being replaced. */
-  private CompletionStage<Void> followMoves(CompletionStage<Long> usedEndMs, CallContext call) {
-    return usedEndMs.thenCompose(
-        usedMs ->
-            usedMs == 0
-                ? CompletableFuture.completedStage(null)
-                : lastEventEndMs(call.timeout())
-                    .thenCompose(
-                        endMs ->
-                            endMs > usedMs
-                                ? keepOldKeysUntil(endMs, call)
-                                : CompletableFuture.completedStage(null)));
+    long expireMs = in.getRevokeOldKeys() ? 0 : lastEventEndMs(call.timeout());
+    call.propose(
+        call.requestKey(),
+        Bytes.wrap(new byte[] {(byte) (in.getRevokeOldKeys() ? 1 : 0)}),
+        DirectoryCommand.newBuilder()
+            .setRotateTicketKey(
+                RotateTicketKey.newBuilder()
+                    .setPrivateKey(newKey())
+                    .setOldKeyExpireTimeMillis(expireMs))
+            .build());
+    if (expireMs != 0) {
+      // An event may have moved while the key was being replaced.
+      long endMs = ApiErrors.readBack(() -> lastEventEndMs(call.timeout()));
+      if (endMs > expireMs) {
+        ApiErrors.followUp(() -> keepOldKeysUntil(endMs, call));
+      }
+    }
+    return response(ApiErrors.readBack(() -> newestKeys(call.timeout())));
   }
 
   /** Keeps codes that were signed with replaced keys valid for an event with this start. */
-  public CompletionStage<Void> keepOldKeysFor(long startMs, CallContext call) {
-    return keepOldKeysUntil(startMs + MAX_EVENT_DURATION.toMillis(), call);
+  public void keepOldKeysFor(long startMs, CallContext call) {
+    keepOldKeysUntil(startMs + MAX_EVENT_DURATION.toMillis(), call);
   }
 
-  private CompletionStage<Void> keepOldKeysUntil(long endMs, CallContext call) {
-    return call.readDirectoryAsync(AccountDirectoryView::ticketKeys)
-        .thenCompose(
-            keys -> {
-              var old = keys.map(AccountDirectoryView.TicketKeys::old).orElse(List.of());
-              if (old.stream().allMatch(key -> key.expireTimeMs() >= endMs)) {
-                return CompletableFuture.completedStage(null);
-              }
-              var extend = ExtendTicketKeys.newBuilder().setExpireTimeMillis(endMs);
-              return call.proposeAsync(
-                  REQUEST_KEY + "/" + random.nextLong(),
-                  Bytes.EMPTY,
-                  DirectoryCommand.newBuilder().setExtendTicketKeys(extend).build());
-            });
+  private void keepOldKeysUntil(long endMs, CallContext call) {
+    var keys = call.readDirectory(AccountDirectoryView::ticketKeys);
+    var old = keys.map(AccountDirectoryView.TicketKeys::old).orElse(List.of());
+    if (old.stream().allMatch(key -> key.expireTimeMs() >= endMs)) {
+      return;
+    }
+    var extend = ExtendTicketKeys.newBuilder().setExpireTimeMillis(endMs);
+    call.propose(
+        REQUEST_KEY + "/" + random.nextLong(),
+        Bytes.EMPTY,
+        DirectoryCommand.newBuilder().setExtendTicketKeys(extend).build());
   }
 
   /** 0 if there are no events, and therefore no tickets. */
-  private CompletionStage<Long> lastEventEndMs(Duration timeout) {
-    return seats
-        .readAll(
-            view ->
-                view.events().stream()
-                    .map(SeatGroupView.Event::startTimeMs)
-                    .max(Comparator.naturalOrder())
-                    .stream()
-                    .toList(),
-            Comparator.<Long>reverseOrder(),
-            timeout)
-        .thenApply(
-            latest -> latest.isEmpty() ? 0L : latest.getFirst() + MAX_EVENT_DURATION.toMillis());
+  private long lastEventEndMs(Duration timeout) {
+    var latest =
+        await(
+            seats.readAll(
+                view ->
+                    view.events().stream()
+                        .map(SeatGroupView.Event::startTimeMs)
+                        .max(Comparator.naturalOrder())
+                        .stream()
+                        .toList(),
+                Comparator.<Long>reverseOrder(),
+                timeout));
+    return latest.isEmpty() ? 0L : latest.getFirst() + MAX_EVENT_DURATION.toMillis();
   }
 
   /**
@@ -257,48 +248,37 @@ public final class TicketCodeService {
    *
    * @param eventId decides among the events of a season ticket; may be empty
    */
-  public CompletionStage<TicketCode.Verification> verify(
-      String code, String eventId, Duration timeout) {
-    return verifySignature(code, timeout)
-        .thenCompose(
-            signed ->
-                signed instanceof TicketCode.Genuine
-                    ? CompletableFuture.completedStage(signed)
-                    : new OldCodeLookup(seats)
-                        .find(code, eventId, timeout)
-                        .thenApply(
-                            old -> old.isPresent() ? new TicketCode.Genuine(old.get()) : signed));
+  public TicketCode.Verification verify(String code, String eventId, Duration timeout) {
+    var signed = verifySignature(code, timeout);
+    if (signed instanceof TicketCode.Genuine) {
+      return signed;
+    }
+    var old = new OldCodeLookup(seats).find(code, eventId, timeout);
+    return old.isPresent() ? new TicketCode.Genuine(old.get()) : signed;
   }
 
-  private CompletionStage<TicketCode.Verification> verifySignature(String code, Duration timeout) {
-    return keys(timeout)
-        .thenApply(keys -> verify(code, keys))
-        .thenCompose(
-            verification ->
-                verification instanceof TicketCode.Forged
-                    // Or signed with a key that has not arrived at this node yet.
-                    ? newestKeys(timeout).thenApply(newest -> verify(code, newest))
-                    : CompletableFuture.completedStage(verification));
+  private TicketCode.Verification verifySignature(String code, Duration timeout) {
+    var verification = verify(code, keys(timeout));
+    // Its key may not have arrived at this node yet.
+    return verification instanceof TicketCode.Forged
+        ? verify(code, newestKeys(timeout))
+        : verification;
   }
 
   /** The ticket whose code is redeemed; fails if the code is not genuine. */
-  CompletionStage<TicketCode> read(String code, String eventId, Duration timeout) {
-    return verify(code, eventId, timeout)
-        .thenApply(
-            verification ->
-                switch (verification) {
-                  case TicketCode.Genuine(var ticket) -> ticket;
-                  case TicketCode.Forged forged ->
-                      throw ApiErrors.of(
-                          ErrorReason.TICKET_FORGED,
-                          "This code was not issued here, or was revoked: its signature is wrong.",
-                          Map.of());
-                  case TicketCode.Unreadable unreadable ->
-                      throw ApiErrors.invalidField(
-                          ErrorReason.FIELD_INVALID,
-                          "code",
-                          "is not a complete ticket code; scan it again");
-                });
+  TicketCode read(String code, String eventId, Duration timeout) {
+    var verification = verify(code, eventId, timeout);
+    return switch (verification) {
+      case TicketCode.Genuine(var ticket) -> ticket;
+      case TicketCode.Forged forged ->
+          throw ApiErrors.of(
+              ErrorReason.TICKET_FORGED,
+              "This code was not issued here, or was revoked: its signature is wrong.",
+              Map.of());
+      case TicketCode.Unreadable unreadable ->
+          throw ApiErrors.invalidField(
+              ErrorReason.FIELD_INVALID, "code", "is not a complete ticket code; scan it again");
+    };
   }
 
   private static TicketCode.Verification verify(String code, Optional<Keys> keys) {
@@ -307,35 +287,30 @@ public final class TicketCodeService {
   }
 
   /** The keys in this node's replica. Creates the first key if there is none. */
-  private CompletionStage<Optional<Keys>> keys(Duration timeout) {
-    return directory
-        .replica()
-        .readStale(AccountDirectoryView::ticketKeys)
-        .thenCompose(
-            found ->
-                found.isPresent() || !ClusterFeature.TICKET_KEYS.isOn(directory.replica())
-                    ? CompletableFuture.completedStage(found.map(this::remember))
-                    : create(timeout));
+  private Optional<Keys> keys(Duration timeout) {
+    var found = await(directory.replica().readStale(AccountDirectoryView::ticketKeys));
+    return found.isPresent() || !ClusterFeature.TICKET_KEYS.isOn(directory.replica())
+        ? found.map(this::remember)
+        : create(timeout);
   }
 
-  private CompletionStage<Optional<Keys>> create(Duration timeout) {
-    return directory
-        .propose(
-            REQUEST_KEY,
-            Bytes.EMPTY,
-            DirectoryCommand.newBuilder()
-                .setCreateTicketKey(CreateTicketKey.newBuilder().setPrivateKey(newKey()))
-                .build(),
-            timeout)
-        .thenApply(outcome -> ApiErrors.requireApplied(outcome, directory.replica().leader()))
-        // Another node may have created it first.
-        .thenCompose(created -> newestKeys(timeout));
+  private Optional<Keys> create(Duration timeout) {
+    var outcome =
+        await(
+            directory.propose(
+                REQUEST_KEY,
+                Bytes.EMPTY,
+                DirectoryCommand.newBuilder()
+                    .setCreateTicketKey(CreateTicketKey.newBuilder().setPrivateKey(newKey()))
+                    .build(),
+                timeout));
+    ApiErrors.requireApplied(outcome, directory.replica().leader());
+    // Another node may have created it first.
+    return newestKeys(timeout);
   }
 
-  private CompletionStage<Optional<Keys>> newestKeys(Duration timeout) {
-    return directory
-        .read(AccountDirectoryView::ticketKeys, timeout)
-        .thenApply(found -> found.map(this::remember));
+  private Optional<Keys> newestKeys(Duration timeout) {
+    return await(directory.read(AccountDirectoryView::ticketKeys, timeout)).map(this::remember);
   }
 
   private ByteString newKey() {

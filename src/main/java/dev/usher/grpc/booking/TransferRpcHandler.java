@@ -1,5 +1,7 @@
 package dev.usher.grpc.booking;
 
+import static dev.usher.environment.Waiting.awaitOrElse;
+
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.ReissueTicketRequest;
 import dev.usher.api.booking.v1.Ticket;
@@ -20,15 +22,12 @@ import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.proto.BookingRecord;
-import dev.usher.seats.proto.Done;
 import dev.usher.seats.proto.ReissueTickets;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.TicketIssue;
 import dev.usher.seats.proto.TransferTickets;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 
 /**
  * Transfers and reissues tickets. A transfer first makes a guest with the friend's address, and
@@ -37,7 +36,7 @@ import java.util.concurrent.CompletionStage;
  */
 record TransferRpcHandler(LinkMailer mails, BuyerRules buyers) {
 
-  CompletionStage<Booking> transfer(TransferTicketRequest in, CallContext call) {
+  Booking transfer(TransferTicketRequest in, CallContext call) {
     var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", call.fields());
     var seatIds = parseSeats(in.getSeatsList(), name.eventId(), call.fields());
     var language = BuyerRpcHandler.language(in.getLanguage(), call.fields());
@@ -59,47 +58,39 @@ record TransferRpcHandler(LinkMailer mails, BuyerRules buyers) {
             .setHolderId(recipient.getUserId())
             .addAllSeatIds(seatIds)
             .build();
-    return call.readAsync(name.eventId(), view -> view.previewTransfer(command))
-        .thenCompose(
-            preview -> {
-              if (preview.hasRefusal()) {
-                throw ApiErrors.refusal(preview.getRefusal());
-              }
-              var booking = preview.getDone().getBooking();
-              return TicketHolders.issueTo(booking, recipient.getUserId()) > 0
-                  ? requireSameAddress(recipient, call).thenApply(same -> booking)
-                  : send(recipient, command, call);
-            })
-        .thenCompose(
-            record ->
-                withRecipients(
-                        HolderViews.of(record, call.userId(), false).orElseThrow(), record, call)
-                    .thenCompose(booking -> buyers.withLink(booking, Optional.of(record), call)));
+    var preview = call.read(name.eventId(), view -> view.previewTransfer(command));
+    if (preview.hasRefusal()) {
+      throw ApiErrors.refusal(preview.getRefusal());
+    }
+    var record = preview.getDone().getBooking();
+    if (TicketHolders.issueTo(record, recipient.getUserId()) > 0) {
+      requireSameAddress(recipient, call);
+    } else {
+      record = send(recipient, command, call);
+    }
+    var booking =
+        withRecipients(HolderViews.of(record, call.userId(), false).orElseThrow(), record, call);
+    return buyers.withLink(booking, Optional.of(record), call);
   }
 
-  private CompletionStage<BookingRecord> send(
-      CreateRecipient recipient, TransferTickets command, CallContext call) {
+  private BookingRecord send(CreateRecipient recipient, TransferTickets command, CallContext call) {
     mails.count(call.client(), "transfer", recipient.getEmail());
     var create = DirectoryCommand.newBuilder().setCreateRecipient(recipient).build();
     var transfer = SeatCommand.newBuilder().setTransferTickets(command).build();
-    return call.proposeAsync("", Bytes.EMPTY, create)
-        .thenCompose(created -> call.proposeAsync("", transfer))
-        .thenApply(Done::getBooking);
+    call.propose("", Bytes.EMPTY, create);
+    return call.propose("", transfer).getBooking();
   }
 
-  private CompletionStage<Void> requireSameAddress(CreateRecipient recipient, CallContext call) {
-    return call.readDirectoryAsync(view -> view.user(recipient.getUserId()))
-        .thenAccept(
-            known -> {
-              if (known.isPresent() && !known.get().email().equals(recipient.getEmail())) {
-                throw ApiErrors.of(
-                    ErrorReason.REQUEST_ID_REUSED,
-                    "This request id has sent the tickets to another address.");
-              }
-            });
+  private void requireSameAddress(CreateRecipient recipient, CallContext call) {
+    var known = call.readDirectory(view -> view.user(recipient.getUserId()));
+    if (known.isPresent() && !known.get().email().equals(recipient.getEmail())) {
+      throw ApiErrors.of(
+          ErrorReason.REQUEST_ID_REUSED,
+          "This request id has sent the tickets to another address.");
+    }
   }
 
-  CompletionStage<Booking> reissue(ReissueTicketRequest in, CallContext call) {
+  Booking reissue(ReissueTicketRequest in, CallContext call) {
     var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", call.fields());
     var command =
         ReissueTickets.newBuilder()
@@ -110,8 +101,8 @@ record TransferRpcHandler(LinkMailer mails, BuyerRules buyers) {
             .setToBuyer(in.getToBuyer());
     call.checkWithRequestId();
     requireVersion(name.eventId(), call);
-    return call.proposeAsync(SeatCommand.newBuilder().setReissueTickets(command).build())
-        .thenApply(done -> HolderViews.of(done.getBooking(), call.userId(), true).orElseThrow());
+    var done = call.propose(SeatCommand.newBuilder().setReissueTickets(command).build());
+    return HolderViews.of(done.getBooking(), call.userId(), true).orElseThrow();
   }
 
   /** Sorted, so that a repeated request may name them in another order. */
@@ -125,24 +116,24 @@ record TransferRpcHandler(LinkMailer mails, BuyerRules buyers) {
   }
 
   /** Adds the addresses to which the tickets went, for a booking that was just read. */
-  CompletionStage<Booking> withRecipients(Booking booking, CallContext call) {
+  static Booking withRecipients(Booking booking, CallContext call) {
     if (booking.getTicketsList().stream().noneMatch(Ticket::getTransferred)) {
-      return CompletableFuture.completedStage(booking);
+      return booking;
     }
     var ids = ResourceNames.match(booking.getName(), "events", "bookings").orElseThrow();
-    return call.seats()
-        .groupOf(ids.get(0))
-        .readStale(view -> view.booking(ids.get(0), ids.get(1)).orElseThrow())
-        .thenCompose(record -> withRecipients(booking, record, call));
+    var record =
+        call.readStale(ids.get(0), view -> view.booking(ids.get(0), ids.get(1)).orElseThrow());
+    return withRecipients(booking, record, call);
   }
 
   /** Leaves the addresses out if they cannot be read in time. */
-  private CompletionStage<Booking> withRecipients(
-      Booking booking, BookingRecord record, CallContext call) {
+  private static Booking withRecipients(Booking booking, BookingRecord record, CallContext call) {
     var userId = call.userId();
-    return call.directory()
-        .read(view -> withRecipients(booking, record, userId, view), call.timeout().dividedBy(2))
-        .exceptionally(noLeader -> booking);
+    return awaitOrElse(
+        call.directory()
+            .read(
+                view -> withRecipients(booking, record, userId, view), call.timeout().dividedBy(2)),
+        booking);
   }
 
   private static Booking withRecipients(

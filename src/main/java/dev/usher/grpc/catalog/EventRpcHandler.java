@@ -1,7 +1,5 @@
 package dev.usher.grpc.catalog;
 
-import static dev.usher.environment.Waiting.await;
-
 import com.google.protobuf.Empty;
 import dev.usher.api.catalog.v1.CreateEventRequest;
 import dev.usher.api.catalog.v1.DeleteEventRequest;
@@ -179,7 +177,7 @@ final class EventRpcHandler {
     long nowMs = clock.millis();
     var preview = call.read(update.getEventId(), view -> view.preview(update, nowMs));
     if (preview instanceof SeatGroupView.Event event && event.row().getMoveTimeMillis() > 0) {
-      await(ticketCodes.keepOldKeysFor(event.startTimeMs(), call));
+      ticketCodes.keepOldKeysFor(event.startTimeMs(), call);
     }
   }
 

@@ -1,7 +1,5 @@
 package dev.usher.grpc.counter;
 
-import static dev.usher.environment.Waiting.await;
-
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.booking.HolderViews;
@@ -15,6 +13,6 @@ record CounterLog(TicketCodeService ticketCodes) {
   Booking change(SeatCommand.Builder command, CallContext call) {
     var done = call.propose("", command.build());
     var booking = HolderViews.of(done.getBooking(), call.userId(), true).orElseThrow();
-    return await(ticketCodes.sign(booking, call.timeout()));
+    return ticketCodes.sign(booking, call.timeout());
   }
 }

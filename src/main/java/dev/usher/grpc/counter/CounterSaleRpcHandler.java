@@ -1,7 +1,5 @@
 package dev.usher.grpc.counter;
 
-import static dev.usher.environment.Waiting.await;
-
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
 import dev.usher.api.booking.v1.Booking;
@@ -44,7 +42,7 @@ record CounterSaleRpcHandler(CounterLog log, Predicate<User> isUnproved) {
       call.fields().add("reservation", "must be a reservation of the same event");
     }
     call.check();
-    var spelled = await(SeatRequests.spell(seats, call));
+    var spelled = SeatRequests.spell(seats, call);
     var result =
         call.read(
             spelled.getEventId(),
@@ -68,7 +66,7 @@ record CounterSaleRpcHandler(CounterLog log, Predicate<User> isUnproved) {
     call.checkWithRequestId();
 
     seats.setHoldId(ResourceIds.holdId(call.userId(), call.requestKey()));
-    var spelled = await(SeatRequests.spell(seats, call));
+    var spelled = SeatRequests.spell(seats, call);
     var done = call.propose(SeatCommand.newBuilder().setHoldAtCounter(spelled).build());
     return BookingProtoMapper.hold(done.getHold());
   }
@@ -171,7 +169,7 @@ record CounterSaleRpcHandler(CounterLog log, Predicate<User> isUnproved) {
 
   private SeatCommand.Builder complete(
       SellTickets.Builder sale, CounterCustomer customer, CallContext call) {
-    sale.setSeats(await(SeatRequests.spell(sale.getSeats().toBuilder(), call)));
+    sale.setSeats(SeatRequests.spell(sale.getSeats().toBuilder(), call));
     sale.setUserId(customer.resolve(isUnproved, call)).setNoCustomer(customer.isNobody());
     return SeatCommand.newBuilder().setSellTickets(withDigest(sale));
   }

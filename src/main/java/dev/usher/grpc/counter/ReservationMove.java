@@ -1,7 +1,5 @@
 package dev.usher.grpc.counter;
 
-import static dev.usher.environment.Waiting.await;
-
 import dev.usher.booking.ResourceIds;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
@@ -50,9 +48,8 @@ record ReservationMove(BookingRecord old, ChangeReservation change, CallContext 
     ReservationFields.store(contact, sale, call);
     var customer = call.readDirectory(view -> view.user(old.getUserId()));
     if (customer.isPresent()) {
-      await(
-          ReservationLinks.passAddressOn(
-              customer.get(), old, sale.getSeats().getEventId(), sale.getBookingId(), call));
+      ReservationLinks.passAddressOn(
+          customer.get(), old, sale.getSeats().getEventId(), sale.getBookingId(), call);
     }
   }
 

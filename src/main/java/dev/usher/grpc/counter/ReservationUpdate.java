@@ -1,7 +1,5 @@
 package dev.usher.grpc.counter;
 
-import static dev.usher.environment.Waiting.await;
-
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.counter.v1.UpdateReservationRequest;
 import dev.usher.directory.AccountDirectoryView.User;
@@ -55,7 +53,7 @@ record ReservationUpdate(ReservationContact contact, String email, CallContext c
     ApiErrors.requireSupported(ReservationLinks.areOn(call));
 
     if (seats != null) {
-      change.setSeats(await(SeatRequests.spell(seats, call)));
+      change.setSeats(SeatRequests.spell(seats, call));
     }
     var found = call.read(name.eventId(), view -> view.booking(name.eventId(), name.id()));
     var old = found.orElseThrow(() -> ApiErrors.notFound(in.getName()));

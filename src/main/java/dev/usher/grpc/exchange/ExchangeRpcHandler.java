@@ -71,7 +71,7 @@ public record ExchangeRpcHandler(
             .map(paid -> TillPayment.parse(paid.getTender(), call.fields()));
     call.check();
     payment.ifPresent(paid -> terms.addAllPayments(paid.payments()).setShift(paid.findShift(call)));
-    var spelled = await(SeatRequests.spell(terms.getSeats().toBuilder(), call));
+    var spelled = SeatRequests.spell(terms.getSeats().toBuilder(), call);
     var order = new ExchangeOrder(lock, terms.setSeats(spelled).build());
     if (in.getValidateOnly()) {
       return preview(order, call);
@@ -217,9 +217,7 @@ public record ExchangeRpcHandler(
             .setOldBooking(HolderViews.of(old, call.userId(), true).orElseThrow())
             .setSums(sums(price, sold.getEventId(), old, payout));
     var signed =
-        await(
-            ticketCodes.sign(
-                HolderViews.of(sold, call.userId(), true).orElseThrow(), call.timeout()));
+        ticketCodes.sign(HolderViews.of(sold, call.userId(), true).orElseThrow(), call.timeout());
     return response.setNewBooking(signed).build();
   }
 

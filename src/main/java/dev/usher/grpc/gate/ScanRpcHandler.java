@@ -1,7 +1,5 @@
 package dev.usher.grpc.gate;
 
-import static dev.usher.environment.Waiting.await;
-
 import com.google.common.collect.Lists;
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.gate.v1.GateTicket;
@@ -93,7 +91,7 @@ final class ScanRpcHandler {
     var verification =
         scan.hasTicket()
             ? named(scan.getTicket())
-            : await(codes.verify(scan.getCode(), eventId, call.timeout()));
+            : codes.verify(scan.getCode(), eventId, call.timeout());
     var record = ScanRecord.newBuilder().setOrigin(origin(scan, isOffline));
     var scanned = scan.getCode();
     switch (verification) {

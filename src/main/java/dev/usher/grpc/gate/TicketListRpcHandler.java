@@ -92,7 +92,7 @@ final class TicketListRpcHandler {
     var tokens = new Paginator("ListGateTickets/" + eventId, 1, 1);
     // A device that cannot go on from its token gets the whole list.
     var text = tokens.window(0, syncToken, new Violations()).after();
-    var keys = call.start(() -> await(codes.list(call.timeout())));
+    var keys = call.start(() -> codes.list(call.timeout()));
     var head = head(eventId, call);
     var page = pool.run(() -> page(head, Position.parse(text, head), tokens, call));
     return page.addAllTicketKeys(await(keys).getTicketKeysList()).build();

@@ -52,7 +52,7 @@ public record OrderPdfRpcHandler(
         call.fields().limited("language", in.getLanguage(), PdfRpcHandler.MAX_LANGUAGE_LENGTH);
     var order = OrderReads.find(in.getName(), call);
     var found = read(order, language, call);
-    return await(pdfs.file(found.fileName(), printer -> printer.printOrder(found, paper)));
+    return pdfs.file(found.fileName(), printer -> printer.printOrder(found, paper));
   }
 
   private OrderPapers read(StoredOrder order, String language, CallContext call) {
@@ -89,8 +89,8 @@ public record OrderPdfRpcHandler(
             .filter(each -> OrderReads.isStaff(call) || each.userId().equals(call.userId()))
             .orElseThrow(() -> ApiErrors.notFound(in.getName()));
     var voucher = read(found, language, call);
-    return await(
-        pdfs.file(voucher.fileName(), printer -> printer.printVoucher(voucher, dedication, paper)));
+    return pdfs.file(
+        voucher.fileName(), printer -> printer.printVoucher(voucher, dedication, paper));
   }
 
   /** A link opens only the vouchers of its own booking or order. */

@@ -145,10 +145,7 @@ public final class OrderRpcHandler {
             .build();
     var basket =
         items.resolve(call.userId(), withoutCodes, expected.build(), TTL, reads.vouchers(), call);
-    var result =
-        await(
-            buyers.order(
-                how, payment.order(), call, () -> call.start(() -> place(basket, payment, call))));
+    var result = buyers.order(how, payment.order(), call, () -> place(basket, payment, call));
     return answer(id, result, call);
   }
 

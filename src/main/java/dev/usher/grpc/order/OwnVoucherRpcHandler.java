@@ -77,7 +77,7 @@ record OwnVoucherRpcHandler(
         .getTakeCreditBuilder()
         .setBooking(Exchanges.ref(name.eventId(), name.id()))
         .setUserId(OrderReads.isStaff(call) ? "" : call.userId());
-    await(CreditRpcHandler.requireRoomForCredit(call));
+    CreditRpcHandler.requireRoomForCredit(call);
     var changed = call.propose(command.build()).getBooking();
     try {
       await(new TicketTender(OrderReads.saga(call).log()).refundToVouchers(changed));

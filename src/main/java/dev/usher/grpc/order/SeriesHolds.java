@@ -259,23 +259,17 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
    * anew.
    */
   private void propose(CreateHold hold, boolean atCounter, CallContext call) {
-    var spelled = await(SeatRequests.spell(hold.toBuilder(), call));
+    var spelled = SeatRequests.spell(hold.toBuilder(), call);
     if (atCounter) {
       var command = SeatCommand.newBuilder().setHoldAtCounter(spelled).build();
       requireHeld(hold, await(call.seats().propose("", command, call.timeout())), call);
     } else {
-      await(
-          buyers.hold(
-              spelled.toBuilder(),
-              seatCount(hold),
-              call,
-              marked ->
-                  call.start(
-                      () ->
-                          requireHeld(
-                              hold,
-                              await(buyers.turns().hold("", marked, call.timeout())),
-                              call))));
+      buyers.hold(
+          spelled.toBuilder(),
+          seatCount(hold),
+          call,
+          marked ->
+              requireHeld(hold, await(buyers.turns().hold("", marked, call.timeout())), call));
     }
   }
 

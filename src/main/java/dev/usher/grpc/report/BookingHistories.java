@@ -1,6 +1,5 @@
 package dev.usher.grpc.report;
 
-import static dev.usher.environment.Waiting.await;
 import static dev.usher.grpc.report.ReportSources.buyerOf;
 
 import dev.usher.api.booking.v1.Booking;
@@ -68,7 +67,7 @@ final class BookingHistories {
         BookingHistory.newBuilder()
             .setTelephone(contact.getTelephone())
             .setNote(contact.getNote())
-            .setBooking(await(PartRefunds.add(stored.message(), call)))
+            .setBooking(PartRefunds.add(stored.message(), call))
             .setBuyer(people.of(booking, buyerOf(booking)));
     if (!Orders.isOrder(name.eventId())) {
       history.setEvent(stored.event());

@@ -1,6 +1,5 @@
 package dev.usher.grpc.report;
 
-import static dev.usher.environment.Waiting.await;
 import static dev.usher.grpc.report.ReportSources.buyerOf;
 import static dev.usher.grpc.report.ReportSources.read;
 import static dev.usher.grpc.report.ReportSources.readAgain;
@@ -104,7 +103,7 @@ public final class BookingSearch {
     call.check();
     var hits = new ArrayList<Hit>();
     hits.addAll(byCode(query, call));
-    for (var old : await(new OldCodeLookup(sources.seats()).findAll(query, call.timeout()))) {
+    for (var old : new OldCodeLookup(sources.seats()).findAll(query, call.timeout())) {
       hits.addAll(byId(old.eventId(), old.bookingId(), Match.MATCH_TICKET_CODE, call));
     }
     hits.addAll(byName(query, call));
@@ -168,7 +167,8 @@ public final class BookingSearch {
     if (query.length() < MIN_CODE_LENGTH) {
       return List.of();
     }
-    return await(codes.findGenuine(query, call.timeout()))
+    return codes
+        .findGenuine(query, call.timeout())
         .map(code -> byId(code.eventId(), code.bookingId(), Match.MATCH_TICKET_CODE, call))
         .orElse(List.of());
   }

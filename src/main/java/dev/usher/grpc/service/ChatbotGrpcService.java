@@ -144,7 +144,7 @@ final class ChatbotGrpcService {
                 in.getEventIsNew(),
                 code,
                 buyers.bind(call) ? allowance(guestSeats, call) : null);
-    await(rules.admitCode(code, call));
+    rules.admitCode(code, call);
     var reply = await(chats.send(turn.apply(0), call.timeout()));
     if (buyers.bind(call) && seatsWanted(reply) > 0) {
       reply = sendWithSeats(turn, seatsWanted(reply), call);

@@ -451,7 +451,7 @@ public final class EdgeFixture implements AutoCloseable {
   public PapersReader papers() {
     var codes = new TicketCodeService(directory, seats, new SecureRandom());
     return new PapersReader(
-        codes::codes,
+        codes.signerOn(Environment.system()),
         new LetterheadLogo(Uploads.inThisProcess(), InstantSource.system()),
         TestInbox.HOUSE,
         WEB.timeZone());
