@@ -1,5 +1,8 @@
 package dev.usher.grpc.account;
 
+import static dev.usher.environment.Waiting.await;
+
+import com.google.common.collect.Lists;
 import dev.usher.auth.AuthActorMessages.Principal;
 import dev.usher.auth.Role;
 import dev.usher.auth.link.LinkSigner;
@@ -65,31 +68,35 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory)
   public CompletionStage<CallContext> identify(CallContext call, String token, String name) {
     var ids = BOOKING_NAME.matcher(name);
     if (token.isEmpty()) {
-      return ids.matches()
-          ? byAddress(call, eventOf(ids), ids.group(2))
-          : CompletableFuture.completedStage(call);
+      var email = confirmedAddress(call);
+      // Staff reach every booking, and act as themselves.
+      return !ids.matches()
+              || email.isEmpty()
+              || call.has(Role.BOX_OFFICE)
+              || call.has(Role.FINANCE)
+          ? CompletableFuture.completedStage(call)
+          : call.start(() -> byAddress(call, email.get(), eventOf(ids), ids.group(2)));
     }
     if (!ids.matches() || token.length() > MAX_TOKEN_LENGTH) {
       throw ApiErrors.of(
           ErrorReason.LINK_INVALID, "This is not the link of a booking; copy all of it.");
     }
-    return read(eventOf(ids), ids.group(2), call)
-        .thenCompose(
-            booking ->
-                call.readDirectoryAsync(
-                    view ->
-                        LinkSigner.of(view)
-                            .flatMap(
-                                signer -> signer.checkBookingToken(token, booking, view::user))))
-        .thenApply(
-            user ->
-                as(
-                    user.orElseThrow(
-                        () ->
-                            ApiErrors.of(
-                                ErrorReason.LINK_INVALID,
-                                "This link is incomplete or no longer valid; ask for a new one.")),
-                    call));
+    return call.start(() -> byLink(call, token, eventOf(ids), ids.group(2)));
+  }
+
+  private CallContext byLink(CallContext call, String token, String eventId, String bookingId) {
+    var booking = read(eventId, bookingId, call);
+    var user =
+        call.readDirectory(
+            view ->
+                LinkSigner.of(view)
+                    .flatMap(signer -> signer.checkBookingToken(token, booking, view::user)));
+    if (user.isEmpty()) {
+      throw ApiErrors.of(
+          ErrorReason.LINK_INVALID,
+          "This link is incomplete or no longer valid; ask for a new one.");
+    }
+    return as(user.get(), call);
   }
 
   private static String eventOf(Matcher ids) {
@@ -97,53 +104,28 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory)
   }
 
   /** With only its ids if there is none, as while its payment is unfinished. */
-  private CompletionStage<BookingRecord> read(String eventId, String bookingId, CallContext call) {
-    return call.readAsync(
+  private BookingRecord read(String eventId, String bookingId, CallContext call) {
+    var found =
+        call.read(
             eventId,
             view ->
                 Orders.isOrder(eventId)
                     ? view.orders().find(bookingId).map(StoredOrder::record)
-                    : view.booking(eventId, bookingId))
-        .thenApply(
-            found ->
-                found.orElseGet(
-                    () ->
-                        BookingRecord.newBuilder()
-                            .setEventId(eventId)
-                            .setBookingId(bookingId)
-                            .build()));
+                    : view.booking(eventId, bookingId));
+    return found.orElseGet(
+        () -> BookingRecord.newBuilder().setEventId(eventId).setBookingId(bookingId).build());
   }
 
-  private CompletionStage<CallContext> byAddress(
-      CallContext call, String eventId, String bookingId) {
-    var email = confirmedAddress(call).orElse(null);
-    // They reach every booking, and act as themselves.
-    if (email == null || call.has(Role.BOX_OFFICE) || call.has(Role.FINANCE)) {
-      return CompletableFuture.completedStage(call);
+  private CallContext byAddress(CallContext call, String email, String eventId, String bookingId) {
+    var users = directory.replica();
+    if (await(users.readStale(view -> view.guestsByEmail(email).findAny().isEmpty()))) {
+      return call;
     }
-    return directory
-        .replica()
-        .readStale(view -> view.guestsByEmail(email).findAny().isPresent())
-        .thenCompose(
-            hasGuests ->
-                !hasGuests
-                    ? CompletableFuture.completedStage(call)
-                    : read(eventId, bookingId, call)
-                        .thenCompose(
-                            booking ->
-                                directory
-                                    .replica()
-                                    .readStale(
-                                        view ->
-                                            view.user(booking.getUserId())
-                                                .filter(
-                                                    buyer ->
-                                                        isGuestBooking(
-                                                            buyer,
-                                                            Exchanges.refOf(booking),
-                                                            email,
-                                                            call))))
-                        .thenApply(buyer -> buyer.map(user -> as(user, call)).orElse(call)));
+    var booking = read(eventId, bookingId, call);
+    return await(users.readStale(view -> view.user(booking.getUserId())))
+        .filter(buyer -> isGuestBooking(buyer, Exchanges.refOf(booking), email, call))
+        .map(buyer -> as(buyer, call))
+        .orElse(call);
   }
 
   private static CallContext as(User user, CallContext call) {
@@ -172,7 +154,7 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory)
    * The page of a query among the bookings that guests have made with the caller's confirmed
    * address.
    */
-  public CompletionStage<List<UserBooking>> ofGuests(UserBookingsQuery page, CallContext call) {
+  public List<UserBooking> ofGuests(UserBookingsQuery page, CallContext call) {
     return ofGuests(
         (view, guest) ->
             view
@@ -192,7 +174,7 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory)
    *
    * @param source that booking or order, whose address counts
    */
-  public <T> CompletionStage<List<T>> ofGuests(
+  public <T> List<T> ofGuests(
       BiFunction<SeatGroupView, User, Stream<T>> query,
       Function<T, BookingRef> source,
       Comparator<T> order,
@@ -200,70 +182,58 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory)
       CallContext call) {
     var email = confirmedAddress(call).orElse(null);
     if (email == null) {
-      return CompletableFuture.completedStage(List.of());
+      return List.of();
     }
-    return directory
-        .replica()
-        .readStale(view -> view.guestsByEmail(email).limit(MAX_GUESTS).toList())
-        .thenCompose(
-            guests ->
-                first(
-                    guests,
-                    (view, guest) ->
-                        query
-                            .apply(view, guest)
-                            .filter(
-                                found -> isGuestBooking(guest, source.apply(found), email, call)),
-                    order,
-                    limit,
-                    call.timeout()));
+    var guests =
+        await(
+            directory
+                .replica()
+                .readStale(view -> view.guestsByEmail(email).limit(MAX_GUESTS).toList()));
+    return first(
+        guests,
+        (view, guest) ->
+            query
+                .apply(view, guest)
+                .filter(found -> isGuestBooking(guest, source.apply(found), email, call)),
+        order,
+        limit,
+        call.timeout());
   }
 
   /** The first of what a query finds for these users in all seat groups. */
-  <T> CompletionStage<List<T>> first(
+  <T> List<T> first(
       List<User> users,
       BiFunction<SeatGroupView, User, Stream<T>> query,
       Comparator<T> order,
       int limit,
       Duration timeout) {
-    CompletionStage<List<T>> all = CompletableFuture.completedStage(List.of());
-    for (int i = 0; i < users.size(); i += USERS_PER_READ) {
-      var part = users.subList(i, Math.min(users.size(), i + USERS_PER_READ));
-      all =
-          all.thenCompose(
-              before ->
-                  seats
-                      .readAll(
-                          view -> part.stream().flatMap(user -> query.apply(view, user)).toList(),
-                          order,
-                          timeout)
-                      .thenApply(
-                          found ->
-                              Stream.concat(before.stream(), found.stream())
-                                  .sorted(order)
-                                  .limit(limit)
-                                  .toList()));
+    List<T> first = List.of();
+    for (var part : Lists.partition(users, USERS_PER_READ)) {
+      Function<SeatGroupView, List<T>> ofPart =
+          view -> part.stream().flatMap(user -> query.apply(view, user)).toList();
+      var found = await(seats.readAll(ofPart, order, timeout));
+      first = Stream.concat(first.stream(), found.stream()).sorted(order).limit(limit).toList();
     }
-    return all;
+    return first;
   }
 
   /**
    * The bookings, unfinished payments, orders and coming parts that stay at their address if the
    * caller is a guest, and gives this one.
    */
-  CompletionStage<List<String>> keptBookings(CallContext call, String email) {
+  List<String> keptBookings(CallContext call, String email) {
     var guest = call.user().filter(user -> user.guest() && !user.email().isEmpty()).orElse(null);
     if (guest == null
         || email.isEmpty()
         || email.equals(guest.email())
         || !ClusterFeature.PROVED_ADDRESSES.isOn(directory.replica())) {
-      return CompletableFuture.completedStage(List.of());
+      return List.of();
     }
     // One more than there is room for, so that the log refuses instead of leaving some out.
     var query =
         UserBookingsQuery.newest(
             guest.userId(), AccountDirectoryLimits.MAX_BOOKING_ADDRESSES_PER_USER + 1);
-    return call.readAllAsync(
+    return call.readAll(
         view ->
             purchases(view, query)
                 .map(ref -> User.bookingKey(ref.getEventId(), ref.getBookingId()))

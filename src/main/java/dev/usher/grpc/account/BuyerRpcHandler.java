@@ -29,8 +29,6 @@ import dev.usher.text.InvalidTextException;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.regex.Pattern;
 
 /** Guests, sign-up, addresses, and the calls that take the token of a mailed link. */
@@ -61,18 +59,18 @@ public final class BuyerRpcHandler {
     return buyerLimits.countAccount(call);
   }
 
-  public CompletionStage<Session> createGuest(CreateGuestSessionRequest in, CallContext call) {
+  public Session createGuest(CreateGuestSessionRequest in, CallContext call) {
     var language = language(in.getLanguage(), call.fields());
     call.check();
     links.requireAvailable();
-    return auth.request(
-        LoggedIn.class,
-        replyTo -> new AuthActorMessages.CreateGuest(language, call.timeout(), replyTo),
-        call,
-        UserMapper::newSession);
+    return UserMapper.newSession(
+        auth.request(
+            LoggedIn.class,
+            replyTo -> new AuthActorMessages.CreateGuest(language, call.timeout(), replyTo),
+            call));
   }
 
-  public CompletionStage<Session> signUp(SignUpRequest in, CallContext call) {
+  public Session signUp(SignUpRequest in, CallContext call) {
     call.fields().required("password", in.getPassword(), MAX_PASSWORD_LENGTH);
     var name = call.fields().optionalName("display_name", in.getDisplayName(), MAX_NAME_LENGTH);
     var language = language(in.getLanguage(), call.fields());
@@ -80,32 +78,26 @@ public final class BuyerRpcHandler {
     var email = email(in.getEmail());
     var guestId = call.isGuest() ? Optional.of(call.userId()) : Optional.<String>empty();
     var origin = countAccount(call);
-    return contact(email, language, in.getPassword(), false, call)
-        .thenCompose(
-            contact ->
-                auth.request(
-                    LoggedIn.class,
-                    replyTo ->
-                        new AuthActorMessages.SignUp(
-                            contact, name, guestId, origin, call.timeout(), replyTo),
-                    call,
-                    created -> {
-                      links.offerConfirmation(created.user(), call);
-                      return UserMapper.newSession(created);
-                    }));
+    var contact = contact(email, language, in.getPassword(), false, call);
+    var created =
+        auth.request(
+            LoggedIn.class,
+            replyTo ->
+                new AuthActorMessages.SignUp(
+                    contact, name, guestId, origin, call.timeout(), replyTo),
+            call);
+    links.offerConfirmation(created.user(), call);
+    return UserMapper.newSession(created);
   }
 
-  private CompletionStage<AuthActorMessages.Contact> contact(
+  private AuthActorMessages.Contact contact(
       String email, String language, String password, boolean byStaff, CallContext call) {
-    return bookings
-        .keptBookings(call, byStaff ? "" : email)
-        .thenApply(
-            kept ->
-                new AuthActorMessages.Contact(
-                    email, language, new Secret(password), call.client().ip(), kept));
+    var kept = bookings.keptBookings(call, byStaff ? "" : email);
+    return new AuthActorMessages.Contact(
+        email, language, new Secret(password), call.client().ip(), kept);
   }
 
-  public CompletionStage<User> updateContact(UpdateContactRequest in, CallContext call) {
+  public User updateContact(UpdateContactRequest in, CallContext call) {
     var userId = userOrGuestId(in.getName(), call);
     var language = language(in.getLanguage(), call.fields());
     call.fields().limited("password", in.getPassword(), MAX_PASSWORD_LENGTH);
@@ -127,21 +119,17 @@ public final class BuyerRpcHandler {
     if (needsPassword) {
       countLogin(call);
     }
-    return contact(email, language, in.getPassword(), byStaff, call)
-        .thenCompose(
-            contact ->
-                auth.request(
-                    AuthActorMessages.ContactChanged.class,
-                    replyTo ->
-                        new AuthActorMessages.SetContact(
-                            userId, contact, byStaff, call.timeout(), replyTo),
-                    call,
-                    changed -> {
-                      if (changed.hasNewEmail()) {
-                        mailNewAddress(changed.user(), byStaff, call);
-                      }
-                      return UserMapper.user(changed.user());
-                    }));
+    var contact = contact(email, language, in.getPassword(), byStaff, call);
+    var changed =
+        auth.request(
+            AuthActorMessages.ContactChanged.class,
+            replyTo ->
+                new AuthActorMessages.SetContact(userId, contact, byStaff, call.timeout(), replyTo),
+            call);
+    if (changed.hasNewEmail()) {
+      mailNewAddress(changed.user(), byStaff, call);
+    }
+    return UserMapper.user(changed.user());
   }
 
   private void mailNewAddress(AccountDirectoryView.User user, boolean byStaff, CallContext call) {
@@ -171,18 +159,18 @@ public final class BuyerRpcHandler {
    *
    * @param password absent if the caller checks it afterwards
    */
-  public CompletionStage<Void> proveOwner(
-      Optional<String> password, String totpCode, CallContext call) {
+  public void proveOwner(Optional<String> password, String totpCode, CallContext call) {
     call.fields().limited("password", password.orElse(""), MAX_PASSWORD_LENGTH);
     call.fields().limited("totp_code", totpCode, MAX_CODE_LENGTH);
     call.check();
     if (call.isGuest() || call.principal().apiKey().isPresent()) {
-      return CompletableFuture.completedStage(null);
+      return;
     }
     if (!password.orElse("").isEmpty()) {
       countLogin(call);
     }
-    return auth.<AuthActorMessages.AccountReply>ask(
+    var reply =
+        auth.<AuthActorMessages.AccountReply>ask(
             replyTo ->
                 new AuthActorMessages.ProveOwner(
                     call.principal(),
@@ -191,19 +179,13 @@ public final class BuyerRpcHandler {
                     call.client().ip(),
                     call.timeout(),
                     replyTo),
-            call.timeout())
-        .thenAccept(
-            reply -> {
-              if (reply instanceof AuthActorMessages.Refused refused) {
-                throw refused.reason().equals(ErrorReason.FIELD_INVALID.name())
-                    ? ApiErrors.invalidField(
-                        ErrorReason.FIELD_INVALID,
-                        "password",
-                        refused.message(),
-                        ViolationCode.REQUIRED)
-                    : AuthClient.error(refused);
-              }
-            });
+            call.timeout());
+    if (reply instanceof AuthActorMessages.Refused refused) {
+      throw refused.reason().equals(ErrorReason.FIELD_INVALID.name())
+          ? ApiErrors.invalidField(
+              ErrorReason.FIELD_INVALID, "password", refused.message(), ViolationCode.REQUIRED)
+          : AuthClient.error(refused);
+    }
   }
 
   /**
@@ -219,28 +201,28 @@ public final class BuyerRpcHandler {
     return userId;
   }
 
-  public CompletionStage<Empty> confirmEmail(ConfirmEmailRequest in, CallContext call) {
+  public Empty confirmEmail(ConfirmEmailRequest in, CallContext call) {
     var token = token(in.getToken(), call.fields());
     call.check();
     var callerId = call.caller().map(AuthActorMessages.Principal::userId).orElse("");
-    return auth.request(
-        AuthActorMessages.ContactChanged.class,
-        replyTo -> new AuthActorMessages.ConfirmEmail(token, callerId, call.timeout(), replyTo),
-        call,
-        confirmed -> {
-          if (confirmed.hasNewEmail()) {
-            limits.guests().addressConfirmed(call.client());
-          }
-          return Empty.getDefaultInstance();
-        });
+    var confirmed =
+        auth.request(
+            AuthActorMessages.ContactChanged.class,
+            replyTo -> new AuthActorMessages.ConfirmEmail(token, callerId, call.timeout(), replyTo),
+            call);
+    if (confirmed.hasNewEmail()) {
+      limits.guests().addressConfirmed(call.client());
+    }
+    return Empty.getDefaultInstance();
   }
 
-  public CompletionStage<Session> recover(RecoverAccountRequest in, CallContext call) {
+  public Session recover(RecoverAccountRequest in, CallContext call) {
     var token = token(in.getToken(), call.fields());
     call.fields().required("new_password", in.getNewPassword(), MAX_PASSWORD_LENGTH);
     call.fields().limited("totp_code", in.getTotpCode(), MAX_CODE_LENGTH);
     call.check();
-    return auth.request(
+    var created =
+        auth.request(
             LoggedIn.class,
             replyTo ->
                 new AuthActorMessages.RecoverAccount(
@@ -249,49 +231,39 @@ public final class BuyerRpcHandler {
                     new Secret(in.getTotpCode()),
                     call.timeout(),
                     replyTo),
-            call,
-            created -> {
-              links.notify(created.user(), AccountMails.Change.PASSWORD, call);
-              links.offerNewLinks(created.user().userId(), call);
-              return created;
-            })
-        .thenCompose(created -> withHoldsOfGuest(created, call));
+            call);
+    links.notify(created.user(), AccountMails.Change.PASSWORD, call);
+    links.offerNewLinks(created.user().userId(), call);
+    return withHoldsOfGuest(created, call);
   }
 
   /**
    * Passes the holds of a guest who has logged in to the account. If that fails so does the login,
    * and the caller is still the guest.
    */
-  public CompletionStage<Session> withHoldsOfGuest(LoggedIn created, CallContext call) {
+  public Session withHoldsOfGuest(LoggedIn created, CallContext call) {
     var session = UserMapper.newSession(created);
     if (!call.isGuest() || !created.user().roles().contains(Role.CUSTOMER.name())) {
-      return CompletableFuture.completedStage(session);
+      return session;
     }
     var adopt =
         AdoptHolds.newBuilder()
             .setGuestId(call.userId())
             .setUserId(created.user().userId())
-            .setStayInShare(buyerLimits.bind(call.client(), created.user()))
-            .build();
-    return call.readAllAsync(
+            .setStayInShare(buyerLimits.bind(call.client(), created.user()));
+    var eventIds =
+        call.readAll(
             view ->
                 view.holdsOf(call.userId()).stream()
                     .map(live -> live.hold().getEventId())
                     .distinct()
                     .toList(),
-            Comparator.<String>naturalOrder())
-        .thenCompose(
-            eventIds ->
-                CompletableFuture.allOf(
-                    eventIds.stream()
-                        .map(id -> adopt(adopt.toBuilder().setEventId(id).build(), call))
-                        .toArray(CompletableFuture[]::new)))
-        .thenApply(adopted -> session);
-  }
-
-  private CompletableFuture<?> adopt(AdoptHolds command, CallContext call) {
-    return call.proposeAsync("", SeatCommand.newBuilder().setAdoptHolds(command).build())
-        .toCompletableFuture();
+            Comparator.<String>naturalOrder());
+    call.proposeAll(
+        eventIds.stream()
+            .map(id -> SeatCommand.newBuilder().setAdoptHolds(adopt.setEventId(id)).build())
+            .toList());
+    return session;
   }
 
   private static Secret token(String given, Violations violations) {

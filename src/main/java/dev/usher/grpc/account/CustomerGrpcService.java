@@ -1,5 +1,7 @@
 package dev.usher.grpc.account;
 
+import static dev.usher.environment.Waiting.awaitAll;
+
 import dev.usher.api.customer.v1.CustomerServiceGrpc;
 import dev.usher.api.customer.v1.ImportCustomersRequest;
 import dev.usher.api.customer.v1.ImportCustomersResponse;
@@ -22,8 +24,6 @@ import java.security.SecureRandom;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 
 /** Creates customers' accounts in bulk. */
 public final class CustomerGrpcService {
@@ -38,20 +38,17 @@ public final class CustomerGrpcService {
   }
 
   public void register(RpcRegistry rpcs) {
-    rpcs.unaryAsync(CustomerServiceGrpc.getImportCustomersMethod(), this::importCustomers);
+    rpcs.unary(CustomerServiceGrpc.getImportCustomersMethod(), this::importCustomers);
   }
 
-  private CompletionStage<ImportCustomersResponse> importCustomers(
-      ImportCustomersRequest in, CallContext call) {
+  private ImportCustomersResponse importCustomers(ImportCustomersRequest in, CallContext call) {
     var customers = parse(in, call);
     ApiErrors.requireSupported(ClusterFeature.GUESTS.isOn(directory.replica()));
     var all =
         customers.stream()
             .map(customer -> accounts.create(customer, in.getCreateSessions(), call.timeout()))
-            .map(CompletionStage::toCompletableFuture)
             .toList();
-    return CompletableFuture.allOf(all.toArray(CompletableFuture[]::new))
-        .thenApply(done -> response(all.stream().map(CompletableFuture::join).toList()));
+    return response(awaitAll(all));
   }
 
   private static Collection<NewCustomer> parse(ImportCustomersRequest in, CallContext call) {

@@ -1,5 +1,7 @@
 package dev.usher.grpc.account;
 
+import static dev.usher.environment.Waiting.await;
+
 import com.google.protobuf.Empty;
 import dev.usher.api.auth.v1.SendBookingLinksRequest;
 import dev.usher.api.auth.v1.SendPasswordLinkRequest;
@@ -42,6 +44,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -127,7 +130,7 @@ public final class LinkMailer {
     }
   }
 
-  public CompletionStage<Empty> sendInvitation(
+  public Empty sendInvitation(
       AccountMails.Addressee to,
       SeatGroupView.Event event,
       WaitlistTokens.Invitation invitation,
@@ -147,7 +150,7 @@ public final class LinkMailer {
         });
   }
 
-  CompletionStage<Empty> sendConsentLink(ConsentTick tick, String language, CallContext call) {
+  Empty sendConsentLink(ConsentTick tick, String language, CallContext call) {
     var to = new AccountMails.Addressee(mailbox(tick.getEmail()), language);
     return start(
         call,
@@ -179,10 +182,10 @@ public final class LinkMailer {
             });
   }
 
-  public CompletionStage<Empty> sendConfirmation(CallContext call) {
+  public Empty sendConfirmation(CallContext call) {
     var user = call.user().orElseThrow();
     return user.emailConfirmed()
-        ? ACCEPTED
+        ? Empty.getDefaultInstance()
         : start(call, "confirm", user.email(), signer -> confirm(signer, user));
   }
 
@@ -231,26 +234,17 @@ public final class LinkMailer {
     if (!provesAddresses()) {
       return;
     }
-    offer(
-        "links",
-        signer ->
-            directory
-                .read(view -> view.user(userId), TIMEOUT)
-                .thenCompose(
-                    found ->
-                        found.isEmpty()
-                            ? CompletableFuture.<Void>completedStage(null)
-                            : upcoming(List.of(found.get()), found.get().email())
-                                .thenAccept(
-                                    upcoming -> {
-                                      if (!upcoming.isEmpty()
-                                          && mayMail(found.get(), "links", call)) {
-                                        var unused =
-                                            mails.newLinks(
-                                                addressee(found.get(), ""),
-                                                describe(upcoming, signer));
-                                      }
-                                    })));
+    offer("links", inBackground(call, signer -> mailNewLinks(userId, signer, call)));
+  }
+
+  private void mailNewLinks(String userId, LinkSigner signer, CallContext call) {
+    var user = await(directory.read(view -> view.user(userId), TIMEOUT)).orElse(null);
+    if (user != null) {
+      var found = upcoming(List.of(user), user.email());
+      if (!found.isEmpty() && mayMail(user, "links", call)) {
+        var unused = mails.newLinks(addressee(user, ""), describe(found, signer));
+      }
+    }
   }
 
   /**
@@ -264,7 +258,7 @@ public final class LinkMailer {
         .isEmpty();
   }
 
-  public CompletionStage<Empty> sendPasswordLink(SendPasswordLinkRequest in, CallContext call) {
+  public Empty sendPasswordLink(SendPasswordLinkRequest in, CallContext call) {
     var language = language(in.getLanguage());
     var email = BuyerRpcHandler.email(in.getEmail());
     var purpose = Purpose.RESET_PASSWORD;
@@ -294,39 +288,36 @@ public final class LinkMailer {
         && (user.emailConfirmed() || user.roles().equals(Set.of(Role.CUSTOMER.name())));
   }
 
-  public CompletionStage<Empty> sendBookingLinks(SendBookingLinksRequest in, CallContext call) {
+  public Empty sendBookingLinks(SendBookingLinksRequest in, CallContext call) {
     var language = language(in.getLanguage());
     var email = BuyerRpcHandler.email(in.getEmail());
+    Function<AccountDirectoryView, List<User>> owners =
+        view ->
+            Stream.concat(
+                    CredentialFormat.account(view, in.getEmail()).stream(),
+                    view.guestsByEmail(email).limit(BookingAccess.MAX_GUESTS))
+                .filter(user -> !user.account().getDisabled())
+                .distinct()
+                .toList();
     return start(
         call,
         "find",
         email,
-        signer ->
-            directory
-                .read(
-                    view ->
-                        Stream.concat(
-                                CredentialFormat.account(view, in.getEmail()).stream(),
-                                view.guestsByEmail(email).limit(BookingAccess.MAX_GUESTS))
-                            .filter(user -> !user.account().getDisabled())
-                            .distinct()
-                            .toList(),
-                    TIMEOUT)
-                .thenCompose(users -> upcoming(users, email))
-                .thenAccept(
-                    found -> {
-                      if (!found.isEmpty()) {
-                        var to =
-                            new AccountMails.Addressee(
-                                email,
-                                language.isEmpty() ? found.getFirst().user().language() : language);
-                        var unused = mails.findMyTickets(to, describe(found, signer));
-                      }
-                    }));
+        inBackground(
+            call,
+            signer -> {
+              var found = upcoming(await(directory.read(owners, TIMEOUT)), email);
+              if (!found.isEmpty()) {
+                var to =
+                    new AccountMails.Addressee(
+                        email, language.isEmpty() ? found.getFirst().user().language() : language);
+                var unused = mails.findMyTickets(to, describe(found, signer));
+              }
+            }));
   }
 
   /** Those of these users' bookings that go to this address. */
-  private CompletionStage<List<Upcoming>> upcoming(List<User> users, String email) {
+  private List<Upcoming> upcoming(List<User> users, String email) {
     long fromMs = clock.millis() - AFTER_START.toMillis();
     var wanted = mailbox(email);
     return bookings.first(
@@ -394,14 +385,25 @@ public final class LinkMailer {
   }
 
   /** Checks the limits, and starts the work without waiting for it. */
-  private CompletionStage<Empty> start(
+  private Empty start(
       CallContext call, String kind, String email, Function<LinkSigner, CompletionStage<?>> work) {
     requireAvailable();
     count(call.client(), kind, email);
     if (!tryStart(kind, work)) {
       throw ApiErrors.overloaded();
     }
-    return ACCEPTED;
+    return Empty.getDefaultInstance();
+  }
+
+  /** For work that waits, which the call's own thread must not do. */
+  private static Function<LinkSigner, CompletionStage<?>> inBackground(
+      CallContext call, Consumer<LinkSigner> work) {
+    return signer ->
+        call.start(
+            () -> {
+              work.accept(signer);
+              return Empty.getDefaultInstance();
+            });
   }
 
   /** For a call that succeeds without its mail. */

@@ -1,5 +1,7 @@
 package dev.usher.grpc.account;
 
+import static dev.usher.environment.Waiting.await;
+
 import com.google.protobuf.Empty;
 import com.google.protobuf.Message;
 import dev.usher.api.newsletter.v1.ConfirmConsentRequest;
@@ -27,7 +29,6 @@ import dev.usher.replica.statemachine.StateDigest;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
@@ -40,55 +41,52 @@ public record NewsletterGrpcService(LinkMailer links, LinkSigners signers, Insta
   private record Known(HouseSettings house, Optional<ConsentRecord> consent) {}
 
   public void register(RpcRegistry rpcs) {
-    rpcs.unaryAsync(NewsletterServiceGrpc.getGiveConsentMethod(), this::give);
-    rpcs.unaryAsync(NewsletterServiceGrpc.getConfirmConsentMethod(), this::confirm);
-    rpcs.unaryAsync(
-        NewsletterServiceGrpc.getGetConsentMethod(), (in, call) -> get(in.getEmail(), call));
-    rpcs.unaryAsync(NewsletterServiceGrpc.getWithdrawConsentMethod(), this::withdraw);
-    rpcs.unaryAsync(NewsletterServiceGrpc.getWithdrawConsentByLinkMethod(), this::withdrawByLink);
+    rpcs.unary(NewsletterServiceGrpc.getGiveConsentMethod(), this::give);
+    rpcs.unary(NewsletterServiceGrpc.getConfirmConsentMethod(), this::confirm);
+    rpcs.unary(NewsletterServiceGrpc.getGetConsentMethod(), (in, call) -> get(in.getEmail(), call));
+    rpcs.unary(NewsletterServiceGrpc.getWithdrawConsentMethod(), this::withdraw);
+    rpcs.unary(NewsletterServiceGrpc.getWithdrawConsentByLinkMethod(), this::withdrawByLink);
   }
 
-  private CompletionStage<Consent> give(GiveConsentRequest in, CallContext call) {
+  private Consent give(GiveConsentRequest in, CallContext call) {
     var command = shown(in.getWording(), in.getLanguage(), call);
     call.checkWithRequestId();
     var user = call.user().orElse(null);
     if (user == null || user.email().isEmpty()) {
       throw ApiErrors.of(ErrorReason.EMAIL_REQUIRED, "Give an address with UpdateContact first.");
     }
-    return tokens(call)
-        .thenCompose(
-            exist ->
-                call.readDirectoryAsync(
-                    view -> new Known(view.house(), view.consents().find(user.email()))))
-        .thenCompose(
-            known -> {
-              if (known.house().current().getNewsletterWording().isEmpty()) {
-                throw ApiErrors.of(ErrorReason.RESOURCE_NOT_FOUND, "This house has no newsletter.");
-              }
-              command
-                  .getTickBuilder()
-                  .setEmail(user.email())
-                  .setUserId(user.userId())
-                  .setTimeMillis(clock.millis())
-                  .setWithdrawTimeMillis(
-                      known.consent().map(ConsentRecord::getWithdrawTimeMillis).orElse(0L));
-              // A buyer has left the checkout by now, so the link's page shows a changed wording.
-              boolean asksAgain =
-                  links.isAvailable()
-                      && !known.house().isNewsletterWording(in.getWording(), command.getLanguage());
-              return user.emailConfirmed() && !asksAgain
-                  ? record(call.requestKey(), in, command, call)
-                  : links
-                      .sendConsentLink(command.getTick(), command.getLanguage(), call)
-                      .thenApply(sent -> LINK_SENT);
-            });
+    tokens(call); // creates the secret that signs the link to withdraw
+    var known =
+        call.readDirectory(view -> new Known(view.house(), view.consents().find(user.email())));
+    if (known.house().current().getNewsletterWording().isEmpty()) {
+      throw ApiErrors.of(ErrorReason.RESOURCE_NOT_FOUND, "This house has no newsletter.");
+    }
+    command
+        .getTickBuilder()
+        .setEmail(user.email())
+        .setUserId(user.userId())
+        .setTimeMillis(clock.millis())
+        .setWithdrawTimeMillis(
+            known.consent().map(ConsentRecord::getWithdrawTimeMillis).orElse(0L));
+    // A buyer has left the checkout by now, so the link's page shows a changed wording.
+    boolean asksAgain =
+        links.isAvailable()
+            && !known.house().isNewsletterWording(in.getWording(), command.getLanguage());
+    if (user.emailConfirmed() && !asksAgain) {
+      return record(call.requestKey(), in, command, call);
+    }
+    links.sendConsentLink(command.getTick(), command.getLanguage(), call);
+    return LINK_SENT;
   }
 
-  private CompletionStage<Consent> confirm(ConfirmConsentRequest in, CallContext call) {
+  private Consent confirm(ConfirmConsentRequest in, CallContext call) {
     var command = shown(in.getWording(), in.getLanguage(), call).setByLink(true);
-    return open(
-            in.getToken(), (tokens, token) -> tokens.checkConfirmation(token, clock.millis()), call)
-        .thenCompose(tick -> record("", in, command.setTick(tick), call));
+    var tick =
+        open(
+            in.getToken(),
+            (tokens, token) -> tokens.checkConfirmation(token, clock.millis()),
+            call);
+    return record("", in, command.setTick(tick), call);
   }
 
   private static RecordConsent.Builder shown(String wording, String language, CallContext call) {
@@ -98,17 +96,17 @@ public record NewsletterGrpcService(LinkMailer links, LinkSigners signers, Insta
         .setLanguage(BuyerRpcHandler.language(language, call.fields()));
   }
 
-  private static CompletionStage<Consent> record(
+  private static Consent record(
       String key, Message in, RecordConsent.Builder command, CallContext call) {
     var email = command.getTick().getEmail();
-    return call.proposeAsync(
-            key,
-            new StateDigest().add(in).finish(),
-            DirectoryCommand.newBuilder().setRecordConsent(command).build())
-        .thenCompose(applied -> ApiErrors.readBack(read(all -> all.find(email), call)));
+    call.propose(
+        key,
+        new StateDigest().add(in).finish(),
+        DirectoryCommand.newBuilder().setRecordConsent(command).build());
+    return ApiErrors.readBack(() -> read(all -> all.find(email), call));
   }
 
-  private static CompletionStage<Consent> get(String typedEmail, CallContext call) {
+  private static Consent get(String typedEmail, CallContext call) {
     if (typedEmail.isEmpty()) {
       return read(all -> call.user().flatMap(all::of), call);
     }
@@ -122,9 +120,9 @@ public record NewsletterGrpcService(LinkMailer links, LinkSigners signers, Insta
     return read(all -> all.find(email), call);
   }
 
-  private static CompletionStage<Consent> read(
+  private static Consent read(
       Function<ConsentView, Optional<ConsentRecord>> query, CallContext call) {
-    return call.readDirectoryAsync(
+    return call.readDirectory(
         view ->
             query
                 .apply(view.consents())
@@ -132,27 +130,23 @@ public record NewsletterGrpcService(LinkMailer links, LinkSigners signers, Insta
                 .orElse(Consent.getDefaultInstance()));
   }
 
-  private CompletionStage<Consent> withdraw(WithdrawConsentRequest in, CallContext call) {
+  private Consent withdraw(WithdrawConsentRequest in, CallContext call) {
     call.checkWithRequestId();
-    return get(in.getEmail(), call)
-        .thenCompose(
-            found -> {
-              if (found.getState() == Consent.State.STATE_UNSPECIFIED) {
-                throw ApiErrors.of(
-                    ErrorReason.RESOURCE_NOT_FOUND, "No consent of this address was found.");
-              }
-              return call.proposeAsync(
-                  call.requestKey(),
-                  new StateDigest().add(in).finish(),
-                  end(found.getEmailSha256(), in.getErase()));
-            })
-        .thenCompose(applied -> ApiErrors.readBack(get(in.getEmail(), call)));
+    var found = get(in.getEmail(), call);
+    if (found.getState() == Consent.State.STATE_UNSPECIFIED) {
+      throw ApiErrors.of(ErrorReason.RESOURCE_NOT_FOUND, "No consent of this address was found.");
+    }
+    call.propose(
+        call.requestKey(),
+        new StateDigest().add(in).finish(),
+        end(found.getEmailSha256(), in.getErase()));
+    return ApiErrors.readBack(() -> get(in.getEmail(), call));
   }
 
-  private CompletionStage<Empty> withdrawByLink(WithdrawConsentByLinkRequest in, CallContext call) {
-    return open(in.getToken(), ConsentTokens::checkWithdrawal, call)
-        .thenCompose(hash -> call.proposeAsync("", Bytes.EMPTY, end(hash, false)))
-        .thenApply(applied -> Empty.getDefaultInstance());
+  private Empty withdrawByLink(WithdrawConsentByLinkRequest in, CallContext call) {
+    var hash = open(in.getToken(), ConsentTokens::checkWithdrawal, call);
+    call.propose("", Bytes.EMPTY, end(hash, false));
+    return Empty.getDefaultInstance();
   }
 
   private static DirectoryCommand end(String hash, boolean erase) {
@@ -161,26 +155,21 @@ public record NewsletterGrpcService(LinkMailer links, LinkSigners signers, Insta
         .build();
   }
 
-  private <T> CompletionStage<T> open(
+  private <T> T open(
       String given, BiFunction<ConsentTokens, String, Optional<T>> check, CallContext call) {
     var token = call.fields().required("token", given.strip(), MAX_TOKEN_LENGTH);
     call.check();
-    return tokens(call)
-        .thenApply(
-            tokens -> check.apply(tokens, token).orElseThrow(NewsletterGrpcService::badLink));
+    var tokens = tokens(call);
+    return check.apply(tokens, token).orElseThrow(NewsletterGrpcService::badLink);
   }
 
   private static RuntimeException badLink() {
     return ApiErrors.of(ErrorReason.LINK_INVALID, "This link is incomplete or has expired.");
   }
 
-  private CompletionStage<ConsentTokens> tokens(CallContext call) {
-    return signers
-        .get(call.timeout())
-        .thenApply(
-            signer -> {
-              ApiErrors.requireSupported(signer.isPresent());
-              return new ConsentTokens(signer.orElseThrow());
-            });
+  private ConsentTokens tokens(CallContext call) {
+    var signer = await(signers.get(call.timeout()));
+    ApiErrors.requireSupported(signer.isPresent());
+    return new ConsentTokens(signer.orElseThrow());
   }
 }

@@ -361,7 +361,7 @@ public final class BookingRpcHandler {
         eventId.equals(ResourceNames.ANY)
             ? call.seats().readAll(read, order, call.timeout())
             : call.seats().groupOf(eventId).read(read, call.timeout());
-    var ofGuests = await(buyers.access().ofGuests(page, call));
+    var ofGuests = buyers.access().ofGuests(page, call);
     var next = Stream.concat(await(own).stream(), ofGuests.stream()).sorted(order).toList();
     if (next.isEmpty()) {
       return ListBookingsResponse.getDefaultInstance();

@@ -236,11 +236,9 @@ public final class OrderRpcHandler {
     var group = call.seats().groupOf(BookingName.ORDERS);
     var own = group.read(view -> query.apply(view, caller).toList(), call.timeout());
     var ofGuests =
-        await(
-            buyers
-                .access()
-                .ofGuests(
-                    query, each -> Orders.ref(each.order().id()), openFirst, MAX_LISTED, call));
+        buyers
+            .access()
+            .ofGuests(query, each -> Orders.ref(each.order().id()), openFirst, MAX_LISTED, call);
     var all = Stream.concat(await(own).stream(), ofGuests.stream()).sorted(openFirst).toList();
     if (all.isEmpty()) {
       return ListOrdersResponse.getDefaultInstance();

@@ -47,13 +47,12 @@ record OwnVoucherRpcHandler(
             : OrderReads.givenBy(in.getName(), "name", call);
     var byNumber = Comparator.<VoucherStatus>comparingInt(each -> each.record().getNumber());
     var ofGuests =
-        await(
-            access.ofGuests(
-                (view, guest) -> view.orders().vouchersOf(guest.userId()).filter(isWanted),
-                each -> each.record().getSource(),
-                byNumber,
-                MAX_LISTED,
-                call));
+        access.ofGuests(
+            (view, guest) -> view.orders().vouchersOf(guest.userId()).filter(isWanted),
+            each -> each.record().getSource(),
+            byNumber,
+            MAX_LISTED,
+            call);
     var found =
         call.read(
             BookingName.ORDERS,

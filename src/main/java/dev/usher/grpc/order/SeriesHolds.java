@@ -94,7 +94,7 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
   private Stream<BookingRecord> ownBookings(String eventId, CallContext call) {
     var query = UserBookingsQuery.oldest(call.userId(), MAX_BOOKINGS).atEvent(eventId);
     var own = call.seats().groupOf(eventId).read(view -> view.bookingsOf(query), call.timeout());
-    var ofGuests = await(buyers.access().ofGuests(query, call));
+    var ofGuests = buyers.access().ofGuests(query, call);
     return Stream.concat(
         await(own).stream(), ofGuests.stream().map(BookingAccess.UserBooking::booking));
   }

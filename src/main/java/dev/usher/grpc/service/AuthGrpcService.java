@@ -1,7 +1,5 @@
 package dev.usher.grpc.service;
 
-import static dev.usher.environment.Waiting.await;
-
 import com.google.protobuf.Empty;
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.auth.v1.AuthServiceGrpc;
@@ -93,16 +91,16 @@ final class AuthGrpcService {
     rpcs.expensive(AuthServiceGrpc.getCreateSessionMethod(), this::createSession);
     rpcs.unary(AuthServiceGrpc.getListSessionsMethod(), this::listSessions);
     rpcs.unary(AuthServiceGrpc.getDeleteSessionMethod(), this::deleteSession);
-    rpcs.unaryAsync(AuthServiceGrpc.getCreateGuestSessionMethod(), buyers::createGuest);
-    rpcs.expensiveAsync(AuthServiceGrpc.getSignUpMethod(), buyers::signUp);
+    rpcs.unary(AuthServiceGrpc.getCreateGuestSessionMethod(), buyers::createGuest);
+    rpcs.expensive(AuthServiceGrpc.getSignUpMethod(), buyers::signUp);
     rpcs.unary(AuthServiceGrpc.getUpdateContactMethod(), this::updateContact);
     rpcs.unary(
         AuthServiceGrpc.getSendConfirmationLinkMethod(),
-        (in, call) -> await(links.sendConfirmation(call)));
-    rpcs.unaryAsync(AuthServiceGrpc.getConfirmEmailMethod(), buyers::confirmEmail);
-    rpcs.unaryAsync(AuthServiceGrpc.getSendPasswordLinkMethod(), links::sendPasswordLink);
+        (in, call) -> links.sendConfirmation(call));
+    rpcs.unary(AuthServiceGrpc.getConfirmEmailMethod(), buyers::confirmEmail);
+    rpcs.unary(AuthServiceGrpc.getSendPasswordLinkMethod(), links::sendPasswordLink);
     rpcs.expensive(AuthServiceGrpc.getRecoverAccountMethod(), this::recoverAccount);
-    rpcs.unaryAsync(AuthServiceGrpc.getSendBookingLinksMethod(), links::sendBookingLinks);
+    rpcs.unary(AuthServiceGrpc.getSendBookingLinksMethod(), links::sendBookingLinks);
   }
 
   private User createUser(CreateUserRequest in, CallContext call) {
@@ -123,19 +121,18 @@ final class AuthGrpcService {
     var origin = buyers.countAccount(call);
     var timeout = call.timeout();
     var reply =
-        await(
-            auth.<AuthActorMessages.CreateUserReply>ask(
-                replyTo ->
-                    new AuthActorMessages.CreateUser(
-                        email,
-                        name,
-                        new Secret(in.getPassword()),
-                        roles,
-                        origin,
-                        key,
-                        timeout,
-                        replyTo),
-                timeout));
+        auth.<AuthActorMessages.CreateUserReply>ask(
+            replyTo ->
+                new AuthActorMessages.CreateUser(
+                    email,
+                    name,
+                    new Secret(in.getPassword()),
+                    roles,
+                    origin,
+                    key,
+                    timeout,
+                    replyTo),
+            timeout);
     return switch (reply) {
       case AuthActorMessages.UserCreated created -> UserMapper.user(created.user());
       case AuthActorMessages.Refused refused -> throw AuthClient.error(refused);
@@ -147,9 +144,8 @@ final class AuthGrpcService {
     boolean seesAccount = userId.equals(call.userId()) || call.has(Role.OPERATOR);
     var timeout = call.timeout();
     var reply =
-        await(
-            auth.<AuthActorMessages.GetUserReply>ask(
-                replyTo -> new AuthActorMessages.GetUser(userId, timeout, replyTo), timeout));
+        auth.<AuthActorMessages.GetUserReply>ask(
+            replyTo -> new AuthActorMessages.GetUser(userId, timeout, replyTo), timeout);
     return switch (reply) {
       case AuthActorMessages.FoundUser found when seesAccount || found.user().guest() ->
           UserMapper.user(found.user());
@@ -184,20 +180,18 @@ final class AuthGrpcService {
     var window = pages.window(in.getPageSize(), in.getPageToken(), call.fields());
     call.check();
     var page =
-        await(
-            auth.request(
-                AuthActorMessages.UserPage.class,
-                replyTo ->
-                    new AuthActorMessages.ListUsers(
-                        in.getEmail(),
-                        in.getGuests(),
-                        role,
-                        window.after(),
-                        window.size(),
-                        call.timeout(),
-                        replyTo),
-                call,
-                same -> same));
+        auth.request(
+            AuthActorMessages.UserPage.class,
+            replyTo ->
+                new AuthActorMessages.ListUsers(
+                    in.getEmail(),
+                    in.getGuests(),
+                    role,
+                    window.after(),
+                    window.size(),
+                    call.timeout(),
+                    replyTo),
+            call);
     return ListUsersResponse.newBuilder()
         .addAllUsers(page.users().stream().map(UserMapper::user).toList())
         .setNextPageToken(page.next().isEmpty() ? "" : pages.encodeToken(page.next()))
@@ -223,30 +217,27 @@ final class AuthGrpcService {
       requireProved(userId, call);
     }
     var changed =
-        await(
-            auth.request(
-                AuthActorMessages.FoundUser.class,
-                replyTo ->
-                    new AuthActorMessages.UpdateUser(
-                        userId,
-                        Optional.of(roles).filter(any -> paths.contains("roles")),
-                        Optional.of(in.getUser().getDisabled())
-                            .filter(any -> paths.contains("disabled")),
-                        etag,
-                        key,
-                        call.timeout(),
-                        replyTo),
-                call,
-                same -> same));
+        auth.request(
+            AuthActorMessages.FoundUser.class,
+            replyTo ->
+                new AuthActorMessages.UpdateUser(
+                    userId,
+                    Optional.of(roles).filter(any -> paths.contains("roles")),
+                    Optional.of(in.getUser().getDisabled())
+                        .filter(any -> paths.contains("disabled")),
+                    etag,
+                    key,
+                    call.timeout(),
+                    replyTo),
+            call);
     return UserMapper.user(changed.user());
   }
 
   private void requireProved(String userId, CallContext call) {
     var reply =
-        await(
-            auth.<AuthActorMessages.GetUserReply>ask(
-                replyTo -> new AuthActorMessages.GetUser(userId, call.timeout(), replyTo),
-                call.timeout()));
+        auth.<AuthActorMessages.GetUserReply>ask(
+            replyTo -> new AuthActorMessages.GetUser(userId, call.timeout(), replyTo),
+            call.timeout());
     if (reply instanceof AuthActorMessages.Refused refused) {
       throw AuthClient.error(refused);
     }
@@ -264,15 +255,13 @@ final class AuthGrpcService {
     call.checkWithRequestId();
     var key = call.requestKey();
     if (userId.equals(call.userId())) {
-      await(buyers.proveOwner(Optional.of(in.getPassword()), in.getTotpCode(), call));
+      buyers.proveOwner(Optional.of(in.getPassword()), in.getTotpCode(), call);
     }
     cards.deleteAllAtProvider(userId, call);
-    await(
-        auth.request(
-            AuthActorMessages.Done.class,
-            replyTo -> new AuthActorMessages.EraseUser(userId, key, call.timeout(), replyTo),
-            call,
-            same -> same));
+    auth.request(
+        AuthActorMessages.Done.class,
+        replyTo -> new AuthActorMessages.EraseUser(userId, key, call.timeout(), replyTo),
+        call);
     return Empty.getDefaultInstance();
   }
 
@@ -282,18 +271,16 @@ final class AuthGrpcService {
     call.fields().required("new_password", in.getNewPassword(), MAX_PASSWORD_LENGTH);
     call.fields().limited("totp_code", in.getTotpCode(), MAX_CODE_LENGTH);
     call.check();
-    await(
-        auth.request(
-            AuthActorMessages.Done.class,
-            replyTo ->
-                new AuthActorMessages.ChangePassword(
-                    credentials(in.getEmail(), in.getPassword(), in.getTotpCode(), call),
-                    new Secret(in.getNewPassword()),
-                    call.caller(),
-                    call.timeout(),
-                    replyTo),
-            call,
-            same -> same));
+    auth.request(
+        AuthActorMessages.Done.class,
+        replyTo ->
+            new AuthActorMessages.ChangePassword(
+                credentials(in.getEmail(), in.getPassword(), in.getTotpCode(), call),
+                new Secret(in.getNewPassword()),
+                call.caller(),
+                call.timeout(),
+                replyTo),
+        call);
     links.notify(view -> CredentialFormat.account(view, in.getEmail()), Change.PASSWORD, call);
     return Empty.getDefaultInstance();
   }
@@ -301,12 +288,10 @@ final class AuthGrpcService {
   private ResetPasswordResponse resetPassword(ResetPasswordRequest in, CallContext call) {
     var userId = userId(in.getName(), "name", call);
     var reset =
-        await(
-            auth.request(
-                AuthActorMessages.TemporaryPassword.class,
-                replyTo -> new AuthActorMessages.ResetPassword(userId, call.timeout(), replyTo),
-                call,
-                same -> same));
+        auth.request(
+            AuthActorMessages.TemporaryPassword.class,
+            replyTo -> new AuthActorMessages.ResetPassword(userId, call.timeout(), replyTo),
+            call);
     links.notify(view -> view.user(userId), Change.PASSWORD, call);
     links.offerNewLinks(userId, call);
     return ResetPasswordResponse.newBuilder()
@@ -317,13 +302,11 @@ final class AuthGrpcService {
 
   private TotpSecret createTotpSecret(CreateTotpSecretRequest in, CallContext call) {
     var created =
-        await(
-            auth.request(
-                AuthActorMessages.NewTotpSecret.class,
-                replyTo ->
-                    new AuthActorMessages.CreateTotpSecret(call.userId(), call.timeout(), replyTo),
-                call,
-                same -> same));
+        auth.request(
+            AuthActorMessages.NewTotpSecret.class,
+            replyTo ->
+                new AuthActorMessages.CreateTotpSecret(call.userId(), call.timeout(), replyTo),
+            call);
     return TotpSecret.newBuilder()
         .setSecret(created.secret().value())
         .setUri(created.uri().value())
@@ -338,23 +321,21 @@ final class AuthGrpcService {
     call.check();
     boolean replaces = !call.user().orElseThrow().account().getTotpSecret().isEmpty();
     if (replaces) {
-      await(buyers.proveOwner(Optional.empty(), in.getOldTotpCode(), call));
+      buyers.proveOwner(Optional.empty(), in.getOldTotpCode(), call);
     }
     var enabled =
-        await(
-            auth.request(
-                AuthActorMessages.RecoveryCodes.class,
-                replyTo ->
-                    new AuthActorMessages.EnableTotp(
-                        call.userId(),
-                        new Secret(in.getPassword()),
-                        call.client().ip(),
-                        new Secret(in.getSecret()),
-                        new Secret(in.getTotpCode()),
-                        call.timeout(),
-                        replyTo),
-                call,
-                same -> same));
+        auth.request(
+            AuthActorMessages.RecoveryCodes.class,
+            replyTo ->
+                new AuthActorMessages.EnableTotp(
+                    call.userId(),
+                    new Secret(in.getPassword()),
+                    call.client().ip(),
+                    new Secret(in.getSecret()),
+                    new Secret(in.getTotpCode()),
+                    call.timeout(),
+                    replyTo),
+            call);
     if (replaces) {
       links.notify(view -> view.user(call.userId()), Change.SECOND_FACTOR, call);
     }
@@ -372,17 +353,15 @@ final class AuthGrpcService {
     call.check();
     var password = Optional.of(new Secret(in.getPassword())).filter(any -> isOwn);
     if (isOwn) {
-      await(buyers.proveOwner(Optional.empty(), in.getTotpCode(), call));
+      buyers.proveOwner(Optional.empty(), in.getTotpCode(), call);
     }
     var before =
-        await(
-            auth.request(
-                AuthActorMessages.FoundUser.class,
-                replyTo ->
-                    new AuthActorMessages.DisableTotp(
-                        userId, password, call.client().ip(), call.timeout(), replyTo),
-                call,
-                same -> same));
+        auth.request(
+            AuthActorMessages.FoundUser.class,
+            replyTo ->
+                new AuthActorMessages.DisableTotp(
+                    userId, password, call.client().ip(), call.timeout(), replyTo),
+            call);
     if (!before.user().account().getTotpSecret().isEmpty()) {
       links.notify(before.user(), Change.SECOND_FACTOR, call);
     }
@@ -397,11 +376,10 @@ final class AuthGrpcService {
     var timeout = call.timeout();
     var credentials = credentials(email, in.getPassword(), in.getTotpCode(), call);
     var reply =
-        await(
-            auth.<AuthActorMessages.LoginReply>ask(
-                replyTo -> new AuthActorMessages.Login(credentials, timeout, replyTo), timeout));
+        auth.<AuthActorMessages.LoginReply>ask(
+            replyTo -> new AuthActorMessages.Login(credentials, timeout, replyTo), timeout);
     return switch (reply) {
-      case AuthActorMessages.LoggedIn created -> await(buyers.withHoldsOfGuest(created, call));
+      case AuthActorMessages.LoggedIn created -> buyers.withHoldsOfGuest(created, call);
       case AuthActorMessages.Refused refused -> throw AuthClient.error(refused);
     };
   }
@@ -409,12 +387,10 @@ final class AuthGrpcService {
   private ListSessionsResponse listSessions(ListSessionsRequest in, CallContext call) {
     var userId = userId(in.getParent(), "parent", call);
     var found =
-        await(
-            auth.request(
-                AuthActorMessages.UserSessions.class,
-                replyTo -> new AuthActorMessages.ListSessions(userId, call.timeout(), replyTo),
-                call,
-                same -> same));
+        auth.request(
+            AuthActorMessages.UserSessions.class,
+            replyTo -> new AuthActorMessages.ListSessions(userId, call.timeout(), replyTo),
+            call);
     return ListSessionsResponse.newBuilder()
         .addAllSessions(
             found.sessions().stream().map(session -> UserMapper.session(session).build()).toList())
@@ -434,10 +410,8 @@ final class AuthGrpcService {
     }
     var timeout = call.timeout();
     var reply =
-        await(
-            auth.<AuthActorMessages.LogoutReply>ask(
-                replyTo -> new AuthActorMessages.Logout(userId, sessionId, timeout, replyTo),
-                timeout));
+        auth.<AuthActorMessages.LogoutReply>ask(
+            replyTo -> new AuthActorMessages.Logout(userId, sessionId, timeout, replyTo), timeout);
     return switch (reply) {
       case AuthActorMessages.LoggedOut out -> Empty.getDefaultInstance();
       case AuthActorMessages.Refused refused -> throw AuthClient.error(refused);
@@ -446,15 +420,13 @@ final class AuthGrpcService {
 
   private User updateContact(UpdateContactRequest in, CallContext call) {
     return in.getPassword().isEmpty()
-        ? await(buyers.updateContact(in, call))
-        : call.inTurn(() -> await(buyers.updateContact(in, call)));
+        ? buyers.updateContact(in, call)
+        : call.inTurn(() -> buyers.updateContact(in, call));
   }
 
   private Session recoverAccount(RecoverAccountRequest in, CallContext call) {
     return cards.deletingRemoved(
-        LinkSigner.claimedUserId(in.getToken().strip()),
-        call,
-        () -> await(buyers.recover(in, call)));
+        LinkSigner.claimedUserId(in.getToken().strip()), call, () -> buyers.recover(in, call));
   }
 
   private static AuthActorMessages.Credentials credentials(

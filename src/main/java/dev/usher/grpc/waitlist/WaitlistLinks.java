@@ -1,6 +1,5 @@
 package dev.usher.grpc.waitlist;
 
-import static dev.usher.environment.Waiting.await;
 
 import com.google.protobuf.Empty;
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -108,7 +107,7 @@ final class WaitlistLinks {
             view -> view.event(asked.eventId()).filter(SeatGroupView.Event::published));
     var event = found.orElseThrow(() -> ApiErrors.notFound(in.getParent()));
     requireJoinable(event, asked.terms(), call);
-    return await(mailer.sendInvitation(to, event, asked.invitation(clock.millis()), call));
+    return mailer.sendInvitation(to, event, asked.invitation(clock.millis()), call);
   }
 
   /** Nobody should fetch a mail only to be refused. */
@@ -179,12 +178,10 @@ final class WaitlistLinks {
     var wish = wishOf(checked(in.getToken()), call);
     var guest = guestWithOffer(wish, call);
     return UserMapper.newSession(
-        await(
-            auth.request(
-                AuthActorMessages.LoggedIn.class,
-                replyTo -> new AuthActorMessages.ResumeGuest(guest, call.timeout(), replyTo),
-                call,
-                same -> same)));
+        auth.request(
+            AuthActorMessages.LoggedIn.class,
+            replyTo -> new AuthActorMessages.ResumeGuest(guest, call.timeout(), replyTo),
+            call));
   }
 
   private User guestWithOffer(OwnedWish wish, CallContext call) {
