@@ -19,6 +19,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -220,6 +222,43 @@ class ArchitectureTest {
         .onlyDependOnClassesThat()
         .resideInAnyPackage(packages)
         .check(production);
+  }
+
+  /** A service waits with {@code Waiting}, and reads from top to bottom. */
+  @Test
+  void servicesNeitherChainNorJoinStages() {
+    var transport =
+        in("grpc.admission grpc.limit grpc.policy grpc.port grpc.web grpc.service")
+            .or(JavaClass.Predicates.resideInAPackage(ROOT + ".grpc"));
+    var services =
+        in("grpc").and(not(transport).or(JavaClass.Predicates.simpleNameEndingWith("GrpcService")));
+    var chainOrJoin =
+        Pattern.compile("(then|exceptionally|handle|whenComplete|runAfter).*|.*Either.*|join|get");
+
+    var users =
+        production.stream()
+            .filter(services)
+            .flatMap(type -> type.getAccessesFromSelf().stream())
+            .filter(access -> chainOrJoin.matcher(access.getName()).matches())
+            .filter(
+                access ->
+                    access.getTargetOwner().isAssignableTo(CompletionStage.class)
+                        || access.getTargetOwner().isAssignableTo(Future.class))
+            .map(access -> access.getOriginOwner().getName().replaceAll(".*\\.|\\$.*", ""))
+            .distinct();
+
+    assertThat(users)
+        .containsExactlyInAnyOrder(
+            "BookingGrpcService", // seat maps, which a crowd reads
+            "RoomGrpcService", // a crowd polls its places
+            "PublicCatalog", // the pages call it on an event loop
+            "PaymentHttpRoutes", // an HTTP route, on an event loop
+            "LinkMailer", // goes on after its call is answered
+            "AddressProbe", // joins its own threads, outside any call
+            "SeatWatch", // a stream
+            "ClusterWatch", // a stream
+            "ReportExports", // a stream
+            "SnapshotExportRpcHandler"); // a stream
   }
 
   /** Replicas would diverge, and simulations would not be repeatable. */

@@ -22,8 +22,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -107,16 +105,6 @@ public final class ApiErrors {
     } catch (GroupUnavailableException noLeader) {
       throw outcomeUnknown();
     }
-  }
-
-  public static <T> CompletionStage<T> readBack(CompletionStage<T> read) {
-    return read.exceptionally(
-        failure -> {
-          var cause = ExceptionMapper.unwrap(failure);
-          throw cause instanceof GroupUnavailableException
-              ? outcomeUnknown()
-              : new CompletionException(cause);
-        });
   }
 
   /** As {@link #readBack}, for a further step that has no result. */

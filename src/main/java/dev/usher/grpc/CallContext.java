@@ -29,7 +29,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -344,50 +343,6 @@ public final class CallContext {
   /** As {@link #inTurn}, for work that does not wait. */
   public <T> CompletionStage<T> inTurnAsync(Supplier<CompletionStage<T>> work) {
     return backend().turns().inTurn(this, work);
-  }
-
-  public <R> CompletionStage<R> readAsync(String id, Function<SeatGroupView, R> query) {
-    return seats().groupOf(id).read(query, timeout());
-  }
-
-  public <R> CompletionStage<List<R>> readAllAsync(
-      Function<SeatGroupView, List<R>> query, Comparator<? super R> order) {
-    return seats().readAll(query, order, timeout());
-  }
-
-  public <R> CompletionStage<R> readDirectoryAsync(Function<AccountDirectoryView, R> query) {
-    return directory().read(query, timeout());
-  }
-
-  public CompletionStage<Done> proposeAsync(SeatCommand command) {
-    return proposeAsync(requestKey(), command);
-  }
-
-  public CompletionStage<Done> proposeAsync(String key, SeatCommand command) {
-    return proposeAsync(seats().groupOf(command), key, command);
-  }
-
-  public CompletionStage<Done> proposeAsync(
-      Replica<SeatGroupView> group, String key, SeatCommand command) {
-    check();
-    return SeatGroups.propose(group, key, command, timeout())
-        .thenApply(outcome -> ApiErrors.requireApplied(outcome, group.leader()).done());
-  }
-
-  public CompletionStage<Void> proposeAsync(
-      String key, Bytes fingerprint, DirectoryCommand command) {
-    var directory = directory();
-    return directory
-        .propose(key, fingerprint, command, timeout())
-        .thenAccept(outcome -> ApiErrors.requireApplied(outcome, directory.replica().leader()));
-  }
-
-  public <T> CompletionStage<T> stepFailed(Throwable failure) {
-    if (ExceptionMapper.unwrap(failure) instanceof SeatSteps.StepException step) {
-      // Throws, since the step was not applied.
-      ApiErrors.requireApplied(step.outcome(), seats().groupOf(step.eventId()).leader());
-    }
-    return CompletableFuture.failedStage(failure);
   }
 
   /**

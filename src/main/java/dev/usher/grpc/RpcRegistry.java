@@ -46,18 +46,14 @@ public final class RpcRegistry {
   /** The handler runs on {@linkplain CallThreads a virtual thread}, and may wait. */
   public <Q extends Message, R> void unary(
       MethodDescriptor<Q, R> method, BiFunction<Q, CallContext, R> handler) {
-    unaryAsync(method, onItsOwnThread(handler));
+    unaryAsync(method, (in, call) -> call.start(() -> handler.apply(in, call)));
   }
 
   /** A unary method whose whole handler runs {@linkplain CallContext#inTurn in turn}. */
   public <Q extends Message, R> void expensive(
       MethodDescriptor<Q, R> method, BiFunction<Q, CallContext, R> handler) {
-    expensiveAsync(method, onItsOwnThread(handler));
-  }
-
-  private static <Q, R> BiFunction<Q, CallContext, CompletionStage<R>> onItsOwnThread(
-      BiFunction<Q, CallContext, R> handler) {
-    return (in, call) -> call.start(() -> handler.apply(in, call));
+    unaryAsync(
+        method, (in, call) -> call.inTurnAsync(() -> call.start(() -> handler.apply(in, call))));
   }
 
   /** For the reads of a crowd: the handler gets no thread, and must not wait. */
@@ -74,11 +70,6 @@ public final class RpcRegistry {
                   precondition.accept(call);
                   return handler.apply(in, call).thenApply(response -> checked(response, call));
                 }));
-  }
-
-  public <Q extends Message, R> void expensiveAsync(
-      MethodDescriptor<Q, R> method, BiFunction<Q, CallContext, CompletionStage<R>> handler) {
-    unaryAsync(method, (in, call) -> call.inTurnAsync(() -> handler.apply(in, call)));
   }
 
   /** A unary method for health probes: it has no caller, deadline or trace. */
