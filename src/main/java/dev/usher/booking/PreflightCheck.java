@@ -169,13 +169,19 @@ final class PreflightCheck {
         : quote;
   }
 
-  /** Listed prices are checked when they are set, so only a discount can lead below the minimum. */
+  /**
+   * Listed prices are checked when they are set, so only a discount can lead below the minimum, or
+   * a reservation, which has the counter's prices.
+   */
   private static Optional<PreflightResult> checkMinimum(
       SeatGroupView view, BookingOrder order, Price price) {
     boolean hasPromo =
         !order.promoKey().isEmpty()
             || view.hold(order.eventId(), order.holdId()).filter(HoldRecord::hasPromo).isPresent();
-    long minimum = hasPromo ? StripeCurrency.minimumMinor(price.currency()) : 0;
+    long minimum =
+        hasPromo || !order.reservationId().isEmpty()
+            ? StripeCurrency.minimumMinor(price.currency())
+            : 0;
     return price.totalMinor() > 0 && price.totalMinor() < minimum
         ? Optional.of(new PreflightFailed(BookingRefusals.belowMinimum(price, minimum)))
         : Optional.empty();

@@ -112,6 +112,18 @@ class TelephoneOrderTest {
   }
 
   @Test
+  void aReservationThatCostsTooLittleForACardSaysSo() {
+    scene.call(
+        "ORGANIZER",
+        "CreatePromoCode",
+        "parent: '$event' promo_code { code: 'CLUB' discount { percent: '99.8' } }");
+    update("u1", "choice { seats: '$event/seats/A-5' promo_code: 'club' }");
+
+    assertThat(reason(() -> scene.call(paymentLink(), "PayReservation", PAY)))
+        .isEqualTo("TOTAL_BELOW_MINIMUM");
+  }
+
+  @Test
   void aCodeStaysThroughChangesAndThePaymentWithinItsLimit() {
     scene.call(
         "ORGANIZER",
