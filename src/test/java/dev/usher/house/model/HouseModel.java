@@ -1,9 +1,12 @@
 package dev.usher.house.model;
 
+import dev.usher.house.model.MailText.Figure;
 import dev.usher.house.model.ModelPurchase.Channel;
 import dev.usher.house.model.ModelPurchase.Told;
+import dev.usher.house.model.ModelShow.Deadline;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,12 +33,15 @@ public final class HouseModel {
    * A booking's payments in the provider's own books.
    *
    * @param back refunds that have succeeded, and disputes that the house has lost
+   * @param pastUsher the refunds of staff, which are owed even if they fail, and what disputes have
+   *     cost
    */
-  public record AtProvider(long captured, long back) {
-    public static final AtProvider NONE = new AtProvider(0, 0);
+  public record AtProvider(long captured, long back, long pastUsher) {
+    public static final AtProvider NONE = new AtProvider(0, 0, 0);
 
     public AtProvider plus(AtProvider other) {
-      return new AtProvider(captured + other.captured, back + other.back);
+      return new AtProvider(
+          captured + other.captured, back + other.back, pastUsher + other.pastUsher);
     }
   }
 
@@ -44,7 +50,10 @@ public final class HouseModel {
   private final SequencedMap<String, ModelBooking> bookings = new LinkedHashMap<>();
 
   private final SequencedMap<String, ModelOrder> orders = new LinkedHashMap<>();
-  private final ModelVouchers vouchers = new ModelVouchers();
+  private final ModelVouchers vouchers;
+
+  /** What staff have taken less what they have paid, by the method. */
+  final Map<String, Long> takings = new TreeMap<>();
 
   /** Their buyers do not know the outcome. */
   private final List<ModelPurchase> open = new ArrayList<>();
@@ -56,16 +65,17 @@ public final class HouseModel {
    */
   public HouseModel(LongSupplier clock) {
     this.clock = clock;
+    this.vouchers = new ModelVouchers(clock);
   }
 
   /** Orders what people ask for and are told. */
-  private long nextMoment() {
+  public long nextMoment() {
     return ++moment;
   }
 
   public ModelShow addShow(
-      String name, ModelShow.Tariff tariff, boolean keepsFee, long saleStartMs) {
-    shows.add(new ModelShow(name, tariff, keepsFee, saleStartMs, this::nextMoment));
+      String name, ModelShow.Tariff tariff, boolean keepsFee, Map<Deadline, Long> times) {
+    shows.add(new ModelShow(name, tariff, keepsFee, times, this::nextMoment));
     return shows.getLast();
   }
 
@@ -92,6 +102,29 @@ public final class HouseModel {
 
   public ModelVouchers vouchers() {
     return vouchers;
+  }
+
+  /**
+   * @param method as in the ledger
+   */
+  public void took(String method, long amount) {
+    takings.merge(method, amount, Long::sum);
+  }
+
+  /** Those that share their money with it, and itself. */
+  public Stream<ModelPayer> chainOf(ModelPayer payer) {
+    return payers().filter(each -> each.origin.equals(payer.origin));
+  }
+
+  /**
+   * Whether money that has paid for the voucher may be gone. The model learns in the evening whose
+   * credit one is.
+   */
+  public boolean mayBeBlocked(String voucher) {
+    var makers = payers().filter(payer -> payer.newVouchers().containsKey(voucher)).toList();
+    return !vouchers.isByStaff(voucher)
+        && (makers.isEmpty() ? payers() : makers.stream().flatMap(this::chainOf))
+            .anyMatch(payer -> !payer.isUntouchedAtProvider());
   }
 
   public Optional<ModelPayer> payer(String name) {
@@ -125,7 +158,7 @@ public final class HouseModel {
   }
 
   public ModelBooking sold(ModelPurchase purchase, String name, List<Told> tickets) {
-    purchase.check(name, tickets);
+    purchase.checkNew(name, tickets);
     var booking = new ModelBooking(name, purchase, tickets, this::nextMoment);
     Expect.that(bookings.putIfAbsent(name, booking) == null, "%s was sold twice", name);
     return booking;
@@ -155,22 +188,38 @@ public final class HouseModel {
   }
 
   /**
-   * @param paid what the customer has added at the counter
+   * The terms of an exchange at the counter.
+   *
+   * @param paid what the customer has added
    */
+  public record Deal(boolean isWaived, boolean keepsTerms, long paid) {}
+
   public ModelBooking exchanged(
       ModelBooking old,
       List<ModelTicket> given,
       ModelPurchase purchase,
       String name,
       List<Told> tickets,
-      boolean isWaived,
-      long paid) {
-    long fees = given.stream().mapToLong(ModelTicket::feeLeft).sum();
+      Deal deal) {
+    long paid = deal.paid();
+    long fees =
+        given.stream()
+            .mapToLong(ModelTicket::feeLeft)
+            .filter(fee -> fee > 0)
+            .limit(tickets.stream().filter(each -> each.price() > 0).count())
+            .sum();
+    if (deal.keepsTerms()) {
+      Expect.equal(
+          tickets.stream().map(Told::kind).toList(),
+          given.stream().map(ModelTicket::kind).toList(),
+          "the kinds that %s has kept",
+          name);
+    }
     long value = old.exchanged(given);
     var booking = sold(purchase, name, tickets);
     var totals =
-        purchase.counterTotals(tickets).stream()
-            .map(total -> isWaived ? Math.min(total + fees, value) : total + fees)
+        purchase.counterTotals(tickets, deal.keepsTerms() ? given : List.of()).stream()
+            .map(total -> deal.isWaived() ? Math.min(total + fees, value) : total + fees)
             .toList();
     Expect.that(
         totals.contains(booking.total()),
@@ -183,8 +232,9 @@ public final class HouseModel {
         Math.max(0, booking.total() - value),
         "what was paid for the exchange of %s",
         old.name);
-    old.mail.expect("refund", old.mail.buyer());
+    old.mail.expectRefund(Math.max(0, value - booking.total()));
     booking.origin = old.origin;
+
     booking.paidAtCounter(paid);
     return booking;
   }
@@ -217,10 +267,21 @@ public final class HouseModel {
     }
   }
 
+  /** A return gives no use back, but the end of a reservation does. */
+  public Map<String, Integer> usesOfCodes(ModelShow show) {
+    var perCode = new TreeMap<String, Integer>();
+    for (var booking : bookingsOf(show)) {
+      int uses =
+          booking.isReserved() ? booking.seated(clock.getAsLong()).size() : booking.tickets.size();
+      booking.promoCode().ifPresent(code -> perCode.merge(code, uses, Integer::sum));
+    }
+    return perCode;
+  }
+
   /** No seat has two owners, and the limits for codes and buyers hold. */
   public void compareSeats(ModelShow show, Set<String> booked) {
     var owners = new TreeMap<String, String>();
-    var perCode = new TreeMap<String, Integer>();
+
     var perBuyer = new TreeMap<String, Integer>();
     for (var booking : bookingsOf(show)) {
       for (var ticket : booking.seated(clock.getAsLong())) {
@@ -228,20 +289,18 @@ public final class HouseModel {
         Expect.that(other == null, "%s and %s both have the seat %s", other, booking.name, ticket);
         perBuyer.merge(booking.user(), booking.isOnline() ? 1 : 0, Integer::sum);
       }
-      int uses =
-          booking.isReserved() ? booking.seated(clock.getAsLong()).size() : booking.tickets.size();
-      booking.purchase.promo.ifPresent(promo -> perCode.merge(promo.code(), uses, Integer::sum));
     }
     Expect.equal(
         new TreeSet<>(booked), owners.keySet(), "the set of booked seats of %s", show.name());
-    perCode.forEach(
-        (code, uses) ->
-            Expect.that(
-                uses <= show.promos().get(code).limit(),
-                "%s of %s was used %d times",
-                code,
-                show.name(),
-                uses));
+    usesOfCodes(show)
+        .forEach(
+            (code, uses) ->
+                Expect.that(
+                    uses <= show.promos().get(code).limit(),
+                    "%s of %s was used %d times",
+                    code,
+                    show.name(),
+                    uses));
     perBuyer.forEach(
         (user, seats) ->
             Expect.that(
@@ -275,13 +334,15 @@ public final class HouseModel {
     chains.forEach(
         (first, chain) -> {
           long kept = 0;
+          long taken = 0;
           for (var payer : chain) {
             var card = cards.getOrDefault(payer.name, AtProvider.NONE);
             payer.checkCharge(card.captured());
             kept += payer.kept(card);
+            taken += card.pastUsher();
           }
           long worth = chain.stream().mapToLong(ModelPayer::worth).sum();
-          long taken = chain.stream().mapToLong(each -> each.takenAtProvider).sum();
+
           Expect.that(
               kept <= worth && kept >= worth - taken,
               "the house has kept %d of %s, which are worth %d",
@@ -295,8 +356,11 @@ public final class HouseModel {
       Map<String, List<ModelMail.Delivered>> byBookingId, Predicate<String> isReachable) {
     var left = new TreeMap<>(byBookingId);
     for (var booking : bookings()) {
-      var mailed = left.remove(booking.name.substring(booking.name.lastIndexOf('/') + 1));
-      booking.mail.check(mailed == null ? List.of() : mailed, isReachable);
+      var id = booking.name.substring(booking.name.lastIndexOf('/') + 1);
+      var mailed = byBookingId.getOrDefault(id, List.of());
+      left.remove(id);
+      booking.mail.check(mailed, isReachable);
+      compareDebts(booking, mailed);
     }
     // A payment that was under way when its show was cancelled gets that notice too.
     left.values()
@@ -304,26 +368,36 @@ public final class HouseModel {
     Expect.that(left.isEmpty(), "mail went out about bookings that do not exist: %s", left);
   }
 
-  /** Prices less credits, of all shows. */
-  public long sales() {
-    return ownBookings().mapToLong(ModelBooking::worth).sum();
+  /** The vouchers and the failed refunds that the mails of a booking or an order announce. */
+  public void compareDebts(ModelPayer payer, List<ModelMail.Delivered> mailed) {
+    var made = payer.newVouchers();
+    // A mail has a voucher's balance at the time, which is 0 after its return.
+    boolean areUnspent =
+        orders().stream()
+            .allMatch(order -> Collections.disjoint(order.spent.keySet(), made.keySet()));
+    for (var mail : mailed) {
+      var values = mail.text().amounts(Figure.VOUCHER).stream().filter(left -> left != 0).toList();
+      Expect.that(
+          !areUnspent || made.values().containsAll(values),
+          "the mail %s has vouchers of %s, not of %s",
+          mail.id(),
+          values,
+          made);
+      if (mail.kind().equals("owed") && payer.hasPlainMoney()) {
+        var refunds = chainOf(payer).flatMap(each -> each.refunds.stream()).toList();
+        var owed = mail.text().amounts(Figure.REFUND);
+        Expect.that(
+            !owed.isEmpty() && refunds.containsAll(owed),
+            "the mail %s owes %s of the refunds %s",
+            mail.id(),
+            owed,
+            refunds);
+      }
+    }
   }
 
   private Stream<ModelBooking> ownBookings() {
     return bookings().stream().filter(booking -> !booking.isImported());
-  }
-
-  public long vat() {
-    long sum = 0;
-    for (var booking : ownBookings().toList()) {
-      for (var ticket : booking.tickets) {
-        long fee = Math.min(ticket.fee, booking.valueOf(ticket));
-        sum +=
-            ModelShow.vatIn(booking.valueOf(ticket) - fee, ModelShow.VAT_PERCENT)
-                + ModelShow.vatIn(fee, ModelShow.FEE_VAT_PERCENT);
-      }
-    }
-    return sum;
   }
 
   /** Returned ones included. */
@@ -331,7 +405,7 @@ public final class HouseModel {
     return ownBookings().filter(ModelBooking::isPaid).mapToLong(each -> each.tickets.size()).sum();
   }
 
-  private List<ModelBooking> bookingsOf(ModelShow show) {
+  public List<ModelBooking> bookingsOf(ModelShow show) {
     return bookings().stream().filter(booking -> booking.show.equals(show)).toList();
   }
 }

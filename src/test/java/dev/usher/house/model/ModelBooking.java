@@ -1,8 +1,10 @@
 package dev.usher.house.model;
 
+import dev.usher.house.model.ModelShow.Deadline;
 import dev.usher.house.model.ModelShow.Kind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -12,8 +14,8 @@ import java.util.stream.Stream;
 
 /**
  * A booking, and the rules for what happens to it after the sale. Its changes follow each other,
- * one {@link Errand} at a time; scans, and what happens to its show or at the provider, can overlap
- * them.
+ * one {@link Errand} at a time, in which two people may act at once. Scans, and what happens to its
+ * show or at the provider, can overlap them.
  */
 public final class ModelBooking extends ModelPayer {
   /** From somebody's first call about the booking to the last answer. */
@@ -21,12 +23,14 @@ public final class ModelBooking extends ModelPayer {
     private final boolean changes;
     private final boolean beganAlone = errands == 0;
     private final long begunAt = moments.getAsLong();
+    private final long begunMs = purchase.clock.getAsLong();
 
     private Errand(boolean changes) {
       this.changes = changes;
       errands++;
       lastErrandAt = begunAt;
       isTaken |= changes;
+      visits += changes ? 0 : 1;
     }
 
     /** If not, several outcomes may be right. */
@@ -38,6 +42,10 @@ public final class ModelBooking extends ModelPayer {
     public void close() {
       errands--;
       isTaken &= !changes;
+      if (!changes) {
+        visits--;
+        lastVisitEndedAt = moments.getAsLong();
+      }
     }
   }
 
@@ -49,12 +57,22 @@ public final class ModelBooking extends ModelPayer {
   private final LongSupplier moments;
   private int errands;
   private long lastErrandAt;
+  private int visits;
+  private long lastVisitEndedAt;
   private boolean isTaken;
 
   private boolean isPart;
 
   boolean isPaid;
   long payByMs = Long.MAX_VALUE;
+
+  boolean isOnInvoice;
+
+  /** It is a date of a subscription, or one has paid for it online. */
+  boolean isExchangeOnly;
+
+  /** A returned ticket has given its seat up, so its category is no longer that of its sale. */
+  boolean hasSwappedSeats;
 
   /** Its tickets admit nobody, for good. */
   boolean isChargedBack;
@@ -68,6 +86,7 @@ public final class ModelBooking extends ModelPayer {
     this.soldAt = moments.getAsLong();
     this.tickets = told.stream().map(ticket -> new ModelTicket(ticket)).toList();
     this.mail = new ModelMail(this);
+    this.isExchangeOnly = purchase.isShare;
   }
 
   public ModelShow show() {
@@ -92,6 +111,7 @@ public final class ModelBooking extends ModelPayer {
     return tickets.stream().filter(ticket -> !ticket.isReturned).toList();
   }
 
+  @Override
   public boolean isPaid() {
     return isPaid;
   }
@@ -113,7 +133,7 @@ public final class ModelBooking extends ModelPayer {
   }
 
   @Override
-  long worth() {
+  public long worth() {
     return tickets.stream().mapToLong(this::valueOf).sum();
   }
 
@@ -142,6 +162,41 @@ public final class ModelBooking extends ModelPayer {
     return new Errand(false);
   }
 
+  public boolean wasVisitedSince(long moment) {
+    return visits > 0 || lastVisitEndedAt > moment;
+  }
+
+  public boolean hasChanged() {
+    return wasTouched
+        || tickets.stream()
+            .anyMatch(ticket -> ticket.isCredited() || ticket.hasMoved || !ticket.friend.isEmpty());
+  }
+
+  public boolean hasExchanged() {
+    return tickets.stream().anyMatch(ticket -> ticket.isExchanged);
+  }
+
+  public boolean isOnInvoice() {
+    return isOnInvoice;
+  }
+
+  public boolean isExchangeOnly() {
+    return isExchangeOnly;
+  }
+
+  public long payByMs() {
+    return payByMs;
+  }
+
+  public Optional<String> promoCode() {
+    return purchase.promoCode();
+  }
+
+  public void invoiced() {
+    isOnInvoice = true;
+    paid();
+  }
+
   public void paid() {
     handOut();
     mail.expect("tickets", mail.buyer());
@@ -165,11 +220,13 @@ public final class ModelBooking extends ModelPayer {
 
   private void handOut() {
     isPaid = true;
+    mail.sums.paid();
     tickets.forEach(ticket -> ticket.heldSince = moments.getAsLong());
   }
 
   public void reserved(long untilMs) {
     payByMs = untilMs;
+    mail.sums.reserved(untilMs);
     mail.expectIf(
         "reservation", () -> isReserved() && !seated(purchase.clock.getAsLong()).isEmpty());
   }
@@ -225,7 +282,8 @@ public final class ModelBooking extends ModelPayer {
     long more = Math.max(0, told.price() - ticket.price);
     ticket.kind = kind;
     ticket.price = told.price();
-    paidAtCounter += more;
+    ticket.discount = told.discount();
+    paidLater(more);
     return more;
   }
 
@@ -251,17 +309,38 @@ public final class ModelBooking extends ModelPayer {
           name);
       ticket.isReturnedByBuyer = !show.wasAsked(Kind.CANCEL);
       Expect.that(
-          !ticket.isReturnedByBuyer || !purchase.isShare,
+          !ticket.isReturnedByBuyer || !isExchangeOnly,
           "a subscriber has returned %s of %s",
           ticket,
           name);
     }
+    checkInReturnPeriod(errand.begunMs);
     var moves = show.changes(Kind.MOVE);
     boolean mayHaveMoved = moves.stream().anyMatch(move -> move.doneAt > purchase.begunAt);
     boolean hasMoved =
         moves.stream().anyMatch(move -> move.askedAt > soldAt && move.doneAt < errand.begunAt);
     boolean keepsFee = show.keepsFee() && !hasMoved && !(mayHaveMoved && amount == valueOf(given));
     returned(given, keepsFee, amount);
+  }
+
+  /** No season lasts until the end of the period that a move gives. */
+  void checkInReturnPeriod(long askedMs) {
+    Expect.that(
+        isExchangeOnly
+            || show.wasAsked(Kind.CANCEL)
+            || askedMs < show.latestMs(Deadline.RETURN_END),
+        "the buyer gave tickets of %s back after the deadline",
+        name);
+  }
+
+  /** How a credit is said to go back: all of it, and at the counter if it was paid there. */
+  public void checkRefund(long credit, long refund, long payout) {
+    if (hasPlainMoney() && !isOnInvoice && !show.wasAsked(Kind.CANCEL)) {
+      Expect.equal(refund, credit, "the refund of %s", name);
+      if (origin.equals(this) && !wantsCredit) {
+        Expect.equal(payout, paidAtCounter > 0 ? refund : 0, "the payout of %s", name);
+      }
+    }
   }
 
   public void returned(List<ModelTicket> given, boolean keepsFee, long amount) {
@@ -276,11 +355,12 @@ public final class ModelBooking extends ModelPayer {
     if (show.wasAsked(Kind.CANCEL)) {
       // The show's cancellation may have come first, and then this changed nothing.
       mail.allow("refund", mail.buyer());
+      mail.sums.creditsAreUnknown();
       friendsOf(given).forEach(friend -> mail.allow("withdrawn", friend));
     } else {
       Expect.equal(amount, expected, "the credit for returning %s of %s", given, name);
       friendsOf(given).forEach(friend -> mail.expect("withdrawn", friend));
-      mail.expect("refund", mail.buyer());
+      mail.expectRefund(amount);
     }
   }
 
@@ -296,7 +376,7 @@ public final class ModelBooking extends ModelPayer {
         given,
         name);
     Expect.equal(amount, before - valueOf(given), "the credit for %s of %s", given, name);
-    mail.expect("refund", mail.buyer());
+    mail.expectRefund(amount);
   }
 
   public void sent(List<ModelTicket> given, String friend) {
@@ -341,6 +421,7 @@ public final class ModelBooking extends ModelPayer {
     for (var ticket : tickets) {
       if (ticket.isReturned && seats.contains(ticket.seat)) {
         ticket.seat = left.next();
+        hasSwappedSeats = true;
       }
     }
     given.forEach(ticket -> ticket.hasMoved = true);
@@ -389,8 +470,31 @@ public final class ModelBooking extends ModelPayer {
       ticket.credited = ticket.price;
       ticket.isReturned = true;
       ticket.isReturnedByBuyer = true;
+      ticket.isExchanged = true;
     }
     return value;
+  }
+
+  /** The reason that a gate shows must be one that holds. */
+  public void refusedAtGate(Errand errand, ModelTicket ticket, String code, String reason) {
+    boolean holds =
+        switch (reason) {
+          case "TICKET_ALREADY_REDEEMED" ->
+              ticket.isAdmitted() || ticket.hasMoved || hasSwappedSeats;
+          case "TICKET_CANCELLED" -> ticket.isReturned || ticket.hasMoved;
+          case "TICKET_REPLACED" -> ticket.replacedCodes.contains(code) || hasSwappedSeats;
+          case "RESOURCE_NOT_FOUND" -> ticket.hasMoved;
+          case "TICKET_LOCKED" ->
+              ticket.isExchanged || ticket.isAdmitted() || ticket.replacedCodes.contains(code);
+          case "TICKET_DISPUTED", "TICKET_REFUNDED" -> !hasPlainMoney();
+          default -> false;
+        };
+    Expect.that(
+        holds || !errand.wasAlone(),
+        "%s of %s is refused at the gate with '%s'",
+        ticket,
+        name,
+        reason);
   }
 
   /** A gate has decided about a code. */
@@ -421,7 +525,7 @@ public final class ModelBooking extends ModelPayer {
   }
 
   /** The tickets that keep others from their seats. */
-  List<ModelTicket> seated(long nowMs) {
+  public List<ModelTicket> seated(long nowMs) {
     return show.isCancelled() || (!isPaid && nowMs >= payByMs) ? List.of() : ticketsLeft();
   }
 }

@@ -1,14 +1,19 @@
 package dev.usher.house.model;
 
+import dev.usher.house.model.MailText.Figure;
 import dev.usher.house.model.ModelShow.Kind;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The mails that one booking calls for. A mail is written when it is sent, so one that has nothing
@@ -16,11 +21,33 @@ import java.util.stream.Collectors;
  */
 public final class ModelMail {
   /** A mail in somebody's mailbox. Its repetitions have the same id. */
-  public record Delivered(String id, String kind, String to) {}
+  public record Delivered(String id, String kind, String to, MailText text) {
+    void expectOneOf(Figure figure, Collection<Long> sums) {
+      Expect.that(
+          sums.contains(text.sum(figure)),
+          "the mail %s has %s %s, whose sum is none of %s",
+          id,
+          figure,
+          text.amounts(figure),
+          sums);
+    }
+
+    void expect(Figure figure, Stream<Long> amounts) {
+      Expect.equal(
+          text.amounts(figure), amounts.sorted().toList(), "%s in the mail %s", figure, id);
+    }
+
+    /** Equal for its repetitions, which are written anew. */
+    Delivered withoutText() {
+      return new Delivered(id, kind, to, new MailText(""));
+    }
+  }
 
   private record Expected(String kind, String to, BooleanSupplier isDue) {}
 
+  final MailSums sums;
   private final ModelBooking booking;
+  private final Set<String> buyers = new HashSet<>();
   private final List<Expected> expected = new ArrayList<>();
   private final SortedSet<String> readers = new TreeSet<>();
   private String buyer;
@@ -29,7 +56,9 @@ public final class ModelMail {
   ModelMail(ModelBooking booking) {
     this.booking = booking;
     this.buyer = booking.purchase.address;
+    this.sums = new MailSums(booking);
     readers.add(buyer);
+    buyers.add(buyer);
   }
 
   /** The address that the booking's mail goes to; empty for none. */
@@ -53,6 +82,11 @@ public final class ModelMail {
 
   public void expect(String kind, String to) {
     add(kind, to, () -> true);
+  }
+
+  void expectRefund(long credit) {
+    sums.credited(credit);
+    expect("refund", buyer);
   }
 
   void expectIf(String kind, BooleanSupplier isDue) {
@@ -80,7 +114,7 @@ public final class ModelMail {
         to,
         () ->
             !booking.show.isCancelled()
-                && booking.isUntouchedAtProvider()
+                && !booking.wasTouched
                 && tickets.stream()
                     .anyMatch(ticket -> !ticket.isReturned && issues.contains(ticket.heldSince)));
   }
@@ -106,6 +140,7 @@ public final class ModelMail {
       }
     }
     buyer = address;
+    buyers.add(address);
     readers.add(address);
     booking.tickets.forEach(
         ticket -> ticket.heldSince = ticket.friend.isEmpty() ? Long.MAX_VALUE : ticket.heldSince);
@@ -115,6 +150,7 @@ public final class ModelMail {
    * @param isReachable whether an address takes mail
    */
   void check(List<Delivered> mailed, Predicate<String> isReachable) {
+    mailed.forEach(mail -> sums.check(mail, buyers::contains));
     var all = new ArrayList<>(expected);
     for (var reader : readers) {
       addNotices(all, "moved", Kind.MOVE, reader);
@@ -129,6 +165,7 @@ public final class ModelMail {
     var got =
         mailed.stream()
             .filter(mail -> !mail.kind().equals("owed") || !booking.mayHaveFailedRefund())
+            .map(Delivered::withoutText)
             .distinct()
             .collect(
                 Collectors.groupingBy(
@@ -168,8 +205,7 @@ public final class ModelMail {
     for (var change : booking.show.changes(kind)) {
       boolean isDue =
           booking.isPaid
-              && (kind == Kind.CANCEL
-                  || (!booking.show.isCancelled() && booking.isUntouchedAtProvider()))
+              && (kind == Kind.CANCEL || (!booking.show.isCancelled() && !booking.wasTouched))
               && booking.ticketsLeft().stream()
                   .anyMatch(
                       ticket ->

@@ -1,8 +1,10 @@
 package dev.usher.house.model;
 
+import dev.usher.house.model.MailText.Figure;
 import dev.usher.house.model.ModelPurchase.Told;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +25,9 @@ public final class ModelOrder extends ModelPayer {
     /** Of one seat at all dates; 0 unless it is a subscription. */
     public long seriesPrice;
 
+    /** Otherwise a subscription has one seat at each date, all of one category. */
+    public boolean hasSameSeats;
+
     public Optional<ModelBooking> oldBooking = Optional.empty();
     public List<ModelTicket> oldTickets = List.of();
   }
@@ -41,7 +46,7 @@ public final class ModelOrder extends ModelPayer {
       long exchanged,
       long money) {}
 
-  private static final long SMALLEST_CHARGE = 50;
+  public static final long SMALLEST_CHARGE = 50;
 
   /** Empty at the counter. */
   final String user;
@@ -58,8 +63,17 @@ public final class ModelOrder extends ModelPayer {
   /** Without those that were returned. */
   final SortedMap<String, Long> gifts = new TreeMap<>();
 
+  private final Map<String, Long> boughtGifts = new HashMap<>();
   Map<String, Long> spent = Map.of();
   private long money;
+  private long exchanged;
+  private long surplus;
+  private long lateMoney;
+
+  /** Of an order that is to be paid later. */
+  private long quotedMoney;
+
+  private long quotedTotal;
   private boolean isOpen = true;
   private boolean isPaid;
   private boolean isPaidLate;
@@ -80,6 +94,7 @@ public final class ModelOrder extends ModelPayer {
     return isOpen;
   }
 
+  @Override
   public boolean isPaid() {
     return isPaid;
   }
@@ -113,6 +128,11 @@ public final class ModelOrder extends ModelPayer {
     return parts.stream().filter(part -> part.mail.buyer().equals(address)).toList();
   }
 
+  public void reserved(long total, long toPay) {
+    quotedTotal = total;
+    quotedMoney = toPay;
+  }
+
   public void redirected(String right) {
     address = right;
     corrections++;
@@ -133,6 +153,8 @@ public final class ModelOrder extends ModelPayer {
     isPaid = true;
     spent = bill.spent();
     money = bill.money();
+    exchanged = bill.exchanged();
+    spent.keySet().forEach(house.vouchers()::spend);
     choice.oldBooking.ifPresent(old -> origin = old.origin);
     for (var purchase : choice.purchases) {
       var booking =
@@ -146,17 +168,23 @@ public final class ModelOrder extends ModelPayer {
       purchase.isShare = choice.seriesPrice > 0;
       parts.add(house.sold(purchase, booking, bill.parts().get(booking)));
       parts.getLast().paidBy(this);
+      choice.oldBooking.ifPresent(
+          old -> {
+            old.checkInReturnPeriod(purchase.begunMs);
+            parts.getLast().isExchangeOnly = old.isExchangeOnly;
+          });
     }
     for (int i = 0; i < choice.gifts.size(); i++) {
       gifts.put(bill.gifts().get(i), choice.gifts.get(i));
     }
-    checkSums(bill.exchanged());
+    boughtGifts.putAll(gifts);
+    checkSums();
     if (choice.seriesPrice > 0) {
       parts.getFirst().tickets.forEach(ticket -> checkShares(ticket.seat));
     }
   }
 
-  private void checkSums(long exchanged) {
+  private void checkSums() {
     long tickets = parts.stream().mapToLong(ModelBooking::total).sum();
     long oldValue = choice.oldBooking.map(old -> old.exchanged(choice.oldTickets)).orElse(0L);
     Expect.that(
@@ -166,7 +194,8 @@ public final class ModelOrder extends ModelPayer {
         oldValue,
         exchanged,
         name);
-    if (exchanged < oldValue) {
+    surplus = oldValue - exchanged;
+    if (surplus > 0) {
       askForCredit();
     }
     Expect.that(
@@ -188,7 +217,7 @@ public final class ModelOrder extends ModelPayer {
     for (var part : parts) {
       long share =
           part.tickets.stream()
-              .filter(each -> each.seat.equals(seat))
+              .filter(each -> !choice.hasSameSeats || each.seat.equals(seat))
               .mapToLong(each -> each.price)
               .sum();
       var listed = part.purchase.fullPrices(seat);
@@ -218,6 +247,7 @@ public final class ModelOrder extends ModelPayer {
   @Override
   void checkCharge(long captured) {
     isPaidLate = !isPaid && paysFirst() && captured > 0;
+    lateMoney = isPaidLate ? captured : 0;
     if (!isPaidLate) {
       Expect.equal(captured, charge(), "G28: what the provider took for %s", name);
     }
@@ -238,8 +268,10 @@ public final class ModelOrder extends ModelPayer {
 
   /** One mail has all tickets, and another tells of a late payment. */
   public void checkMail(List<ModelMail.Delivered> mailed, Predicate<String> isReachable) {
+    mailed.forEach(this::checkAmounts);
     var kinds =
         mailed.stream()
+            .map(ModelMail.Delivered::withoutText)
             .distinct()
             .filter(mail -> mail.to().equals(address))
             .map(ModelMail.Delivered::kind)
@@ -255,5 +287,42 @@ public final class ModelOrder extends ModelPayer {
           name,
           kinds);
     }
+  }
+
+  private void checkAmounts(ModelMail.Delivered mail) {
+    long extras = sum(choice.gifts) + choice.donation;
+    if (mail.kind().equals("tickets")) {
+      checkItems(mail, exchanged + paidByVouchers() + money - extras);
+      mail.expect(Figure.PART, parts.stream().map(ModelBooking::total));
+      mail.expect(Figure.PAID_BY_VOUCHER, spent.values().stream());
+      mail.expectOneOf(Figure.PAID_BY_TICKETS, Set.of(exchanged));
+      mail.expectOneOf(Figure.PAID, Set.of(money));
+      if (hasPlainMoney()) {
+        mail.expectOneOf(Figure.REFUND, Set.of(surplus));
+      }
+    } else if (mail.kind().equals("reservation")) {
+      checkItems(mail, quotedTotal - extras);
+      mail.expect(
+          Figure.TO_PAY, Collections.nCopies(quotedMoney == 0 ? 1 : 2, quotedMoney).stream());
+      mail.expectOneOf(Figure.PAID_BY_VOUCHER, Set.of(quotedTotal - quotedMoney));
+    } else if (mail.kind().equals("refund") && hasPlainMoney()) {
+      mail.expectOneOf(Figure.REFUND, isPaid ? choice.gifts : List.of(lateMoney));
+    }
+  }
+
+  private void checkItems(ModelMail.Delivered mail, long tickets) {
+    mail.expectOneOf(Figure.PART, Set.of(tickets));
+    mail.expectOneOf(Figure.TICKETS, Set.of(tickets));
+    mail.expect(Figure.GIFT, choice.gifts.stream());
+    mail.expectOneOf(Figure.DONATION, Set.of(choice.donation));
+    mail.expectOneOf(Figure.TOTAL, Set.of(tickets + sum(choice.gifts) + choice.donation));
+  }
+
+  @Override
+  Map<String, Long> newVouchers() {
+    var all = new HashMap<>(toVouchers);
+    all.keySet().removeAll(spent.keySet());
+    all.putAll(boughtGifts);
+    return all;
   }
 }

@@ -1,6 +1,8 @@
 package dev.usher.house.model;
 
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 
 /** The money of a booking or an order, apart from that in the provider's books. */
@@ -13,8 +15,23 @@ public abstract sealed class ModelPayer permits ModelBooking, ModelOrder {
   long paidAtCounter;
   long paidBackOtherwise;
 
-  /** What was asked for at the provider, past Usher: refunds by staff, and disputes. */
-  long takenAtProvider;
+  /** Each amount that was recorded after the sale. Usher may have them in another order. */
+  final List<Long> laterPayments = new ArrayList<>();
+
+  /** The amounts of the refunds that Usher lists for it. */
+  List<Long> refunds = List.of();
+
+  /** Staff have asked the provider for a refund, past Usher. */
+  private boolean isRefundedByStaff;
+
+  /** It has ever had such a refund, or a dispute. */
+  boolean wasTouched;
+
+  /** Of an origin: that holds for one of its chain. */
+  private boolean isChainTouched;
+
+  /** Less those of which Usher must know that they are won. */
+  private int disputes;
 
   boolean wantsCredit;
 
@@ -29,10 +46,17 @@ public abstract sealed class ModelPayer permits ModelBooking, ModelOrder {
     return name;
   }
 
+  public abstract boolean isPaid();
+
   /** What the house may keep. */
   abstract long worth();
 
   abstract void checkCharge(long captured);
+
+  /** The first balances of the vouchers that it has made, by name. */
+  Map<String, Long> newVouchers() {
+    return toVouchers;
+  }
 
   long paidByVouchers() {
     return 0;
@@ -53,6 +77,7 @@ public abstract sealed class ModelPayer permits ModelBooking, ModelOrder {
 
   /** Money for an invoice or an order of the counter; negative for a correction. */
   public void paidLater(long amount) {
+    laterPayments.add(amount);
     paidAtCounter += amount;
   }
 
@@ -61,28 +86,50 @@ public abstract sealed class ModelPayer permits ModelBooking, ModelOrder {
     paidBackOtherwise += amount;
   }
 
-  public void takenAtProvider(long amount) {
-    takenAtProvider += amount;
+  public void refundedByStaff() {
+    isRefundedByStaff = true;
+    wasTouched = true;
+    origin.isChainTouched = true;
+  }
+
+  public void disputed() {
+    disputes++;
+    wasTouched = true;
+    origin.isChainTouched = true;
+  }
+
+  public void disputeEnded() {
+    disputes--;
+  }
+
+  public boolean mayBeDisputed() {
+    return disputes > 0;
+  }
+
+  /** Whether all money of its chain has only ever moved through Usher. */
+  public boolean hasPlainMoney() {
+    return !origin.isChainTouched;
   }
 
   public void askForCredit() {
     origin.wantsCredit = true;
   }
 
-  public void refundedToVouchers(Map<String, Long> amounts) {
-    toVouchers = amounts;
+  public void listsRefunds(List<Long> amounts, Map<String, Long> byVoucher) {
+    refunds = amounts;
+    toVouchers = byVoucher;
   }
 
   public boolean isUntouchedAtProvider() {
-    return takenAtProvider == 0;
+    return !isRefundedByStaff && disputes == 0;
   }
 
   /** Staff have paid back by other means, and also at the provider. */
   public boolean mayBePaidBackTwice() {
-    return (paidBackOtherwise > 0 || origin.wantsCredit) && takenAtProvider > 0;
+    return (paidBackOtherwise > 0 || origin.wantsCredit) && !isUntouchedAtProvider();
   }
 
   boolean mayHaveFailedRefund() {
-    return paidBackOtherwise > 0 || origin.wantsCredit || !isUntouchedAtProvider();
+    return paidBackOtherwise > 0 || origin.wantsCredit || wasTouched;
   }
 }

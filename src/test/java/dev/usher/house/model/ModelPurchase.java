@@ -1,8 +1,11 @@
 package dev.usher.house.model;
 
+import dev.usher.house.model.ModelShow.Deadline;
 import dev.usher.house.model.ModelShow.Kind;
 import dev.usher.house.model.ModelShow.Promo;
 import dev.usher.house.model.ModelShow.Tariff;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
@@ -25,17 +28,20 @@ public final class ModelPurchase {
   }
 
   /** A ticket as the buyer was told it. */
-  public record Told(String seat, String kind, long price, long fee, long vat, long feeVat) {}
+  public record Told(
+      String seat, String kind, long price, long fee, long discount, long vat, long feeVat) {}
 
   final ModelShow show;
   final Channel channel;
   final String user;
   final String address;
   final long begunAt;
+  final long begunMs;
   final LongSupplier clock;
   private final int firstTariff;
   private List<Tariff> tariffs = List.of();
   private boolean isPresale;
+  private boolean isBlockReleased;
   Optional<Promo> promo = Optional.empty();
 
   /** It is a date of a subscription, whose order checks the prices. */
@@ -54,6 +60,7 @@ public final class ModelPurchase {
     this.address = address;
     this.begunAt = begunAt;
     this.clock = clock;
+    this.begunMs = clock.getAsLong();
     this.firstTariff = channel == Channel.OFFER ? 0 : show.tariffInForce();
   }
 
@@ -83,7 +90,13 @@ public final class ModelPurchase {
       return;
     }
     tariffs = show.tariffsFrom(firstTariff);
-    isPresale = clock.getAsLong() < show.saleStartMs();
+    isPresale = clock.getAsLong() < show.latestMs(Deadline.SALE_START);
+    isBlockReleased = clock.getAsLong() >= show.latestMs(Deadline.RELEASE);
+    Expect.that(
+        channel != Channel.ONLINE || begunMs < show.latestMs(Deadline.SALE_END),
+        "%s got seats of %s after the end of its sale",
+        user,
+        show.name());
     Expect.that(
         channel == Channel.OFFER || !show.wasDoneBefore(Kind.CANCEL, begunAt),
         "%s got seats of the cancelled %s",
@@ -94,6 +107,28 @@ public final class ModelPurchase {
         "%s got seats of the paused %s",
         user,
         show.name());
+  }
+
+  /** A quote or a hold follows the rules of a sale, though it may never become one. */
+  public void checkQuote(List<Told> tickets) {
+    var before = tariffs;
+    checkNew("a quote for " + show.name(), tickets);
+    tariffs = before;
+  }
+
+  /** Whether the show has had the same prices since it began. */
+  public boolean hadOneTariff() {
+    return show.tariffsFrom(firstTariff).size() == 1;
+  }
+
+  /** Unlike the change of a booking, it needs a code that has not ended. */
+  void checkNew(String booking, List<Told> tickets) {
+    Expect.that(
+        !promoCode().equals(Optional.of(ModelShow.ENDING_CODE))
+            || begunMs < show.latestMs(Deadline.CODE_END),
+        "%s has a code that had ended",
+        booking);
+    check(booking, tickets);
   }
 
   void check(String booking, List<Told> tickets) {
@@ -147,6 +182,7 @@ public final class ModelPurchase {
           !ticket.kind().equals(ModelShow.STAFF_KIND), "%s has a ticket for staff only", booking);
       Expect.that(
           !ModelShow.BLOCKED_SEATS.contains(ticket.seat())
+              || isBlockReleased
               || promo.filter(Promo::opensBlock).isPresent(),
           "%s has the blocked seat %s",
           booking,
@@ -158,6 +194,7 @@ public final class ModelPurchase {
     long listed = listed(ticket, tariff);
     long discount = promo.map(code -> code.discountOn(listed, tariff.fee())).orElse(0L);
     return listed >= 0
+        && ticket.discount() == discount
         && switch (channel) {
           case ONLINE, OFFER -> ticket.price() == listed - discount && ticket.fee() == tariff.fee();
           case IMPORT, COUNTER, LINK, EXCHANGE ->
@@ -180,12 +217,32 @@ public final class ModelPurchase {
         .summaryStatistics();
   }
 
-  /** What the tickets may cost together at the counter. */
-  List<Long> counterTotals(List<Told> tickets) {
-    return tariffs.stream()
-        .map(
-            tariff ->
-                tickets.stream().mapToLong(ticket -> listed(ticket, tariff) - tariff.fee()).sum())
-        .toList();
+  /**
+   * What the tickets may cost together at the counter.
+   *
+   * @param givers old tickets that pass their discounts on, the dearest to the dearest. None grows,
+   *     as an amount or as a share.
+   */
+  List<Long> counterTotals(List<Told> tickets, List<ModelTicket> givers) {
+    var discounted =
+        givers.stream()
+            .filter(old -> old.discount > 0)
+            .sorted(Comparator.comparingLong(old -> -old.undiscounted()))
+            .toList();
+    var totals = new ArrayList<Long>();
+    for (var tariff : tariffs) {
+      var prices =
+          tickets.stream()
+              .map(ticket -> listed(ticket, tariff) - tariff.fee())
+              .sorted(Comparator.reverseOrder())
+              .toList();
+      long total = ModelPayer.sum(prices);
+      for (int i = 0; i < Math.min(prices.size(), discounted.size()); i++) {
+        var old = discounted.get(i);
+        total -= Math.min(old.discount, old.discount * prices.get(i) / old.undiscounted());
+      }
+      totals.add(total);
+    }
+    return totals;
   }
 }

@@ -1,7 +1,12 @@
 package dev.usher.house.model;
 
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
@@ -13,6 +18,12 @@ public final class ModelShow {
   public static final int VAT_PERCENT = 7;
   public static final int FEE_VAT_PERCENT = 19;
   public static final String STAFF_KIND = "staff";
+  public static final String ENDING_CODE = "SPRING";
+  public static final ZoneId ZONE = ZoneId.of("Europe/Amsterdam");
+
+  /** A show moves at most once, and by this much. */
+  public static final Duration MOVED_BY = Duration.ofDays(1);
+
   public static final List<String> BLOCKED_SEATS = List.of("stalls-a-5", "stalls-a-6");
 
   /**
@@ -29,6 +40,25 @@ public final class ModelShow {
       String code, int permille, long amount, int limit, boolean opensPresale, boolean opensBlock) {
     long discountOn(long price, long fee) {
       return Math.min(price - fee, amount + ((price - fee) * permille + 500) / 1000);
+    }
+  }
+
+  /** The times of a show. */
+  public enum Deadline {
+    SALE_START(false),
+    SALE_END(true),
+    RETURN_END(true),
+    /** Of {@link #ENDING_CODE}. */
+    CODE_END(false),
+    /** Of the {@link #BLOCKED_SEATS}. */
+    RELEASE(false),
+    DOORS(true),
+    START(true);
+
+    private final boolean followsAMove;
+
+    Deadline(boolean followsAMove) {
+      this.followsAMove = followsAMove;
     }
   }
 
@@ -66,7 +96,7 @@ public final class ModelShow {
 
   private final String name;
   private final boolean keepsFee;
-  private final long saleStartMs;
+  private final Map<Deadline, Long> times;
   private final LongSupplier moments;
   private final List<Tariff> tariffs = new ArrayList<>();
   private final List<Change> changes = new ArrayList<>();
@@ -76,10 +106,15 @@ public final class ModelShow {
   /** Whether an organizer is changing it; two never do at once. */
   public boolean isEdited;
 
-  ModelShow(String name, Tariff tariff, boolean keepsFee, long saleStartMs, LongSupplier moments) {
+  ModelShow(
+      String name,
+      Tariff tariff,
+      boolean keepsFee,
+      Map<Deadline, Long> times,
+      LongSupplier moments) {
     this.name = name;
     this.keepsFee = keepsFee;
-    this.saleStartMs = saleStartMs;
+    this.times = times;
     this.moments = moments;
     tariffs.add(tariff);
   }
@@ -106,8 +141,40 @@ public final class ModelShow {
     return keepsFee;
   }
 
-  long saleStartMs() {
-    return saleStartMs;
+  /** The earliest that it can have been from that moment on. */
+  public long earliestMs(Deadline deadline, long moment) {
+    return timeMs(deadline, wasDoneBefore(Kind.MOVE, moment));
+  }
+
+  /** The latest that it can have been until now; exact unless a move is under way. */
+  public long latestMs(Deadline deadline) {
+    return timeMs(deadline, wasAsked(Kind.MOVE));
+  }
+
+  private long timeMs(Deadline deadline, boolean hasMoved) {
+    return times.get(deadline) + (hasMoved && deadline.followsAMove ? MOVED_BY.toMillis() : 0);
+  }
+
+  public static ZonedDateTime local(long timeMs) {
+    return Instant.ofEpochMilli(timeMs).atZone(ZONE);
+  }
+
+  /** What a node says that a code makes of the prices. It may not have the newest ones. */
+  public void checkOffer(String code, Map<String, Long> prices) {
+    Expect.that(
+        tariffs.stream().anyMatch(tariff -> offer(promos.get(code), tariff).equals(prices)),
+        "%s of %s offers %s, which fits none of %s",
+        code,
+        name,
+        prices,
+        tariffs);
+  }
+
+  private static Map<String, Long> offer(Promo promo, Tariff tariff) {
+    var prices = new TreeMap<>(tariff.prices());
+    prices.keySet().removeIf(ticket -> ticket.startsWith(STAFF_KIND));
+    prices.replaceAll((ticket, price) -> price - promo.discountOn(price, tariff.fee()));
+    return prices;
   }
 
   public void askForTariff(Tariff tariff) {
@@ -156,6 +223,12 @@ public final class ModelShow {
     return changes(begin).stream()
         .filter(change -> change.doneAt < moment)
         .anyMatch(change -> changes(end).stream().noneMatch(last -> last.askedAt > change.askedAt));
+  }
+
+  /** Whether a state can have been in force at some time from the moment until now. */
+  public boolean mayHaveBeenSince(Kind begin, Kind end, long moment) {
+    return changes(begin).size()
+        > changes(end).stream().filter(change -> change.doneAt < moment).count();
   }
 
   public boolean isCancelled() {

@@ -7,11 +7,17 @@ import java.util.List;
 public final class ModelTicket {
   long price;
   final long fee;
+  long discount;
+
+  /** Before a correction of its kind. */
+  final long discountAtSale;
+
   String kind;
   String seat;
   long credited;
   boolean isReturned;
   boolean isReturnedByBuyer;
+  boolean isExchanged;
   boolean hasMoved;
 
   /** The address of the friend who was sent it; empty while the buyer has it. */
@@ -30,6 +36,8 @@ public final class ModelTicket {
     this.kind = told.kind();
     this.price = told.price();
     this.fee = told.fee();
+    this.discount = told.discount();
+    this.discountAtSale = discount;
   }
 
   public String seat() {
@@ -70,7 +78,17 @@ public final class ModelTicket {
     admissions--;
   }
 
-  long value() {
+  public boolean isCredited() {
+    return credited > 0;
+  }
+
+  /** Without the fee. */
+  long undiscounted() {
+    return price - fee + discount;
+  }
+
+  /** What is left of its price. */
+  public long value() {
     return price - credited;
   }
 

@@ -1,14 +1,48 @@
 package dev.usher.house.model;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
 
 /** G26: a voucher has what it was made with, less what paid orders have spent, plus its refunds. */
 public final class ModelVouchers {
   private final Map<String, Long> byStaff = new HashMap<>();
+  private final Map<String, Long> endsMs = new HashMap<>();
+  private final Set<String> used = new HashSet<>();
+  private final LongSupplier clock;
+
+  ModelVouchers(LongSupplier clock) {
+    this.clock = clock;
+  }
+
+  /**
+   * @param timeMs between two days of the season
+   */
+  public void expiresAt(String voucher, long timeMs) {
+    endsMs.put(voucher, timeMs);
+  }
+
+  public boolean isExpired(String voucher) {
+    return clock.getAsLong() >= endsMs.getOrDefault(voucher, Long.MAX_VALUE);
+  }
+
+  /** A refund renews a voucher that has been used. */
+  void spend(String voucher) {
+    boolean isFirstUse = used.add(voucher);
+    Expect.that(!isFirstUse || !isExpired(voucher), "%s was spent after its end", voucher);
+  }
+
+  boolean isByStaff(String voucher) {
+    return byStaff.containsKey(voucher);
+  }
+
+  long givenByStaff() {
+    return ModelPayer.sum(byStaff.values());
+  }
 
   /**
    * @param amount issued or imported; negative for what is voided

@@ -27,6 +27,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.apache.pekko.grpc.javadsl.Metadata;
 import org.apache.pekko.grpc.javadsl.MetadataBuilder;
 import org.apache.pekko.stream.javadsl.Sink;
@@ -85,15 +86,43 @@ final class ApiCaller {
   }
 
   /**
+   * Fails the simulation if it is refused for a reason that the {@link RefusalJudge} does not
+   * allow.
+   *
+   * @param reasons those that the errand itself has cause to expect
    * @throws CallRefused with the final answer
    */
-  <R> R call(Message.Builder builder) {
+  <R> R call(Message.Builder builder, String... reasons) {
+    return callExpecting(builder, refused -> List.of(reasons).contains(refused.reason));
+  }
+
+  /** As {@link #call}. */
+  <R> R callExpecting(Message.Builder builder, Predicate<CallRefused> isExpected) {
     var sent = new ArrayList<CompletableFuture<Object>>();
-    var request = withRequestId(builder, sent);
+    var call = begin(builder, sent);
+    try {
+      R answer = repeat(call, sent);
+      call.answer = Optional.of(answer);
+      return answer;
+    } catch (CallRefused refused) {
+      call.answer = Optional.of(refused);
+      Expect.that(
+          isExpected.test(refused) || house.judge.allows(call, refused.reason),
+          "%s is wrongly refused %s with %s (%s)",
+          name,
+          call.method,
+          refused.getMessage(),
+          describe(call.request));
+      throw refused;
+    }
+  }
+
+  private <R> R repeat(Call call, List<CompletableFuture<Object>> sent) {
+    var request = call.request;
     long endMs = house.loop.millis() + MAX_PATIENCE.toMillis();
     for (int failures = 0; ; failures++) {
       try {
-        R answer = once(request, sent);
+        R answer = once(call, sent);
         boolean isRefusal =
             answer instanceof ScanResult scan
                 && scan.getOutcome() != ScanResult.Outcome.OUTCOME_ADMITTED;
@@ -135,20 +164,38 @@ final class ApiCaller {
   /** For a call whose outcome can take a day, and which the model need not know. */
   void callOnce(Message.Builder builder) {
     var sent = new ArrayList<CompletableFuture<Object>>();
-    once(withRequestId(builder, sent), sent);
+    once(begin(builder, sent), sent);
   }
 
   /** Empty if it is refused. */
-  <R> Optional<R> attempt(Message.Builder builder) {
+  <R> Optional<R> attempt(Message.Builder builder, String... reasons) {
     try {
-      return Optional.of(call(builder));
+      return Optional.of(call(builder, reasons));
     } catch (CallRefused refused) {
       return Optional.empty();
     }
   }
 
-  void expectRefusal(Message.Builder builder) {
-    Expect.that(attempt(builder).isEmpty(), "%s was allowed %s", name, describe(builder.build()));
+  /** Empty if it does not exist. */
+  <R> Optional<R> find(Message.Builder builder) {
+    return attempt(builder, "RESOURCE_NOT_FOUND");
+  }
+
+  /**
+   * @param reasons none for any that denies access
+   */
+  void expectRefusal(Message.Builder builder, String... reasons) {
+    try {
+      callExpecting(
+          builder,
+          refused ->
+              reasons.length == 0
+                  ? refused.deniesAccess()
+                  : List.of(reasons).contains(refused.reason));
+    } catch (CallRefused expected) {
+      return;
+    }
+    throw new AssertionError(name + " was allowed " + describe(builder.build()));
   }
 
   private boolean hasLoggedInAgain(CallRefused refused) {
@@ -160,32 +207,37 @@ final class ApiCaller {
     return hasToken();
   }
 
-  /** Sets it in the builder, so that the same builder is the same request. */
-  private Message withRequestId(Message.Builder builder, List<CompletableFuture<Object>> sent) {
+  /** Sets the request id in the builder, so that the same builder is the same request. */
+  private Call begin(Message.Builder builder, List<CompletableFuture<Object>> sent) {
     var field = builder.getDescriptorForType().findFieldByName("request_id");
-    if (field != null && builder.getField(field).equals("")) {
+    boolean isNew = field != null && builder.getField(field).equals("");
+    if (isNew) {
       builder.setField(field, "r" + house.nextNumber());
-      if (house.isBusy() && house.loop.chance(DOUBLE_CLICK_PERCENT)) {
-        house.count(Reached.REQUEST_IS_SENT_TO_TWO_NODES_AT_ONCE);
-        sent.add(send(builder.build(), house.loop.anyOf(house.cluster.nodes())));
-      }
     }
-    return builder.build();
+    var request = builder.build();
+    var call =
+        house.circumstances.begin(
+            this, request, methodOf(request).method().getName(), field != null);
+    if (isNew && house.isBusy() && house.loop.chance(DOUBLE_CLICK_PERCENT)) {
+      house.count(Reached.REQUEST_IS_SENT_TO_TWO_NODES_AT_ONCE);
+      sent.add(send(call, house.loop.anyOf(house.cluster.nodes())));
+    }
+    return call;
   }
 
   /** Sends once, and never learns the outcome. */
   void sendAndLeave(Message.Builder builder) {
-    var request = withRequestId(builder, new ArrayList<>());
-    var unused = send(request, house.loop.anyOf(house.cluster.nodes()));
+    var unused = send(begin(builder, new ArrayList<>()), house.loop.anyOf(house.cluster.nodes()));
   }
 
   @SuppressWarnings("unchecked") // the caller names the method's result type
-  private <R> R once(Message request, List<CompletableFuture<Object>> sent) {
+  private <R> R once(Call call, List<CompletableFuture<Object>> sent) {
+    var request = call.request;
     var nodes = house.cluster.nodes();
     var node = nextNode.isPresent() ? nodes.get(nextNode.getAsInt()) : house.loop.anyOf(nodes);
     nextNode = OptionalInt.empty();
     var late = new CallRefused(Code.DEADLINE_EXCEEDED, "NO_ANSWER", "the node is silent");
-    sent.add(send(request, node));
+    sent.add(send(call, node));
     var answer = house.process.orElseAfter(sent.getLast(), ATTEMPT_TIMEOUT, late).join();
     house.story.tell(
         name, () -> "<- " + methodOf(request).method().getName() + " " + describe(answer));
@@ -209,7 +261,8 @@ final class ApiCaller {
         && Timestamps.toMillis(reservation.getPayByTime()) <= house.loop.millis();
   }
 
-  private CompletableFuture<Object> send(Message request, HouseNode node) {
+  private CompletableFuture<Object> send(Call call, HouseNode node) {
+    var request = call.request;
     var answer = new CompletableFuture<Object>();
     Consumer<Object> reply = result -> house.process.receive(() -> answer.complete(result));
     var hungUp = new CallRefused(Code.UNAVAILABLE, "NO_CONNECTION", node.id() + " is down");
@@ -220,11 +273,13 @@ final class ApiCaller {
       reply.accept(hungUp);
       return answer;
     }
+    call.copies++;
     var metadata = metadata();
     var forget = node.process().whenCrashed(() -> reply.accept(hungUp));
     node.process()
         .receive(
             () -> {
+              call.metAStaleNode |= !house.cluster.isCurrent(node);
               house.faults.beforeCall(node, policy);
               invoke(node, policy, request, metadata)
                   .whenCompleteAsync(
@@ -275,7 +330,7 @@ final class ApiCaller {
         request, request instanceof WatchSeatsRequest || request instanceof ExportReportRequest);
   }
 
-  private static String describe(Object value) {
+  static String describe(Object value) {
     var text =
         switch (value) {
           case Message message ->

@@ -12,25 +12,18 @@ import dev.usher.api.booking.v1.ListSeatsResponse;
 import dev.usher.api.booking.v1.Seat;
 import dev.usher.api.ledger.v1.EventBooking;
 import dev.usher.api.ledger.v1.LedgerRecord;
-import dev.usher.api.ledger.v1.LedgerSummary;
-import dev.usher.api.ledger.v1.LedgerTotals;
 import dev.usher.api.ledger.v1.ListEventBookingsRequest;
 import dev.usher.api.ledger.v1.ListEventBookingsResponse;
 import dev.usher.api.ledger.v1.ListLedgerRecordsRequest;
 import dev.usher.api.ledger.v1.ListLedgerRecordsResponse;
-import dev.usher.api.ledger.v1.SummarizeLedgerRequest;
 import dev.usher.api.payment.v1.ReconcilePaymentsRequest;
 import dev.usher.api.payment.v1.ReconcilePaymentsResponse;
-import dev.usher.api.report.v1.CurrencyReport;
-import dev.usher.api.report.v1.GetSalesReportRequest;
-import dev.usher.api.report.v1.GetSalesReportRequest.Grouping;
-import dev.usher.api.report.v1.SalesReport;
-import dev.usher.api.report.v1.SalesRow;
 import dev.usher.house.model.Expect;
 import dev.usher.house.model.HouseModel;
 import dev.usher.house.model.HouseModel.AtProvider;
 import dev.usher.house.model.ModelPayer;
 import dev.usher.house.model.ModelShow;
+import dev.usher.house.model.ModelShow.Deadline;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -43,26 +36,26 @@ import java.util.stream.Stream;
 
 /** Compares the model with what Usher lists, the provider has booked and the mailboxes hold. */
 final class Auditor {
-  private static final List<Grouping> GROUPINGS =
-      List.of(
-          Grouping.GROUPING_HOUR,
-          Grouping.GROUPING_DAY,
-          Grouping.GROUPING_MONTH,
-          Grouping.GROUPING_PERFORMANCE_DAY,
-          Grouping.GROUPING_EVENT,
-          Grouping.GROUPING_CATEGORY);
 
   private final SimulatedHouse house;
   private final HouseModel model;
   private final ApiCaller finance;
   private final OrderBook orders;
-  private SalesReport lastReport;
+  private final ReportReaders reports;
+  private final ShowLists lists;
 
-  Auditor(SimulatedHouse house, ApiCaller finance, OrderBook orders) {
+  Auditor(
+      SimulatedHouse house,
+      ApiCaller finance,
+      OrderBook orders,
+      ReportReaders reports,
+      ShowLists lists) {
     this.house = house;
     this.model = house.model;
     this.finance = finance;
     this.orders = orders;
+    this.reports = reports;
+    this.lists = lists;
   }
 
   ReconcilePaymentsResponse reconcile() {
@@ -126,12 +119,16 @@ final class Auditor {
     compareBookings();
     for (var show : model.shows()) {
       compareSeats(show);
+      if (house.loop.millis() < show.latestMs(Deadline.START)) {
+        lists.compare(show);
+      }
     }
     orders.compareVouchers();
-    model.compareMoney(cardPayments());
+    var cards = cardPayments();
+    model.compareMoney(cards);
     orders.compareWhatBuyersSee();
     model.compareMail(house.mailboxes.byBookingId(), Mailboxes::isReachable);
-    compareReports();
+    reports.compareSales(cards.values().stream().reduce(AtProvider.NONE, AtProvider::plus));
     house.cluster.requireEqualReplicas();
     return ledger();
   }
@@ -143,7 +140,7 @@ final class Auditor {
     for (var booking : model.bookings()) {
       var told = listed.get(booking.name());
       Expect.that(told != null, "%s is lost", booking.name());
-      booking.refundedToVouchers(OrderBook.toVouchers(told.getRefundsList()));
+      OrderBook.enterRefunds(booking, told.getRefundsList());
       Expect.that(
           booking.user().isEmpty() || booking.user().equals(told.getUser()),
           "%s belongs to %s, not to %s",
@@ -207,19 +204,31 @@ final class Auditor {
             booking);
         bookingOf.put(payment.path("id").asText(), booking);
         cards.merge(
-            booking, new AtProvider(payment.path("amount_received").asLong(), 0), AtProvider::plus);
+            booking,
+            new AtProvider(payment.path("amount_received").asLong(), 0, 0),
+            AtProvider::plus);
       }
     }
     Stream.concat(provider.list("/v1/refunds").stream(), provider.list("/v1/disputes").stream())
-        .filter(back -> Set.of("succeeded", "lost").contains(back.path("status").asText()))
         .filter(back -> bookingOf.containsKey(back.path("payment_intent").asText()))
         .forEach(
             back ->
                 cards.merge(
                     bookingOf.get(back.path("payment_intent").asText()),
-                    new AtProvider(0, paidBack(back)),
+                    reversal(back),
                     AtProvider::plus));
     return cards;
+  }
+
+  /** Only the refunds of Usher have metadata. */
+  private static AtProvider reversal(JsonNode reversal) {
+    var status = reversal.path("status").asText();
+    boolean isByStaff =
+        reversal.path("object").asText().equals("refund") && reversal.path("metadata").isEmpty();
+    return new AtProvider(
+        0,
+        Set.of("succeeded", "lost").contains(status) ? paidBack(reversal) : 0,
+        isByStaff || status.equals("lost") ? paidBack(reversal) : 0);
   }
 
   private static long paidBack(JsonNode reversal) {
@@ -228,54 +237,6 @@ final class Auditor {
             .mapToLong(JsonNode::asLong)
             .sum()
         : reversal.path("amount").asLong();
-  }
-
-  /** G20: the same figures in every grouping, at any node, and at any later time. */
-  private void compareReports() {
-    if (lastReport != null) {
-      var again =
-          GetSalesReportRequest.newBuilder()
-              .setGrouping(Grouping.GROUPING_CATEGORY)
-              .addAllEnds(lastReport.getEndsList());
-      Expect.equal(finance.call(again), lastReport, "yesterday's report, asked for again,");
-    }
-    LedgerSummary summary = finance.call(SummarizeLedgerRequest.newBuilder());
-    Expect.that(
-        summary.getTotalsList().stream().noneMatch(LedgerTotals::hasUnpaid),
-        "all invoices are paid, but not in %s",
-        summary);
-    var expected = List.of(model.sales(), model.vat());
-    Expect.equal(
-        salesAndVat(summary.getTotalsList().stream()),
-        expected,
-        "the ledger's sum of sales and VAT");
-    for (var grouping : GROUPINGS) {
-      lastReport = finance.call(GetSalesReportRequest.newBuilder().setGrouping(grouping));
-      var currencies = lastReport.getCurrenciesList();
-      Expect.equal(
-          salesAndVat(currencies.stream().map(CurrencyReport::getTotals)),
-          expected,
-          "the total of sales and VAT by %s",
-          grouping);
-      Expect.equal(
-          salesAndVat(
-              currencies.stream()
-                  .flatMap(each -> each.getRowsList().stream())
-                  .map(SalesRow::getTotals)),
-          expected,
-          "the sum of the rows of sales and VAT by %s",
-          grouping);
-    }
-  }
-
-  private static List<Long> salesAndVat(Stream<LedgerTotals> totals) {
-    var all = totals.toList();
-    return List.of(
-        all.stream().mapToLong(each -> cents(each.getSales())).sum(),
-        all.stream()
-            .flatMap(each -> each.getVatTotalsList().stream())
-            .mapToLong(rate -> cents(rate.getVat()))
-            .sum());
   }
 
   private List<LedgerRecord> ledger() {

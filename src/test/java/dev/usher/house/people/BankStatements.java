@@ -52,10 +52,8 @@ record BankStatements(SimulatedHouse house, ApiCaller finance) {
             .setName(invoice.getName())
             .setKind(kind)
             .setAmount(euros(amount)));
-    house
-        .model
-        .booking(invoice.getName())
-        .orElseThrow()
-        .paidLater(kind == Kind.KIND_RECEIVED ? amount : -amount);
+    long received = kind == Kind.KIND_RECEIVED ? amount : -amount;
+    house.model.booking(invoice.getName()).orElseThrow().paidLater(received);
+    house.model.took("bank_transfer", received);
   }
 }

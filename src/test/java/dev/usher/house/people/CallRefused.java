@@ -26,4 +26,8 @@ final class CallRefused extends RuntimeException {
   boolean isAboutTheCall() {
     return reason.equals("RATE_LIMITED") || reason.endsWith("_THROTTLED");
   }
+
+  boolean deniesAccess() {
+    return code == Code.UNAUTHENTICATED || code == Code.PERMISSION_DENIED || code == Code.NOT_FOUND;
+  }
 }

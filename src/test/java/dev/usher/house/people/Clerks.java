@@ -2,6 +2,7 @@ package dev.usher.house.people;
 
 import static dev.usher.house.people.SimulatedHouse.cents;
 import static dev.usher.house.people.SimulatedHouse.euros;
+import static dev.usher.house.people.SimulatedHouse.hasTickets;
 import static dev.usher.house.people.SimulatedHouse.idOf;
 import static dev.usher.house.people.SimulatedHouse.seatNames;
 import static dev.usher.house.people.SimulatedHouse.told;
@@ -13,8 +14,8 @@ import dev.usher.api.booking.v1.GetBookingRequest;
 import dev.usher.api.booking.v1.Hold;
 import dev.usher.api.booking.v1.ReissueTicketRequest;
 import dev.usher.api.booking.v1.ReturnTicketsRequest;
-import dev.usher.api.booking.v1.ReturnTicketsResponse;
 import dev.usher.api.booking.v1.Seat;
+import dev.usher.api.booking.v1.TicketPrice;
 import dev.usher.api.counter.v1.Customer;
 import dev.usher.api.counter.v1.HoldSeatsRequest;
 import dev.usher.api.counter.v1.InvoiceTerms;
@@ -22,7 +23,6 @@ import dev.usher.api.counter.v1.ListOpenInvoicesRequest;
 import dev.usher.api.counter.v1.ListOpenInvoicesResponse;
 import dev.usher.api.counter.v1.ListPayoutsDueRequest;
 import dev.usher.api.counter.v1.ListPayoutsDueResponse;
-import dev.usher.api.counter.v1.ListReservationsRequest;
 import dev.usher.api.counter.v1.PayBookingRequest;
 import dev.usher.api.counter.v1.QuoteSeatsRequest;
 import dev.usher.api.counter.v1.RecordPayoutRequest;
@@ -31,6 +31,7 @@ import dev.usher.api.counter.v1.ReserveTicketsRequest;
 import dev.usher.api.counter.v1.SeatChoice;
 import dev.usher.api.counter.v1.SellTicketsRequest;
 import dev.usher.api.counter.v1.Tender;
+import dev.usher.api.exchange.v1.ExchangeSums;
 import dev.usher.api.exchange.v1.ExchangeTicketsRequest;
 import dev.usher.api.exchange.v1.ExchangeTicketsResponse;
 import dev.usher.api.exchange.v1.MoveTicketRequest;
@@ -47,12 +48,15 @@ import dev.usher.api.waitlist.v1.ListWaitlistRequest;
 import dev.usher.api.waitlist.v1.ListWaitlistResponse;
 import dev.usher.api.waitlist.v1.RemoveWishRequest;
 import dev.usher.house.model.Expect;
+import dev.usher.house.model.HouseModel;
 import dev.usher.house.model.ModelBooking;
 import dev.usher.house.model.ModelPurchase;
 import dev.usher.house.model.ModelPurchase.Channel;
 import dev.usher.house.model.ModelShow;
+import dev.usher.house.model.ModelTicket;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The box office. */
 final class Clerks {
@@ -110,7 +114,10 @@ final class Clerks {
         SellTicketsRequest.newBuilder()
             .setParent(show.name())
             .setCustomer(Customer.newBuilder().setEmail(address));
-    clerk.call(QuoteSeatsRequest.newBuilder().setParent(show.name()).setChoice(choice));
+    var quote =
+        clerk
+            .<Hold>attempt(QuoteSeatsRequest.newBuilder().setParent(show.name()).setChoice(choice))
+            .filter(any -> !isFree);
     if (house.chance(40)) {
       Hold hold =
           clerk.call(HoldSeatsRequest.newBuilder().setParent(show.name()).setChoice(choice));
@@ -124,12 +131,18 @@ final class Clerks {
     } else {
       sale.setChoice(choice);
     }
-    var booking =
-        house.sold(
-            purchase,
-            clerk.call(isFree ? sale.setFreeReason("press") : sale.setTender(till.anyTender())));
+    Booking sold =
+        clerk.call(isFree ? sale.setFreeReason("press") : sale.setTender(till.anyTender()));
+    var booking = house.sold(purchase, sold);
+    quote.filter(any -> purchase.hadOneTariff()).ifPresent(shown -> compareQuote(shown, sold));
     booking.paidAtCounter(isFree ? 0 : till.takeSale(sale.getTender(), booking));
     house.count(isFree ? Reached.TICKETS_ARE_GIVEN_AWAY : Reached.TICKETS_ARE_SOLD_AT_THE_COUNTER);
+  }
+
+  static void compareQuote(Hold quote, Booking sold) {
+    Expect.equal(told(quote.getTicketPricesList()), told(sold), "the quote for %s", sold.getName());
+    Expect.equal(
+        cents(quote.getTotal()), cents(sold.getTotal()), "the quoted total of %s", sold.getName());
   }
 
   void sellOnInvoice() {
@@ -144,7 +157,7 @@ final class Clerks {
             .setChoice(choice)
             .setCustomer(Customer.newBuilder().setEmail(address))
             .setInvoice(SCHOOL);
-    house.sold(purchase, clerk.call(sale)).paid();
+    house.sold(purchase, clerk.call(sale)).invoiced();
   }
 
   void takeTheRestOfAnInvoice() {
@@ -191,7 +204,6 @@ final class Clerks {
     house.withBooking(
         booking -> booking.isReserved() && !booking.ticketsLeft().isEmpty(),
         (booking, errand) -> {
-          clerk.call(ListReservationsRequest.newBuilder().setParent(booking.show().name()));
           if (house.chance(20)) {
             clerk.call(CancelBookingRequest.newBuilder().setName(booking.name()).setReason(REASON));
             booking.endedUnpaid();
@@ -199,7 +211,7 @@ final class Clerks {
           }
           if (house.chance(25)) {
             clerk.call(PayBookingRequest.newBuilder().setName(booking.name()).setInvoice(SCHOOL));
-            booking.paid();
+            booking.invoiced();
             return;
           }
           takePayment(booking);
@@ -220,19 +232,18 @@ final class Clerks {
   void takeBack() {
     house.withBooking(
         SimulatedHouse::hasTickets,
-        (booking, errand) -> {
-          var tickets = house.someOf(booking.ticketsLeft());
-          boolean keepsFee = house.chance(30);
-          ReturnTicketsResponse returned =
-              clerk.call(
-                  ReturnTicketsRequest.newBuilder()
-                      .setName(booking.name())
-                      .addAllSeats(seatNames(booking, tickets))
-                      .setReason(REASON)
-                      .setKeepFee(keepsFee));
-          booking.returned(tickets, keepsFee, cents(returned.getCredit().getAmount()));
-          house.count(Reached.STAFF_RETURN_TICKETS);
-        });
+        (booking, errand) -> takeBack(booking, house.someOf(booking.ticketsLeft())));
+  }
+
+  void takeBack(ModelBooking booking, List<ModelTicket> tickets) {
+    var request =
+        ReturnTicketsRequest.newBuilder()
+            .setName(booking.name())
+            .addAllSeats(seatNames(booking, tickets))
+            .setReason(REASON)
+            .setKeepFee(house.chance(30));
+    booking.returned(tickets, request.getKeepFee(), Preview.credit(clerk, request, booking));
+    house.count(Reached.STAFF_RETURN_TICKETS);
   }
 
   /** Pays all that is owed at the counter. Returns whether there was anything. */
@@ -294,41 +305,76 @@ final class Clerks {
   }
 
   void exchange() {
+    boolean wantsACode = house.chance(25);
     house.withBooking(
-        SimulatedHouse::hasTickets,
-        (old, errand) -> {
-          var show = house.anyShow();
-          var wanted = house.someOf(old.ticketsLeft());
-          var choice = choose(show, wanted.size());
-          var tickets = wanted.subList(0, choice.getSeatsCount());
-          var purchase = house.model.begin(show, Channel.EXCHANGE, old.user(), old.mail().buyer());
-          var request =
-              ExchangeTicketsRequest.newBuilder()
-                  .setName(old.name())
-                  .addAllSeats(seatNames(old, tickets))
-                  .setNewEvent(show.name())
-                  .setChoice(choice);
-          if (house.chance(25)) {
-            request.setWaive(true).setReason(REASON);
-          } else {
-            request.setTender(till.anyTender());
-          }
-          ExchangeTicketsResponse done = clerk.call(request);
-          long paid = cents(done.getSums().getPayment());
-          var booking =
-              house.model.exchanged(
-                  old,
-                  tickets,
-                  purchase,
-                  done.getNewBooking().getName(),
-                  told(done.getNewBooking()),
-                  request.getWaive(),
-                  paid == 0 ? 0 : till.take(request.getTender(), paid));
-          if (house.customers.containsKey(old.user()) && house.customers.get(old.user()).isErased) {
-            booking.mail().mayBeMissing();
-          }
-          house.count(paid > 0 ? Reached.EXCHANGE_COSTS_MORE : Reached.EXCHANGE_COSTS_NO_MORE);
-        });
+        old -> hasTickets(old) && (!wantsACode || old.promoCode().isPresent()),
+        (old, errand) -> exchange(old, house.someOf(old.ticketsLeft())));
+  }
+
+  void exchange(ModelBooking old, List<ModelTicket> wanted) {
+    var show = house.anyShow();
+    boolean keepsTerms = house.chance(old.promoCode().isPresent() ? 70 : 25);
+    var choice = choose(show, wanted.size());
+    var tickets = wanted.subList(0, choice.getSeatsCount());
+    var purchase = house.model.begin(show, Channel.EXCHANGE, old.user(), old.mail().buyer());
+    var request =
+        ExchangeTicketsRequest.newBuilder()
+            .setName(old.name())
+            .addAllSeats(seatNames(old, tickets))
+            .setNewEvent(show.name())
+            .setKeepTerms(keepsTerms)
+            .setChoice(keepsTerms ? choice.clearKindIds() : choice);
+    if (house.chance(25)) {
+      request.setWaive(true).setReason(REASON);
+    } else {
+      request.setTender(till.anyTender());
+    }
+    long value = tickets.stream().mapToLong(ModelTicket::value).sum();
+    var preview = Preview.<ExchangeTicketsResponse>of(clerk, request);
+    // Another clerk may have paid the surplus out before the answer.
+    var done =
+        preview.act(
+            answer -> answer.getSums().toBuilder().clearPayout().build(), purchase::hadOneTariff);
+    preview
+        .shown()
+        .map(ExchangeTicketsResponse::getSums)
+        .ifPresent(sums -> checkSums(sums, old, value));
+    Expect.equal(
+        told(done.getSums().getNewPricesList()),
+        told(done.getNewBooking()),
+        "the new prices for %s",
+        old.name());
+    long paid = cents(done.getSums().getPayment());
+    var booking =
+        house.model.exchanged(
+            old,
+            tickets,
+            purchase,
+            done.getNewBooking().getName(),
+            told(done.getNewBooking()),
+            new HouseModel.Deal(
+                request.getWaive(),
+                keepsTerms,
+                paid == 0 ? 0 : till.take(request.getTender(), paid)));
+    if (done.getSums().getNewPricesList().stream().anyMatch(TicketPrice::hasDiscount)) {
+      house.count(Reached.EXCHANGE_KEEPS_A_DISCOUNT);
+    }
+    if (house.customers.containsKey(old.user()) && house.customers.get(old.user()).isErased) {
+      booking.mail().mayBeMissing();
+    }
+    house.count(paid > 0 ? Reached.EXCHANGE_COSTS_MORE : Reached.EXCHANGE_COSTS_NO_MORE);
+  }
+
+  private static void checkSums(ExchangeSums sums, ModelBooking old, long value) {
+    long total = sums.getNewPricesList().stream().mapToLong(each -> cents(each.getPrice())).sum();
+    Expect.equal(
+        Stream.of(sums.getOldValue(), sums.getNewTotal(), sums.getDifference())
+            .map(SimulatedHouse::cents)
+            .toList(),
+        List.of(value, total, total + cents(sums.getWaived()) - value),
+        "old value, new total and difference for %s",
+        old.name());
+    old.checkRefund(Math.max(0, value - total), cents(sums.getRefund()), cents(sums.getPayout()));
   }
 
   void reissue() {
@@ -406,6 +452,6 @@ final class Clerks {
         clerk.call(ListWaitlistRequest.newBuilder().setParent(house.anyShow().name()));
     list.getWishesList().stream()
         .findFirst()
-        .ifPresent(wish -> clerk.call(RemoveWishRequest.newBuilder().setName(wish.getName())));
+        .ifPresent(wish -> clerk.find(RemoveWishRequest.newBuilder().setName(wish.getName())));
   }
 }

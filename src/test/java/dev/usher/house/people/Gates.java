@@ -9,7 +9,6 @@ import dev.usher.api.auth.v1.Role;
 import dev.usher.api.booking.v1.ListTicketKeysRequest;
 import dev.usher.api.booking.v1.RedeemTicketRequest;
 import dev.usher.api.gate.v1.DrawSetupLinkRequest;
-import dev.usher.api.gate.v1.GetAttendanceRequest;
 import dev.usher.api.gate.v1.ListGateTicketsRequest;
 import dev.usher.api.gate.v1.ListScanConflictsRequest;
 import dev.usher.api.gate.v1.RecordScansRequest;
@@ -100,14 +99,7 @@ final class Gates {
     try (var errand = booking.visit()) {
       var result =
           switch (house.upTo(4)) {
-            case 1 ->
-                device
-                        .attempt(RedeemTicketRequest.newBuilder().setCode(code).setEvent(show))
-                        .isPresent()
-                    ? ScanResult.newBuilder()
-                        .setOutcome(ScanResult.Outcome.OUTCOME_ADMITTED)
-                        .build()
-                    : ScanResult.getDefaultInstance();
+            case 1 -> redeem(device, RedeemTicketRequest.newBuilder().setCode(code).setEvent(show));
             case 2 ->
                 upload(
                     device,
@@ -119,6 +111,9 @@ final class Gates {
                     ScanTicketRequest.newBuilder().setParent(show).setScan(scan));
           };
       boolean isAdmitted = result.getOutcome() == ScanResult.Outcome.OUTCOME_ADMITTED;
+      if (!isAdmitted) {
+        booking.refusedAtGate(errand, ticket, code, result.getReason());
+      }
       booking.scanned(errand, ticket, code, isAdmitted);
       house.count(
           isAdmitted
@@ -127,12 +122,23 @@ final class Gates {
                   ? Reached.REPLACED_CODE_IS_REFUSED
                   : Reached.TICKET_IS_REFUSED);
       if (isAdmitted && result.hasTicket() && house.chance(15)) {
-        device.call(
+        device.callExpecting(
             UndoScanRequest.newBuilder()
                 .setName(result.getTicket().getName())
-                .setRevision(result.getTicket().getAdmission().getRevision()));
+                .setRevision(result.getTicket().getAdmission().getRevision()),
+            refused -> !errand.wasAlone());
         ticket.leaves();
       }
+    }
+  }
+
+  private static ScanResult redeem(ApiCaller device, RedeemTicketRequest.Builder request) {
+    try {
+      device.callExpecting(
+          request, refused -> refused.reason.matches("TICKET_.*|RESOURCE_NOT_FOUND"));
+      return ScanResult.newBuilder().setOutcome(ScanResult.Outcome.OUTCOME_ADMITTED).build();
+    } catch (CallRefused refused) {
+      return ScanResult.newBuilder().setReason(refused.reason).build();
     }
   }
 
@@ -152,7 +158,7 @@ final class Gates {
     var show = house.anyShow();
     var device = devices.get(show);
     device.call(ListGateTicketsRequest.newBuilder().setParent(show.name()));
-    device.call(GetAttendanceRequest.newBuilder().setParent(show.name()));
+
     device.call(ListScanConflictsRequest.newBuilder().setParent(show.name()));
     house
         .any(house.model.shows().stream().filter(other -> !other.equals(show)))

@@ -83,6 +83,7 @@ public final class HouseFaults {
   private final List<Kind> kinds = new ArrayList<>();
   private final Duration longestPause;
   private boolean isOn;
+  private Duration largestClockError = Duration.ZERO;
 
   /** The next node that reaches one of these steps crashes there. */
   private final Set<String> lastSteps = new HashSet<>();
@@ -129,6 +130,7 @@ public final class HouseFaults {
   /** Blocks for that time. What the faults have begun may last some seconds longer. */
   void cause(Duration time) {
     isOn = !kinds.isEmpty();
+    largestClockError = Duration.ZERO;
     for (long endMs = loop.millis() + time.toMillis(); loop.millis() < endMs; ) {
       process.sleep(loop.between(Duration.ZERO, longestPause));
       if (isOn) {
@@ -142,6 +144,18 @@ public final class HouseFaults {
       node.process().crashAt(step -> false);
       node.process().setClockError(Duration.ZERO);
     }
+  }
+
+  /** How many of its faults have taken effect so far. */
+  long providerFailures() {
+    return loop.story().effects().subMap("fault: provider ", "fault: provider!").values().stream()
+        .mapToLong(count -> count)
+        .sum();
+  }
+
+  /** Of any node, since the faults last began. */
+  Duration largestClockError() {
+    return largestClockError;
   }
 
   /** Any of the node's next few steps may be its last, so calls break at every one of theirs. */
@@ -188,6 +202,7 @@ public final class HouseFaults {
       case CLOCK -> {
         var error = loop.between(Duration.ofMinutes(-10), Duration.ofMinutes(10));
         cluster.nodes().forEach(each -> each.process().setClockError(Duration.ZERO));
+        largestClockError = Collections.max(List.of(largestClockError, error.abs()));
         on(node, "wrong clock", error, () -> node.process().setClockError(error));
       }
       case PROVIDER -> failProvider(time);

@@ -1,5 +1,7 @@
 package dev.usher.house.people;
 
+import dev.usher.house.model.MailText;
+import dev.usher.house.model.MailText.Figure;
 import dev.usher.house.model.ModelBooking;
 import dev.usher.house.model.ModelMail;
 import dev.usher.house.world.SimulatedProcess;
@@ -16,9 +18,9 @@ import java.util.regex.Pattern;
 final class Mailboxes {
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 
-  /** The kind, the series of receipts, the revision, and the booking or order. */
+  /** The kind, the series of receipts, the revision, and the booking, order or wish. */
   private static final Pattern BOOKING_MAIL =
-      Pattern.compile("(\\w+)\\.\\w*\\.\\d+\\.([bo][0-9a-f]+).*");
+      Pattern.compile("(\\w+)\\.\\w*\\.\\d+\\.([bow][0-9a-f]+).*");
 
   private final SimulatedRelay relay;
   private final SimulatedProcess process;
@@ -65,6 +67,13 @@ final class Mailboxes {
     return byId("b");
   }
 
+  /** The totals in the mails that have offered a hold so far. */
+  List<Long> offeredTotals(String holdId) {
+    return byId("w").getOrDefault(holdId, List.of()).stream()
+        .flatMap(mail -> mail.text().amounts(Figure.TOTAL).stream())
+        .toList();
+  }
+
   Map<String, List<ModelMail.Delivered>> byOrderId() {
     return byId("o");
   }
@@ -75,7 +84,9 @@ final class Mailboxes {
       var id = BOOKING_MAIL.matcher(mail.id());
       if (id.matches() && id.group(2).startsWith(prefix)) {
         all.computeIfAbsent(id.group(2), any -> new ArrayList<>())
-            .add(new ModelMail.Delivered(mail.id(), id.group(1), mail.to()));
+            .add(
+                new ModelMail.Delivered(
+                    mail.id(), id.group(1), mail.to(), new MailText(mail.text())));
       }
     }
     return all;

@@ -1,5 +1,7 @@
 package dev.usher.house.people;
 
+import static dev.usher.house.people.SimulatedHouse.cents;
+
 import com.google.protobuf.ByteString;
 import dev.usher.api.imports.v1.ImportTicketsRequest;
 import dev.usher.api.imports.v1.ImportTicketsResponse;
@@ -10,7 +12,9 @@ import dev.usher.api.report.v1.SearchBookingsResponse;
 import dev.usher.house.model.Expect;
 import dev.usher.house.model.ModelPurchase;
 import dev.usher.house.model.ModelPurchase.Channel;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The system that the house had before, whose exports the operator imports while Usher sells. */
@@ -24,7 +28,13 @@ record OldSystem(SimulatedHouse house, Patrons patrons, ApiCaller operator, ApiC
             .map(
                 seat ->
                     new ModelPurchase.Told(
-                        SimulatedHouse.idOf(seat.getName()), "full", 700L * house.upTo(4), 0, 0, 0))
+                        SimulatedHouse.idOf(seat.getName()),
+                        "full",
+                        700L * house.upTo(4),
+                        0,
+                        0,
+                        0,
+                        0))
             .toList();
     var file = new StringBuilder("Event,Seat,Buyer,Price paid,Barcode\n");
     tickets.forEach(
@@ -51,11 +61,36 @@ record OldSystem(SimulatedHouse house, Patrons patrons, ApiCaller operator, ApiC
             .setParent(show.name())
             .addAllTickets(read.getEvents(0).getTicketsList())
             .setSendMail(sendsMail);
+    var preview = Preview.<ImportTicketsResponse>of(operator, request);
     var answers =
-        Stream.generate(() -> operator.<ImportTicketsResponse>attempt(request))
+        Stream.generate(() -> operator.<ImportTicketsResponse>attempt(request, "ETAG_MISMATCH"))
             .limit(house.upTo(2))
             .flatMap(Optional::stream)
             .toList();
+    // Otherwise somebody has taken a seat, or a repetition has found the tickets.
+    Predicate<ImportTicketsResponse> takesAll =
+        answer -> answer.getFaultyCount() + answer.getKnownCount() == 0;
+    preview
+        .shown()
+        .filter(takesAll)
+        .ifPresent(
+            shown -> {
+              Expect.equal(
+                  List.of(shown.getImported(), shown.getNewCount(), cents(shown.getPaid())),
+                  List.of(
+                      false,
+                      tickets.size(),
+                      tickets.stream().mapToLong(ModelPurchase.Told::price).sum()),
+                  "the preview of the import of %s",
+                  order);
+              answers.stream()
+                  .filter(takesAll)
+                  .forEach(
+                      done ->
+                          preview.compare(
+                              answer -> answer.toBuilder().clearImported().clearProblems().build(),
+                              done));
+            });
     SearchBookingsResponse found =
         clerk.call(SearchBookingsRequest.newBuilder().setQuery(order + tickets.getFirst().seat()));
     if (found.getBookingsCount() == 0) {

@@ -207,7 +207,9 @@ final class Operators {
     keepSecret(rotated.getSecret());
     var partner = new ApiCaller(house, "partner");
     partner.setToken(rotated.getSecret());
-    partner.attempt(GetCurrentApiKeyRequest.newBuilder());
+    if (partner.hasToken()) {
+      partner.call(GetCurrentApiKeyRequest.newBuilder());
+    }
     partner
         .<ListEventsResponse>attempt(ListEventsRequest.newBuilder())
         .filter(any -> partner.hasToken())

@@ -21,9 +21,13 @@ import dev.usher.api.order.v1.Order;
 import dev.usher.api.order.v1.Voucher;
 import dev.usher.api.payment.v1.GetPaymentOutcomeRequest;
 import dev.usher.api.payment.v1.PaymentOutcome;
+import dev.usher.api.report.v1.GetOwedReportRequest;
+import dev.usher.api.report.v1.OpenVouchers;
+import dev.usher.api.report.v1.OwedReport;
 import dev.usher.booking.ResourceIds;
 import dev.usher.house.model.Expect;
 import dev.usher.house.model.ModelOrder;
+import dev.usher.house.model.ModelPayer;
 import dev.usher.house.model.ModelPurchase.Told;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,6 +39,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -57,6 +62,7 @@ final class OrderBook {
   void keep(Voucher voucher) {
     if (!voucher.getCode().isEmpty()) {
       wallet.add(voucher);
+      house.circumstances.noteCode(voucher);
     }
   }
 
@@ -105,7 +111,7 @@ final class OrderBook {
     for (enter(order, first); order.isOpen(); ) {
       house.sleep(Duration.ofSeconds(2));
       reader
-          .<Order>attempt(GetOrderRequest.newBuilder().setName(order.name()))
+          .<Order>find(GetOrderRequest.newBuilder().setName(order.name()))
           .ifPresent(told -> enter(order, told));
     }
   }
@@ -114,7 +120,7 @@ final class OrderBook {
     var parts = new TreeMap<String, List<Told>>();
     for (var part : order.getPartsList()) {
       finance
-          .<Booking>attempt(GetBookingRequest.newBuilder().setName(part.getBooking()))
+          .<Booking>find(GetBookingRequest.newBuilder().setName(part.getBooking()))
           .ifPresent(booking -> parts.put(booking.getName(), told(booking)));
     }
     return parts;
@@ -128,14 +134,55 @@ final class OrderBook {
                 each -> each.getVoucher().getName(), each -> cents(each.getAmount()), Long::sum));
   }
 
-  static Map<String, Long> toVouchers(List<Refund> refunds) {
+  /**
+   * Others may change the balances of its vouchers, and a show's prices the shares of a
+   * subscription.
+   */
+  static void compareQuote(Order quote, Order order) {
+    boolean spendsTheSame = spent(Stream.of(quote)).equals(spent(Stream.of(order)));
+    Function<Order, List<Object>> figures =
+        each ->
+            List.of(
+                cents(each.getTotal()),
+                cents(each.getDonation()),
+                each.getGiftsList().stream().map(gift -> cents(gift.getAmount())).toList(),
+                each.getPartsList().stream()
+                    .collect(
+                        Collectors.toMap(
+                            Order.Part::getHold,
+                            part ->
+                                List.of(
+                                    part.getTicketCount(),
+                                    part.getSeries().isEmpty() ? cents(part.getAmount()) : 0))),
+                spendsTheSame
+                    ? List.of(
+                        cents(each.getMoney()),
+                        cents(each.getExchanged()),
+                        cents(each.getSurplus()))
+                    : List.of());
+    Expect.equal(figures.apply(quote), figures.apply(order), "the quote for %s", order.getName());
+    Expect.equal(
+        cents(quote.getExchanged())
+            + cents(quote.getMoney())
+            + spent(Stream.of(quote)).values().stream().mapToLong(each -> each).sum(),
+        cents(quote.getTotal()),
+        "what pays the quote for %s",
+        order.getName());
+  }
+
+  static void enterRefunds(ModelPayer payer, List<Refund> refunds) {
+    payer.listsRefunds(
+        refunds.stream().map(each -> cents(each.getAmount())).toList(), toVouchers(refunds));
+  }
+
+  private static Map<String, Long> toVouchers(List<Refund> refunds) {
     return refunds.stream()
         .filter(each -> !each.getVoucher().isEmpty() && each.getState() == Refund.State.STATE_MADE)
         .collect(Collectors.toMap(Refund::getVoucher, each -> cents(each.getAmount()), Long::sum));
   }
 
   private Optional<Order> read(ModelOrder order) {
-    var told = finance.<Order>attempt(GetOrderRequest.newBuilder().setName(order.name()));
+    var told = finance.<Order>find(GetOrderRequest.newBuilder().setName(order.name()));
     told.ifPresentOrElse(found -> enter(order, found), order::endedUnpaid);
     return told;
   }
@@ -150,7 +197,7 @@ final class OrderBook {
   void compareVouchers() {
     for (var order : house.model.orders()) {
       if (order.isPaid() || recent.containsKey(order)) {
-        read(order).ifPresent(told -> order.refundedToVouchers(toVouchers(told.getRefundsList())));
+        read(order).ifPresent(told -> enterRefunds(order, told.getRefundsList()));
       }
     }
     ListOpenOrdersResponse open = finance.call(ListOpenOrdersRequest.newBuilder());
@@ -166,17 +213,27 @@ final class OrderBook {
           voucher.getName());
     }
     house.model.vouchers().compare(balances, house.model);
+    house.circumstances.noteEmptyVouchers(
+        balances.keySet().stream()
+            .filter(name -> balances.get(name) == 0 || reserved.containsKey(name))
+            .collect(Collectors.toSet()));
+    var left =
+        balances.values().stream()
+            .filter(each -> each > 0)
+            .mapToLong(each -> each)
+            .summaryStatistics();
     LedgerSummary summary = finance.call(SummarizeLedgerRequest.newBuilder());
-    for (var totals : summary.getTotalsList()) {
-      Expect.equal(
-          cents(totals.getVouchers().getOpen()),
-          balances.values().stream().mapToLong(each -> each).sum(),
-          "the ledger's sum of open vouchers");
-      Expect.equal(
-          cents(totals.getDonations()),
-          house.model.orders().stream().mapToLong(ModelOrder::donation).sum(),
-          "the ledger's sum of donations");
-    }
+    Expect.equal(
+        cents(summary.getTotals(0).getVouchers().getOpen()),
+        left.getSum(),
+        "the ledger's sum of open vouchers");
+    OwedReport owed = finance.call(GetOwedReportRequest.newBuilder());
+    var owedOnVouchers =
+        owed.getVouchersList().stream().findAny().orElse(OpenVouchers.getDefaultInstance());
+    Expect.equal(
+        List.of(owed.getItemsList(), owedOnVouchers.getCount(), cents(owedOnVouchers.getBalance())),
+        List.of(List.of(), left.getCount(), left.getSum()),
+        "what is owed at rest");
   }
 
   /** Once the model has seen the provider's books: mails and pages say the same. */
@@ -184,7 +241,9 @@ final class OrderBook {
     var mails = house.mailboxes.byOrderId();
     for (var order : house.model.orders()) {
       if (order.user().isEmpty() || !house.customers.get(order.user()).isErased) {
-        order.checkMail(mails.getOrDefault(idOf(order.name()), List.of()), Mailboxes::isReachable);
+        var mailed = mails.getOrDefault(idOf(order.name()), List.of());
+        order.checkMail(mailed, Mailboxes::isReachable);
+        house.model.compareDebts(order, mailed);
       }
     }
     var visitor = new ApiCaller(house, "visitor");
@@ -196,7 +255,7 @@ final class OrderBook {
                   : PaymentOutcome.State.STATE_NOT_PAID;
           Expect.equal(
               visitor
-                  .<PaymentOutcome>attempt(
+                  .<PaymentOutcome>find(
                       GetPaymentOutcomeRequest.newBuilder().setPurchase(order.name()))
                   .map(PaymentOutcome::getState)
                   .orElse(PaymentOutcome.State.STATE_NOT_PAID),
@@ -219,7 +278,7 @@ final class OrderBook {
             .customers
             .get(order.user())
             .caller
-            .<Hold>attempt(GetHoldRequest.newBuilder().setName(hold));
+            .<Hold>find(GetHoldRequest.newBuilder().setName(hold));
     Expect.that(
         found.filter(each -> each.getState() == Hold.State.STATE_PAYING).isEmpty(),
         "G24: the lock of %s outlasts %s",

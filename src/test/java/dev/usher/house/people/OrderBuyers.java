@@ -51,7 +51,7 @@ record OrderBuyers(SimulatedHouse house, Patrons patrons, OrderBook book) {
     cart.addExtras(house);
     book.maybeSpendVouchers(cart);
     house.hesitate();
-    buyer.caller.attempt(QuoteOrderRequest.newBuilder().setItems(cart.items()));
+
     var order = pay(buyer, cart);
     if (!order.isOpen() && !order.isPaid() && house.chance(60) && pay(buyer, cart).isPaid()) {
       house.count(Reached.BASKET_IS_PAID_AT_THE_SECOND_TRY);
@@ -69,7 +69,7 @@ record OrderBuyers(SimulatedHouse house, Patrons patrons, OrderBook book) {
     var request =
         CreateHoldRequest.newBuilder()
             .setParent(show.name())
-            .setPromoCode(house.chance(15) ? "SPRING" : "")
+            .setPromoCode(house.chance(15) ? ModelShow.ENDING_CODE : "")
             .setBestAvailable(
                 BestAvailable.newBuilder().setCount(house.upTo(2)).setAllowSplit(true));
     if (house.chance(10)) {
@@ -122,6 +122,7 @@ record OrderBuyers(SimulatedHouse house, Patrons patrons, OrderBook book) {
 
   /** The order is still open if its buyer has left. */
   ModelOrder pay(Patron buyer, Cart cart) {
+    var quote = buyer.caller.<Order>attempt(QuoteOrderRequest.newBuilder().setItems(cart.items()));
     var way = house.loop.anyOf(WAYS);
     var request =
         CreateOrderRequest.newBuilder()
@@ -146,7 +147,7 @@ record OrderBuyers(SimulatedHouse house, Patrons patrons, OrderBook book) {
       house.hesitate();
       var bank = answer.get().getNextActionUri();
       if (tries > 4 || house.chance(15)) {
-        buyer.caller.attempt(CancelOrderRequest.newBuilder().setName(order.name()));
+        buyer.caller.find(CancelOrderRequest.newBuilder().setName(order.name()));
         house.faults.maybeAtTheBank("paid-late", 70);
       }
       if (!bank.isEmpty() && house.chance(85)) {
@@ -161,9 +162,13 @@ record OrderBuyers(SimulatedHouse house, Patrons patrons, OrderBook book) {
       }
       house.hesitate();
       answer =
-          buyer.caller.attempt(
-              house.chance(60) ? request : GetOrderRequest.newBuilder().setName(order.name()));
+          house.chance(60)
+              ? buyer.caller.attempt(request)
+              : buyer.caller.find(GetOrderRequest.newBuilder().setName(order.name()));
     }
+    answer
+        .filter(told -> told.getState() == Booking.State.STATE_CONFIRMED)
+        .ifPresent(told -> quote.ifPresent(shown -> OrderBook.compareQuote(shown, told)));
     answer.ifPresentOrElse(told -> book.await(order, told, buyer.caller), order::endedUnpaid);
     if (order.charge() > 0) {
       house.count(order.paysFirst() ? Reached.ORDER_IS_PAID_FIRST : Reached.ORDER_IS_CAPTURED);

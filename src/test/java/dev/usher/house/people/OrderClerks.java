@@ -13,6 +13,7 @@ import dev.usher.api.order.v1.CancelOrderRequest;
 import dev.usher.api.order.v1.ExtendVoucherRequest;
 import dev.usher.api.order.v1.GetVoucherHistoryRequest;
 import dev.usher.api.order.v1.ImportVouchersRequest;
+import dev.usher.api.order.v1.ImportVouchersResponse;
 import dev.usher.api.order.v1.IssueVoucherRequest;
 import dev.usher.api.order.v1.ListVouchersRequest;
 import dev.usher.api.order.v1.ListVouchersResponse;
@@ -25,6 +26,7 @@ import dev.usher.api.order.v1.TakeCreditRequest;
 import dev.usher.api.order.v1.VoidVoucherRequest;
 import dev.usher.api.order.v1.Voucher;
 import dev.usher.api.order.v1.VoucherHistory;
+import dev.usher.house.model.Expect;
 import dev.usher.house.model.ModelOrder;
 import dev.usher.house.model.ModelPurchase.Channel;
 import java.time.Duration;
@@ -39,6 +41,7 @@ record OrderClerks(
     ApiCaller clerk,
     ApiCaller finance) {
   private static final String REASON = "as agreed";
+  private static final Duration VOUCHER_LIFE = Duration.ofDays(2);
 
   void sell() {
     var cart = new Cart();
@@ -69,6 +72,8 @@ record OrderClerks(
     }
     Order told = clerk.call(sale);
     var order = house.model.add(new ModelOrder(told.getName(), "", address, cart.choice(), ""));
+    OrderBook.compareQuote(quote, told);
+    order.reserved(cents(quote.getTotal()), cents(quote.getMoney()));
     if (sale.hasTender()) {
       order.paidLater(till.take(sale.getTender(), cents(quote.getMoney())));
       book.await(order, told, clerk);
@@ -88,6 +93,7 @@ record OrderClerks(
             ? clerk.call(request.setTender(till.anyTender()))
             : finance.call(
                 request.setBankTransfer(PayOrderRequest.BankTransfer.getDefaultInstance()));
+    house.model.took("bank_transfer", request.hasTender() ? 0 : amount);
     order.paidLater(request.hasTender() ? till.take(request.getTender(), amount) : amount);
     book.await(order, told, clerk);
   }
@@ -98,12 +104,17 @@ record OrderClerks(
         clerk.call(
             IssueVoucherRequest.newBuilder()
                 .setAmount(euros(amount))
-                .setExpireTime(house.in(Duration.ofDays(2)))
+                .setExpireTime(house.in(VOUCHER_LIFE))
                 .setReason(REASON));
     house.model.vouchers().changedByStaff(voucher.getName(), amount);
+    house
+        .model
+        .vouchers()
+        .expiresAt(voucher.getName(), house.loop.millis() + VOUCHER_LIFE.toMillis());
     book.keep(voucher);
     if (house.chance(70)) {
       clerk.call(ExtendVoucherRequest.newBuilder().setName(voucher.getName()).setReason(REASON));
+      house.model.vouchers().expiresAt(voucher.getName(), Long.MAX_VALUE);
     }
     if (house.chance(30)) {
       house.sleep(Duration.ofSeconds(house.upTo(15)));
@@ -124,10 +135,24 @@ record OrderClerks(
   void importVoucher() {
     var code = "OLD-CODE-" + house.nextNumber();
     long amount = house.upTo(90);
-    finance.call(
-        ImportVouchersRequest.newBuilder()
-            .setCurrencyCode("EUR")
-            .setFile(ByteString.copyFromUtf8("code,balance\n" + code + "," + amount)));
+    var preview =
+        Preview.<ImportVouchersResponse>of(
+            finance,
+            ImportVouchersRequest.newBuilder()
+                .setCurrencyCode("EUR")
+                .setFile(ByteString.copyFromUtf8("code,balance\n" + code + "," + amount)));
+    preview
+        .shown()
+        .ifPresent(
+            shown ->
+                Expect.equal(
+                    List.of(shown.getImported(), shown.getNewCount(), cents(shown.getTotal())),
+                    List.of(false, 1, 100 * amount),
+                    "the preview of the import of %s",
+                    code));
+    // A repetition finds it known.
+    preview.act(
+        answer -> List.of(answer.getNewCount() + answer.getKnownCount(), answer.getProblemsList()));
     var voucher =
         finance
             .<ListVouchersResponse>call(ListVouchersRequest.newBuilder().setQuery(code))

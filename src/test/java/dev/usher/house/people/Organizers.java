@@ -8,20 +8,19 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.FieldMask;
 import com.google.protobuf.Message;
 import com.google.protobuf.Timestamp;
-import com.google.protobuf.util.Durations;
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.booking.v1.BlockSeatsRequest;
 import dev.usher.api.booking.v1.CreatePromoCodeRequest;
 import dev.usher.api.booking.v1.DeletePromoCodeRequest;
 import dev.usher.api.booking.v1.Discount;
 import dev.usher.api.booking.v1.ImportPromoCodesRequest;
-import dev.usher.api.booking.v1.ListBlocksRequest;
-import dev.usher.api.booking.v1.ListPromoCodesRequest;
+import dev.usher.api.booking.v1.ImportPromoCodesResponse;
 import dev.usher.api.booking.v1.PromoCode;
 import dev.usher.api.booking.v1.SeatSelector;
 import dev.usher.api.booking.v1.UnblockSeatsRequest;
 import dev.usher.api.booking.v1.UpdatePromoCodeRequest;
 import dev.usher.api.catalog.v1.CancelEventRequest;
+import dev.usher.api.catalog.v1.CancelEventResponse;
 import dev.usher.api.catalog.v1.CategoryPrice;
 import dev.usher.api.catalog.v1.CorrectVenuePlanRequest;
 import dev.usher.api.catalog.v1.CorrectVenuePlanResponse;
@@ -37,6 +36,7 @@ import dev.usher.api.catalog.v1.GetVenuePlanRequest;
 import dev.usher.api.catalog.v1.GetVenueRequest;
 import dev.usher.api.catalog.v1.ListVenuesRequest;
 import dev.usher.api.catalog.v1.PublishEventRequest;
+import dev.usher.api.catalog.v1.SeatingPlan;
 import dev.usher.api.catalog.v1.UpdateEventRequest;
 import dev.usher.api.catalog.v1.UpdateVenueRequest;
 import dev.usher.api.catalog.v1.Venue;
@@ -46,7 +46,7 @@ import dev.usher.api.house.v1.SetTranslationsRequest;
 import dev.usher.api.house.v1.Translation;
 import dev.usher.api.house.v1.Translations;
 import dev.usher.api.mail.v1.MessageHoldersRequest;
-import dev.usher.api.report.v1.GetSeatReportRequest;
+import dev.usher.api.mail.v1.MessageHoldersResponse;
 import dev.usher.api.room.v1.CreateRoomRequest;
 import dev.usher.api.room.v1.DeleteRoomRequest;
 import dev.usher.api.room.v1.EndRoomRequest;
@@ -59,14 +59,18 @@ import dev.usher.api.room.v1.RoomEntry;
 import dev.usher.api.room.v1.SealedList;
 import dev.usher.house.model.Expect;
 import dev.usher.house.model.ModelShow;
+import dev.usher.house.model.ModelShow.Deadline;
 import dev.usher.house.model.ModelShow.Kind;
 import dev.usher.house.model.ModelShow.Promo;
 import dev.usher.house.model.ModelShow.Tariff;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -77,18 +81,21 @@ final class Organizers {
   static final String BLOCK_CODE = "PRESS";
 
   private static final String HALL = "venues/hall";
-  private static final String BLOCK = "press";
+  static final String BLOCK = "press";
   private static final Duration ROOM_OPEN = Duration.ofSeconds(15);
 
   private final SimulatedHouse house;
   private final ApiCaller organizer;
-  private final Timestamp start;
+  private final Supplier<Map<Deadline, Long>> schedule;
   private boolean isCorrecting;
 
-  Organizers(SimulatedHouse house, ApiCaller organizer, Timestamp start) {
+  /**
+   * @param schedule gives the times of the next show, but not the start of its sale
+   */
+  Organizers(SimulatedHouse house, ApiCaller organizer, Supplier<Map<Deadline, Long>> schedule) {
     this.house = house;
     this.organizer = organizer;
-    this.start = start;
+    this.schedule = schedule;
   }
 
   /** Returns the show with the waiting room. */
@@ -115,7 +122,8 @@ final class Organizers {
             .setVenueId(id)
             .setSeatingPlan(ByteString.copyFromUtf8(plan));
     venue.getPlanOptionsBuilder().addStandingBuilder().setDisplayName("Yard").setCapacity(5);
-    organizer.call(venue);
+    Preview.<Venue>of(organizer, venue)
+        .act(made -> made.toBuilder().clearRevision().clearEtag().build());
   }
 
   private static String row(String name, int number, int seats, String category) {
@@ -135,34 +143,52 @@ final class Organizers {
     var tariff = anyTariff();
     boolean keepsFee = house.chance(50);
     var saleStart = house.in(untilSale);
-    var event = newEvent(id, tariff).setKeepFeeOnReturn(keepsFee);
+    var times = new EnumMap<>(schedule.get());
+    times.put(Deadline.SALE_START, Timestamps.toMillis(saleStart));
+    var show = house.model.addShow("events/" + id, tariff, keepsFee, times);
+    house.circumstances.watch(show);
+    var event =
+        newEvent(id, tariff)
+            .setKeepFeeOnReturn(keepsFee)
+            .setStartTime(time(show, Deadline.START))
+            .setDoorsOpenTime(time(show, Deadline.DOORS))
+            .setSaleEndTime(time(show, Deadline.SALE_END))
+            .setRefundEndTime(time(show, Deadline.RETURN_END));
     organizer.call(
         CreateEventRequest.newBuilder()
             .setEventId(id)
             .setEvent(untilSale.isZero() ? event : event.setSaleStartTime(saleStart)));
-    var show =
-        house.model.addShow("events/" + id, tariff, keepsFee, Timestamps.toMillis(saleStart));
+
     var blocked = SeatSelector.newBuilder();
     ModelShow.BLOCKED_SEATS.forEach(seat -> blocked.addSeats(show.name() + "/seats/" + seat));
     organizer.call(
-        BlockSeatsRequest.newBuilder().setParent(show.name()).setLabel(BLOCK).setSelector(blocked));
+        BlockSeatsRequest.newBuilder()
+            .setParent(show.name())
+            .setLabel(BLOCK)
+            .setSelector(blocked)
+            .setReleaseTime(time(show, Deadline.RELEASE)));
     for (var promo :
         List.of(
-            new Promo("SPRING", 125, 0, 3, true, false),
+            new Promo(ModelShow.ENDING_CODE, 125, 0, 3, true, false),
             new Promo(BLOCK_CODE, 0, 2_000, 4, false, true))) {
       organizer.call(
-          CreatePromoCodeRequest.newBuilder().setParent(show.name()).setPromoCode(message(promo)));
+          CreatePromoCodeRequest.newBuilder()
+              .setParent(show.name())
+              .setPromoCode(message(show, promo)));
       show.put(promo);
     }
     organizer.call(PublishEventRequest.newBuilder().setName(show.name()));
     return show;
   }
 
+  static Timestamp time(ModelShow show, Deadline deadline) {
+    return Timestamps.fromMillis(show.latestMs(deadline));
+  }
+
   private Event.Builder newEvent(String id, Tariff tariff) {
     return priced(tariff)
         .setDisplayName(Character.toUpperCase(id.charAt(0)) + id.substring(1))
         .setVenue(HALL)
-        .setStartTime(start)
         .setSeatLimitPerBooking(ModelShow.SEATS_PER_BOOKING)
         .setSeatLimitPerUser(ModelShow.limitsBuyers(id) ? ModelShow.SEATS_PER_BUYER : 0)
         .setVatPercent(Integer.toString(ModelShow.VAT_PERCENT))
@@ -207,13 +233,16 @@ final class Organizers {
     return event;
   }
 
-  private static PromoCode.Builder message(Promo promo) {
+  private static PromoCode.Builder message(ModelShow show, Promo promo) {
     var code =
         PromoCode.newBuilder()
             .setCode(promo.code())
             .setTicketLimit(promo.limit())
             .setOpensPresale(promo.opensPresale())
             .setBlock(promo.opensBlock() ? BLOCK : "");
+    if (promo.code().equals(ModelShow.ENDING_CODE)) {
+      code.setEndTime(time(show, Deadline.CODE_END));
+    }
     return code.setDiscount(
         promo.permille() == 0
             ? Discount.newBuilder().setAmount(euros(promo.amount()))
@@ -239,23 +268,46 @@ final class Organizers {
   }
 
   private void change(ModelShow show, Kind kind, Message.Builder request) {
+    change(show, kind, () -> organizer.call(request));
+  }
+
+  private void change(ModelShow show, Kind kind, Runnable action) {
     var change = show.ask(kind);
-    organizer.call(request);
+    action.run();
     change.done();
     house.story.count("change of a show: " + kind);
   }
 
-  private static UpdateEventRequest.Builder update(
-      ModelShow show, Event.Builder event, String... fields) {
-    return UpdateEventRequest.newBuilder()
-        .setEvent(event.setName(show.name()))
-        .setUpdateMask(FieldMask.newBuilder().addAllPaths(List.of(fields)));
+  /** Previews the change at once, and returns what makes it. */
+  private Runnable update(ModelShow show, Event.Builder event, String... fields) {
+    var preview =
+        Preview.<Event>of(
+            organizer,
+            UpdateEventRequest.newBuilder()
+                .setEvent(event.setName(show.name()))
+                .setUpdateMask(FieldMask.newBuilder().addAllPaths(List.of(fields))));
+    return () -> preview.act(Organizers::settings);
+  }
+
+  /** Without what sales, time and other staff change. */
+  private static Event settings(Event event) {
+    return event.toBuilder()
+        .clearRevision()
+        .clearEtag()
+        .clearSeatCount()
+        .clearFreeSeatCount()
+        .clearAvailability()
+        .clearSaleState()
+        .clearMovedFromTime()
+        .clearMoveReturnEndTime()
+        .build();
   }
 
   void changePrices(ModelShow show) {
     var tariff = anyTariff();
+    var update = update(show, priced(tariff), "prices", "ticket_kinds", "fee");
     show.askForTariff(tariff);
-    organizer.call(update(show, priced(tariff), "prices", "ticket_kinds", "fee"));
+    update.run();
     show.confirmTariff();
   }
 
@@ -272,19 +324,23 @@ final class Organizers {
           Kind.MOVE,
           update(
               show,
-              Event.newBuilder().setStartTime(Timestamps.add(start, Durations.fromDays(1))),
+              Event.newBuilder()
+                  .setStartTime(
+                      Timestamps.fromMillis(
+                          show.latestMs(Deadline.START) + ModelShow.MOVED_BY.toMillis())),
               "start_time"));
     }
   }
 
   void writeToHolders(ModelShow show) {
-    change(
-        show,
-        Kind.MESSAGE,
-        MessageHoldersRequest.newBuilder()
-            .setName(show.name())
-            .setSubject("Side entrance")
-            .setText("Please use the side entrance."));
+    var preview =
+        Preview.<MessageHoldersResponse>of(
+            organizer,
+            MessageHoldersRequest.newBuilder()
+                .setName(show.name())
+                .setSubject("Side entrance")
+                .setText("Please use the side entrance."));
+    change(show, Kind.MESSAGE, () -> preview.act(counts -> counts, () -> !house.isBusy()));
   }
 
   /**
@@ -301,6 +357,8 @@ final class Organizers {
     IntStream.rangeClosed(1, 9)
         .forEach(i -> request.addChangesBuilder().setSeatId("stalls-b-" + i).setRow(row));
     request.addAdditionsBuilder().setSection("Stalls").setRow(row).setNumber("10");
+    var shown = Preview.<CorrectVenuePlanResponse>of(organizer, request).shown();
+    shown.ifPresent(this::checkCounts);
     var changes = house.model.shows().stream().map(show -> show.ask(Kind.RENAME)).toList();
     for (int tries = 1;
         organizer
@@ -312,22 +370,73 @@ final class Organizers {
       Expect.that(tries <= house.model.shows().size(), "the plan of %s is not corrected", HALL);
     }
     changes.forEach(ModelShow.Change::done);
+    shown.ifPresent(
+        preview ->
+            Expect.equal(
+                preview.getPlan().getSeatsList(),
+                organizer
+                    .<SeatingPlan>call(GetVenuePlanRequest.newBuilder().setName(HALL))
+                    .getSeatsList(),
+                "the preview of the plan"));
     house.story.count("change of a show: " + Kind.RENAME);
     isCorrecting = false;
+  }
+
+  private void checkCounts(CorrectVenuePlanResponse preview) {
+    Expect.equal(
+        List.of(
+            preview.getAddedCount(),
+            preview.getRenamedCount(),
+            preview.getRecategorizedCount(),
+            preview.getRemovedCount()),
+        List.of(1, 9, 0, 0),
+        "the counts in the preview of the plan");
+    if (!house.isBusy()) {
+      Expect.equal(
+          preview.getEventsList().stream()
+              .mapToLong(CorrectVenuePlanResponse.EventResult::getRenamedTicketCount)
+              .sum(),
+          house.model.bookings().stream()
+              .flatMap(booking -> booking.seated(house.loop.millis()).stream())
+              .filter(ticket -> ticket.seat().startsWith("stalls-b-"))
+              .count(),
+          "the number of tickets to be renamed");
+    }
+  }
+
+  /** The preview of a change for all holders stays true only while nobody buys. */
+  void actBeforeTheCrowd() {
+    switch (house.upTo(8)) {
+      case 1 -> edit(this::writeToHolders);
+      case 2 -> edit(this::cancel);
+      case 3 -> correctPlan();
+      default -> {}
+    }
   }
 
   /** At most half of the shows. */
   void cancel(ModelShow show) {
     if (house.model.shows().stream().filter(each -> each.wasAsked(Kind.CANCEL)).count() < 2) {
-      change(
-          show,
-          Kind.CANCEL,
-          CancelEventRequest.newBuilder().setName(show.name()).setReason("Storm warning"));
+      var request = CancelEventRequest.newBuilder().setName(show.name()).setReason("Storm warning");
+      if (house.isBusy()) {
+        change(show, Kind.CANCEL, request);
+        return;
+      }
+      var preview = Preview.<CancelEventResponse>of(organizer, request);
+      change(show, Kind.CANCEL, request);
+      CancelEventResponse done = organizer.call(request);
+      for (int seconds = 0; !done.getEvent().getCancellation().getComplete(); seconds++) {
+        Expect.that(seconds < 10, "the cancellation of %s does not end", show.name());
+        house.sleep(Duration.ofSeconds(1));
+        done = organizer.call(request);
+      }
+      preview.compare(sums -> sums.toBuilder().clearEvent().build(), done);
+      house.count(Reached.CANCELLATION_EQUALS_ITS_PREVIEW);
     }
   }
 
   void changeCodes(ModelShow show) {
-    var old = show.promos().get("SPRING");
+    var old = show.promos().get(ModelShow.ENDING_CODE);
     var raised =
         new Promo(
             old.code(),
@@ -338,14 +447,22 @@ final class Organizers {
             old.opensBlock());
     show.put(raised);
     organizer.call(
-        UpdatePromoCodeRequest.newBuilder().setParent(show.name()).setPromoCode(message(raised)));
+        UpdatePromoCodeRequest.newBuilder()
+            .setParent(show.name())
+            .setPromoCode(message(show, raised)));
     var brief = "BRIEF" + house.nextNumber();
-    organizer.call(
+    var file =
         ImportPromoCodesRequest.newBuilder()
             .setParent(show.name())
             .setFile(ByteString.copyFromUtf8("Code\n" + brief))
-            .setPromoCode(message(new Promo(brief, 500, 0, 1, false, false))));
-    organizer.call(ListPromoCodesRequest.newBuilder().setParent(show.name()));
+            .setPromoCode(message(show, new Promo(brief, 500, 0, 1, false, false)));
+    // A repetition finds that the code exists.
+    Preview.<ImportPromoCodesResponse>of(organizer, file)
+        .act(
+            read ->
+                read.getCodesList().stream()
+                    .map(code -> code.toBuilder().clearExisted().build())
+                    .toList());
     organizer.call(DeletePromoCodeRequest.newBuilder().setParent(show.name()).setPromoCode(brief));
   }
 
@@ -357,9 +474,8 @@ final class Organizers {
             .setLabel("camera")
             .setSelector(SeatSelector.newBuilder().setSection("Stalls").setRow("c")));
     house.sleep(Duration.ofSeconds(house.upTo(15)));
-    organizer.call(ListBlocksRequest.newBuilder().setParent(show.name()));
-    organizer.call(GetSeatReportRequest.newBuilder().setName(show.name()));
-    organizer.attempt(UnblockSeatsRequest.newBuilder().setParent(show.name()).setLabel("camera"));
+
+    organizer.find(UnblockSeatsRequest.newBuilder().setParent(show.name()).setLabel("camera"));
   }
 
   /** Blocks the free seats of the dearest category, and returns what lifts that block. */
@@ -370,8 +486,7 @@ final class Organizers {
             .setLabel("later")
             .setSelector(SeatSelector.newBuilder().setCategory("Premium")));
     return () ->
-        organizer.attempt(
-            UnblockSeatsRequest.newBuilder().setParent(show.name()).setLabel("later"));
+        organizer.find(UnblockSeatsRequest.newBuilder().setParent(show.name()).setLabel("later"));
   }
 
   private void translate() {
@@ -403,7 +518,7 @@ final class Organizers {
         organizer.call(
             CreateRunRequest.newBuilder()
                 .setRunId(id)
-                .setEvent(newEvent(id, anyTariff()).setVenue(venue).clearStartTime())
+                .setEvent(newEvent(id, anyTariff()).setVenue(venue))
                 .addLocalStartTimes("2027-03-01T20:00")
                 .addLocalStartTimes("2027-03-02T20:00"));
     for (var date : run.getResultsList()) {
@@ -431,7 +546,7 @@ final class Organizers {
                 account ->
                     account
                         .caller
-                        .<RoomEntry>attempt(GetRoomEntryRequest.newBuilder().setName(ROOM))
+                        .<RoomEntry>find(GetRoomEntryRequest.newBuilder().setName(ROOM))
                         .stream())
             .toList();
     SealedList sealed = organizer.call(GetSealedListRequest.newBuilder().setName(ROOM));

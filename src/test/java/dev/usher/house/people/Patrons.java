@@ -128,10 +128,11 @@ final class Patrons {
     if (!account.isErased) {
       Session session =
           new ApiCaller(house, account.caller.name)
-              .call(
+              .callExpecting(
                   CreateSessionRequest.newBuilder()
                       .setEmail(account.email)
-                      .setPassword(account.password));
+                      .setPassword(account.password),
+                  judgedWithItsCall -> true);
       account.caller.setToken(session.getToken());
     }
   }
@@ -180,11 +181,14 @@ final class Patrons {
           .ifPresent(
               token ->
                   visitor.attempt(
-                      RecoverAccountRequest.newBuilder().setToken(token).setNewPassword(next)));
+                      RecoverAccountRequest.newBuilder().setToken(token).setNewPassword(next),
+                      "LINK_INVALID"));
     }
     // The repetition of a change that took effect is refused, so only a login tells.
     if (visitor
-        .attempt(CreateSessionRequest.newBuilder().setEmail(account.email).setPassword(next))
+        .attempt(
+            CreateSessionRequest.newBuilder().setEmail(account.email).setPassword(next),
+            "CREDENTIALS_INVALID")
         .isPresent()) {
       account.password = next;
       visitor.expectRefusal(
@@ -249,9 +253,8 @@ final class Patrons {
     house.model.bookings().stream()
         .filter(booking -> booking.user().equals(customer.user))
         .forEach(booking -> booking.mail().mayBeMissing());
-    operator.attempt(EraseUserRequest.newBuilder().setName(customer.user));
-    customer.isErased =
-        operator.attempt(GetUserRequest.newBuilder().setName(customer.user)).isEmpty();
+    operator.find(EraseUserRequest.newBuilder().setName(customer.user));
+    customer.isErased = operator.find(GetUserRequest.newBuilder().setName(customer.user)).isEmpty();
     if (customer.isErased) {
       customer.caller.expectRefusal(ListBookingsRequest.newBuilder().setParent("events/-"));
       house.count(Reached.CUSTOMER_IS_ERASED);

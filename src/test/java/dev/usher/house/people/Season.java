@@ -1,8 +1,10 @@
 package dev.usher.house.people;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.usher.api.auth.v1.Role;
 import dev.usher.house.model.Expect;
 import dev.usher.house.model.ModelShow;
+import dev.usher.house.model.ModelShow.Deadline;
 import dev.usher.house.world.EventLoop;
 import dev.usher.house.world.HouseNode;
 import dev.usher.house.world.SimulatedCluster;
@@ -10,7 +12,9 @@ import dev.usher.house.world.SimulatedProcess;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -52,6 +56,7 @@ public final class Season {
   private Treasurers treasurers;
   private BankStatements statements;
   private Auditor auditor;
+  private ReportReaders reports;
   private OrderBook orderBook;
   private OrderBuyers baskets;
   private OrderClerks orderClerks;
@@ -82,6 +87,7 @@ public final class Season {
         new Errand(baskets::returnAGift, 2, 2, 1),
         new Errand(baskets::correctAddress, 3, 1, 0),
         new Errand(() -> patrons.withAccount(subscribers::subscribe), 6, 1, 0),
+        new Errand(() -> patrons.withAccount(subscribers::chooseDates), 2, 2, 1),
         new Errand(subscribers::subscribeAtTheCounter, 2, 1, 0),
         new Errand(subscribers::renew, 0, 4, 1),
         new Errand(orderClerks::sell, 4, 3, 2),
@@ -115,7 +121,8 @@ public final class Season {
         new Errand(() -> patrons.withAccount(owners::trespass), 1, 2, 1),
         new Errand(owners::look, 3, 5, 5),
         new Errand(owners::nameOnReceipt, 1, 2, 1),
-        new Errand(owners::giveBack, 4, 8, 6),
+        new Errand(() -> owners.giveBack(any -> true), 3, 6, 3),
+        new Errand(() -> owners.raceAClerk(clerks), 4, 7, 3),
         new Errand(owners::sendOn, 3, 7, 4),
         new Errand(() -> owners.correctAddress(boxOffice), 3, 2, 1),
         new Errand(clerks::sell, 6, 4, 4),
@@ -146,7 +153,7 @@ public final class Season {
         new Errand(() -> organizers.edit(organizers::blockARow), 1, 1, 0),
         new Errand(() -> organizers.edit(organizers::writeToHolders), 0, 1, 1),
         new Errand(() -> organizers.edit(organizers::move), 1, 2, 0),
-        new Errand(() -> organizers.edit(organizers::cancel), 1, 1, 2),
+        new Errand(() -> organizers.edit(organizers::cancel), 1, 1, 1),
         new Errand(organizers::correctPlan, 1, 1, 0),
         new Errand(organizers::planAhead, 1, 0, 0),
         new Errand(treasurers::credit, 2, 4, 4),
@@ -154,6 +161,7 @@ public final class Season {
         new Errand(treasurers::takeMoneyOfAnOrder, 1, 2, 1),
         new Errand(treasurers::decideDisputes, 0, 1, 1),
         new Errand(treasurers::report, 1, 1, 1),
+        new Errand(reports::compareOwed, 1, 1, 1),
         new Errand(treasurers::chargeACard, 1, 0, 0),
         new Errand(new OldSystem(house, patrons, operators.caller(), boxOffice)::handOver, 4, 2, 1),
         new Errand(operators::hireAndDismiss, 1, 1, 0),
@@ -180,7 +188,8 @@ public final class Season {
             .toList());
     for (int day = 1; day < 3; day++) {
       skipTo(BETWEEN_DAYS.multipliedBy(day));
-      day(day, List.of());
+      organizers.actBeforeTheCrowd();
+      day(day, new Latecomers(house, patrons, owners).errands(BUSY_TIME));
     }
     skipTo(Duration.ofDays(45));
     busy(
@@ -201,7 +210,7 @@ public final class Season {
     boxOffice = operators.hire("clerk", Role.ROLE_BOX_OFFICE);
     var finance = operators.hire("finance", Role.ROLE_FINANCE);
     var organizer = operators.hire("organizer", Role.ROLE_ORGANIZER);
-    organizers = new Organizers(house, organizer, house.in(UNTIL_SHOWS));
+    organizers = new Organizers(house, organizer, this::schedule);
     till = new Till(house, boxOffice);
     clerks = new Clerks(house, patrons, boxOffice, till);
     gates = new Gates(house, clerks, boxOffice);
@@ -211,7 +220,9 @@ public final class Season {
     baskets = new OrderBuyers(house, patrons, orderBook);
     orderClerks = new OrderClerks(house, patrons, orderBook, till, boxOffice, finance);
     subscribers = new SeriesBuyers(house, patrons, baskets, orderClerks);
-    auditor = new Auditor(house, finance, orderBook);
+    reports = new ReportReaders(house, finance);
+    auditor =
+        new Auditor(house, finance, orderBook, reports, new ShowLists(house, boxOffice, organizer));
     var gala = organizers.openSeason(BETWEEN_DAYS.minusDays(1));
     house.model.shows().forEach(show -> operators.keepSecret(gates.setUp(show)));
     till.changeShifts();
@@ -221,6 +232,25 @@ public final class Season {
     house.together(
         Collections.nCopies(FIRST_ACCOUNTS / 2, () -> patrons.withAccount(patrons::saveCard)));
     return gala;
+  }
+
+  /**
+   * The shows start one after the other. Most of their deadlines fall into the last day's crowd.
+   */
+  private Map<Deadline, Long> schedule() {
+    var start = UNTIL_SHOWS.plusMinutes(1 + 75L * house.model.shows().size());
+    var times = new EnumMap<Deadline, Long>(Deadline.class);
+    times.put(Deadline.START, start.toMillis());
+    times.put(Deadline.DOORS, start.minusMinutes(house.upTo(90)).toMillis());
+    for (var deadline : Latecomers.DEADLINES) {
+      var inTheCrowd =
+          BETWEEN_DAYS.multipliedBy(2).plus(house.loop.between(BUSY_TIME.dividedBy(3), BUSY_TIME));
+      times.put(
+          deadline,
+          (house.chance(70) ? inTheCrowd : start.minusMinutes(house.upTo(30))).toMillis());
+    }
+    times.replaceAll((deadline, sinceStartMs) -> EventLoop.START_MS + sinceStartMs);
+    return times;
   }
 
   private void skipTo(Duration sinceStart) {
@@ -249,6 +279,7 @@ public final class Season {
   }
 
   private void busy(List<Runnable> errands, Duration time) {
+    house.circumstances.beginDay();
     house.setBusy(true);
     var faults = house.process.start(() -> house.faults.cause(time));
     house.together(errands);
@@ -266,6 +297,9 @@ public final class Season {
     for (int hours = 1; ; hours++) {
       house.loop.skip(EVENING_HOUR);
       house.sleep(WORK_IN_AN_HOUR);
+      if (hours == 1) {
+        reports.compareOwed();
+      }
       var unfinished = unfinishedWork();
       if (unfinished.isEmpty()) {
         break;
@@ -278,7 +312,7 @@ public final class Season {
         house.sleep(WORK_IN_AN_HOUR);
       }
     }
-    treasurers.noteLostDisputes();
+    treasurers.noteDecidedDisputes();
     house.cluster.nodes().stream()
         .filter(node -> house.chance(70))
         .forEach(HouseNode::takeSnapshots);
@@ -306,7 +340,7 @@ public final class Season {
     }
     var report = auditor.reconcile();
     // Reconcile does not report one that is pending, or has failed since finance looked.
-    if (refunds.stream().anyMatch(refund -> refund.path("status").asText().equals("pending"))
+    if (refunds.stream().anyMatch(this::mayStillChange)
         || !refunds.equals(house.cluster.provider().list("/v1/refunds"))) {
       return Optional.of("a refund is under way at the provider");
     }
@@ -319,5 +353,11 @@ public final class Season {
             == 0
         ? Optional.empty()
         : Optional.of("reconcile says " + report);
+  }
+
+  /** A bank may return a refund in the seconds after it has succeeded. */
+  private boolean mayStillChange(JsonNode refund) {
+    return refund.path("status").asText().equals("pending")
+        || house.loop.millis() - 1_000 * refund.path("created").asLong() < EVENING_HOUR.toMillis();
   }
 }

@@ -1,8 +1,10 @@
 package dev.usher.house.people;
 
+import static dev.usher.house.people.SimulatedHouse.cents;
 import static dev.usher.house.people.SimulatedHouse.euros;
 import static dev.usher.house.people.SimulatedHouse.idOf;
 
+import com.google.protobuf.util.Timestamps;
 import dev.usher.api.counter.v1.SeatChoice;
 import dev.usher.api.order.v1.DeleteSeriesRequest;
 import dev.usher.api.order.v1.GetSeriesSeatsRequest;
@@ -20,20 +22,30 @@ import dev.usher.api.order.v1.Subscriber;
 import dev.usher.house.model.Expect;
 import dev.usher.house.model.ModelPurchase.Channel;
 import dev.usher.house.model.ModelShow;
+import dev.usher.house.world.EventLoop;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Subscribers. The first two shows are one series, and the other two the series that renews it. */
+/**
+ * Subscribers. The first two shows are one series, and the other two the series that renews it. A
+ * third has any two of the four shows.
+ */
 record SeriesBuyers(
     SimulatedHouse house, Patrons patrons, OrderBuyers online, OrderClerks counter) {
   private static final String FIRST = "series/first";
   private static final String NEXT = "series/next";
+  private static final String CHOICE = "series/choice";
+
+  /** Between the second and the third day. */
+  private static final long CHOICE_END_MS = EventLoop.START_MS + Duration.ofDays(5).toMillis();
+
   private static final long PRICE = 4_999;
 
   void setUp(ApiCaller organizer) {
-    for (var name : List.of(FIRST, NEXT, "series/mistake")) {
+    for (var name : List.of(FIRST, NEXT, CHOICE, "series/mistake")) {
       var series =
           Series.newBuilder()
               .setName(name)
@@ -42,17 +54,26 @@ record SeriesBuyers(
               .setPublished(true)
               .addAllEvents(showsOf(name).stream().map(ModelShow::name).toList())
               .addPrices(Series.Price.newBuilder().setCategory("Standard").setPrice(euros(PRICE)));
+      if (name.equals(CHOICE)) {
+        series
+            .setSameSeat(false)
+            .setChoiceCount(2)
+            .setSaleEndTime(Timestamps.fromMillis(CHOICE_END_MS));
+      }
       organizer.call(SaveSeriesRequest.newBuilder().setSeries(series));
     }
     organizer.call(DeleteSeriesRequest.newBuilder().setName("series/mistake"));
     ListSeriesResponse listed = organizer.call(ListSeriesRequest.newBuilder());
-    Expect.equal(listed.getSeriesCount(), 2, "the number of series");
+    Expect.equal(listed.getSeriesCount(), 3, "the number of series");
   }
 
   private List<ModelShow> showsOf(String series) {
-    return series.equals(FIRST)
-        ? house.model.shows().subList(0, 2)
-        : house.model.shows().subList(2, 4);
+    var all = house.model.shows();
+    return switch (series) {
+      case FIRST -> all.subList(0, 2);
+      case NEXT -> all.subList(2, 4);
+      default -> all;
+    };
   }
 
   void subscribe(Patron buyer) {
@@ -60,6 +81,14 @@ record SeriesBuyers(
         .pay(buyer, hold(buyer.caller, buyer.user, buyer.email, FIRST, anySeats(buyer.caller)))
         .isPaid()) {
       house.count(Reached.SUBSCRIPTION_IS_PAID);
+    }
+  }
+
+  void chooseDates(Patron buyer) {
+    if (online
+        .pay(buyer, hold(buyer.caller, buyer.user, buyer.email, CHOICE, List.of()))
+        .isPaid()) {
+      house.count(Reached.SUBSCRIBER_CHOOSES_DATES);
     }
   }
 
@@ -79,10 +108,14 @@ record SeriesBuyers(
 
   /**
    * @param user empty at the counter
+   * @param seats none for the best at each date
    */
   private Cart hold(
       ApiCaller caller, String user, String address, String series, List<String> seats) {
-    var shows = showsOf(series);
+    var shows = new ArrayList<>(showsOf(series));
+    while (shows.size() > 2) {
+      shows.remove(house.loop.anyOf(shows));
+    }
     var channel = user.isEmpty() ? Channel.COUNTER : Channel.ONLINE;
     var purchases =
         shows.stream()
@@ -91,16 +124,25 @@ record SeriesBuyers(
                     ModelShow::name, show -> house.model.begin(show, channel, user, address)));
     var choice = SeatChoice.newBuilder();
     seats.forEach(seat -> choice.addSeats(shows.getFirst().name() + "/seats/" + seat));
+    if (seats.isEmpty()) {
+      choice.getBestAvailableBuilder().setCount(1).setCategory("Standard");
+    }
+    boolean hasEnded = series.equals(CHOICE) && house.loop.millis() >= CHOICE_END_MS;
     Order quote =
-        caller.call(
+        caller.callExpecting(
             HoldSeriesRequest.newBuilder()
                 .setName(series)
                 .setAtCounter(user.isEmpty())
                 .addChoices(choice)
-                .addAllEvents(shows.stream().map(ModelShow::name).toList()));
+                .addAllEvents(shows.stream().map(ModelShow::name).toList()),
+            refused -> hasEnded && refused.reason.equals("SALE_ENDED"));
+    Expect.that(!hasEnded, "%s is sold after its end", series);
+    Expect.equal(
+        cents(quote.getTotal()), PRICE * Math.max(1, seats.size()), "the quote for %s", series);
     Expect.equal(quote.getPartsCount(), shows.size(), "the number of held dates of %s", series);
     var cart = new Cart();
     cart.choice().seriesPrice = PRICE;
+    cart.choice().hasSameSeats = !seats.isEmpty();
     quote.getPartsList().forEach(part -> cart.add(purchases.get(part.getEvent()), part.getHold()));
     return cart;
   }

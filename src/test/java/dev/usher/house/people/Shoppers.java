@@ -23,6 +23,7 @@ import dev.usher.api.booking.v1.Hold;
 import dev.usher.api.booking.v1.ListHoldsRequest;
 import dev.usher.api.booking.v1.ListSeatsRequest;
 import dev.usher.api.booking.v1.ListSeatsResponse;
+import dev.usher.api.booking.v1.PromoCodeOffer;
 import dev.usher.api.booking.v1.Seat;
 import dev.usher.api.booking.v1.StandingPlaces;
 import dev.usher.api.booking.v1.SuggestSeatsRequest;
@@ -63,6 +64,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * People who buy online: in the shop, by the API, through the assistant, or from the waiting list.
@@ -105,8 +107,11 @@ final class Shoppers {
     var plan = seats.getMap().getSeatingPlan();
     List<WatchSeatsResponse> changes;
     try {
-      visitor.call(GetSeatingPlanRequest.newBuilder().setName(plan));
-      changes = visitor.call(WatchSeatsRequest.newBuilder().setParent(show).setMapOnly(true));
+      visitor.call(GetSeatingPlanRequest.newBuilder().setName(plan), "RESOURCE_NOT_FOUND");
+      changes =
+          visitor.call(
+              WatchSeatsRequest.newBuilder().setParent(show).setMapOnly(true),
+              "REVISION_COMPACTED");
     } catch (CallRefused refused) {
       seats = visitor.call(ListSeatsRequest.newBuilder().setParent(show).setMapOnly(true));
       Expect.that(
@@ -145,8 +150,19 @@ final class Shoppers {
     var code = house.chance(30) ? house.loop.anyOf(List.copyOf(show.promos().keySet())) : "";
     if (!code.isEmpty()) {
       buyer.caller.attempt(FindPromoCodeRequest.newBuilder().setPromoCode(code));
-      buyer.caller.attempt(
-          CheckPromoCodeRequest.newBuilder().setParent(show.name()).setPromoCode(code));
+      buyer
+          .caller
+          .<PromoCodeOffer>attempt(
+              CheckPromoCodeRequest.newBuilder().setParent(show.name()).setPromoCode(code))
+          .ifPresent(
+              offer ->
+                  show.checkOffer(
+                      code,
+                      offer.getPricesList().stream()
+                          .collect(
+                              Collectors.toMap(
+                                  price -> price.getKindId() + "/" + price.getCategory(),
+                                  price -> cents(price.getPrice())))));
     }
     // One in ten tries what the rules forbid.
     boolean cheats = house.chance(10);
@@ -230,6 +246,8 @@ final class Shoppers {
       }
       return;
     }
+    purchase.useCode(hold.getPromoCode());
+    purchase.checkQuote(told(hold.getTicketPricesList()));
     var order =
         CreateBookingRequest.newBuilder().setHold(hold.getName()).setExpectedTotal(hold.getTotal());
     for (int cards = 0; cards < 2 && !house.model.hasOpenPurchase(buyer.user); cards++) {
@@ -275,7 +293,8 @@ final class Shoppers {
             .attempt(
                 CancelBookingRequest.newBuilder()
                     .setName(answer.get().getName())
-                    .setUnfinishedOnly(true))
+                    .setUnfinishedOnly(true),
+                "RESOURCE_NOT_FOUND")
             .ifPresent(any -> house.count(Reached.UNFINISHED_PAYMENT_IS_CANCELLED));
       } else if (!answer.get().getNextActionUri().isEmpty()) {
         house
@@ -378,7 +397,7 @@ final class Shoppers {
     Wish joined =
         buyer.caller.call(JoinWaitlistRequest.newBuilder().setParent(show.name()).setWish(wish));
     if (house.chance(15)) {
-      buyer.caller.call(LeaveWaitlistRequest.newBuilder().setName(joined.getName()));
+      buyer.caller.find(LeaveWaitlistRequest.newBuilder().setName(joined.getName()));
     } else {
       buyer.waitsFor.add(show);
     }
@@ -410,11 +429,13 @@ final class Shoppers {
   /** There is no session if the seat went to somebody who had waited longer. */
   private void followLink(ApiCaller visitor, String email, String token, ModelShow show) {
     if (house.chance(25)) {
-      visitor.call(LeaveWaitlistByLinkRequest.newBuilder().setToken(token));
+      visitor.call(LeaveWaitlistByLinkRequest.newBuilder().setToken(token), "LINK_INVALID");
       visitor.expectRefusal(CreateOfferSessionRequest.newBuilder().setToken(token));
       return;
     }
-    Session session = visitor.call(CreateOfferSessionRequest.newBuilder().setToken(token));
+    Session session =
+        visitor.call(
+            CreateOfferSessionRequest.newBuilder().setToken(token), "LINK_INVALID", "HOLD_EXPIRED");
     Expect.equal(
         session.getUser().getEmail(), email, "the address of %s", session.getUser().getName());
     visitor.setToken(session.getToken());
@@ -431,9 +452,24 @@ final class Shoppers {
     for (var wish : wishes.getWishesList()) {
       if (wish.getState() == Wish.State.STATE_OFFERED && !house.model.hasOpenPurchase(buyer.user)) {
         buyer.waitsFor.remove(show);
-        Hold hold = buyer.caller.call(GetHoldRequest.newBuilder().setName(wish.getHold()));
+        Hold hold =
+            buyer.caller.call(
+                GetHoldRequest.newBuilder().setName(wish.getHold()), "RESOURCE_NOT_FOUND");
         Expect.equal(
             hold.getSeatsCount(), wish.getCount(), "the size of the offer %s", hold.getName());
+        if (hold.getTicketPricesList().stream()
+            .allMatch(price -> price.getKindId().equals("full"))) {
+          house
+              .mailboxes
+              .offeredTotals(idOf(hold.getName()))
+              .forEach(
+                  total ->
+                      Expect.equal(
+                          total,
+                          cents(hold.getTotal()),
+                          "the total in the mail about %s",
+                          hold.getName()));
+        }
         house.count(Reached.OFFER_IS_OPENED);
         checkOut(buyer, house.model.begin(show, Channel.OFFER, buyer.user, buyer.email), hold, "");
       }
@@ -471,7 +507,8 @@ final class Shoppers {
             message.setText("yes").setConfirmationToken(reply.getConfirmationToken()));
     if (!reply.getBooking().isEmpty()) {
       Booking booking =
-          buyer.caller.call(GetBookingRequest.newBuilder().setName(reply.getBooking()));
+          buyer.caller.call(
+              GetBookingRequest.newBuilder().setName(reply.getBooking()), "RESOURCE_NOT_FOUND");
       if (booking.getLinesCount() > 0) {
         house.model.close(purchase);
         receive(buyer, purchase, booking);

@@ -12,6 +12,7 @@ import dev.usher.api.booking.v1.GetBookingRequest;
 import dev.usher.api.booking.v1.ListSeatsRequest;
 import dev.usher.api.booking.v1.ListSeatsResponse;
 import dev.usher.api.booking.v1.Seat;
+import dev.usher.api.booking.v1.TicketPrice;
 import dev.usher.grpc.ExceptionMapper;
 import dev.usher.grpc.RequestMetrics;
 import dev.usher.house.model.HouseModel;
@@ -48,6 +49,8 @@ final class SimulatedHouse {
   final SimulatedCluster cluster;
   final HouseFaults faults;
   final HouseModel model;
+  final Circumstances circumstances;
+  final RefusalJudge judge;
   final Mailboxes mailboxes;
   final ExceptionMapper errors;
 
@@ -64,6 +67,8 @@ final class SimulatedHouse {
     this.cluster = cluster;
     this.faults = faults;
     this.model = new HouseModel(loop::millis);
+    this.circumstances = new Circumstances(this);
+    this.judge = new RefusalJudge(this);
     this.mailboxes = new Mailboxes(cluster.relay(), process);
     this.errors =
         new ExceptionMapper(process.random(), new RequestMetrics(new CompositeMeterRegistry()));
@@ -123,7 +128,14 @@ final class SimulatedHouse {
   /** Runs an errand with a booking that fits, if there is one that nobody else is changing. */
   void withBooking(
       Predicate<ModelBooking> fits, BiConsumer<ModelBooking, ModelBooking.Errand> errand) {
-    any(model.bookings().stream().filter(booking -> !booking.isTaken() && fits.test(booking)))
+    var fitting =
+        model.bookings().stream()
+            .filter(booking -> !booking.isTaken() && fits.test(booking))
+            .toList();
+    // Most rules are about a booking to which something has happened before.
+    any(fitting.stream().filter(ModelBooking::hasChanged))
+        .filter(changed -> chance(25))
+        .or(() -> any(fitting.stream()))
         .ifPresent(
             booking -> {
               try (var taken = booking.take()) {
@@ -134,6 +146,7 @@ final class SimulatedHouse {
 
   /** Notes the links that a mailbox has for a booking. The result checks that they have ended. */
   Runnable linksToEnd(ModelBooking booking, String address) {
+    circumstances.noteEndedLinks(booking);
     var links = mailboxes.linksTo(booking, address).stream().distinct().toList();
     return () -> {
       for (var link : links) {
@@ -162,7 +175,7 @@ final class SimulatedHouse {
     try {
       errand.run();
     } catch (CallRefused refused) {
-      // The story has the refusal.
+      // Its caller has judged the refusal.
     }
   }
 
@@ -173,10 +186,11 @@ final class SimulatedHouse {
         () ->
             caller.setToken(
                 new ApiCaller(this, name)
-                    .<Session>call(
+                    .<Session>callExpecting(
                         CreateSessionRequest.newBuilder()
                             .setEmail(email)
-                            .setPassword(password.get()))
+                            .setPassword(password.get()),
+                        judgedWithItsCall -> true)
                     .getToken()));
     return caller;
   }
@@ -187,12 +201,18 @@ final class SimulatedHouse {
    * @param testCard such as {@code visa}
    */
   String enterCard(String testCard) {
-    return cluster
-        .provider()
-        .call("GET", "/v1/payment_methods/pm_card_" + testCard, "")
-        .orElseThrow(() -> new CallRefused(Code.UNAVAILABLE, "CARD_FORM", "the card form fails"))
-        .path("id")
-        .asText();
+    var id =
+        cluster
+            .provider()
+            .call("GET", "/v1/payment_methods/pm_card_" + testCard, "")
+            .orElseThrow(
+                () -> new CallRefused(Code.UNAVAILABLE, "CARD_FORM", "the card form fails"))
+            .path("id")
+            .asText();
+    if (testCard.startsWith("threeDSecure") || testCard.equals("chargeCustomerFail")) {
+      circumstances.noteBadCard(id);
+    }
+    return id;
   }
 
   ModelBooking sold(ModelPurchase purchase, Booking booking) {
@@ -200,8 +220,15 @@ final class SimulatedHouse {
   }
 
   static List<Told> told(Booking booking) {
-    return booking.getLinesList().stream()
-        .map(BookingLine::getSold)
+    return told(prices(booking));
+  }
+
+  static List<TicketPrice> prices(Booking booking) {
+    return booking.getLinesList().stream().map(BookingLine::getSold).toList();
+  }
+
+  static List<Told> told(List<TicketPrice> prices) {
+    return prices.stream()
         .map(
             sold ->
                 new Told(
@@ -209,6 +236,7 @@ final class SimulatedHouse {
                     sold.getKindId(),
                     cents(sold.getPrice()),
                     cents(sold.getFee()),
+                    cents(sold.getDiscount()),
                     cents(sold.getVat().getAmount()),
                     cents(sold.getFeeVat().getAmount())))
         .toList();

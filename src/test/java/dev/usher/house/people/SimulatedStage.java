@@ -51,7 +51,7 @@ public final class SimulatedStage implements Stage {
     @Override
     public <R> R call(Message.Builder request) {
       node.ifPresent(caller::sendNextTo);
-      return caller.call(request);
+      return caller.callExpecting(request, checkedByTheStory -> true);
     }
 
     @Override

@@ -5,7 +5,9 @@ import static dev.usher.house.people.SimulatedHouse.told;
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.GetBookingRequest;
+import dev.usher.api.booking.v1.Hold;
 import dev.usher.api.booking.v1.PayReservationRequest;
+import dev.usher.api.counter.v1.QuoteSeatsRequest;
 import dev.usher.api.counter.v1.UpdateReservationRequest;
 import dev.usher.api.report.v1.BookingHistory;
 import dev.usher.api.report.v1.GetBookingHistoryRequest;
@@ -52,7 +54,16 @@ record TelephoneOrders(SimulatedHouse house, Clerks clerks, ApiCaller clerk) {
           }
           var purchase = house.model.begin(booking.show(), Channel.COUNTER, "", "");
           var request = update(old).setChoice(choice).setNote("Rang again");
+          var quote =
+              clerk.<Hold>attempt(
+                  QuoteSeatsRequest.newBuilder()
+                      .setParent(booking.show().name())
+                      .setReservation(booking.name())
+                      .setChoice(choice));
           Booking changed = clerk.call(request);
+          quote
+              .filter(any -> purchase.hadOneTariff())
+              .ifPresent(shown -> Clerks.compareQuote(shown, changed));
           Expect.equal(
               changed.getSeatsList(),
               List.copyOf(choice.getSeatsList()),

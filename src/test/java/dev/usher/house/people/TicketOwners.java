@@ -16,7 +16,6 @@ import dev.usher.api.booking.v1.ListBookingsRequest;
 import dev.usher.api.booking.v1.ListBookingsResponse;
 import dev.usher.api.booking.v1.RedirectBookingRequest;
 import dev.usher.api.booking.v1.ReturnTicketsRequest;
-import dev.usher.api.booking.v1.ReturnTicketsResponse;
 import dev.usher.api.booking.v1.TransferTicketRequest;
 import dev.usher.api.ledger.v1.GetReceiptRequest;
 import dev.usher.api.ledger.v1.ListReceiptsRequest;
@@ -27,16 +26,21 @@ import dev.usher.api.payment.v1.ListPaymentsRequest;
 import dev.usher.house.model.Expect;
 import dev.usher.house.model.ModelBooking;
 import dev.usher.house.model.ModelTicket;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** What buyers, their friends and strangers do with a booking after the sale. */
 final class TicketOwners {
+  /** About as long as an exchange takes, so that a return meets each of its steps. */
+  private static final Duration HEAD_START = Duration.ofMillis(25);
+
   private final SimulatedHouse house;
   private final Patrons patrons;
 
@@ -126,10 +130,26 @@ final class TicketOwners {
         .filter(ticket -> codes.containsKey(ticket.seat()))
         .forEach(ticket -> ticket.showsCode(codes.get(ticket.seat())));
     house.count(friend.isEmpty() ? Reached.BUYER_OPENS_A_BOOKING : Reached.FRIEND_OPENS_A_BOOKING);
+    if (friend.isEmpty()) {
+      addUpReceipts(caller, booking, errand);
+    }
     if (friend.isEmpty() && house.chance(20)) {
-      caller.call(ListReceiptsRequest.newBuilder().setParent(booking.name()));
       caller.call(GetBookingPdfRequest.newBuilder().setName(booking.name()));
       caller.call(GetBookingCalendarRequest.newBuilder().setName(booking.name()));
+    }
+  }
+
+  private static void addUpReceipts(
+      ApiCaller caller, ModelBooking booking, ModelBooking.Errand errand) {
+    ListReceiptsResponse listed =
+        caller.call(ListReceiptsRequest.newBuilder().setParent(booking.name()));
+    // The credit note of an exchange may follow its answer.
+    if (errand.wasAlone() && !booking.isImported() && !booking.hasExchanged()) {
+      Expect.equal(
+          listed.getReceiptsList().stream().mapToLong(receipt -> cents(receipt.getTotal())).sum(),
+          booking.worth(),
+          "the sum of the receipts of %s",
+          booking.name());
     }
   }
 
@@ -200,9 +220,9 @@ final class TicketOwners {
   }
 
   /** Now and then of a ticket that was sent on, or twice at once. */
-  void giveBack() {
+  void giveBack(Predicate<ModelBooking> fits) {
     house.withBooking(
-        SimulatedHouse::hasTickets,
+        fits.and(SimulatedHouse::hasTickets),
         (booking, errand) ->
             change(
                 booking,
@@ -220,6 +240,34 @@ final class TicketOwners {
                 }));
   }
 
+  /** The buyer returns tickets while a clerk returns or exchanges some, often the same. */
+  void raceAClerk(Clerks clerks) {
+    house.withBooking(
+        SimulatedHouse::hasTickets,
+        (booking, errand) ->
+            change(
+                booking,
+                "",
+                caller -> {
+                  var own = house.someOf(booking.ticketsLeft());
+                  var theirs = house.someOf(booking.ticketsLeft());
+                  Runnable buyer =
+                      () -> {
+                        house.sleep(house.loop.between(Duration.ZERO, HEAD_START));
+                        giveBack(caller, booking, errand, own);
+                        house.count(Reached.BUYER_RETURNS_TICKETS_BESIDE_A_CLERK);
+                      };
+                  Runnable clerk =
+                      house.chance(60)
+                          ? () -> clerks.exchange(booking, theirs)
+                          : () -> {
+                            house.sleep(house.loop.between(Duration.ZERO, HEAD_START));
+                            clerks.takeBack(booking, theirs);
+                          };
+                  house.together(List.of(buyer, clerk));
+                }));
+  }
+
   private void giveBack(
       ApiCaller caller,
       ModelBooking booking,
@@ -229,13 +277,12 @@ final class TicketOwners {
     if (asCredit) {
       booking.askForCredit();
     }
-    ReturnTicketsResponse returned =
-        caller.call(
-            ReturnTicketsRequest.newBuilder()
-                .setAsCredit(asCredit)
-                .setName(booking.name())
-                .addAllSeats(seatNames(booking, tickets)));
-    booking.returnedByBuyer(errand, tickets, cents(returned.getCredit().getAmount()));
+    var request =
+        ReturnTicketsRequest.newBuilder()
+            .setAsCredit(asCredit)
+            .setName(booking.name())
+            .addAllSeats(seatNames(booking, tickets));
+    booking.returnedByBuyer(errand, tickets, Preview.credit(caller, request, booking));
     house.count(Reached.BUYER_RETURNS_TICKETS);
   }
 
@@ -274,7 +321,8 @@ final class TicketOwners {
                     holder.isEmpty()
                         ? Reached.BUYER_SENDS_A_TICKET
                         : Reached.FRIEND_SENDS_A_TICKET_ON);
-                caller.expectRefusal(request.clearRequestId().setEmail(patrons.newAddress()));
+                caller.expectRefusal(
+                    request.clearRequestId().setEmail(patrons.newAddress()), "TICKET_TRANSFERRED");
               });
         });
   }

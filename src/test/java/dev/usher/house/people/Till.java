@@ -89,11 +89,19 @@ final class Till {
     return tender.build();
   }
 
-  long take(Tender tender, long amount) {
+  /** Enters money in the books, and returns the part that is cash. */
+  private long book(Tender tender, long amount) {
     long inCash =
         tender.getMethod() == Tender.Method.METHOD_CASH
             ? amount
             : Long.signum(amount) * cents(tender.getCashPart());
+    house.model.took("cash", inCash);
+    house.model.took("terminal", amount - inCash);
+    return inCash;
+  }
+
+  long take(Tender tender, long amount) {
+    long inCash = book(tender, amount);
     cash.merge(tender.getShift(), inCash, Long::sum);
     terminal.merge(tender.getShift(), amount - inCash, Long::sum);
     takings.merge(tender.getShift(), amount, Long::sum);
@@ -138,6 +146,9 @@ final class Till {
           if (isOpen || (!wasClosed && !lastCorrection(booking).getAfterClose())) {
             take(wrong, -booking.total());
             take(right.build(), booking.total());
+          } else {
+            book(wrong, -booking.total());
+            book(right.build(), booking.total());
           }
         });
   }
@@ -159,14 +170,16 @@ final class Till {
           var ticket = house.loop.anyOf(booking.ticketsLeft());
           var kind = ticket.kind().equals("full") ? "reduced" : "full";
           var tender = anyTender();
-          Booking corrected =
-              clerk.call(
-                  CorrectKindRequest.newBuilder()
-                      .setName(booking.name())
-                      .addAllSeats(seatNames(booking, List.of(ticket)))
-                      .setKindId(kind)
-                      .setTender(tender)
-                      .setReason("wrong key"));
+          var request =
+              CorrectKindRequest.newBuilder()
+                  .setName(booking.name())
+                  .addAllSeats(seatNames(booking, List.of(ticket)))
+                  .setKindId(kind)
+                  .setTender(tender)
+                  .setReason("wrong key");
+          var corrected =
+              Preview.<Booking>of(clerk, request)
+                  .act(answer -> List.of(told(answer), cents(answer.getTotal())));
           var line =
               told(corrected).stream()
                   .filter(each -> each.seat().equals(ticket.seat()))

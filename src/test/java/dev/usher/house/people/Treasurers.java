@@ -1,7 +1,6 @@
 package dev.usher.house.people;
 
 import static dev.usher.house.people.SimulatedHouse.cents;
-import static dev.usher.house.people.SimulatedHouse.credited;
 import static dev.usher.house.people.SimulatedHouse.euros;
 import static dev.usher.house.people.SimulatedHouse.idOf;
 import static dev.usher.house.people.SimulatedHouse.seatNames;
@@ -9,7 +8,6 @@ import static dev.usher.house.people.SimulatedHouse.seatNames;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.CreditTicketsRequest;
-import dev.usher.api.booking.v1.CreditTicketsResponse;
 import dev.usher.api.booking.v1.GetBookingRequest;
 import dev.usher.api.order.v1.GetOrderRequest;
 import dev.usher.api.order.v1.Order;
@@ -25,8 +23,6 @@ import dev.usher.api.payment.v1.Payment;
 import dev.usher.api.payment.v1.PaymentMethod;
 import dev.usher.api.payment.v1.PendingSettlement;
 import dev.usher.api.payment.v1.WriteOffSettlementRequest;
-import dev.usher.api.report.v1.ExportReportRequest;
-import dev.usher.api.report.v1.GetOwedReportRequest;
 import dev.usher.api.report.v1.GetSalesReportRequest;
 import dev.usher.api.report.v1.GetSalesReportRequest.Grouping;
 import dev.usher.api.report.v1.SalesReport;
@@ -50,6 +46,7 @@ final class Treasurers {
   private final SortedMap<String, ModelPayer> openDisputes = new TreeMap<>();
 
   private final List<ModelBooking> lostDisputes = new ArrayList<>();
+  private final List<ModelPayer> wonDisputes = new ArrayList<>();
 
   Treasurers(SimulatedHouse house, ApiCaller finance) {
     this.house = house;
@@ -68,8 +65,7 @@ final class Treasurers {
                   .addAllSeats(seatNames(booking, tickets))
                   .setReason("restricted view");
           each.ifPresent(cents -> request.setAmount(euros(cents)));
-          CreditTicketsResponse credited = finance.call(request);
-          booking.credited(tickets, each, cents(credited.getCredit().getAmount()));
+          booking.credited(tickets, each, Preview.credit(finance, request, booking));
           house.count(Reached.FINANCE_CREDITS_TICKETS);
         });
   }
@@ -98,15 +94,14 @@ final class Treasurers {
     boolean refunds = house.chance(60);
     if (refunds) {
       long amount = house.chance(30) ? total : house.upTo((int) total);
-      payer.takenAtProvider(amount);
+      payer.refundedByStaff();
       atProvider("/v1/refunds", "payment_intent=" + payment + "&amount=" + amount)
           .ifPresent(any -> house.count(Reached.STAFF_REFUND_AT_THE_PROVIDER));
     }
-    if ((!refunds || house.chance(30))
-        && atProvider("/usher/disputes", "payment_intent=" + payment + "&status=open")
-            .isPresent()) {
-      payer.takenAtProvider(total);
-      openDisputes.put(payment, payer);
+    if (!refunds || house.chance(30)) {
+      payer.disputed();
+      atProvider("/usher/disputes", "payment_intent=" + payment + "&status=open")
+          .ifPresentOrElse(opened -> openDisputes.put(payment, payer), payer::disputeEnded);
     }
   }
 
@@ -124,7 +119,9 @@ final class Treasurers {
       Expect.that(
           decided.isPresent(), "the sandbox does not decide the dispute of %s", dispute.getKey());
       house.count(status.equals("won") ? Reached.DISPUTE_IS_WON : Reached.DISPUTE_IS_LOST);
-      if (!status.equals("won")) {
+      if (status.equals("won")) {
+        wonDisputes.add(dispute.getValue());
+      } else {
         if (decided.get().path("balance_transactions").size() > 1) {
           house.count(Reached.DISPUTE_IS_WON_IN_PART);
         }
@@ -156,6 +153,7 @@ final class Treasurers {
                     .mapToLong(entry -> cents(entry.getAmount()))
                     .sum();
             house.model.payer(name).orElseThrow().paidBackOtherwise(owed);
+            house.model.took("other", -owed);
             house.count(
                 owed > 0
                     ? Reached.FAILED_REFUND_IS_PAID_BY_TRANSFER
@@ -177,7 +175,9 @@ final class Treasurers {
   }
 
   /** Once Usher has had the time to learn of them. */
-  void noteLostDisputes() {
+  void noteDecidedDisputes() {
+    wonDisputes.forEach(ModelPayer::disputeEnded);
+    wonDisputes.clear();
     lostDisputes.forEach(ModelBooking::chargedBack);
   }
 
@@ -191,11 +191,6 @@ final class Treasurers {
             .mapToLong(each -> each.getTotals().getSoldCount())
             .sum();
     Expect.that(sold >= paid, "a report has %d tickets, after %d were paid", sold, paid);
-    finance.call(GetOwedReportRequest.newBuilder());
-    finance.call(
-        ExportReportRequest.newBuilder()
-            .setFormat(ExportReportRequest.Format.FORMAT_EXCEL_CSV)
-            .setSales(GetSalesReportRequest.newBuilder().setGrouping(Grouping.GROUPING_DAY)));
   }
 
   /** A payment that has nothing to do with tickets, and which recovery must leave alone. */

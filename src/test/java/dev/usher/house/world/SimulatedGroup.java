@@ -24,6 +24,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -51,6 +52,7 @@ public final class SimulatedGroup<V> {
   private final List<ProposalOutcome> outcomes = new ArrayList<>();
   private final SortedMap<NodeId, Member> members = new TreeMap<>();
   private final Map<NodeId, List<Bytes>> snapshots = new HashMap<>();
+  private final List<Consumer<V>> watchers = new ArrayList<>();
   private final int size;
   private Member leader;
   private boolean isElecting;
@@ -82,6 +84,15 @@ public final class SimulatedGroup<V> {
 
   Map.Entry<String, List<LogEntry>> log() {
     return Map.entry(id.value(), List.copyOf(log));
+  }
+
+  /** The watcher sees the state after each later entry, when that is committed. */
+  void watch(Consumer<V> watcher) {
+    watchers.add(watcher);
+  }
+
+  boolean isAppliedAt(NodeId node) {
+    return members.get(node).host.appliedIndex() == log.size();
   }
 
   /** As a transfer of the leadership, or an election without a crash. */
@@ -206,6 +217,7 @@ public final class SimulatedGroup<V> {
         }
         if (position == outcomes.size()) {
           outcomes.add(outcome);
+          watchers.forEach(watcher -> watcher.accept(host.view()));
         } else if (!outcome.equals(outcomes.get(position))) {
           throw new AssertionError(
               "entry " + (position + 1) + " of " + id + " has another outcome at " + node);

@@ -1,0 +1,67 @@
+package dev.usher.house.model;
+
+import java.time.format.DateTimeFormatter;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The figures in the text of a mail: amounts in both languages, and times in English. */
+public record MailText(String text) {
+  /** What an amount means, by how its line begins. The first that fits counts. */
+  public enum Figure {
+    PART("\\d+ \\S+ · |€[\\d.,]+$"),
+    TICKETS("Tickets:|Karten:|Subscription|Abonnement"),
+    GIFT("Gift voucher|Geschenkgutschein"),
+    DONATION("Donation|Spende"),
+    TOTAL("Total|Summe"),
+    VOUCHER("Voucher no|Gutschein Nr"),
+    PAID_BY_VOUCHER("Paid with a voucher|Bezahlt mit Gutschein"),
+    PAID_BY_TICKETS("Paid with exchanged|Mit umgetauschten"),
+    PAID("Paid|Bezahlt|(Mit|Bar|An der) .*bezahlt"),
+    TO_PAY("Please (pay|transfer)|To pay|Bitte|Zu zahlen"),
+    REFUND("");
+
+    private final Pattern start;
+
+    Figure(String start) {
+      this.start = Pattern.compile(start);
+    }
+
+    private static Figure of(String line) {
+      return Stream.of(values())
+          .filter(each -> each.start.matcher(line).lookingAt())
+          .findFirst()
+          .orElseThrow();
+    }
+  }
+
+  private static final Pattern AMOUNT = Pattern.compile("-?€[\\d,]+\\.\\d\\d|-?[\\d.]+,\\d\\d\\h€");
+  private static final DateTimeFormatter DAY_AND_TIME =
+      DateTimeFormatter.ofPattern("EEEE, d MMMM yyyy, HH:mm", Locale.ENGLISH);
+  private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm");
+
+  /** In cents, from the lowest. */
+  public List<Long> amounts(Figure figure) {
+    return text.lines()
+        .filter(line -> line.contains("€") && Figure.of(line) == figure)
+        .flatMap(line -> AMOUNT.matcher(line).results())
+        .map(found -> Long.valueOf(found.group().replaceAll("[^-\\d]", "")))
+        .sorted()
+        .toList();
+  }
+
+  long sum(Figure figure) {
+    return ModelPayer.sum(amounts(figure));
+  }
+
+  /** Whether one of the times follows the words, if it has them. */
+  boolean fitsTime(String words, Collection<Long> timesMs) {
+    return !text.contains(words)
+        || timesMs.stream()
+            .map(ModelShow::local)
+            .flatMap(time -> Stream.of(DAY_AND_TIME.format(time), TIME.format(time)))
+            .anyMatch(time -> text.contains(words + time));
+  }
+}

@@ -1,0 +1,140 @@
+package dev.usher.house.people;
+
+import com.google.protobuf.Message;
+import dev.usher.house.model.ModelShow;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** One request with all its repetitions, as a {@link RefusalJudge} needs to know it. */
+final class Call {
+  // Groups of methods for is(), which can be joined.
+  static final String HOLDS = "CreateHold HoldSeries ";
+  static final String ONLINE = HOLDS + "CreateBooking ";
+  static final String COUNTER =
+      "QuoteSeats HoldSeats SellTickets ReserveTickets UpdateReservation ExchangeTickets ";
+  static final String WISHES = "JoinWaitlist SendWaitlistLink OpenWaitlistLink ";
+  static final String ORDERS = "QuoteOrder CreateOrder QuoteCounterOrder SellOrder ";
+  static final String PAYMENTS = "CreateBooking CreateOrder PayReservation ";
+  static final String RETURNS = "ReturnTickets CancelBooking ";
+  static final String EXCHANGES = "ExchangeTickets QuoteOrder CreateOrder ";
+  static final String CHANGES = RETURNS + EXCHANGES + "TransferTicket ReissueTicket MoveTicket ";
+  static final String CODES = ONLINE + COUNTER + "UpdateHold CheckPromoCode ";
+
+  final ApiCaller caller;
+  final Message request;
+  final String method;
+  final long begunAt;
+  final long begunMs;
+  final long earlierProviderFailures;
+
+  /** How often it was sent to a node. */
+  int copies;
+
+  /** A node that got it had not applied all that was committed. */
+  boolean metAStaleNode;
+
+  /** The last response or {@link CallRefused}. */
+  Optional<Object> answer = Optional.empty();
+
+  /** By the name of their field, at any depth. */
+  private final Map<String, List<Object>> values = new TreeMap<>();
+
+  Call(ApiCaller caller, Message request, String method, SimulatedHouse house) {
+    this.caller = caller;
+    this.request = request;
+    this.method = method;
+    this.begunAt = house.model.nextMoment();
+    this.begunMs = house.loop.millis();
+    this.earlierProviderFailures = house.faults.providerFailures();
+  }
+
+  private Map<String, List<Object>> values() {
+    if (values.isEmpty()) {
+      collect(request);
+    }
+    return values;
+  }
+
+  private void collect(Message message) {
+    message
+        .getAllFields()
+        .forEach(
+            (field, value) -> {
+              for (Object each : value instanceof List<?> list ? list : List.of(value)) {
+                values.computeIfAbsent(field.getName(), any -> new ArrayList<>()).add(each);
+                if (each instanceof Message inner) {
+                  collect(inner);
+                }
+              }
+            });
+  }
+
+  boolean has(String field) {
+    return values().containsKey(field);
+  }
+
+  List<String> texts(String... fields) {
+    return Stream.of(fields)
+        .flatMap(field -> values().getOrDefault(field, List.of()).stream())
+        .filter(String.class::isInstance)
+        .map(String.class::cast)
+        .toList();
+  }
+
+  /** Empty if it has no such field. */
+  String text(String field) {
+    return texts(field).stream().findFirst().orElse("");
+  }
+
+  /** The resources that it is about, apart from seats. */
+  List<String> names() {
+    return texts(
+        "name",
+        "parent",
+        "event",
+        "events",
+        "new_event",
+        "hold",
+        "holds",
+        "exchange",
+        "reservation",
+        "voucher");
+  }
+
+  boolean isAbout(ModelShow show) {
+    return names().stream().anyMatch(name -> name.startsWith(show.name()));
+  }
+
+  /** The most seats of one show that it asks for. Nobody asks the assistant for more than two. */
+  int seatCount() {
+    int counted =
+        values().getOrDefault("count", List.of()).stream().mapToInt(Integer.class::cast).sum();
+    return is("SendMessage")
+        ? 2
+        : Math.max(texts("seats").size() + counted, texts("kind_ids").size());
+  }
+
+  /**
+   * @param methods names with spaces between them
+   */
+  boolean is(String methods) {
+    return (" " + methods + " ").contains(" " + method + " ");
+  }
+
+  <T> Stream<T> answered(Class<T> type) {
+    return answer.stream().filter(type::isInstance).map(type::cast);
+  }
+
+  /** It was sent once and refused, so it has had no lasting effect. */
+  boolean hasFailed() {
+    return copies == 1 && answered(CallRefused.class).findAny().isPresent();
+  }
+
+  List<String> holds() {
+    return names().stream().filter(name -> name.contains("/holds/")).toList();
+  }
+}

@@ -1,0 +1,358 @@
+package dev.usher.house.people;
+
+import static dev.usher.house.people.Call.CHANGES;
+import static dev.usher.house.people.Call.CODES;
+import static dev.usher.house.people.Call.EXCHANGES;
+import static dev.usher.house.people.Call.ONLINE;
+import static dev.usher.house.people.Call.ORDERS;
+import static dev.usher.house.people.Call.PAYMENTS;
+import static dev.usher.house.people.Call.WISHES;
+import static dev.usher.house.people.SimulatedHouse.idOf;
+import static dev.usher.house.people.SimulatedHouse.seatNames;
+
+import com.google.protobuf.Message;
+import com.google.protobuf.util.Timestamps;
+import dev.usher.api.booking.v1.Hold;
+import dev.usher.api.exchange.v1.ExchangeTicketsRequest;
+import dev.usher.api.exchange.v1.MoveTicketRequest;
+import dev.usher.api.order.v1.Voucher;
+import dev.usher.api.room.v1.RoomEntry;
+import dev.usher.house.model.HouseModel;
+import dev.usher.house.model.ModelBooking;
+import dev.usher.house.model.ModelShow;
+import dev.usher.house.model.ModelShow.Deadline;
+import dev.usher.house.model.ModelTicket;
+import dev.usher.house.world.SeatHistory;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * What can have been true during a call. It asks the model, and the calls of others, whose effects
+ * the model may not have yet.
+ */
+final class Circumstances {
+  private final SimulatedHouse house;
+  private final HouseModel model;
+  private final List<Call> calls = new ArrayList<>();
+  private final Map<Message, Call> byRequest = new HashMap<>();
+  private final Map<ModelShow, SeatHistory> halls = new HashMap<>();
+  private final Map<String, Voucher> vouchersByCode = new HashMap<>();
+  private final Set<String> badCards = new HashSet<>();
+  private final Set<ModelBooking> withEndedLinks = new HashSet<>();
+
+  /** These four are as of this morning, when all was quiet. */
+  private final Map<String, Integer> usesLeft = new HashMap<>();
+
+  private final Set<ModelBooking> settled = new HashSet<>();
+  private Set<String> emptyVouchers = Set.of();
+  private long morning;
+
+  Circumstances(SimulatedHouse house) {
+    this.house = house;
+    this.model = house.model;
+  }
+
+  /** A request with the id of an earlier one is the same call, and may get its stored outcome. */
+  Call begin(ApiCaller caller, Message request, String method, boolean hasId) {
+    var call = byRequest.get(request);
+    if (call == null) {
+      call = new Call(caller, request, method, house);
+      calls.add(call);
+      if (hasId) {
+        byRequest.put(request, call);
+      }
+    }
+    return call;
+  }
+
+  void watch(ModelShow show) {
+    halls.put(show, new SeatHistory(house.cluster, idOf(show.name())));
+  }
+
+  void noteCode(Voucher voucher) {
+    vouchersByCode.put(voucher.getCode(), voucher);
+  }
+
+  void noteBadCard(String paymentMethod) {
+    badCards.add(paymentMethod);
+  }
+
+  void noteEndedLinks(ModelBooking booking) {
+    withEndedLinks.add(booking);
+  }
+
+  void noteEmptyVouchers(Set<String> names) {
+    emptyVouchers = names;
+  }
+
+  /** All earlier calls have had their effect, and the model has it. */
+  void beginDay() {
+    morning = model.nextMoment();
+    model.bookings().stream().filter(ModelBooking::isPaid).forEach(settled::add);
+    for (var show : model.shows()) {
+      var uses = model.usesOfCodes(show);
+      show.promos()
+          .forEach(
+              (code, promo) ->
+                  usesLeft.put(show.name() + code, promo.limit() - uses.getOrDefault(code, 0)));
+    }
+  }
+
+  /** Without previews. */
+  Stream<Call> others(Call call, String methods) {
+    return calls.stream()
+        .filter(
+            other ->
+                !other.equals(call)
+                    && other.is(methods)
+                    && !other.method.startsWith("Quote")
+                    && !other.has("validate_only"));
+  }
+
+  Stream<Call> today(Call call, String methods) {
+    return others(call, methods).filter(other -> other.begunAt > morning);
+  }
+
+  boolean hasRival(Call call, String methods) {
+    return today(call, methods)
+        .anyMatch(
+            other ->
+                other.text("name").equals(call.text("name"))
+                    && (other.is(PAYMENTS) || !other.hasFailed()));
+  }
+
+  /** All, if it names none. */
+  Stream<ModelShow> shows(Call call) {
+    var named = model.shows().stream().filter(call::isAbout).toList();
+    return (named.isEmpty() ? model.shows() : named).stream();
+  }
+
+  Stream<ModelBooking> booking(Call call) {
+    return call.names().stream().flatMap(name -> model.booking(name).stream());
+  }
+
+  /** All that are left, if it names none. */
+  Stream<ModelTicket> tickets(Call call) {
+    var seats = call.texts("seats", "new_seats", "exchange_seats");
+    return booking(call)
+        .flatMap(
+            booking ->
+                seats.isEmpty()
+                    ? booking.ticketsLeft().stream()
+                    : booking.tickets().stream()
+                        .filter(ticket -> seats.containsAll(seatNames(booking, List.of(ticket)))));
+  }
+
+  Stream<Call> forTheSameTickets(Call call, String methods) {
+    var own = tickets(call).toList();
+    return today(call, methods).filter(other -> tickets(other).anyMatch(own::contains));
+  }
+
+  /** The lock of a failed exchange may outlast its answer. */
+  boolean mayBeLocked(Call call) {
+    return forTheSameTickets(call, EXCHANGES).findAny().isPresent()
+        || (call.is("CancelBooking")
+            && today(call, EXCHANGES).anyMatch(other -> other.names().contains(call.text("name"))));
+  }
+
+  Stream<Patron> patron(Call call) {
+    return house.customers.values().stream().filter(each -> each.caller.equals(call.caller));
+  }
+
+  boolean isOfErased(Call call) {
+    return booking(call)
+        .map(each -> house.customers.get(each.user()))
+        .anyMatch(buyer -> buyer != null && buyer.isErased);
+  }
+
+  boolean mayBePast(long timeMs) {
+    return house.loop.millis() + house.faults.largestClockError().toMillis() >= timeMs;
+  }
+
+  boolean mayBePast(Deadline deadline, Call call) {
+    return shows(call).anyMatch(show -> mayBePast(show.earliestMs(deadline, call.begunAt)));
+  }
+
+  /** It was told so just before, by a node that cannot have been ahead of this one. */
+  boolean hasTurn(Call call) {
+    return call.is("CreateHold")
+        && !call.metAStaleNode
+        && house.faults.largestClockError().isZero()
+        && today(call, "GetRoomEntry")
+            .filter(
+                poll ->
+                    poll.caller.equals(call.caller) && house.loop.millis() - poll.begunMs < 3_000)
+            .flatMap(poll -> poll.answered(RoomEntry.class))
+            .anyMatch(entry -> entry.getState() == RoomEntry.State.STATE_TURN)
+        && today(call, PAYMENTS + "SendMessage")
+            .noneMatch(other -> other.caller.equals(call.caller));
+  }
+
+  boolean inHall(Call call, Predicate<Stream<SeatHistory.Place>> condition) {
+    return shows(call).anyMatch(show -> halls.get(show).anySince(call.begunMs, condition));
+  }
+
+  /** Standing places count only if it asks for them. */
+  static long freeFor(Call call, Stream<SeatHistory.Place> places) {
+    return places
+        .filter(SeatHistory.Place::isFree)
+        .filter(
+            place ->
+                call.has("category")
+                    ? place.category().equals(call.text("category"))
+                    : place.category().equals("Yard") == call.has("standing"))
+        .filter(place -> !call.has("row") || place.row().equals(call.text("row")))
+        .count();
+  }
+
+  boolean wasASeatTaken(Call call) {
+    var wanted =
+        switch (call.request) {
+          case ExchangeTicketsRequest exchange -> exchange.getChoice().getSeatsList();
+          case MoveTicketRequest move -> move.getNewSeatsList();
+          default -> call.texts("seats");
+        };
+    var ids = wanted.stream().map(SimulatedHouse::idOf).toList();
+    boolean isStaff = !call.is(ONLINE) || call.has("at_counter");
+    boolean opensBlock =
+        call.text("promo_code").equals(Organizers.BLOCK_CODE)
+            || shows(call).allMatch(show -> isReleased(show, call.begunMs));
+    Predicate<SeatHistory.Place> isOpen =
+        place ->
+            place.isFree()
+                || (isStaff && !place.block().isEmpty())
+                || (opensBlock && place.block().equals(Organizers.BLOCK));
+    return inHall(
+        call, places -> places.anyMatch(place -> ids.contains(place.id()) && !isOpen.test(place)));
+  }
+
+  /** An entry releases one block, and those of all shows may be due. */
+  private boolean isReleased(ModelShow show, long timeMs) {
+    return halls.get(show).entriesBetween(show.latestMs(Deadline.RELEASE), timeMs)
+        > model.shows().size();
+  }
+
+  static boolean namesASeatWithoutKinds(Call call) {
+    return call.texts("seats").stream()
+        .anyMatch(seat -> !ModelShow.categoryOf(idOf(seat)).equals("Standard"));
+  }
+
+  int mostSeatsOfBuyer(Call call, ModelShow show) {
+    var users = patron(call).map(buyer -> buyer.user).toList();
+    var own =
+        model.bookingsOf(show).stream()
+            .filter(each -> users.contains(each.user()) && settled.contains(each))
+            .toList();
+    // A return of today may have come after the refusal.
+    int booked =
+        own.stream()
+            .mapToInt(
+                each ->
+                    today(call, CHANGES).anyMatch(other -> other.names().contains(each.name()))
+                        ? each.tickets().size()
+                        : each.ticketsLeft().size())
+            .sum();
+    return booked
+        + Stream.concat(others(call, WISHES), today(call, ONLINE + "SendMessage ExchangeTickets"))
+            .filter(other -> other.isAbout(show) && !other.hasFailed())
+            .filter(
+                other ->
+                    other.caller.equals(call.caller)
+                        || booking(other).anyMatch(old -> users.contains(old.user())))
+            .mapToInt(Call::seatCount)
+            .sum();
+  }
+
+  /** A reservation keeps its code. */
+  String codeOf(Call call) {
+    return booking(call)
+        .filter(any -> call.is("UpdateReservation QuoteSeats"))
+        .flatMap(each -> each.promoCode().stream())
+        .findAny()
+        .orElse(call.text("promo_code"));
+  }
+
+  boolean mayBeUsedUp(Call call) {
+    var code = codeOf(call);
+    return !code.isEmpty()
+        && shows(call)
+            .anyMatch(
+                show ->
+                    Math.max(1, call.seatCount())
+                            + today(call, CODES)
+                                .filter(
+                                    other ->
+                                        other.isAbout(show)
+                                            && codeOf(other).equals(code)
+                                            && !other.hasFailed())
+                                .mapToInt(Call::seatCount)
+                                .sum()
+                        > usesLeft.get(show.name() + code));
+  }
+
+  boolean mayHaveEnded(Call call, String hold) {
+    return today(call, "CreateHold HoldSeats GetHold")
+            .flatMap(other -> other.answered(Hold.class))
+            .anyMatch(
+                told ->
+                    told.getName().equals(hold)
+                        && (told.getOffer()
+                            || mayBePast(Timestamps.toMillis(told.getExpireTime()))))
+        // A copy that is refused gives back the holds of the other.
+        || today(call, "HoldSeries")
+            .anyMatch(other -> other.caller.equals(call.caller) && other.copies > 1);
+  }
+
+  Stream<String> vouchers(Call call) {
+    return Stream.concat(
+        call.texts("voucher_codes").stream().map(code -> vouchersByCode.get(code).getName()),
+        call.names().stream().filter(name -> name.startsWith("vouchers/")));
+  }
+
+  /** Only an unused one can be returned. */
+  boolean mayBeSpent(Call call, String voucher) {
+    return emptyVouchers.contains(voucher)
+        || others(call, ORDERS + "ReturnVoucher VoidVoucher")
+            .filter(other -> other.begunAt > morning || call.is("ReturnVoucher"))
+            .anyMatch(other -> vouchers(other).anyMatch(voucher::equals));
+  }
+
+  boolean wasAWishMet(Call call) {
+    Predicate<SeatHistory.Place> fits =
+        place -> !call.has("category") || place.category().equals(call.text("category"));
+    return inHall(
+        call,
+        places -> places.filter(fits.and(SeatHistory.Place::isFree)).count() >= call.seatCount());
+  }
+
+  boolean mayOweItsInvoice(ModelBooking booking) {
+    return booking.isOnInvoice() && !settled.contains(booking);
+  }
+
+  /** An account logs in again. A guest's session lasts at least while the day's crowd does. */
+  boolean mayBeLoggedOut(Call call) {
+    boolean isNew =
+        house.isBusy()
+            && today(call, "CreateGuestSession")
+                .anyMatch(login -> login.caller.equals(call.caller));
+    return patron(call).anyMatch(buyer -> buyer.isErased || (buyer.isGuest && !isNew));
+  }
+
+  boolean mayHaveAnEndedLink(Call call) {
+    var recovered = others(call, "RecoverAccount").map(other -> other.caller.name).toList();
+    return booking(call).anyMatch(withEndedLinks::contains)
+        || booking(call)
+            .map(each -> house.customers.get(each.user()))
+            .anyMatch(buyer -> buyer != null && recovered.contains(buyer.caller.name));
+  }
+
+  boolean hasABadCard(Call call) {
+    return badCards.contains(call.text("provider_payment_method"));
+  }
+}

@@ -1,0 +1,408 @@
+package dev.usher.house.people;
+
+import static dev.usher.house.people.Call.CHANGES;
+import static dev.usher.house.people.Call.CODES;
+import static dev.usher.house.people.Call.COUNTER;
+import static dev.usher.house.people.Call.EXCHANGES;
+import static dev.usher.house.people.Call.HOLDS;
+import static dev.usher.house.people.Call.ONLINE;
+import static dev.usher.house.people.Call.ORDERS;
+import static dev.usher.house.people.Call.PAYMENTS;
+import static dev.usher.house.people.Call.RETURNS;
+import static dev.usher.house.people.Call.WISHES;
+import static dev.usher.house.people.SimulatedHouse.cents;
+
+import com.google.protobuf.util.Timestamps;
+import dev.usher.api.booking.v1.CreditTicketsRequest;
+import dev.usher.api.counter.v1.ReserveTicketsRequest;
+import dev.usher.house.model.HouseModel;
+import dev.usher.house.model.ModelBooking;
+import dev.usher.house.model.ModelOrder;
+import dev.usher.house.model.ModelPayer;
+import dev.usher.house.model.ModelShow;
+import dev.usher.house.model.ModelShow.Deadline;
+import dev.usher.house.model.ModelShow.Kind;
+import dev.usher.house.model.ModelTicket;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * Decides whether a refusal can be right. A rule names a reason, the methods that may give it, and
+ * what must then have been true at some instant of the call. A refusal that no rule allows, and
+ * that its errand does not expect, fails the season.
+ */
+final class RefusalJudge {
+
+  private static final String ANY = "";
+
+  /** What a node says that is behind, or that finds a call's own earlier effect. */
+  private static final String OUT_OF_STEP =
+      "RESOURCE_NOT_FOUND|.*_(UNKNOWN|EXISTS)|(LINK|CREDENTIALS|API_KEY)_INVALID"
+          + "|(SESSION|EMAIL|TOTP)_.*|ETAG_MISMATCH|ROOM_STATE";
+
+  /** A call that takes longer may have met a fault. */
+  private static final long UNDISTURBED_MS = 1_000;
+
+  private static final int MAX_TRANSFERS = 5;
+
+  private record Rule(String reasons, String methods, Predicate<Call> holds) {}
+
+  private final SimulatedHouse house;
+  private final HouseModel model;
+  private final Circumstances known;
+  private final List<Rule> rules = new ArrayList<>();
+
+  RefusalJudge(SimulatedHouse house) {
+    this.house = house;
+    this.model = house.model;
+    this.known = house.circumstances;
+    addSaleRules();
+    addPaymentRules();
+    addTicketRules();
+    addCounterRules();
+    addAccessRules();
+  }
+
+  private void allow(String reasons, String methods, Predicate<Call> holds) {
+    rules.add(new Rule(reasons, methods, holds));
+  }
+
+  private void addSaleRules() {
+    allow(
+        "EVENT_CANCELLED|EVENT_CLOSED|TICKET_CANCELLED|HOLD_EXPIRED|NOT_RESERVED"
+            + "|ETAG_MISMATCH|CREDIT_EXCEEDS_PRICE|CORRECTION_REFUSED|BANK_TRANSFER_REFUSED",
+        ANY,
+        call -> known.shows(call).anyMatch(show -> show.wasAsked(Kind.CANCEL)));
+    allow(
+        "SALE_NOT_STARTED",
+        "CreateHold CreateBooking " + WISHES,
+        call ->
+            !call.text("promo_code").equals(ModelShow.ENDING_CODE)
+                && known
+                    .shows(call)
+                    .anyMatch(show -> call.begunMs < show.latestMs(Deadline.SALE_START)));
+    allow(
+        "SALE_ENDED",
+        ONLINE + WISHES,
+        call -> call.holds().isEmpty() && known.mayBePast(Deadline.SALE_END, call));
+    allow(
+        "SALE_PAUSED",
+        ONLINE + WISHES,
+        call ->
+            call.holds().isEmpty()
+                && known
+                    .shows(call)
+                    .anyMatch(
+                        show -> show.mayHaveBeenSince(Kind.PAUSE, Kind.RESUME, call.begunAt)));
+    allow(
+        "QUEUE_TURN_REQUIRED",
+        ONLINE + WISHES,
+        call ->
+            call.holds().isEmpty()
+                && !known.hasTurn(call)
+                && known
+                    .shows(call)
+                    .anyMatch(
+                        show ->
+                            show.mayHaveBeenSince(Kind.OPEN_ROOM, Kind.END_ROOM, call.begunAt)));
+    allow("SEAT_UNAVAILABLE", ONLINE + COUNTER + "MoveTicket", known::wasASeatTaken);
+    allow(
+        "SOLD_OUT|NOT_ENOUGH_ADJACENT_SEATS",
+        ONLINE + COUNTER,
+        call ->
+            known.inHall(call, places -> Circumstances.freeFor(call, places) < call.seatCount()));
+    allow(
+        "NOT_ENOUGH_ADJACENT_SEATS",
+        HOLDS,
+        call -> call.seatCount() > 1 && !call.has("seats") && !call.has("allow_split"));
+    allow(
+        "SEAT_UNAVAILABLE",
+        "BlockSeats",
+        call -> known.inHall(call, places -> Circumstances.freeFor(call, places) == 0));
+    allow("SEATS_AVAILABLE", WISHES, known::wasAWishMet);
+    allow(
+        "WISH_EXISTS",
+        WISHES,
+        call ->
+            known
+                .others(call, WISHES)
+                .anyMatch(
+                    other ->
+                        other.caller.equals(call.caller)
+                            && known.shows(call).anyMatch(other::isAbout)
+                            && !other.hasFailed()));
+    allow("SEAT_LIMIT_PER_BOOKING", ONLINE, call -> call.seatCount() > ModelShow.SEATS_PER_BOOKING);
+    allow(
+        "SEAT_LIMIT_PER_USER",
+        ONLINE + WISHES,
+        call ->
+            known
+                .shows(call)
+                .anyMatch(
+                    show ->
+                        known.mostSeatsOfBuyer(call, show) + call.seatCount()
+                            > ModelShow.SEATS_PER_BUYER));
+    allow(
+        "GUEST_HOLD_LIMIT|EMAIL_UNCONFIRMED",
+        HOLDS + "EnterRoom",
+        call -> known.patron(call).anyMatch(buyer -> !buyer.isConfirmed));
+    allow(
+        "ACCOUNT_REQUIRED",
+        HOLDS + WISHES,
+        call ->
+            known.patron(call).allMatch(buyer -> buyer.isGuest)
+                && known.shows(call).anyMatch(show -> ModelShow.limitsBuyers(show.name())));
+    allow("KIND_NOT_SOLD", ONLINE, call -> call.texts("kind_ids").contains(ModelShow.STAFF_KIND));
+    allow(
+        "KIND_NOT_SOLD|SUBSCRIPTION_INCOMPLETE",
+        "HoldSeries",
+        Circumstances::namesASeatWithoutKinds);
+    allow(
+        "KIND_NOT_SOLD",
+        "CorrectKind ExchangeTickets",
+        call ->
+            Circumstances.namesASeatWithoutKinds(call)
+                && (call.text("kind_id").equals("reduced")
+                    || (call.has("keep_terms")
+                        && known.tickets(call).anyMatch(ticket -> !ticket.kind().equals("full")))));
+    // A corrected plan reaches the shows one by one, and no cancelled one.
+    allow(
+        "RESOURCE_NOT_FOUND",
+        "HoldSeries",
+        call -> call.texts("seats").stream().anyMatch(seat -> seat.endsWith("-10")));
+    allow("PROMO_CODE_USED_UP", CODES, known::mayBeUsedUp);
+    allow(
+        "PROMO_CODE_NOT_VALID_NOW",
+        CODES,
+        call ->
+            known.codeOf(call).equals(ModelShow.ENDING_CODE)
+                && known.mayBePast(Deadline.CODE_END, call));
+  }
+
+  private void addPaymentRules() {
+    allow(
+        "HOLD_EXPIRED|SALE_ENDED|PAYMENT_CANCELLED|PAYMENT_TIMED_OUT",
+        ANY,
+        call -> call.holds().stream().anyMatch(hold -> known.mayHaveEnded(call, hold)));
+    allow("HOLD_EXPIRED", "HoldSeries", call -> call.copies > 1);
+    allow(
+        "HOLD_PAYING",
+        ANY,
+        call ->
+            known
+                .today(call, PAYMENTS)
+                .anyMatch(other -> !Collections.disjoint(call.holds(), other.holds())));
+    allow("PAYMENT_DECLINED", PAYMENTS, call -> call.has("way_to_pay") || known.hasABadCard(call));
+    allow(
+        "PAYMENT_CANCELLED",
+        PAYMENTS,
+        call ->
+            known
+                    .today(call, "CancelBooking CancelOrder")
+                    .anyMatch(other -> other.caller.equals(call.caller))
+                || known.hasRival(call, "PayReservation PayBooking"));
+    allow(
+        "PAYMENT_(TIMED_OUT|DECLINED|STATE)|BOOKING_FENCED|JOURNAL_CONFLICT|TOTP_CODE_INVALID",
+        ANY,
+        call -> call.copies > 1 || house.loop.millis() - call.begunMs > UNDISTURBED_MS);
+    allow(
+        "PAYMENT_.*", ANY, call -> house.faults.providerFailures() > call.earlierProviderFailures);
+    allow("VOUCHER_BLOCKED", "PayOrder", call -> true);
+    allow(
+        "TOTAL_BELOW_MINIMUM",
+        "PayReservation",
+        call -> known.booking(call).anyMatch(each -> each.total() < ModelOrder.SMALLEST_CHARGE));
+    var vouchers = ORDERS + "GetVoucherPdf ReturnVoucher VoidVoucher";
+    allow(
+        "VOUCHER_SPENT",
+        vouchers,
+        call -> known.vouchers(call).anyMatch(name -> known.mayBeSpent(call, name)));
+    allow(
+        "VOUCHER_EXPIRED",
+        vouchers,
+        call -> known.vouchers(call).anyMatch(model.vouchers()::isExpired));
+    allow(
+        "VOUCHER_BLOCKED|VOUCHER_SPENT",
+        vouchers,
+        call -> known.vouchers(call).anyMatch(model::mayBeBlocked));
+    allow(
+        "PRICE_CHANGED",
+        "CreateBooking",
+        call ->
+            call.holds().isEmpty()
+                && known
+                    .others(call, "UpdateEvent")
+                    .anyMatch(
+                        other ->
+                            other.has("prices") && known.shows(call).anyMatch(other::isAbout)));
+    allow("PRICE_CHANGED", "SellOrder", call -> call.has("voucher_codes"));
+  }
+
+  private void addTicketRules() {
+    allow(
+        "TICKET_ALREADY_REDEEMED",
+        CHANGES,
+        call ->
+            !(call.is("ReturnTickets") && call.has("reason"))
+                && (known.tickets(call).anyMatch(ModelTicket::isAdmitted)
+                    || known.booking(call).anyMatch(each -> each.wasVisitedSince(call.begunAt))));
+    allow(
+        "TICKET_TRANSFERRED",
+        RETURNS + EXCHANGES,
+        call ->
+            !(call.is(RETURNS) && call.has("reason"))
+                && known.tickets(call).anyMatch(ticket -> !ticket.friend().isEmpty()));
+    allow(
+        "TICKET_TRANSFERRED",
+        "ResendTickets",
+        call -> known.tickets(call).noneMatch(ticket -> ticket.friend().isEmpty()));
+    allow(
+        "TICKET_CANCELLED",
+        CHANGES,
+        call ->
+            known
+                .forTheSameTickets(call, RETURNS + EXCHANGES)
+                .anyMatch(other -> !other.hasFailed()));
+    allow("TICKET_LOCKED", CHANGES + "CreditTickets", known::mayBeLocked);
+    var blockable = EXCHANGES + "TransferTicket ResendTickets";
+    allow(
+        "TICKET_DISPUTED",
+        blockable,
+        call -> known.booking(call).flatMap(model::chainOf).anyMatch(ModelPayer::mayBeDisputed));
+    allow(
+        "TICKET_REFUNDED",
+        blockable,
+        call ->
+            known
+                .booking(call)
+                .flatMap(model::chainOf)
+                .anyMatch(payer -> !payer.isUntouchedAtProvider()));
+    allow(
+        "EXCHANGE_ONLY",
+        RETURNS,
+        call -> !call.has("reason") && known.booking(call).anyMatch(ModelBooking::isExchangeOnly));
+    allow(
+        "REFUND_WINDOW_CLOSED",
+        RETURNS + ORDERS,
+        call ->
+            !call.has("reason")
+                && known
+                    .booking(call)
+                    .anyMatch(
+                        each ->
+                            !each.isExchangeOnly()
+                                && known.mayBePast(
+                                    each.show().earliestMs(Deadline.RETURN_END, call.begunAt))));
+    allow(
+        "TRANSFER_LIMIT",
+        CHANGES + "RedirectBooking",
+        call ->
+            known
+                    .others(call, CHANGES + "RedirectBooking")
+                    .filter(other -> other.names().equals(call.names()))
+                    .count()
+                >= MAX_TRANSFERS);
+    allow(
+        "CREDIT_EXCEEDS_PRICE",
+        "CreditTickets",
+        call ->
+            known.tickets(call).allMatch(ticket -> ticket.value() == 0)
+                || known
+                    .tickets(call)
+                    .anyMatch(
+                        ticket ->
+                            ticket.value()
+                                < cents(((CreditTicketsRequest) call.request).getAmount())));
+    allow(
+        "RESOURCE_NOT_FOUND|TICKET_CANCELLED",
+        "SetReceiptBuyer GetBookingPdf",
+        call -> known.booking(call).anyMatch(each -> each.total() == 0 || each.isImported()));
+    allow(
+        "EMAIL_REQUIRED",
+        "ResendTickets",
+        call -> known.booking(call).anyMatch(each -> each.mail().buyer().isEmpty()));
+  }
+
+  private void addCounterRules() {
+    allow(
+        "SHIFT_CLOSED",
+        ANY,
+        call ->
+            known
+                .others(call, "CloseShift")
+                .anyMatch(close -> call.texts("shift", "name").contains(close.text("name"))));
+    allow("PRICE_CHANGED", ANY, call -> call.has("cash_part"));
+    allow(
+        "NOT_RESERVED|ETAG_MISMATCH",
+        ANY,
+        call ->
+            known.booking(call).anyMatch(each -> known.mayBePast(each.payByMs()))
+                || known.hasRival(call, "PayBooking PayReservation PayOrder CancelOrder"));
+    allow(
+        "FIELD_INVALID",
+        "ReserveTickets",
+        call ->
+            known.mayBePast(
+                Timestamps.toMillis(((ReserveTicketsRequest) call.request).getPayByTime())));
+    allow("INVOICE_OPEN", EXCHANGES, call -> known.booking(call).anyMatch(known::mayOweItsInvoice));
+    allow(
+        "NOT_RESERVED|PRICE_CHANGED|BANK_TRANSFER_REFUSED|NO_PAYOUT_DUE",
+        "PayBooking RecordBankTransfer",
+        call ->
+            known.hasRival(
+                call,
+                "PayBooking RecordBankTransfer RecordPayout TakeCredit CreditTickets " + RETURNS));
+    // Refunds arrive in the background. If the refusal lasts, the evening does not come to rest.
+    allow("PRICE_CHANGED|NO_PAYOUT_DUE", "RecordPayout", call -> true);
+    allow(
+        "NO_PAYOUT_DUE",
+        "TakeCredit",
+        call ->
+            known.hasRival(call, "RecordPayout RecordBankTransfer TakeCredit")
+                || !model.payer(call.text("name")).orElseThrow().hasPlainMoney()
+                || !model.payer(call.text("name")).orElseThrow().isPaid());
+    allow(
+        "CORRECTION_REFUSED",
+        "CorrectKind",
+        call -> known.tickets(call).anyMatch(ModelTicket::isCredited) || known.mayBeLocked(call));
+    allow(
+        "CORRECTION_REFUSED",
+        "CorrectMethod",
+        call -> known.booking(call).anyMatch(each -> each.total() == 0));
+  }
+
+  private void addAccessRules() {
+    allow("RATE_LIMITED|.*_THROTTLED", ANY, call -> true);
+    allow(OUT_OF_STEP, ANY, call -> call.copies > 1 || call.metAStaleNode);
+    allow(
+        "SALE_.*|QUEUE_TURN_REQUIRED|SEATS_AVAILABLE|PROMO_CODE_.*",
+        WISHES + "CheckPromoCode SuggestSeats",
+        call -> call.metAStaleNode);
+    allow(
+        "TOTP_CODE_INVALID|LINK_INVALID", ANY, call -> !house.faults.largestClockError().isZero());
+    allow("SESSION_.*", ANY, known::mayBeLoggedOut);
+    allow(
+        "CREDENTIALS_INVALID",
+        ANY,
+        call ->
+            known
+                .today(call, "ChangePassword RecoverAccount")
+                .anyMatch(other -> other.caller.name.equals(call.caller.name)));
+    allow("LINK_INVALID", ANY, known::mayHaveAnEndedLink);
+    allow(
+        "LINK_INVALID|RESOURCE_NOT_FOUND|CREDENTIALS_INVALID|EMAIL_REQUIRED",
+        ANY,
+        known::isOfErased);
+  }
+
+  boolean allows(Call call, String reason) {
+    return rules.stream()
+        .anyMatch(
+            rule ->
+                (rule.methods().equals(ANY) || call.is(rule.methods()))
+                    && reason.matches(rule.reasons())
+                    && rule.holds().test(call));
+  }
+}
