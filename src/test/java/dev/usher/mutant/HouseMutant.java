@@ -136,6 +136,33 @@ enum HouseMutant {
       "",
       "mail.outbox.OrderMailTest#lateMoneyIsAnnounced"),
 
+  // What people are refused, shown and told: one for each kind of check in the house's simulator.
+  A_TICKET_WITH_A_FEE_COUNTS_AS_RETURNED(
+      "seats/refund/CreditHandler",
+      "line -> line.getReturned() && seatIds",
+      "line -> (line.getReturned() || line.getFeeMinor() > 0) && seatIds",
+      "mutant.FewSeasons"),
+  THE_PREVIEW_OF_A_RETURN_HAS_NO_SEATS(
+      "seats/refund/CreditHandler",
+      "done(plan.before(), plan.summary())",
+      "done(plan.before(), plan.summary().toBuilder().clearSeatIds().build())",
+      "mutant.FewSeasons"),
+  THE_MAIL_OF_A_REFUND_HAS_THE_WHOLE_PRICE(
+      "mail/outbox/RefundParagraphs",
+      "words.money(share.minor(),",
+      "words.money(share.payer().getTotalMinor(),",
+      "mutant.FewSeasons"),
+  A_REPORT_KEEPS_REFUNDED_FEES(
+      "document/receipt/LedgerSums",
+      "feesMinor += line.getFee().getGrossMinor();",
+      "feesMinor += Math.max(0, line.getFee().getGrossMinor());",
+      "mutant.FewSeasons"),
+  A_SALE_LASTS_UNTIL_THE_START(
+      "seats/event/EventRows",
+      "timeMs >= saleEndMs(row)",
+      "timeMs >= row.getStartTimeMillis()",
+      "mutant.FewSeasons"),
+
   // Limits.
   A_CODE_ADDED_TO_A_HOLD_COUNTS_ONE_TICKET(
       "seats/hold/HoldHandler",
