@@ -11,6 +11,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -30,6 +31,13 @@ public final class ClusterLayoutWriter {
 
   private static final int MAX_PORT = 32_000;
   private static final int MAX_PORT_ATTEMPTS = 2_000;
+
+  /**
+   * Ports are tried in turn from a random start. A port looks free until its node has started, and
+   * while that node is down, so a random choice could give it out twice.
+   */
+  private static final AtomicInteger NEXT_PORT =
+      new AtomicInteger(RandomGenerator.getDefault().nextInt());
 
   /** Marks directories created by this class, the only ones that it deletes. */
   private static final String MARKER = ".usher-local-cluster";
@@ -239,7 +247,6 @@ public final class ClusterLayoutWriter {
    * are found.
    */
   public static List<Integer> freePorts(int count) throws IOException {
-    var random = RandomGenerator.getDefault();
     var held = new ArrayList<ServerSocket>();
     try {
       for (int tries = 0; held.size() < count; tries++) {
@@ -251,7 +258,8 @@ public final class ClusterLayoutWriter {
         try {
           socket.bind(
               new InetSocketAddress(
-                  InetAddress.getLoopbackAddress(), random.nextInt(MIN_PORT, MAX_PORT)));
+                  InetAddress.getLoopbackAddress(),
+                  MIN_PORT + Math.floorMod(NEXT_PORT.getAndIncrement(), MAX_PORT - MIN_PORT)));
           held.add(socket);
         } catch (IOException taken) {
           socket.close();
