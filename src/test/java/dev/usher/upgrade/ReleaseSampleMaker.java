@@ -40,6 +40,7 @@ class ReleaseSampleMaker {
     var cluster = new ReleaseCluster(directory, 1);
     var cli = new ReleaseCli(jar, cluster.layout());
     ObjectNode report = SampleSale.JSON.createObjectNode();
+    boolean hasOrders = cli.run("--help").contains("\n  order ");
 
     cluster.configure(FREQUENT_SNAPSHOTS);
     try (LocalCluster running = cluster.start(javaWithClockBehind(), jar);
@@ -49,6 +50,12 @@ class ReleaseSampleMaker {
     var unfinished = report.putArray("unfinished");
     try (LocalCluster running = cluster.start(ReleaseCluster.JAVA, jar);
         var sale = new SampleSale(running.layout())) {
+      if (hasOrders) {
+        SampleOrders.prepare(sale);
+        report
+            .withArray("orders")
+            .add(new SampleOrders(sale).sell("autumn", Duration.ofMinutes(7)));
+      }
       unfinished.add(sale.leaveUnfinished());
       sale.settleBookings();
     }
@@ -58,6 +65,9 @@ class ReleaseSampleMaker {
         var sale = new SampleSale(running.layout())) {
       unfinished.add(sale.leaveUnfinished());
       sale.settleBookings();
+      if (hasOrders) {
+        report.withArray("orders").add(new SampleOrders(sale).sell("spring", Duration.ofDays(89)));
+      }
       report.set("settled", sale.settled());
       report.set("pendingRefund", SampleSale.json(sale.leaveARefundPending()));
       metricNames(cluster).forEach(report.putArray("metrics")::add);

@@ -10,6 +10,8 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,7 +26,8 @@ import java.util.stream.Stream;
 /**
  * The command lines and calls in a release's {@code script.txt}, which are from its manual and
  * help. Each command gets {@code -o json}. After {@code $x = LINE}, {@code $x} is the {@code name}
- * in that line's answer; {@code $dir} is the cluster's directory.
+ * in that line's answer; {@code $dir} is the cluster's directory, with copies of the CSV files
+ * beside the script; {@code $soon} is the day in 30 days.
  */
 final class ReleaseScript {
   private static final Pattern WORD = Pattern.compile("'([^']*)'|(\\S+)");
@@ -37,6 +40,7 @@ final class ReleaseScript {
       throws IOException {
     this.cluster = cluster;
     this.cli = cli;
+    variables.put("$soon", LocalDate.now(ZoneOffset.UTC).plusDays(30).toString());
     Files.copy(
         Path.of("conf/venues/playhouse.json"), cluster.directory().resolve("playhouse.json"));
     Files.writeString(cluster.directory().resolve("arguments"), "--list --free\n");
@@ -49,6 +53,11 @@ final class ReleaseScript {
 
   /** By line: its exit code or HTTP status, then the path and type of each value in its JSON. */
   Map<String, String> play(ReleaseSample sample) throws IOException, InterruptedException {
+    try (var tables = Files.newDirectoryStream(sample.reportFile().getParent(), "*.csv")) {
+      for (Path table : tables) {
+        Files.copy(table, cluster.directory().resolve(table.getFileName()));
+      }
+    }
     var answers = new LinkedHashMap<String, String>();
     for (var line : Files.readAllLines(sample.reportFile().resolveSibling("script.txt"))) {
       var output = run(words(line.replaceFirst("^\\$\\w+ = ", "")));

@@ -71,6 +71,7 @@ final class SampleSale implements AutoCloseable {
   static final String PAST = "events/last-month";
   static final String PREMIERE = "events/premiere";
   static final String ENCORE = "events/encore";
+  static final Instant FAR_AHEAD = Instant.parse("2099-05-01T19:30:00Z");
   static final ObjectMapper JSON = new ObjectMapper();
 
   /** The assistant sells Bo nothing for an event while his payment for it is unfinished. */
@@ -78,7 +79,6 @@ final class SampleSale implements AutoCloseable {
 
   private static final String GATE = "gate@example.org";
   private static final String VENUE = "venues/studio";
-  private static final Instant FAR_AHEAD = Instant.parse("2099-05-01T19:30:00Z");
 
   /** More than the turns between two snapshots of a conversation. */
   private static final int LONG_CONVERSATION = 11;

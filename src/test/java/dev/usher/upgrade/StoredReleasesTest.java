@@ -24,6 +24,8 @@ import dev.usher.replica.statemachine.SnapshotContent;
 import dev.usher.replica.statemachine.StateMachine;
 import dev.usher.replica.statemachine.StateMachineHost;
 import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.booking.StoredOrder;
+import dev.usher.seats.proto.HoldLock;
 import dev.usher.seats.state.SeatGroupState;
 import dev.usher.tools.scenario.Buyer;
 import java.io.IOException;
@@ -82,6 +84,12 @@ class StoredReleasesTest {
           Node.start(NodeSettings.load(directory.resolve("conf/node-1.conf")), failures::add);
       try (var sale = new SampleSale(cluster.layout())) {
         ReleaseSample.assertContains(sale.settled(), reported.path("settled"), "");
+        if (SampleOrders.areIn(reported)) {
+          var orders = new SampleOrders(sale);
+          assertThat(reported.path("orders")).as("in the snapshot and in the log").hasSize(2);
+          reported.path("orders").forEach(orders::assertUnchanged);
+          reported.path("orders").forEach(orders::assertUsable);
+        }
 
         String card = reported.at("/unfinished/0/paymentMethod").asText();
         Buyer bo = sale.buyer(sale.logIn(SampleSale.BO), card);
@@ -155,6 +163,22 @@ class StoredReleasesTest {
                   assertThat(seats.seat("encore", seat).orElseThrow().state())
                       .isEqualTo(SeatGroupView.SeatState.HELD));
     }
+  }
+
+  /** At the sample's own time. A node that starts later may end them at once. */
+  @ParameterizedTest
+  @MethodSource(SAMPLES)
+  void openOrdersKeepTheirSeats(ReleaseSample sample) throws IOException {
+    var seats = ReleaseSample.open(sample.unpack(directory), "seats-0", new SeatGroupState());
+
+    var ids =
+        sample.report().findValues("openOrder").stream()
+            .map(order -> lastPart(order.path("name").asText()))
+            .toList();
+    assertThat(seats.orders().open()).map(StoredOrder::id).containsExactlyInAnyOrderElementsOf(ids);
+    assertThat(seats.orders().locks())
+        .map(HoldLock::getOrderId)
+        .containsExactlyInAnyOrderElementsOf(ids);
   }
 
   @ParameterizedTest

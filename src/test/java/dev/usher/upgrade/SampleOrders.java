@@ -1,0 +1,262 @@
+package dev.usher.upgrade;
+
+import static dev.usher.grpc.testing.TextClient.euros;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.usher.grpc.testing.TextClient;
+import dev.usher.tools.scenario.Poll;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * The orders, vouchers, subscriptions, invoices and imports of a sample whose release has them. Cy
+ * is the customer, a seat costs 25 euros, and only the open order expires before 2099.
+ */
+final class SampleOrders {
+  private static final String CY = "cy@example.org";
+  private static final String CLERK = "clerk@example.org";
+
+  private final TextClient operator;
+  private final TextClient clerk;
+  private final TextClient cy;
+
+  /** After {@link #prepare}. */
+  SampleOrders(SampleSale sale) {
+    operator = new TextClient(sale.operator());
+    clerk = new TextClient(sale.operator().withToken(sale.logIn(CLERK).getToken()));
+    cy = new TextClient(sale.operator().withToken(sale.logIn(CY).getToken()));
+  }
+
+  static boolean areIn(JsonNode report) {
+    return report
+        .path("usages")
+        .valueStream()
+        .anyMatch(line -> line.asText().equals("usher order"));
+  }
+
+  static void prepare(SampleSale sale) {
+    var operator = new TextClient(sale.operator());
+    var user = "user { email: '%s' display_name: '%s' roles: %s } password: '%s'";
+    operator.call("CreateUser", user, CY, "Cy", "ROLE_CUSTOMER", ReleaseCluster.PASSWORD);
+    operator.call("CreateUser", user, CLERK, "Clerk", "ROLE_BOX_OFFICE", ReleaseCluster.PASSWORD);
+    operator.call(
+        "UpdateHouse",
+        "house { gift_limit: '250 EUR' donation_purpose: 'The roof' bank_account: 'IBAN 1' }");
+  }
+
+  /**
+   * Makes one of each at new events. Returns their names and codes, and what the release says about
+   * them.
+   *
+   * @param id differs between the calls for one sample
+   * @param timeToPay of the open order, at most 90 days
+   */
+  ObjectNode sell(String id, Duration timeToPay) {
+    var told = SampleSale.JSON.createObjectNode();
+    var lear = publish("lear-" + id);
+    var tosca = publish("tosca-" + id);
+    told.put("event", lear);
+    sellOrders(told, lear, tosca);
+    subscribe(told, "series/" + id, lear, tosca);
+    invoice(told, lear);
+    told.set("openOrder", leaveOpen(publish("faust-" + id), timeToPay));
+    moveIn(told, id, lear);
+    for (var event : List.of(lear, tosca)) {
+      read(told, "ListSeats", "parent: '" + event + "'", "/seats");
+      read(told, "ListLedgerRecords", "filter { event: '" + event + "' }", "/records");
+    }
+    return told;
+  }
+
+  private String publish(String id) {
+    var draft =
+        operator.make(
+            "CreateEvent",
+            """
+            event_id: '%s' event { display_name: 'Classic' venue: 'venues/studio' vat_percent: '7'
+              start_time { seconds: %s } prices { category: 'Stalls' price %s } }
+            """,
+            id,
+            SampleSale.FAR_AHEAD.getEpochSecond(),
+            euros(25));
+    return operator.make("PublishEvent", "name: '%s'", draft);
+  }
+
+  /** Leaves 15 euros of a gift of 40. */
+  private void sellOrders(ObjectNode told, String lear, String tosca) {
+    var basket =
+        buy(
+            "holds: ['%s', '%s'] gifts %s donation %s"
+                .formatted(hold(lear, "a-1"), hold(tosca, "a-1"), euros(40), euros(3)));
+    var gift = basket.at("/gifts/0/voucher");
+    told.set("giftCode", gift.required("code"));
+    var spending =
+        buy("holds: '%s' voucher_codes: %s".formatted(hold(lear, "a-2"), gift.get("code")));
+    for (var order : List.of(basket, spending)) {
+      read(told, "GetOrder", "name: " + order.get("name"), "");
+    }
+    read(told, "GetVoucherHistory", "name: " + gift.get("name"), "");
+  }
+
+  private JsonNode leaveOpen(String event, Duration timeToPay) {
+    return clerk.call(
+        "SellOrder",
+        "items { holds: '%s' } customer { user: '%s' } pay_by_time { seconds: %s }",
+        clerk.make("HoldSeats", "parent: '%s' choice { %s }", event, seat(event, "a-1")),
+        cy.make("GetUser", "name: 'users/me'"),
+        Instant.now().plus(timeToPay).getEpochSecond());
+  }
+
+  private void subscribe(ObjectNode told, String series, String lear, String tosca) {
+    saveSeries(series, lear, tosca);
+    var held = cy.call("HoldSeries", "name: '%s' choices { %s }", series, seat(lear, "b-1"));
+    buy("holds: " + held.findValues("hold"));
+    told.put("series", series);
+    read(told, "ListSubscribers", "name: '" + series + "'", "/subscribers");
+  }
+
+  private void saveSeries(String name, String first, String second) {
+    operator.call(
+        "SaveSeries",
+        """
+        series { name: '%s' display_name: 'Classics' events: ['%s', '%s'] same_seat: true
+          published: true prices { category: 'Stalls' price %s } }
+        """,
+        name,
+        first,
+        second,
+        euros(39));
+  }
+
+  /** Leaves 15 euros to pay. */
+  private void invoice(ObjectNode told, String event) {
+    var booking =
+        clerk.make(
+            "ReserveTickets",
+            "parent: '%s' choice { %s } customer { display_name: 'Hill School' }",
+            event,
+            seat(event, "b-2"));
+    clerk.call(
+        "PayBooking",
+        "name: '%s' invoice { buyer_display_name: 'Hill School' buyer_postal_address: 'Leeds' }",
+        booking);
+    transfer(booking, 10);
+    told.put("invoice", booking);
+    read(told, "ListReceipts", "parent: '" + booking + "'", "/receipts");
+    read(told, "ListOpenInvoices", "parent: '" + event + "'", "/bookings");
+  }
+
+  private void moveIn(ObjectNode told, String id, String event) {
+    var email = id + "@example.org";
+    var barcode = "OLD-TICKET-" + id;
+    var code = "OLD-VOUCHER-" + id;
+    operator.call("ImportCustomers", "emails: '%s'", email);
+    operator.call(
+        "ImportTickets",
+        "parent: '%s' tickets { place: 'stalls-b-3' price: '19.50' barcode: '%s' email: '%s' }",
+        event,
+        barcode,
+        email);
+    operator.call("ImportVouchers", "file: 'code,balance\\n%s,7' currency_code: 'EUR'", code);
+    told.put("customer", email).put("barcode", barcode).put("importedCode", code);
+    read(told, "CheckVoucher", "code: '" + code + "'", "");
+  }
+
+  /**
+   * @param part a JSON pointer into the response
+   */
+  private void read(ObjectNode told, String method, String request, String part) {
+    told.withArray("reads")
+        .addObject()
+        .put("method", method)
+        .put("request", request)
+        .put("part", part)
+        .set("answer", readerOf(method).call(method, request).requiredAt(part));
+  }
+
+  private TextClient readerOf(String method) {
+    return method.equals("ListLedgerRecords") ? operator : clerk;
+  }
+
+  /**
+   * @param told from {@link #sell}
+   */
+  void assertUnchanged(JsonNode told) {
+    for (var read : told.required("reads")) {
+      var method = read.path("method").asText();
+      var now = readerOf(method).call(method, read.path("request").asText());
+      ReleaseSample.assertContains(now.at(read.path("part").asText()), read.path("answer"), method);
+    }
+    assertThat(operator.call("ListUsers", "").findValues("email")).contains(told.get("customer"));
+  }
+
+  /** Spends the vouchers, pays what is open, scans the imported ticket and renews the series. */
+  void assertUsable(JsonNode told) {
+    var event = told.path("event").asText();
+    var order =
+        buy(
+            "holds: '%s' voucher_codes: [%s, %s]"
+                .formatted(hold(event, "c-1"), told.get("giftCode"), told.get("importedCode")));
+    assertThat(order.at("/money/units").asInt()).as("left for the card").isEqualTo(25 - 15 - 7);
+
+    payUnlessOverdue(told.required("openOrder"));
+
+    transfer(told.path("invoice").asText(), 15);
+    assertThat(clerk.call("ListOpenInvoices", "parent: '%s'", event)).isEmpty();
+
+    var scan = "parent: '%s' scan { scan_id: '%s' code: %s }";
+    assertThat(List.of("first", "second"))
+        .map(id -> clerk.call("ScanTicket", scan, event, id, told.get("barcode")))
+        .map(result -> result.path("outcome").asText())
+        .containsExactly("OUTCOME_ADMITTED", "OUTCOME_REFUSED");
+
+    var next = event.replace("events/", "after-");
+    saveSeries("series/" + next, publish(next + "-1"), publish(next + "-2"));
+    var renewed =
+        operator.call(
+            "RenewSeries",
+            "name: 'series/%s' renewed_series: %s renew_end_time { seconds: %s }",
+            next,
+            told.get("series"),
+            SampleSale.FAR_AHEAD.minus(Duration.ofDays(1)).getEpochSecond());
+    assertThat(renewed.path("keptCount").asInt()).as("seats kept for subscribers").isOne();
+  }
+
+  /** An order that is overdue by now must end instead. */
+  private void payUnlessOverdue(JsonNode order) {
+    var name = order.path("name").asText();
+    var due = Instant.parse(order.required("expireTime").asText());
+    if (due.isAfter(Instant.now().plusSeconds(30))) {
+      operator.call("PayOrder", "name: '%s' bank_transfer {} expected_money %s", name, euros(25));
+      cy.await("GetOrder", name, "state", "STATE_CONFIRMED");
+    }
+    assertThat(
+            Poll.untilTrue(
+                ReleaseCluster.LIMIT,
+                () -> !clerk.call("ListOpenOrders", "").findValuesAsText("name").contains(name)))
+        .as("%s is no longer open", name)
+        .isTrue();
+  }
+
+  private void transfer(String booking, int amount) {
+    operator.call(
+        "RecordBankTransfer", "name: '%s' kind: KIND_RECEIVED amount %s", booking, euros(amount));
+  }
+
+  private JsonNode buy(String items) {
+    var order =
+        cy.make("CreateOrder", "items { %s } provider_payment_method: 'pm_card_visa'", items);
+    return cy.await("GetOrder", order, "state", "STATE_CONFIRMED");
+  }
+
+  private String hold(String event, String seatId) {
+    return cy.make("CreateHold", "parent: '%s' hold { %s }", event, seat(event, seatId));
+  }
+
+  private static String seat(String event, String id) {
+    return "seats: '%s/seats/stalls-%s'".formatted(event, id);
+  }
+}
