@@ -12,6 +12,7 @@ import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.house.HouseRun;
 import dev.usher.raft.Bytes;
 import dev.usher.raft.LogEntry;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.replica.CommandVersions;
 import dev.usher.replica.ProposalOutcome;
@@ -87,17 +88,14 @@ class ReleaseReplayIT {
     return new Replicas<>(name, new AccountDirectoryState(), DirectoryCommand.getDefaultInstance());
   }
 
-  /**
-   * A third of them begin at an older version, which rises halfway. All go on after the event is
-   * archived.
-   */
+  /** All go on after the event is archived. */
   @Test
   void randomLogsOfASeatGroup() {
     var missing = new TreeSet<>(seats("").release.kinds());
     for (int seed = 0; seed < LOGS; seed++) {
       var random = new Random(seed);
       var both = seats("seed " + seed);
-      both.raise(seed % 3 == 0 ? 1 + seed / 3 % ClusterVersion.V4 : ClusterVersion.NEWEST);
+      both.raise(both.firstVersion(seed));
       both.propose(Duration.ZERO, SeatGroupStateFixture.event(SeatGroupStateFixture.EVENT));
       both.propose(Duration.ZERO, SeatGroupStateFixture.publish(SeatGroupStateFixture.EVENT));
       for (int i = 0; i < ENTRIES; i++) {
@@ -108,7 +106,9 @@ class ReleaseReplayIT {
             SeatGroupStateFixture.randomCommand(
                 both.host.view(), both.host.clusterVersion(), random);
         // Release b91605c0 halts when an archived event is deleted.
-        if (i < ARCHIVED_AT || !command.hasDeleteEvent()) {
+        if (i < ARCHIVED_AT
+            || !command.hasDeleteEvent()
+            || both.release.newestVersion() > ClusterVersion.V5) {
           both.propose(
               switch (i) {
                 case SALE_ENDS_AT ->
@@ -130,8 +130,11 @@ class ReleaseReplayIT {
     for (int seed = 0; seed < LOGS / 3; seed++) {
       var random = new Random(seed);
       var both = directory("seed " + seed);
-      both.raise(ClusterVersion.NEWEST);
+      both.raise(both.firstVersion(seed));
       for (int i = 0; i < ENTRIES; i++) {
+        if (i == ENTRIES / 2) {
+          both.raise(ClusterVersion.NEWEST);
+        }
         both.propose(
             Duration.ofSeconds(random.nextInt(i % 50 == 49 ? 200_000 : 90)),
             new RandomDirectoryCommands(both.host.view(), random).next());
@@ -152,16 +155,21 @@ class ReleaseReplayIT {
               both.raise(ClusterVersion.NEWEST);
               log.stream()
                   .skip(1)
-                  .forEach(entry -> both.append(entry.timeMs(), withoutOrder(entry.payload())));
+                  .forEach(
+                      entry ->
+                          both.append(
+                              entry.timeMs(),
+                              both.hasOrders() ? entry.payload() : withoutOrder(entry.payload())));
               done.addAll(both.done);
             });
     assertThat(done)
         .contains("CREATE_GUEST", "COMMIT_BOOKING", "SELL_TICKETS", "RECORD_REVERSALS", "MAIL");
+    assertThat(done.contains("ORDER")).isEqualTo(seats("").hasOrders());
   }
 
   /**
    * An order is paid with older commands, which {@code SeatGroups} does not propose while a node of
-   * the release is a member. So they become empty, like those that it does not know.
+   * a release without orders is a member. So they become empty, like those that it does not know.
    */
   private static Bytes withoutOrder(Bytes payload) {
     return new String(payload.toArray(), StandardCharsets.ISO_8859_1).contains(BookingName.ORDERS)
@@ -169,8 +177,15 @@ class ReleaseReplayIT {
         : payload;
   }
 
+  /** A release cannot read the samples of later ones. */
+  List<ReleaseSample> readableSamples() throws IOException {
+    return ReleaseSample.all().stream()
+        .filter(sample -> seats("").hasOrders() || !SampleOrders.areIn(sample.report()))
+        .toList();
+  }
+
   @ParameterizedTest
-  @MethodSource("dev.usher.upgrade.ReleaseSample#all")
+  @MethodSource("readableSamples")
   void whatEachReleaseStored(ReleaseSample sample, @TempDir Path directory) throws IOException {
     sample.unpack(directory);
     for (var both : List.of(directory("system"), seats("seats-0"))) {
@@ -241,6 +256,16 @@ class ReleaseReplayIT {
       this.host = new StateMachineHost<>(empty);
       this.release = new ReleaseReplica(jar, empty.getClass(), commandType.getClass());
       this.commandType = commandType;
+    }
+
+    /** A third of the random logs begin at the older versions in turn, and rise halfway. */
+    int firstVersion(int seed) {
+      int newest = release.newestVersion();
+      return seed % 3 == 0 ? 1 + seed / 3 % (newest - 1) : newest;
+    }
+
+    boolean hasOrders() {
+      return ClusterFeature.ORDERS.isOn(release.newestVersion());
     }
 
     /** At most to the release's version. */

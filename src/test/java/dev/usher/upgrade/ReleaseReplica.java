@@ -62,12 +62,21 @@ final class ReleaseReplica {
     var stream = call(load(CodedInputStream.class.getName()), "newInstance", command.toArray());
     call(stream, "discardUnknownFields");
     var parsed = call(commandType, "parseFrom", stream);
+    var known = Bytes.wrap((byte[]) call(parsed, "toByteArray"));
+    var check = load(UnknownFieldCheck.class.getName());
     try {
-      call(load(UnknownFieldCheck.class.getName()), "requireKnown", "a command", parsed);
-    } catch (RuntimeException newEnumValue) {
-      return Bytes.EMPTY;
+      if (newestVersion() <= ClusterVersion.V5) {
+        call(check, "requireKnown", "a command", parsed);
+      } else {
+        call(check, "parse", "a command", call(commandType, "parser"), theirs(known));
+      }
+      return known;
+    } catch (IllegalArgumentException e) {
+      if (load(UnknownFieldCheck.NewerVersionException.class.getName()).isInstance(e)) {
+        return Bytes.EMPTY;
+      }
+      throw e;
     }
-    return Bytes.wrap((byte[]) call(parsed, "toByteArray"));
   }
 
   ProposalOutcome apply(LogEntry entry) {
