@@ -22,9 +22,12 @@ const BEST_EVENTS = 8;
 const inCurrency = ({ currencies = [] }, currencyCode) =>
   currencies.find((each) => each.currencyCode === currencyCode) ?? { currencyCode };
 
-/** @param {SalesRowJson[]} [rows] */
+/** @param {SalesRowJson[]} [rows] by event; the row of orders and vouchers has none */
 const best = (rows = []) =>
-  rows.toSorted((a, b) => nanos(b.totals?.sales) - nanos(a.totals?.sales)).slice(0, BEST_EVENTS);
+  rows
+    .filter(({ event }) => event?.name)
+    .sort((a, b) => nanos(b.totals?.sales) - nanos(a.totals?.sales))
+    .slice(0, BEST_EVENTS);
 
 /** All reports end with the same records, so that they agree. */
 async function loadHouse() {
@@ -61,7 +64,6 @@ function HouseSales({ days, byDay, byHour, byEvent, seats, currency }) {
   const yesterday = daily.rows?.find(({ period }) => period === periods().yesterday.firstDay);
   /** @param {SalesRowJson} row */
   const sold = (row) => {
-    if (!row.event?.name) return '';
     const { soldCount = 0, seatCount = 0, cancelled } = seats.get(row.event?.name) ?? {};
     if (cancelled) return s.states.cancelled;
     return html`<${Share} value=${soldCount} max=${seatCount} /><span class="share-figure">${number(soldCount)} / ${number(seatCount)}</span>`;
