@@ -1,0 +1,146 @@
+package dev.usher.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Dialog;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.Cookie;
+import com.microsoft.playwright.options.ReducedMotion;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Opens each path of the two {@code pages.json} with each thing of a {@link FullHouse} that fits
+ * it, and presses each switch there.
+ */
+@OnOneNode
+class EveryPageIT {
+  /** The area, the name of a thing with its {@code :parts}, and the rest. */
+  private static final Pattern PATH = Pattern.compile("(/office/|/counter/|/)(.*:\\w+)(.*)");
+
+  private static final Path WATCH = Path.of("src/test/resources/dev/usher/e2e/watch-page.js");
+
+  private final Set<String> faults = new LinkedHashSet<>();
+
+  @Test
+  void noPageOfAHouseWithOneOfEverythingHasAnError(EndToEndFixture fixture) throws Exception {
+    try (var house = new FullHouse(fixture)) {
+      house.fill();
+
+      var office = open(fixture, house.staffToken, "/office");
+      addresses("staff", house.names, house.onlyAddresses)
+          .forEach(address -> visit(office, address));
+      readTheReportsOfEachPeriod(office);
+      search(office);
+      office.close();
+
+      var shop = open(fixture, house.customerToken, "/");
+      var published = house.names.stream().filter(name -> !name.endsWith("-draft")).toList();
+      addresses("shop", published, house.onlyAddresses).forEach(address -> visit(shop, address));
+      shop.close();
+    }
+    assertThat(String.join("\n", faults)).isEmpty();
+    fixture.assertSeatsAndMoneyAgree();
+  }
+
+  private static List<String> addresses(
+      String folder, List<String> names, Map<String, String> onlyAddresses) throws IOException {
+    var table = Path.of("src/main/resources/web", folder, "pages.json");
+    var addresses = new ArrayList<String>();
+    for (var path : new ObjectMapper().readTree(table.toFile()).findValuesAsText("path")) {
+      var parts = PATH.matcher(path);
+      if (onlyAddresses.containsKey(path)) {
+        addresses.add(onlyAddresses.get(path));
+      } else if (parts.matches()) {
+        var kind = parts.group(2).replaceAll(":\\w+", "[^/]+");
+        var fitting = names.stream().filter(name -> name.matches(kind)).toList();
+        assertThat(fitting).as("things of FullHouse for %s", path).isNotEmpty();
+        fitting.forEach(name -> addresses.add(parts.group(1) + name + parts.group(3)));
+      } else {
+        addresses.add(path);
+      }
+    }
+    assertThat(addresses).isNotEmpty();
+    return addresses;
+  }
+
+  private Page open(EndToEndFixture fixture, String token, String path) {
+    var window =
+        fixture
+            .browser()
+            .newWindow(new Browser.NewContextOptions().setReducedMotion(ReducedMotion.REDUCE));
+    window.addCookies(List.of(new Cookie("usher_session", token).setUrl(fixture.site())));
+    window.addInitScript(
+        "if (location.host) Object.assign(localStorage, { 'usher.logged-in': 1, 'usher-till': '%s' })"
+            .formatted(FullHouse.ID));
+    window.addInitScript(WATCH);
+    var page = window.newPage();
+    page.onPageError(error -> fault(page, error));
+    page.onConsoleMessage(
+        message -> {
+          if (message.type().equals("error")) {
+            fault(page, message.text() + " " + message.location());
+          }
+        });
+    page.onDialog(Dialog::accept); // A switch in a form makes it ask before it is left.
+    page.navigate(fixture.site() + path);
+    check(page);
+    return page;
+  }
+
+  /** Without a reload, as a link does. */
+  private void visit(Page page, String address) {
+    page.evaluate("(address) => watched.go(address)", address);
+    check(page);
+    pressTheSwitches(page);
+  }
+
+  private void pressTheSwitches(Page page) {
+    while ((boolean) page.evaluate("watched.pressNextSwitch()")) {
+      check(page);
+    }
+  }
+
+  private void readTheReportsOfEachPeriod(Page page) {
+    visit(page, "/office/reports");
+    var office = new BrowserOffice(page);
+    office.button("Time of sale").click();
+    for (var period : office.field("Period").locator("option").allTextContents()) {
+      office.field("Period").selectOption(period);
+      check(page);
+    }
+    office.field("Period").selectOption("All time");
+    office.button("Day of performance").click();
+    check(page);
+  }
+
+  private void search(Page page) {
+    var field = new BrowserOffice(page).field("Find a booking");
+    field.fill(FullHouse.CUSTOMER);
+    field.press("Enter");
+    page.locator("tbody").getByText(FullHouse.CUSTOMER).first().waitFor();
+    check(page);
+  }
+
+  private void check(Page page) {
+    var seen =
+        (List<?>)
+            page.evaluate(
+                "(limit) => watched.faultsOnceLoaded(limit)",
+                (int) EndToEndFixture.TIMEOUT.toMillis());
+    seen.forEach(fault -> fault(page, fault));
+  }
+
+  private void fault(Page page, Object what) {
+    faults.add(page.url() + ": " + what);
+  }
+}
