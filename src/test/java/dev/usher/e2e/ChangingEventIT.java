@@ -117,7 +117,7 @@ class ChangingEventIT {
   private static void pause(EndToEndFixture fixture, Event event, BrowserBuyer buyer) {
     update(fixture, event.toBuilder().setPaused(true), "paused");
 
-    var tab = buyer.openTab("?view=calendar");
+    var tab = buyer.openTab("?view=calendar&q=Magic+Flute");
     tab.getByText("Sale paused").click();
     tab.getByText("The sale is paused").waitFor();
   }

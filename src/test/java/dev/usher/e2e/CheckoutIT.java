@@ -407,6 +407,7 @@ class CheckoutIT {
     assertThat(calendar.replace("\r\n ", "")).contains("SUMMARY:" + title.replace(",", "\\,"));
 
     click(tab, "Cancel this booking");
+    tab.getByText("Cancel the booking").waitFor();
     assertThat(tab.locator("main").innerText()).doesNotContain("€");
     click(tab, "Cancel the booking");
     tab.getByText("Book again").waitFor();

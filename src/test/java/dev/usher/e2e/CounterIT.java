@@ -1,12 +1,12 @@
 package dev.usher.e2e;
 
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.type.Money;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
-import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.ColorScheme;
 import dev.usher.api.auth.v1.AuthServiceGrpc;
 import dev.usher.api.auth.v1.CreateSessionRequest;
@@ -36,6 +36,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** A shift at the counter, by keyboard. A ticket costs 18.00. */
@@ -90,6 +91,7 @@ class CounterIT {
     counter.begin("Enter", "");
     counter.confirm();
     counter.page.getByText("Show booking").click();
+    counter.awaitBooking("");
     var firstBooking = counter.page.url().replace("/counter/", "/");
 
     counter.beginExchange("events/exchange", 3);
@@ -229,7 +231,7 @@ class CounterIT {
 
     counter.keys.type("3\t57");
     page.locator(".choice-total").getByText("€567.00").waitFor();
-    PlaywrightAssertions.assertThat(counter.button("Reserve")).isInViewport();
+    assertThat(counter.button("Reserve")).isInViewport();
     findBarriers(page);
     counter.keys.type("rHügelschule 7b\n");
     assertThat(counter.lastSale()).contains("Reserved", "60", "€567.00");
@@ -379,7 +381,7 @@ class CounterIT {
     page.mouse().down();
     page.mouse().move(x + 60, y + 30);
     page.mouse().up();
-    assertThat(Integer.parseInt(page.locator("[name=count]").inputValue())).isGreaterThan(3);
+    assertThat(page.locator("[name=count]")).hasValue(Pattern.compile("^([4-9]|[1-9]\\d+)$"));
     counter.begin("r", "Choir");
     var number = numberOf(counter.confirm());
     page.mouse().move(x, y);
@@ -401,7 +403,7 @@ class CounterIT {
     finance.link("Open invoices").click();
     finance.page().getByText("Hügelschule 7b").waitFor();
     finance.assertAccessible();
-    finance.page().locator("tbody a").click();
+    finance.page().locator("tbody tr:has-text('Hügelschule 7b') a").click();
     finance.button("Bank transfer").click();
     finance.confirm("Record");
 

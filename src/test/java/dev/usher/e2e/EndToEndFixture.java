@@ -5,6 +5,7 @@ import static dev.usher.api.payment.v1.PendingSettlement.Kind.KIND_REFUND;
 import static dev.usher.api.payment.v1.PendingSettlement.Kind.KIND_VOID;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.BookingServiceGrpc;
 import dev.usher.api.booking.v1.Seat;
@@ -74,6 +75,11 @@ public final class EndToEndFixture implements AutoCloseable {
    * saga has died: they are voided after a minute.
    */
   public static final Duration LONG_TIMEOUT = Duration.ofMinutes(3);
+
+  static {
+    // Assertions ignore the timeout of their window, and would give up after 5 seconds.
+    PlaywrightAssertions.setDefaultAssertionTimeout((double) TIMEOUT.toMillis());
+  }
 
   private final LocalCluster cluster;
   private final Thread onExit;

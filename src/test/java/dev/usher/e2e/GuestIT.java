@@ -1,5 +1,6 @@
 package dev.usher.e2e;
 
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static dev.usher.e2e.BrowserBuyer.GOOD_CARD;
 import static dev.usher.e2e.BrowserBuyer.click;
 import static dev.usher.e2e.BrowserBuyer.pay;
@@ -321,7 +322,7 @@ class GuestIT {
     tab.locator(".total").getByText("€90").waitFor();
     enterCode(tab, "Have a code?", "on the house");
     tab.locator(".total").getByText("Free").waitFor();
-    assertThat(tab.locator(".card-form").count()).isZero();
+    assertThat(tab.locator(".card-form")).hasCount(0);
     assertFits(tab);
     click(tab, "Get tickets");
 

@@ -1,5 +1,6 @@
 package dev.usher.e2e;
 
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
@@ -115,7 +116,7 @@ class PageIT {
             seat -> assertThat(seat).contains("companion seat"));
     click(page, "List");
     page.getByLabel("Only wheelchair and companion seats").check();
-    assertThat(page.locator(".opener").count()).isEqualTo(1);
+    assertThat(page.locator(".opener")).hasCount(1);
     page.locator(".opener", new Page.LocatorOptions().setHasText("wheelchair space")).click();
     page.locator(".opener").getByText("Row K").click();
     page.locator(".seats").getByText("companion seat").first().waitFor();

@@ -189,7 +189,7 @@ class ReportsIT {
     page.locator(".chart canvas").waitFor();
     office.assertAccessible();
     office.link("Live sales").click();
-    page.getByText("Best selling").waitFor();
+    page.getByText("Best selling").first().waitFor();
     office.assertAccessible();
   }
 
@@ -206,7 +206,13 @@ class ReportsIT {
         .getSaleDaysBuilder()
         .setFirstDay(own.getPeriod())
         .setLastDay(own.getPeriod());
-    var ofAll = sales(fixture, request).getCurrencies(0).getTotals().getSales();
+    var ofAll =
+        sales(fixture, request).getCurrenciesList().stream()
+            .filter(each -> each.getCurrencyCode().equals("EUR"))
+            .findAny()
+            .orElseThrow()
+            .getTotals()
+            .getSales();
 
     var report = DayReport.open(office, LocalDate.parse(own.getPeriod()));
 
