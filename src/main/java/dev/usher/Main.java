@@ -27,10 +27,16 @@ import java.util.function.Function;
 /** Main class of {@code usher.jar}: starts a server process or the command line. */
 public final class Main {
   private static final int EXIT_USAGE = 2;
+  private static final int MIN_CARRIERS = 4;
 
   private Main() {}
 
   public static void main(String[] args) {
+    // A virtual thread keeps its carrier while it computes. With one carrier for each core, a draw
+    // or a reconciliation would hold up all calls of a small machine.
+    int carriers = Math.max(MIN_CARRIERS, Runtime.getRuntime().availableProcessors());
+    System.getProperties().putIfAbsent("jdk.virtualThreadScheduler.parallelism", "" + carriers);
+
     var rest = args.length == 0 ? args : Arrays.copyOfRange(args, 1, args.length);
     switch (args.length == 0 ? "" : args[0]) {
       case "node" -> Node.run(configFile("node", rest), RehearsalKeeper::start);
