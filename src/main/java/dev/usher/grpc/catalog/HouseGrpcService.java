@@ -10,7 +10,6 @@ import dev.usher.api.house.v1.SetHouseLogoRequest;
 import dev.usher.api.house.v1.SetTranslationsRequest;
 import dev.usher.api.house.v1.UpdateHouseRequest;
 import dev.usher.auth.Role;
-import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.HouseSettings;
 import dev.usher.directory.proto.DirectoryCommand;
@@ -22,14 +21,11 @@ import dev.usher.grpc.CallContext;
 import dev.usher.grpc.RpcRegistry;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.statemachine.StateDigest;
-import dev.usher.seats.SeatGroups;
 import dev.usher.upload.picture.PictureUse;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletionStage;
 
 /** The settings of the house, and its logo. */
 public final class HouseGrpcService {
@@ -145,11 +141,5 @@ public final class HouseGrpcService {
         DirectoryCommand.newBuilder().setUpdateHouse(update).build());
     var house = ApiErrors.readBack(() -> read(call));
     return HouseMapper.toProto(house, clusterZone, false);
-  }
-
-  /** Finds the logo or the picture of an event, also one that has not reached this node yet. */
-  public static CompletionStage<Optional<ByteString>> findPicture(
-      AccountDirectoryClient directory, SeatGroups seats, String pictureId) {
-    return PublicCatalog.picture(directory, seats, pictureId);
   }
 }

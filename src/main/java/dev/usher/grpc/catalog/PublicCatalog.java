@@ -76,7 +76,7 @@ public record PublicCatalog(SeatGroups seats, AccountDirectoryClient directory, 
   }
 
   /** A picture never changes, so a lagging replica is as good as any, unless the picture is new. */
-  static CompletionStage<Optional<ByteString>> picture(
+  public static CompletionStage<Optional<ByteString>> picture(
       AccountDirectoryClient directory, SeatGroups seats, String pictureId) {
     var found = directory.house().thenApply(house -> logo(house, pictureId));
     for (var group : seats.all()) {

@@ -19,7 +19,6 @@ import dev.usher.grpc.RequestRouter;
 import dev.usher.grpc.RpcRegistry;
 import dev.usher.grpc.WaitingCalls;
 import dev.usher.grpc.booking.SeatWatch;
-import dev.usher.grpc.catalog.HouseGrpcService;
 import dev.usher.grpc.catalog.PublicCatalog;
 import dev.usher.grpc.limit.LimitSettings;
 import dev.usher.grpc.mail.MailGrpcService;
@@ -193,8 +192,7 @@ public final class EdgeServices {
             new PaymentHttpRoutes(deps.payments().webhook()),
             new PictureRoute(
                 pictureId ->
-                    HouseGrpcService.findPicture(
-                        deps.payments().directory(), deps.seats(), pictureId)),
+                    PublicCatalog.picture(deps.payments().directory(), deps.seats(), pictureId)),
             new PublicCatalog(deps.seats(), deps.payments().directory(), deps.runtime().clock())
                 .forCrowds(deps.runtime().nanoTime()),
             new RequestRouter(
