@@ -1,5 +1,6 @@
 package dev.usher.house;
 
+import dev.usher.TestCost;
 import dev.usher.house.people.HouseFaults;
 import dev.usher.house.people.Season;
 import dev.usher.house.world.EventLoop;
@@ -41,6 +42,7 @@ public record HouseRun(
 
   public static HouseRun of(
       long seed, Set<HouseFaults.Kind> without, Set<HouseFaults.Kind> plenty) {
+    TestCost.SEASONS.add();
     var loop = new EventLoop(seed);
     var people = new SimulatedProcess(loop, "people");
     var cluster = new AtomicReference<SimulatedCluster>();
