@@ -355,4 +355,8 @@ final class Circumstances {
   boolean hasABadCard(Call call) {
     return badCards.contains(call.text("provider_payment_method"));
   }
+
+  boolean hasAHallChanged(Call call) {
+    return halls.values().stream().anyMatch(hall -> hall.hasChangedSince(call.begunMs));
+  }
 }

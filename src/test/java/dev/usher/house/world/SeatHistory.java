@@ -65,4 +65,8 @@ public final class SeatHistory {
   public long entriesBetween(long fromMs, long untilMs) {
     return entryTimesMs.stream().filter(timeMs -> timeMs >= fromMs && timeMs < untilMs).count();
   }
+
+  public boolean hasChangedSince(long timeMs) {
+    return states.getLast().sinceMs() >= timeMs;
+  }
 }
