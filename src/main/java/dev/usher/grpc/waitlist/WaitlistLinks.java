@@ -1,6 +1,5 @@
 package dev.usher.grpc.waitlist;
 
-
 import com.google.protobuf.Empty;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.usher.api.auth.v1.Session;
