@@ -63,7 +63,8 @@ final class FullHouse implements AutoCloseable {
         logIn(
             "staff-" + EMAIL,
             "Factotum",
-            "ROLE_OPERATOR, ROLE_ORGANIZER, ROLE_BOX_OFFICE, ROLE_FINANCE, ROLE_GATE, ROLE_AUDITOR");
+            "ROLE_OPERATOR, ROLE_ORGANIZER, ROLE_BOX_OFFICE, ROLE_FINANCE, ROLE_GATE,"
+                + " ROLE_AUDITOR");
     customerToken = logIn(EMAIL, CUSTOMER, "ROLE_CUSTOMER");
     staff = new TextClient(fixture.sale().anonymous().withToken(staffToken));
     customer = new TextClient(fixture.sale().anonymous().withToken(customerToken));
@@ -231,9 +232,9 @@ final class FullHouse implements AutoCloseable {
         staff.make(
             "SaveSeries",
             """
-        series { name: 'series/%s' display_name: 'Everything twice' events: ['%s', '%s']
-          same_seat: true published: true prices { category: 'Floor' price %s } }
-        """,
+            series { name: 'series/%s' display_name: 'Everything twice' events: ['%s', '%s']
+              same_seat: true published: true prices { category: 'Floor' price %s } }
+            """,
             ID,
             first,
             second,
@@ -272,7 +273,8 @@ final class FullHouse implements AutoCloseable {
   private void importATicket(String event) {
     staff.call(
         "ImportTickets",
-        "parent: '%s' tickets { place: 'floor-a-30' price: '12' barcode: 'FULLHOUSE30' email: '%s' }",
+        "parent: '%s' tickets { place: 'floor-a-30' price: '12' barcode: 'FULLHOUSE30' email: '%s'"
+            + " }",
         event,
         EMAIL);
     names.add(
