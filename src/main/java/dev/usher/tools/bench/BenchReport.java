@@ -42,7 +42,7 @@ record BenchReport(
   enum CpuPart {
     /** The client port, sessions, sagas and state machines, which share the actors' threads. */
     EDGE_AND_SAGA("edgeAndSaga", "usher-pekko.act", "vert.x-"),
-    /** Virtual threads, on which the payment provider is called. */
+    /** Virtual threads, on which the services run and the payment provider is called. */
     PROVIDER("provider", "ForkJoinPool-"),
     /** Raft, the connections between nodes, and the log. */
     CONSENSUS("consensus", "usher-peers", "usher-usher.log"),
