@@ -31,7 +31,10 @@ public final class OperationsServer implements AutoCloseable {
   }
 
   private final HttpServer server;
-  private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
+
+  /** Not virtual threads: on JDK 21 a half-sent request would pin a carrier of the services. */
+  private final ExecutorService executor =
+      Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("usher-probe").factory());
 
   private OperationsServer(HttpServer server) {
     this.server = server;
