@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class OrphanSearchScheduleTest {
@@ -41,6 +42,7 @@ class OrphanSearchScheduleTest {
   }
 
   @Test
+  @Tag("slow")
   void anIdleMonthTakesLessThanATenthOfStripesAllowance() {
     assertThat(searchesIn(Duration.ofDays(30))).isBetween(30 * 24, 1_000);
   }
