@@ -18,9 +18,10 @@ public final class ClusterVersion {
   public static final int V4 = 4;
   public static final int V5 = 5;
   public static final int V6 = 6;
+  public static final int V7 = 7;
 
   /** The newest version that this program supports. */
-  public static final int NEWEST = V6;
+  public static final int NEWEST = V7;
 
   private ClusterVersion() {}
 }
