@@ -3,6 +3,7 @@ package dev.usher.booking;
 import com.google.protobuf.ByteString;
 import dev.usher.payment.PaymentProvider;
 import dev.usher.payment.PaymentProvider.CardUse;
+import dev.usher.payment.PaymentProvider.PaymentLabel;
 import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.seats.proto.CommitBooking;
 import dev.usher.seats.proto.ExtendHold;
@@ -128,10 +129,12 @@ public record BookingOrder(
       long holdExpireMs,
       boolean holdExtended,
       CardUse cardUse,
-      boolean hasTurn) {
-    /** A saga that an earlier release saved has no {@code cardUse}. */
+      boolean hasTurn,
+      PaymentLabel label) {
+    /** A saga that an earlier release saved has no {@code cardUse} or {@code label}. */
     public BookingIntent {
       cardUse = Objects.requireNonNullElse(cardUse, CardUse.SAVED);
+      label = Objects.requireNonNullElse(label, PaymentLabel.NONE);
     }
 
     /** An intent whose payment has not been requested. */
@@ -143,7 +146,17 @@ public record BookingOrder(
         long holdExpireMs,
         CardUse cardUse) {
       this(
-          order, price, firstRequestedMs, interactive, "", "", holdExpireMs, false, cardUse, false);
+          order,
+          price,
+          firstRequestedMs,
+          interactive,
+          "",
+          "",
+          holdExpireMs,
+          false,
+          cardUse,
+          false,
+          PaymentLabel.NONE);
     }
 
     /** For an order that this saga has not paid. */
@@ -162,7 +175,8 @@ public record BookingOrder(
           holdExpireMs,
           holdExtended,
           cardUse,
-          hasTurn);
+          hasTurn,
+          label);
     }
 
     BookingIntent withPrice(Price newPrice) {
@@ -176,21 +190,8 @@ public record BookingOrder(
           holdExpireMs,
           holdExtended,
           cardUse,
-          hasTurn);
-    }
-
-    BookingIntent withTurn(boolean isMarked) {
-      return new BookingIntent(
-          order,
-          price,
-          firstRequestedMs,
-          interactive,
-          paymentId,
-          nextActionUri,
-          holdExpireMs,
-          holdExtended,
-          cardUse,
-          isMarked);
+          hasTurn,
+          label);
     }
 
     BookingIntent withHoldExtended() {
@@ -204,7 +205,8 @@ public record BookingOrder(
           holdExpireMs,
           !order.holdId().isEmpty(),
           cardUse,
-          hasTurn);
+          hasTurn,
+          label);
     }
 
     String bookingId() {

@@ -3,13 +3,18 @@ package dev.usher.booking;
 import dev.usher.booking.BookingOrder.Price;
 import dev.usher.error.ErrorReason;
 import dev.usher.payment.PaymentProvider.CardUse;
+import dev.usher.payment.PaymentProvider.PaymentLabel;
 import dev.usher.payment.stripe.StripeCurrency;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.event.TurnRule;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CommitBooking;
 import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.Refusal;
+import dev.usher.ticket.BookingNumber;
+import dev.usher.ticket.WayToPay;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -29,7 +34,12 @@ final class PreflightCheck {
    * @param holdExpireMs see {@link SeatGroupView.Offer}
    * @param hasTurn whether the commit needs, and may have, the mark for a waiting room
    */
-  record Passed(Price price, long holdExpireMs, boolean hasTurn) implements PreflightResult {}
+  record Passed(Price price, long holdExpireMs, boolean hasTurn, PaymentLabel label)
+      implements PreflightResult {
+    Passed withEmail(String address) {
+      return new Passed(price, holdExpireMs, hasTurn, label.withEmail(address));
+    }
+  }
 
   /**
    * The booking is already in the log.
@@ -88,7 +98,8 @@ final class PreflightCheck {
                         .thenCompose(
                             result ->
                                 checkPaymentMethod(
-                                    result, buyer.ownsPaymentMethod(), order, timeout)))
+                                    result, buyer.ownsPaymentMethod(), order, timeout))
+                        .thenCompose(result -> addEmail(result, order, timeout)))
         .exceptionally(failure -> new PreflightUnavailable());
   }
 
@@ -131,6 +142,34 @@ final class PreflightCheck {
                         BookingRefusals.notFound("paymentMethods/" + order.paymentMethodId())));
   }
 
+  /** Linearizable, since a guest gives the address just before paying. */
+  private CompletionStage<PreflightResult> addEmail(
+      PreflightResult result, BookingOrder order, Duration timeout) {
+    if (order.way() == WayToPay.CARD
+        || !(result instanceof Passed passed)
+        || passed.label().equals(PaymentLabel.NONE)) {
+      return CompletableFuture.completedFuture(result);
+    }
+    return backend
+        .directory()
+        .read(view -> view.user(order.userId()), timeout)
+        .thenApply(buyer -> buyer.map(user -> passed.withEmail(user.email())).orElse(passed));
+  }
+
+  /** The buyer of an order with one part sees only the number of that booking. */
+  private PaymentLabel label(SeatGroupView view, BookingOrder order) {
+    if (!ClusterFeature.PAYMENT_LABELS.isOn(backend.seats().groupOf(order.eventId()))) {
+      return PaymentLabel.NONE;
+    }
+    var shown =
+        view.orders()
+            .find(order.bookingId())
+            .filter(found -> found.terms().getPartsCount() == 1)
+            .map(found -> found.terms().getParts(0).getBooking())
+            .orElseGet(() -> Exchanges.ref(order.eventId(), order.bookingId()));
+    return new PaymentLabel(BookingNumber.of(shown.getEventId(), shown.getBookingId()), "");
+  }
+
   /** Checks the seats again, linearizably. */
   CompletionStage<PreflightResult> recheck(BookingOrder order, boolean hasTurn) {
     return backend
@@ -152,7 +191,10 @@ final class PreflightCheck {
       case SeatGroupView.Offer(var totalMinor, var currency, var holdExpireMs) -> {
         var price = new Price(totalMinor, currency);
         yield checkMinimum(view, order, price)
-            .orElseGet(() -> checkPrice(new Passed(price, holdExpireMs, hasTurn), order));
+            .orElseGet(
+                () ->
+                    checkPrice(
+                        new Passed(price, holdExpireMs, hasTurn, label(view, order)), order));
       }
       case SeatGroupView.Refused(var refusal) ->
           new PreflightFailed(

@@ -173,7 +173,8 @@ public final class SagaFlow {
         intent.interactive(),
         intent.firstRequestedMs(),
         HexFormat.of().formatHex(order.digest(intent.price()).toByteArray()),
-        intent.cardUse());
+        intent.cardUse(),
+        intent.label());
   }
 
   CompletionStage<SeatOutcome> commitSeats(BookingIntent intent) {
@@ -216,16 +217,20 @@ public final class SagaFlow {
           () -> preflight.check(order, cardUse, timeout),
           result ->
               switch (result) {
-                case Passed(var price, var holdExpireMs, var hasTurn) ->
+                case Passed(var price, var holdExpireMs, var hasTurn, var label) ->
                     pay(
                         new BookingIntent(
-                                order,
-                                price,
-                                wallClock.getAsLong(),
-                                interactive,
-                                holdExpireMs,
-                                cardUse)
-                            .withTurn(hasTurn));
+                            order,
+                            price,
+                            wallClock.getAsLong(),
+                            interactive,
+                            "",
+                            "",
+                            holdExpireMs,
+                            false,
+                            cardUse,
+                            hasTurn,
+                            label));
                 case SavedSagaExists saved -> load(() -> check(interactive, cardUse, timeout));
                 case KnownBooking(var booking, var refusal) ->
                     refusal

@@ -145,7 +145,8 @@ public interface PaymentProvider {
       boolean interactive,
       long firstRequestedMs,
       String orderDigest,
-      CardUse cardUse) {
+      CardUse cardUse,
+      PaymentLabel label) {
     /** With a saved card. */
     public AuthorizationRequest(
         String bookingName,
@@ -169,7 +170,28 @@ public interface PaymentProvider {
           interactive,
           firstRequestedMs,
           orderDigest,
-          CardUse.SAVED);
+          CardUse.SAVED,
+          PaymentLabel.NONE);
+    }
+  }
+
+  /**
+   * Tells people at the provider what a payment is for. Repetitions of a request should have the
+   * same label; with another one, the payment has to be looked up.
+   *
+   * @param number the one that the buyer can quote; may be empty
+   * @param email the buyer's; empty for a card, whose form has sent it
+   */
+  record PaymentLabel(String number, String email) {
+    public static final PaymentLabel NONE = new PaymentLabel("", "");
+
+    public PaymentLabel withEmail(String address) {
+      return new PaymentLabel(number, address);
+    }
+
+    @Override
+    public String toString() {
+      return "PaymentLabel[" + number + "]";
     }
   }
 

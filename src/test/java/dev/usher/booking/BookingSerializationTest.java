@@ -46,7 +46,7 @@ class BookingSerializationTest {
     var mapper =
         JacksonObjectMapperProvider.get(kit.system()).getOrCreate("jackson-cbor", Optional.empty());
     ObjectNode earlier = mapper.valueToTree(saga(9));
-    ((ObjectNode) earlier.get("intent")).remove(List.of("holdExpireMs", "holdExtended"));
+    ((ObjectNode) earlier.get("intent")).remove(List.of("holdExpireMs", "holdExtended", "label"));
     ((ObjectNode) earlier.at("/intent/order"))
         .remove(List.of("kindIds", "byStaff", "standing", "promoKey"));
 

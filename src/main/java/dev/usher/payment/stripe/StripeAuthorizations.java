@@ -35,6 +35,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.StreamSupport;
 
 /**
@@ -53,6 +54,10 @@ final class StripeAuthorizations {
   private static final int MAX_ORPHAN_PAGES = 10;
 
   private static final int MAX_ORPHANS = 100;
+
+  /** An address that Stripe refuses would fail the payment, so an unusual one is not sent. */
+  private static final Pattern PLAIN_ADDRESS =
+      Pattern.compile("[\\w+-]+(\\.[\\w+-]+)*@([a-z0-9-]+\\.)+[a-z]{2,}");
 
   /** Card authorizations expire after this time. */
   private static final Duration AUTHORIZATION_LIFETIME = Duration.ofDays(7);
@@ -184,13 +189,16 @@ final class StripeAuthorizations {
       addCard(params, request, customer);
     } else {
       params.put("payment_method_data[type]", way.id());
+      if (PLAIN_ADDRESS.matcher(request.label().email()).matches()) {
+        params.put("payment_method_data[billing_details][email]", request.label().email());
+      }
       params.put("return_url", returnUrlOf(request));
       params.put("metadata[way_to_pay]", way.id());
     }
     params.put("allowed_payment_method_types[]", way.id());
     params.put("capture_method", way.paysFirst() ? "automatic" : "manual");
     params.put("confirm", "true");
-    params.put("description", description(request));
+    params.put("description", (request.label().number() + " " + description(request)).strip());
     params.put("metadata[cluster]", queries.reader().clusterName());
     params.put("metadata[user]", request.userId());
     if (!request.bookingName().isEmpty()) {

@@ -13,6 +13,7 @@ import dev.usher.payment.PaymentProvider.LookupFailed;
 import dev.usher.payment.PaymentProvider.MethodCreated;
 import dev.usher.payment.PaymentProvider.NotSent;
 import dev.usher.payment.PaymentProvider.OutcomeUnknown;
+import dev.usher.payment.PaymentProvider.PaymentLabel;
 import dev.usher.payment.PaymentProvider.RequestRejected;
 import dev.usher.payment.PaymentProvider.RequiresAction;
 import dev.usher.payment.PaymentProvider.Settled;
@@ -150,7 +151,8 @@ final class StripeRequestTrial {
             interactive,
             model.firstRequestedMs(),
             "",
-            use);
+            use,
+            PaymentLabel.NONE);
     return expect(
             what + (interactive ? "" : ", not interactive"),
             Authorized.class,

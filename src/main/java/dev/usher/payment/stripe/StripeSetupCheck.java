@@ -12,6 +12,7 @@ import dev.usher.payment.PaymentProvider.AuthorizeOutcome;
 import dev.usher.payment.PaymentProvider.Authorized;
 import dev.usher.payment.PaymentProvider.CardUse;
 import dev.usher.payment.PaymentProvider.OutcomeUnknown;
+import dev.usher.payment.PaymentProvider.PaymentLabel;
 import dev.usher.payment.PaymentProvider.RequiresAction;
 import dev.usher.payment.PaymentProvider.Settled;
 import dev.usher.payment.PaymentSetupCheck;
@@ -146,7 +147,8 @@ public final class StripeSetupCheck implements PaymentSetupCheck {
             true,
             environment.millis(),
             "",
-            CardUse.ONCE);
+            CardUse.ONCE,
+            PaymentLabel.NONE);
     var event = new CompletableFuture<Boolean>();
     events.put(id, event);
     return CompletableFuture.supplyAsync(() -> check(request, event), environment.virtualThreads())
@@ -207,7 +209,8 @@ public final class StripeSetupCheck implements PaymentSetupCheck {
             true,
             model.firstRequestedMs(),
             "",
-            CardUse.ONCE);
+            CardUse.ONCE,
+            PaymentLabel.NONE);
     var outcome = await(provider.authorize(request));
     if (!(outcome instanceof RequiresAction(var paymentId, var page))) {
       return new Finding(

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.payment.PaymentProvider.AuthorizationRequest;
 import dev.usher.payment.PaymentProvider.AuthorizeOutcome;
 import dev.usher.payment.PaymentProvider.CardUse;
+import dev.usher.payment.PaymentProvider.PaymentLabel;
 import dev.usher.payment.PaymentProvider.PaymentState;
 import dev.usher.payment.PaymentProvider.RequestRejected;
 import dev.usher.payment.PaymentProvider.RequiresAction;
@@ -51,7 +52,8 @@ class RedirectPaymentsTest {
                 true,
                 now.get().toEpochMilli(),
                 "",
-                CardUse.ONCE)));
+                CardUse.ONCE,
+                PaymentLabel.NONE)));
   }
 
   @ParameterizedTest

@@ -17,6 +17,7 @@ import dev.usher.payment.PaymentProvider.EnteredAtProvider;
 import dev.usher.payment.PaymentProvider.MethodCreated;
 import dev.usher.payment.PaymentProvider.MethodOutcome;
 import dev.usher.payment.PaymentProvider.Payment;
+import dev.usher.payment.PaymentProvider.PaymentLabel;
 import dev.usher.payment.PaymentProvider.RequestRejected;
 import dev.usher.payment.sandbox.SandboxFixture;
 import dev.usher.payment.stripe.StripePaymentMethods.StripePaymentMethodId;
@@ -69,6 +70,11 @@ class StripeAuthorizationsTest {
   }
 
   private static AuthorizationRequest request(String user, String card, CardUse use) {
+    return request(user, card, use, PaymentLabel.NONE);
+  }
+
+  private static AuthorizationRequest request(
+      String user, String card, CardUse use, PaymentLabel label) {
     return new AuthorizationRequest(
         "events/hamlet/bookings/b1",
         "b1",
@@ -80,7 +86,8 @@ class StripeAuthorizationsTest {
         true,
         System.currentTimeMillis(),
         "digest-of-" + card,
-        use);
+        use,
+        label);
   }
 
   private AuthorizationRequest request(CardUse use) {
@@ -239,5 +246,15 @@ class StripeAuthorizationsTest {
   void theDescriptionNamesTheEventAndTheBooking() throws Exception {
     assertThat(atStripe(authorize(request(CardUse.ONCE))).getDescription())
         .isEqualTo("Tickets for hamlet, booking b1");
+  }
+
+  @Test
+  void aRepetitionWithoutTheLabelGetsTheSamePayment() throws Exception {
+    var card = fixture.nobodysMethod();
+    var first = authorize(request("ann", card, CardUse.ONCE, new PaymentLabel("7KQ2-M9XD", "")));
+
+    assertThat(authorize(request("ann", card, CardUse.ONCE))).isEqualTo(first);
+    assertThat(atStripe(first).getDescription())
+        .isEqualTo("7KQ2-M9XD Tickets for hamlet, booking b1");
   }
 }
