@@ -330,6 +330,13 @@
       <version>3.5.4</version>
     </dependency>
 
+    <!-- the continuous copy in an S3-compatible bucket -->
+    <dependency>
+      <groupId>com.github.davidmoten</groupId>
+      <artifactId>aws-lightweight-client-java</artifactId>
+      <version>0.1.24</version>
+    </dependency>
+
     <!-- mail, and tickets as PDF -->
     <dependency>
       <groupId>org.eclipse.angus</groupId>

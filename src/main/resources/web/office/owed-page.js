@@ -12,6 +12,7 @@ import { exactMoney } from './amounts.js';
 import { EventName, PersonName } from './booking-parts.js';
 import { b } from './booking-words.js';
 import { Downloads } from './downloads.js';
+import { LostPayments } from './lost-payments.js';
 import { REPORTS, SCAN } from './report-parts.js';
 import { t } from './report-words.js';
 
@@ -64,6 +65,7 @@ export function OwedPage() {
     ${omittedCount && html`<p class="hint">${t.omitted(number(omittedCount))}</p>`}`;
   return html`
     <${PageHeader} title=${t.owed} text=${t.owedText}><${Downloads} what=${t.owed} request=${{ owed: {} }} /><//>
+    ${hasRole('FINANCE', 'BOX_OFFICE') && html`<${LostPayments} />`}
     <${Loaded} state=${state}>${show}<//>
     ${hasRole('FINANCE') && html`<${Reconciliation} />`}`;
 }

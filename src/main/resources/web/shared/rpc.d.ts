@@ -19,6 +19,7 @@ import type { SeriesService } from '@api/order/v1/series_service_pb.js';
 import type { VoucherService } from '@api/order/v1/voucher_service_pb.js';
 import type { PaymentService } from '@api/payment/v1/payment_service_pb.js';
 import type { ReportService } from '@api/report/v1/report_service_pb.js';
+import type { RestoreService } from '@api/restore/v1/restore_service_pb.js';
 import type { RoomService } from '@api/room/v1/room_service_pb.js';
 import type { WaitlistService } from '@api/waitlist/v1/waitlist_service_pb.js';
 import type { WebhookService } from '@api/webhook/v1/webhook_service_pb.js';
@@ -47,6 +48,7 @@ interface Services {
   'report.ReportService': typeof ReportService;
   'waitlist.WaitlistService': typeof WaitlistService;
   'webhook.WebhookService': typeof WebhookService;
+  'restore.RestoreService': typeof RestoreService;
   'room.RoomService': typeof RoomService;
 }
 

@@ -367,6 +367,10 @@ export const de = {
       title: 'Sie sind nicht an der Reihe',
       text: 'Diese Veranstaltung wird über einen Warteraum verkauft. Öffnen Sie ihre Seite neu, um Ihre Position zu sehen.',
     },
+    CLOSED_AFTER_RESTORE: {
+      title: 'Nach einem Ausfall noch geschlossen',
+      text: 'Käufe und Änderungen sind gerade nicht möglich. Bitte kommen Sie später wieder.',
+    },
     SALE_PAUSED: { title: 'Der Verkauf ist unterbrochen', text: 'Bitte kommen Sie später wieder.' },
     EVENT_CANCELLED: {
       title: 'Die Veranstaltung ist abgesagt',

@@ -355,6 +355,10 @@ export const en = {
       title: 'It is not your turn',
       text: 'This event is sold through a waiting room. Open the event’s page again to see your place.',
     },
+    CLOSED_AFTER_RESTORE: {
+      title: 'We are closed after an outage',
+      text: 'Nothing can be bought or changed just now. Please come back later.',
+    },
     SALE_PAUSED: { title: 'The sale is paused', text: 'Please come back later.' },
     EVENT_CANCELLED: { title: 'The event is cancelled', text: 'All bookings are refunded.' },
     SALE_ENDED: {

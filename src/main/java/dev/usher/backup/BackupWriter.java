@@ -126,7 +126,7 @@ public final class BackupWriter implements Closeable {
   }
 
   /** Deletes a directory with its files, if it exists. */
-  static void delete(Path directory) throws IOException {
+  public static void delete(Path directory) throws IOException {
     if (Files.exists(directory)) {
       try (Stream<Path> files = Files.walk(directory)) {
         for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {

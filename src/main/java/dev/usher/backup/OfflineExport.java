@@ -92,7 +92,8 @@ public final class OfflineExport {
         Math.max(end.index(), reached(log)));
   }
 
-  private static StateMachine<?> emptyState(GroupId group, ScratchFile.Factory files) {
+  /** The state machine of the group with this name. */
+  public static StateMachine<?> emptyState(GroupId group, ScratchFile.Factory files) {
     return group.equals(AccountDirectoryState.group().id())
         ? new AccountDirectoryState()
         : new SeatGroupState(SeatStateMachine.numberOf(group), files);

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import dev.usher.directory.AccountDirectoryState;
+import dev.usher.environment.Environment;
 import dev.usher.raft.Bytes;
 import dev.usher.raft.Configuration;
 import dev.usher.raft.GroupId;
@@ -58,8 +59,10 @@ public final class SnapshotRestore {
           .thenComparingLong(group -> group.meta().lastIndex());
 
   private final NewCluster cluster;
+  private final boolean isClosed;
 
-  private SnapshotRestore(NewCluster cluster) {
+  private SnapshotRestore(NewCluster cluster, boolean isClosed) {
+    this.isClosed = isClosed;
     this.cluster = cluster;
   }
 
@@ -80,7 +83,16 @@ public final class SnapshotRestore {
   public static List<RestoredGroup> restore(
       Path directory, NewCluster cluster, List<Path> backups, boolean keepName)
       throws IOException, RestoreException {
-    return new SnapshotRestore(cluster).restore(directory, backups, keepName);
+    return new SnapshotRestore(cluster, false).restore(directory, backups, keepName);
+  }
+
+  /**
+   * The same for a node that stays {@linkplain SalesClosure closed} until its cluster is opened.
+   */
+  public static List<RestoredGroup> restoreClosed(
+      Path directory, NewCluster cluster, List<Path> backups, boolean keepName)
+      throws IOException, RestoreException {
+    return new SnapshotRestore(cluster, true).restore(directory, backups, keepName);
   }
 
   private List<RestoredGroup> restore(Path directory, List<Path> backups, boolean keepName)
@@ -208,6 +220,9 @@ public final class SnapshotRestore {
           startLog(log, group.getKey(), copy(group.getValue(), snapshots));
         }
         log.sync();
+      }
+      if (isClosed) {
+        RestoreMarker.of(saved.values(), Environment.system().millis()).write(temporary);
       }
       // Replaces an empty directory, and fails for any other.
       disk.rename(temporary, directory);

@@ -5,7 +5,7 @@
  * <p>Start with {@link dev.usher.backup.SavedSnapshot}, which says what a backup is.
  *
  * <p>Depends on {@code raft}, {@code raft.log} and {@code replica}, and on {@code seats} and {@code
- * directory} for the content of their snapshots. Works on files only, never on a running node.
+ * directory} for the content of their snapshots.
  */
 @NullMarked
 package dev.usher.backup;

@@ -20,17 +20,25 @@ public record BookingDependencies(
     PaymentProvider payments,
     Duration timeout,
     Environment environment,
-    HouseWays ways) {
+    HouseWays ways,
+    CardTender.CopyWait copy) {
   public BookingDependencies(
       SeatGroups seats,
       AccountDirectoryClient directory,
       PaymentProvider payments,
       Duration timeout) {
-    this(seats, directory, payments, timeout, Environment.system(), HouseWays.CARD_ONLY);
+    this(
+        seats,
+        directory,
+        payments,
+        timeout,
+        Environment.system(),
+        HouseWays.CARD_ONLY,
+        CardTender.CopyWait.NONE);
   }
 
   public CardTender card() {
-    return new CardTender(payments, steps(), ways, environment);
+    return new CardTender(payments, steps(), ways, copy, environment);
   }
 
   public SeatSteps steps() {

@@ -1,6 +1,7 @@
 package dev.usher.booking;
 
 import dev.usher.booking.BookingOrder.Price;
+import dev.usher.directory.AccountDirectoryView;
 import dev.usher.error.ErrorReason;
 import dev.usher.payment.PaymentProvider.CardUse;
 import dev.usher.payment.PaymentProvider.PaymentLabel;
@@ -13,8 +14,8 @@ import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CommitBooking;
 import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.Refusal;
+import dev.usher.ticket.BookingName;
 import dev.usher.ticket.BookingNumber;
-import dev.usher.ticket.WayToPay;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -36,8 +37,8 @@ final class PreflightCheck {
    */
   record Passed(Price price, long holdExpireMs, boolean hasTurn, PaymentLabel label)
       implements PreflightResult {
-    Passed withEmail(String address) {
-      return new Passed(price, holdExpireMs, hasTurn, label.withEmail(address));
+    Passed with(PaymentLabel other) {
+      return new Passed(price, holdExpireMs, hasTurn, other);
     }
   }
 
@@ -72,7 +73,7 @@ final class PreflightCheck {
   }
 
   /** The information about an order in this node's copy of the directory. */
-  private record BuyerCheck(boolean hasSavedSaga, boolean ownsPaymentMethod) {}
+  private record BuyerCheck(boolean hasSavedSaga, boolean ownsPaymentMethod, String email) {}
 
   /**
    * Checks a new request. This node's own copies may lag behind, so they are trusted only if the
@@ -88,7 +89,8 @@ final class PreflightCheck {
                     PendingSagaReader.isKnown(view, order.bookingId()),
                     // The provider refuses a new card that is saved for somebody.
                     cardUse != CardUse.SAVED
-                        || view.ownsPaymentMethod(order.userId(), order.paymentMethodId())))
+                        || view.ownsPaymentMethod(order.userId(), order.paymentMethodId()),
+                    emailOf(order, view)))
         .thenCompose(
             buyer ->
                 buyer.hasSavedSaga()
@@ -99,7 +101,8 @@ final class PreflightCheck {
                             result ->
                                 checkPaymentMethod(
                                     result, buyer.ownsPaymentMethod(), order, timeout))
-                        .thenCompose(result -> addEmail(result, order, timeout)))
+                        .thenCompose(
+                            result -> completeLabel(result, buyer.email(), order, timeout)))
         .exceptionally(failure -> new PreflightUnavailable());
   }
 
@@ -142,18 +145,28 @@ final class PreflightCheck {
                         BookingRefusals.notFound("paymentMethods/" + order.paymentMethodId())));
   }
 
-  /** Linearizable, since a guest gives the address just before paying. */
-  private CompletionStage<PreflightResult> addEmail(
-      PreflightResult result, BookingOrder order, Duration timeout) {
-    if (order.way() == WayToPay.CARD
-        || !(result instanceof Passed passed)
-        || passed.label().equals(PaymentLabel.NONE)) {
+  /** A guest gives the address just before paying, so this node may not have it yet. */
+  private CompletionStage<PreflightResult> completeLabel(
+      PreflightResult result, String knownEmail, BookingOrder order, Duration timeout) {
+    if (!(result instanceof Passed passed) || passed.label().equals(PaymentLabel.NONE)) {
       return CompletableFuture.completedFuture(result);
     }
-    return backend
-        .directory()
-        .read(view -> view.user(order.userId()), timeout)
-        .thenApply(buyer -> buyer.map(user -> passed.withEmail(user.email())).orElse(passed));
+    var email =
+        knownEmail.isEmpty()
+            ? backend.directory().read(view -> emailOf(order, view), timeout)
+            : CompletableFuture.completedStage(knownEmail);
+    var seats =
+        order.eventId().equals(BookingName.ORDERS)
+            ? PaidSeats.ofOrder(order.bookingId(), backend.seats(), timeout)
+                .thenApply(PaidSeats::text)
+            : CompletableFuture.completedStage(passed.label().seats());
+    return email.thenCombine(
+        seats,
+        (address, text) -> passed.with(new PaymentLabel(passed.label().number(), address, text)));
+  }
+
+  private static String emailOf(BookingOrder order, AccountDirectoryView view) {
+    return view.user(order.userId()).map(AccountDirectoryView.User::email).orElse("");
   }
 
   /** The buyer of an order with one part sees only the number of that booking. */
@@ -167,7 +180,10 @@ final class PreflightCheck {
             .filter(found -> found.terms().getPartsCount() == 1)
             .map(found -> found.terms().getParts(0).getBooking())
             .orElseGet(() -> Exchanges.ref(order.eventId(), order.bookingId()));
-    return new PaymentLabel(BookingNumber.of(shown.getEventId(), shown.getBookingId()), "");
+    return new PaymentLabel(
+        BookingNumber.of(shown.getEventId(), shown.getBookingId()),
+        "",
+        PaidSeats.of(order, view).text());
   }
 
   /** Checks the seats again, linearizably. */

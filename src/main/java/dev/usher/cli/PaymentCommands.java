@@ -449,16 +449,14 @@ final class PaymentCommands {
         paramLabel = "N",
         description =
             "Compare only payments and bookings of the last N days. Default: all, which can take"
-                + " hours: set --timeout.")
+                + " hours. It has no time limit unless --timeout is given.")
     int days;
 
     @Override
     protected int run(UsherClient client) {
-      // One attempt: another node would start again.
+
       var report =
-          client
-              .withAttemptTimeout(Duration.ofSeconds(timeoutSeconds))
-              .call(PaymentServiceGrpc.getReconcilePaymentsMethod(), request());
+          forLongCall(client).call(PaymentServiceGrpc.getReconcilePaymentsMethod(), request());
       print(report, () -> text(report));
       return differenceCount(report) == 0 ? ExitCode.OK : ExitCode.REFUSED;
     }

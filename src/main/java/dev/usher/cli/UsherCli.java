@@ -26,6 +26,7 @@ import dev.usher.cli.integration.ApiKeyCommands;
 import dev.usher.cli.integration.WebhookCommands;
 import dev.usher.cli.local.LocalCluster;
 import dev.usher.cli.operations.AuditCommands;
+import dev.usher.cli.operations.BackupCommands;
 import dev.usher.cli.operations.CertificateCommands;
 import dev.usher.cli.operations.ClusterCommands;
 import dev.usher.cli.operations.DoctorCommand;
@@ -286,6 +287,7 @@ public final class UsherCli {
             new DoctorCommand(),
             ClusterCommands.group(),
             SnapshotCommands.group(cli),
+            BackupCommands.group(cli),
             MailCommands.group(new TicketCommands.Resend()),
             ApiKeyCommands.group(),
             WebhookCommands.group(),

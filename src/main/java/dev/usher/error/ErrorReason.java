@@ -100,6 +100,12 @@ public enum ErrorReason {
   ROOM_STATE(Code.FAILED_PRECONDITION),
   /** The organizer has paused the sale; name. */
   SALE_PAUSED(Code.FAILED_PRECONDITION),
+  /** The cluster was restored from a backup, and is not opened yet. */
+  CLOSED_AFTER_RESTORE(Code.FAILED_PRECONDITION),
+  /** The cluster of which the backup was made has worked since the restore, or may have. */
+  OLD_CLUSTER_ACTIVE(Code.FAILED_PRECONDITION),
+  /** The ticket's code is genuine, but a restore has lost its sale; name. */
+  TICKET_NOT_RESTORED(Code.NOT_FOUND),
   /** The event is cancelled, so nothing is held, sold or admitted; name. */
   EVENT_CANCELLED(Code.FAILED_PRECONDITION),
   /** The event is cancelled or archived, so it cannot be changed; name. */

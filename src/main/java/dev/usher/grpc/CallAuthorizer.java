@@ -14,6 +14,7 @@ import dev.usher.error.ErrorReason;
 import dev.usher.grpc.limit.CallLimiter;
 import dev.usher.grpc.limit.ClientAddress;
 import dev.usher.grpc.policy.AuditRule;
+import dev.usher.grpc.policy.ClosedCalls;
 import dev.usher.grpc.policy.MethodPolicy;
 import dev.usher.replica.GroupUnavailableException;
 import dev.usher.replica.ReplayWait;
@@ -91,6 +92,11 @@ public final class CallAuthorizer {
             ? ApiErrors::deadlineExceeded
             : ApiErrors::outcomeUnknown;
     try {
+      if (backend.isClosed().getAsBoolean() && !ClosedCalls.allows(policy, request)) {
+        throw ApiErrors.of(
+            ErrorReason.CLOSED_AFTER_RESTORE,
+            "This cluster was restored from a backup, and is closed until an operator opens it.");
+      }
       var deadline = deadlineOf(policy, metadata);
       return tracer.trace(
           policy.method().getService().getFullName(),

@@ -51,13 +51,15 @@ public final class CallContext {
    * What all calls of a node share.
    *
    * @param random cryptographically strong
+   * @param isClosed whether the cluster was restored, and is not opened yet
    */
   public record Backend(
       SeatGroups seats,
       AccountDirectoryClient directory,
       RandomGenerator random,
       ExpensiveCalls turns,
-      CallThreads threads) {}
+      CallThreads threads,
+      BooleanSupplier isClosed) {}
 
   private final @Nullable Backend backend;
   private final Message request;

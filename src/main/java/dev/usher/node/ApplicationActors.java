@@ -4,6 +4,7 @@ import dev.usher.auth.AuthActor;
 import dev.usher.auth.AuthActorMessages;
 import dev.usher.auth.AuthActorMessages.Secret;
 import dev.usher.auth.OperatorBootstrapActor;
+import dev.usher.backup.copy.ContinuousCopy;
 import dev.usher.booking.BookingDependencies;
 import dev.usher.booking.BookingSaga;
 import dev.usher.booking.PendingSagaReader;
@@ -24,6 +25,7 @@ import dev.usher.booking.recovery.ReversalRecovery;
 import dev.usher.booking.recovery.SagaRecovery;
 import dev.usher.booking.recovery.SettlementRecovery;
 import dev.usher.booking.recovery.WishErasure;
+import dev.usher.booking.tender.CardTender;
 import dev.usher.chat.ActionExecutor;
 import dev.usher.chat.ChatClient;
 import dev.usher.chat.ChatbotActor;
@@ -34,6 +36,7 @@ import dev.usher.environment.Environment;
 import dev.usher.environment.trace.CallTracer;
 import dev.usher.grpc.CallAudit;
 import dev.usher.grpc.admission.Admission;
+import dev.usher.grpc.restore.RestoreGrpcService;
 import dev.usher.grpc.service.EdgeServices;
 import dev.usher.grpc.web.WebSettings;
 import dev.usher.payment.DeclineLimiter;
@@ -112,11 +115,11 @@ public final class ApplicationActors implements AutoCloseable {
       NodeSettings settings,
       NodeGroups replication,
       ActorPlacement placement,
-      Surroundings outside,
+      Surroundings surroundings,
       MeterRegistry metrics) {
     this.system = system;
     this.settings = settings;
-    this.outside = outside;
+    this.outside = surroundings.silentWhile(replication.closure()::isClosed);
     this.environment = outside.environment();
     this.metrics = metrics;
     this.declines = new DeclineLimiter(environment::monotonicMillis);
@@ -154,7 +157,11 @@ public final class ApplicationActors implements AutoCloseable {
             payments,
             settings.payment().requestTimeout(),
             environment,
-            settings.payment().ways());
+            settings.payment().ways(),
+            replication
+                .copy()
+                .map(copy -> (CardTender.CopyWait) copy::catchUp)
+                .orElse(CardTender.CopyWait.NONE));
     var settlements = new PendingSettlementExecutor(backend);
     var pendingSagas = new PendingSagaReader(directory, backend.timeout());
     var orphans =
@@ -205,6 +212,7 @@ public final class ApplicationActors implements AutoCloseable {
                     new WishErasure(directory, seats),
                     new GuestErasure(
                         directory, seats, environment::millis, mail.backend().accounts().isOn())),
+                replication.closure()::isClosed,
                 environment::monotonicMillis),
             "recovery");
     var relay =
@@ -220,8 +228,16 @@ public final class ApplicationActors implements AutoCloseable {
     this.chats = chats(placement, replication::isMember);
   }
 
-  /** Starts the loops of mail, webhooks and rooms. */
+  /**
+   * Starts the loops of mail, webhooks, rooms and the copy. After a restore they wait for the
+   * opening.
+   */
   public void start() {
+    replication.closure().whenOpen(this::startLoops);
+  }
+
+  private void startLoops() {
+    replication.copy().ifPresent(ContinuousCopy::start);
     mail.start(roomKeeper.reminders(), metrics);
     webhooks.start();
     roomKeeper.start();
@@ -229,9 +245,11 @@ public final class ApplicationActors implements AutoCloseable {
 
   @Override
   public void close() {
+    replication.closure().close();
     roomKeeper.close();
     webhooks.close();
     mail.close();
+    replication.copy().ifPresent(ContinuousCopy::close);
   }
 
   ProviderConnection provider() {
@@ -276,6 +294,7 @@ public final class ApplicationActors implements AutoCloseable {
         outside.webhooks(),
         rooms,
         outside.uploads(),
+        new RestoreGrpcService.RestoreBackend(replication.closure(), replication.copy()),
         webSettings(),
         new EdgeServices.EdgeRuntime(
             ready, environment, settings.chatZone(), metrics, settings.limits(), audit, tracer));

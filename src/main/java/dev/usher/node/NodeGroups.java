@@ -1,10 +1,13 @@
 package dev.usher.node;
 
+import dev.usher.backup.SalesClosure;
+import dev.usher.backup.copy.ContinuousCopy;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.raft.NodeId;
 import dev.usher.replica.Replica;
 import dev.usher.seats.SeatGroupView;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** The replicated groups and their members, as the application of one node sees them. */
@@ -12,6 +15,11 @@ public interface NodeGroups {
   Replica<AccountDirectoryView> directory();
 
   List<Replica<SeatGroupView>> seats();
+
+  SalesClosure closure();
+
+  /** Empty without a target. It is not started. */
+  Optional<ContinuousCopy> copy();
 
   /** All other members. */
   List<NodeId> peers();

@@ -50,6 +50,7 @@ public record NodeSettings(
     int segmentBytes,
     Duration diskTimeout,
     int seatGroups,
+    Optional<CopySettings> copy,
     Operator operator,
     Duration sessionLifetime,
     Duration sessionIdleLifetime,
@@ -142,6 +143,7 @@ public record NodeSettings(
         Math.toIntExact(atLeast(usher.getBytes("log.segment-size"), 1 << 20, "log.segment-size")),
         positive(usher, "log.disk-timeout"),
         (int) atLeast(usher.getInt("groups.seats"), 1, "groups.seats"),
+        CopySettings.read(usher),
         new Operator(
             usher.getString("auth.operator-email"),
             readable(
@@ -367,13 +369,17 @@ public record NodeSettings(
         throw new ConfigurationException(
             file + " is empty; it must contain the secret on one line");
       }
-      if (Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ)) {
-        throw new ConfigurationException(
-            "every user of this machine can read " + file + "; run: chmod o= " + file);
-      }
+      requirePrivate(file);
       return text;
     } catch (IOException e) {
       throw new ConfigurationException("cannot read " + file + ": " + e.getMessage());
+    }
+  }
+
+  static void requirePrivate(Path file) throws IOException {
+    if (Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ)) {
+      throw new ConfigurationException(
+          "every user of this machine can read " + file + "; run: chmod o= " + file);
     }
   }
 

@@ -1,7 +1,14 @@
 package dev.usher.node;
 
+import dev.usher.backup.RestoreMarker;
+import dev.usher.backup.SalesClosure;
+import dev.usher.backup.copy.CheckProcess;
+import dev.usher.backup.copy.ContinuousCopy;
+import dev.usher.backup.copy.CopyStore;
+import dev.usher.backup.copy.EntryQueue;
 import dev.usher.directory.AccountDirectoryState;
 import dev.usher.directory.AccountDirectoryView;
+import dev.usher.environment.Environment;
 import dev.usher.node.cluster.ClusteredSystem;
 import dev.usher.node.cluster.PekkoRemotingTls;
 import dev.usher.raft.NodeId;
@@ -56,6 +63,8 @@ public final class ReplicatedGroups implements NodeGroups {
   private final ReplicaNode replicaNode;
   private final Replica<AccountDirectoryView> directory;
   private final List<Replica<SeatGroupView>> seats;
+  private final SalesClosure closure;
+  private final Optional<ContinuousCopy> copy;
   private volatile @Nullable ClusteredSystem clustered;
   private volatile LongSupplier activeCalls = () -> 0;
   private volatile @Nullable VitalsReader vitals;
@@ -68,11 +77,13 @@ public final class ReplicatedGroups implements NodeGroups {
       Consumer<Throwable> onFatal) {
     this.settings = settings;
     this.uptimeSeconds = uptimeSeconds;
-    var directorySpec = AccountDirectoryState.group();
+    var marker = RestoreMarker.read(settings.dataDir());
+    var queue = new EntryQueue(Environment.system()::monotonicMillis);
+    var directorySpec = copied(AccountDirectoryState.group(), queue);
     var files = ScratchFile.Factory.in(settings.dataDir());
     var seatSpecs =
         IntStream.range(0, settings.seatGroups())
-            .mapToObj(number -> SeatStateMachine.group(number, files))
+            .mapToObj(number -> copied(SeatStateMachine.group(number, files), queue))
             .toList();
     var specs = new ArrayList<GroupSpec<?>>(seatSpecs);
     specs.add(directorySpec);
@@ -84,6 +95,46 @@ public final class ReplicatedGroups implements NodeGroups {
             "the log in " + settings.dataDir());
     this.directory = replicaNode.replica(directorySpec);
     this.seats = seatSpecs.stream().map(replicaNode::replica).toList();
+    this.closure = new SalesClosure(marker, seats, Environment.system());
+    // If it stays, a restarted node is closed until it has applied the opening again.
+    closure.whenOpen(RestoreMarker.fileIn(settings.dataDir()).toFile()::delete);
+    this.copy = settings.copy().map(target -> copyTo(target, queue));
+  }
+
+  private <V> GroupSpec<V> copied(GroupSpec<V> spec, EntryQueue queue) {
+    return settings.copy().isEmpty()
+        ? spec
+        : new GroupSpec<>(
+            spec.id(),
+            spec.stateMachine(),
+            setup -> {
+              queue.follow(spec.id(), setup.host());
+              return spec.actor().apply(setup);
+            });
+  }
+
+  private ContinuousCopy copyTo(CopySettings target, EntryQueue queue) {
+    return new ContinuousCopy(
+        new ContinuousCopy.Original(
+            settings.clusterName(),
+            self(),
+            replicaNode::history,
+            replicas(),
+            queue,
+            target.files()),
+        new CopyStore(target.sheet()),
+        new CheckProcess(target.sheetFile(), settings.dataDir().resolve("copy-check")),
+        Environment.system());
+  }
+
+  @Override
+  public SalesClosure closure() {
+    return closure;
+  }
+
+  @Override
+  public Optional<ContinuousCopy> copy() {
+    return copy;
   }
 
   /** Opens the log, starts the groups, listens for peers. */

@@ -8,7 +8,9 @@ import dev.usher.mail.transport.MailTransport;
 import dev.usher.payment.stripe.StripeTransport;
 import dev.usher.upload.Uploads;
 import dev.usher.webhook.WebhookTransport;
+import java.io.IOException;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * All that the application of a node gets from outside, besides its groups. The simulator replaces
@@ -28,4 +30,31 @@ public record Surroundings(
     PasswordHasher passwords,
     Languages languages,
     PdfPrinter printer,
-    Uploads uploads) {}
+    Uploads uploads) {
+  private static final String CLOSED = "the cluster is closed after a restore";
+
+  /** Provider and relay get no write meanwhile, so that a trial restore harms nobody. */
+  Surroundings silentWhile(BooleanSupplier isClosed) {
+    if (!isClosed.getAsBoolean()) {
+      return this;
+    }
+    StripeTransport reading =
+        request -> {
+          if (isClosed.getAsBoolean() && !request.method().equals("GET")) {
+            throw new IOException(CLOSED);
+          }
+          return provider.send(request);
+        };
+    Optional<MailTransport> waiting =
+        mail.map(
+            relay ->
+                () -> {
+                  if (isClosed.getAsBoolean()) {
+                    throw new MailTransport.RelayException(CLOSED);
+                  }
+                  return relay.open();
+                });
+    return new Surroundings(
+        environment, reading, waiting, webhooks, passwords, languages, printer, uploads);
+  }
+}

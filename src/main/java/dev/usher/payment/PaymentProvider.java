@@ -180,14 +180,11 @@ public interface PaymentProvider {
    * same label; with another one, the payment has to be looked up.
    *
    * @param number the one that the buyer can quote; may be empty
-   * @param email the buyer's; empty for a card, whose form has sent it
+   * @param email the buyer's; may be empty
+   * @param seats as {@code PaidSeats} writes them; empty if they are unknown
    */
-  record PaymentLabel(String number, String email) {
-    public static final PaymentLabel NONE = new PaymentLabel("", "");
-
-    public PaymentLabel withEmail(String address) {
-      return new PaymentLabel(number, address);
-    }
+  record PaymentLabel(String number, String email, String seats) {
+    public static final PaymentLabel NONE = new PaymentLabel("", "", "");
 
     @Override
     public String toString() {
@@ -329,5 +326,6 @@ public interface PaymentProvider {
       Optional<String> declineCode,
       Optional<String> nextActionUri,
       boolean ownCluster,
-      WayToPay way) {}
+      WayToPay way,
+      PaymentLabel label) {}
 }

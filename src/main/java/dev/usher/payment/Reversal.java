@@ -5,7 +5,8 @@ import java.util.List;
 /**
  * A refund or a dispute at the provider: captured money that goes back to the buyer, or may.
  *
- * @param bookingName empty unless the payment is of one of this cluster's bookings
+ * @param bookingName empty for a payment of no booking. It may be another cluster's: a restore can
+ *     change the cluster's name, so only the log knows which payments are its own
  * @param amountMinor of a lost dispute, what the bank has kept, without fees
  * @param sequence of a refund that Usher made; 0 for one that staff made at the provider
  * @param createTimeMs milliseconds since 1970

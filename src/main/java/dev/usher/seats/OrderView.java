@@ -24,8 +24,8 @@ public interface OrderView {
   List<StoredOrder> open();
 
   /**
-   * All that are no longer open, as they are now. Use the stream after the read, since it reads the
-   * archive.
+   * All that are no longer open. Older versions of an order may follow its current one. Use the
+   * stream after the read, since it reads the archive.
    */
   Stream<BookingRecord> closed();
 

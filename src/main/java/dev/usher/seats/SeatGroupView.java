@@ -215,6 +215,8 @@ public interface SeatGroupView {
 
   ImportView imports();
 
+  RestoreView restores();
+
   MailView mail();
 
   List<WebhookCursor> webhookCursors();

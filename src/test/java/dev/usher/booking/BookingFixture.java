@@ -298,6 +298,7 @@ public final class BookingFixture implements AutoCloseable {
                 new SettlementRecovery(
                     seats, settlements, EAGER_TIMING, new NodeId("node-1"), Set::of),
                 orphans),
+            () -> false,
             () -> System.nanoTime() / 1_000_000));
   }
 

@@ -181,7 +181,8 @@ public final class FakePaymentProvider implements PaymentProvider {
             state == PaymentState.DECLINED ? Optional.of("insufficient_funds") : Optional.empty(),
             state == PaymentState.REQUIRES_ACTION ? Optional.of(PAGE) : Optional.empty(),
             true,
-            WayToPay.CARD);
+            WayToPay.CARD,
+            PaymentProvider.PaymentLabel.NONE);
     payments.put(payment.paymentId(), payment);
     return switch (state) {
       case DECLINED -> new Declined("insufficient_funds", "no money");
@@ -267,7 +268,8 @@ public final class FakePaymentProvider implements PaymentProvider {
         payment.declineCode(),
         payment.nextActionUri(),
         payment.ownCluster(),
-        WayToPay.CARD);
+        WayToPay.CARD,
+        PaymentProvider.PaymentLabel.NONE);
   }
 
   private Optional<ProviderFault> begin(ProviderOperation operation, String bookingId) {
@@ -293,7 +295,8 @@ public final class FakePaymentProvider implements PaymentProvider {
                 payment.declineCode(),
                 payment.nextActionUri(),
                 false,
-                WayToPay.CARD));
+                WayToPay.CARD,
+                PaymentProvider.PaymentLabel.NONE));
   }
 
   /** The provider does not know the payments any more, as with the key of another account. */

@@ -9,6 +9,7 @@ import dev.usher.booking.recovery.RecoveryActor;
 import dev.usher.booking.recovery.RecoveryTask;
 import dev.usher.booking.recovery.SagaRecovery;
 import dev.usher.booking.recovery.SettlementRecovery;
+import dev.usher.booking.tender.CardTender;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.environment.Backoff;
 import dev.usher.house.world.SimulatedActors;
@@ -88,7 +89,8 @@ final class SimulatedBookingNode {
             connect(PaymentProvider.class, system.payments),
             TIMEOUT,
             process,
-            HouseWays.CARD_ONLY);
+            HouseWays.CARD_ONLY,
+            CardTender.CopyWait.NONE);
     var actors = SimulatedActors.startWithoutStreams(process, directory);
     var store = journal(actors);
     var settlements = new PendingSettlementExecutor(backend);
@@ -113,7 +115,9 @@ final class SimulatedBookingNode {
             new OrphanAuthorizationCleanup(
                 backend, pending, every(Duration.ofSeconds(10)), ORPHAN_AGE, process::millis));
     actors.systemActorOf(
-        RecoveryActor.create(tasks, process::monotonicMillis), "recovery", Props.empty());
+        RecoveryActor.create(tasks, () -> false, process::monotonicMillis),
+        "recovery",
+        Props.empty());
     return coordinator;
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
 import dev.usher.api.booking.v1.Seat;
+import dev.usher.backup.SavedSnapshot;
 import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.NodeAddress;
 import dev.usher.cli.client.NodeChannels;
@@ -12,6 +13,7 @@ import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.local.ClusterLayoutWriter;
 import dev.usher.cli.local.ProcessLauncher;
+import dev.usher.cli.term.ShortNames;
 import dev.usher.tools.scenario.Poll;
 import java.io.File;
 import java.io.IOException;
@@ -26,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,11 +41,13 @@ class SnapshotIT {
   private final ProcessLauncher program = ProcessLauncher.ofRunningJar();
 
   @TempDir Path directory;
+  private Optional<NodeAddress> restoredNode = Optional.empty();
 
   private record Result(int code, String output) {}
 
   @Test
-  void aRestoredClusterHasTheSavedBookings(EndToEndFixture fixture) throws Exception {
+  void aRestoredClusterHasTheSavedBookingsAndOpensAndKeepsACopy(EndToEndFixture fixture)
+      throws Exception {
     var buyer = fixture.sharedBuyers(1).getFirst();
     fixture.confirmed(buyer, buyer.book(fixture.event(), fixture.freshSeat()));
     fixture.settledLedgerTotals();
@@ -56,9 +61,28 @@ class SnapshotIT {
     assertThat(saved.code()).as(saved.output()).isZero();
     var seen = usher(fixture, "snapshot", "inspect", backup.toString());
     assertThat(seen.output()).contains("All checksums are valid.").contains("bookings");
+    var lostSeat = fixture.freshSeat();
+    fixture.confirmed(buyer, buyer.book(fixture.event(), lostSeat));
+    var sheet = "--sheet=" + directory.resolve("sheet.txt");
+    assertThat(
+            usher(
+                    fixture,
+                    "backup",
+                    "init",
+                    Files.createDirectory(directory.resolve("copy")).toString(),
+                    sheet)
+                .code())
+        .isZero();
     Path config = configuration(fixture);
     var restored =
-        usher(fixture, "snapshot", "restore", backup.toString(), "--config", config.toString());
+        usher(
+            fixture,
+            "snapshot",
+            "restore",
+            backup.toString(),
+            "--closed",
+            "--config",
+            config.toString());
     assertThat(restored.code()).as(restored.output()).isZero();
 
     Process node = start(config);
@@ -67,6 +91,33 @@ class SnapshotIT {
       assertThat(Poll.until(START_LIMIT, () -> bookedSeats(visitor, fixture.event())))
           .as("seats booked in the new cluster; its log: %s", log())
           .contains(booked);
+
+      restoredNode = Optional.of(client(config));
+      assertThat(usher(fixture, "reconcile", "--repair").output()).contains("usher cluster open");
+      assertThat(usher(fixture, "cluster", "open", "--yes").output())
+          .contains("Lost payments: 1", ShortNames.id(lostSeat), "The cluster is open.");
+      assertThat(
+              Poll.until(
+                      START_LIMIT,
+                      () -> log().lines().filter(line -> line.contains(" check=")).findFirst())
+                  .orElseGet(this::log))
+          .contains("check=passed");
+      assertThat(usher(fixture, "backup", "check", sheet).output()).contains("can be restored");
+      var fetched = directory.resolve("fetched.usnap");
+      assertThat(
+              usher(
+                      fixture,
+                      "backup",
+                      "fetch",
+                      fetched.toString(),
+                      sheet,
+                      "--files",
+                      directory + "/files")
+                  .code())
+          .isZero();
+      assertThat(Path.of(directory + "/files" + config)).hasSameBinaryContentAs(config);
+      assertThat(SavedSnapshot.readAll(fetched).getFirst().countContents())
+          .containsEntry("lost payments", 1L);
     } finally {
       node.destroy();
       assertThat(node.waitFor(30, TimeUnit.SECONDS)).isTrue();
@@ -103,6 +154,14 @@ class SnapshotIT {
     var config =
         ConfigFactory.parseFile(layout.nodes().getFirst().config().toFile())
             .withoutPath("usher.tls")
+            .withValue(
+                "usher.backup",
+                ConfigValueFactory.fromMap(
+                    Map.of(
+                        "sheet-file",
+                        directory + "/sheet.txt",
+                        "files",
+                        List.of(directory + "/solo.conf"))))
             .withValue("usher.node.id", ConfigValueFactory.fromAnyRef("solo"))
             .withValue(
                 "usher.node.data-dir",
@@ -131,8 +190,8 @@ class SnapshotIT {
         .start();
   }
 
-  private String log() throws IOException {
-    return Files.readString(directory.resolve("solo.log"));
+  private String log() {
+    return Assertions.contentOf(directory.resolve("solo.log").toFile());
   }
 
   private void logIn(EndToEndFixture fixture) throws Exception {
@@ -162,6 +221,7 @@ class SnapshotIT {
             fixture.cluster().layout().nodes().stream()
                 .map(node -> node.host() + ":" + node.clientPort())
                 .collect(Collectors.joining(",")));
+    restoredNode.ifPresent(node -> builder.environment().put("USHER_NODES", node.toString()));
     Process process = builder.redirectInput(new File("/dev/null")).start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();

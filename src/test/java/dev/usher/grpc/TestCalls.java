@@ -54,7 +54,8 @@ public final class TestCalls {
             new AccountDirectoryClient(directory),
             new Random(1),
             new ExpensiveCalls(limits, system.executionContext()),
-            new CallThreads(Environment.system()));
+            new CallThreads(Environment.system()),
+            () -> false);
     return new CallAuthorizer(
         system,
         system.ignoreRef(),

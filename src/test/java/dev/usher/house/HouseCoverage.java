@@ -25,6 +25,8 @@ final class HouseCoverage {
               ".*Health/.*",
               // They need a beacon or a picture, which change nothing that the model knows.
               ".*/(RecordRound|SetEventPicture|SetHouseLogo)",
+              // RestoreSimulationTest calls them.
+              ".*RestoreService/.*",
               // It drops mail.
               ".*/SkipMailBacklog"));
 

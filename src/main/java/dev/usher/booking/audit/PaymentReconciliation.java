@@ -9,10 +9,6 @@ import dev.usher.booking.audit.BookingInvariantChecker.Report;
 import dev.usher.booking.recovery.OrphanAuthorizationCleanup;
 import dev.usher.booking.tender.ReversalRecorder;
 import dev.usher.directory.AccountDirectoryClient;
-import dev.usher.payment.PaymentProvider;
-import dev.usher.payment.PaymentProvider.Found;
-import dev.usher.payment.PaymentProvider.LookupFailed;
-import dev.usher.payment.PaymentProvider.Page;
 import dev.usher.payment.PaymentProvider.Payment;
 import dev.usher.payment.PaymentProvider.PaymentState;
 import dev.usher.payment.Reversal;
@@ -26,6 +22,7 @@ import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.KeptScan;
 import dev.usher.seats.proto.LedgerRecord;
+import dev.usher.seats.proto.LostPaymentRecord;
 import dev.usher.seats.proto.MailCursor;
 import dev.usher.seats.proto.ReceiptNumber;
 import dev.usher.seats.proto.WebhookCursor;
@@ -43,13 +40,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -62,7 +57,6 @@ import java.util.stream.IntStream;
  * without a record in the journal. Safe for any thread.
  */
 public final class PaymentReconciliation {
-  private static final int PAYMENTS_PER_PAGE = 100;
 
   /** Each read scans all archived bookings of an event, so small reads would repeat much work. */
   private static final int BOOKINGS_PER_READ = 2_000;
@@ -79,12 +73,9 @@ public final class PaymentReconciliation {
   /** Further differences are only counted. Keeps a report below the size of a response. */
   static final int MAX_DIFFERENCES = 5_000;
 
-  /** A booking's payment was made at most this long before its commit. */
-  private static final Duration MAX_PAYMENT_LEAD = Duration.ofDays(1);
-
   private final SeatGroups seats;
   private final AccountDirectoryClient accounts;
-  private final PaymentProvider payments;
+  private final ProviderLists lists;
   private final Duration timeout;
   private final PendingSagaReader sagas;
   private final OrphanAuthorizationCleanup orphans;
@@ -106,11 +97,12 @@ public final class PaymentReconciliation {
       Path directory) {
     this.seats = backend.seats();
     this.accounts = backend.directory();
-    this.payments = backend.payments();
+
     this.timeout = backend.timeout();
     this.sagas = sagas;
     this.orphans = orphans;
     this.reversals = new ReversalRecorder(backend.payments(), backend.steps());
+    this.lists = new ProviderLists(reversals);
     this.directory = directory;
     this.threads = backend.environment().virtualThreads();
   }
@@ -143,7 +135,7 @@ public final class PaymentReconciliation {
   private Report compare(boolean repair, long sinceMs, BooleanSupplier isExpired) {
     if (repair && reversals.isSupported()) {
       // One that cannot be recorded stays a difference.
-      readUnrecorded(
+      lists.readUnrecorded(
           sinceMs,
           isExpired,
           reversal ->
@@ -182,7 +174,7 @@ public final class PaymentReconciliation {
             .map(Difference::name)
             .collect(Collectors.toSet());
     if (!open.isEmpty()) {
-      readPayments(
+      lists.readPayments(
           sinceMs,
           isExpired,
           payment -> {
@@ -198,8 +190,8 @@ public final class PaymentReconciliation {
   private Report readAndCompare(long sinceMs, BooleanSupplier isExpired) {
     try (var file = ReconciliationSpillFile.create(directory)) {
       var comparison = new Comparison(file);
-      readPayments(sinceMs, isExpired, comparison::addPayment);
-      readUnrecorded(sinceMs, isExpired, comparison::addUnrecorded);
+      lists.readPayments(sinceMs, isExpired, comparison::addPayment);
+      lists.readUnrecorded(sinceMs, isExpired, comparison::addUnrecorded);
       var pending =
           await(sagas.list(MAX_SAGAS)).stream()
               .map(PendingSagaReader.PendingSaga::bookingId)
@@ -211,56 +203,7 @@ public final class PaymentReconciliation {
     }
   }
 
-  /** Reads the payments of bookings, newest first; there are others, made by finance. */
-  private void readPayments(long sinceMs, BooleanSupplier isExpired, Consumer<Payment> consumer) {
-    var startingAfter = "";
-    while (true) {
-      requireWaiting(isExpired);
-      var page =
-          switch (await(payments.list(Optional.empty(), PAYMENTS_PER_PAGE, startingAfter))) {
-            case LookupFailed<Page>(var reason) -> throw new PaymentsUnavailableException(reason);
-            case Found<Page>(var value) -> value;
-          };
-      for (var payment : page.payments()) {
-        if (payment.createTimeMs() < sinceMs - MAX_PAYMENT_LEAD.toMillis()) {
-          return;
-        }
-        if (BookingName.parse(payment.bookingName()).isPresent()) {
-          consumer.accept(payment);
-        }
-      }
-      if (!page.hasMore() || page.payments().isEmpty()) {
-        return;
-      }
-      startingAfter = page.payments().getLast().paymentId();
-    }
-  }
-
-  /** Reads the refunds and disputes that the log lacks, also those of earlier payments. */
-  private void readUnrecorded(
-      long sinceMs, BooleanSupplier isExpired, Consumer<Reversal> consumer) {
-    for (var kind : Reversal.Kind.values()) {
-      var next = "";
-      do {
-        requireWaiting(isExpired);
-        var page = comparePage(kind, sinceMs, next);
-        page.unrecorded().forEach(consumer);
-        next = page.next();
-      } while (!next.isEmpty());
-    }
-  }
-
-  private ReversalRecorder.ComparedPage comparePage(Reversal.Kind kind, long sinceMs, String next) {
-    try {
-      return await(reversals.compare(kind, sinceMs, next));
-    } catch (CompletionException e) {
-      throw e.getCause() instanceof ReversalRecorder.UnrecordedException cause
-          ? new PaymentsUnavailableException(String.valueOf(cause.getMessage()))
-          : e;
-    }
-  }
-
-  private static void requireWaiting(BooleanSupplier isExpired) {
+  static void requireWaiting(BooleanSupplier isExpired) {
     if (isExpired.getAsBoolean()) {
       throw new CancellationException("the caller is no longer waiting for the report");
     }
@@ -332,12 +275,7 @@ public final class PaymentReconciliation {
       long ledgerRevision = readLedger(group, number, isExpired);
       await(group.read(view -> view.orders().locks(), timeout))
           .forEach(lock -> locked.add(lock.getPart().getBooking()));
-      await(group.read(view -> view.orders().closed(), timeout))
-          .forEachOrdered(
-              order -> {
-                requireWaiting(isExpired);
-                addBooking(order, ledgerRevision);
-              });
+      readOrders(group, ledgerRevision, isExpired);
       var eventsWithoutBookings = new TreeSet<String>();
       var creditedEvents = new HashSet<String>();
       for (var event : await(group.read(SeatGroupView::events, timeout))) {
@@ -439,6 +377,28 @@ public final class PaymentReconciliation {
       return end.revision();
     }
 
+    /** A file of their own drops the older versions, so that no set of all orders is in memory. */
+    private void readOrders(
+        Replica<SeatGroupView> group, long ledgerRevision, BooleanSupplier isExpired) {
+      try (var versions = ReconciliationSpillFile.create(directory)) {
+        await(group.read(view -> view.orders().closed(), timeout))
+            .forEachOrdered(
+                order -> {
+                  requireWaiting(isExpired);
+                  versions.add(order);
+                });
+        versions
+            .parts()
+            .forEach(
+                part -> {
+                  var seen = new HashSet<String>();
+                  part.bookings().stream()
+                      .filter(order -> seen.add(order.getBookingId()))
+                      .forEachOrdered(order -> addBooking(order, ledgerRevision));
+                });
+      }
+    }
+
     private List<BookingRecord> readBookings(Replica<SeatGroupView> group, BookingRecord after) {
       return await(
           group.read(
@@ -525,13 +485,34 @@ public final class PaymentReconciliation {
 
     private void comparePart(
         ReconciliationSpillFile.Part part, Set<String> pendingSagas, long sinceMs) {
-      var input = new AuditInput(part.payments(), pendingSagas, part.bookings(), Set.of(), sinceMs);
+      var input =
+          new AuditInput(
+              withoutKept(part.payments()), pendingSagas, part.bookings(), Set.of(), sinceMs);
       addDifferences(
           BookingInvariantChecker.checkRequests(input).stream()
               .filter(each -> !isExplained(each))
               .toList());
       addDifferences(LedgerInvariantChecker.checkRecords(part.bookings(), part.records(), changed));
       addDifferences(OrderInvariantChecker.check(part.bookings(), part.ofOrders(), locked));
+    }
+
+    /** Leaves out the lost payments whose buyers have got other tickets. */
+    private List<Payment> withoutKept(List<Payment> payments) {
+      return payments.isEmpty()
+          ? payments
+          : await(
+              seats
+                  .groupOf(BookingName.ORDERS)
+                  .readStale(
+                      view ->
+                          payments.stream()
+                              .filter(
+                                  payment ->
+                                      view.restores()
+                                          .lostPayment(payment.paymentId())
+                                          .filter(LostPaymentRecord::getKept)
+                                          .isEmpty())
+                              .toList()));
     }
 
     private void addDifferences(List<Difference> found) {
@@ -570,7 +551,7 @@ public final class PaymentReconciliation {
     }
   }
 
-  private static <T> T await(CompletionStage<T> stage) {
+  static <T> T await(CompletionStage<T> stage) {
     return stage.toCompletableFuture().join();
   }
 

@@ -1,5 +1,6 @@
 package dev.usher.booking.audit;
 
+import dev.usher.payment.PaymentProvider;
 import dev.usher.payment.PaymentProvider.Payment;
 import dev.usher.payment.PaymentProvider.PaymentState;
 import dev.usher.seats.booking.Orders;
@@ -171,7 +172,7 @@ final class ReconciliationSpillFile implements AutoCloseable {
     }
   }
 
-  /** Omits fields that the audit does not need: decline code and next action. */
+  /** Omits fields that the audit does not need: decline code, next action and label. */
   private static void write(Payment payment, DataOutputStream out) throws IOException {
     out.writeUTF(payment.paymentId());
     out.writeUTF(payment.state().name());
@@ -213,7 +214,8 @@ final class ReconciliationSpillFile implements AutoCloseable {
         Optional.empty(),
         Optional.empty(),
         ownCluster,
-        WayToPay.ofField(in.readUTF()));
+        WayToPay.ofField(in.readUTF()),
+        PaymentProvider.PaymentLabel.NONE);
   }
 
   @Override

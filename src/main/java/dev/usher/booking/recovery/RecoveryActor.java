@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
@@ -28,6 +29,7 @@ public final class RecoveryActor extends AbstractBehavior<RecoveryActor.Command>
 
   private static final Duration MAX_INITIAL_DELAY = Duration.ofMinutes(1);
 
+  private final BooleanSupplier rests;
   private final LongSupplier monotonicMs;
   private final Map<RecoveryTask<?>, Worker<?>> workers = new HashMap<>();
 
@@ -35,8 +37,10 @@ public final class RecoveryActor extends AbstractBehavior<RecoveryActor.Command>
       ActorContext<Command> context,
       TimerScheduler<Command> timers,
       List<RecoveryTask<?>> tasks,
+      BooleanSupplier rests,
       LongSupplier monotonicMs) {
     super(context);
+    this.rests = rests;
     this.monotonicMs = monotonicMs;
     for (var task : tasks) {
       workers.put(task, new Worker<>(task));
@@ -48,12 +52,15 @@ public final class RecoveryActor extends AbstractBehavior<RecoveryActor.Command>
   }
 
   /**
+   * @param rests while it is true, nothing is searched
    * @param monotonicMs milliseconds of a monotonic clock
    */
-  public static Behavior<Command> create(List<RecoveryTask<?>> tasks, LongSupplier monotonicMs) {
+  public static Behavior<Command> create(
+      List<RecoveryTask<?>> tasks, BooleanSupplier rests, LongSupplier monotonicMs) {
     return Behaviors.setup(
         context ->
-            Behaviors.withTimers(timers -> new RecoveryActor(context, timers, tasks, monotonicMs)));
+            Behaviors.withTimers(
+                timers -> new RecoveryActor(context, timers, tasks, rests, monotonicMs)));
   }
 
   @Override
@@ -66,7 +73,7 @@ public final class RecoveryActor extends AbstractBehavior<RecoveryActor.Command>
 
   private Behavior<Command> onCheck(RecoveryTask<?> task) {
     var worker = workers.get(task);
-    if (worker != null) {
+    if (worker != null && !rests.getAsBoolean()) {
       worker.search();
     }
     return this;

@@ -39,9 +39,16 @@ import org.slf4j.LoggerFactory;
  * payment's actual state decides what is recorded. Stages never fail.
  */
 public record CardTender(
-    PaymentProvider payments, SeatSteps log, HouseWays ways, InstantSource clock)
+    PaymentProvider payments, SeatSteps log, HouseWays ways, CopyWait copy, InstantSource clock)
     implements Tender<AuthorizationRequest, AuthorizeOutcome> {
   private static final Logger LOG = LoggerFactory.getLogger(CardTender.class);
+
+  /** Waits briefly until the continuous copy has all that is committed. Never fails. */
+  public interface CopyWait {
+    CopyWait NONE = () -> CompletableFuture.completedStage(null);
+
+    CompletionStage<?> catchUp();
+  }
 
   @Override
   public CompletionStage<AuthorizeOutcome> reserve(AuthorizationRequest request) {
@@ -55,12 +62,19 @@ public record CardTender(
         : BookingPayment.State.STATE_RELEASED;
   }
 
-  /** Captures the payment and records it (T5, T6). */
+  /**
+   * Captures the payment and records it (T5, T6). The commit is copied first, so a restored cluster
+   * confirms the booking too.
+   */
   @Override
   public CompletionStage<Optional<BookingRecord>> take(BookingRecord booking) {
     if (!BookingPayments.awaitsCapture(booking)) {
       return CompletableFuture.completedFuture(Optional.of(booking));
     }
+    return copy.catchUp().thenCompose(copied -> capture(booking));
+  }
+
+  private CompletionStage<Optional<BookingRecord>> capture(BookingRecord booking) {
     if (BookingPayments.way(booking).paysFirst()) {
       // It was committed because the provider had reported the money.
       return recordCapture(booking, BookingPayments.shareOfProvider(booking));

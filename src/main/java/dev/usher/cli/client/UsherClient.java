@@ -76,6 +76,11 @@ public final class UsherClient {
   /** After this time a node that accepted a call without answering is considered failed. */
   private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(5);
 
+  /**
+   * An attempt timeout that outlasts the deadline, which then limits only the search for a node.
+   */
+  public static final Duration WHILE_IT_WORKS = Duration.ofDays(1);
+
   private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(20), Duration.ofMillis(250));
 
   private final NodeChannels channels;
@@ -190,7 +195,10 @@ public final class UsherClient {
         (node, end) -> {
           Channel channel = ClientInterceptors.intercept(channel(node), interceptors);
           // Read the clock last: the first connection of a JVM loads about a thousand classes.
-          long nanos = Math.clamp(end.get() - clock.nanoTime(), 1, attemptTimeout.toNanos());
+          long nanos =
+              attemptTimeout.equals(WHILE_IT_WORKS)
+                  ? attemptTimeout.toNanos()
+                  : Math.clamp(end.get() - clock.nanoTime(), 1, attemptTimeout.toNanos());
           var options = CallOptions.DEFAULT.withDeadlineAfter(nanos, TimeUnit.NANOSECONDS);
           return ClientCalls.blockingUnaryCall(channel, rpc, options, request);
         });

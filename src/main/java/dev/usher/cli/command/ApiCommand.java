@@ -8,12 +8,16 @@ import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.term.ProtoJson;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** A command that calls the cluster, with an API key or the saved session if there is one. */
 public abstract class ApiCommand implements Callable<Integer> {
@@ -36,6 +40,8 @@ public abstract class ApiCommand implements Callable<Integer> {
       description = "Time limit of a call, including retries (default: ${DEFAULT-VALUE}).",
       order = 102)
   protected int timeoutSeconds = 30;
+
+  @Spec @Nullable CommandSpec ownSpec;
 
   @Mixin final TlsOptions tls = new TlsOptions();
 
@@ -71,6 +77,20 @@ public abstract class ApiCommand implements Callable<Integer> {
         throw CatalogLookup.withExisting(loggedIn, e);
       }
     }
+  }
+
+  /**
+   * For a call that reads the provider's payments. Another node would start again, so the first one
+   * gets all of --timeout, or a day if that is not given.
+   */
+  protected UsherClient forLongCall(UsherClient client) {
+    boolean isGiven =
+        Objects.requireNonNull(ownSpec)
+            .commandLine()
+            .getParseResult()
+            .hasMatchedOption("--timeout");
+    return client.withAttemptTimeout(
+        isGiven ? Duration.ofSeconds(timeoutSeconds) : UsherClient.WHILE_IT_WORKS);
   }
 
   private NodeChannels channels() {

@@ -34,6 +34,11 @@ public record ErrorExplanation(
           Map.entry(
               "EVENT_CANCELLED", "Its bookings are refunded. Choose another event: usher events"),
           Map.entry("SALE_PAUSED", "Try again later. Organizers: usher event resume EVENT"),
+          Map.entry("CLOSED_AFTER_RESTORE", "Try again later. Operators: usher cluster open"),
+          Map.entry(
+              "OLD_CLUSTER_ACTIVE",
+              "Stop the old cluster and restore again, or: usher cluster open --force"),
+          Map.entry("TICKET_NOT_RESTORED", "Send the visitor to the box office"),
           Map.entry("EVENT_CLOSED", "Create a new event: usher event create"),
           Map.entry(
               "RESOURCE_IN_USE", "Cancel the event instead, or delete the venue's events first"),

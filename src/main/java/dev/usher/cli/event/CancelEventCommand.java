@@ -11,8 +11,6 @@ import dev.usher.cli.command.CliException;
 import dev.usher.cli.term.Amounts;
 import dev.usher.cli.term.ProgressDisplay;
 import java.time.Duration;
-import java.util.List;
-import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -80,11 +78,7 @@ final class CancelEventCommand extends ApiCommand {
   }
 
   private void confirm(String name) {
-    if (yes) {
-      return;
-    }
-    var answer = cli.terminal().ask("Cancel " + name + " for good? [y/N] ").orElse("");
-    if (!List.of("y", "yes").contains(answer.strip().toLowerCase(Locale.ROOT))) {
+    if (!yes && !cli.terminal().confirm("Cancel " + name + " for good?")) {
       throw CliException.usage("nothing was changed; answer yes, or give --yes");
     }
   }

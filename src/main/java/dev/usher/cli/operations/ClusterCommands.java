@@ -48,6 +48,7 @@ public final class ClusterCommands {
         new Status(),
         new Watch(),
         new Verify(),
+        new OpenClusterCommand(),
         new Transfer(),
         new Add(),
         new Promote(),

@@ -72,7 +72,7 @@ public final class SnapshotCommands {
             + " leaves nothing behind. Requires the role operator.",
         "",
         "With --offline, saves the state of one stopped node, for a cluster that has permanently"
-            + " lost the majority of its nodes (docs/operating/backups.md). Needs no running"
+            + " lost the majority of its nodes (docs/operating/restore.md). Needs no running"
             + " cluster and no login, and changes nothing in the node's data directory.",
       },
       footer = {
@@ -282,7 +282,7 @@ public final class SnapshotCommands {
             is left: `usher snapshot restore` takes several backups and uses the newest of each group.
           """
           + doubts
-          + "→ Continue with docs/operating/backups.md, \"Recover from a lost majority\".";
+          + "→ Continue with docs/operating/restore.md, \"Recover from a lost majority\".";
     }
 
     private String json(List<ExportedGroup> groups) {
@@ -396,13 +396,13 @@ public final class SnapshotCommands {
             + " node. The configuration file lists the first members. Give the cluster a new name"
             + " (usher.cluster.name), so that nodes of the old cluster cannot connect to it.",
         "",
-        "Bookings made after the save are lost, but their payments still exist at the provider. Run"
-            + " `usher reconcile` after the start to find them.",
+        "Bookings made after the save are lost, but their payments still exist at the provider."
+            + " With --closed, `usher cluster open` finds them and blocks their seats.",
       },
       footer = {
         "",
         "Example:",
-        "  usher snapshot restore monday.usnap --config conf/node-1.conf",
+        "  usher snapshot restore monday.usnap --closed --config conf/node-1.conf",
       })
   static final class Restore implements Callable<Integer> {
     @Mixin final CommonOptions common = new CommonOptions();
@@ -437,6 +437,12 @@ public final class SnapshotCommands {
         order = 3)
     boolean keepName;
 
+    @Option(
+        names = "--closed",
+        description = "Sell nothing until `usher cluster open`. Give it on every node.",
+        order = 4)
+    boolean closed;
+
     private final CliContext cli;
 
     Restore(CliContext cli) {
@@ -448,8 +454,18 @@ public final class SnapshotCommands {
       try {
         SnapshotRestore.NewCluster cluster = SnapshotRestore.NewCluster.read(config);
         Path directory = dataDir.orElse(cluster.dataDir());
+        closed = closed || asksForClosed();
         List<RestoredGroup> restored =
-            SnapshotRestore.restore(directory, cluster, backups, keepName);
+            closed
+                ? SnapshotRestore.restoreClosed(directory, cluster, backups, keepName)
+                : SnapshotRestore.restore(directory, cluster, backups, keepName);
+        if (!closed) {
+          cli.terminal()
+              .err()
+              .println(
+                  "Warning: this cluster will sell as soon as it starts, also the seats that were"
+                      + " sold after the backup. To prevent that, restore with --closed.");
+        }
         cli.terminal()
             .out()
             .println(
@@ -464,7 +480,17 @@ public final class SnapshotCommands {
       }
     }
 
-    private static String text(
+    /** A script gets an open cluster, as from earlier releases. */
+    private boolean asksForClosed() {
+      return cli.terminal().inputInteractive()
+          && cli.terminal().outputInteractive()
+          && !cli.terminal()
+              .confirm(
+                  "Seats that were sold after the backup are free in it. Sell at once, without"
+                      + " `usher cluster open`?");
+    }
+
+    private String text(
         SnapshotRestore.NewCluster cluster, Path directory, List<RestoredGroup> restored) {
       var table = Table.of("GROUP", "INDEX", "SHA-256");
       restored.forEach(
@@ -478,7 +504,7 @@ public final class SnapshotCommands {
           + (others.isEmpty()
               ? "→ Start the node"
               : "→ Restore " + others + " from the same backups, then start all nodes")
-          + ". Then run: usher reconcile";
+          + (closed ? ". Then run: usher cluster open" : ". Then run: usher reconcile");
     }
 
     private static String json(

@@ -78,6 +78,11 @@ public record Terminal(
     return readLine().map(String::strip).filter(line -> !line.isEmpty());
   }
 
+  /** Asks a question whose default is no, as it is without a terminal. */
+  public boolean confirm(String question) {
+    return ask(question + " [y/N] ").filter(answer -> answer.matches("(?i)y|yes")).isPresent();
+  }
+
   /** Prompts for a line without echo; empty without a terminal or if nothing was typed. */
   public Optional<String> askSecret(String prompt) {
     return Optional.ofNullable(System.console())

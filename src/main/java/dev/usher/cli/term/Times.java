@@ -10,10 +10,18 @@ import java.time.format.DateTimeFormatter;
 public final class Times {
   private static final DateTimeFormatter MINUTES = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm");
 
+  private static final DateTimeFormatter SECONDS =
+      DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss xxx");
+
   private Times() {}
 
   public static String text(Timestamp timestamp) {
     return MINUTES.format(instant(timestamp).atZone(ZoneId.systemDefault()));
+  }
+
+  /** With seconds and zone. */
+  public static String exact(Instant time) {
+    return SECONDS.format(time.atZone(ZoneId.systemDefault()));
   }
 
   public static Instant instant(Timestamp timestamp) {

@@ -24,6 +24,8 @@ import dev.usher.payment.PaymentProvider;
 import dev.usher.payment.PaymentProvider.AuthorizationRequest;
 import dev.usher.payment.PaymentProvider.SettlementOutcome;
 import dev.usher.payment.PaymentSetupCheck;
+import dev.usher.seats.booking.BookingPayments;
+import dev.usher.ticket.BookingName;
 import java.nio.ByteBuffer;
 import java.time.InstantSource;
 import java.util.HexFormat;
@@ -150,7 +152,7 @@ public final class NonBookingPaymentRpcHandler {
             : Optional.<Amount>empty();
     call.fields().limited("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH);
     call.check();
-    var payment = findStandalone(id, call);
+    var payment = requireStandalone(find(id, call));
     part.ifPresent(amount -> requireWithin(amount, payment));
     var minor = part.map(a -> OptionalLong.of(a.minor())).orElse(OptionalLong.empty());
     var captured =
@@ -167,7 +169,7 @@ public final class NonBookingPaymentRpcHandler {
     var id = ResourceNames.parse(in.getName(), "payments", "name", call.fields());
     call.fields().limited("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH);
     call.check();
-    var payment = findStandalone(id, call);
+    var payment = requireStandalone(find(id, call));
     var outcome =
         await(payments.withTimeout(call.timeout()).voidAuthorization(id, idempotencyKey(payment)));
     return PaymentGrpcService.PaymentMessages.of(requireSettled(outcome));
@@ -180,7 +182,10 @@ public final class NonBookingPaymentRpcHandler {
         call.fields().required("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH);
     call.check();
     int number = ByteBuffer.wrap(digest(call, requestId)).getInt() & Integer.MAX_VALUE;
-    var payment = findStandalone(id, call);
+    var payment = find(id, call);
+    if (!isLost(payment, call)) {
+      requireStandalone(payment);
+    }
     requireWithin(amount, payment);
     var outcome =
         await(
@@ -190,9 +195,27 @@ public final class NonBookingPaymentRpcHandler {
     return PaymentGrpcService.PaymentMessages.of(requireSettled(outcome));
   }
 
+  /** Whether money was taken for a booking, and the log knows nothing of it, as after a restore. */
+  private static boolean isLost(PaymentProvider.Payment payment, CallContext call) {
+    return payment.capturedMinor() > 0
+        && BookingName.parse(payment.bookingName())
+            .filter(
+                name ->
+                    call.read(
+                        name.eventId(),
+                        view ->
+                            view.attempt(name.eventId(), name.bookingId()).isEmpty()
+                                && view.booking(name.eventId(), name.bookingId())
+                                    .filter(
+                                        found ->
+                                            BookingPayments.idAtProvider(found)
+                                                .equals(payment.paymentId()))
+                                    .isEmpty()))
+            .isPresent();
+  }
+
   /** Throws PAYMENT_OF_BOOKING for the payment of a booking. */
-  private PaymentProvider.Payment findStandalone(String id, CallContext call) {
-    var payment = find(id, call);
+  private static PaymentProvider.Payment requireStandalone(PaymentProvider.Payment payment) {
     if (!payment.bookingName().isEmpty()) {
       throw ApiErrors.of(
           ErrorReason.PAYMENT_OF_BOOKING,

@@ -183,7 +183,7 @@ public final class PaymentGrpcService {
   }
 
   /** Converts payments to messages of the public API. */
-  static final class PaymentMessages {
+  public static final class PaymentMessages {
     private PaymentMessages() {}
 
     static Payment of(PaymentProvider.Payment payment) {
@@ -230,14 +230,14 @@ public final class PaymentGrpcService {
       return ApiErrors.of(ErrorReason.PAYMENT_REJECTED, no.message(), Map.of("code", no.code()));
     }
 
-    static <T> T requireFound(PaymentProvider.Lookup<T> lookup) {
+    public static <T> T requireFound(PaymentProvider.Lookup<T> lookup) {
       return switch (lookup) {
         case PaymentProvider.Found<T> found -> found.value();
         case PaymentProvider.LookupFailed<T> failed -> throw providerUnavailable();
       };
     }
 
-    static ApiErrors.CallException providerUnavailable() {
+    public static ApiErrors.CallException providerUnavailable() {
       return ApiErrors.of(
           ErrorReason.PROVIDER_UNAVAILABLE, "The payment provider did not answer; try again.");
     }

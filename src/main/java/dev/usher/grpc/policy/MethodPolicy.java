@@ -26,6 +26,7 @@ import dev.usher.api.payment.v1.PaymentService;
 import dev.usher.api.policy.v1.Policy;
 import dev.usher.api.policy.v1.PolicyProto;
 import dev.usher.api.report.v1.ReportService;
+import dev.usher.api.restore.v1.RestoreService;
 import dev.usher.api.room.v1.RoomService;
 import dev.usher.api.waitlist.v1.WaitlistService;
 import dev.usher.api.webhook.v1.WebhookService;
@@ -75,6 +76,7 @@ public record MethodPolicy(
           WaitlistService.description,
           ChatbotService.description,
           ClusterService.description,
+          RestoreService.description,
           Health.description);
 
   public static final int DEFAULT_REQUEST_BYTES = 64 << 10;

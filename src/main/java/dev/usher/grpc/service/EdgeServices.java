@@ -25,6 +25,7 @@ import dev.usher.grpc.mail.MailGrpcService;
 import dev.usher.grpc.mail.MailPage;
 import dev.usher.grpc.payment.PaymentHttpRoutes;
 import dev.usher.grpc.port.ClientPort;
+import dev.usher.grpc.restore.RestoreGrpcService;
 import dev.usher.grpc.setup.SetupRpcHandler;
 import dev.usher.grpc.web.PictureRoute;
 import dev.usher.grpc.web.SharedSeatMaps;
@@ -75,6 +76,7 @@ public final class EdgeServices {
       WebhookTransport webhooks,
       WaitingRooms rooms,
       Uploads uploads,
+      RestoreGrpcService.RestoreBackend restore,
       WebSettings web,
       EdgeRuntime runtime) {}
 

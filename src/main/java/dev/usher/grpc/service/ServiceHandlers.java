@@ -58,6 +58,7 @@ import dev.usher.grpc.policy.MethodPolicy;
 import dev.usher.grpc.report.ReportCheck;
 import dev.usher.grpc.report.ReportGrpcService;
 import dev.usher.grpc.report.ReportSources;
+import dev.usher.grpc.restore.RestoreGrpcService;
 import dev.usher.grpc.room.RoomGrpcService;
 import dev.usher.grpc.service.EdgeServices.EdgeDependencies;
 import dev.usher.grpc.setup.SetupRpcHandler;
@@ -161,6 +162,7 @@ final class ServiceHandlers {
         environment,
         deps.mail().papers().defaults().shopUrl());
     payments(cards).register(rpcs);
+    new RestoreGrpcService(deps.restore(), deps.payments().client(), environment).register(rpcs);
     new RoomGrpcService(deps.rooms(), clock).register(rpcs);
     new MailGrpcService(deps.mail().accounts(), deps.mail().local(), environment).register(rpcs);
     WaitlistGrpcService.register(rpcs, access, auth, links, clock);
@@ -238,7 +240,8 @@ final class ServiceHandlers {
             directory,
             environment.random(),
             new ExpensiveCalls(limits, system.executionContext()),
-            new CallThreads(environment)),
+            new CallThreads(environment),
+            deps.restore().closure()::isClosed),
         limits,
         deps.runtime().nanoTime(),
         deps.runtime().audit(),

@@ -1,6 +1,7 @@
 package dev.usher.payment.stripe;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.base.Splitter;
 import dev.usher.environment.Environment;
 import dev.usher.payment.PaymentProvider.AuthorizationRequest;
 import dev.usher.payment.PaymentProvider.AuthorizeOutcome;
@@ -49,6 +50,7 @@ final class StripeAuthorizations {
   private static final Duration CLOCK_MARGIN = Duration.ofMinutes(5);
 
   private static final int MAX_PAGES = 50;
+  private static final int MAX_METADATA_LENGTH = 500;
 
   /** Without a search, orphans are looked for among the newest 1,000 payments. */
   private static final int MAX_ORPHAN_PAGES = 10;
@@ -203,6 +205,17 @@ final class StripeAuthorizations {
     params.put("metadata[user]", request.userId());
     if (!request.bookingName().isEmpty()) {
       params.put("metadata[booking]", request.bookingName());
+    }
+    // After a restore, these say who has bought what the log lacks.
+    if (!request.label().email().isEmpty()) {
+      params.put("metadata[email]", request.label().email());
+    }
+    int number = 0;
+    for (var piece :
+        Splitter.fixedLength(MAX_METADATA_LENGTH)
+            .omitEmptyStrings()
+            .split(request.label().seats())) {
+      params.put("metadata[" + StripeQueries.SEATS_KEY + ++number + "]", piece);
     }
     params.put("metadata[booking_id]", request.bookingId());
     params.put("metadata[attempt]", Integer.toString(request.attempt()));

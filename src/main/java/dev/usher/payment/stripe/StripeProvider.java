@@ -340,7 +340,7 @@ public final class StripeProvider implements PaymentProvider, AutoCloseable {
 
   @Override
   public CompletionStage<Lookup<Reversal.Listing>> reversals(Reversal.Query query) {
-    return StripeReversals.list(http, queries.reader().clusterName(), query);
+    return StripeReversals.list(http, query);
   }
 
   @Override

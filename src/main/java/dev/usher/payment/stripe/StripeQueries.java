@@ -2,6 +2,7 @@ package dev.usher.payment.stripe;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.usher.payment.PaymentProvider;
 import dev.usher.payment.PaymentProvider.Found;
 import dev.usher.payment.PaymentProvider.Lookup;
 import dev.usher.payment.PaymentProvider.LookupFailed;
@@ -10,6 +11,7 @@ import dev.usher.payment.PaymentProvider.Payment;
 import dev.usher.payment.PaymentProvider.PaymentState;
 import dev.usher.payment.stripe.StripeHttpClient.HttpResult.Inconclusive;
 import dev.usher.payment.stripe.StripeHttpClient.HttpResult.JsonResponse;
+import dev.usher.ticket.BookingNumber;
 import dev.usher.ticket.WayToPay;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -27,6 +29,9 @@ import java.util.stream.Stream;
 /** Read requests of {@link StripeProvider}. Stripe's search lags up to a minute behind. */
 final class StripeQueries {
   static final Map<String, String> EXPAND_CHARGE = Map.of("expand[]", "latest_charge");
+
+  /** With a number from 1, since a value of the metadata is short. */
+  static final String SEATS_KEY = "seats_";
 
   static final String INTENTS = "/v1/payment_intents";
   static final String REFUNDS = "/v1/refunds";
@@ -236,7 +241,19 @@ final class StripeQueries {
           metadata.has("cluster")
               ? metadata.path("cluster").asText().equals(clusterName)
               : metadata.has("attempt"),
-          WayToPay.ofField(metadata.path("way_to_pay").asText()));
+          WayToPay.ofField(metadata.path("way_to_pay").asText()),
+          label(intent));
+    }
+
+    private static PaymentProvider.PaymentLabel label(JsonNode intent) {
+      var seats = new StringBuilder();
+      for (int i = 1; intent.path("metadata").has(SEATS_KEY + i); i++) {
+        seats.append(intent.path("metadata").path(SEATS_KEY + i).asText());
+      }
+      return new PaymentProvider.PaymentLabel(
+          BookingNumber.parse(intent.path("description").asText().split(" ", 2)[0]).orElse(""),
+          intent.at("/metadata/email").asText(),
+          seats.toString());
     }
 
     static Optional<String> nextActionUri(JsonNode intent) {

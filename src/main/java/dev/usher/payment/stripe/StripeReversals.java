@@ -19,11 +19,8 @@ import java.util.concurrent.CompletionStage;
 final class StripeReversals {
   private StripeReversals() {}
 
-  /**
-   * @param clusterName distinguishes this cluster's payments from others in the same account
-   */
   static CompletionStage<Lookup<Reversal.Listing>> list(
-      StripeHttpClient http, String clusterName, Reversal.Query query) {
+      StripeHttpClient http, Reversal.Query query) {
     var params = new LinkedHashMap<String, String>();
     params.put("limit", "100");
     params.put("expand[]", "data.payment_intent");
@@ -41,18 +38,18 @@ final class StripeReversals {
                 switch (result) {
                   case Inconclusive inconclusive -> new LookupFailed<>(inconclusive.message());
                   case JsonResponse response when response.isSuccess() ->
-                      new Found<>(listing(query.kind(), response.body(), clusterName));
+                      new Found<>(listing(query.kind(), response.body()));
                   case JsonResponse response -> new LookupFailed<>(response.toUnknown().message());
                 });
   }
 
-  private static Reversal.Listing listing(Kind kind, JsonNode list, String clusterName) {
+  private static Reversal.Listing listing(Kind kind, JsonNode list) {
     var found = new ArrayList<Reversal>();
     var last = "";
     for (var object : list.path("data")) {
       last = object.path("id").asText();
       state(kind, object.path("status").asText())
-          .ifPresent(state -> found.add(reversal(object, state, clusterName)));
+          .ifPresent(state -> found.add(reversal(object, state)));
     }
     return new Reversal.Listing(found, list.path("has_more").asBoolean() ? last : "");
   }
@@ -75,15 +72,13 @@ final class StripeReversals {
     };
   }
 
-  private static Reversal reversal(JsonNode object, State state, String clusterName) {
+  private static Reversal reversal(JsonNode object, State state) {
     var intent = object.path("payment_intent");
     var metadata = intent.path("metadata");
     return new Reversal(
         object.path("id").asText(),
         intent.path("id").asText(),
-        metadata.path("cluster").asText().equals(clusterName)
-            ? metadata.path("booking").asText()
-            : "",
+        metadata.path("booking").asText(),
         state,
         StripeCurrency.toMinor(
             state == State.DISPUTE_LOST ? taken(object) : object.path("amount").asLong(),

@@ -1,6 +1,7 @@
 package dev.usher.replica.cluster;
 
 import dev.usher.raft.GroupId;
+import dev.usher.raft.HistoryId;
 import dev.usher.raft.NodeId;
 import dev.usher.raft.log.FileDisk;
 import dev.usher.raft.log.WriteAheadLog;
@@ -252,6 +253,11 @@ public final class ReplicaNode implements ClusterControl {
 
   public MemberControl memberControl() {
     return memberControl;
+  }
+
+  /** Unknown until the first leader has recorded it. */
+  public HistoryId history() {
+    return replicas.knownNodes().history();
   }
 
   public KnownNodes.MembershipStatus membershipStatus() {

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Applies log entries to a {@link StateMachine}: decodes the envelope, advances log time, and
@@ -25,14 +26,27 @@ import java.util.concurrent.atomic.AtomicLong;
  * @param <V> the state machine's view
  */
 public final class StateMachineHost<V> {
+  /** Sees every change of the state before a read or a proposer does. It must not block. */
+  public interface Observer {
+    void applied(LogEntry entry);
+
+    /** A snapshot has replaced the state. */
+    void restored();
+  }
+
   private final StateMachine<V> stateMachine;
   private final RequestTable requests = new RequestTable();
+  private @Nullable Observer observer;
   private int clusterVersion = ClusterVersion.V1;
   private long appliedIndex;
   private long timeMs = Long.MIN_VALUE;
 
   public StateMachineHost(StateMachine<V> stateMachine) {
     this.stateMachine = stateMachine;
+  }
+
+  public void observe(Observer newObserver) {
+    observer = newObserver;
   }
 
   public StateMachine<V> stateMachine() {
@@ -56,11 +70,16 @@ public final class StateMachineHost<V> {
     timeMs = Math.max(timeMs, entry.timeMs());
     stateMachine.advance(appliedIndex, timeMs);
     requests.expire(timeMs);
-    return switch (entry.kind()) {
-      case NO_OP, CONFIGURATION -> emptyOutcome();
-      case COMMAND ->
-          EnvelopeCodec.parse(entry.payload()).map(this::applyEnvelope).orElse(emptyOutcome());
-    };
+    var outcome =
+        switch (entry.kind()) {
+          case NO_OP, CONFIGURATION -> emptyOutcome();
+          case COMMAND ->
+              EnvelopeCodec.parse(entry.payload()).map(this::applyEnvelope).orElse(emptyOutcome());
+        };
+    if (observer != null) {
+      observer.applied(entry);
+    }
+    return outcome;
   }
 
   private ProposalOutcome applyEnvelope(Envelope envelope) {
@@ -136,6 +155,9 @@ public final class StateMachineHost<V> {
     setClusterVersion(Math.max(ClusterVersion.V1, header.getClusterVersion()));
     appliedIndex = header.getAppliedIndex();
     timeMs = header.getTimeMillis();
+    if (observer != null) {
+      observer.restored();
+    }
   }
 
   /**

@@ -26,7 +26,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -322,11 +321,10 @@ public final class BookingTable {
         archive.soldBookings(eventId));
   }
 
-  /** No entry sells two orders, so that revision tells them apart. */
+  /** An order that has changed in the archive comes repeatedly, its newest version first. */
   public Stream<BookingRecord> orders() {
-    var seen = new HashSet<Long>();
+
     return Stream.concat(inHeap(BookingName.ORDERS).map(Row::sold), archive.orders())
-        .filter(order -> order.soldRevision() == 0 || seen.add(order.soldRevision()))
         .map(Sold::booking);
   }
 

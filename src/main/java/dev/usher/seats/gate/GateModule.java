@@ -1,5 +1,6 @@
 package dev.usher.seats.gate;
 
+import dev.usher.seats.RestoreView;
 import dev.usher.seats.ScanView;
 import dev.usher.seats.core.EntryHandlers;
 import dev.usher.seats.core.EntryHandlers.Stage;
@@ -9,9 +10,9 @@ import dev.usher.seats.proto.SeatCommand.CommandCase;
 
 /** Admission. */
 public record GateModule(ScanView view) {
-  public static GateModule declare(SeatCore core, EntryHandlers on) {
+  public static GateModule declare(SeatCore core, EntryHandlers on, RestoreView restores) {
     var view = new ScanTable(core.tables());
-    var redemptions = new RedemptionHandler(core.events(), core.bookings(), core.books());
+    var redemptions = new RedemptionHandler(core.events(), core.bookings(), core.books(), restores);
     var scans =
         new ScanHandler(
             view, core.events(), core.bookings(), core.books(), redemptions, core.ledger());

@@ -1,6 +1,7 @@
 package dev.usher.seats.gate;
 
 import dev.usher.error.ErrorReason;
+import dev.usher.seats.RestoreView;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.ScannedTickets;
 import dev.usher.seats.booking.TicketHolders;
@@ -21,7 +22,8 @@ import dev.usher.seats.proto.TicketRedemption;
 import java.util.List;
 
 /** Admits a ticket, at most once. */
-record RedemptionHandler(EventTable events, BookingTable bookings, Bookkeeper books) {
+record RedemptionHandler(
+    EventTable events, BookingTable bookings, Bookkeeper books, RestoreView restores) {
   SeatResult redeem(long index, long timeMs, RedeemTicket command) {
     var malformed =
         SeatCommandChecks.ids(
@@ -47,7 +49,7 @@ record RedemptionHandler(EventTable events, BookingTable bookings, Bookkeeper bo
       return booking != null && hasLine(booking, command.getSeatId())
           ? SeatResults.refused(
               ErrorReason.TICKET_CANCELLED, ticket, ticket + " is not valid: it was returned.")
-          : SeatResults.refused(SeatResults.notFound(ticket));
+          : unknown(ticket, command);
     }
     return switch (booking.getState()) {
       case STATE_CONFIRMED -> redeemConfirmed(index, timeMs, booking, command);
@@ -62,10 +64,19 @@ record RedemptionHandler(EventTable events, BookingTable bookings, Bookkeeper bo
               ticket,
               ticket + " is not valid: its booking was cancelled.");
       // These never had tickets.
-      case STATE_RELEASED, STATE_REJECTED, STATE_FENCED ->
-          SeatResults.refused(SeatResults.notFound(ticket));
+      case STATE_RELEASED, STATE_REJECTED, STATE_FENCED -> unknown(ticket, command);
       case STATE_UNSPECIFIED, UNRECOGNIZED -> throw BookingTable.missingState(key);
     };
+  }
+
+  /** A code is signed, so if the log lacks its ticket, a restore has lost it. */
+  private SeatResult unknown(String ticket, RedeemTicket command) {
+    return command.getByName() || restores.openedRevision() == 0
+        ? SeatResults.refused(SeatResults.notFound(ticket))
+        : SeatResults.refused(
+            ErrorReason.TICKET_NOT_RESTORED,
+            ticket,
+            ticket + " was issued here, but is not in the backup that was restored.");
   }
 
   static boolean hasLine(BookingRecord booking, String seatId) {

@@ -199,6 +199,19 @@ public final class BlockHandler {
     put(index, withSeats(row.build(), seats));
   }
 
+  /**
+   * Moves seats into a block without a release time. Those that are taken stay so, and are blocked
+   * when they come back.
+   */
+  public void keepOffSale(long index, long timeMs, LiveEvent event, String label, BitSet seats) {
+    var all = event.seats().seatsOfBlock(label);
+    takeOut(index, event, without(seats, all));
+    all.or(seats);
+    var row =
+        BlockRecord.newBuilder().setEventId(event.id()).setLabel(label).setBlockTimeMillis(timeMs);
+    put(index, withSeats(row.build(), all));
+  }
+
   /** In the past while a release is under way. */
   public OptionalLong nextReleaseMs() {
     return releases.nextMs().stream().filter(timeMs -> timeMs != NEVER).findFirst();

@@ -115,6 +115,11 @@ public final class Ledger implements LedgerView {
     return append(index, timeMs, draft.setReceipt(lastReceipt));
   }
 
+  /** The next receipt is the first of this series. */
+  public void startSeries(String series) {
+    lastReceipt = ReceiptNumber.newBuilder().setSeries(series).build();
+  }
+
   @Override
   public long lastNumber() {
     return stored.lastNumber() + open.size();

@@ -7,6 +7,7 @@ import dev.usher.seats.ExchangeView;
 import dev.usher.seats.ImportView;
 import dev.usher.seats.MailView;
 import dev.usher.seats.OrderView;
+import dev.usher.seats.RestoreView;
 import dev.usher.seats.ScanView;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
@@ -312,6 +313,11 @@ final class SeatGroupReader implements SeatGroupView {
   @Override
   public ImportView imports() {
     return modules.imports.view();
+  }
+
+  @Override
+  public RestoreView restores() {
+    return modules.restore;
   }
 
   @Override

@@ -15,6 +15,7 @@ import dev.usher.seats.order.OrderModule;
 import dev.usher.seats.outbox.OutboxModule;
 import dev.usher.seats.promo.PromoModule;
 import dev.usher.seats.refund.RefundModule;
+import dev.usher.seats.restore.RestoreModule;
 import dev.usher.seats.sale.SaleModule;
 import dev.usher.seats.ticket.TicketModule;
 import dev.usher.seats.waitlist.WaitlistModule;
@@ -30,6 +31,7 @@ final class SeatModules {
   final CatalogModule catalog;
   final RefundModule refund;
   final TicketModule ticket;
+  final RestoreModule restore;
   final GateModule gate;
   final ExchangeModule exchange;
   final CounterModule counter;
@@ -51,7 +53,8 @@ final class SeatModules {
         RefundModule.declare(
             core, handlers, holds.companions(), sale.unfinished(), catalog.updates());
     ticket = TicketModule.declare(core, handlers, holds.companions(), outbox.mail());
-    gate = GateModule.declare(core, handlers);
+    restore = RestoreModule.declare(core, handlers, hold, sale);
+    gate = GateModule.declare(core, handlers, restore);
     exchange = ExchangeModule.declare(core, handlers, refund, ticket.transfers());
     counter =
         CounterModule.declare(

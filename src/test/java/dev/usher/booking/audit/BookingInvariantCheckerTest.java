@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.booking.audit.BookingInvariantChecker.AuditInput;
 import dev.usher.booking.audit.BookingInvariantChecker.Difference;
 import dev.usher.booking.audit.BookingInvariantChecker.Promise;
+import dev.usher.payment.PaymentProvider;
 import dev.usher.payment.PaymentProvider.Payment;
 import dev.usher.payment.PaymentProvider.PaymentState;
 import dev.usher.seats.proto.BookingRecord;
@@ -32,7 +33,8 @@ class BookingInvariantCheckerTest {
         Optional.empty(),
         Optional.empty(),
         true,
-        WayToPay.CARD);
+        WayToPay.CARD,
+        PaymentProvider.PaymentLabel.NONE);
   }
 
   private static BookingRecord.Builder booking(String event) {
@@ -178,7 +180,8 @@ class BookingInvariantCheckerTest {
             Optional.empty(),
             Optional.empty(),
             true,
-            WayToPay.CARD);
+            WayToPay.CARD,
+            PaymentProvider.PaymentLabel.NONE);
 
     assertThat(
             differences(
@@ -261,6 +264,7 @@ class BookingInvariantCheckerTest {
         Optional.empty(),
         Optional.empty(),
         true,
-        WayToPay.CARD);
+        WayToPay.CARD,
+        PaymentProvider.PaymentLabel.NONE);
   }
 }

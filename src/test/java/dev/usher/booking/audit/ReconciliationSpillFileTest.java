@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.booking.audit.BookingInvariantChecker.AuditInput;
+import dev.usher.payment.PaymentProvider;
 import dev.usher.payment.PaymentProvider.Payment;
 import dev.usher.payment.PaymentProvider.PaymentState;
 import dev.usher.seats.proto.BookingRecord;
@@ -68,7 +69,8 @@ class ReconciliationSpillFileTest {
         Optional.empty(),
         Optional.empty(),
         true,
-        WayToPay.CARD);
+        WayToPay.CARD,
+        PaymentProvider.PaymentLabel.NONE);
   }
 
   private static BookingRecord booking(String paymentId, String event, String bookingId) {

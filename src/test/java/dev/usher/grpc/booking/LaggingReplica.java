@@ -9,6 +9,7 @@ import dev.usher.seats.ExchangeView;
 import dev.usher.seats.ImportView;
 import dev.usher.seats.MailView;
 import dev.usher.seats.OrderView;
+import dev.usher.seats.RestoreView;
 import dev.usher.seats.ScanView;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
@@ -134,6 +135,11 @@ record LaggingReplica(Replica<SeatGroupView> origin, long knownFrom)
     @Override
     public ImportView imports() {
       return now.imports();
+    }
+
+    @Override
+    public RestoreView restores() {
+      return now.restores();
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.usher.auth.AuthActorMessages;
 import dev.usher.auth.TestPasswordHasher;
 import dev.usher.auth.audit.AuditLog;
 import dev.usher.auth.audit.AuditLogs;
+import dev.usher.backup.SalesClosure;
 import dev.usher.booking.BookingDependencies;
 import dev.usher.booking.BookingSaga;
 import dev.usher.booking.LocalSagaStore;
@@ -18,6 +19,7 @@ import dev.usher.booking.SagaFlow;
 import dev.usher.booking.audit.PaymentReconciliation;
 import dev.usher.booking.recovery.OrphanAuthorizationCleanup;
 import dev.usher.booking.recovery.RecoveryTask;
+import dev.usher.booking.tender.CardTender;
 import dev.usher.chat.ActionExecutor;
 import dev.usher.chat.ChatClient;
 import dev.usher.chat.conversation.DialogueReply;
@@ -38,6 +40,7 @@ import dev.usher.grpc.booking.TicketCodeService;
 import dev.usher.grpc.limit.LimitSettings;
 import dev.usher.grpc.mail.MailGrpcService;
 import dev.usher.grpc.port.ClientPort;
+import dev.usher.grpc.restore.RestoreGrpcService;
 import dev.usher.grpc.service.EdgeServices;
 import dev.usher.grpc.web.WebSettings;
 import dev.usher.mail.AccountMails;
@@ -326,7 +329,8 @@ public final class EdgeFixture implements AutoCloseable {
             payments,
             TIMEOUT,
             Environment.system(() -> Instant.ofEpochMilli(first.time())),
-            ways);
+            ways,
+            CardTender.CopyWait.NONE);
     this.backend = backend;
     var declines = new DeclineLimiter(() -> 0);
     LongSupplier providerClock =
@@ -362,6 +366,8 @@ public final class EdgeFixture implements AutoCloseable {
             webhookPoster,
             new WaitingRooms(directory, theSeats, beacon, Environment.system()),
             Uploads.inThisProcess(),
+            new RestoreGrpcService.RestoreBackend(
+                new SalesClosure(Optional.empty(), theSeats.all(), environment), Optional.empty()),
             WEB,
             new EdgeServices.EdgeRuntime(
                 () -> ready,

@@ -12,8 +12,12 @@ import dev.usher.house.story.Stage.Client;
 import dev.usher.house.world.EventLoop;
 import dev.usher.house.world.SimulatedCluster;
 import dev.usher.house.world.SimulatedProcess;
+import dev.usher.house.world.SimulatedTarget;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -34,15 +38,25 @@ public final class SimulatedStage implements Stage {
     this.operator = new Person(operators.caller(), OptionalInt.empty());
   }
 
+  public interface Script {
+    void play(Stage stage, SimulatedCluster cluster) throws IOException;
+  }
+
   public static void playOrderStory() {
-    var loop = new EventLoop(1);
+    play(1, Optional.empty(), (stage, cluster) -> new OrderStory(stage).play());
+  }
+
+  public static void play(long seed, Optional<SimulatedTarget> target, Script script) {
+    var loop = new EventLoop(seed);
     var people = new SimulatedProcess(loop, "people");
     loop.run(
         people,
         () -> {
-          try (var cluster = new SimulatedCluster(loop)) {
+          try (var cluster = new SimulatedCluster(loop, target)) {
             var faults = new HouseFaults(people, cluster, Set.of(), Set.of());
-            new OrderStory(new SimulatedStage(new SimulatedHouse(people, cluster, faults))).play();
+            script.play(new SimulatedStage(new SimulatedHouse(people, cluster, faults)), cluster);
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
           }
         });
   }

@@ -1,6 +1,9 @@
 package dev.usher.house.world;
 
 import dev.usher.auth.AuthActorMessages.Secret;
+import dev.usher.backup.SalesClosure;
+import dev.usher.backup.copy.ContinuousCopy;
+import dev.usher.backup.copy.EntryQueue;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.environment.trace.CallTracer;
@@ -28,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -47,6 +51,8 @@ public final class HouseNode implements NodeGroups, ActorPlacement {
   private final SimulatedGroup<AccountDirectoryView>.Member directory;
   private final List<SimulatedGroup<SeatGroupView>.Member> seats;
   private final SortedMap<String, SimulatedRegion<?>> regions = new TreeMap<>();
+  private final SalesClosure closure;
+  private final Optional<ContinuousCopy> copy;
   private ActorSystem<Void> system;
   private Consumer<String> paymentListener;
   private PaymentWebhookHandler providerEvents;
@@ -62,7 +68,30 @@ public final class HouseNode implements NodeGroups, ActorPlacement {
         cluster.seats().stream()
             .map(group -> group.join(id(), process, this::isConnected))
             .toList();
+    this.closure = new SalesClosure(cluster.marker(), seats(), process);
+    this.copy = cluster.target().map(this::copyTo);
     process.virtualThreads().execute(this::start);
+  }
+
+  private ContinuousCopy copyTo(SimulatedTarget target) {
+    var queue = new EntryQueue(process::monotonicMillis);
+    directory.copyTo(queue);
+    seats.forEach(group -> group.copyTo(queue));
+    var groups = Stream.<Replica<?>>concat(seats.stream(), Stream.of(directory)).toList();
+    return target.copyOf(
+        new ContinuousCopy.Original(
+            settings.clusterName(), id(), cluster::history, groups, queue, List.of()),
+        process);
+  }
+
+  @Override
+  public SalesClosure closure() {
+    return closure;
+  }
+
+  @Override
+  public Optional<ContinuousCopy> copy() {
+    return copy;
   }
 
   private void start() {

@@ -3,6 +3,8 @@ package dev.usher.house.world;
 import dev.usher.auth.TestPasswordHasher;
 import dev.usher.auth.audit.AuditLog.AuditRecord;
 import dev.usher.auth.audit.AuditSink;
+import dev.usher.backup.RestoreMarker;
+import dev.usher.backup.SavedSnapshot;
 import dev.usher.chat.Languages;
 import dev.usher.directory.AccountDirectoryState;
 import dev.usher.directory.AccountDirectoryView;
@@ -11,6 +13,7 @@ import dev.usher.node.NodeSettings;
 import dev.usher.node.Surroundings;
 import dev.usher.payment.sandbox.SimulatedSandbox;
 import dev.usher.raft.GroupId;
+import dev.usher.raft.HistoryId;
 import dev.usher.raft.LogEntry;
 import dev.usher.raft.NodeId;
 import dev.usher.seats.SeatGroupView;
@@ -20,6 +23,7 @@ import dev.usher.upload.Uploads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
@@ -64,10 +69,18 @@ public final class SimulatedCluster implements AutoCloseable {
   private final AuditMemory audit = new AuditMemory();
   private final SortedMap<NodeId, HouseNode> nodes = new TreeMap<>();
   private final List<FileChannel> scratchFiles = new ArrayList<>();
+  private final Optional<SimulatedTarget> target;
+  private Optional<RestoreMarker> marker = Optional.empty();
+  private int restores;
   private int crashes;
 
   /** Call it in the loop. */
   public SimulatedCluster(EventLoop loop) {
+    this(loop, Optional.empty());
+  }
+
+  public SimulatedCluster(EventLoop loop, Optional<SimulatedTarget> target) {
+    this.target = target;
     this.loop = loop;
     this.network = new SimulatedProcess(loop, "network");
     int size = SimulatedSettings.NODES.size();
@@ -103,6 +116,29 @@ public final class SimulatedCluster implements AutoCloseable {
               crashes++;
               network.after(loop.between(MIN_RESTART, MAX_RESTART), () -> start(settings));
             });
+  }
+
+  /** All nodes are lost with their disks. New ones start closed, from the backup. */
+  public void restore(Path backup) throws IOException {
+    nodes().forEach(node -> node.process().crash());
+    var saved = SavedSnapshot.readAll(backup);
+    for (int i = 0; i < saved.size(); i++) {
+      groups().get(i).restore(saved.get(i));
+    }
+    marker = Optional.of(RestoreMarker.of(saved, loop.millis()));
+    restores++;
+  }
+
+  public HistoryId history() {
+    return new HistoryId(new UUID(0, restores).toString());
+  }
+
+  Optional<RestoreMarker> marker() {
+    return marker;
+  }
+
+  Optional<SimulatedTarget> target() {
+    return target;
   }
 
   private FileChannel scratchFile() throws IOException {

@@ -1,5 +1,7 @@
 package dev.usher.house.world;
 
+import dev.usher.backup.SavedSnapshot;
+import dev.usher.backup.copy.EntryQueue;
 import dev.usher.raft.Bytes;
 import dev.usher.raft.GroupId;
 import dev.usher.raft.LogEntry;
@@ -10,9 +12,11 @@ import dev.usher.replica.Proposal;
 import dev.usher.replica.ProposalOutcome;
 import dev.usher.replica.Replica;
 import dev.usher.replica.statemachine.EnvelopeCodec;
+import dev.usher.replica.statemachine.SnapshotContent;
 import dev.usher.replica.statemachine.StateMachine;
 import dev.usher.replica.statemachine.StateMachineHost;
 import dev.usher.seats.state.SeatGroupState;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -76,6 +80,18 @@ public final class SimulatedGroup<V> {
     members.put(node, member);
     member.catchUpSoon();
     return member;
+  }
+
+  /** The group of a new cluster, from a backup of this one. The old nodes have crashed. */
+  void restore(SavedSnapshot saved) throws IOException {
+    var pieces = new ArrayList<Bytes>();
+    try (var content = saved.open()) {
+      SnapshotContent.readPieces(content).forEachRemaining(pieces::add);
+    }
+    members.keySet().forEach(node -> snapshots.put(node, pieces));
+    log.subList((int) saved.meta().lastIndex(), log.size()).clear();
+    outcomes.subList(log.size(), outcomes.size()).clear();
+    append(EnvelopeCodec.TIME_ADVANCE);
   }
 
   Optional<NodeId> leader() {
@@ -176,6 +192,10 @@ public final class SimulatedGroup<V> {
         host.restore(snapshots.get(node).iterator());
         loop.story().count("fault: start from a snapshot");
       }
+    }
+
+    void copyTo(EntryQueue queue) {
+      queue.follow(id, host);
     }
 
     void takeSnapshot() {

@@ -251,7 +251,8 @@ class StripeAuthorizationsTest {
   @Test
   void aRepetitionWithoutTheLabelGetsTheSamePayment() throws Exception {
     var card = fixture.nobodysMethod();
-    var first = authorize(request("ann", card, CardUse.ONCE, new PaymentLabel("7KQ2-M9XD", "")));
+    var first =
+        authorize(request("ann", card, CardUse.ONCE, new PaymentLabel("7KQ2-M9XD", "", "")));
 
     assertThat(authorize(request("ann", card, CardUse.ONCE))).isEqualTo(first);
     assertThat(atStripe(first).getDescription())

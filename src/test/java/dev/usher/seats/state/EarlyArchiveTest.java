@@ -19,6 +19,7 @@ import dev.usher.ticket.BookingName;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -170,7 +171,10 @@ class EarlyArchiveTest {
     group.advanceTime(Duration.ZERO);
 
     assertThat(group.view().tableSizes()).containsEntry("archived_bookings", 4);
-    assertThat(closed).hasSize(2).hasSameElementsAs(group.view().bookingsAfter("", "", 9));
+    var seen = new HashSet<String>();
+    assertThat(closed.filter(order -> seen.add(order.getBookingId())))
+        .hasSize(2)
+        .hasSameElementsAs(group.view().bookingsAfter("", "", 9));
   }
 
   @Test

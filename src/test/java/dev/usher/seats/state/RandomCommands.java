@@ -149,6 +149,7 @@ final class RandomCommands {
           choose
               .seats(seat -> !seat.block().isEmpty())
               .map(seats -> TestSeats.unblock("", TestSeats.named(seats)));
+      case RESTORE -> choose.seats(seat -> true).map(this::restoreStep);
       case SET_PROMO_CODE -> always(setPromoCode());
       case DELETE_PROMO_CODE ->
           always(TestPromoCodes.delete(choose.any(CODES))).filter(c -> choose.oneIn(3));
@@ -927,6 +928,21 @@ final class RandomCommands {
                   .setRun(random.nextInt(2))
                   .setStep(random.nextInt(3))
                   .setLedgerNumber(random.nextInt(5)));
+    }
+    return command;
+  }
+
+  private SeatCommand.Builder restoreStep(String[] seats) {
+    var command = SeatCommand.newBuilder();
+    var step = command.getRestoreBuilder();
+    switch (random.nextInt(4)) {
+      case 0 -> step.getBlockBuilder().setEventId(EVENT).addAllSeatIds(List.of(seats));
+      case 1 -> step.getRecordBuilder().setPaymentId("pi_lost").setAmountMinor(100);
+      case 2 -> step.getResolveBuilder().setPaymentId("pi_lost").setKept(choose.oneIn(2));
+      default ->
+          step.getOpenBuilder()
+              .setRestoredRevision(choose.oneIn(2) ? 0 : view.revision())
+              .setReceiptSeries("AR" + view.revision());
     }
     return command;
   }

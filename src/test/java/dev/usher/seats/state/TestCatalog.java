@@ -10,7 +10,7 @@ import dev.usher.seats.proto.SeatCommand;
 import java.util.List;
 
 /** Commands that change and delete events and venues. */
-final class TestCatalog {
+public final class TestCatalog {
   private TestCatalog() {}
 
   static SeatCommand.Builder update(EventRecord.Builder values, String... fields) {
@@ -47,7 +47,7 @@ final class TestCatalog {
     return command;
   }
 
-  static SeatCommand.Builder venue(String venueId) {
+  public static SeatCommand.Builder venue(String venueId) {
     var command = SeatCommand.newBuilder();
     command.getCreateVenueBuilder().setVenueId(venueId).setPlan(SeatGroupStateFixture.plan());
     return command;

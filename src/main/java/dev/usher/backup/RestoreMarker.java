@@ -1,0 +1,58 @@
+package dev.usher.backup;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.usher.raft.GroupId;
+import dev.usher.raft.log.FileDisk;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The file in a data directory that keeps a restored node closed. It is not in the log, so that the
+ * backups of all releases can have it. Times are in milliseconds since 1970.
+ *
+ * @param revisions the last entry of each group in the backup
+ * @param oldestMs log time of the earliest of these entries
+ * @param newestMs and of the latest
+ * @param restoredMs when the directory was created
+ */
+public record RestoreMarker(
+    Map<String, Long> revisions, long oldestMs, long newestMs, long restoredMs) {
+  private static final String FILE = "closed.json";
+
+  public static RestoreMarker of(Collection<SavedSnapshot> groups, long nowMs) {
+    var revisions = new TreeMap<String, Long>();
+    groups.forEach(saved -> revisions.put(saved.group().value(), saved.meta().lastIndex()));
+    var times = groups.stream().mapToLong(saved -> saved.meta().lastTimeMs()).summaryStatistics();
+    return new RestoreMarker(revisions, times.getMin(), times.getMax(), nowMs);
+  }
+
+  public static Path fileIn(Path dataDir) {
+    return dataDir.resolve(FILE);
+  }
+
+  public static Optional<RestoreMarker> read(Path dataDir) {
+    var file = fileIn(dataDir);
+    try {
+      return Files.notExists(file)
+          ? Optional.empty()
+          : Optional.of(new ObjectMapper().readValue(file.toFile(), RestoreMarker.class));
+    } catch (IOException e) {
+      throw new UncheckedIOException(
+          "cannot read " + file + "; check its owner, or restore again", e);
+    }
+  }
+
+  void write(Path dataDir) throws IOException {
+    new FileDisk().writeAtomically(fileIn(dataDir), new ObjectMapper().writeValueAsBytes(this));
+  }
+
+  public long revisionOf(GroupId group) {
+    return revisions.getOrDefault(group.value(), 0L);
+  }
+}

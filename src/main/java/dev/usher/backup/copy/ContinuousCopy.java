@@ -1,0 +1,254 @@
+package dev.usher.backup.copy;
+
+import dev.usher.environment.BackgroundLoop;
+import dev.usher.environment.Backoff;
+import dev.usher.environment.Environment;
+import dev.usher.environment.Waiting;
+import dev.usher.raft.Bytes;
+import dev.usher.raft.HistoryId;
+import dev.usher.raft.NodeId;
+import dev.usher.replica.GroupUnavailableException;
+import dev.usher.replica.Proposal;
+import dev.usher.replica.Replica;
+import dev.usher.replica.statemachine.StateExport;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps a copy of this node's replicas at a target. It begins a {@link Generation} at its start,
+ * daily, and after entries were dropped. Each is read back from the target, and only then are old
+ * ones deleted. A target that fails stops no sale. Safe for any thread.
+ */
+public final class ContinuousCopy implements AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(ContinuousCopy.class);
+
+  private static final Duration GENERATION_TIME = Duration.ofDays(1);
+  private static final Duration RETENTION = Duration.ofDays(30);
+  private static final Duration MAX_ENTRY_WAIT = Duration.ofMinutes(1);
+
+  /** For storing a base and reading it back. */
+  private static final Duration MAX_CHECK_TIME = Duration.ofHours(1);
+
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+  private static final Duration GROUP_TIMEOUT = Duration.ofSeconds(30);
+  private static final Backoff BASE_RETRY =
+      new Backoff(Duration.ofSeconds(2), Duration.ofMinutes(5));
+
+  /** Each attempt stores a base and deletes nothing, so they soon become rare. */
+  private static final Backoff CHECK_RETRY = new Backoff(Duration.ofMinutes(15), GENERATION_TIME);
+
+  /** Runs {@link CopyReader#check}, outside the node's heap. */
+  public interface ReadBack {
+    void check(Generation generation) throws IOException;
+  }
+
+  /**
+   * What is copied.
+   *
+   * @param groups the queue follows each of them
+   * @param files and directories, which each base holds
+   */
+  public record Original(
+      String cluster,
+      NodeId node,
+      Supplier<HistoryId> history,
+      List<Replica<?>> groups,
+      EntryQueue queue,
+      List<Path> files) {}
+
+  private final Original original;
+  private final EntryQueue queue;
+  private final CopyStore store;
+  private final ReadBack readBack;
+  private final Environment environment;
+  private final EntryShipper shipper;
+  private final BackgroundLoop loop;
+
+  // On the monotonic clock.
+  private volatile long hadBaseMs = Long.MAX_VALUE;
+  private volatile long checkDeadlineMs = Long.MAX_VALUE;
+  private long nextGenerationMs;
+
+  private volatile @Nullable Instant checked;
+  private volatile String baseFailure = "";
+  private volatile String checkFailure = "";
+  private volatile List<String> missingFiles = List.of();
+  private int failedBases;
+  private int failedChecks;
+
+  public ContinuousCopy(
+      Original original, CopyStore store, ReadBack readBack, Environment environment) {
+    this.original = original;
+    this.queue = original.queue();
+    this.store = store;
+    this.readBack = readBack;
+    this.environment = environment;
+    this.shipper = new EntryShipper(store, queue, original.groups(), environment);
+    this.loop = new BackgroundLoop(environment, "copy-base");
+  }
+
+  public void start() {
+    hadBaseMs = environment.monotonicMillis();
+    checkDeadlineMs = hadBaseMs + MAX_CHECK_TIME.toMillis();
+    shipper.start();
+    loop.start(this::step);
+  }
+
+  /**
+   * Completes when all that is committed now is at the target, but after two seconds at most, and
+   * at once while the copy does not work. Never fails.
+   */
+  public CompletionStage<?> catchUp() {
+    return queue.hasBase() && shipper.keepsUp()
+        ? shipper.sendNow()
+        : CompletableFuture.completedStage(false);
+  }
+
+  /**
+   * When this run of the node last read its copy back with the right digests. Until then the copy
+   * is not proved.
+   */
+  public Optional<Instant> checked() {
+    return Optional.ofNullable(checked);
+  }
+
+  /**
+   * What the operator has to mend. Empty also while the first generation is under way; see {@link
+   * #checked}.
+   */
+  public Optional<String> problem() {
+    long nowMs = environment.monotonicMillis();
+    var cause = shipper.failure().isEmpty() ? baseFailure : shipper.failure();
+    if (queue.longestWait().compareTo(MAX_ENTRY_WAIT) > 0
+        || (!queue.hasBase()
+            && !cause.isEmpty()
+            && hadBaseMs < nowMs - MAX_ENTRY_WAIT.toMillis())) {
+      return Optional.of(
+          "changes do not reach the target: " + (cause.isEmpty() ? "it does not answer" : cause));
+    }
+    if (!checkFailure.isEmpty()) {
+      return Optional.of(checkFailure);
+    }
+    if (nowMs > checkDeadlineMs) {
+      return Optional.of("the daily check is overdue" + (cause.isEmpty() ? "" : ": " + cause));
+    }
+    return missingFiles.stream().findFirst().map(why -> "a file is not copied: " + why);
+  }
+
+  /** When a cluster from before a restore last wrote to the target; 0 if none did. Blocks. */
+  public long lastWriteMsOfOthers() throws IOException {
+    return store.lastWriteMsOfOthers(original.history().get().value());
+  }
+
+  private Duration step() {
+    long nowMs = environment.monotonicMillis();
+    boolean hasBase = queue.hasBase();
+    if (hasBase) {
+      hadBaseMs = nowMs;
+    }
+    var history = original.history().get();
+    if ((hasBase && nowMs < nextGenerationMs)
+        || !history.isKnown()
+        || !shipper.failure().isEmpty()) {
+      return POLL_INTERVAL;
+    }
+    var generation = Generation.create(history.value(), original.node().value(), environment);
+    try {
+      storeBase(generation);
+    } catch (IOException | RuntimeException e) {
+      baseFailure = CopyStore.describe(e);
+      log.warn("copy={} base=failed cause={}", generation, baseFailure);
+      return BASE_RETRY.after(++failedBases);
+    }
+    baseFailure = "";
+    failedBases = 0;
+    checkFailure = checkAndPrune(generation);
+    failedChecks = checkFailure.isEmpty() ? 0 : failedChecks + 1;
+    nextGenerationMs =
+        nowMs + (failedChecks == 0 ? GENERATION_TIME : CHECK_RETRY.after(failedChecks)).toMillis();
+    log.info("copy={} check={}", generation, checkFailure.isEmpty() ? "passed" : checkFailure);
+    return POLL_INTERVAL;
+  }
+
+  private void storeBase(Generation generation) throws IOException {
+    // A starting node applies its old log again, which must not be copied: it has erased addresses.
+    original.groups().forEach(group -> Waiting.await(group.read(view -> true, GROUP_TIMEOUT)));
+    queue.begin(generation);
+    var states = original.groups().stream().map(this::export).toList();
+    int logObjects = awaitEntries(generation);
+    var base = new BaseWriter(store, generation, original.cluster());
+    try {
+      for (var state : states) {
+        base.add(state);
+      }
+    } catch (IOException | RuntimeException e) {
+      // Otherwise the attempts would fill the target.
+      store.deleteBase(generation);
+      throw e;
+    }
+    missingFiles = original.files().stream().flatMap(path -> base.addFiles(path).stream()).toList();
+    base.finish(logObjects);
+    queue.baseIsStored(generation);
+  }
+
+  private StateExport export(Replica<?> group) {
+    Supplier<Optional<StateExport>> read =
+        () ->
+            Waiting.await(
+                group.read(view -> queue.export(group.group(), original.node()), GROUP_TIMEOUT));
+    return read.get()
+        .or(
+            () -> {
+              Waiting.await(group.propose(Proposal.idempotent(Bytes.EMPTY), GROUP_TIMEOUT));
+              return read.get();
+            })
+        .orElseThrow(() -> new GroupUnavailableException(group.group()));
+  }
+
+  /** Returns the number of the object that completes what is queued now. */
+  private int awaitEntries(Generation generation) throws IOException {
+    long position = queue.position();
+    while (queue.isCurrent(generation) && shipper.failure().isEmpty() && !loop.isClosed()) {
+      Waiting.await(shipper.sendNow());
+      var last = shipper.shipped().filter(object -> object.end() >= position);
+      if (last.isPresent()) {
+        return last.get().number();
+      }
+    }
+    throw new IOException("the entries of the base were not stored");
+  }
+
+  /** Returns what went wrong; empty if nothing did. */
+  private String checkAndPrune(Generation generation) {
+    try {
+      readBack.check(generation);
+    } catch (IOException | RuntimeException e) {
+      return "reading it back failed: " + CopyStore.describe(e);
+    }
+    checked = environment.instant();
+    checkDeadlineMs =
+        environment.monotonicMillis() + GENERATION_TIME.plus(MAX_CHECK_TIME).toMillis();
+    try {
+      store.deleteBefore(generation.began().minus(RETENTION), generation.history());
+      return "";
+    } catch (IOException | RuntimeException e) {
+      return "old generations cannot be deleted: " + CopyStore.describe(e);
+    }
+  }
+
+  @Override
+  public void close() {
+    shipper.close();
+    loop.close();
+  }
+}

@@ -1,0 +1,216 @@
+package dev.usher.backup.copy;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.usher.backup.proto.CopyBatch;
+import dev.usher.environment.Environment;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import javax.crypto.AEADBadTagException;
+import javax.crypto.Cipher;
+import javax.crypto.spec.GCMParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
+
+/**
+ * The generations at a target. Each object is encrypted with AES-GCM, with its name as associated
+ * data, so one that was changed or renamed does not open. Its calls block. Safe for any thread.
+ */
+public final class CopyStore {
+  /** The target has answered, but the object is missing or not the one that was written. */
+  static final class DamagedCopyException extends IOException {
+    private static final long serialVersionUID = 1;
+
+    DamagedCopyException(String message) {
+      super(message);
+    }
+  }
+
+  private static final byte FORMAT = 1;
+  private static final int NONCE_BYTES = 12;
+  private static final int HEADER_BYTES = 1 + NONCE_BYTES;
+  private static final int TAG_BYTES = 16;
+  private static final Pattern HISTORY = Pattern.compile("[0-9a-f-]{36}");
+
+  private final ObjectStore objects;
+  private final SecretKeySpec key;
+  private final SecureRandom random;
+
+  public CopyStore(RecoverySheet sheet) {
+    this(
+        sheet.isDirectory() ? new DirectoryStore(Path.of(sheet.target())) : new BucketStore(sheet),
+        sheet.key(),
+        Environment.system().random());
+  }
+
+  /**
+   * @param key as in {@link RecoverySheet}
+   */
+  public CopyStore(ObjectStore objects, String key, SecureRandom random) {
+    this.objects = objects;
+    this.key = new SecretKeySpec(HexFormat.of().parseHex(key), "AES");
+    this.random = random;
+  }
+
+  /** Writes, reads, lists and deletes an object. */
+  public void probe() throws IOException {
+    var name = "probe-" + HexFormat.of().toHexDigits(random.nextLong());
+    try {
+      put(name, new byte[1]);
+      get(name);
+      objects.list("");
+      objects.delete(name);
+    } catch (AccessDeniedException e) {
+      throw new IOException(describe(e), e);
+    }
+  }
+
+  /** For the operator. */
+  public static String describe(Exception failure) {
+    return switch (failure) {
+      case AccessDeniedException denied -> "no permission for " + denied.getFile();
+      case NoSuchFileException missing -> "there is no " + missing.getFile();
+      case ConnectException refused -> "no connection";
+      case RuntimeException wrapper when wrapper.getCause() instanceof Exception cause ->
+          describe(cause);
+      default -> Objects.requireNonNullElse(failure.getMessage(), failure.toString());
+    };
+  }
+
+  void put(String name, byte[] content) throws IOException {
+    var header = new byte[HEADER_BYTES];
+    random.nextBytes(header);
+    header[0] = FORMAT;
+    var sealed = Arrays.copyOf(header, HEADER_BYTES + content.length + TAG_BYTES);
+    try {
+      cipher(Cipher.ENCRYPT_MODE, name, header)
+          .doFinal(content, 0, content.length, sealed, HEADER_BYTES);
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("every JDK has AES-GCM", e);
+    }
+    objects.put(name, sealed);
+  }
+
+  byte[] get(String name) throws IOException {
+    return find(name).orElseThrow(() -> new DamagedCopyException(name + " is missing"));
+  }
+
+  Optional<byte[]> find(String name) throws IOException {
+    var sealed = objects.get(name).orElse(null);
+    if (sealed == null) {
+      return Optional.empty();
+    }
+    if (sealed.length < HEADER_BYTES + TAG_BYTES || sealed[0] != FORMAT) {
+      throw new DamagedCopyException(name + " is damaged, or a newer release wrote it");
+    }
+    try {
+      return Optional.of(
+          cipher(Cipher.DECRYPT_MODE, name, sealed)
+              .doFinal(sealed, HEADER_BYTES, sealed.length - HEADER_BYTES));
+    } catch (AEADBadTagException e) {
+      throw new DamagedCopyException(name + " is damaged, or has the key of another sheet");
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("every JDK has AES-GCM", e);
+    }
+  }
+
+  private Cipher cipher(int mode, String name, byte[] header) throws GeneralSecurityException {
+    var cipher = Cipher.getInstance("AES/GCM/NoPadding");
+    cipher.init(mode, key, new GCMParameterSpec(TAG_BYTES * Byte.SIZE, header, 1, NONCE_BYTES));
+    cipher.updateAAD(name.getBytes(UTF_8));
+    return cipher;
+  }
+
+  /** Of all histories and nodes, oldest first. Needs no key. */
+  public List<Generation> generations() throws IOException {
+    var found = new ArrayList<Generation>();
+    for (var history : objects.list("").stream().filter(HISTORY.asMatchPredicate()).toList()) {
+      for (var node : objects.list(history + "/")) {
+        var folder = history + "/" + node + "/";
+        objects.list(folder).forEach(id -> Generation.parse(folder + id).ifPresent(found::add));
+      }
+    }
+    found.sort(Comparator.comparing(Generation::id));
+    return found;
+  }
+
+  /** One for each cluster that has written here, and a new one after each restore. Oldest first. */
+  public List<String> histories() throws IOException {
+    return generations().stream().map(Generation::history).distinct().toList();
+  }
+
+  /** 0 if it has none. */
+  int lastLogNumber(Generation generation) throws IOException {
+    return objects.list(generation + "/log/").stream()
+        .filter(name -> name.matches("\\d{1,9}"))
+        .mapToInt(Integer::parseInt)
+        .max()
+        .orElse(0);
+  }
+
+  CopyBatch batch(Generation generation, int number) throws IOException {
+    return CopyBatch.parseFrom(get(generation.log(number)));
+  }
+
+  /**
+   * When a node of another history last wrote entries with this key, by its clock; 0 if none did.
+   */
+  long lastWriteMsOfOthers(String ownHistory) throws IOException {
+    var seen = new HashSet<List<String>>();
+    long lastMs = 0;
+    for (var each : generations().reversed()) {
+      if (!each.history().equals(ownHistory)
+          && seen.add(List.of(each.history(), each.node()))
+          && hasOurKey(each)) {
+        lastMs = Math.max(lastMs, batch(each, lastLogNumber(each)).getTimeMillis());
+      }
+    }
+    return lastMs;
+  }
+
+  /**
+   * Also deletes the generations of earlier histories, since they have personal data. Those with
+   * another key stay.
+   */
+  void deleteBefore(Instant time, String ownHistory) throws IOException {
+    for (var each : generations()) {
+      if (each.began().isBefore(time) && (each.history().equals(ownHistory) || hasOurKey(each))) {
+        deleteBase(each);
+        // The first object shows whose the rest is, should this be interrupted.
+        for (var name :
+            objects.list(each + "/log/").stream().sorted(Comparator.reverseOrder()).toList()) {
+          objects.delete(each + "/log/" + name);
+        }
+      }
+    }
+  }
+
+  void deleteBase(Generation generation) throws IOException {
+    objects.delete(generation.head());
+    for (var name : objects.list(generation + "/base/")) {
+      objects.delete(generation + "/base/" + name);
+    }
+  }
+
+  private boolean hasOurKey(Generation generation) throws IOException {
+    try {
+      return find(generation.log(1)).isPresent();
+    } catch (DamagedCopyException otherKey) {
+      return false;
+    }
+  }
+}

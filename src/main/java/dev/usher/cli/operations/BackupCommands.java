@@ -1,0 +1,294 @@
+package dev.usher.cli.operations;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.protobuf.util.Timestamps;
+import dev.usher.backup.copy.CopyReader;
+import dev.usher.backup.copy.CopyStore;
+import dev.usher.backup.copy.Generation;
+import dev.usher.backup.copy.RecoverySheet;
+import dev.usher.cli.command.CliContext;
+import dev.usher.cli.command.CliException;
+import dev.usher.cli.command.CommandGroup;
+import dev.usher.cli.command.CommonOptions;
+import dev.usher.cli.command.ExitCode;
+import dev.usher.cli.term.Table;
+import dev.usher.cli.term.Times;
+import dev.usher.environment.Environment;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.ZoneId;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code usher backup …}: the continuous copy. These commands need no cluster. */
+public final class BackupCommands {
+  private BackupCommands() {}
+
+  public static CommandGroup group(CliContext cli) {
+    return CommandGroup.of(
+        "backup",
+        "Set up, check and fetch the continuous copy.",
+        new Init(cli),
+        new Check(cli),
+        new Fetch(cli));
+  }
+
+  abstract static class SheetCommand implements Callable<Integer> {
+    @Mixin final CommonOptions common = new CommonOptions();
+
+    @Option(
+        names = "--sheet",
+        paramLabel = "FILE",
+        required = true,
+        description = "The recovery sheet.",
+        order = 1)
+    Path sheet = Path.of("");
+
+    final CliContext cli;
+
+    SheetCommand(CliContext cli) {
+      this.cli = cli;
+    }
+
+    abstract int run() throws IOException;
+
+    @Override
+    public Integer call() {
+      try {
+        return run();
+      } catch (FileAlreadyExistsException e) {
+        throw CliException.usage(e.getFile() + " already exists; choose another name");
+      } catch (IllegalArgumentException e) {
+        throw CliException.usage(String.valueOf(e.getMessage()));
+      } catch (IOException | UncheckedIOException e) {
+        throw new CliException(ExitCode.FAILED, CopyStore.describe(e));
+      }
+    }
+
+    void print(Map<String, ?> json, String text) {
+      cli.terminal()
+          .out()
+          .println(
+              common.json()
+                  ? new ObjectMapper().valueToTree(new TreeMap<>(json)).toPrettyString()
+                  : text);
+    }
+
+    /** One for each history, oldest first. */
+    static List<Generation> newestOfEach(CopyStore store) throws IOException {
+      var newest = new LinkedHashMap<String, Generation>();
+      store.generations().forEach(each -> newest.putLast(each.history(), each));
+      if (newest.isEmpty()) {
+        throw new IOException("the target has no copy; compare the line 'Target:' with the paper");
+      }
+      return List.copyOf(newest.values());
+    }
+
+    static void writePrivate(Path file, byte[] content) throws IOException {
+      Files.write(
+          Files.createFile(
+              file,
+              PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))),
+          content);
+    }
+  }
+
+  @Command(
+      name = "init",
+      header = "Try a target, and write a recovery sheet with a new key.",
+      description = {
+        "",
+        "For nodes that are set up by hand. A bucket's credentials are read from"
+            + " $AWS_ACCESS_KEY_ID, $AWS_SECRET_ACCESS_KEY and $AWS_REGION."
+      },
+      footer = {
+        "",
+        "Example:",
+        "  usher backup init https://s3.example.org/tickets --sheet sheet.txt"
+      })
+  static final class Init extends SheetCommand {
+    @Parameters(
+        paramLabel = "TARGET",
+        description = "https://HOST/BUCKET[/FOLDER], or a directory on another machine's disk.")
+    String target = "";
+
+    Init(CliContext cli) {
+      super(cli);
+    }
+
+    @Override
+    int run() throws IOException {
+      var variables = cli.environment();
+      var created =
+          RecoverySheet.create(
+              target,
+              variables.getOrDefault("AWS_REGION", ""),
+              variables.getOrDefault("AWS_ACCESS_KEY_ID", ""),
+              variables.getOrDefault("AWS_SECRET_ACCESS_KEY", ""));
+      var store = new CopyStore(created);
+      store.probe();
+      if (!store.histories().isEmpty()) {
+        throw CliException.usage(target + " has a copy already; use its sheet, or another folder");
+      }
+      writePrivate(sheet, created.text().getBytes(UTF_8));
+      print(
+          Map.of("sheet", sheet.toString()),
+          "Wrote "
+              + sheet
+              + ".\n→ Print it, and name it as usher.backup.sheet-file on every node.");
+      return ExitCode.OK;
+    }
+  }
+
+  @Command(
+      name = "check",
+      header = "Prove that the copy can be restored with this sheet.",
+      description = {
+        "",
+        "Restores the newest copy into a temporary directory, and compares its digests with those"
+            + " of the node. Exit code 1: it cannot be restored."
+      },
+      footer = {"", "Example:", "  usher backup check --sheet sheet.txt"})
+  static final class Check extends SheetCommand {
+    Check(CliContext cli) {
+      super(cli);
+    }
+
+    @Override
+    int run() throws IOException {
+      var store = new CopyStore(RecoverySheet.read(sheet));
+      var reader =
+          new CopyReader(
+              store,
+              Environment.system().virtualThreads(),
+              Path.of(System.getProperty("java.io.tmpdir")));
+      var generation = reader.newest(newestOfEach(store).getLast().history());
+      var time = reader.check(generation);
+      print(
+          Map.of("generation", generation.toString(), "time", time.toString()),
+          "The copy can be restored. Its last change is from " + Times.exact(time) + ".");
+      return ExitCode.OK;
+    }
+  }
+
+  @Command(
+      name = "fetch",
+      header = "Make a backup for `usher snapshot restore` from the copy.",
+      description = {
+        "",
+        "Exit code 3: the backup was made, but the copy is damaged and may have had later changes."
+      },
+      footer = {
+        "",
+        "Examples:",
+        "  usher backup fetch latest.usnap --sheet sheet.txt",
+        "  usher backup fetch before.usnap --sheet sheet.txt --until '2027-03-12 14:05'"
+      })
+  static final class Fetch extends SheetCommand {
+    @Parameters(paramLabel = "BACKUP", description = "Directory to create.")
+    Path backup = Path.of("");
+
+    @Option(
+        names = "--until",
+        paramLabel = "TIME",
+        description = "Leave out later changes. In this computer's time zone, unless it names one.",
+        order = 2)
+    Optional<String> until = Optional.empty();
+
+    @Option(
+        names = "--history",
+        paramLabel = "ID",
+        description = "Which cluster's copy, if the target has several. Each restore begins one.",
+        order = 3)
+    Optional<String> history = Optional.empty();
+
+    @Option(
+        names = "--files",
+        paramLabel = "DIR",
+        description = "Also write the node's configuration and secrets below this directory.",
+        order = 4)
+    Optional<Path> files = Optional.empty();
+
+    Fetch(CliContext cli) {
+      super(cli);
+    }
+
+    @Override
+    int run() throws IOException {
+      long untilMs =
+          until
+              .map(text -> Timestamps.toMillis(Times.parse(text, ZoneId.systemDefault())))
+              .orElse(Long.MAX_VALUE);
+      if (Files.exists(backup)) {
+        throw new FileAlreadyExistsException(backup.toString());
+      }
+      var store = new CopyStore(RecoverySheet.read(sheet));
+      var fetched =
+          new CopyReader(
+                  store,
+                  Environment.system().virtualThreads(),
+                  Objects.requireNonNull(backup.toAbsolutePath().getParent()))
+              .fetch(chooseHistory(newestOfEach(store)), untilMs, backup);
+      if (files.isPresent()) {
+        writeFiles(fetched, files.get());
+      }
+      fetched
+          .damage()
+          .forEach(
+              fault ->
+                  cli.terminal().err().println("DAMAGED, so later changes may be lost: " + fault));
+      print(
+          Map.of(
+              "backup",
+              backup.toString(),
+              "time",
+              fetched.time().toString(),
+              "damage",
+              fetched.damage()),
+          "Saved " + backup + ". Its last change is from " + Times.exact(fetched.time()) + ".");
+      return fetched.damage().isEmpty() ? ExitCode.OK : ExitCode.REFUSED;
+    }
+
+    private String chooseHistory(List<Generation> newest) {
+      var ids = newest.stream().map(Generation::history).toList();
+      if (history.isEmpty() && ids.size() == 1) {
+        return ids.getFirst();
+      }
+      var table = Table.of("HISTORY", "LAST BASE");
+      newest.forEach(each -> table.row(each.history(), Times.exact(each.began())));
+      var typed =
+          history.or(
+              () -> cli.terminal().ask(table.render() + "Which history? Type its beginning: "));
+      var matching = ids.stream().filter(id -> typed.filter(id::startsWith).isPresent()).toList();
+      if (matching.size() != 1) {
+        throw CliException.usage(
+            "name one of these with --history, usually the last:\n" + table.render());
+      }
+      return matching.getFirst();
+    }
+
+    private static void writeFiles(CopyReader.Fetched fetched, Path directory) throws IOException {
+      for (var entry : fetched.files().entrySet()) {
+        var file =
+            Path.of(directory.toString(), Path.of("/", entry.getKey()).normalize().toString());
+        Files.createDirectories(Objects.requireNonNull(file.getParent()));
+        writePrivate(file, entry.getValue().toByteArray());
+      }
+    }
+  }
+}

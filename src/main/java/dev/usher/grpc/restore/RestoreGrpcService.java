@@ -1,0 +1,228 @@
+package dev.usher.grpc.restore;
+
+import static dev.usher.environment.Waiting.await;
+
+import com.google.protobuf.Empty;
+import com.google.protobuf.util.Timestamps;
+import dev.usher.api.restore.v1.GetLostPaymentRequest;
+import dev.usher.api.restore.v1.ListLostPaymentsRequest;
+import dev.usher.api.restore.v1.ListLostPaymentsResponse;
+import dev.usher.api.restore.v1.LostPayment;
+import dev.usher.api.restore.v1.OpenClusterRequest;
+import dev.usher.api.restore.v1.OpenClusterResponse;
+import dev.usher.api.restore.v1.ResolveLostPaymentRequest;
+import dev.usher.api.restore.v1.RestoreServiceGrpc;
+import dev.usher.backup.RestoreMarker;
+import dev.usher.backup.SalesClosure;
+import dev.usher.backup.copy.ContinuousCopy;
+import dev.usher.backup.copy.CopyStore;
+import dev.usher.booking.audit.PaymentReconciliation;
+import dev.usher.directory.AccountDirectoryView;
+import dev.usher.environment.Environment;
+import dev.usher.error.ErrorReason;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.MoneyCodec;
+import dev.usher.grpc.Paginator;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.RpcRegistry;
+import dev.usher.grpc.payment.PaymentGrpcService;
+import dev.usher.payment.PaymentProvider;
+import dev.usher.payment.PaymentProvider.Payment;
+import dev.usher.replica.Replica;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.ledger.ReceiptNumbers;
+import dev.usher.seats.proto.LostPaymentRecord;
+import dev.usher.seats.proto.OpenGroup;
+import dev.usher.seats.proto.ResolveLostPayment;
+import dev.usher.seats.proto.RestoreCommand;
+import dev.usher.seats.proto.SeatCommand;
+import dev.usher.ticket.BookingName;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.Optional;
+
+/** Opens a restored cluster, and serves its lost payments (docs/operating/restore.md). */
+public final class RestoreGrpcService {
+  /**
+   * What the node knows of its restore.
+   *
+   * @param copy empty without a target
+   */
+  public record RestoreBackend(SalesClosure closure, Optional<ContinuousCopy> copy) {}
+
+  /** More than in the series of a restore that is not closed, so that they never meet. */
+  private static final int SERIES_DIGITS = 6;
+
+  private final RestoreBackend backend;
+  private final PaymentProvider payments;
+  private final Environment environment;
+
+  public RestoreGrpcService(
+      RestoreBackend backend, PaymentProvider payments, Environment environment) {
+    this.backend = backend;
+    this.payments = payments;
+    this.environment = environment;
+  }
+
+  public void register(RpcRegistry rpcs) {
+    rpcs.unary(RestoreServiceGrpc.getOpenClusterMethod(), this::open);
+    rpcs.unary(RestoreServiceGrpc.getListLostPaymentsMethod(), this::list);
+    rpcs.unary(RestoreServiceGrpc.getGetLostPaymentMethod(), this::get);
+    rpcs.unary(RestoreServiceGrpc.getResolveLostPaymentMethod(), this::resolve);
+  }
+
+  private OpenClusterResponse open(OpenClusterRequest in, CallContext call) {
+    var marker = markerIfClosed(call).orElse(null);
+    if (marker == null) {
+      return OpenClusterResponse.newBuilder().setAlreadyOpen(true).build();
+    }
+    var gap = findGap(marker, call);
+    if (!in.getForce()) {
+      requireOldClusterStopped(marker, gap);
+    }
+    var report = gap.report().setBackupTime(Timestamps.fromMillis(marker.newestMs())).build();
+    if (in.getValidateOnly()) {
+      return report;
+    }
+    gap.record();
+    var suffix =
+        "R"
+            + HexFormat.of()
+                .withUpperCase()
+                .toHexDigits(environment.random().nextLong(), SERIES_DIGITS);
+    var groups = call.seats().all();
+    for (int number = 0; number < groups.size(); number++) {
+      var open =
+          OpenGroup.newBuilder()
+              .setRestoredRevision(marker.revisionOf(groups.get(number).group()))
+              .setReceiptSeries(ReceiptNumbers.firstSeries(number) + suffix);
+      propose(groups.get(number), RestoreCommand.newBuilder().setOpen(open), call);
+    }
+    // This node must not refuse its caller's next call.
+    ApiErrors.readBack(() -> markerIfClosed(call));
+    return report;
+  }
+
+  /** Linearizable. */
+  private Optional<RestoreMarker> markerIfClosed(CallContext call) {
+    await(call.seats().readEach((number, view) -> true, call.timeout()));
+    backend.closure().refresh();
+    return backend.closure().marker();
+  }
+
+  private RestoreGap findGap(RestoreMarker marker, CallContext call) {
+    try {
+      return new RestoreGap(payments, marker.oldestMs(), call);
+    } catch (PaymentReconciliation.PaymentsUnavailableException unavailable) {
+      throw PaymentGrpcService.PaymentMessages.providerUnavailable();
+    }
+  }
+
+  private void requireOldClusterStopped(RestoreMarker marker, RestoreGap gap) {
+    try {
+      long copiedMs = backend.copy().isPresent() ? backend.copy().get().lastWriteMsOfOthers() : 0;
+      long lastMs = Math.max(copiedMs, gap.lastPaymentMs());
+      if (lastMs > marker.restoredMs()) {
+        throw ApiErrors.of(
+            ErrorReason.OLD_CLUSTER_ACTIVE,
+            "Another cluster has %s at %s, after this one was restored. Two clusters would sell the same seats."
+                .formatted(
+                    lastMs == copiedMs ? "written to the copy" : "made a payment",
+                    Instant.ofEpochSecond(lastMs / 1000)));
+      }
+    } catch (IOException e) {
+      throw ApiErrors.of(
+          ErrorReason.OLD_CLUSTER_ACTIVE,
+          "Cannot tell whether the old cluster still writes to the copy: " + CopyStore.describe(e));
+    }
+  }
+
+  /** Leaves out those that a saga has booked since. */
+  private ListLostPaymentsResponse list(ListLostPaymentsRequest in, CallContext call) {
+    var pages = new Paginator("ListLostPayments", 50, 200);
+    var window = pages.window(in.getPageSize(), in.getPageToken(), call.fields());
+    var next =
+        call.read(
+            BookingName.ORDERS,
+            view -> view.restores().lostPaymentsAfter(window.after(), window.size() + 1));
+    var page = pages.pageOfNext(next, window, LostPaymentRecord::getPaymentId);
+    var response = ListLostPaymentsResponse.newBuilder().setNextPageToken(page.nextToken());
+    for (var row : page.items()) {
+      if (RestoreGap.paidBy(row.getPaymentId(), row.getPurchase(), call)
+          .filter(BookingStatus::hasTickets)
+          .isEmpty()) {
+        response.addLostPayments(message(row));
+      }
+    }
+    return response.build();
+  }
+
+  private LostPayment get(GetLostPaymentRequest in, CallContext call) {
+    var row = findOpen(in.getName(), call).orElseThrow(() -> ApiErrors.notFound(in.getName()));
+    return withBuyer(row, atProvider(row), call);
+  }
+
+  /** A payment that the log has got to know is left to its booking. */
+  private Empty resolve(ResolveLostPaymentRequest in, CallContext call) {
+    findOpen(in.getName(), call)
+        .ifPresent(
+            row -> {
+              var payment = atProvider(row);
+              var resolve =
+                  ResolveLostPayment.newBuilder()
+                      .setPaymentId(row.getPaymentId())
+                      .setKept(
+                          payment.refundedMinor() < payment.capturedMinor()
+                              && RestoreGap.paidBy(row.getPaymentId(), row.getPurchase(), call)
+                                  .isEmpty());
+              propose(
+                  call.seats().groupOf(BookingName.ORDERS),
+                  RestoreCommand.newBuilder().setResolve(resolve),
+                  call);
+            });
+    return Empty.getDefaultInstance();
+  }
+
+  private static Optional<LostPaymentRecord> findOpen(String name, CallContext call) {
+    var id = ResourceNames.parse(name, "payments", "name", call.fields());
+    return call.read(BookingName.ORDERS, view -> view.restores().lostPayment(id))
+        .filter(row -> !row.getKept());
+  }
+
+  private Payment atProvider(LostPaymentRecord row) {
+    return PaymentGrpcService.PaymentMessages.requireFound(await(payments.find(row.getPaymentId())))
+        .orElseThrow(() -> ApiErrors.notFound(ResourceNames.payment(row.getPaymentId())));
+  }
+
+  static void propose(Replica<SeatGroupView> group, RestoreCommand.Builder step, CallContext call) {
+    call.propose(group, "", SeatCommand.newBuilder().setRestore(step).build());
+  }
+
+  /** A guest who came after the backup is known only to the provider. */
+  static LostPayment withBuyer(LostPaymentRecord row, Payment payment, CallContext call) {
+    var email =
+        call.readDirectory(view -> view.user(payment.userId()))
+            .map(AccountDirectoryView.User::email)
+            .filter(known -> !known.isEmpty());
+    return message(row)
+        .setBuyerEmail(email.orElse(payment.label().email()))
+        .setAmount(
+            MoneyCodec.toProto(
+                payment.capturedMinor() - payment.refundedMinor(), payment.currency()))
+        .build();
+  }
+
+  private static LostPayment.Builder message(LostPaymentRecord row) {
+    return LostPayment.newBuilder()
+        .setName(ResourceNames.payment(row.getPaymentId()))
+        .setPurchase(row.getPurchase())
+        .setNumber(row.getNumber())
+        .setAmount(MoneyCodec.toProto(row.getAmountMinor(), row.getCurrency()))
+        .setCreateTime(Timestamps.fromMillis(row.getCreateTimeMillis()))
+        .addAllSeats(row.getSeatsList())
+        .addAllUnavailableSeats(row.getUnavailableSeatsList());
+  }
+}

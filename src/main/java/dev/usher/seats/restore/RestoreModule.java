@@ -1,0 +1,146 @@
+package dev.usher.seats.restore;
+
+import dev.usher.seats.RestoreView;
+import dev.usher.seats.core.EntryHandlers;
+import dev.usher.seats.core.SeatCore;
+import dev.usher.seats.core.SeatResourceName.ResourceKey;
+import dev.usher.seats.core.SeatResults;
+import dev.usher.seats.hold.HoldModule;
+import dev.usher.seats.proto.BlockLostSeats;
+import dev.usher.seats.proto.DeleteHold;
+import dev.usher.seats.proto.LostPaymentRecord;
+import dev.usher.seats.proto.OpenGroup;
+import dev.usher.seats.proto.OpeningRecord;
+import dev.usher.seats.proto.ResolveLostPayment;
+import dev.usher.seats.proto.RestoreCommand;
+import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.proto.SeatResult;
+import dev.usher.seats.sale.SaleModule;
+import dev.usher.seats.table.RowTable;
+import dev.usher.seats.table.Tables;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/** The opening of a restored group, and the payments that were made after its backup. */
+public final class RestoreModule implements RestoreView {
+  private static final long MAX_LOST_BYTES = 16L << 20;
+  private static final String LAST = "last";
+
+  private final SeatCore core;
+  private final HoldModule hold;
+  private final SaleModule sale;
+  private final RowTable<String, OpeningRecord> opening;
+  private final RowTable<String, LostPaymentRecord> lost;
+
+  private RestoreModule(SeatCore core, HoldModule hold, SaleModule sale) {
+    this.core = core;
+    this.hold = hold;
+    this.sale = sale;
+    this.opening =
+        core.tables()
+            .declare("opening", OpeningRecord.parser(), row -> LAST, Tables.Limit.ofRows(1));
+    this.lost =
+        core.tables()
+            .declare(
+                "lost_payments",
+                LostPaymentRecord.parser(),
+                LostPaymentRecord::getPaymentId,
+                new Tables.Limit(MAX_LOST_PAYMENTS, MAX_LOST_BYTES));
+  }
+
+  public static RestoreModule declare(
+      SeatCore core, EntryHandlers on, HoldModule hold, SaleModule sale) {
+    var module = new RestoreModule(core, hold, sale);
+    on.command(SeatCommand.CommandCase.RESTORE, SeatCommand::getRestore, module::apply);
+    return module;
+  }
+
+  private SeatResult apply(long index, long timeMs, RestoreCommand command) {
+    return switch (command.getStepCase()) {
+      case BLOCK -> block(index, timeMs, command.getBlock());
+      case RECORD -> record(command.getRecord());
+      case RESOLVE -> resolve(command.getResolve());
+      case OPEN -> open(index, command.getOpen());
+      case STEP_NOT_SET -> SeatResults.refused(SeatResults.malformed("step", "missing"));
+    };
+  }
+
+  /** The block comes first, so that no waiting list is offered the seats of the holds. */
+  private SeatResult block(long index, long timeMs, BlockLostSeats command) {
+    var event = core.events().find(command.getEventId()).orElse(null);
+    if (event == null || event.row().hasCancellation() || event.isPastArchiveTime(timeMs)) {
+      return SeatResults.done();
+    }
+    var seatIds = new HashSet<>(command.getSeatIdsList());
+    var seats = new BitSet();
+    seatIds.stream().map(event.plan()::position).filter(Objects::nonNull).forEach(seats::set);
+    hold.blocks().keepOffSale(index, timeMs, event, BLOCK_LABEL, seats);
+    var paying =
+        sale.attempts()
+            .find(new ResourceKey(event.id(), command.getBookingId()))
+            .map(attempt -> attempt.getOrder().getHoldId())
+            .orElse("");
+    for (var each : hold.holds().table().ofEvent(event.id())) {
+      if (!each.hasLock()
+          && !each.getHoldId().equals(paying)
+          && !Collections.disjoint(seatIds, each.getSeatIdsList())) {
+        var delete =
+            DeleteHold.newBuilder()
+                .setEventId(event.id())
+                .setHoldId(each.getHoldId())
+                .setUserId(each.getUserId());
+        sale.unfinished().deleteHold(index, timeMs, delete.build());
+      }
+    }
+    return SeatResults.done();
+  }
+
+  /** A full table must not keep the cluster closed. Reconciliation still names the payment. */
+  private SeatResult record(LostPaymentRecord payment) {
+    if (lost.find(payment.getPaymentId()).isEmpty() && lost.hasRoomFor(payment)) {
+      lost.put(payment);
+    }
+    return SeatResults.done();
+  }
+
+  private SeatResult resolve(ResolveLostPayment command) {
+    if (lost.remove(command.getPaymentId()).isPresent() && command.getKept()) {
+      lost.put(
+          LostPaymentRecord.newBuilder()
+              .setPaymentId(command.getPaymentId())
+              .setKept(true)
+              .build());
+    }
+    return SeatResults.done();
+  }
+
+  private SeatResult open(long index, OpenGroup command) {
+    if (openedRevision() <= command.getRestoredRevision()) {
+      opening.put(OpeningRecord.newBuilder().setRevision(index).build());
+      core.ledger().startSeries(command.getReceiptSeries());
+    }
+    return SeatResults.done();
+  }
+
+  @Override
+  public long openedRevision() {
+    return opening.find(LAST).map(OpeningRecord::getRevision).orElse(0L);
+  }
+
+  @Override
+  public Optional<LostPaymentRecord> lostPayment(String paymentId) {
+    return lost.find(paymentId);
+  }
+
+  @Override
+  public List<LostPaymentRecord> lostPaymentsAfter(String paymentId, int limit) {
+    return lost.all().stream()
+        .filter(row -> !row.getKept() && row.getPaymentId().compareTo(paymentId) > 0)
+        .limit(limit)
+        .toList();
+  }
+}

@@ -1,0 +1,52 @@
+package dev.usher.backup.copy;
+
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The target of a simulation. Tests change its objects directly. */
+public record MemoryBucket(NavigableMap<String, byte[]> objects) implements ObjectStore {
+  public static final String KEY = "07".repeat(32);
+
+  public MemoryBucket() {
+    this(new TreeMap<>());
+  }
+
+  public MemoryBucket copy() {
+    return new MemoryBucket(new TreeMap<>(objects));
+  }
+
+  public CopyStore store() {
+    return new CopyStore(this, KEY, new SecureRandom());
+  }
+
+  public CopyReader reader(Path scratch) {
+    return new CopyReader(store(), Runnable::run, scratch);
+  }
+
+  @Override
+  public void put(String name, byte[] content) {
+    objects.put(name, content);
+  }
+
+  @Override
+  public Optional<byte[]> get(String name) {
+    return Optional.ofNullable(objects.get(name));
+  }
+
+  @Override
+  public List<String> list(String folder) {
+    return objects.subMap(folder, folder + Character.MAX_VALUE).keySet().stream()
+        .map(name -> name.substring(folder.length()).split("/", 2)[0])
+        .distinct()
+        .toList();
+  }
+
+  @Override
+  public void delete(String name) {
+    objects.remove(name);
+  }
+}

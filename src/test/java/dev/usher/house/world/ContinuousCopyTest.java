@@ -1,0 +1,298 @@
+package dev.usher.house.world;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+
+import com.google.protobuf.ByteString;
+import dev.usher.backup.SavedSnapshot;
+import dev.usher.backup.copy.ContinuousCopy;
+import dev.usher.backup.copy.CopyReader;
+import dev.usher.backup.copy.CopyStore;
+import dev.usher.backup.copy.EntryQueue;
+import dev.usher.backup.copy.Generation;
+import dev.usher.directory.AccountDirectoryState;
+import dev.usher.environment.Waiting;
+import dev.usher.raft.Bytes;
+import dev.usher.raft.GroupId;
+import dev.usher.raft.HistoryId;
+import dev.usher.raft.NodeId;
+import dev.usher.replica.Proposal;
+import dev.usher.replica.Replica;
+import dev.usher.replica.statemachine.StateMachine;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.SeatGroups;
+import dev.usher.seats.state.SeatGroupState;
+import dev.usher.seats.state.TestCatalog;
+import dev.usher.seats.storage.ScratchFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** One node's copy on a virtual clock. Each change is a new venue. */
+class ContinuousCopyTest {
+  private static final NodeId NODE = new NodeId("node-1");
+  private static final String HISTORY = new UUID(0, 1).toString();
+
+  @TempDir private Path scratch;
+  private final EventLoop loop = new EventLoop(1);
+  private final SimulatedProcess node = new SimulatedProcess(loop, "node-1");
+  private final EntryQueue queue = new EntryQueue(node::monotonicMillis);
+  private SimulatedTarget target;
+  private Replica<SeatGroupView> seats;
+  private Replica<?> system;
+  private ContinuousCopy copy;
+  private int changes;
+  private int fetches;
+
+  private record Restored(long venues, CopyReader.Fetched fetched) {}
+
+  private void play(Executable script) {
+    target = new SimulatedTarget(scratch);
+    loop.run(
+        node,
+        () ->
+            assertDoesNotThrow(
+                () -> {
+                  seats =
+                      group("seats-0", () -> new SeatGroupState(ScratchFile.Factory.in(scratch)));
+                  system = group("system", AccountDirectoryState::new);
+                  var groups = List.<Replica<?>>of(seats, system);
+                  var files =
+                      List.of(Files.writeString(scratch.resolve("node.conf"), "the settings"));
+                  copy =
+                      target.copyOf(
+                          new ContinuousCopy.Original(
+                              "house", NODE, () -> new HistoryId(HISTORY), groups, queue, files),
+                          node);
+                  copy.start();
+                  pass(Duration.ZERO);
+                  script.execute();
+                }));
+  }
+
+  private <V> Replica<V> group(String name, Supplier<StateMachine<V>> empty) {
+    var member =
+        new SimulatedGroup<>(node, new GroupId(name), 1, empty).join(NODE, node, () -> true);
+    member.copyTo(queue);
+    return member;
+  }
+
+  private void pass(Duration time) {
+    loop.skip(time);
+    node.sleep(Duration.ofSeconds(10));
+  }
+
+  private void change() {
+    Waiting.await(
+        SeatGroups.propose(
+            seats, "", TestCatalog.venue("venue-" + ++changes).build(), Duration.ofSeconds(5)));
+  }
+
+  private void changeAndWait() {
+    change();
+    Waiting.await(copy.catchUp());
+  }
+
+  private Restored restore(long untilMs) throws IOException {
+    var backup = scratch.resolve("backup-" + ++fetches);
+    var fetched = target.bucket.reader(scratch).fetch(HISTORY, untilMs, backup);
+    return new Restored(
+        SavedSnapshot.readAll(backup).getFirst().countContents().getOrDefault("venues", 0L),
+        fetched);
+  }
+
+  private List<Generation> generations() throws IOException {
+    return target.bucket.store().generations();
+  }
+
+  @Test
+  void aChangeIsAtTheTargetAfterASecondAndAnIdleNodeWritesNothing() {
+    play(
+        () -> {
+          change();
+          node.sleep(Duration.ofMillis(1_100));
+          var names = Set.copyOf(target.bucket.objects().keySet());
+          node.sleep(Duration.ofMinutes(1));
+
+          assertThat(target.bucket.objects()).containsOnlyKeys(names);
+          var restored = restore(Long.MAX_VALUE);
+          assertThat(restored.venues()).isOne();
+          assertThat(restored.fetched().files())
+              .containsValue(ByteString.copyFromUtf8("the settings"));
+          assertThat(target.bucket.objects().values())
+              .map(bytes -> new String(bytes, UTF_8))
+              .noneMatch(text -> text.contains("venue-1") || text.contains("the settings"));
+          assertThat(copy.checked()).isPresent();
+          assertThat(copy.problem()).isEmpty();
+        });
+  }
+
+  @Test
+  void aWaitingPaymentSendsAtOnceButAtMostFiveTimesASecond() {
+    play(
+        () -> {
+          long startMs = loop.millis();
+          for (int i = 0; i < 11; i++) {
+            changeAndWait();
+          }
+
+          assertThat(restore(Long.MAX_VALUE).venues()).isEqualTo(11);
+          assertThat(loop.millis() - startMs).isBetween(2_000L, 2_500L);
+        });
+  }
+
+  @Test
+  void aRestoreStopsAtAPointInTimeAlsoInAnEarlierGeneration() {
+    play(
+        () -> {
+          change();
+          long beforeTheMistakeMs = loop.millis();
+          change();
+          pass(Duration.ofDays(1));
+          changeAndWait();
+
+          assertThat(generations()).hasSize(2);
+          assertThat(restore(beforeTheMistakeMs).venues()).isOne();
+          assertThat(restore(Long.MAX_VALUE).venues()).isEqualTo(3);
+          assertThatThrownBy(() -> restore(EventLoop.START_MS - 1))
+              .hasMessageContaining("from before that time");
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 17})
+  void aTargetThatHangsForADayHoldsUpNothingAndTheCopyHeals(int largestCommands) {
+    play(
+        () -> {
+          target.hang(true);
+          long startMs = loop.millis();
+          for (int i = 0; i < 10; i++) {
+            changeAndWait();
+          }
+          assertThat(loop.millis() - startMs).as("only two payments wait").isLessThan(5_000);
+          var large = Proposal.idempotent(Bytes.wrap(new byte[Proposal.MAX_COMMAND_BYTES]));
+          for (int i = 0; i < largestCommands; i++) {
+            Waiting.await(system.propose(large, Duration.ofSeconds(5)));
+          }
+          node.sleep(Duration.ofSeconds(65));
+          for (int hour = 0; hour < 24; hour++) {
+            assertThat(copy.problem()).contains("changes do not reach the target: timed out");
+            change();
+            pass(Duration.ofHours(1));
+          }
+          target.hang(false);
+          node.sleep(Duration.ofMinutes(2));
+
+          assertThat(copy.problem()).isEmpty();
+          assertThat(restore(Long.MAX_VALUE).venues()).isEqualTo(changes);
+          assertThat(target.bucket.objects().values())
+              .as("an overflow drops the queue")
+              .allMatch(bytes -> bytes.length < 1 << 20);
+        });
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "flipped, log/3, 1",
+    "missing, log/3, 1",
+    "swapped, log/3, 1",
+    "missing, log/4, 2",
+    "flipped, base/1, 3",
+    "missing, base/2, 3",
+    "swapped, head, 3"
+  })
+  void damageFailsTheCheckAndPrunesNothingAndARestoreTakesWhatIsIntact(
+      String how, String object, int venues) {
+    play(
+        () -> {
+          pass(Duration.ofDays(1));
+          var damaged = generations().getLast();
+          var objects = target.bucket.objects();
+          for (int i = 0; i < 3; i++) {
+            changeAndWait();
+          }
+          var name = damaged + "/" + object;
+          switch (how) {
+            case "flipped" -> objects.get(name)[20] ^= 1;
+            case "swapped" -> objects.put(name, objects.get(damaged + "/log/2"));
+            default -> objects.remove(name);
+          }
+          var restored = restore(Long.MAX_VALUE);
+          pass(Duration.ofDays(40));
+
+          assertThat(restored.venues()).isEqualTo(venues);
+          assertThat(restored.fetched().damage())
+              .as("only the next generation shows that the end is missing")
+              .hasSize(object.equals("log/4") ? 0 : 1);
+          assertThat(copy.problem().orElseThrow()).startsWith("reading it back failed");
+          assertThat(generations()).hasSize(3);
+          pass(Duration.ofMinutes(15));
+          assertThat(copy.problem()).isEmpty();
+          assertThat(generations()).hasSize(2).doesNotContain(damaged);
+        });
+  }
+
+  @Test
+  void theKeyOfAnotherSheetOpensNothing() {
+    play(
+        () -> {
+          var stranger =
+              new CopyReader(
+                  new CopyStore(target.bucket, "08".repeat(32), node.random()),
+                  Runnable::run,
+                  scratch);
+
+          assertThatThrownBy(() -> stranger.newest(HISTORY))
+              .hasMessageContaining("key of another sheet");
+          assertThatThrownBy(
+                  () -> stranger.fetch(HISTORY, Long.MAX_VALUE, scratch.resolve("backup")))
+              .hasMessageContaining("key of another sheet");
+        });
+  }
+
+  @Test
+  void afterThirtyDaysNoObjectOfTodayIsLeftButThoseOfAnotherKeyStay() {
+    play(
+        () -> {
+          changeAndWait();
+          var today = Set.copyOf(target.bucket.objects().keySet());
+          var foreign = new UUID(0, 2) + "/node-1/20200101T000000Z-00000000/log/1";
+          target.bucket.put(foreign, target.bucket.objects().firstEntry().getValue());
+          pass(Duration.ofDays(29));
+          assertThat(target.bucket.objects().keySet()).containsAll(today);
+          pass(Duration.ofDays(1));
+
+          assertThat(target.bucket.objects().keySet())
+              .doesNotContainAnyElementsOf(today)
+              .contains(foreign);
+          assertThat(restore(Long.MAX_VALUE).venues()).isOne();
+        });
+  }
+
+  @Test
+  void aFileThatCannotBeReadIsAProblemButCostsNoBase() {
+    play(
+        () -> {
+          Files.delete(scratch.resolve("node.conf"));
+          pass(Duration.ofDays(1));
+
+          assertThat(copy.problem().orElseThrow())
+              .startsWith("a file is not copied")
+              .endsWith("node.conf");
+          assertThat(restore(Long.MAX_VALUE).fetched().files()).isEmpty();
+        });
+  }
+}
