@@ -291,10 +291,10 @@ public final class LocalCluster implements AutoCloseable {
           .ifPresent(
               process -> {
                 names.add(spec.name());
-                process.destroy();
                 if (isFrozen(spec)) {
-                  resume(spec); // otherwise it would not receive the signal
+                  resume(spec); // first, since SIGTERM can end a process whose SIGSTOP is pending
                 }
+                process.destroy();
                 stopping.add(process);
               });
     }
