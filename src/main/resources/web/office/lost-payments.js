@@ -31,7 +31,7 @@ const t = ownWords({
     refundText: 'The buyer gets no email, so please write to them. The seats stay blocked until you release them.',
     done: 'Done',
     doneText:
-      'First sell the buyer these seats at the counter, as paid in another way. The house then keeps this payment.',
+      'First sell the buyer these seats at the counter, as paid by terminal, with this number as the slip. Charge nothing. The house then keeps this payment.',
     refundedText: 'The buyer has got their money back. The seats stay blocked until you release them.',
   },
   de: {
@@ -47,7 +47,7 @@ const t = ownWords({
       'Es wird keine E-Mail versandt; bitte schreiben Sie selbst. Die Plätze bleiben gesperrt, bis Sie sie freigeben.',
     done: 'Erledigt',
     doneText:
-      'Verkaufen Sie diese Plätze zuerst an der Kasse als anderweitig bezahlt. Das Haus behält dann diese Zahlung.',
+      'Verkaufen Sie diese Plätze zuerst an der Kasse als per Terminal bezahlt, mit dieser Nummer als Beleg. Kassieren Sie nichts. Das Haus behält dann diese Zahlung.',
     refundedText: 'Das Geld ist erstattet. Die Plätze bleiben gesperrt, bis Sie sie freigeben.',
   },
 });

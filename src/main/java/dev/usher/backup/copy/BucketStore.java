@@ -102,7 +102,9 @@ final class BucketStore implements ObjectStore {
 
   @Override
   public void put(String name, byte[] content) throws IOException {
-    call(object(name).method(HttpMethod.PUT).requestBody(content)).orElseThrow(this::noBucket);
+    if (call(object(name).method(HttpMethod.PUT).requestBody(content)).isEmpty()) {
+      throw noBucket();
+    }
   }
 
   @Override
