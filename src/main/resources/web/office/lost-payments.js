@@ -57,7 +57,7 @@ function seatsOf({ seats, unavailableSeats = [] }) {
   return (
     seats?.map((seat) => {
       const [, event, , id] = seat.split('/');
-      return html`<div>${event} · ${id} ${unavailableSeats.includes(seat) && html`<${Badge} tone="bad">${t.taken}<//>`}</div>`;
+      return html`<p>${event} · ${id} ${unavailableSeats.includes(seat) && html`<${Badge} tone="bad">${t.taken}<//>`}</p>`;
     }) ?? t.noSeats
   );
 }

@@ -11,6 +11,8 @@ import dev.usher.replica.GroupUnavailableException;
 import dev.usher.replica.Proposal;
 import dev.usher.replica.Replica;
 import dev.usher.replica.statemachine.StateExport;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.ledger.ReceiptNumbers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,16 +58,21 @@ public final class ContinuousCopy implements AutoCloseable {
   /**
    * What is copied.
    *
-   * @param groups the queue follows each of them
+   * @param queue follows each group
    * @param files and directories, which each base holds
    */
   public record Original(
       String cluster,
       NodeId node,
       Supplier<HistoryId> history,
-      List<Replica<?>> groups,
+      List<Replica<SeatGroupView>> seats,
+      Replica<?> system,
       EntryQueue queue,
-      List<Path> files) {}
+      List<Path> files) {
+    List<Replica<?>> groups() {
+      return Stream.<Replica<?>>concat(seats.stream(), Stream.of(system)).toList();
+    }
+  }
 
   private final Original original;
   private final EntryQueue queue;
@@ -183,6 +191,7 @@ public final class ContinuousCopy implements AutoCloseable {
   private void storeBase(Generation generation) throws IOException {
     // A starting node applies its old log again, which must not be copied: it has erased addresses.
     original.groups().forEach(group -> Waiting.await(group.read(view -> true, GROUP_TIMEOUT)));
+    requireOwnTarget(generation.history());
     queue.begin(generation);
     var states = original.groups().stream().map(this::export).toList();
     int logObjects = awaitEntries(generation);
@@ -199,6 +208,22 @@ public final class ContinuousCopy implements AutoCloseable {
     missingFiles = original.files().stream().flatMap(path -> base.addFiles(path).stream()).toList();
     base.finish(logObjects);
     queue.baseIsStored(generation);
+  }
+
+  /**
+   * A node that has lost its data starts an empty cluster. Its copy would look like the newest, and
+   * would prune the real one.
+   */
+  private void requireOwnTarget(String history) throws IOException {
+    var series =
+        Waiting.await(
+            original.seats().getFirst().readStale(view -> view.ledger().lastReceipt().getSeries()));
+    boolean isRestored = !series.equals(ReceiptNumbers.firstSeries(0));
+    if (!isRestored && !store.histories().contains(history) && lastWriteMsOfOthers() > 0) {
+      throw new IOException(
+          "it has the copy of an earlier cluster, and this one began empty; restore that copy, or"
+              + " use another folder");
+    }
   }
 
   private StateExport export(Replica<?> group) {

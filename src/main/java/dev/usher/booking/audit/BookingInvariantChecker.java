@@ -214,7 +214,7 @@ public final class BookingInvariantChecker {
       add(
           Promise.CAPTURED_MEANS_BOOKED,
           payment.bookingName(),
-          payment.paymentId() + " is captured");
+          payment.paymentId() + " is captured" + purchase(payment));
     }
   }
 
@@ -229,11 +229,21 @@ public final class BookingInvariantChecker {
                             || BookingPayments.takenAtProvider(found) == payment.capturedMinor()))
             .orElse(input.pendingSagas().contains(payment.bookingId()));
     if (!isKnown && payment.capturedMinor() > payment.refundedMinor()) {
-      add(Promise.LATE_MONEY_GOES_BACK, payment.bookingName(), payment.paymentId() + " is paid");
+      add(
+          Promise.LATE_MONEY_GOES_BACK,
+          payment.bookingName(),
+          payment.paymentId() + " is paid" + purchase(payment));
     }
     order
         .filter(BookingPayments::isPaidLate)
         .ifPresent(late -> checkCancelled(payment.bookingName(), late, Optional.of(payment)));
+  }
+
+  private static String purchase(Payment payment) {
+    return payment.label().seats().isEmpty()
+        ? ""
+        : ": %s for the seats %s; after a restore, see docs/operating/restore.md"
+            .formatted(payment.capturedMinor() - payment.refundedMinor(), payment.label().seats());
   }
 
   private void checkAuthorized(Payment payment, Optional<BookingRecord> booking) {

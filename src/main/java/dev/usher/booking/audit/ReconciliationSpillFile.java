@@ -172,7 +172,7 @@ final class ReconciliationSpillFile implements AutoCloseable {
     }
   }
 
-  /** Omits fields that the audit does not need: decline code, next action and label. */
+  /** Omits fields that the audit does not need: decline code, next action, number and address. */
   private static void write(Payment payment, DataOutputStream out) throws IOException {
     out.writeUTF(payment.paymentId());
     out.writeUTF(payment.state().name());
@@ -186,6 +186,7 @@ final class ReconciliationSpillFile implements AutoCloseable {
     out.writeLong(payment.createTimeMs());
     out.writeBoolean(payment.ownCluster());
     out.writeUTF(payment.way().field());
+    out.writeUTF(payment.label().seats());
   }
 
   private static Payment readPayment(DataInputStream in) throws IOException {
@@ -215,7 +216,7 @@ final class ReconciliationSpillFile implements AutoCloseable {
         Optional.empty(),
         ownCluster,
         WayToPay.ofField(in.readUTF()),
-        PaymentProvider.PaymentLabel.NONE);
+        new PaymentProvider.PaymentLabel("", "", in.readUTF()));
   }
 
   @Override

@@ -54,6 +54,7 @@ class ContinuousCopyTest {
   private Replica<SeatGroupView> seats;
   private Replica<?> system;
   private ContinuousCopy copy;
+  private String history = HISTORY;
   private int changes;
   private int fetches;
 
@@ -69,13 +70,19 @@ class ContinuousCopyTest {
                   seats =
                       group("seats-0", () -> new SeatGroupState(ScratchFile.Factory.in(scratch)));
                   system = group("system", AccountDirectoryState::new);
-                  var groups = List.<Replica<?>>of(seats, system);
+
                   var files =
                       List.of(Files.writeString(scratch.resolve("node.conf"), "the settings"));
                   copy =
                       target.copyOf(
                           new ContinuousCopy.Original(
-                              "house", NODE, () -> new HistoryId(HISTORY), groups, queue, files),
+                              "house",
+                              NODE,
+                              () -> new HistoryId(history),
+                              List.of(seats),
+                              system,
+                              queue,
+                              files),
                           node);
                   copy.start();
                   pass(Duration.ZERO);
@@ -242,6 +249,18 @@ class ContinuousCopyTest {
           pass(Duration.ofMinutes(15));
           assertThat(copy.problem()).isEmpty();
           assertThat(generations()).hasSize(2).doesNotContain(damaged);
+        });
+  }
+
+  @Test
+  void aClusterThatBeganEmptyLeavesTheCopyOfAnotherAlone() {
+    play(
+        () -> {
+          history = new UUID(0, 2).toString();
+          pass(Duration.ofDays(40));
+
+          assertThat(copy.problem().orElseThrow()).contains("this one began empty");
+          assertThat(target.bucket.store().histories()).containsExactly(HISTORY);
         });
   }
 

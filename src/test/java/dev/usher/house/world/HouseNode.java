@@ -31,7 +31,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -77,10 +76,10 @@ public final class HouseNode implements NodeGroups, ActorPlacement {
     var queue = new EntryQueue(process::monotonicMillis);
     directory.copyTo(queue);
     seats.forEach(group -> group.copyTo(queue));
-    var groups = Stream.<Replica<?>>concat(seats.stream(), Stream.of(directory)).toList();
+
     return target.copyOf(
         new ContinuousCopy.Original(
-            settings.clusterName(), id(), cluster::history, groups, queue, List.of()),
+            settings.clusterName(), id(), cluster::history, seats(), directory, queue, List.of()),
         process);
   }
 
