@@ -26,6 +26,7 @@ import java.util.stream.IntStream;
 /** The simulator as a stage: nothing goes wrong but what a story asks for. */
 public final class SimulatedStage implements Stage {
   private static final Duration PATIENCE = Duration.ofMinutes(3);
+  private static final Duration SWEEP_INTERVAL = Duration.ofMinutes(30);
 
   private final SimulatedHouse house;
   private final Client operator;
@@ -132,12 +133,29 @@ public final class SimulatedStage implements Stage {
     house.sleep(Duration.ofSeconds(2));
   }
 
+  /** The provider loses some events. Only then may a change wait for the nodes' next sweep. */
   @Override
   public void await(String what, BooleanSupplier condition) {
+    long lostBefore = lostEvents();
+    if (!comesSoon(condition)) {
+      Expect.that(lostEvents() > lostBefore, "%s does not come", what);
+      house.loop.skip(SWEEP_INTERVAL);
+      Expect.that(comesSoon(condition), "%s does not come after a sweep", what);
+    }
+  }
+
+  private boolean comesSoon(BooleanSupplier condition) {
     for (long endMs = millis() + PATIENCE.toMillis(); !condition.getAsBoolean(); ) {
-      Expect.that(millis() < endMs, "%s does not come", what);
+      if (millis() >= endMs) {
+        return false;
+      }
       house.sleep(Duration.ofMillis(100));
     }
+    return true;
+  }
+
+  private long lostEvents() {
+    return house.loop.story().effects().getOrDefault("fault: provider loses an event", 0L);
   }
 
   @Override
