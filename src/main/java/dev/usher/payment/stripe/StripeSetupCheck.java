@@ -210,7 +210,7 @@ public final class StripeSetupCheck implements PaymentSetupCheck {
             model.firstRequestedMs(),
             "",
             CardUse.ONCE,
-            PaymentLabel.NONE);
+            new PaymentLabel("", "check@example.org", ""));
     var outcome = await(provider.authorize(request));
     if (!(outcome instanceof RequiresAction(var paymentId, var page))) {
       return new Finding(

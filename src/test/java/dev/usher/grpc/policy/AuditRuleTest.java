@@ -41,7 +41,8 @@ class AuditRuleTest {
             "ListSessions",
             "GetReceipt",
             "ReadSoldTickets",
-            "ListReceipts");
+            "ListReceipts",
+            "ListLostPayments");
   }
 
   @Test
