@@ -32,6 +32,7 @@ tests:
       - { series: 'usher_mail_failed{job="usher", instance="n1"}', values: '1x120' }
       - { series: 'usher_archive_bytes{job="usher", instance="n1", group="seats-0"}', values: '600000000x120' }
       - { series: 'usher_webhook_delay_seconds{job="usher", instance="n1"}', values: '0+5x120' }
+      - { series: 'usher_doctor_faults{job="usher", instance="n1", subject="backup"}', values: '0x120' }
     promql_expr_test:
       - expr: ALERTS
         eval_time: 29m
@@ -73,6 +74,8 @@ tests:
       - { series: 'usher_archive_bytes{job="usher", instance="n1", group="seats-0"}', values: '2200000000x120' }
       - { series: 'usher_mail_quarantined{job="usher", instance="n1"}', values: '1x120' }
       - { series: 'usher_webhook_switched_off{job="usher", instance="n1"}', values: '1x120' }
+      - { series: 'usher_doctor_faults{job="usher", instance="n1", subject="backup"}', values: '1x120' }
+      - { series: 'usher_doctor_faults{job="usher", instance="n2", subject="backup"}', values: '1x120' }
     promql_expr_test:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 29m
@@ -98,3 +101,4 @@ tests:
           - { labels: '{alertname="UsherMailFailing"}', value: 1 }
           - { labels: '{alertname="UsherMailQuarantined"}', value: 1 }
           - { labels: '{alertname="UsherWebhookFails"}', value: 1 }
+          - { labels: '{alertname="UsherDoctorFindsFault"}', value: 1 }

@@ -175,3 +175,11 @@ groups:
         annotations:
           summary: "The certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}."
           runbook_url: docs/runbook.md#ushercertificateexpires
+
+      - alert: UsherDoctorFindsFault
+        expr: max by (job, subject) (usher_doctor_faults) > 0
+        for: 1m
+        labels: { severity: ticket }
+        annotations:
+          summary: "The doctor has found a fault: {{ $labels.subject }}. `usher doctor` names the next step."
+          runbook_url: docs/runbook.md#usherdoctorfindsfault

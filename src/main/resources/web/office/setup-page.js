@@ -1,4 +1,4 @@
-/** What the house needs before its first sale: the list of `usher doctor`. */
+/** What the house needs to sell: the list of `usher doctor`. */
 import { ownWords } from '../shared/own-words.js';
 import { html } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
@@ -17,7 +17,7 @@ const MENDED_IN_SETTINGS = ['ADDRESS_LINKS_DIFFER', 'SELLER_INCOMPLETE', 'TEXTS_
 const t = ownWords({
   en: {
     title: 'Checklist',
-    text: 'What the house needs before its first sale. Checking makes no payment and sends no email.',
+    text: 'What the house needs to sell. Checking makes no payment and sends no email.',
     again: 'Check again',
     statuses: { STATUS_OK: 'OK', STATUS_WARNING: 'Warning', STATUS_FAILED: 'Failed', STATUS_SKIPPED: 'Not checked' },
     subjects: {
@@ -32,11 +32,16 @@ const t = ownWords({
       clocks: 'Clocks',
       disk: 'Disk space',
       backup: 'Backup',
+      tls: 'Nodes’ certificates',
+      heap: 'Memory',
+      settlements: 'Open payments',
+      limits: 'Limits',
+      sales: 'Sales',
     },
   },
   de: {
     title: 'Checkliste',
-    text: 'Was das Haus vor dem ersten Verkauf braucht. Die Prüfung löst keine Zahlung und keine E-Mail aus.',
+    text: 'Was das Haus zum Verkaufen braucht. Die Prüfung löst keine Zahlung und keine E-Mail aus.',
     again: 'Erneut prüfen',
     statuses: {
       STATUS_OK: 'In Ordnung',
@@ -56,6 +61,11 @@ const t = ownWords({
       clocks: 'Uhren',
       disk: 'Speicherplatz',
       backup: 'Sicherung',
+      tls: 'Zertifikate der Knoten',
+      heap: 'Arbeitsspeicher',
+      settlements: 'Offene Zahlungen',
+      limits: 'Grenzen',
+      sales: 'Verkauf',
     },
   },
 });

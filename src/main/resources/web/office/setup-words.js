@@ -9,10 +9,17 @@ const FIELDS = {
   'privacy policy': 'Datenschutzerklärung',
   'legal notice': 'Impressum',
   'accessibility statement': 'Erklärung zur Barrierefreiheit',
+  capture: 'Einzug',
+  void: 'Freigabe',
+  refund: 'Erstattung',
 };
 
 /** @type {Record<string, [message: string, nextStep?: string]>} */
 const FINDINGS = {
+  SALES_CLOSED: [
+    'Nach einer Wiederherstellung ist der Verkauf geschlossen, und es gehen keine E-Mails hinaus.',
+    'Lesen Sie docs/operating/restore.md, und führen Sie dann aus: usher cluster open',
+  ],
   ADDRESS_OK: ['Der Shop antwortet unter %s.'],
   ADDRESS_MISSING: [
     'Der Shop hat keine öffentliche HTTPS-Adresse.',
@@ -83,11 +90,48 @@ const FINDINGS = {
   ],
   BACKUP_MISSING: [
     'Kein Knoten weiß von einer Sicherung.',
-    'Richten Sie die stündliche Sicherung ein (docs/operating/install.md).',
+    'Richten Sie die laufende Kopie ein (docs/operating/backups.md).',
   ],
   BACKUP_UNSEEN: [
     'Die geprüften Knoten wissen von keiner aktuellen Sicherung.',
     'Erstellen Sie eine: systemctl start usher-backup',
+  ],
+  BACKUP_FAILED: [
+    'Die letzte stündliche Sicherung wurde nicht erstellt oder nicht vom Rechner kopiert: %s.',
+    'Führen Sie dort aus: journalctl -u usher-backup',
+  ],
+  BACKUP_COPY_FAILING: [
+    'Die laufende Kopie scheitert auf %s.',
+    'Prüfen Sie das Ziel, das auf dem Notfallblatt steht (docs/operating/backups.md). Der Verkauf läuft weiter.',
+  ],
+  BACKUP_COPY_UNSEEN: [
+    'Die laufende Kopie wurde seit dem Start von %s noch nicht zurückgelesen.',
+    'Prüfen Sie in einigen Minuten erneut. Solange der Verkauf geschlossen ist, wird nicht kopiert.',
+  ],
+  TLS_OK: ['Kein Zertifikat der Knoten oder ihrer Zertifizierungsstelle läuft bald ab.'],
+  TLS_OFF: ['Die Knoten haben keine Zertifikate.'],
+  TLS_EXPIRES: [
+    'Ein Zertifikat der Knoten läuft bald ab: %s.',
+    'Erneuern Sie es (docs/operating/cluster.md). Bei nur einem Rechner genügt: usher setup',
+  ],
+  TLS_EXPIRED: [
+    'Ein Zertifikat der Knoten ist abgelaufen: %s.',
+    'Erneuern Sie es (docs/operating/cluster.md). Bei nur einem Rechner genügt: usher setup',
+  ],
+  HEAP_OK: ['Kein Knoten meldet, dass sein Heap knapp wird.'],
+  HEAP_HIGH: [
+    'Auf %s sind über 60 % des Heaps belegt. Ab 75 % lehnt ein Knoten neue Daten ab.',
+    'Erhöhen Sie -Xmx in /etc/usher/jvm.options, und starten Sie den Knoten neu (docs/runbook.md).',
+  ],
+  SETTLEMENTS_OK: ['Kein Einzug, keine Freigabe und keine Erstattung wartet seit einer Stunde.'],
+  SETTLEMENTS_STUCK: [
+    'Seit über einer Stunde beim Anbieter nicht ausgeführt: %s.',
+    'Führen Sie aus: usher settlement list (docs/guides/settlements.md).',
+  ],
+  LIMITS_OK: ['Keine Tabelle, die über die Jahre wächst, ist nahe an ihrer Grenze.'],
+  LIMITS_NEAR: [
+    'Eine Tabelle ist nahe an ihrer Grenze: %s.',
+    'Sehen Sie nach, was sich freigeben lässt (docs/runbook.md).',
   ],
 };
 
@@ -96,6 +140,6 @@ export function inGerman(finding) {
   const { code = '', detail = '' } = finding;
   if (!FINDINGS[code]) return finding;
   const [message, nextStep] = FINDINGS[code];
-  const parts = detail.split(', ').map((part) => (code.endsWith('_INCOMPLETE') && FIELDS[part]) || part);
+  const parts = detail.split(', ').map((part) => (/_(INCOMPLETE|STUCK)$/.test(code) && FIELDS[part]) || part);
   return { ...finding, message: message.replace('%s', () => parts.join(', ')), nextStep };
 }

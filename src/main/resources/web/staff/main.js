@@ -2,6 +2,7 @@
 import '../shared/focus.js';
 import './unsaved.js';
 import { TillBar } from '../counter/till-bar.js';
+import { FaultBanner } from '../office/fault-banner.js';
 import { search } from '../office/search.js';
 import { loadConfig } from '../shared/config.js';
 import { Connection } from '../shared/connection.js';
@@ -15,7 +16,7 @@ import { askForLogin, isAccount, loadUser, logOut, pendingLogin, user } from '..
 import { site, siteName } from '../shared/site.js';
 import { useStore } from '../shared/store.js';
 import { language, setTimeZone, w, wordsLoaded } from '../shared/words.js';
-import { maySee, staff } from './api.js';
+import { hasRole, maySee, staff } from './api.js';
 import { isAtCounter } from './area.js';
 import { EventFrame } from './event-frame.js';
 import { useScans } from './keyboard.js';
@@ -43,6 +44,7 @@ function App() {
     <div class="staff" data-layout=${layout}>
       ${layout !== 'bare' && html`<${layout === 'till' ? TillBar : Navigation} />`}
       <main id="main" tabindex="-1">
+        ${layout === 'office' && hasRole('OPERATOR', 'ORGANIZER') && html`<${FaultBanner} address=${address} />`}
         ${isIn ? html`<${Page} address=${address} page=${page} isAllowed=${isOffline || (page && maySee(page.row))} />` : html`<${LoggedOut} />`}
       </main>
     </div>

@@ -15,6 +15,7 @@ import dev.usher.directory.proto.DirectoryClock;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.directory.proto.DirectoryResult;
 import dev.usher.directory.proto.DirectorySnapshotPiece;
+import dev.usher.directory.proto.DoctorReport;
 import dev.usher.directory.proto.EraseUser;
 import dev.usher.directory.proto.ReceiptBuyer;
 import dev.usher.directory.proto.ReservationContact;
@@ -62,6 +63,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
   private final ShiftTable shifts = new ShiftTable();
   private final ApiKeyTable apiKeys = new ApiKeyTable();
   private final WebhookTable webhooks = new WebhookTable();
+  private final DoctorReports doctorReports = new DoctorReports();
   private final RoomTable rooms =
       new RoomTable(
           userId ->
@@ -156,6 +158,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
       case RECORD_CONSENT -> consents.record(timeMs, command.getRecordConsent(), house.get());
       case END_CONSENT -> consents.end(timeMs, command.getEndConsent());
       case ROOM -> DirectoryResults.of(rooms.apply(timeMs, command.getRoom()));
+      case REPORT_FAULTS -> doctorReports.record(command.getReportFaults());
       case COMMAND_NOT_SET -> DirectoryResults.malformed("command: missing");
     };
   }
@@ -305,6 +308,8 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
             webhooks.all().stream()
                 .map(row -> DirectorySnapshotPiece.newBuilder().setWebhook(row).build()),
             rooms.snapshot().map(room -> DirectorySnapshotPiece.newBuilder().setRoom(room).build()),
+            doctorReports.all().stream()
+                .map(report -> DirectorySnapshotPiece.newBuilder().setDoctorReport(report).build()),
             linkSecret.stream()
                 .map(secret -> DirectorySnapshotPiece.newBuilder().setLinkSecret(secret).build()))
         .reduce(Stream.empty(), Stream::concat)
@@ -329,6 +334,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     apiKeys.clear();
     webhooks.clear();
     rooms.clear();
+    doctorReports.clear();
     var clock = DirectoryClock.getDefaultInstance();
     while (pieces.hasNext()) {
       var piece = parse(pieces.next());
@@ -355,6 +361,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
         case CONSENT_WORDING -> consents.restoreWording(piece.getConsentWording());
         case CONSENT -> consents.put(piece.getConsent());
         case ROOM -> rooms.restore(piece.getRoom());
+        case DOCTOR_REPORT -> doctorReports.put(piece.getDoctorReport());
         case PIECE_NOT_SET ->
             throw new IllegalArgumentException("an empty piece of a directory snapshot");
       }
@@ -390,6 +397,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     apiKeys.all().forEach(digest::add);
     webhooks.all().forEach(digest::add);
     rooms.snapshot().forEachOrdered(digest::add);
+    doctorReports.all().forEach(digest::add);
     return digest.finish();
   }
 
@@ -452,6 +460,16 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     @Override
     public boolean hasOperator() {
       return users.hasOperator();
+    }
+
+    @Override
+    public List<User> operators() {
+      return users.operators();
+    }
+
+    @Override
+    public DoctorReport doctorReport(String node) {
+      return doctorReports.of(node);
     }
 
     @Override

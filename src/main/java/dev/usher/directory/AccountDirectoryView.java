@@ -4,6 +4,7 @@ import dev.usher.directory.integration.ApiKeyView;
 import dev.usher.directory.proto.AccountState;
 import dev.usher.directory.proto.ApiKeyState;
 import dev.usher.directory.proto.BookingAddress;
+import dev.usher.directory.proto.DoctorReport;
 import dev.usher.directory.proto.JournalEvent;
 import dev.usher.directory.proto.JournalSnapshot;
 import dev.usher.directory.proto.ReceiptBuyer;
@@ -68,6 +69,12 @@ public interface AccountDirectoryView {
 
   /** Whether an account with the role OPERATOR exists that is not disabled. */
   boolean hasOperator();
+
+  /** Those that are not disabled, by id. */
+  List<User> operators();
+
+  /** Has no faults if the node has reported none. */
+  DoctorReport doctorReport(String node);
 
   /** A session that has neither ended nor been deleted. */
   Optional<Session> session(Bytes tokenSha256);

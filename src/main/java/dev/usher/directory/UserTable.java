@@ -409,6 +409,10 @@ final class UserTable {
     return !operators.isEmpty();
   }
 
+  List<User> operators() {
+    return operators.stream().sorted().flatMap(userId -> find(userId).stream()).toList();
+  }
+
   void resetLoginFailures(String userId) {
     find(userId).filter(user -> user.loginFailures() > 0).ifPresent(user -> change(user, 0, 0));
   }

@@ -5,6 +5,7 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
@@ -18,7 +19,7 @@ import java.util.function.Supplier;
  * <p>A high figure may be garbage, so calls are refused only after a collection has confirmed it.
  * Thread-safe.
  */
-final class HeapPressureGuard {
+public final class HeapPressureGuard {
   /** The rest is for requests, snapshots and the collector. */
   private static final int MAX_PERCENT = 75;
 
@@ -26,6 +27,11 @@ final class HeapPressureGuard {
 
   /** For a JVM whose explicit collections stop it, which can cost a leader its term. */
   private static final Duration PAUSING_INTERVAL = Duration.ofMinutes(10);
+
+  private static final List<MemoryPoolMXBean> OLD_GENERATION =
+      ManagementFactory.getMemoryPoolMXBeans().stream()
+          .filter(pool -> pool.getType() == MemoryType.HEAP && isOldGeneration(pool.getName()))
+          .toList();
 
   private final LongSupplier usedBytes;
   private final long maxHeapBytes;
@@ -55,12 +61,8 @@ final class HeapPressureGuard {
   }
 
   static HeapPressureGuard ofProcess() {
-    var oldGeneration =
-        ManagementFactory.getMemoryPoolMXBeans().stream()
-            .filter(pool -> pool.getType() == MemoryType.HEAP && isOldGeneration(pool.getName()))
-            .toList();
     return new HeapPressureGuard(
-        () -> oldGeneration.stream().mapToLong(HeapPressureGuard::usedAfterCollection).sum(),
+        HeapPressureGuard::oldGenerationBytes,
         Runtime.getRuntime().maxMemory(),
         () ->
             CompletableFuture.runAsync(
@@ -71,6 +73,15 @@ final class HeapPressureGuard {
             ? CONCURRENT_INTERVAL
             : PAUSING_INTERVAL,
         System::nanoTime);
+  }
+
+  /** How much of this process's heap was in use after the last collection. */
+  public static int usedPercent() {
+    return (int) (100 * oldGenerationBytes() / Runtime.getRuntime().maxMemory());
+  }
+
+  private static long oldGenerationBytes() {
+    return OLD_GENERATION.stream().mapToLong(HeapPressureGuard::usedAfterCollection).sum();
   }
 
   /** Works for all JDK collectors except Epsilon and Shenandoah, which have a single pool. */

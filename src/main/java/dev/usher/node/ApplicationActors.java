@@ -39,6 +39,7 @@ import dev.usher.grpc.admission.Admission;
 import dev.usher.grpc.restore.RestoreGrpcService;
 import dev.usher.grpc.service.EdgeServices;
 import dev.usher.grpc.web.WebSettings;
+import dev.usher.mail.AccountMails;
 import dev.usher.payment.DeclineLimiter;
 import dev.usher.payment.PaymentClient;
 import dev.usher.payment.PaymentSetupCheck;
@@ -250,6 +251,10 @@ public final class ApplicationActors implements AutoCloseable {
     webhooks.close();
     mail.close();
     replication.copy().ifPresent(ContinuousCopy::close);
+  }
+
+  AccountMails accountMails() {
+    return mail.backend().accounts();
   }
 
   ProviderConnection provider() {

@@ -12,8 +12,13 @@ import dev.usher.environment.Environment;
 import dev.usher.environment.trace.CallTracer;
 import dev.usher.grpc.CallAudit;
 import dev.usher.grpc.EdgeServer;
+import dev.usher.grpc.HeapPressureGuard;
 import dev.usher.grpc.port.ClientPort;
 import dev.usher.grpc.service.EdgeServices;
+import dev.usher.grpc.setup.Checkup;
+import dev.usher.grpc.setup.FaultMail;
+import dev.usher.grpc.setup.FaultWatch;
+import dev.usher.grpc.setup.OwnFindings;
 import dev.usher.journal.JournalSetup;
 import dev.usher.node.cluster.ClusteredSystem;
 import dev.usher.payment.stripe.HttpStripeTransport;
@@ -35,6 +40,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -196,8 +202,14 @@ public final class Node {
     var readiness = new Readiness(replication, clustered);
     metrics.observeReadiness(() -> readiness.notReadyReason().isEmpty());
     var vitals =
-        new VitalsReader(settings.dataDir(), services.provider().check()::lastEventMs, environment);
+        new VitalsReader(
+            settings.dataDir(),
+            replication.copy(),
+            services.provider().check()::lastEventMs,
+            environment);
     replication.setVitals(vitals);
+    var checkup = checkup(replication, tls);
+    var probes = new SetupProbes(settings, services.provider(), outside);
     var edge =
         edge(
             tls.clientPort(),
@@ -208,7 +220,8 @@ public final class Node {
                     replication.clusterControl(),
                     replication.memberControl(),
                     metrics::scrapeLater,
-                    new SetupProbes(settings, services.provider(), outside),
+                    checkup,
+                    probes,
                     vitals::recordBackup),
                 new CallAudit(audit, environment),
                 tracer));
@@ -233,6 +246,28 @@ public final class Node {
             readiness::notReadyReason,
             metrics::scrape);
     stops.push(operations::close);
+    var doctor = settings.doctor();
+    var faultMail = new FaultMail(services.accountMails(), doctor.email());
+    var watch = new FaultWatch(checkup, probes, faultMail, doctor::sendHeartbeat);
+    watch.start(metrics.registry());
+    stops.push(watch::close);
+  }
+
+  private Checkup checkup(ReplicatedGroups replication, NodeTls tls) {
+    return new Checkup(
+        new OwnFindings(
+            settings.self(),
+            settings.dataDir(),
+            replication.copy(),
+            Stream.concat(tls.nodes().stream(), tls.clients().stream()).distinct().toList(),
+            HeapPressureGuard::usedPercent,
+            environment),
+        replication.clusterControl()::status,
+        replication.directory(),
+        replication.seats(),
+        replication.closure()::isClosed,
+        settings.doctor().isWatched(),
+        environment);
   }
 
   private Surroundings surroundings(ActorSystem<?> system) {

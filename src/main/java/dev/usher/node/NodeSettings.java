@@ -51,6 +51,7 @@ public record NodeSettings(
     Duration diskTimeout,
     int seatGroups,
     Optional<CopySettings> copy,
+    DoctorSettings doctor,
     Operator operator,
     Duration sessionLifetime,
     Duration sessionIdleLifetime,
@@ -144,6 +145,7 @@ public record NodeSettings(
         positive(usher, "log.disk-timeout"),
         (int) atLeast(usher.getInt("groups.seats"), 1, "groups.seats"),
         CopySettings.read(usher),
+        DoctorSettings.read(usher),
         new Operator(
             usher.getString("auth.operator-email"),
             readable(

@@ -209,6 +209,9 @@ public interface SeatGroupView {
   /** All pending settlements by kind; a kind without any is absent. */
   Map<SettlementKind, SettlementBacklog> settlementBacklog();
 
+  /** The same without the refunds that wait for the provider or a dispute. */
+  Map<SettlementKind, SettlementBacklog> dueSettlementBacklog();
+
   LedgerView ledger();
 
   ScanView scans();
@@ -234,6 +237,9 @@ public interface SeatGroupView {
 
   /** Number of rows by table, for metrics. */
   Map<String, Integer> tableSizes();
+
+  /** How much of its limit each table uses. */
+  Map<String, Integer> tablePercents();
 
   /** Estimated heap of each table in bytes, for metrics. */
   Map<String, Long> tableBytes();

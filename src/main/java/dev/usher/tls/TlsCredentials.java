@@ -17,13 +17,17 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -170,6 +174,27 @@ public final class TlsCredentials implements AutoCloseable {
   /** When the certificate in use expires. */
   public Instant expiry() {
     return current.expiry();
+  }
+
+  /** By their files: the certificate in use, and the accepted authority that has issued it. */
+  public Map<Path, X509Certificate> inUse() {
+    var loaded = current;
+    var all = new TreeMap<Path, X509Certificate>();
+    Stream.of(loaded.trust().getAcceptedIssuers())
+        .filter(authority -> hasIssued(authority, loaded.chain().getLast()))
+        .max(Comparator.comparing(X509Certificate::getNotAfter))
+        .ifPresent(authority -> all.put(files.authorities(), authority));
+    all.put(files.certificate(), loaded.chain().getFirst());
+    return all;
+  }
+
+  private static boolean hasIssued(X509Certificate authority, X509Certificate certificate) {
+    try {
+      certificate.verify(authority.getPublicKey());
+      return true;
+    } catch (GeneralSecurityException e) {
+      return false;
+    }
   }
 
   public String keyAlgorithm() {

@@ -156,6 +156,14 @@ public final class RandomDirectoryCommands {
                       .getTickBuilder()
                       .setUserId(userId)
                       .setEmail(account.map(User::email).orElse("")));
+      case REPORT_FAULTS ->
+          command(
+              c -> {
+                var report = c.getReportFaultsBuilder().setNode("node-" + random.nextInt(3));
+                if (random.nextBoolean()) {
+                  report.addFaultsBuilder().setCode("HEAP_HIGH").setDetail(userId);
+                }
+              });
       case END_CONSENT ->
           command(
               c ->

@@ -71,12 +71,22 @@ class OfficeIT {
   }
 
   @Test
-  void theChecklistIsInBothLanguages(EndToEndFixture fixture) {
+  void theBannerLeadsToTheChecklistWhichIsInBothLanguages(EndToEndFixture fixture) {
     var layout = fixture.cluster().layout();
     var page = fixture.browser().open(fixture.site() + "/office");
     var office = BrowserOffice.logIn(page, layout.operatorEmail(), layout.operatorPassword());
 
-    office.link("Checklist").click();
+    // A real fault takes three minutes.
+    var faults = "{\"faults\":[{\"code\":\"NODES_DOWN\",\"message\":\"No answer: node-2.\"}]}";
+    page.route(
+        "**/GetFaults",
+        route ->
+            route.fulfill(
+                new Route.FulfillOptions().setContentType("application/json").setBody(faults)));
+    page.reload();
+    page.getByText("No answer: node-2.").waitFor();
+    office.assertAccessible();
+    office.link("Open the checklist").click();
     page.getByText("The shop has no public HTTPS address.").waitFor();
     office.assertAccessible();
     office.button("Deutsch").click();

@@ -94,6 +94,7 @@ class SnapshotIT {
 
       restoredNode = Optional.of(client(config));
       assertThat(usher(fixture, "reconcile", "--repair").output()).contains("usher cluster open");
+      assertThat(usher(fixture, "doctor").output()).containsPattern("sales +failed");
       assertThat(usher(fixture, "cluster", "open", "--yes").output())
           .contains("Lost payments: 1", ShortNames.id(lostSeat), "The cluster is open.");
       assertThat(
@@ -102,6 +103,9 @@ class SnapshotIT {
                       () -> log().lines().filter(line -> line.contains(" check=")).findFirst())
                   .orElseGet(this::log))
           .contains("check=passed");
+      assertThat(usher(fixture, "doctor").output())
+          .containsPattern("backup +ok")
+          .doesNotContain("cluster open");
       assertThat(usher(fixture, "backup", "check", sheet).output()).contains("can be restored");
       var fetched = directory.resolve("fetched.usnap");
       assertThat(

@@ -3,13 +3,17 @@ package dev.usher.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.net.httpserver.HttpServer;
 import dev.usher.raft.NodeId;
 import dev.usher.tls.TlsCredentials.TlsFiles;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,10 +39,36 @@ class NodeSettingsTest {
 
     assertThat(settings.self()).isEqualTo(new NodeId("node-" + number));
     assertThat(settings.members()).hasSize(3);
+    assertThat(settings.doctor().isWatched()).isFalse();
     assertThat(settings.own().client().port()).isEqualTo(7100 + number);
     assertThat(settings.raft().heartbeat()).isEqualTo(Duration.ofMillis(50));
     assertThat(settings.raft().electionTimeoutMin()).isEqualTo(Duration.ofMillis(150));
     assertThat(settings.raft().electionTimeoutMax()).isEqualTo(Duration.ofMillis(300));
+  }
+
+  @Test
+  void theHeartbeatIsOneRequestAndItsFailureIsHarmless() throws IOException {
+    var requests = new CopyOnWriteArrayList<String>();
+    var server = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
+    server.createContext(
+        "/",
+        request -> {
+          requests.add(request.getRequestMethod() + " " + request.getRequestURI());
+          request.getResponseHeaders().add("Location", "/elsewhere");
+          request.sendResponseHeaders(302, -1);
+          request.close();
+        });
+    server.start();
+    try {
+      var url = "http://127.0.0.1:" + server.getAddress().getPort() + "/ping?up";
+      var doctor = load(minimal() + "usher.doctor.heartbeat-url = \"" + url + "\"").doctor();
+      doctor.sendHeartbeat();
+
+      assertThat(doctor.isWatched()).isTrue();
+      assertThat(requests).containsExactly("GET /ping?up");
+    } finally {
+      server.stop(0);
+    }
   }
 
   @Test
@@ -65,6 +95,9 @@ class NodeSettingsTest {
             + " nowhere",
         "usher.payment.base-url = \"http://api.stripe.com\" | usher.payment.base-url must begin"
             + " with https://",
+        "usher.doctor.email = admin | usher.doctor.email must be one address",
+        "usher.doctor.heartbeat-url = example.org | doctor.heartbeat-url is not an http or https"
+            + " URL",
         "usher.chat.zone = Mars | usher.chat.zone is not a time zone: Mars",
         "usher.auth.operator-password-file = absent | cannot read absent",
         "usher.web.dir = absent | usher.web.dir: there is no directory absent",

@@ -14,12 +14,12 @@ import picocli.CommandLine.Command;
 
 @Command(
     name = "doctor",
-    header = "Check what a house needs before its first sale.",
+    header = "Check what a house needs to sell, and to keep selling.",
     description = {
       "",
       "Goes through address, certificate, payment provider, its webhook, mail, seller, legal texts,"
-          + " nodes, clocks, disk and backup, and names the next step for each problem."
-          + " Makes no payment and sends no mail.",
+          + " nodes, clocks, disk, backup, the nodes' certificates, heap, settlements and limits,"
+          + " and names the next step for each problem. Makes no payment and sends no mail.",
       "",
       "Requires the role operator or organizer. Exit code 3: something failed."
     })

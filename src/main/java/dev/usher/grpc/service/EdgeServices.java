@@ -26,6 +26,7 @@ import dev.usher.grpc.mail.MailPage;
 import dev.usher.grpc.payment.PaymentHttpRoutes;
 import dev.usher.grpc.port.ClientPort;
 import dev.usher.grpc.restore.RestoreGrpcService;
+import dev.usher.grpc.setup.Checkup;
 import dev.usher.grpc.setup.SetupRpcHandler;
 import dev.usher.grpc.web.PictureRoute;
 import dev.usher.grpc.web.SharedSeatMaps;
@@ -128,6 +129,7 @@ public final class EdgeServices {
       ClusterControl control,
       MemberControl members,
       Supplier<CompletionStage<String>> metrics,
+      Checkup checkup,
       SetupRpcHandler.Probes probes,
       Runnable onBackup) {}
 

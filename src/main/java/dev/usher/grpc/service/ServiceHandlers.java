@@ -175,8 +175,7 @@ final class ServiceHandlers {
             () -> ClusterFeature.GUESTS.isOn(directory.replica()))
         .register(rpcs);
     cluster().register(rpcs);
-    new SetupRpcHandler(deps.cluster().control(), deps.cluster().probes(), environment)
-        .register(rpcs);
+    new SetupRpcHandler(deps.cluster().checkup(), deps.cluster().probes()).register(rpcs);
     health().register(rpcs);
     rpcs.requireComplete();
     return rpcs;

@@ -6,6 +6,7 @@ import static dev.usher.api.cluster.v1.SetupFinding.Status.STATUS_SKIPPED;
 import static dev.usher.api.cluster.v1.SetupFinding.Status.STATUS_WARNING;
 
 import dev.usher.api.cluster.v1.SetupFinding;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
@@ -14,6 +15,10 @@ import java.util.Locale;
  * in the API, and begins with its subject. The German texts are in {@code office/setup-words.js}.
  */
 public enum Diagnosis {
+  SALES_CLOSED(
+      STATUS_FAILED,
+      "The cluster is closed after a restore: it sells nothing, and sends no mail.",
+      "Read docs/operating/restore.md, then run: usher cluster open"),
   ADDRESS_OK(STATUS_OK, "The shop answers at %s.", ""),
   ADDRESS_MISSING(
       STATUS_FAILED,
@@ -97,11 +102,49 @@ public enum Diagnosis {
   BACKUP_MISSING(
       STATUS_FAILED,
       "No node knows of a backup.",
-      "Set up the hourly backup (docs/operating/install.md)."),
+      "Set up the continuous copy (docs/operating/backups.md)."),
   BACKUP_UNSEEN(
       STATUS_WARNING,
       "The nodes that were checked know of no recent backup.",
-      "Take one: systemctl start usher-backup");
+      "Take one: systemctl start usher-backup"),
+  BACKUP_FAILED(
+      STATUS_FAILED,
+      "The last hourly backup was not saved, or not copied off the machine: %s.",
+      "Run there: journalctl -u usher-backup"),
+  BACKUP_COPY_FAILING(
+      STATUS_FAILED,
+      "The continuous copy fails on %s.",
+      "Check the target of the recovery sheet (docs/operating/backups.md). Sales go on."),
+  BACKUP_COPY_UNSEEN(
+      STATUS_WARNING,
+      "The continuous copy has not been read back since the start of %s.",
+      "Check again in a few minutes. A closed cluster copies only once it is open."),
+  TLS_OK(STATUS_OK, "No certificate of the nodes or their authority expires soon.", ""),
+  TLS_OFF(STATUS_SKIPPED, "The nodes have no certificates.", ""),
+  TLS_EXPIRES(
+      STATUS_WARNING,
+      "A certificate of the nodes expires soon: %s.",
+      "Renew it (docs/operating/cluster.md). On one machine, run: usher setup"),
+  TLS_EXPIRED(
+      STATUS_FAILED,
+      "A certificate of the nodes has expired: %s.",
+      "Renew it (docs/operating/cluster.md). On one machine, run: usher setup"),
+  HEAP_OK(STATUS_OK, "No node reports that its heap is filling up.", ""),
+  HEAP_HIGH(
+      STATUS_WARNING,
+      "Over 60 %% of the heap is in use on %s. At 75 %% a node refuses new data.",
+      "Raise -Xmx in /etc/usher/jvm.options, and restart the node (docs/runbook.md)."),
+  SETTLEMENTS_OK(STATUS_OK, "No capture, void or refund has waited for an hour.", ""),
+  SETTLEMENTS_STUCK(
+      STATUS_WARNING,
+      "Not made at the provider for over an hour: %s.",
+      "Run: usher settlement list (docs/guides/settlements.md)."),
+  LIMITS_OK(STATUS_OK, "No table that grows over the years is near its limit.", ""),
+  LIMITS_NEAR(
+      STATUS_WARNING, "A table is near its limit: %s.", "See what can be freed (docs/runbook.md).");
+
+  static final Comparator<SetupFinding> ORDER =
+      Comparator.comparing(finding -> valueOf(finding.getCode()));
 
   private final SetupFinding.Status status;
   private final String message;
@@ -111,6 +154,19 @@ public enum Diagnosis {
     this.status = status;
     this.message = message;
     this.nextStep = nextStep;
+  }
+
+  /** Whether the administrator is told unasked. Steps of the set-up that are left are no faults. */
+  boolean isFault() {
+    return switch (this) {
+      case ADDRESS_MISSING, SELLER_INCOMPLETE -> false;
+      case CERTIFICATE_EXPIRES, TLS_EXPIRES, HEAP_HIGH, SETTLEMENTS_STUCK, LIMITS_NEAR -> true;
+      default -> status == STATUS_FAILED;
+    };
+  }
+
+  static String subject(String code) {
+    return code.replaceFirst("_.*", "").toLowerCase(Locale.ROOT);
   }
 
   public SetupFinding of() {
@@ -123,7 +179,7 @@ public enum Diagnosis {
 
   public SetupFinding of(String detail) {
     return SetupFinding.newBuilder()
-        .setSubject(name().substring(0, name().indexOf('_')).toLowerCase(Locale.ROOT))
+        .setSubject(subject(name()))
         .setStatus(status)
         .setCode(name())
         .setMessage(message.formatted(detail))

@@ -19,7 +19,7 @@ final class NodeFindings {
   private static final long GIB = 1 << 30;
 
   /** A daily backup may be an hour late. */
-  private static final Duration MAX_BACKUP_AGE = Duration.ofHours(25);
+  static final Duration MAX_BACKUP_AGE = Duration.ofHours(25);
 
   private record Checked(String node, Vitals vitals) {}
 

@@ -4,19 +4,17 @@ import static dev.usher.environment.Waiting.await;
 
 import dev.usher.api.cluster.v1.CheckSetupResponse;
 import dev.usher.api.cluster.v1.ClusterServiceGrpc;
+import dev.usher.api.cluster.v1.GetFaultsResponse;
 import dev.usher.api.cluster.v1.SetupFinding;
 import dev.usher.directory.proto.HouseRecord;
-import dev.usher.environment.Environment;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.RpcRegistry;
-import dev.usher.replica.cluster.ClusterControl;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
-/** Serves CheckSetup. */
+/** Serves CheckSetup and GetFaults. */
 public final class SetupRpcHandler {
   /** Tries the servers that this node's settings name: its address, the provider and the relay. */
   @FunctionalInterface
@@ -27,30 +25,28 @@ public final class SetupRpcHandler {
     CompletionStage<List<SetupFinding>> run(String shopUri);
   }
 
-  private final ClusterControl cluster;
+  private final Checkup checkup;
   private final Probes probes;
-  private final Environment environment;
 
-  public SetupRpcHandler(ClusterControl cluster, Probes probes, Environment environment) {
-    this.cluster = cluster;
+  public SetupRpcHandler(Checkup checkup, Probes probes) {
+    this.checkup = checkup;
     this.probes = probes;
-    this.environment = environment;
   }
 
   public void register(RpcRegistry rpcs) {
     rpcs.unary(ClusterServiceGrpc.getCheckSetupMethod(), (in, call) -> check(call));
+    rpcs.unary(
+        ClusterServiceGrpc.getGetFaultsMethod(),
+        (in, call) -> GetFaultsResponse.newBuilder().addAllFaults(checkup.faults()).build());
   }
 
   private CheckSetupResponse check(CallContext call) {
     var house = call.readDirectory(view -> view.house().current());
     var probed = probes.run(house.getShopUri());
-    long startMs = environment.monotonicMillis();
-    var nodes = await(cluster.status());
-    var ofNodes = NodeFindings.of(nodes, environment.monotonicMillis() - startMs);
     var findings = new ArrayList<>(List.of(seller(house), texts(house)));
-    findings.addAll(ofNodes);
+    findings.addAll(checkup.run());
     findings.addAll(await(probed));
-    findings.sort(Comparator.comparing(finding -> Diagnosis.valueOf(finding.getCode())));
+    findings.sort(Diagnosis.ORDER);
     return CheckSetupResponse.newBuilder().addAllFindings(findings).build();
   }
 

@@ -7,6 +7,7 @@ import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.core.SeatResourceName.ResourceKey;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.RefundRecord;
+import dev.usher.seats.proto.ReversalRecord;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -134,8 +135,24 @@ public final class SettlementIndex {
   }
 
   public Map<SettlementKind, SettlementBacklog> backlog() {
+    return backlog(settlements);
+  }
+
+  /** Without the refunds that wait for the provider or a dispute, which may take weeks. */
+  public Map<SettlementKind, SettlementBacklog> dueBacklog() {
+    var due = new TreeSet<>(capturesAndVoids);
+    dueRefunds.stream()
+        .filter(
+            refund ->
+                !BookingMoney.has(
+                    bookingOf.apply(refund.key()), ReversalRecord.State.STATE_DISPUTE_OPEN))
+        .forEach(due::add);
+    return backlog(due);
+  }
+
+  private Map<SettlementKind, SettlementBacklog> backlog(Set<Pending> some) {
     Map<SettlementKind, SettlementBacklog> all = new EnumMap<>(SettlementKind.class);
-    for (var pending : settlements) {
+    for (var pending : some) {
       var one = new SettlementBacklog(1, pendingSinceMs.applyAsLong(pending.key()));
       pendingKinds(bookingOf.apply(pending.key()))
           .forEach(kind -> all.merge(kind, one, SettlementBacklog::plus));

@@ -10,6 +10,7 @@ import dev.usher.seats.OrderView;
 import dev.usher.seats.RestoreView;
 import dev.usher.seats.ScanView;
 import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.SeatLimits;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.WaitlistView;
 import dev.usher.seats.booking.BookingStatus;
@@ -301,6 +302,11 @@ final class SeatGroupReader implements SeatGroupView {
   }
 
   @Override
+  public Map<SettlementKind, SettlementBacklog> dueSettlementBacklog() {
+    return core.bookings().settlements().dueBacklog();
+  }
+
+  @Override
   public CounterView counter() {
     return modules.counter.counter();
   }
@@ -367,6 +373,12 @@ final class SeatGroupReader implements SeatGroupView {
             core.bookings().archive().size(),
             "ledger",
             Math.clamp(core.ledger().lastNumber(), 0, Integer.MAX_VALUE)));
+  }
+
+  @Override
+  public Map<String, Integer> tablePercents() {
+    int events = 100 * core.events().all().size() / SeatLimits.MAX_EVENTS_PER_GROUP;
+    return joined(core.tables().percents(), Map.of("events", events));
   }
 
   @Override

@@ -162,6 +162,11 @@ public final class RowTable<K extends Comparable<? super K>, R extends Message> 
     return name;
   }
 
+  /** How much of its limit is used, in rows or in bytes. */
+  int percent() {
+    return (int) Math.max(100L * rows.size() / limit.rows(), 100 * encodedBytes / limit.bytes());
+  }
+
   long heapBytes() {
     return (long) ROW_OVERHEAD_BYTES * rows.size() + 3 * encodedBytes;
   }

@@ -135,6 +135,11 @@ payouts_due shift_totals
     return tables.values().stream().collect(Collectors.toMap(RowTable::name, RowTable::size));
   }
 
+  /** How much of its limit each table uses. */
+  public Map<String, Integer> percents() {
+    return tables.values().stream().collect(Collectors.toMap(RowTable::name, RowTable::percent));
+  }
+
   /** Estimated heap by table. */
   public Map<String, Long> heapBytes() {
     return tables.values().stream().collect(Collectors.toMap(RowTable::name, RowTable::heapBytes));

@@ -354,6 +354,16 @@ record LaggingReplica(Replica<SeatGroupView> origin, long knownFrom)
     }
 
     @Override
+    public Map<SettlementKind, SettlementBacklog> dueSettlementBacklog() {
+      return empty ? Map.of() : now.dueSettlementBacklog();
+    }
+
+    @Override
+    public Map<String, Integer> tablePercents() {
+      return empty ? Map.of() : now.tablePercents();
+    }
+
+    @Override
     public long archiveDiskBytes() {
       return now.archiveDiskBytes();
     }

@@ -81,6 +81,13 @@ class NodeFindingsTest {
     assertThat(Path.of("src/main/resources/web/office/setup-words.js"))
         .content(UTF_8)
         .contains(" " + diagnosis + ": [");
+    if (diagnosis.isFault()) {
+      for (var language : List.of("en", "de")) {
+        assertThat(Path.of("src/main/resources/document/words-" + language + ".properties"))
+            .content(UTF_8)
+            .contains("doctor.topic." + diagnosis.of().getSubject() + " =");
+      }
+    }
     if (diagnosis.of().getNextStep().isEmpty()) {
       assertThat(diagnosis.of().getStatus())
           .isIn(SetupFinding.Status.STATUS_OK, SetupFinding.Status.STATUS_SKIPPED);

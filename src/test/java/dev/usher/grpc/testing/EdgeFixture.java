@@ -42,6 +42,8 @@ import dev.usher.grpc.mail.MailGrpcService;
 import dev.usher.grpc.port.ClientPort;
 import dev.usher.grpc.restore.RestoreGrpcService;
 import dev.usher.grpc.service.EdgeServices;
+import dev.usher.grpc.setup.Checkup;
+import dev.usher.grpc.setup.OwnFindings;
 import dev.usher.grpc.web.WebSettings;
 import dev.usher.mail.AccountMails;
 import dev.usher.mail.TestInbox;
@@ -355,6 +357,20 @@ public final class EdgeFixture implements AutoCloseable {
                 cluster,
                 new TestMemberControl(),
                 () -> CompletableFuture.completedFuture("usher_uptime_seconds 42.0\n"),
+                new Checkup(
+                    new OwnFindings(
+                        new NodeId("node-1"),
+                        files,
+                        Optional.empty(),
+                        List.of(),
+                        () -> 0,
+                        environment),
+                    cluster::status,
+                    directory.replica(),
+                    theSeats.all(),
+                    () -> false,
+                    true,
+                    environment),
                 shopUri -> CompletableFuture.completedFuture(List.of()),
                 () -> {}),
             new EdgeServices.MailBackend(

@@ -13,6 +13,7 @@ import dev.usher.backup.copy.CopyStore;
 import dev.usher.backup.copy.EntryQueue;
 import dev.usher.backup.copy.Generation;
 import dev.usher.directory.AccountDirectoryState;
+import dev.usher.directory.AccountDirectoryView;
 import dev.usher.environment.Waiting;
 import dev.usher.raft.Bytes;
 import dev.usher.raft.GroupId;
@@ -31,6 +32,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -52,7 +54,7 @@ class ContinuousCopyTest {
   private final EntryQueue queue = new EntryQueue(node::monotonicMillis);
   private SimulatedTarget target;
   private Replica<SeatGroupView> seats;
-  private Replica<?> system;
+  private Replica<AccountDirectoryView> system;
   private ContinuousCopy copy;
   private String history = HISTORY;
   private int changes;
@@ -181,9 +183,11 @@ class ContinuousCopyTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 17})
-  void aTargetThatHangsForADayHoldsUpNothingAndTheCopyHeals(int largestCommands) {
+  void aTargetThatHangsForADayHoldsUpNothingIsMailedOnceAndTheCopyHeals(int largestCommands) {
     play(
         () -> {
+          var doctor = new SimulatedDoctor(loop, scratch);
+          doctor.start(node, system, List.of(seats), Optional.of(copy));
           target.hang(true);
           long startMs = loop.millis();
           for (int i = 0; i < 10; i++) {
@@ -200,6 +204,9 @@ class ContinuousCopyTest {
             change();
             pass(Duration.ofHours(1));
           }
+          assertThat(doctor.mails()).containsExactly("Fault: Backup");
+          assertThat(doctor.relay.accepted().getFirst().text())
+              .contains("node-1: changes do not reach the target");
           target.hang(false);
           node.sleep(Duration.ofMinutes(2));
 
@@ -208,6 +215,8 @@ class ContinuousCopyTest {
           assertThat(target.bucket.objects().values())
               .as("an overflow drops the queue")
               .allMatch(bytes -> bytes.length < 1 << 20);
+          node.sleep(Duration.ofMinutes(3));
+          assertThat(doctor.mails()).containsExactly("Fault: Backup", "Mended: Backup");
         });
   }
 

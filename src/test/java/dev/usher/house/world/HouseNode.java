@@ -109,7 +109,8 @@ public final class HouseNode implements NodeGroups, ActorPlacement {
         application.edgeDependencies(
             () -> true,
             // ClusterService is about Raft, which is not here.
-            new EdgeServices.ClusterBackend(null, null, CompletableFuture::new, null, () -> {}),
+            new EdgeServices.ClusterBackend(
+                null, null, CompletableFuture::new, null, null, () -> {}),
             new CallAudit(cluster.audit(), cluster.audit(), process),
             CallTracer.OFF);
     providerEvents = dependencies.payments().webhook();

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.SeatGroupView.SettlementBacklog;
 import dev.usher.seats.SeatGroupView.SettlementKind;
+import dev.usher.seats.proto.ReversalRecord;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -75,6 +76,20 @@ class SettlementBacklogTest {
     group.after(MINUTE).done(refunded("b1", 1000));
 
     assertThat(group.view().settlementBacklog()).isEqualTo(before).hasSize(1);
+  }
+
+  @Test
+  void aRefundThatWaitsForADisputeIsNotDue() {
+    group.confirmed("b1", "ann", "a-1");
+    group.done(cancel("b1", "ann"));
+    assertThat(group.view().dueSettlementBacklog()).containsOnlyKeys(SettlementKind.REFUND);
+
+    var dispute =
+        SeatGroupStateFixture.reversal("du", ReversalRecord.State.STATE_DISPUTE_OPEN, 2500);
+    group.done(SeatGroupStateFixture.reversed("b1", dispute));
+
+    assertThat(group.view().settlementBacklog()).hasSize(1);
+    assertThat(group.view().dueSettlementBacklog()).isEmpty();
   }
 
   @Test

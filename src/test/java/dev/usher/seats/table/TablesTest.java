@@ -47,6 +47,16 @@ class TablesTest {
   }
 
   @Test
+  void aTableIsAsFullAsItsRowsOrItsBytes() {
+    holds.put(hold("a", "ann", 10));
+    assertThat(tables.percents()).containsEntry("holds", 33);
+
+    var large = hold("a", "n".repeat(80), 10);
+    holds.put(large);
+    assertThat(tables.percents()).containsEntry("holds", large.getSerializedSize());
+  }
+
+  @Test
   void aTableIsLimitedInRowsAndBytes() {
     assertThat(holds.hasRoomFor(hold("a", "x".repeat(100), 1))).isFalse();
     "abc".chars().forEach(id -> holds.put(hold(Character.toString(id), "ann", 1)));

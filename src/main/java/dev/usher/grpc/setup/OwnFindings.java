@@ -1,0 +1,82 @@
+package dev.usher.grpc.setup;
+
+import dev.usher.api.cluster.v1.SetupFinding;
+import dev.usher.backup.copy.ContinuousCopy;
+import dev.usher.grpc.HeapPressureGuard;
+import dev.usher.raft.NodeId;
+import dev.usher.tls.TlsCredentials;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntSupplier;
+
+/**
+ * The problems that only a node itself can see. The other nodes read them from its report in the
+ * system group.
+ *
+ * @param heapPercent see {@link HeapPressureGuard#usedPercent}
+ */
+public record OwnFindings(
+    NodeId node,
+    Path dataDir,
+    Optional<ContinuousCopy> copy,
+    List<TlsCredentials> certificates,
+    IntSupplier heapPercent,
+    InstantSource clock) {
+  /** In the data directory. The hourly backup writes it when it fails, and deletes it otherwise. */
+  private static final String FAILED_BACKUP_FILE = "backup-failed";
+
+  private static final int MAX_HEAP_PERCENT = 60;
+  private static final Duration RENEWAL_TIME = Duration.ofDays(30);
+
+  /** Empty if all is well. */
+  List<SetupFinding> problems() {
+    var found = new ArrayList<SetupFinding>();
+    for (var credentials : certificates) {
+      credentials.inUse().forEach((file, each) -> judge(file, each).ifPresent(found::add));
+    }
+    copy.flatMap(this::judge).ifPresent(found::add);
+    // An older failure is that of a timer which has been switched off.
+    long failedMs = dataDir.resolve(FAILED_BACKUP_FILE).toFile().lastModified();
+    if (clock.millis() - failedMs < NodeFindings.MAX_BACKUP_AGE.toMillis()) {
+      found.add(Diagnosis.BACKUP_FAILED.of(node.value()));
+    }
+    if (heapPercent.getAsInt() > MAX_HEAP_PERCENT) {
+      found.add(Diagnosis.HEAP_HIGH.of(node.value()));
+    }
+    return found.stream().distinct().toList();
+  }
+
+  private Optional<SetupFinding> judge(ContinuousCopy running) {
+    return running
+        .problem()
+        .map(problem -> Diagnosis.BACKUP_COPY_FAILING.of(node + ": " + problem))
+        .or(
+            () ->
+                running.checked().isEmpty()
+                    ? Optional.of(Diagnosis.BACKUP_COPY_UNSEEN.of(node.value()))
+                    : Optional.empty());
+  }
+
+  /** A short-lived certificate is renewed by a program, with a third of its lifetime left. */
+  private Optional<SetupFinding> judge(Path file, X509Certificate certificate) {
+    Instant end = certificate.getNotAfter().toInstant();
+    var sixth = Duration.between(certificate.getNotBefore().toInstant(), end).dividedBy(6);
+    var now = clock.instant();
+    if (now.plus(Collections.min(List.of(sixth, RENEWAL_TIME))).isBefore(end)) {
+      return Optional.empty();
+    }
+    var detail =
+        "%s (%s, %s)".formatted(LocalDate.ofInstant(end, ZoneOffset.UTC), file.getFileName(), node);
+    return Optional.of(
+        (now.isAfter(end) ? Diagnosis.TLS_EXPIRED : Diagnosis.TLS_EXPIRES).of(detail));
+  }
+}

@@ -1,0 +1,44 @@
+package dev.usher.grpc.setup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.directory.AccountDirectoryState;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.SeatGroupView.SettlementBacklog;
+import dev.usher.seats.SeatGroupView.SettlementKind;
+import dev.usher.seats.state.SeatGroupState;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class StateFindingsTest {
+  @Test
+  void aSettlementIsStuckAfterAnHour() {
+    var groups =
+        List.of(
+            Map.of(SettlementKind.REFUND, new SettlementBacklog(2, 0)),
+            Map.of(SettlementKind.CAPTURE, new SettlementBacklog(1, 1)));
+
+    assertThat(StateFindings.settlements(groups, 3_600_000))
+        .isEqualTo(Diagnosis.SETTLEMENTS_OK.of());
+    assertThat(StateFindings.settlements(groups, 3_600_001))
+        .isEqualTo(Diagnosis.SETTLEMENTS_STUCK.of("refund"));
+  }
+
+  @Test
+  void aLimitIsNearAtFourFifthsOfATableThatDoesNotEmptyItself() {
+    var groups = List.of(Map.of("pictures", 95, "events", 79, "scans", 100), Map.of("pictures", 1));
+
+    assertThat(StateFindings.limits(Map.of("guests", 160_000, "accounts", 160_000), groups))
+        .isEqualTo(Diagnosis.LIMITS_NEAR.of("guests: 80 %, pictures: 95 %"));
+  }
+
+  @Test
+  void theWatchedTablesExist() {
+    SeatGroupView seats = new SeatGroupState().view();
+
+    assertThat(seats.tablePercents().keySet()).containsAll(StateFindings.SEAT_TABLES);
+    assertThat(new AccountDirectoryState().view().tableSizes().keySet())
+        .containsAll(StateFindings.DIRECTORY_LIMITS.keySet());
+  }
+}
