@@ -328,6 +328,7 @@ refusals:
   BOOKING_FENCED: "Diese Buchung hat zu lange gedauert und wurde aufgegeben. Abgebucht wurde nichts. Sagen Sie, was Sie möchten, und ich beginne neu."
   PAYMENT_METHOD_REQUIRED: "Zum Buchen brauche ich ein Zahlungsmittel. Abgebucht wurde nichts. Hinterlegen Sie eine Karte und sagen Sie „Buche das“."
   SOLD_OUT: "Die Veranstaltung ist gerade ausverkauft. Abgebucht wurde nichts. „Was läuft?“ zeigt die anderen Veranstaltungen."
+  EVENT_MOVED: "Die Veranstaltung wurde gerade verlegt, deshalb habe ich nichts gebucht, und abgebucht wurde auch nichts. So sieht es jetzt aus:"
   PRICE_CHANGED: "Der Preis hat sich gerade geändert, deshalb habe ich nichts gebucht, und abgebucht wurde auch nichts. So sieht es jetzt aus:"
   PAYMENT_DECLINED: "Die Zahlung wurde abgelehnt: {decline} Abgebucht wurde nichts, und gebucht ist nichts. Wählen Sie eine andere Karte und sagen Sie „Buche das“."
   PAYMENT_REJECTED: "Der Veranstalter kann diese Zahlung im Moment nicht annehmen; an Ihrer Karte liegt es nicht. Abgebucht wurde nichts. Bitte fragen Sie die Theaterkasse."

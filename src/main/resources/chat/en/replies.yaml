@@ -328,6 +328,7 @@ refusals:
   BOOKING_FENCED: "That booking took too long and was given up. Nothing was charged. Say what you would like, and I'll begin anew."
   PAYMENT_METHOD_REQUIRED: "To book I need a way to pay. Nothing was charged. Add a card and say \"book it\"."
   SOLD_OUT: "The event has just sold out. Nothing was charged. \"What's on\" shows the other events."
+  EVENT_MOVED: "The event has just moved to another date or time, so I haven't booked anything and nothing was charged. This is how it is now:"
   PRICE_CHANGED: "The price has just changed, so I haven't booked anything and nothing was charged. This is how it is now:"
   PAYMENT_DECLINED: "The payment was declined: {decline} Nothing was charged and nothing is booked. Choose another card and say \"book it\"."
   PAYMENT_REJECTED: "The seller cannot take this payment at the moment; that is not the fault of your card. Nothing was charged. Please ask the people at the box office."

@@ -1,8 +1,9 @@
 /** What staff can do to a booking. A second click, or a second try after a lost answer, changes nothing twice. */
 
 import { Note, Waiting } from '../shared/parts.js';
-import { html } from '../shared/preact.js';
+import { html, useRef } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
+import { wayName } from '../shared/way-names.js';
 import { difference, isFree, sum } from '../shared/words.js';
 import { api, useRequestId } from '../staff/api.js';
 import { CheckList } from '../staff/check-list.js';
@@ -16,7 +17,7 @@ import { seatText, ticketOf } from './booking-parts.js';
 import { b } from './booking-words.js';
 import { o } from './order-words.js';
 
-/** @import { BookingJson, CreditJson } from '@api/booking/v1/booking_service_pb.js' */
+/** @import { BookingJson, CreditJson, RefundJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { Money } from '../shared/words.js' */
 /** @import { Content } from '../staff/layout.js' */
 /** @import { Shown } from './booking-page.js' */
@@ -47,14 +48,23 @@ export function TicketChoice({ booking, seats, value, onChange, hint }) {
 const ReasonField = (props) =>
   html`<${TextField} label=${b.reason} hint=${b.reasonHint} required maxlength="500" ...${props} />`;
 
+/** @param {RefundJson} share */
+function destinationOf({ state, method, wayToPay, spentVoucher }) {
+  if (state === 'STATE_FAILED') return b.shares.owed;
+  if (state === 'STATE_AT_COUNTER') return b.shares.atCounter;
+  if (method === 'card') return wayToPay ? b.shares.through(wayName(wayToPay)) : b.shares.card;
+  if (method === 'voucher') return spentVoucher ? b.shares.spentVoucher : b.shares.credit;
+  return b.shares.oldBooking;
+}
+
 /**
  * Shows what the node says that `request` would do, and sends it only while that is in sight.
  *
  * @template {{ seats: string[], asCredit?: boolean }} Request
- * @param {Pick<DialogProps, 'booking' | 'event' | 'onDone' | 'onClose'> & { title: string, text: string, request: Request, reason: string,
- *   send: (request: Request) => Promise<{ credit?: CreditJson }>, children: Content }} props
+ * @param {Pick<DialogProps, 'event' | 'onDone' | 'onClose'> & { title: string, text: string, request: Request, reason: string,
+ *   send: (request: Request) => Promise<{ credit?: CreditJson }>, children: Content, creditField?: Content }} props
  */
-function MoneyDialog({ booking, event, title, text, request, reason, send, onDone, onClose, children }) {
+function MoneyDialog({ event, title, text, request, reason, send, onDone, onClose, children, creditField }) {
   const once = useRequestId();
   const isEmpty = request.seats.length === 0;
   const preview = useLoaded(
@@ -62,13 +72,19 @@ function MoneyDialog({ booking, event, title, text, request, reason, send, onDon
     [JSON.stringify(request)],
   );
   const credit = preview.value?.credit;
+  // The field stays while the next preview loads.
+  const offersCredit = useRef(false);
+  if (credit) offersCredit.current = Boolean(credit.creditPossible);
   const action = async () => onDone(b.done((await once({ ...request, reason }, send)).credit?.creditNote ?? ''));
   /** @param {CreditJson} credit */
-  const rowsOf = ({ amount, keptFee, refund, payout }) => [
+  const rowsOf = ({ amount, keptFee, refund, shares = [] }) => [
     [b.creditAmount, exactMoney(amount)],
     [b.keptFee, !isFree(keptFee) && exactMoney(keptFee)],
-    [request.asCredit ? o.toVoucher : booking.order ? o.throughOrder : b.toCard, exactMoney(refund)],
-    [b.atCounter, payout && exactMoney(payout)],
+    [b.refundSum, exactMoney(refund)],
+    ...[...new Set(shares.map(destinationOf))].map((where) => [
+      where,
+      exactMoney(sum(shares.filter((share) => destinationOf(share) === where).map(({ amount = {} }) => amount))),
+    ]),
   ];
   return html`
     <${Dialog} isWide title=${title} onClose=${onClose}>
@@ -76,6 +92,7 @@ function MoneyDialog({ booking, event, title, text, request, reason, send, onDon
         <${Performance} event=${event} />
         <p>${text}</p>
         ${children}
+        ${(offersCredit.current || request.asCredit) && creditField}
         <div aria-live="polite">
           ${credit ? html`<${Facts} kind="sums" rows=${rowsOf(credit)} />` : !isEmpty && !preview.error && html`<${Waiting} lines=${2} />`}
         </div>
@@ -91,15 +108,14 @@ export function ReturnDialog({ booking, event, onDone, onClose }) {
   /** @param {typeof request} chosen */
   const send = (chosen) => api(BOOKINGS, 'ReturnTickets', { name: booking.name, ...chosen });
   const used = values.seats.filter((seat) => ticketOf(booking, seat)?.redeemTime).length;
-  const canCredit = !isFree(booking.captured) && booking.dispute !== 'DISPUTE_OPEN';
+  const creditField = html`<${CheckField} label=${o.asCredit} hint=${o.asCreditHint} ...${field('asCredit')} />`;
   const hasFees = booking.lines?.some(({ sold }) => !isFree(sold?.fee));
   return html`
-    <${MoneyDialog} title=${b.returnTitle} text=${b.returnText} ...${{ booking, event, request, reason, send, onDone, onClose }}>
+    <${MoneyDialog} title=${b.returnTitle} text=${b.returnText} ...${{ event, request, reason, send, onDone, onClose, creditField }}>
       <${TicketChoice} booking=${booking} seats=${booking.seats} ...${field('seats')}
         hint=${(/** @type {string} */ seat) => ticketOf(booking, seat)?.redeemTime && b.letIn} />
       ${used > 0 && html`<${Note} title=${b.returnsUsed(used)} />`}
       ${hasFees && html`<${CheckField} label=${b.keepFee} ...${field('keepFee')} />`}
-      ${canCredit && html`<${CheckField} label=${o.asCredit} hint=${o.asCreditHint} ...${field('asCredit')} />`}
       <${ReasonField} ...${field('reason')} />
     <//>`;
 }
@@ -119,7 +135,7 @@ export function CreditDialog({ booking, event, onDone, onClose }) {
   /** @param {typeof request} chosen */
   const send = (chosen) => api(BOOKINGS, 'CreditTickets', { name: booking.name, ...chosen });
   return html`
-    <${MoneyDialog} title=${b.creditTitle} text=${b.creditText} ...${{ booking, event, request, reason, send, onDone, onClose }}>
+    <${MoneyDialog} title=${b.creditTitle} text=${b.creditText} ...${{ event, request, reason, send, onDone, onClose }}>
       <${TicketChoice} booking=${booking} seats=${seats} ...${field('seats')}
         hint=${(/** @type {string} */ seat) => left.has(seat) && exactMoney(left.get(seat))} />
       <${AmountField} label=${b.amountEach} hint=${b.amountEachHint} currency=${booking.total?.currencyCode} ...${field('amount')} />

@@ -17,6 +17,7 @@ export class Sale {
   subscribe(listener: (changed: number[] | null, change?: SeatMapChangeJson) => void): () => void;
   open(seats: number[]): void;
   onNewPlan: () => void;
+  readEvent(): Promise<void>;
   close(): void;
   isFree(seat: number): boolean;
   freeCount(seats?: Iterable<number>): number;

@@ -58,6 +58,11 @@ export class Sale {
     this.ready.catch(() => this.close());
   }
 
+  /** Keeps the prices, which belong to the plan. */
+  async readEvent() {
+    this.event = { ...(await readEvent(this.name, false)), prices: this.event.prices };
+  }
+
   #watch(onSnapshot, onFailure, isPublic) {
     const onMessage = (message) => {
       this.#planName ||= message.map?.seatingPlan ?? '';

@@ -34,10 +34,12 @@ export const de = {
   saleStartsShort: (day) => `Verkauf ab ${day}`,
   saleStarts: (time) => `Er beginnt am ${time}. Diese Seite öffnet sich dann von selbst.`,
   eventCancelled: 'Diese Veranstaltung ist abgesagt',
-  eventCancelledText: 'Die Karten gelten nicht mehr. Was dafür bezahlt wurde, wird erstattet; Sie müssen nichts tun.',
+  eventCancelledText: 'Die Karten gelten nicht mehr.',
+  eventCancelledMoney: 'Was dafür bezahlt wurde, wird erstattet. Wie, steht auf der Seite Ihrer Karten.',
   eventMoved: 'Diese Veranstaltung wurde verlegt',
   eventMovedText: (time, before) => `Der neue Termin ist ${time}, statt ${before}. Ihre Karten bleiben gültig.`,
-  eventMovedReturn: (time) => `Vor der Verlegung gekaufte Karten nehmen wir bis ${time} samt Gebühren zurück.`,
+  newDate: (time) => `Der neue Termin ist ${time}. Wenn er Ihnen passt, bestellen Sie bitte noch einmal.`,
+  eventMovedReturn: (time) => `Sie können sie bis ${time} zurückgeben und erhalten auch die Gebühren zurück.`,
 
   fullPrice: 'Normalpreis',
   kindOf: (seat) => `Art der Karte für ${seat}`,
@@ -358,6 +360,10 @@ export const de = {
     NOT_RESERVED: {
       title: 'Die Plätze sind nicht mehr reserviert',
       text: 'Die Reservierung wurde bezahlt, verlegt oder storniert, oder ihre Frist ist vorbei.',
+    },
+    EVENT_MOVED: {
+      title: 'Der Termin hat sich geändert',
+      text: 'Bitte prüfen Sie den neuen Termin, bevor Sie zahlen.',
     },
     PRICE_CHANGED: {
       title: 'Der Preis hat sich geändert',

@@ -34,10 +34,12 @@ export const en = {
   saleStartsShort: (day) => `On sale from ${day}`,
   saleStarts: (time) => `It starts on ${time}. This page opens by itself.`,
   eventCancelled: 'This event is cancelled',
-  eventCancelledText: 'Its tickets are no longer valid. What was paid for them goes back; you need not do anything.',
+  eventCancelledText: 'Its tickets are no longer valid.',
+  eventCancelledMoney: 'What was paid for them goes back. The page of your tickets says how.',
   eventMoved: 'This event has moved',
   eventMovedText: (time, before) => `It now takes place on ${time}, instead of ${before}. Your tickets are valid for the new date.`,
-  eventMovedReturn: (time) => `Tickets bought before the move can be returned, fees included, until ${time}.`,
+  newDate: (time) => `It now takes place on ${time}. If that suits you, please order again.`,
+  eventMovedReturn: (time) => `You can return them, fees included, until ${time}.`,
 
   fullPrice: 'Full price',
   kindOf: (seat) => `Kind of ticket for ${seat}`,
@@ -346,6 +348,10 @@ export const en = {
     NOT_RESERVED: {
       title: 'The seats are no longer reserved',
       text: 'The reservation was paid, moved or cancelled, or its time is over.',
+    },
+    EVENT_MOVED: {
+      title: 'The date has changed',
+      text: 'Please check the new date before you pay.',
     },
     PRICE_CHANGED: {
       title: 'The price has changed',

@@ -10,7 +10,7 @@ import { price, sum, translated, w } from '../shared/words.js';
 import { Subscription, together, useItems } from './basket-items.js';
 import { AddPerformance, Countdown } from './checkout-page.js';
 import { t } from './checkout-words.js';
-import { EventFacts } from './event-facts.js';
+import { EventFacts, useNewDate } from './event-facts.js';
 import { refreshReservations, releaseHolds, reservations, UNREAD } from './holds.js';
 import { OrderForm, RefusedOrder, ResumedOrder } from './order-form.js';
 import { useBeforeOrder, usePlacing } from './placing.js';
@@ -29,6 +29,7 @@ export function BasketPage() {
   );
   const holds = useBeforeOrder(useStore(reservations), placing);
   const { items, error, reload } = useItems(holds);
+  useNewDate(items?.flatMap(({ parts }) => parts.map(({ sale }) => sale)) ?? [], [placing.refusal]);
   // So that no hold leaves the total unnoticed.
   const [seen] = useState(/** @type {Map<string | undefined, Item>} */ (new Map()));
   const remove = useAction(async (/** @type {Item} */ { name, parts }) => {

@@ -95,7 +95,7 @@ function Booking(props) {
       <${NewBookings} booking=${booking} />
       <${MailFacts} booking=${booking} source=${source} isLive=${isLive} />
     </header>
-    <${MovedNote} event=${event} />
+    <${MovedNote} event=${event} terms=${booking.returnTerms} />
     ${status === 'STATUS_RESERVED' && booking.counter.paymentLink && html`<${Lazy} module="reservation-payment.js" component="ReservationPayment" props=${{ booking, source }} />`}
     <${Downloads} ...${props} />
     ${status === 'STATUS_CHARGING' && html`<${Waiting} lines=${3} />`}
@@ -109,7 +109,7 @@ function Booking(props) {
       )}
     </ul>
     ${isLive && can(booking, 'ACTION_EXCHANGE_ONLINE') && html`<p class="actions no-print"><a class="button quiet" href="/${booking.name}/exchange">${t.exchange}</a></p>`}
-    ${isLive && status !== 'STATUS_CHARGING' && html`<${CancelBooking} key=${booking.revision} ...${copy} source=${source} />`}`;
+    ${isLive && status !== 'STATUS_CHARGING' && html`<${CancelBooking} key=${booking.revision} booking=${booking} source=${source} />`}`;
 }
 
 const isUnspent = ({ redeemTime, transferred }) => !redeemTime && !transferred;

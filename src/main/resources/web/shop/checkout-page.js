@@ -14,7 +14,7 @@ import { askForLogin, isAccount, requireUser, user, withBuyer, withSession } fro
 import { useLoaded, useStore } from '../shared/store.js';
 import { duration, isFree, price, translated, w } from '../shared/words.js';
 import { t } from './checkout-words.js';
-import { EventFacts, useSale } from './event-facts.js';
+import { EventFacts, shownStarts, useNewDate, useSale } from './event-facts.js';
 import { refreshReservations, timeLeftMs, useTimeLeft } from './holds.js';
 import { setPromoCode } from './kept-code.js';
 import { OrderForm, ResumedOrder } from './order-form.js';
@@ -75,6 +75,7 @@ export function CheckoutPage({ id, hold: holdId }) {
 /** @param {{ sale: Sale, state: PurchaseState & { hold: HoldJson }, purchase: Purchase, placing: Placing }} props */
 function Checkout({ sale, state, purchase, placing }) {
   const { hold } = state;
+  useNewDate([sale], [state.refusal ?? hold.lastRefusal, placing.refusal]);
   const giveBack = useAction(async () => {
     const after = await purchase.giveBack();
     if (after.state !== 'STATE_BOOKED') navigate(`/${sale.name}`);
@@ -107,10 +108,10 @@ export function Payment({ placing, event, purchase, hold, isOrdering, answer, ob
   if (payment) {
     return html`<${UnfinishedPayment} payment=${payment} cancelLabel=${w.payAnotherWay} onCancel=${payAnotherWay} />`;
   }
-  const book = (/** @type {Method} */ method) => purchase.pay(method);
+  const book = (/** @type {Method} */ method) => purchase.pay(method, shownStarts([event])?.[event.name ?? '']);
   const lastAttempt = html`
     ${isOrdering && obstacle && html`<${UnansweredOrder} obstacle=${obstacle} onCancel=${payAnotherWay} />`}
-    ${!isOrdering && !obstacle && refusal && html`<${RefusedPayment} refusal=${refusal} isByLink=${!placing} />`}`;
+    ${!isOrdering && !obstacle && refusal && html`<${RefusedPayment} refusal=${refusal} event=${event} isByLink=${!placing} />`}`;
   return placing
     ? html`<${OrderForm} placing=${placing} holds=${[hold]} events=${[event]} isBooking=${isOrdering} onBook=${book}>${lastAttempt}<//>`
     : html`<${PaymentForm} isByLink hold=${hold} wording=${{ returns: returnRule(event) }} isOrdering=${isOrdering} onPay=${book}>${lastAttempt}<//>`;

@@ -4,7 +4,7 @@ import { html, useEffect } from '../shared/preact.js';
 import { callCached, serverNow } from '../shared/rpc.js';
 import { dateAndTime, shortDate, translated, w } from '../shared/words.js';
 
-/** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
+/** @import { EventJson, ReturnTermsJson } from '@api/catalog/v1/catalog_service_pb.js' */
 
 const CHECK_MS = 15_000;
 const SPREAD_MS = 1_000;
@@ -29,10 +29,10 @@ export function saleStatus(event) {
   return saleStartTime ? w.saleStartsShort(shortDate(saleStartTime, timeZone)) : w.notOnSaleShort;
 }
 
-/** @param {{ event: EventJson }} props */
-export function CancelledNote({ event }) {
+/** @param {{ event: EventJson, children?: unknown }} props */
+export function CancelledNote({ event, children }) {
   const reason = event.cancellation?.reason;
-  return html`<${Note} tone="over" title=${w.eventCancelled}>${reason && html`<p>${translated(reason)}</p>`}<p>${w.eventCancelledText}</p><//>`;
+  return html`<${Note} tone="over" title=${w.eventCancelled}>${reason && html`<p>${translated(reason)}</p>`}<p>${w.eventCancelledText} ${children}</p><//>`;
 }
 
 /**
@@ -62,7 +62,7 @@ export function ClosedSale({ event, onChange }) {
     };
   }, [event]);
 
-  if (isCancelled(event)) return html`<${CancelledNote} event=${event} />`;
+  if (isCancelled(event)) return html`<${CancelledNote} event=${event}>${w.eventCancelledMoney}<//>`;
   const { saleState, saleStartTime, timeZone } = event;
   const { SALE_PAUSED, SALE_ENDED, SALE_NOT_STARTED } = w.refusals;
   const { title, text } =
@@ -74,14 +74,13 @@ export function ClosedSale({ event, onChange }) {
 /**
  * For the holder of tickets.
  *
- * @param {{ event: EventJson }} props
+ * @param {{ event: EventJson, terms?: ReturnTermsJson }} props
  */
-export function MovedNote({ event: { startTime = '', movedFromTime, moveReturnEndTime = '', timeZone } }) {
+export function MovedNote({ event: { startTime = '', movedFromTime, timeZone }, terms: { rule, endTime = '' } = {} }) {
   if (!movedFromTime) return null;
-  const canReturn = Date.parse(moveReturnEndTime) > serverNow();
   return html`
     <${Note} title=${w.eventMoved}>
       <p>${w.eventMovedText(dateAndTime(startTime, timeZone), dateAndTime(movedFromTime, timeZone))}</p>
-      ${canReturn && html`<p class="no-print">${w.eventMovedReturn(dateAndTime(moveReturnEndTime, timeZone))}</p>`}
+      ${rule === 'RULE_MOVED' && html`<p class="no-print">${w.eventMovedReturn(dateAndTime(endTime, timeZone))}</p>`}
     <//>`;
 }

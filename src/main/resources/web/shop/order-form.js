@@ -9,15 +9,16 @@ import { useLoaded, useStore } from '../shared/store.js';
 import { isFree, shortDate, sum, translated, w } from '../shared/words.js';
 import { readAmount } from './amount-field.js';
 import { t } from './checkout-words.js';
+import { shownStarts } from './event-facts.js';
 import { Donation, Sums, VoucherEntry } from './extra-fields.js';
 import { useExtras } from './extras.js';
 import { PaymentForm } from './payment-form.js';
-import { UnansweredOrder } from './payment-status.js';
+import { adviceOn, UnansweredOrder } from './payment-status.js';
 import { returnRule } from './return-rule.js';
 
 /** @import { HoldJson, Hold_RefusalJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
-/** @import { OrderItemsJson, OrderJson } from '@api/order/v1/order_service_pb.js' */
+/** @import { Order_PartJson, OrderItemsJson, OrderJson } from '@api/order/v1/order_service_pb.js' */
 /** @import { Wording } from './payment-form.js' */
 /** @import { Placing } from './placing.js' */
 /** @import { Method } from './purchase.js' */
@@ -36,9 +37,9 @@ function feesAndVat(holds) {
   );
 }
 
-/** @type {(events: EventJson[], holds: HoldJson[]) => string} */
-function returnRules(events, holds) {
-  const rules = events.map((event, i) => (holds[i].series ? t.exchangeOnly : returnRule(event)));
+/** @type {(events: EventJson[], parts?: Order_PartJson[]) => string} without `parts`, for single tickets */
+function returnRules(events, parts) {
+  const rules = events.map((event) => returnRule(event, parts?.find((part) => part.event === event.name)?.returnTerms));
   return new Set(rules).size < 2
     ? rules[0]
     : events.map((event, i) => `\n${performanceName(event)}: ${rules[i]}`).join('');
@@ -86,7 +87,7 @@ export function OrderForm({ placing, holds = [], events = [], more, wording, onB
     if (isPlain && !paysFirst) {
       placing.forgetRefusal();
       onBook(method);
-    } else placing.place({ items, expectedMoney: due, ...method });
+    } else placing.place({ items, expectedMoney: due, expectedStartTimes: shownStarts(events), ...method });
   };
   const isOrdering = Boolean(isBooking || placing.sent);
   const tryCode = (code = '') => quoteOf({ ...items, voucherCodes: [...items.voucherCodes, code] });
@@ -96,7 +97,7 @@ export function OrderForm({ placing, holds = [], events = [], more, wording, onB
     ${takesVouchers && !isFree(due) && html`<${VoucherEntry} vouchers=${vouchers} currency=${listed.currencyCode} tryCode=${tryCode} />`}`;
   const isPrepaid = quote?.spentVouchers || quote?.exchange;
   const words = {
-    returns: returnRules(events, holds),
+    returns: isPlain || quote ? returnRules(events, quote?.parts) : '',
     ...(isPrepaid && { due: t.leftToPay }),
     ...(isPrepaid &&
       isFree(due) && { button: quote.spentVouchers ? t.payByVoucher : t.exchangeNow, assurance: t.covered }),
@@ -126,13 +127,13 @@ export const ResumedOrder = ({ placing }) => html`
 
 /** @param {{ refusal: Hold_RefusalJson, retry?: () => void }} props a quote can be retried */
 export function RefusedOrder({ refusal, retry }) {
-  const { title, text } = explain(refusal);
+  const { title } = explain(refusal);
   // Its hold may have left the basket.
   const name = refusal.metadata?.part;
   const { value: event } = useLoaded(async () => name && call('catalog.CatalogService', 'GetEvent', { name }), [name]);
   return html`
     <${Note} title=${event ? `${performanceName(event)}: ${title}` : title}>
-      <p>${!retry && t.nothingBought} ${refusal.reason !== 'PRICE_CHANGED' && text}</p>
+      <p>${!retry && t.nothingBought} ${refusal.reason !== 'PRICE_CHANGED' && adviceOn(refusal, event || undefined)}</p>
       ${retry && html`<button type="button" class="quiet" onClick=${retry}>${w.tryAgain}</button>`}
     <//>`;
 }

@@ -10,6 +10,7 @@ import { describeRefunds, refundWords } from './refund-status.js';
 import { WayOut, wayWords } from './ways-to-pay.js';
 
 /** @import { BookingJson, Hold_RefusalJson } from '@api/booking/v1/booking_service_pb.js' */
+/** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
 
 export const counterWords = ownWords({
   en: {
@@ -85,15 +86,21 @@ function CancelPayment({ label, onCancel }) {
     <button type="button" class="quiet" disabled=${isBusy} onClick=${run}>${label}</button>`;
 }
 
+/** @type {(refusal: Hold_RefusalJson, event?: EventJson) => string} */
+export function adviceOn(refusal, event) {
+  const start = refusal.reason === 'EVENT_MOVED' && refusal.metadata?.startTime;
+  return start && event ? w.newDate(dateAndTime(start, event.timeZone)) : explain(refusal).text;
+}
+
 /**
  * Only for a hold that was read after the refusal, and is active.
  *
- * @param {{ refusal: Hold_RefusalJson, isByLink?: boolean }} props
+ * @param {{ refusal: Hold_RefusalJson, event: EventJson, isByLink?: boolean }} props
  */
-export function RefusedPayment({ refusal, isByLink }) {
-  const { title, text } = explain(refusal);
+export function RefusedPayment({ refusal, event, isByLink }) {
+  const { title } = explain(refusal);
   // A reservation shows its new price, and has no seats to choose.
-  const advice = isByLink && refusal.reason === 'PRICE_CHANGED' ? '' : text;
+  const advice = isByLink && refusal.reason === 'PRICE_CHANGED' ? '' : adviceOn(refusal, event);
   return html`<${Note} title=${title}><p>${w.attemptNotCharged} ${advice}</p><//>`;
 }
 

@@ -94,11 +94,15 @@ export class Purchase extends Store {
     clearTimeout(this.#timer);
   }
 
-  /** @param {Method} method empty for seats that are free of charge */
-  pay(method) {
+  /**
+   * @param {Method} method empty for seats that are free of charge
+   * @param {string} [expectedStartTime] the start that the page shows
+   */
+  pay(method, expectedStartTime) {
     if (this.#order) return;
     const order = {
       expectedTotal: this.value.hold?.total,
+      expectedStartTime,
       requestId: newRequestId(),
       interactive: true,
       ...method,

@@ -13,6 +13,15 @@ export const refundWords = ownWords({
     collect: (amount = '') => `You can collect ${amount} at the box office.`,
     settled: (amount = '') => `The box office has settled a refund of ${amount}.`,
     takeVoucher: 'Take a voucher instead',
+    planned: {
+      card: (amount = '') => `${amount} goes back to your card.`,
+      through: (amount = '', way = '') => `${amount} goes back through ${way}.`,
+      spentVoucher: (amount = '') =>
+        `${amount} goes back to the voucher that you paid with. If you no longer have its code, please ask the box office.`,
+      credit: (amount = '') => `You get a new voucher for ${amount}.`,
+      owed: (amount = '') => `We can no longer send ${amount} back the way you paid. Please ask the box office for it.`,
+      asPaid: (amount = '') => `${amount} goes back the way you first paid.`,
+    },
   },
   de: {
     through: (amount = '', way = '') => `Wir haben ${amount} über ${way} erstattet.`,
@@ -21,6 +30,16 @@ export const refundWords = ownWords({
     collect: (amount = '') => `${amount} können Sie an der Theaterkasse abholen.`,
     settled: (amount = '') => `Eine Erstattung von ${amount} hat die Theaterkasse erledigt.`,
     takeVoucher: 'Stattdessen einen Gutschein nehmen',
+    planned: {
+      card: (amount = '') => `${amount} gehen auf Ihre Karte zurück.`,
+      through: (amount = '', way = '') => `${amount} gehen über ${way} zurück.`,
+      spentVoucher: (amount = '') =>
+        `${amount} gehen auf den Gutschein zurück, mit dem Sie bezahlt haben. Falls Sie seinen Code nicht mehr haben, hilft die Theaterkasse.`,
+      credit: (amount = '') => `Sie erhalten einen neuen Gutschein über ${amount}.`,
+      owed: (amount = '') =>
+        `${amount} können wir nicht mehr auf dem ursprünglichen Weg erstatten. Bitte wenden Sie sich dafür an die Theaterkasse.`,
+      asPaid: (amount = '') => `${amount} gehen so zurück, wie Sie ursprünglich bezahlt haben.`,
+    },
   },
 });
 
@@ -35,13 +54,29 @@ function sentence({ state, method, wayToPay, spentVoucher }, amount) {
   return (method === 'exchange' ? refundWords.toOldBooking : refundWords.settled)(amount);
 }
 
-/** @type {(refunds?: RefundJson[]) => string[]} those that read alike are added up */
-export function describeRefunds(refunds = []) {
+/** @type {typeof sentence} */
+function plannedSentence({ state, method, wayToPay, spentVoucher }, amount) {
+  const { planned } = refundWords;
+  if (state === 'STATE_FAILED') return planned.owed(amount);
+  if (state === 'STATE_AT_COUNTER') return refundWords.collect(amount);
+  if (method === 'card') return wayToPay ? planned.through(amount, wayName(wayToPay)) : planned.card(amount);
+  if (method === 'voucher') return (spentVoucher ? planned.spentVoucher : planned.credit)(amount);
+  return planned.asPaid(amount);
+}
+
+/** @type {(refunds?: RefundJson[]) => string[]} */
+export const describeRefunds = (refunds) => describe(refunds, sentence);
+
+/** @type {(shares?: RefundJson[]) => string[]} of a return that is not made yet */
+export const describeShares = (shares) => describe(shares, plannedSentence);
+
+/** @type {(refunds: RefundJson[] | undefined, say: typeof sentence) => string[]} those that read alike are added up */
+function describe(refunds, say) {
   /** @type {Map<string, RefundJson[]>} */
   const alike = new Map();
-  for (const refund of refunds.filter(({ state }) => state !== 'STATE_REPLACED')) {
-    const key = sentence(refund, '');
+  for (const refund of (refunds ?? []).filter(({ state }) => state !== 'STATE_REPLACED')) {
+    const key = say(refund, '');
     alike.set(key, [...(alike.get(key) ?? []), refund]);
   }
-  return [...alike.values()].map((all) => sentence(all[0], money(sum(all.map(({ amount = {} }) => amount)))));
+  return [...alike.values()].map((all) => say(all[0], money(sum(all.map(({ amount = {} }) => amount)))));
 }

@@ -5,7 +5,7 @@ import { call } from '../shared/rpc.js';
 import { useStore } from '../shared/store.js';
 import { describeSeats, price, sum, translated, w } from '../shared/words.js';
 import { Payment } from './checkout-page.js';
-import { useSale } from './event-facts.js';
+import { useNewDate, useSale } from './event-facts.js';
 import { eventOf } from './holds.js';
 import { Purchase } from './purchase.js';
 
@@ -54,12 +54,13 @@ export function ReservationPayment({ booking, source }) {
   const sale = useSale(eventOf(booking));
   const purchase = useMemo(() => new Purchase(reservedSeats(source.name, link)), [link]);
   useEffect(() => () => purchase.close(), [purchase]);
-  const { hold, error, obstacle } = useStore(purchase);
+  const { hold, error, obstacle, refusal } = useStore(purchase);
+  useNewDate(sale.value ? [sale.value] : [], [refusal]);
   const hasLinkEnded = Object(obstacle).reason === 'LINK_INVALID';
   // The page around it says what has become of the reservation.
   useEffect(() => {
-    if (hasLinkEnded || (hold && hold.revision !== booking.revision)) source.refresh();
-  }, [hold?.revision, hasLinkEnded]);
+    if (hasLinkEnded || refusal || (hold && hold.revision !== booking.revision)) source.refresh();
+  }, [hold?.revision, hasLinkEnded, refusal]);
 
   if (error || sale.error)
     return html`<${Refusal} error=${error ?? sale.error} retry=${error ? () => purchase.refresh() : sale.reload} />`;

@@ -1,23 +1,24 @@
 /** Apart from the other details of an event, because the checkout needs only this. */
-import { serverNow } from '../shared/rpc.js';
 import { dateAndTime, isFree } from '../shared/words.js';
 import { t } from './programme-words.js';
 
-/** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
+/** @import { EventJson, ReturnTermsJson } from '@api/catalog/v1/catalog_service_pb.js' */
 
 /**
- * Until when tickets can be returned, and what is refunded, as sentences.
+ * The server's terms for tickets that are bought now, as sentences.
  *
  * @param {EventJson} event
+ * @param {ReturnTermsJson} [terms] those of a quote
  */
-export function returnRule(event) {
-  const { startTime = '', refundEndTime = startTime, timeZone, keepFeeOnReturn, fee } = event;
-  const isOpen = Date.parse(refundEndTime) > serverNow();
-  const until = refundEndTime === startTime ? t.returnUntilStart : t.returnUntil(dateAndTime(refundEndTime, timeZone));
-  const rule = [
-    isOpen ? until : t.noReturns,
-    isOpen && keepFeeOnReturn && !isFree(fee) && t.feeStays,
-    event.prices?.some(({ price }) => !isFree(price)) && t.ifCancelled,
+export function returnRule({ startTime, timeZone, prices, returnTerms }, terms = returnTerms) {
+  const { rule, endTime = '', feeKept } = terms ?? {};
+  const sentences = [
+    rule === 'RULE_OPEN' &&
+      (endTime === startTime ? t.returnUntilStart : t.returnUntil(dateAndTime(endTime, timeZone))),
+    rule === 'RULE_EXCHANGE_ONLY' && t.exchangeOnly,
+    rule === 'RULE_CLOSED' && t.noReturns,
+    feeKept && t.feeStays,
+    prices?.some(({ price }) => !isFree(price)) && t.ifCancelled,
   ];
-  return rule.filter(Boolean).join(' ');
+  return sentences.filter(Boolean).join(' ');
 }

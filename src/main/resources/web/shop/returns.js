@@ -1,4 +1,4 @@
-/** Giving back one ticket or the whole booking. The buyer first sees the sum that the server would refund. */
+/** Giving back one ticket or the whole booking. The buyer first sees what the server would refund, and where to. */
 
 import { useAction } from '../shared/action.js';
 import { can } from '../shared/booking-status.js';
@@ -6,11 +6,11 @@ import { newRequestId } from '../shared/ids.js';
 import { announce, Note, Refusal } from '../shared/parts.js';
 import { html, useRef, useState } from '../shared/preact.js';
 import { call } from '../shared/rpc.js';
-import { difference, isFree, money, w } from '../shared/words.js';
+import { isFree, money, w } from '../shared/words.js';
+import { describeShares } from './refund-status.js';
 import { t } from './ticket-words.js';
 
 /** @import { BookingJson, CreditJson } from '@api/booking/v1/booking_service_pb.js' */
-/** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
 /** @import { BookingSource } from './booking-source.js' */
 
 /** @typedef {{ requestId: string, asCredit?: true }} Decision */
@@ -28,21 +28,22 @@ async function returnTickets({ name, authorized }, request) {
 
 /** @param {{ booking: BookingJson, source: BookingSource, seats: string[] }} props */
 export function ReturnTicket({ booking, source, seats }) {
-  const quote = () => returnTickets(source, { seats, validateOnly: true });
+  const quote = (/** @type {true | undefined} */ asCredit) =>
+    returnTickets(source, { seats, asCredit, validateOnly: true });
   const giveBack = (/** @type {Decision} */ decision) => returnTickets(source, { seats, ...decision });
   const words = { ...w.returnTicket, text: `${seats.length > 1 ? `${t.together} ` : ''}${w.returnTicket.text}` };
   return html`
     <${Giving} isOffered=${can(booking, 'ACTION_RETURN')} quote=${quote} giveBack=${giveBack} refresh=${source.refresh} words=${words} />`;
 }
 
-/** @param {{ booking: BookingJson, event: EventJson, source: BookingSource }} props */
-export function CancelBooking({ booking, event, source }) {
-  const { name, captured, refunded, refundPending, seats = [] } = booking;
-  // Without kept fees, all that is left goes back. That needs no call, which an older node would refuse.
-  const whole = async () =>
-    event.keepFeeOnReturn
-      ? returnTickets(source, { seats: [], validateOnly: true })
-      : { refund: difference(difference(captured, refunded), refundPending) };
+/** @param {{ booking: BookingJson, source: BookingSource }} props */
+export function CancelBooking({ booking, source }) {
+  const { name, seats = [] } = booking;
+  const whole = (/** @type {true | undefined} */ asCredit) =>
+    returnTickets(source, { seats: [], asCredit, validateOnly: true }).catch((error) =>
+      // Before cluster version 5 a booking can be cancelled, but there is no preview.
+      error.reason === 'NOT_READY' ? {} : Promise.reject(error),
+    );
   const giveBack = (/** @type {Decision} */ { requestId, asCredit }) =>
     asCredit
       ? returnTickets(source, { seats: [], requestId, asCredit })
@@ -63,7 +64,7 @@ export function CancelBooking({ booking, event, source }) {
 /**
  * @param {object} props
  * @param {boolean} props.isOffered
- * @param {() => Promise<CreditJson>} props.quote
+ * @param {(asCredit?: true) => Promise<CreditJson>} props.quote
  * @param {(decision: Decision) => Promise<unknown>} props.giveBack
  * @param {() => Promise<void>} props.refresh
  * @param {typeof w.returnTicket} props.words
@@ -72,9 +73,12 @@ function Giving({ isOffered, quote: readQuote, giveBack, refresh, words }) {
   const [credit, setCredit] = useState(/** @type {CreditJson | null} */ (null));
   const [asCredit, setAsCredit] = useState(false);
   const requestId = useRef(newRequestId());
-  const ask = useAction(async () => {
-    setAsCredit(false);
-    setCredit(await readQuote());
+  const ask = useAction(async (/** @type {boolean} */ wantsCredit) => {
+    setAsCredit(wantsCredit);
+    const quote = readQuote(wantsCredit || undefined);
+    // The question must not stay with the shares of the other choice.
+    quote.catch(() => setCredit(null));
+    setCredit(await quote);
   });
   // Also after an error: it may have been done although its answer was lost.
   const confirm = useAction(async () => {
@@ -85,7 +89,7 @@ function Giving({ isOffered, quote: readQuote, giveBack, refresh, words }) {
   if (!isOffered && !error) return null;
   const voucher = html`
     <label class="check">
-      <input type="checkbox" checked=${asCredit} disabled=${confirm.isBusy} onChange=${() => setAsCredit(!asCredit)} /> ${t.asCredit}
+      <input type="checkbox" checked=${asCredit} disabled=${confirm.isBusy || ask.isBusy} onChange=${() => ask.run(!asCredit)} /> ${t.asCredit}
     </label>`;
   const question = html`
     <${Note} tone="question" title=${words.question}>
@@ -93,15 +97,16 @@ function Giving({ isOffered, quote: readQuote, giveBack, refresh, words }) {
         ${!isFree(credit?.refund) && `${w.cancelRefund(money(credit?.refund))} `}
         ${!isFree(credit?.keptFee) && `${w.feeKept(money(credit?.keptFee))} `}${words.text}
       </p>
-      ${!isFree(credit?.refund) && voucher}
+      <p class="shares" aria-live="polite">${describeShares(credit?.shares).join(' ')}</p>
+      ${credit?.creditPossible && voucher}
       <p class="actions">
-        <button class="quiet" disabled=${confirm.isBusy} onClick=${confirm.run}>${words.yes}</button>
+        <button class="quiet" disabled=${confirm.isBusy || ask.isBusy} onClick=${confirm.run}>${words.yes}</button>
         <button class="link" onClick=${() => setCredit(null)}>${words.no}</button>
       </p>
     <//>`;
   return html`
     <div class="cancel no-print ${credit || error ? 'asking' : ''}">
       ${error && html`<${Refusal} error=${error} />`}
-      ${credit ? question : html`<button class="link" disabled=${ask.isBusy} onClick=${ask.run}>${words.offer}</button>`}
+      ${credit ? question : html`<button class="link" disabled=${ask.isBusy} onClick=${() => ask.run(false)}>${words.offer}</button>`}
     </div>`;
 }

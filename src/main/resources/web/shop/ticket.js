@@ -20,20 +20,19 @@ import {
 import { t } from './ticket-words.js';
 
 /** @import { TicketJson, TicketPriceJson } from '@api/booking/v1/booking_service_pb.js' */
-/** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
+/** @import { EventJson, ReturnTermsJson } from '@api/catalog/v1/catalog_service_pb.js' */
 /** @import { BookingCopy } from '../shared/kept-bookings.js' */
 /** @import { Money } from '../shared/words.js' */
 
 /** @param {TicketJson} ticket */
 export const seatOf = ({ name = '' }) => name.replace(/bookings\/.*\//, 'seats/');
 
-/**
- * When buyers can no longer return tickets. Only for the small print; the server decides.
- *
- * @param {EventJson} event
- */
-const returnEndMs = ({ startTime = '', refundEndTime = startTime, moveReturnEndTime = refundEndTime }) =>
-  Math.max(Date.parse(refundEndTime), Date.parse(moveReturnEndTime));
+/** @type {(terms?: ReturnTermsJson, zone?: string) => string} */
+function returnText({ rule, endTime = '', feeKept } = {}, zone = undefined) {
+  if (rule === 'RULE_OPEN' || rule === 'RULE_MOVED')
+    return (feeKept ? t.returnWithoutFee : t.returnUntil)(dateAndTime(endTime, zone));
+  return rule === 'RULE_EXCHANGE_ONLY' ? t.exchangeOnly : rule === 'RULE_CLOSED' ? t.noReturn : '';
+}
 
 /** @param {EventJson} event */
 export const isPast = (event) => endMsOf(event) < serverNow();
@@ -119,11 +118,10 @@ export function Ticket({ copy, ticket }) {
     ticket.seat?.access ?? 'ACCESS_UNSPECIFIED'
   ];
   const state = ticket.transferred ? 'sent' : ticket.redeemTime ? 'used' : 'valid';
-  const endMs = returnEndMs(event);
   const seller = site.house.legalName || site.house.displayName;
   const smallPrint = [
     sold && partsOfPrice(sold),
-    state === 'valid' && !received && (endMs > serverNow() ? t.returnUntil(dateAndTime(endMs, timeZone)) : t.noReturn),
+    state === 'valid' && returnText(booking.returnTerms, timeZone),
     seller && t.seller(seller.replace(/\.$/, '')),
   ];
   return html`

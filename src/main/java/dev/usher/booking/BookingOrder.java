@@ -37,6 +37,7 @@ import java.util.stream.Stream;
  * @param standing places that follow {@code seatIds}, also in {@code kindIds}
  * @param promoKey see {@code CommitBooking.promo_key}
  * @param reservationId see {@code CommitBooking.reservation_id}
+ * @param expectedStartMs see {@code CommitBooking.expected_start_time_millis}
  */
 public record BookingOrder(
     String userId,
@@ -51,7 +52,8 @@ public record BookingOrder(
     boolean byStaff,
     List<Places> standing,
     String promoKey,
-    String reservationId) {
+    String reservationId,
+    long expectedStartMs) {
   /** A saga that an earlier release saved has no kinds, standing places, code or reservation. */
   public BookingOrder {
     var sorted = seatIds.stream().sorted().toList();
@@ -99,7 +101,26 @@ public record BookingOrder(
         false,
         List.of(),
         "",
-        "");
+        "",
+        0);
+  }
+
+  public BookingOrder expectingStart(long startMs) {
+    return new BookingOrder(
+        userId,
+        bookingId,
+        eventId,
+        seatIds,
+        holdId,
+        paymentMethodId,
+        expectedTotalMinor,
+        expectedCurrency,
+        kindIds,
+        byStaff,
+        standing,
+        promoKey,
+        reservationId,
+        startMs);
   }
 
   /** The total of the seats, in minor units of the event's currency. */
@@ -249,6 +270,7 @@ public record BookingOrder(
         .setReservationId(reservationId)
         .addAllStanding(standing.stream().map(Places::toProto).toList())
         .setHoldId(holdId)
+        .setExpectedStartTimeMillis(expectedStartMs)
         .setHasTurn(hasTurn)
         .build();
   }

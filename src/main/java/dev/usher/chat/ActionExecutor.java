@@ -128,18 +128,20 @@ public record ActionExecutor(
         failure -> new BookingCoordinator.Unavailable(OUTCOME_UNKNOWN, "no response in time"));
   }
 
-  private static BookingCoordinator.BookingRequest request(
+  private BookingCoordinator.BookingRequest request(
       ChatClient.Turn turn, DialogueAction.Book book) {
     return new BookingCoordinator.BookingRequest(
         new BookingOrder(
-            turn.userId(),
-            ResourceIds.bookingId(turn.userId(), book.requestId()),
-            book.eventId(),
-            List.of(),
-            book.holdId(),
-            book.paymentMethodId(),
-            OptionalLong.of(book.totalMinor()),
-            book.currency()),
+                turn.userId(),
+                ResourceIds.bookingId(turn.userId(), book.requestId()),
+                book.eventId(),
+                List.of(),
+                book.holdId(),
+                book.paymentMethodId(),
+                OptionalLong.of(book.totalMinor()),
+                book.currency())
+            .expectingStart(
+                ClusterFeature.EXPECTED_STARTS.isOn(seats.all()) ? book.startTimeMs() : 0),
         true,
         BookingRecord.State.STATE_CONFIRMED,
         CardUse.SAVED);

@@ -3,7 +3,7 @@ package dev.usher.document;
 import dev.usher.directory.HouseTranslations;
 import dev.usher.document.receipt.ReceiptDocument;
 import dev.usher.seats.booking.CounterMoney;
-import dev.usher.seats.event.EventRows;
+import dev.usher.seats.booking.ReturnRight;
 import dev.usher.seats.plan.PlanHistory;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.EventRecord;
@@ -191,20 +191,15 @@ public record BookingPapers(
     if (stored.isReceived()) {
       return words.say("return.received");
     }
-    if (booking().getNoReturn()) {
-      return words.say("return.exchange-only");
-    }
-    long nowMs = stored.timeMs();
-    if (EventRows.isReturnableAfterMove(event(), booking().getCreateTimeMillis(), nowMs)) {
-      return words.say("return.moved", words.dayAndTime(at(event().getMoveReturnEndTimeMillis())));
-    }
-    long endMs = EventRows.refundEndMs(event());
-    if (nowMs >= endMs) {
-      return words.say("return.closed");
-    }
-    boolean losesFee =
-        event().getKeepFeeOnReturn() && tickets().stream().anyMatch(line -> line.getFeeMinor() > 0);
-    return words.say(losesFee ? "return.without-fee" : "return.open", words.dayAndTime(at(endMs)));
+    var right = ReturnRight.of(booking(), stored.event(), stored.timeMs());
+    var key =
+        switch (right.rule()) {
+          case RULE_OPEN -> right.losesFee() ? "return.without-fee" : "return.open";
+          case RULE_MOVED -> "return.moved";
+          case RULE_EXCHANGE_ONLY -> "return.exchange-only";
+          case RULE_CLOSED, RULE_UNSPECIFIED, UNRECOGNIZED -> "return.closed";
+        };
+    return words.say(key, words.dayAndTime(at(right.endMs())));
   }
 
   /** Joins the parts that are not empty. */

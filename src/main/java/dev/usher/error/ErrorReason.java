@@ -80,6 +80,8 @@ public enum ErrorReason {
   TOTAL_BELOW_MINIMUM(Code.FAILED_PRECONDITION),
   /** The total in the command is not the price of the seats; total, currency. */
   PRICE_CHANGED(Code.FAILED_PRECONDITION),
+  /** The event does not start when the purchase expects it to; name, startTime. */
+  EVENT_MOVED(Code.FAILED_PRECONDITION),
   PAYMENT_DECLINED(Code.FAILED_PRECONDITION),
   PAYMENT_REJECTED(Code.FAILED_PRECONDITION),
   /** The buyer or staff cancelled the unfinished payment, or deleted its hold; name. */
@@ -286,6 +288,7 @@ public enum ErrorReason {
           PROMO_CODE_NEEDED,
           TOTAL_BELOW_MINIMUM,
           PRICE_CHANGED,
+          EVENT_MOVED,
           PAYMENT_DECLINED,
           PAYMENT_REJECTED,
           PAYMENT_CANCELLED,

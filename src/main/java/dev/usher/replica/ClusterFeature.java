@@ -88,6 +88,8 @@ public enum ClusterFeature {
   WAYS_TO_PAY(ClusterVersion.V6),
   /** The provider gets a payment's label. Older nodes would repeat the request without it. */
   PAYMENT_LABELS(ClusterVersion.V7),
+  /** A purchase can name the start that its buyer was shown. */
+  EXPECTED_STARTS(ClusterVersion.V7),
   /** An update of the house can name the settings of this version, also to remove them. */
   NEWER_SETTINGS(ClusterVersion.V6),
   /** Any booking can have several payments, not only one of the counter. */

@@ -154,7 +154,7 @@ public interface SeatGroupView {
   Quote quote(CommitBooking commit, long nowMs);
 
   /**
-   * What a {@code ReturnTickets} or {@code CreditTickets} would answer, with the booking as it is.
+   * What a {@code ReturnTickets} or {@code CreditTickets} would answer. Changes nothing.
    *
    * @param nowMs this node's clock, since log time stands still between entries
    */

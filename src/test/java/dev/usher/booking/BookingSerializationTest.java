@@ -70,7 +70,8 @@ class BookingSerializationTest {
             true,
             places,
             "SPRING",
-            "");
+            "",
+            0);
     var intent = new BookingOrder.BookingIntent(order, new BookingOrder.Price(5000, "EUR"));
     var stored = new PersistentSaga.Stored(Optional.of(SavedSaga.pending(intent)));
 

@@ -177,7 +177,8 @@ class FinalRefusalTest {
             false,
             List.of(),
             "",
-            ""),
+            "",
+            0),
         r.interactive(),
         r.waitFor(),
         use);

@@ -73,7 +73,8 @@ class PriceChangeTest {
             false,
             List.of(),
             "",
-            ""),
+            "",
+            0),
         request.interactive(),
         request.waitFor(),
         request.cardUse());

@@ -76,7 +76,8 @@ class PromoCodeOrderTest {
             false,
             List.of(),
             promoKey,
-            ""),
+            "",
+            0),
         false,
         order.waitFor(),
         order.cardUse());

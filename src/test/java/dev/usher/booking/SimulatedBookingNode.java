@@ -212,7 +212,8 @@ final class SimulatedBookingNode {
                 false,
                 List.of(),
                 "",
-                ""),
+                "",
+                0),
             true,
             BookingRecord.State.STATE_CONFIRMED,
             cardUse);

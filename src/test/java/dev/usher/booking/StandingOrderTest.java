@@ -74,7 +74,8 @@ class StandingOrderTest {
                 false,
                 List.of(new BookingOrder.Places("yard", places, "")),
                 "",
-                ""),
+                "",
+                0),
             false,
             seats.waitFor(),
             CardUse.SAVED);

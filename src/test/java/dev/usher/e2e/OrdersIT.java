@@ -7,9 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.util.Timestamps;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import dev.usher.api.booking.v1.BookingServiceGrpc;
 import dev.usher.api.booking.v1.DeleteHoldRequest;
 import dev.usher.api.catalog.v1.CatalogServiceGrpc;
+import dev.usher.api.catalog.v1.GetEventRequest;
 import dev.usher.api.catalog.v1.UpdateEventRequest;
 import dev.usher.api.catalog.v1.Venue;
 import dev.usher.api.house.v1.HouseServiceGrpc;
@@ -172,9 +174,16 @@ class OrdersIT {
   }
 
   @Test
-  void anExchangeCostsTheDifferenceAndItsTicketsCanBeReturnedForCredit() {
+  void anExchangeCostsTheDifferenceAndItsTicketsCanBeReturnedForCredit(EndToEndFixture fixture) {
     var tab = guest.openTab(guest.reserveElsewhere(first, Duration.ofMinutes(5)));
+    tab.locator(".facts time").waitFor();
+    var shown = tab.locator(".facts time").innerText();
+    moveByAnHour(fixture, first);
     pay(tab, GOOD_CARD);
+    tab.getByText("It now takes place on").waitFor();
+    PlaywrightAssertions.assertThat(tab.locator(".facts time")).not().hasText(shown);
+    assertThat(charges()).isEmpty();
+    click(tab, "Pay €");
     tab.getByText("Exchange for another date").click();
     tab.locator(".order [type=checkbox]").first().uncheck();
     click(tab, "Choose new seats");
@@ -187,7 +196,9 @@ class OrdersIT {
     click(tab, "Cancel this booking");
     var asVoucher = tab.getByLabel("voucher instead");
     assertThat(asVoucher.isChecked()).isFalse();
+    tab.getByText("goes back to your card").waitFor();
     asVoucher.check();
+    tab.getByText("You get a new voucher for " + euros(2 * ticketMinor)).waitFor();
     click(tab, "Cancel the booking");
     tab.getByText(euros(2 * ticketMinor) + " went to a voucher").waitFor();
     // One for the old ticket, and one for the difference.
@@ -222,11 +233,13 @@ class OrdersIT {
       reloadAt(tab, "Your basket");
       assertThat(tab.locator(".basket-part").innerText()).contains("autumn", "seat 5", "€19.99");
       assertThat(tab.locator(".conditions").innerText()).contains("no statutory right");
+      tab.getByText("can be exchanged, but not returned").waitFor();
       tab.getByText("Includes VAT at 7%.").waitFor();
       pay(tab, GOOD_CARD);
       tab.getByText("See the tickets").first().click();
       tab.locator("b.booking-number").waitFor();
       tab.getByText("Subscription autumn").waitFor();
+      assertThat(tab.locator(".ticket-terms").innerText()).contains("but not returned");
 
       operator.call(
           SeriesServiceGrpc.getRenewSeriesMethod(),
@@ -288,6 +301,18 @@ class OrdersIT {
         .call(
             SeriesServiceGrpc.getSaveSeriesMethod(),
             SaveSeriesRequest.newBuilder().setSeries(series).build());
+  }
+
+  private static void moveByAnHour(EndToEndFixture fixture, String name) {
+    var operator = fixture.sale().operator();
+    var event =
+        operator.call(
+            CatalogServiceGrpc.getGetEventMethod(),
+            GetEventRequest.newBuilder().setName(name).build());
+    var later = Timestamps.fromSeconds(event.getStartTime().getSeconds() + 3600);
+    var request = UpdateEventRequest.newBuilder();
+    request.getEventBuilder().setName(name).setStartTime(later);
+    operator.call(CatalogServiceGrpc.getUpdateEventMethod(), request.build());
   }
 
   private static void offer(EndToEndFixture fixture, String giftLimit, String donationPurpose) {

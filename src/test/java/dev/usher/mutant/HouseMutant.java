@@ -49,9 +49,9 @@ enum HouseMutant {
       "shift.getClosed()",
       "seats.state.CorrectionHandlerTest#afterTheCloseItChangesTheBooksAndNoShift"),
   THE_FEE_IS_KEPT_AFTER_A_MOVE(
-      "seats/refund/CreditHandler",
-      "getKeepFeeOnReturn() && !isReturnableAfterMove(timeMs, booking)",
-      "getKeepFeeOnReturn()",
+      "seats/booking/ReturnRight",
+      "usualEndMs), false)",
+      "usualEndMs), event.getKeepFeeOnReturn())",
       "seats.state.CreditHandlerTest"),
   ANY_BOOKING_IS_PAID_BACK_ELSEWHERE(
       "seats/counter/PayoutHandler",
@@ -144,8 +144,8 @@ enum HouseMutant {
       "mutant.FewSeasons"),
   THE_PREVIEW_OF_A_RETURN_HAS_NO_SEATS(
       "seats/refund/CreditHandler",
-      "done(plan.before(), plan.summary())",
-      "done(plan.before(), plan.summary().toBuilder().clearSeatIds().build())",
+      "done(plan.after(), plan.summary())",
+      "done(plan.after(), plan.summary().toBuilder().clearSeatIds().build())",
       "mutant.FewSeasons"),
   THE_MAIL_OF_A_REFUND_HAS_THE_WHOLE_PRICE(
       "mail/outbox/RefundParagraphs",

@@ -65,13 +65,8 @@ public record TicketTender(SeatSteps log) implements Tender<ExchangeCommand, Boo
   }
 
   private CompletionStage<BookingRecord> handBack(BookingRecord booking, RefundRecord refund) {
-    var accept = ExchangeCommand.newBuilder();
-    accept
-        .getAcceptHandBackBuilder()
-        .setNewBooking(Exchanges.refOf(booking))
-        .setRefundNumber(refund.getNumber())
-        .setAmountMinor(refund.getAmountMinor())
-        .setAsCredit(refund.getAsCredit());
+    var accept =
+        ExchangeCommand.newBuilder().setAcceptHandBack(Exchanges.handBack(booking, refund));
     return apply(Exchanges.payer(booking), accept).thenCompose(old -> recordMade(booking, refund));
   }
 

@@ -64,6 +64,7 @@ public sealed interface DialogueAction {
       Conversation conversation,
       String requestId,
       String eventId,
+      long startTimeMs,
       String holdId,
       long totalMinor,
       String currency,
@@ -72,7 +73,15 @@ public sealed interface DialogueAction {
       implements DialogueAction {
     public Book withThen(Function<BookingCoordinator.Result, DialogueAction> next) {
       return new Book(
-          conversation, requestId, eventId, holdId, totalMinor, currency, paymentMethodId, next);
+          conversation,
+          requestId,
+          eventId,
+          startTimeMs,
+          holdId,
+          totalMinor,
+          currency,
+          paymentMethodId,
+          next);
     }
   }
 

@@ -91,6 +91,7 @@ record ConfirmationHandler(
         conversation.withConfirmation(form, confirmation.markAttempted()),
         conversation.requestId(confirmation),
         confirmation.eventId(),
+        confirmation.startTimeMs(),
         confirmation.holdId(),
         confirmation.totalMinor(),
         confirmation.currency(),
@@ -170,7 +171,8 @@ record ConfirmationHandler(
       case SEAT_UNAVAILABLE, HOLD_EXPIRED ->
           bookingHandler.proposeSeats(
               done, Form.booking(form.slots().withoutSeats()), eventId, paying, instead);
-      case PRICE_CHANGED -> bookingHandler.proposeSeats(done, form, eventId, paying, sentence);
+      case PRICE_CHANGED, EVENT_MOVED ->
+          bookingHandler.proposeSeats(done, form, eventId, paying, sentence);
       case PAYMENT_DECLINED, PAYMENT_CANCELLED, PAYMENT_TIMED_OUT ->
           outcomes.refused(conversation, refusal, input);
       case SESSION_REQUIRED, SESSION_EXPIRED -> new Respond(done.withBookingSuggested(form), reply);

@@ -65,6 +65,7 @@ public record ErrorExplanation(
           Map.entry("TOTAL_BELOW_MINIMUM", "Book more seats together, or ask the box office"),
           Map.entry("BLOCK_LIMIT", "See the labels that it has: usher event show EVENT"),
           Map.entry("KIND_NOT_SOLD", "See the kinds and their prices: usher event show EVENT"),
+          Map.entry("EVENT_MOVED", "Check the new date: usher event show EVENT"),
           Map.entry("PRICE_CHANGED", "Check the new price: usher seats EVENT --list"),
           Map.entry(
               "PAYMENT_DECLINED",

@@ -333,19 +333,22 @@ public final class BookingProtoMapper {
   static Booking.Builder withOrderRefunds(Booking.Builder part, RefundTrail trail) {
     var currency = trail.booking().getCurrency();
     part.clearOrderRefunds().clearRefundPending();
-    for (var share : trail.all()) {
-      part.addOrderRefunds(
-          refund(currency, share.refund()).toBuilder()
-              .setAmount(MoneyCodec.toProto(share.minor(), currency))
-              .setPayer(Exchanges.name(Exchanges.refOf(share.payer())))
-              .setWayToPay(share.payer().getWayToPay())
-              .setSpentVoucher(share.destination() == RefundTrail.Destination.SPENT_VOUCHER));
-    }
+    trail.all().forEach(share -> part.addOrderRefunds(share(share)));
     if (trail.dueMinor() > 0) {
       part.setRefundPending(MoneyCodec.toProto(trail.dueMinor(), currency));
     }
     return part.setRefunded(MoneyCodec.toProto(trail.refundedMinor(), currency))
         .setRefundFailed(trail.hasFailed());
+  }
+
+  static Refund share(RefundTrail.Share share) {
+    var currency = share.payer().getCurrency();
+    return refund(currency, share.refund()).toBuilder()
+        .setAmount(MoneyCodec.toProto(share.minor(), currency))
+        .setPayer(Exchanges.name(Exchanges.refOf(share.payer())))
+        .setWayToPay(share.payer().getWayToPay())
+        .setSpentVoucher(share.destination() == RefundTrail.Destination.SPENT_VOUCHER)
+        .build();
   }
 
   private static CounterDetails counter(BookingRecord record) {

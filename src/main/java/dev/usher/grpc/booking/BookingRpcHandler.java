@@ -2,6 +2,8 @@ package dev.usher.grpc.booking;
 
 import static dev.usher.environment.Waiting.await;
 
+import com.google.protobuf.Timestamp;
+import com.google.protobuf.util.Timestamps;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.CancelBookingRequest;
 import dev.usher.api.booking.v1.CreateBookingRequest;
@@ -84,6 +86,9 @@ public final class BookingRpcHandler {
             .setRequestId(in.getRequestId());
     if (in.hasExpectedTotal()) {
       order.setExpectedTotal(in.getExpectedTotal());
+    }
+    if (in.hasExpectedStartTime()) {
+      order.setExpectedStartTime(in.getExpectedStartTime());
     }
     var request = parseOrder(order.build(), name.id(), call);
     var reservation =
@@ -183,6 +188,10 @@ public final class BookingRpcHandler {
         in.hasExpectedTotal()
             ? MoneyCodec.parse(in.getExpectedTotal(), "expected_total", call.fields())
             : Optional.<MoneyCodec.Amount>empty();
+    long startMs =
+        in.hasExpectedStartTime()
+            ? parseExpectedStart(in.getExpectedStartTime(), "expected_start_time", call)
+            : 0;
     var requestId =
         call.fields().required("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH);
     var waitFor = parseWaitFor(in.getWaitFor(), call.fields());
@@ -212,10 +221,20 @@ public final class BookingRpcHandler {
             hasLines && call.has(Role.BOX_OFFICE),
             standing,
             promoKey,
-            reservationId),
+            reservationId,
+            startMs),
         in.getInteractive(),
         waitFor,
         payment.cardUse());
+  }
+
+  /** 0 while older nodes could not check it, since an upgrade must not stop the sale. */
+  public static long parseExpectedStart(Timestamp time, String field, CallContext call) {
+    if (!Timestamps.isValid(time) || Timestamps.toMillis(time) <= 0) {
+      call.fields().add(field, "must be a time after 1970");
+      return 0;
+    }
+    return ClusterFeature.EXPECTED_STARTS.isOn(call.seats().all()) ? Timestamps.toMillis(time) : 0;
   }
 
   private static BookingRecord.State parseWaitFor(Booking.State state, Violations violations) {

@@ -19,9 +19,11 @@ import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.ResourceNames.EventResource;
 import dev.usher.grpc.Violations;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatLimits;
+import dev.usher.seats.booking.RefundTrail;
 import dev.usher.seats.ledger.ReceiptNumbers;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CreditTickets;
@@ -72,14 +74,20 @@ public final class CreditRpcHandler {
       }
       command.setStaff(staff(call, reason));
     }
-    var done =
-        run(
-            name.eventId(),
-            SeatCommand.newBuilder().setReturnTickets(command).build(),
-            in.getValidateOnly(),
-            call);
-    var booking = booking(done, call);
-    return ReturnTicketsResponse.newBuilder().setBooking(booking).setCredit(credit(done)).build();
+    var wanted = SeatCommand.newBuilder().setReturnTickets(command).build();
+    var outcome = run(name, wanted, in.getValidateOnly(), call);
+    if (in.getValidateOnly() && ClusterFeature.ORDERS.isOn(call.seats().all())) {
+      var asCredit = SeatCommand.newBuilder().setReturnTickets(command.setAsCredit(true)).build();
+      outcome
+          .credit()
+          .setCreditPossible(
+              shares(preview(name, asCredit, call), call).stream()
+                  .anyMatch(share -> share.destination() == RefundTrail.Destination.CREDIT));
+    }
+    return ReturnTicketsResponse.newBuilder()
+        .setBooking(booking(outcome, call))
+        .setCredit(outcome.credit())
+        .build();
   }
 
   CreditTicketsResponse creditTickets(CreditTicketsRequest in, CallContext call) {
@@ -106,14 +114,12 @@ public final class CreditRpcHandler {
       call.fields().required("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH);
     }
     call.check();
-    var done =
-        run(
-            name.eventId(),
-            SeatCommand.newBuilder().setCreditTickets(command).build(),
-            in.getValidateOnly(),
-            call);
-    var booking = booking(done, call);
-    return CreditTicketsResponse.newBuilder().setBooking(booking).setCredit(credit(done)).build();
+    var wanted = SeatCommand.newBuilder().setCreditTickets(command).build();
+    var outcome = run(name, wanted, in.getValidateOnly(), call);
+    return CreditTicketsResponse.newBuilder()
+        .setBooking(booking(outcome, call))
+        .setCredit(outcome.credit())
+        .build();
   }
 
   private static List<String> parseSeats(
@@ -125,23 +131,38 @@ public final class CreditRpcHandler {
     return StaffAction.newBuilder().setUserId(call.userId()).setReason(reason).build();
   }
 
-  private Done run(String eventId, SeatCommand command, boolean validateOnly, CallContext call) {
-    var group = call.seats().groupOf(eventId);
-    ApiErrors.requireSupported(ClusterFeature.LEDGER.isOn(group));
+  private record Outcome(BookingRecord booking, Credit.Builder credit) {}
+
+  private Outcome run(
+      EventResource name, SeatCommand command, boolean validateOnly, CallContext call) {
+    ApiErrors.requireSupported(ClusterFeature.LEDGER.isOn(call.seats().groupOf(name.eventId())));
     if (validateOnly) {
-      long nowMs = environment.millis();
-      var result = call.read(eventId, view -> view.previewCredit(command, nowMs));
-      if (result.hasRefusal()) {
-        throw ApiErrors.refusal(result.getRefusal());
-      }
-      return result.getDone();
+      var planned = preview(name, command, call);
+      var credit = credit(planned);
+      shares(planned, call).forEach(share -> credit.addShares(BookingProtoMapper.share(share)));
+      var asItIs = call.readStale(name.eventId(), view -> view.booking(name.eventId(), name.id()));
+      return new Outcome(asItIs.orElseThrow(), credit);
     }
     if (command.getReturnTickets().getAsCredit()) {
       requireRoomForCredit(call);
     }
     var done = call.propose(command);
-    var booking = settle(done.getBooking(), call);
-    return done.toBuilder().setBooking(booking).build();
+    return new Outcome(settle(done.getBooking(), call), credit(done));
+  }
+
+  private Done preview(EventResource name, SeatCommand command, CallContext call) {
+    long nowMs = environment.millis();
+    var result = call.read(name.eventId(), view -> view.previewCredit(command, nowMs));
+    if (result.hasRefusal()) {
+      throw ApiErrors.refusal(result.getRefusal());
+    }
+    return result.getDone();
+  }
+
+  private List<RefundTrail.Share> shares(Done planned, CallContext call) {
+    var trail =
+        call.seats().forecastRefunds(planned.getBooking(), environment.millis(), call.timeout());
+    return await(trail).last(planned.getCredit().getRefundMinor());
   }
 
   /**
@@ -172,11 +193,11 @@ public final class CreditRpcHandler {
     }
   }
 
-  private static Booking booking(Done done, CallContext call) {
-    return PartRefunds.add(BookingProtoMapper.booking(done.getBooking()).orElseThrow(), call);
+  private static Booking booking(Outcome outcome, CallContext call) {
+    return PartRefunds.add(BookingProtoMapper.booking(outcome.booking()).orElseThrow(), call);
   }
 
-  private static Credit credit(Done done) {
+  private static Credit.Builder credit(Done done) {
     var summary = done.getCredit();
     var booking = done.getBooking();
     var credit =
@@ -193,6 +214,6 @@ public final class CreditRpcHandler {
     if (summary.hasCreditNote()) {
       credit.setCreditNote(ReceiptNumbers.format(summary.getCreditNote()));
     }
-    return credit.build();
+    return credit;
   }
 }

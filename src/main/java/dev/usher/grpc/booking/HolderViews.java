@@ -16,6 +16,7 @@ import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.policy.MethodPolicy;
 import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.booking.ReturnRight;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.proto.BookingRecord;
 import java.util.EnumSet;
@@ -74,7 +75,14 @@ public final class HolderViews {
       }
     }
     return of(status, call.userId(), isStaff)
-        .map(found -> found.toBuilder().addAllActions(actions).build());
+        .map(found -> withTerms(found.toBuilder().addAllActions(actions), status, timeMs));
+  }
+
+  private static Booking withTerms(Booking.Builder shown, BookingStatus status, long timeMs) {
+    if (!shown.getReceived() && BookingStatus.hasTickets(status.booking())) {
+      shown.setReturnTerms(ReturnRight.of(status.booking(), status.event(), timeMs).toProto());
+    }
+    return shown.build();
   }
 
   /** The buyer's view for a stranger, whom the caller has to turn away. */

@@ -11,6 +11,7 @@ import dev.usher.grpc.Violations;
 import dev.usher.grpc.web.PictureRoute;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
+import dev.usher.seats.booking.ReturnRight;
 import dev.usher.seats.proto.EventRecord;
 import dev.usher.ticket.EventLength;
 import java.time.Duration;
@@ -126,6 +127,8 @@ public final class EventMapper {
           .setBookingCount(cancellation.getSums().getBookingCount());
     }
     EventPrices.toProto(event, out);
+    boolean hasFees = out.getFee().getUnits() > 0 || out.getFee().getNanos() > 0;
+    out.setReturnTerms(ReturnRight.ofPurchase(row, hasFees, nowMs).toProto());
     return out.build();
   }
 

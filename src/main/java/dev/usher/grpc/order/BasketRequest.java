@@ -2,6 +2,7 @@ package dev.usher.grpc.order;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import com.google.protobuf.Timestamp;
 import com.google.type.Money;
 import dev.usher.api.order.v1.OrderItems;
 import dev.usher.booking.ResourceIds;
@@ -13,6 +14,7 @@ import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
+import dev.usher.grpc.booking.BookingRpcHandler;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.Exchanges;
@@ -20,9 +22,11 @@ import dev.usher.seats.booking.Orders;
 import dev.usher.seats.proto.ExpectedAmount;
 import dev.usher.seats.proto.OrderTerms;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** The {@link OrderItems} of a request, before its vouchers are looked up. */
@@ -87,6 +91,23 @@ record BasketRequest(
     }
     if (in.getGiftsCount() > 0 || in.hasDonation()) {
       fields.add("items.exchange", "pays only for tickets; order gifts and a donation separately");
+    }
+  }
+
+  /**
+   * @param starts by the names of events
+   */
+  void expectStarts(Map<String, Timestamp> starts, CallContext call) {
+    var field = "expected_start_times";
+    var others = new HashMap<>(starts);
+    for (var part : wanted.getPartsBuilderList()) {
+      var start = others.remove(ResourceNames.event(part.getBooking().getEventId()));
+      if (start != null) {
+        part.setExpectedStartTimeMillis(BookingRpcHandler.parseExpectedStart(start, field, call));
+      }
+    }
+    if (!others.isEmpty()) {
+      call.fields().add(field, "must name only the events of items.holds");
     }
   }
 

@@ -13,12 +13,16 @@ import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.booking.BookingRpcHandler;
+import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.RefundTrail;
+import dev.usher.seats.booking.ReturnRight;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.booking.VoucherStatus;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.OpenOrder;
+import dev.usher.seats.proto.OrderPart;
 import dev.usher.ticket.BookingName;
 import java.time.InstantSource;
 import java.util.List;
@@ -114,6 +118,23 @@ record OrderReads(VoucherLookup vouchers, InstantSource clock) {
     if (priced.hasRefusal()) {
       throw ApiErrors.refusal(priced.getRefusal());
     }
-    return read(call, mapper -> mapper.quote(priced.getTerms(), priced.getCurrency()).build());
+    var quote = read(call, mapper -> mapper.quote(priced.getTerms(), priced.getCurrency()));
+    for (int i = 0; i < quote.getPartsCount(); i++) {
+      var part = priced.getTerms().getParts(i);
+      // Pricing has just read this group linearizably.
+      var right = call.readStale(part.getBooking().getEventId(), view -> returnRight(part, view));
+      quote.getPartsBuilder(i).setReturnTerms(right.toProto());
+    }
+    return quote.build();
+  }
+
+  private ReturnRight returnRight(OrderPart part, SeatGroupView view) {
+    var eventId = part.getBooking().getEventId();
+    var event = view.event(eventId).orElseThrow().row();
+    long nowMs = Math.max(view.timeMs(), clock.millis());
+    var lines = view.hold(eventId, part.getHoldId()).map(HoldRecord::getLinesList);
+    return part.getNoReturn()
+        ? ReturnRight.exchangeOnly(event, nowMs)
+        : ReturnRight.ofPurchase(event, ReturnRight.hasFees(lines.orElse(List.of())), nowMs);
   }
 }

@@ -124,6 +124,7 @@ public final class OrderRpcHandler {
             call.userId(),
             call.fields().required("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH));
     var items = BasketRequest.parse(in.getItems(), id, call.fields());
+    items.expectStarts(in.getExpectedStartTimesMap(), call);
     var expected = ExpectedAmount.newBuilder();
     if (in.hasExpectedMoney()) {
       MoneyCodec.parse(in.getExpectedMoney(), "expected_money", call.fields())
@@ -141,6 +142,7 @@ public final class OrderRpcHandler {
     var withoutCodes =
         in.toBuilder()
             .clearInteractive()
+            .clearExpectedStartTimes() // a map has no fixed order
             .setItems(in.getItems().toBuilder().clearVoucherCodes())
             .build();
     var basket =

@@ -3,7 +3,6 @@ package dev.usher.seats.booking;
 import dev.usher.api.booking.v1.Booking.Action;
 import dev.usher.api.booking.v1.Booking.Status;
 import dev.usher.error.ErrorReason;
-import dev.usher.seats.event.EventRows;
 import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.AttemptEnd;
@@ -50,17 +49,10 @@ public record BookingStatus(
     return hasSeats(booking) && booking.getState() != State.STATE_CONFIRMED;
   }
 
+  /** For the buyer. Tickets that cannot be returned are exchanged in this period. */
   public static boolean isInReturnPeriod(BookingRecord booking, EventRecord event, long timeMs) {
     return booking.getState() == State.STATE_RESERVED
-        || timeMs < EventRows.refundEndMs(event)
-        || EventRows.isReturnableAfterMove(event, booking.getCreateTimeMillis(), timeMs);
-  }
-
-  /** For the buyer. Tickets that cannot be returned are exchanged until their event starts. */
-  public static boolean isInExchangePeriod(BookingRecord booking, EventRecord event, long timeMs) {
-    return booking.getNoReturn()
-        ? timeMs < event.getStartTimeMillis()
-        : isInReturnPeriod(booking, event, timeMs);
+        || ReturnRight.of(booking, event, timeMs).isOpen();
   }
 
   public static boolean hasRoomForRefund(BookingRecord booking) {
@@ -146,7 +138,7 @@ public record BookingStatus(
                   own.and(id -> BookingMoney.surplus(booking) >= 0 || !hasValue(id::equals)));
       case ACTION_EXCHANGE_ONLINE ->
           isBuyer()
-              && isInExchangePeriod(booking, event, timeMs)
+              && isInReturnPeriod(booking, event, timeMs)
               && allows(Action.ACTION_EXCHANGE, timeMs);
       case ACTION_TAKE_CREDIT -> isBuyer() && !BookingMoney.creditable(booking).isEmpty();
       case ACTION_CREDIT -> !isUnpaid(booking) && hasRoomForRefund(booking) && hasValue(unlocked);

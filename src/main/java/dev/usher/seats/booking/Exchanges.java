@@ -1,5 +1,7 @@
 package dev.usher.seats.booking;
 
+import dev.usher.seats.proto.AcceptHandBack;
+import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecordOrBuilder;
 import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.ExchangeRecord;
@@ -97,6 +99,16 @@ public final class Exchanges {
   /** What old tickets have paid of a booking. */
   public static long carriedIn(BookingRecordOrBuilder booking) {
     return BookingPayments.sum(booking, MoneyMovement.Method.METHOD_EXCHANGE::equals);
+  }
+
+  /** The command by which the {@link #payer} takes over a refund. */
+  public static AcceptHandBack handBack(BookingRecord booking, RefundRecord refund) {
+    return AcceptHandBack.newBuilder()
+        .setNewBooking(refOf(booking))
+        .setRefundNumber(refund.getNumber())
+        .setAmountMinor(refund.getAmountMinor())
+        .setAsCredit(refund.getAsCredit())
+        .build();
   }
 
   /** A booking's refunds to its {@link #payer} that are in this state. */

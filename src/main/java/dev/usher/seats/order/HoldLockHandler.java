@@ -191,6 +191,7 @@ record HoldLockHandler(
         .setBookingId(part.getBooking().getBookingId())
         .setUserId(lock.getUserId())
         .setHoldId(part.getHoldId())
+        .setExpectedStartTimeMillis(part.getExpectedStartTimeMillis())
         .setSeriesId(part.getSeriesId());
   }
 

@@ -5,6 +5,7 @@ import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.CounterMoney;
+import dev.usher.seats.booking.ReturnRight;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.core.BookingTable;
 import dev.usher.seats.core.Bookkeeper;
@@ -15,7 +16,6 @@ import dev.usher.seats.core.SeatCommandChecks;
 import dev.usher.seats.core.SeatResourceName;
 import dev.usher.seats.core.SeatResourceName.ResourceKey;
 import dev.usher.seats.core.SeatResults;
-import dev.usher.seats.event.EventRows;
 import dev.usher.seats.hold.CompanionRule;
 import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.proto.BookingRecord;
@@ -127,9 +127,9 @@ public final class CreditHandler {
         });
   }
 
-  /** What {@link #apply} would answer, with the booking as it is and without a credit note. */
+  /** What {@link #apply} would answer, without a credit note. */
   public SeatResult preview(long timeMs, SeatCommand command) {
-    return decide(timeMs, command, plan -> done(plan.before(), plan.summary()));
+    return decide(timeMs, command, plan -> done(plan.after(), plan.summary()));
   }
 
   /**
@@ -163,7 +163,7 @@ public final class CreditHandler {
   /** What keeps the buyer, but not staff, from exchanging tickets. */
   public Optional<Refusal> checkExchange(long timeMs, BookingRecord booking, List<String> seatIds) {
     var event = events.get(booking.getEventId());
-    return BookingStatus.isInExchangePeriod(booking, event.row(), timeMs)
+    return BookingStatus.isInReturnPeriod(booking, event.row(), timeMs)
         ? companions.checkReturn(event, booking, seatIds)
         : Optional.of(
             refusal(
@@ -248,13 +248,7 @@ public final class CreditHandler {
   }
 
   private boolean buyerLosesFee(long timeMs, BookingRecord booking) {
-    return events.get(booking.getEventId()).row().getKeepFeeOnReturn()
-        && !isReturnableAfterMove(timeMs, booking);
-  }
-
-  private boolean isReturnableAfterMove(long timeMs, BookingRecord booking) {
-    return EventRows.isReturnableAfterMove(
-        events.get(booking.getEventId()).row(), booking.getCreateTimeMillis(), timeMs);
+    return ReturnRight.of(booking, events.get(booking.getEventId()).row(), timeMs).losesFee();
   }
 
   private static LedgerRecord.Builder byStaff(StaffAction staff) {

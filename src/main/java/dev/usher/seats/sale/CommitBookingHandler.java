@@ -30,6 +30,7 @@ import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.PromoTerms;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatResult;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -160,6 +161,29 @@ public final class CommitBookingHandler {
 
   /** Checks everything except the total of the command. */
   private Decision decideSeats(long index, long timeMs, CommitBooking command) {
+    var decision = decideSale(index, timeMs, command);
+    return decision instanceof Accepted accepted ? checkStart(accepted, command) : decision;
+  }
+
+  private static Decision checkStart(Accepted accepted, CommitBooking command) {
+    long startMs = accepted.event().row().getStartTimeMillis();
+    long expectedMs = command.getExpectedStartTimeMillis();
+    if (expectedMs == 0 || expectedMs == startMs) {
+      return accepted;
+    }
+    var name = SeatResourceName.event(command.getEventId());
+    var start = Instant.ofEpochMilli(startMs).toString();
+    return new Rejected(
+        SeatResults.refusal(
+            ErrorReason.EVENT_MOVED,
+            name + " now starts at " + start + "; ask the buyer again.",
+            "name",
+            name,
+            "startTime",
+            start));
+  }
+
+  private Decision decideSale(long index, long timeMs, CommitBooking command) {
     var found = events.find(command.getEventId());
     if (found.isEmpty()) {
       return new Rejected(SeatResults.notFound(SeatResourceName.event(command.getEventId())));

@@ -246,6 +246,7 @@ class BookingServiceTest {
     assertThat(
             call("GetBooking", get, Booking.getDefaultInstance()).toBuilder()
                 .clearActions()
+                .clearReturnTerms()
                 .build())
         .isEqualTo(booked);
     assertThat(bookings(plays.event())).contains(booked.getName());
