@@ -18,7 +18,7 @@ const t = ownWords({
     more: (/** @type {number} */ count) => `See ${count} more in the checklist`,
   },
   de: {
-    title: 'Der Ticketverkauf hat eine Störung',
+    title: 'Der Kartenverkauf hat eine Störung',
     link: 'Checkliste öffnen',
     more: (/** @type {number} */ count) => `${count} weitere in der Checkliste ansehen`,
   },

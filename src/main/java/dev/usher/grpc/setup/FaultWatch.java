@@ -96,10 +96,18 @@ public final class FaultWatch implements AutoCloseable {
           leadership = new Leadership();
         }
       }
+      var before = codes(current);
       current = checkup.faults();
+      if (!codes(current).equals(before)) {
+        log.warn("doctor=changed faults={}", codes(current));
+      }
     } catch (RuntimeException e) {
       log.warn("doctor=incomplete cause={}", e.toString());
     }
+  }
+
+  private static List<String> codes(List<SetupFinding> findings) {
+    return findings.stream().map(SetupFinding::getCode).toList();
   }
 
   private void report() {
