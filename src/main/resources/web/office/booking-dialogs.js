@@ -166,8 +166,8 @@ export function WriteOffDialog({ booking, onDone, onClose }) {
     <//>`;
 }
 
-/** @param {DialogProps & { hasVouchers?: boolean }} props */
-export function ResendDialog({ booking, buyer = {}, hasVouchers, onDone, onClose }) {
+/** @param {DialogProps} props */
+export function ResendDialog({ booking, buyer = {}, onDone, onClose }) {
   const once = useRequestId();
   const { values, field } = useValues({ email: buyer.email ?? '' });
   const action = async () => {
@@ -180,7 +180,6 @@ export function ResendDialog({ booking, buyer = {}, hasVouchers, onDone, onClose
     <${Confirm} title=${b.resend} label=${b.resend} action=${action} onClose=${onClose} texts=${b.problems}>
       <${TextField} label=${b.email} hint=${buyer.guest ? b.correctHint : b.accountHint} inputmode="email" required
         readonly=${!buyer.guest} ...${field('email')} />
-      ${buyer.guest && hasVouchers && html`<p>${b.vouchersStay}</p>`}
     <//>`;
 }
 

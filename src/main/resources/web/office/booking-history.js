@@ -8,6 +8,7 @@ import { houseZone, when } from '../staff/words.js';
 import { exactMoney } from './amounts.js';
 import { isOrder, nameOf, seatsText, seatText } from './booking-parts.js';
 import { b } from './booking-words.js';
+import { failureText } from './failed-refunds.js';
 import { o } from './order-words.js';
 import { methodName, t } from './report-words.js';
 
@@ -79,7 +80,7 @@ function Entry({ booking, record = {}, staff, holder, mailQueued }) {
       <div>
         <strong>${Reflect.get(types, type) ?? type.replaceAll('_', ' ')}</strong> ${mailQueued && html`<${Badge}>${b.mailQueued}<//>`}
         <p>${what.filter(Boolean).join(' · ')}</p>
-        ${record.reason && html`<p><q><bdi>${record.reason}</bdi></q></p>`}
+        ${record.reason && html`<p>${type === 'refund_failed' ? failureText(record.reason) : html`<q><bdi>${record.reason}</bdi></q>`}</p>`}
         ${record.exchangeBooking && html`<p><a href=${inArea(record.exchangeBooking)}>${linkText}</a></p>`}
         <p class="hint">${facts.filter(Boolean).join(' · ')}</p>
       </div>

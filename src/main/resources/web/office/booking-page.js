@@ -26,6 +26,7 @@ import { CreditDialog, ReissueDialog, ResendDialog, ReturnDialog, WriteOffDialog
 import { History } from './booking-history.js';
 import { BookingBadge, nameOf, seatText, ticketOf } from './booking-parts.js';
 import { b } from './booking-words.js';
+import { FailedRefund } from './failed-refunds.js';
 import { loadHall } from './hall-places.js';
 import { BankTransferDialog, InvoiceReservationDialog } from './invoice-dialogs.js';
 import { t as invoiceWords } from './invoice-words.js';
@@ -126,14 +127,7 @@ function Booking({ shown, reload }) {
       ${BUTTONS.map(([name, action]) => can(booking, action) && html`<button class="quiet" onClick=${part.open(name)}>${b[name]}</button>`)}
     <//>
     <p><b><bdi>${nameOf(shown.buyer)}</bdi></b>${kindsOf(booking).map((text) => ` · ${text}`)}</p>
-    ${
-      booking.refundFailed &&
-      html`
-      <${Note} title=${b.refundFailed}>
-        <p>${b.refundFailedText}</p>
-        ${hasRole('FINANCE') && !booking.order && html`<button class="quiet" onClick=${part.open('writeOff')}>${b.writeOff}</button>`}
-      <//>`
-    }
+    ${booking.refundFailed && html`<${FailedRefund} payer=${booking} entries=${entries} onWriteOff=${!booking.order && part.open('writeOff')} onDone=${onDone} />`}
     ${booking.counter?.successor && html`<p>${reservationWords.replaced}. <a href=${inArea(booking.counter.successor)}>${reservationWords.openNew}</a></p>`}
     ${booking.series && html`<${SeriesOfPart} name=${booking.series} />`}
     ${booking.order && html`<${OrderOfPart} booking=${booking} />`}

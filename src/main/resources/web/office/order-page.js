@@ -5,7 +5,6 @@ import { PrintButton, PrintLink } from '../counter/print.js';
 import { SettleButton, SettleDialog } from '../counter/settle.js';
 import { COUNTER_ORDERS, lastOrder } from '../counter/till.js';
 import { t } from '../counter/words.js';
-import { Note } from '../shared/parts.js';
 import { html, useEffect, useState } from '../shared/preact.js';
 import { useLoaded, useStore } from '../shared/store.js';
 import { difference, isFree } from '../shared/words.js';
@@ -21,6 +20,7 @@ import { ResendDialog, WriteOffDialog } from './booking-dialogs.js';
 import { History } from './booking-history.js';
 import { PersonName } from './booking-parts.js';
 import { b } from './booking-words.js';
+import { FailedRefund } from './failed-refunds.js';
 import { BankTransferDialog } from './invoice-dialogs.js';
 import { t as invoiceWords } from './invoice-words.js';
 import { CreditInsteadDialog, ORDERS, OrderBadge, VoucherRefunds } from './order-parts.js';
@@ -90,14 +90,7 @@ function Order({ shown, reload }) {
       ${isOpen && html`<button class="quiet" onClick=${open(CancelDialog)}>${o.cancel}</button>`}
     <//>
     ${change && html`<${Card} title="${t.change}: ${exactMoney(change)}" />`}
-    ${
-      order.refundFailed &&
-      html`
-      <${Note} title=${b.refundFailed}>
-        <p>${b.refundFailedText}</p>
-        ${hasRole('FINANCE') && html`<button class="quiet" onClick=${open(WriteOffDialog)}>${b.writeOff}</button>`}
-      <//>`
-    }
+    ${order.refundFailed && html`<${FailedRefund} payer=${order} entries=${entries} onWriteOff=${open(WriteOffDialog)} onDone=${onDone} />`}
     <${VoucherRefunds} refunds=${order.refunds} />
     <div class="columns booking">
       <div class="stack">
@@ -108,7 +101,7 @@ function Order({ shown, reload }) {
         <${Card} title=${b.buyer}>
           <div class="stack">
             <${PersonName} person=${buyer} />
-            ${canSend && html`<button class="quiet" onClick=${open(ResendDialog, { hasVouchers: Boolean(order.gifts?.length) })}>${b.resend}</button>`}
+            ${canSend && html`<button class="quiet" onClick=${open(ResendDialog)}>${b.resend}</button>`}
           </div>
         <//>
         <${Money} ...${shown} open=${open} />

@@ -3,15 +3,16 @@ import { useAction } from '../shared/action.js';
 import { Note } from '../shared/parts.js';
 import { html, useState } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
-import { number } from '../shared/words.js';
+import { isFree, number } from '../shared/words.js';
 import { api, hasRole } from '../staff/api.js';
 import { Badge, Card, Empty, Figures, Loaded, PageHeader } from '../staff/layout.js';
-import { Problem } from '../staff/notice.js';
+import { notify, Problem } from '../staff/notice.js';
 import { Table } from '../staff/table.js';
 import { exactMoney } from './amounts.js';
 import { EventName, PersonName } from './booking-parts.js';
 import { b } from './booking-words.js';
 import { Downloads } from './downloads.js';
+import { f, failureText, ResendButton } from './failed-refunds.js';
 import { LostPayments } from './lost-payments.js';
 import { REPORTS, SCAN } from './report-parts.js';
 import { t } from './report-words.js';
@@ -52,7 +53,9 @@ export function OwedPage() {
     },
     {
       title: t.why,
-      cell: ({ kind = '' }) => html`<${Badge} tone=${Reflect.get(TONES, kind)}>${Reflect.get(t.kinds, kind)}<//>`,
+      cell: ({ kind = '', failureReasons = [] }) => html`
+        <${Badge} tone=${Reflect.get(TONES, kind)}>${Reflect.get(t.kinds, kind)}<//>
+        ${failureReasons.map((code) => html`<small>${failureText(code)}</small>`)}`,
     },
     { title: t.amount, kind: 'number', cell: (item) => exactMoney(item.amount) },
   ];
@@ -63,8 +66,17 @@ export function OwedPage() {
     <${Table} label=${t.owed} rows=${items} columns=${columns} href=${(/** @type {OwedItemJson} */ item) => `/office/${item.booking}`}
       empty=${html`<${Empty} title=${t.nothingOwed} text=${t.nothingOwedText} />`} />
     ${omittedCount && html`<p class="hint">${t.omitted(number(omittedCount))}</p>`}`;
+  const resendable = (state.value?.totals ?? []).map((each) => each.resendable).filter((each) => !isFree(each));
+  /** @param {string} text */
+  const onDone = (text) => {
+    notify(text);
+    state.reload();
+  };
   return html`
-    <${PageHeader} title=${t.owed} text=${t.owedText}><${Downloads} what=${t.owed} request=${{ owed: {} }} /><//>
+    <${PageHeader} title=${t.owed} text=${t.owedText}>
+      ${hasRole('FINANCE') && resendable.length > 0 && html`<${ResendButton} label=${f.resendAll} request=${{ all: true }} amounts=${resendable} onDone=${onDone} />`}
+      <${Downloads} what=${t.owed} request=${{ owed: {} }} />
+    <//>
     ${hasRole('FINANCE', 'BOX_OFFICE') && html`<${LostPayments} />`}
     <${Loaded} state=${state}>${show}<//>
     ${hasRole('FINANCE') && html`<${Reconciliation} />`}`;

@@ -116,7 +116,7 @@ export const t = ownWords({
     },
     kindHints: {
       KIND_PENDING: 'needs nothing',
-      KIND_RETURNED_BY_BANK: 'pay another way',
+      KIND_RETURNED_BY_BANK: 'send again, or pay another way',
       KIND_AT_COUNTER: 'to be collected',
     },
     amount: 'Amount',
@@ -243,7 +243,7 @@ export const t = ownWords({
     },
     kindHints: {
       KIND_PENDING: 'nichts zu tun',
-      KIND_RETURNED_BY_BANK: 'anders auszahlen',
+      KIND_RETURNED_BY_BANK: 'erneut senden oder anders auszahlen',
       KIND_AT_COUNTER: 'wird abgeholt',
     },
     amount: 'Betrag',

@@ -30,6 +30,8 @@ import { v } from './voucher-words.js';
 
 /** @typedef {{ voucher: VoucherJson, onDone: (notice: string) => void, onClose: () => void }} Props */
 
+const DIALOGS = { extend: ExtendDialog, replace: ReplaceDialog, void: VoidDialog };
+
 /** @param {VoucherJson} voucher */
 const untilOf = ({ expireTime }) => when(expireTime, houseZone()) || v.never;
 
@@ -104,6 +106,7 @@ export function VoucherPage({ id }) {
   const show = ({ voucher = {}, entries = [] }) => html`
     <${PageHeader} title=${v.title(voucher.number)} badge=${badgeOf(voucher)} back=${{ href: inArea('vouchers'), text: v.vouchers }}>
       ${voucher.expireTime && html`<button class="quiet" onClick=${() => dialog.open('extend')}>${v.extend}</button>`}
+      <button class="quiet" onClick=${() => dialog.open('replace')}>${v.replace}</button>
       ${hasRole('FINANCE') && !isFree(voucher.balance) && html`<button class="quiet" onClick=${() => dialog.open('void')}>${v.void}</button>`}
     <//>
     <div class="stack">
@@ -112,7 +115,7 @@ export function VoucherPage({ id }) {
           [v.reserved, !isFree(voucher.reserved) && exactMoney(voucher.reserved)],
           [v.until, untilOf(voucher)],
         ]} />
-        <${VoucherCode} key=${id} voucher=${voucher} />
+        <${VoucherCode} key="${id} ${entries.at(-1)?.createTime}" voucher=${voucher} />
       <//>
       <${Card} title=${b.history}>
         <ol class="history">${entries.toReversed().map(
@@ -124,13 +127,13 @@ export function VoucherPage({ id }) {
               ${entry.reason && html`<p><q><bdi>${entry.reason}</bdi></q></p>`}
               <p class="hint">${when(entry.createTime, houseZone())}${entry.staffDisplayName && ` · ${b.by(entry.staffDisplayName)}`}</p>
             </div>
-            ${entry.type !== 'extended' && html`<span>${exactMoney(entry.change)}</span>`}
+            ${!isFree(entry.change) && html`<span>${exactMoney(entry.change)}</span>`}
           </li>`,
         )}
         </ol>
       <//>
     </div>
-    ${dialog.name && html`<${dialog.name === 'void' ? VoidDialog : ExtendDialog} voucher=${voucher} ...${dialog.props} />`}`;
+    ${dialog.name && html`<${Reflect.get(DIALOGS, dialog.name)} voucher=${voucher} ...${dialog.props} />`}`;
   return html`<${Loaded} state=${state}>${show}<//>`;
 }
 
@@ -171,6 +174,18 @@ function ExtendDialog({ voucher: { name }, onDone, onClose }) {
   const { terms, fields } = useTerms();
   const action = () => api(VOUCHERS, 'ExtendVoucher', { name, ...terms }).then(() => onDone(b.done('')));
   return html`<${Confirm} title=${v.extend} label=${v.extend} ...${{ action, onClose }}>${fields}<//>`;
+}
+
+/** @param {Props} props */
+function ReplaceDialog({ voucher: { name }, onDone, onClose }) {
+  const { values, field } = useValues({ reason: '' });
+  const once = useRequestId();
+  const action = () =>
+    once({ name, ...values }, (request) => api(VOUCHERS, 'ReplaceVoucherCode', request)).then(() => onDone(v.replaced));
+  return html`
+    <${Confirm} title=${v.replace} label=${v.replace} text=${v.replaceText} ...${{ action, onClose }}>
+      <${ReasonField} ...${field('reason')} />
+    <//>`;
 }
 
 /** @param {Props} props */

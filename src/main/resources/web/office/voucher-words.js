@@ -21,6 +21,10 @@ export const v = ownWords({
     issue: 'Give a voucher away',
     issueText: 'No money is taken. Vouchers are sold at the counter.',
     extend: 'Extend',
+    replace: 'Replace the code',
+    replaceText:
+      'For a stolen voucher. Its code stops working at once, and the balance stays. Check first who asks, then give them the new code.',
+    replaced: 'The voucher has a new code. Show it or print it for the customer.',
     void: 'Void',
     voidText: 'Its balance is lost, and nothing is paid out. This cannot be undone.',
     import: 'Import',
@@ -45,6 +49,7 @@ export const v = ownWords({
       returned: 'Taken back',
       extended: 'Extended',
       voided: 'Voided',
+      code_replaced: 'Code replaced',
     },
     faults: {
       CODE_LENGTH: 'A code needs 8 to 64 characters. A shorter one could be guessed.',
@@ -74,6 +79,10 @@ export const v = ownWords({
     issue: 'Gutschein verschenken',
     issueText: 'Es wird kein Geld eingenommen. Verkauft werden Gutscheine an der Kasse.',
     extend: 'Verlängern',
+    replace: 'Code ersetzen',
+    replaceText:
+      'Für einen gestohlenen Gutschein. Sein Code gilt sofort nicht mehr, das Guthaben bleibt. Prüfen Sie zuerst, wer fragt, und geben Sie dann den neuen Code heraus.',
+    replaced: 'Der Gutschein hat einen neuen Code. Zeigen oder drucken Sie ihn.',
     void: 'Entwerten',
     voidText: 'Das Guthaben verfällt, nichts wird ausgezahlt. Das lässt sich nicht rückgängig machen.',
     import: 'Importieren',
@@ -99,6 +108,7 @@ export const v = ownWords({
       returned: 'Zurückgenommen',
       extended: 'Verlängert',
       voided: 'Entwertet',
+      code_replaced: 'Code ersetzt',
     },
     faults: {
       CODE_LENGTH: 'Ein Code braucht 8 bis 64 Zeichen. Ein kürzerer ließe sich erraten.',

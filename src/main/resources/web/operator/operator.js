@@ -327,8 +327,8 @@ function Cluster({ status: reported }) {
     </table></div>
     ${failed.length > 0 && html`
       <section class="note">
-        <strong>${plural(failed.length, 'refund')} came back from the buyer’s bank</strong>
-        <p>Pay the buyer another way, then write it off: <code>bin/usher settlement list</code></p>
+        <strong>${plural(failed.length, 'refund')} failed</strong>
+        <p>Finance can send them again, or pay another way and write them off: <code>bin/usher settlement list</code></p>
       </section>`}
     <${AddNode} ask=${ask} />
     ${action && html`<${Confirmation} key=${action.title} action=${action} close=${() => setAction(null)} />`}`;

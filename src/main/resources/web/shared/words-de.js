@@ -255,7 +255,7 @@ export const de = {
   refunded: (price) => `Wir haben ${price} erstattet. Banken zeigen das nach einigen Tagen.`,
   refundPending: (price) => `Eine Erstattung von ${price} ist noch nicht abgeschlossen.`,
   refundFailed: (price) =>
-    `Die Erstattung von ${price} ist fehlgeschlagen. Bitte lassen Sie sich das Geld von der Theaterkasse anders auszahlen.`,
+    `Die Erstattung von ${price} ist fehlgeschlagen. Der Betrag steht Ihnen weiter zu; Näheres weiß die Theaterkasse.`,
   disputes: {
     DISPUTE_OPEN: 'Die Zahlung wurde bei Ihrer Bank angefochten. Bis zur Entscheidung ist keine Erstattung möglich.',
     DISPUTE_LOST: 'Ihre Bank hat die angefochtene Zahlung zurückgeholt.',

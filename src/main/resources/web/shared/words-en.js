@@ -252,7 +252,7 @@ export const en = {
   cancelReason: (reason) => `The box office’s reason: ${reason}`,
   refunded: (price) => `We have refunded ${price}. Banks take a few days to show it.`,
   refundPending: (price) => `A refund of ${price} is not complete yet.`,
-  refundFailed: (price) => `The refund of ${price} has failed. Please ask the box office to pay you another way.`,
+  refundFailed: (price) => `The refund of ${price} has failed. We still owe it to you; the box office can tell you more.`,
   disputes: {
     DISPUTE_OPEN: 'The payment is disputed at your bank. No refund can be made until that is decided.',
     DISPUTE_LOST: 'After a dispute, your bank has taken the payment back.',

@@ -58,7 +58,7 @@ export function MailFacts({ booking, source, isLive }) {
 /** @typedef {Pick<BookingSource, 'name' | 'replaceLink'>} Mailed */
 
 /** @param {{ order: OrderJson, source: Mailed }} props */
-export function OrderMailFacts({ order: { name, gifts, user: buyer }, source }) {
+export function OrderMailFacts({ order: { name, user: buyer }, source }) {
   const reader = /** @type {UserJson | null} */ (useStore(user));
   const isBuyer = useHasMail() && Boolean(reader) && reader?.name === buyer;
   const { value: stored } = useLoaded(
@@ -68,7 +68,7 @@ export function OrderMailFacts({ order: { name, gifts, user: buyer }, source }) 
   const [corrected, setCorrected] = useState('');
   const email = isBuyer && (corrected || stored);
   if (!email) return null;
-  const words = { ...t.orderMail, warning: gifts && t.giftsKeepCodes };
+  const words = t.orderMail;
   return html`
     <p class="hint mail-facts">${words.mailedTo(email)}</p>
     ${reader?.guest && html`<${WrongAddress} email=${email} source=${source} words=${words} onDone=${setCorrected} />`}`;
@@ -78,7 +78,7 @@ export function OrderMailFacts({ order: { name, gifts, user: buyer }, source }) 
  * @param {object} props
  * @param {string} props.email
  * @param {Mailed} props.source
- * @param {typeof t.orderMail & { warning?: string }} [props.words]
+ * @param {typeof t.orderMail} [props.words]
  * @param {(email: string) => void} props.onDone
  */
 function WrongAddress({ email, source, words = t, onDone }) {
@@ -118,7 +118,7 @@ function WrongAddress({ email, source, words = t, onDone }) {
           onInput=${(/** @type {{ target: HTMLInputElement }} */ { target }) => type(target.value)} />
       </label>
       <${EmailTypo} email=${order.email} onChange=${type} />
-      <p>${words.wrongAddressText} ${words.warning}</p>
+      <p>${words.wrongAddressText}</p>
       ${isTooOften ? html`<${Note} title=${t.correctedTooOften} />` : send.error && html`<${Refusal} error=${send.error} />`}
       <p class="actions">
         <button class="quiet" disabled=${send.isBusy}>${words.mailAgain}</button>

@@ -65,6 +65,7 @@ export const t = ownWords({
     validUntil: (day = '') => `Valid until ${day}.`,
     expired: (day = '') => `Its last day was ${day}. Please ask the box office.`,
     blocked: 'It is blocked. Please ask the box office.',
+    codeReplaced: 'Its code was replaced. The box office has the new one.',
     howToSpend: 'Enter the code when you pay for tickets. Whoever has it can spend it.',
     returnGift: (amount = '') => [
       'Return this voucher',
@@ -153,6 +154,7 @@ export const t = ownWords({
     validUntil: (day = '') => `Gültig bis ${day}.`,
     expired: (day = '') => `Der letzte Tag war ${day}. Bitte fragen Sie an der Theaterkasse.`,
     blocked: 'Der Code ist gesperrt. Bitte fragen Sie an der Theaterkasse.',
+    codeReplaced: 'Der Code wurde ersetzt. Den neuen hat die Theaterkasse.',
     howToSpend: 'Geben Sie den Code beim Kartenkauf ein. Wer ihn hat, kann ihn einlösen.',
     returnGift: (amount = '') => [
       'Gutschein zurückgeben',

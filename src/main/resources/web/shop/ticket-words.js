@@ -22,10 +22,10 @@ export const t = ownWords({
     mailAgain: 'Send the tickets',
     orderMail: {
       mailedTo: (/** @type {string} */ email) => `Emails about this order go to ${email}.`,
-      wrongAddressText: 'We send the email again. With another address, the earlier links and tickets stop working.',
+      wrongAddressText:
+        'We send the email again. With another address, the earlier links, tickets and voucher codes stop working.',
       mailAgain: 'Send the email',
     },
-    giftsKeepCodes: 'A voucher keeps its code. If a stranger may have it, return the voucher and buy a new one.',
     keepAddress: 'Keep the address',
     correctedTooOften: 'The address was changed too often. Please ask the box office.',
     mailFailedOwn: 'Download your tickets here, or correct your address.',
@@ -116,11 +116,9 @@ export const t = ownWords({
     orderMail: {
       mailedTo: (email) => `E-Mails zu dieser Bestellung gehen an ${email}.`,
       wrongAddressText:
-        'Wir senden die E-Mail noch einmal. Mit einer anderen Adresse gelten die früheren Links und Karten nicht mehr.',
+        'Wir senden die E-Mail noch einmal. Mit einer anderen Adresse gelten die früheren Links, Karten und Gutscheincodes nicht mehr.',
       mailAgain: 'E-Mail senden',
     },
-    giftsKeepCodes:
-      'Ein Gutschein behält seinen Code. Falls Fremde ihn haben könnten, geben Sie ihn zurück und kaufen Sie einen neuen.',
     keepAddress: 'Adresse behalten',
     correctedTooOften: 'Die Adresse wurde zu oft geändert. Bitte wenden Sie sich an die Kasse.',
     mailFailedOwn: 'Laden Sie Ihre Karten hier herunter, oder berichtigen Sie Ihre Adresse.',

@@ -27,7 +27,7 @@ export function Voucher({ voucher, source, children }) {
     // It ends at the midnight after its last day.
     expireTime && (expired ? t.expired : t.validUntil)(longDate(Date.parse(expireTime) - 1)),
     blocked && t.blocked,
-    canBeSpent(voucher) && t.howToSpend,
+    canBeSpent(voucher) && (voucher.codeWithheld ? t.codeReplaced : t.howToSpend),
   ];
   return html`
     <div class="voucher">

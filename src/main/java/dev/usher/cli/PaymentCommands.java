@@ -285,9 +285,9 @@ final class PaymentCommands {
       header = "List pending settlements, oldest first.",
       description = {
         "",
-        "They run automatically, except refunds that the buyer's bank returned: pay the buyer"
-            + " another way, then write it off. Also lists refunds and disputes at the payment"
-            + " provider that are undecided or need a decision.",
+        "They run automatically, except refunds that have failed: send those again under Money owed"
+            + " in the office, or pay another way and write them off. Also lists refunds and"
+            + " disputes at the payment provider that are undecided or need a decision.",
         "",
         "Requires the role finance or operator."
       })
@@ -311,8 +311,7 @@ final class PaymentCommands {
       for (var settlement : settlements) {
         table.row(
             settlement.getBooking(),
-            ShortNames.label(settlement.getKind())
-                + (settlement.getRefundFailed() ? ", returned by the bank" : ""),
+            ShortNames.label(settlement.getKind()) + failure(settlement),
             Amounts.text(settlement.getAmount()),
             settlement.getPayment(),
             settlement.getRefundNumber() == 0
@@ -320,6 +319,16 @@ final class PaymentCommands {
                 : Integer.toString(settlement.getRefundNumber()));
       }
       return table.render();
+    }
+
+    private static String failure(PendingSettlement refund) {
+      if (!refund.getRefundFailed()) {
+        return "";
+      }
+      var reason = refund.getFailureReason();
+      return reason.isEmpty() || reason.endsWith("_card")
+          ? ", returned by the bank"
+          : ", failed: " + reason;
     }
   }
 

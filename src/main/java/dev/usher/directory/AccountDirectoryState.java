@@ -255,6 +255,15 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
       contacts.endLinks();
       rooms.countAddresses(userId -> users.find(userId).map(AccountDirectoryView.User::email));
     }
+    if (ClusterFeature.DATED_ENDPOINTS.isOn(version)) {
+      // Staff accounts have this mark from version 6 on.
+      webhooks.dateEndpoints(
+          timeMs ->
+              users
+                  .after("")
+                  .anyMatch(
+                      user -> user.account().getByOperator() && user.createTimeMs() <= timeMs));
+    }
   }
 
   @Override

@@ -19,6 +19,7 @@ import dev.usher.booking.recovery.LatePaymentRecovery;
 import dev.usher.booking.recovery.OrderRecovery;
 import dev.usher.booking.recovery.OrphanAuthorizationCleanup;
 import dev.usher.booking.recovery.OrphanSearchSchedule;
+import dev.usher.booking.recovery.PassOnRecovery;
 import dev.usher.booking.recovery.RecoveryActor;
 import dev.usher.booking.recovery.RecoveryTask;
 import dev.usher.booking.recovery.ReversalRecovery;
@@ -207,6 +208,7 @@ public final class ApplicationActors implements AutoCloseable {
                         replication::liveNodes),
                     new ExchangeRecovery(seats, environment::millis),
                     new OrderRecovery(seats),
+                    new PassOnRecovery(seats),
                     orphans,
                     reversals,
                     latePayments,

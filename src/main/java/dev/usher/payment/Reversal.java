@@ -10,6 +10,7 @@ import java.util.List;
  * @param amountMinor of a lost dispute, what the bank has kept, without fees
  * @param sequence of a refund that Usher made; 0 for one that staff made at the provider
  * @param createTimeMs milliseconds since 1970
+ * @param failureReason the provider's code for why a refund has failed; otherwise empty
  */
 public record Reversal(
     String id,
@@ -18,7 +19,8 @@ public record Reversal(
     State state,
     long amountMinor,
     int sequence,
-    long createTimeMs) {
+    long createTimeMs,
+    String failureReason) {
   public enum Kind {
     REFUND,
     DISPUTE
@@ -27,7 +29,7 @@ public record Reversal(
   public enum State {
     REFUND_PENDING,
     REFUND_SUCCEEDED,
-    /** The buyer's bank returned it, or it was pending for too long. */
+    /** The buyer's bank returned it, or the seller's balance was too low. */
     REFUND_FAILED,
     DISPUTE_OPEN,
     DISPUTE_LOST,

@@ -90,6 +90,14 @@ public enum ClusterFeature {
   PAYMENT_LABELS(ClusterVersion.V7),
   /** A purchase can name the start that its buyer was shown. */
   EXPECTED_STARTS(ClusterVersion.V7),
+  /** Disputes and ended links are passed on between orders, their parts and exchanges. */
+  PASSING_ON(ClusterVersion.V7),
+  /** A voucher can get a new code. */
+  CODE_VERSIONS(ClusterVersion.V7),
+  /** A failed refund has its reason, and can be sent again. */
+  RESENT_REFUNDS(ClusterVersion.V7),
+  /** A webhook endpoint knows whether it is older than orders. */
+  DATED_ENDPOINTS(ClusterVersion.V7),
   /** An update of the house can name the settings of this version, also to remove them. */
   NEWER_SETTINGS(ClusterVersion.V6),
   /** Any booking can have several payments, not only one of the counter. */

@@ -206,6 +206,13 @@ public interface SeatGroupView {
   /** Bookings with {@code BookingMoney.open}, by event and id. */
   List<BookingRecord> withOpenReversals(int limit);
 
+  /**
+   * Bookings and orders that have a {@code PassOn} to make, by event and id.
+   *
+   * @param except tests names
+   */
+  List<BookingRecord> toPassOn(Predicate<String> except, int limit);
+
   /** All pending settlements by kind; a kind without any is absent. */
   Map<SettlementKind, SettlementBacklog> settlementBacklog();
 

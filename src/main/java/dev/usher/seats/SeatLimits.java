@@ -161,6 +161,8 @@ public final class SeatLimits {
   /** Archiving an event with unsettled bookings is retried after this time. */
   public static final Duration ARCHIVE_RETRY = Duration.ofDays(1);
 
+  public static final int MAX_RESENT_PER_ENTRY = 32;
+
   /** Refunds and disputes of one booking: a page of each at the provider. */
   public static final int MAX_REVERSALS = 200;
 

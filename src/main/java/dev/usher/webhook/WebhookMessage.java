@@ -14,6 +14,7 @@ import dev.usher.ticket.BookingName;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -31,10 +32,20 @@ public record WebhookMessage(String id, String body) {
           .map(WebhookMessage::typeName)
           .toList();
 
+  private static final List<String> TYPES_OF_ORDERS =
+      List.of("order", "delivery", "voucher", "code_replaced");
+
   /** Whether an endpoint gets the record. */
   public static boolean isWanted(WebhookState endpoint, LedgerRecord record) {
     var types = endpoint.getTarget().getTypesList();
-    return types.isEmpty() || types.contains(typeName(record.getType()));
+    return (types.isEmpty() || types.contains(typeName(record.getType())))
+        && !(isForEventsOnly(endpoint) && Orders.isOrder(record.getEvent().getEventId()));
+  }
+
+  /** An order repeats its parts' refunds, which a program from before orders would count twice. */
+  public static boolean isForEventsOnly(WebhookState endpoint) {
+    return endpoint.getBeforeOrders()
+        && Collections.disjoint(endpoint.getTarget().getTypesList(), TYPES_OF_ORDERS);
   }
 
   static String typeName(LedgerRecord.Type type) {
@@ -55,7 +66,7 @@ public record WebhookMessage(String id, String body) {
             : "events/" + record.getEvent().getEventId();
     var booking = record.getBookingId();
     var name =
-        record.getType() == LedgerRecord.Type.TYPE_VOUCHER
+        VoucherStatus.isAboutVoucher(record)
             ? VoucherStatus.name(booking)
             : BookingName.of(record.getEvent().getEventId(), booking);
     var body =

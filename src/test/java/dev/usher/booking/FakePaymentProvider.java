@@ -370,7 +370,8 @@ public final class FakePaymentProvider implements PaymentProvider {
                             : Reversal.State.REFUND_FAILED,
                         payment.amountMinor(),
                         1,
-                        payment.createTimeMs()));
+                        payment.createTimeMs(),
+                        ""));
     return done(new Found<>(new Reversal.Listing(refunds.toList(), "")));
   }
 

@@ -7,8 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.usher.booking.audit.PaymentReconciliation;
+import dev.usher.booking.tender.ReversalRecorder;
 import dev.usher.cli.local.SandboxClient;
 import dev.usher.payment.sandbox.SandboxFixture;
+import dev.usher.seats.SeatGroups;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.proto.SeatCommand;
@@ -16,6 +18,7 @@ import dev.usher.seats.state.SeatGroupState;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -24,6 +27,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Ann has three tickets and returns two, one after the other. The provider is the sandbox. */
 class NumberedRefundsTest {
@@ -121,5 +127,90 @@ class NumberedRefundsTest {
     settle(atOldLeader);
 
     assertRefundedOnceEach();
+  }
+
+  private BookingRecord resend(int number) {
+    var command = SeatCommand.newBuilder();
+    command
+        .getResendRefundsBuilder()
+        .setStaffUserId("finance")
+        .addRefundsBuilder()
+        .setEventId(EVENT)
+        .setBookingId(booking().getBookingId())
+        .setNumber(number);
+    await(SeatGroups.propose(fixture.seatLog, "", command.build(), Duration.ofSeconds(30)));
+    return booking();
+  }
+
+  /** Returns the booking as it was before its refund 3 was sent. */
+  private BookingRecord failForLowBalance(String fault) throws Exception {
+    dashboard.enableFault(fault, Map.of("times", "1", "millis", "0"));
+    var due = giveBack("a-1");
+    settle(due);
+    var recorder = new ReversalRecorder(sandbox.provider, fixture.backend.steps());
+    kit.createTestProbe()
+        .awaitAssert(
+            Duration.ofSeconds(30),
+            () -> {
+              await(recorder.record(due.getPaymentId()));
+              return assertThat(booking().getRefundFailed()).isTrue();
+            });
+    return due;
+  }
+
+  private long refundedAtProvider() {
+    return sandbox.payment(booking().getPaymentId()).refundedMinor();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"low-balance, insufficient_funds", "low-balance-error, balance_insufficient"})
+  void aRefundThatFailsSaysWhyAndIsSentAgainOnceWhateverIsLostOrLate(String fault, String reason)
+      throws Exception {
+    var atStaleNode = failForLowBalance(fault);
+    assertThat(booking().getRefunds(0).getFailureReason()).isEqualTo(reason);
+
+    var resent = resend(3);
+    assertThat(resend(3)).isEqualTo(resent);
+    for (var step :
+        List.of(SeatCommand.CommandCase.CLEAR_REFUND, SeatCommand.CommandCase.RECORD_REVERSALS)) {
+      fixture.lossySeatLog.failNext(step, LossyReplica.ReplicaFault.LOST);
+      assertThat(settle(resent)).isEmpty();
+    }
+    fixture.seatLog.reinstall(new SeatGroupState());
+    settle(atStaleNode);
+    settle(resent);
+    settle(resend(3));
+
+    assertThat(booking().getRefundsList())
+        .extracting(RefundRecord::getNumber, RefundRecord::getState)
+        .containsExactly(
+            tuple(3, RefundRecord.State.STATE_REPLACED), tuple(4, RefundRecord.State.STATE_MADE));
+    assertThat(refundedAtProvider()).isEqualTo(PRICE);
+    assertThat(booking().getRefundPending()).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, PRICE})
+  void whatStaffHaveRefundedUnnoticedIsNotSentAgain(long minor) throws Exception {
+    failForLowBalance("low-balance-error");
+    await(sandbox.provider.refund(booking().getPaymentId(), "dashboard", minor, 0));
+
+    settle(resend(3));
+
+    assertThat(refundedAtProvider()).isEqualTo(PRICE);
+    assertThat(booking().getRefundPending()).isFalse();
+  }
+
+  @Test
+  void aRefusedRefundThatALateRequestHasMadeIsNotSentAgain() throws Exception {
+    var atFrozenNode = failForLowBalance("low-balance-error");
+    // The provider has forgotten its refusal by then.
+    fixture.nowMs.addAndGet(Duration.ofHours(25).toMillis());
+    await(sandbox.provider.refund(booking().getPaymentId(), atFrozenNode.getBookingId(), PRICE, 3));
+
+    settle(resend(3));
+
+    assertThat(refundedAtProvider()).isEqualTo(PRICE);
+    assertThat(booking().getRefundedMinor()).isEqualTo(PRICE);
   }
 }

@@ -16,6 +16,7 @@ import dev.usher.api.report.v1.GetSalesReportRequest;
 import dev.usher.api.report.v1.ReportServiceGrpc;
 import dev.usher.api.report.v1.SalesReport;
 import dev.usher.cli.client.TestCard;
+import dev.usher.cli.local.SandboxClient;
 import dev.usher.cli.term.Amounts;
 import dev.usher.tools.scenario.Buyer;
 import dev.usher.tools.scenario.OrganizerClient;
@@ -27,6 +28,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Locale;
+import java.util.Map;
 import java.util.UUID;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.junit.jupiter.api.Test;
@@ -39,7 +41,7 @@ class ReportsIT {
   private static final String EMAIL = "kueppersbusch@reports.example";
 
   @Test
-  void aBookingIsFoundChangedAndCounted(EndToEndFixture fixture) throws IOException {
+  void aBookingIsFoundChangedAndCounted(EndToEndFixture fixture) throws Exception {
     var booking = sellThreeTickets(fixture);
     var browser = fixture.browser();
     var page = browser.open(fixture.site() + "/office");
@@ -48,7 +50,11 @@ class ReportsIT {
     var office = logInAsStaff(fixture, page);
 
     find(office, booking);
+    try (var provider = SandboxClient.of(fixture.cluster())) {
+      provider.enableFault("low-balance-error", Map.of("times", "2"));
+    }
     returnOneAndCreditAnother(office);
+    sendTheFailedRefundsAgain(office, booking);
     moveAndSendAgain(office);
     fixture.awaitSettlements();
     var changed =
@@ -67,6 +73,7 @@ class ReportsIT {
     office.button("Reconcile").click();
     page.getByText("Everything agrees").waitFor();
     office.assertAccessible();
+    replaceTheCodeOfAVoucher(office);
     office.link("Outbox").click();
     page.getByText("To be tried later").waitFor();
     office.assertAccessible();
@@ -141,6 +148,38 @@ class ReportsIT {
     office.assertAccessible();
     office.button("Credit tickets").dblclick();
     page.getByText("€2.50 credited").waitFor();
+  }
+
+  private static void sendTheFailedRefundsAgain(BrowserOffice office, Booking booking) {
+    var page = office.page();
+    office.link("Money owed").click();
+    var row = page.locator("tr", new Page.LocatorOptions().setHasText(booking.getNumber()));
+    row.getByText("Your balance at the payment provider was too low").waitFor();
+    office.button("Send failed refunds again").waitFor();
+    office.link(booking.getNumber()).click();
+    office.button("Send again").waitFor();
+    office.button("Send again").click();
+    page.locator(".sums dd").getByText("€22.50").waitFor();
+    office.confirm("Send again");
+    page.locator(".history").getByText("Refund sent again").first().waitFor();
+  }
+
+  private static void replaceTheCodeOfAVoucher(BrowserOffice office) {
+    var page = office.page();
+    office.link("Vouchers").click();
+    office.button("Give a voucher away").click();
+    office.field("Value").fill("10");
+    office.field("Reason").fill("raffle");
+    office.confirm("Give a voucher away");
+    office.button("Show the code").click();
+    var stolen = page.locator(".voucher-code").textContent();
+
+    office.button("Replace the code").click();
+    office.field("Reason").fill("stolen");
+    office.confirm("Replace the code");
+    page.locator(".history").getByText("Code replaced").waitFor();
+    office.button("Show the code").click();
+    assertThat(page.locator(".voucher-code").textContent()).isNotEqualTo(stolen);
   }
 
   private static void moveAndSendAgain(BrowserOffice office) {

@@ -3,8 +3,10 @@ package dev.usher.auth.link;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.raft.Bytes;
+import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRef;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -70,9 +72,14 @@ public final class LinkSigner {
    * @param booking with only its ids while its payment is unfinished
    */
   public BookingLink bookingLink(User user, BookingRecord booking) {
+    return bookingLink(
+        user, Exchanges.refOf(booking), TicketHolders.endedLinks(booking, user.userId()));
+  }
+
+  /** The link after this many have ended. */
+  public BookingLink bookingLink(User user, BookingRef booking, int ended) {
     var eventId = booking.getEventId();
     var bookingId = booking.getBookingId();
-    int ended = TicketHolders.endedLinks(booking, user.userId());
     var version =
         user.addressOf(eventId, bookingId).getLinkVersion() + (ended == 0 ? "" : "." + ended);
     return new BookingLink(

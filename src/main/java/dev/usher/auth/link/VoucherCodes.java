@@ -8,11 +8,13 @@ import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * Makes and reads the codes of vouchers, such as {@code 7KQ2-M9XD-4TB0-000C}: 55 bits of a MAC of
- * the voucher's id, then its number, in Crockford's base 32. An imported voucher also keeps its old
- * code, whose MAC is its id. So no code is in the log.
+ * the voucher's id and the code's version, then its number, in Crockford's base 32. Until its code
+ * is replaced, an imported voucher also keeps its old code, whose MAC is its id. So no code is in
+ * the log.
  */
 public record VoucherCodes(LinkSigner signer) {
   private static final String DIGITS = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
@@ -21,11 +23,12 @@ public record VoucherCodes(LinkSigner signer) {
   private static final int NUMBER_DIGITS = 5;
 
   public String of(VoucherRecord voucher) {
-    return digits(voucher).replaceAll("(.{4})(?!$)", "$1-");
+    return digits(voucher, voucher.getCodeVersion()).replaceAll("(.{4})(?!$)", "$1-");
   }
 
-  private String digits(VoucherRecord voucher) {
-    return encode(ByteBuffer.wrap(mac("VOUCHER", voucher.getVoucherId())).getLong(), MAC_DIGITS)
+  private String digits(VoucherRecord voucher, int version) {
+    var purpose = version == 0 ? "VOUCHER" : "VOUCHER " + version;
+    return encode(ByteBuffer.wrap(mac(purpose, voucher.getVoucherId())).getLong(), MAC_DIGITS)
         + encode(voucher.getNumber(), NUMBER_DIGITS);
   }
 
@@ -44,6 +47,11 @@ public record VoucherCodes(LinkSigner signer) {
 
   /** Also reads O as 0, and I and L as 1. */
   public Optional<VoucherStatus> find(String typed, OrderView vouchers) {
+    return find(typed, vouchers, false);
+  }
+
+  /** The same; with {@code orReplaced} also by a code that no longer pays. */
+  public Optional<VoucherStatus> find(String typed, OrderView vouchers, boolean orReplaced) {
     var digits = keyOf(typed).replace('O', '0').replace('I', '1').replace('L', '1');
     int number =
         digits
@@ -52,8 +60,20 @@ public record VoucherCodes(LinkSigner signer) {
             .reduce(0, (sum, digit) -> sum * DIGITS.length() + DIGITS.indexOf(digit));
     return vouchers
         .voucher(number)
-        .filter(found -> LinkSigner.isEqual(digits, digits(found.record())))
-        .or(() -> vouchers.voucher(idOfImported(typed)));
+        .filter(
+            found ->
+                versions(found, orReplaced)
+                    .anyMatch(each -> LinkSigner.isEqual(digits, digits(found.record(), each))))
+        .or(
+            () ->
+                vouchers
+                    .voucher(idOfImported(typed))
+                    .filter(found -> orReplaced || found.record().getCodeVersion() == 0));
+  }
+
+  private static IntStream versions(VoucherStatus voucher, boolean orReplaced) {
+    int current = voucher.record().getCodeVersion();
+    return IntStream.rangeClosed(orReplaced ? 0 : current, current);
   }
 
   private static String keyOf(String typed) {

@@ -26,6 +26,7 @@ import dev.usher.ticket.BookingName;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
@@ -42,6 +43,17 @@ public record CardTender(
     PaymentProvider payments, SeatSteps log, HouseWays ways, CopyWait copy, InstantSource clock)
     implements Tender<AuthorizationRequest, AuthorizeOutcome> {
   private static final Logger LOG = LoggerFactory.getLogger(CardTender.class);
+
+  /** Refusals of a refund that end once the log has caught up, or the right key is set. */
+  private static final Set<String> PASSING_REFUSALS =
+      Set.of(
+          "amount_too_large",
+          "charge_already_refunded",
+          "charge_disputed",
+          "idempotency_error",
+          "idempotency_key_reused",
+          "resource_missing",
+          RequestRejected.KEY_REFUSED);
 
   /** Waits briefly until the continuous copy has all that is committed. Never fails. */
   public interface CopyWait {
@@ -215,10 +227,15 @@ public record CardTender(
       return CompletableFuture.completedFuture(Optional.of(booking));
     }
     if (due(booking).isEmpty()) {
-      return pending(booking, "the refund has failed; pay another way, then write it off");
+      return pending(booking, "the refund has failed; send it again, or write it off");
     }
     if (BookingMoney.has(booking, ReversalRecord.State.STATE_DISPUTE_OPEN)) {
       return pending(booking, "the payment is disputed; the refund waits for the decision");
+    }
+    if (due(booking).stream().anyMatch(RefundRecord::getUnchecked)) {
+      return check(booking)
+          .thenCompose(checked -> refund(checked, mayRepeat))
+          .exceptionallyCompose(failure -> pending(booking, String.valueOf(failure.getMessage())));
     }
     return sendDue(booking)
         .thenCompose(
@@ -237,6 +254,24 @@ public record CardTender(
 
   private static List<RefundRecord> due(BookingRecord booking) {
     return BookingPayments.refunds(booking, Method.METHOD_CARD, RefundRecord.State.STATE_DUE);
+  }
+
+  /** Records what has gone back meanwhile, which replaces a refund that would pay it again. */
+  private CompletionStage<BookingRecord> check(BookingRecord booking) {
+    var command = SeatCommand.newBuilder();
+    command
+        .getClearRefundBuilder()
+        .setEventId(booking.getEventId())
+        .setBookingId(booking.getBookingId())
+        .setNumber(
+            due(booking).stream()
+                .filter(RefundRecord::getUnchecked)
+                .findFirst()
+                .orElseThrow()
+                .getNumber());
+    return new ReversalRecorder(payments, log)
+        .record(booking, true)
+        .thenCompose(recorded -> log.apply(command, booking.getEventId()));
   }
 
   /** One after the other. One that gets no answer does not hold up the next. */
@@ -259,24 +294,28 @@ public record CardTender(
   }
 
   /**
-   * Ends the first refund that the provider refuses for good. Stripe documents no code for a
-   * payment that is too old, so after the last day for refunds any refusal counts.
+   * Fails the first refund that the provider refuses. Stripe documents no code for a low balance or
+   * a payment that is too old, so any refusal counts unless it is known to pass.
    */
   private CompletionStage<BookingRecord> failRefused(
       BookingRecord booking, List<RefundRecord> sent, List<SettlementOutcome> outcomes) {
+    var group = log.seats().groupOf(booking.getEventId());
+    boolean hasReasons = ClusterFeature.RESENT_REFUNDS.isOn(group);
     boolean mayFail =
-        ClusterFeature.WAYS_TO_PAY.isOn(log.seats().groupOf(booking.getEventId()))
+        ClusterFeature.WAYS_TO_PAY.isOn(group)
             && !BookingMoney.has(booking, ReversalRecord.State.STATE_DISPUTE_OPEN);
     for (int i = 0; mayFail && i < sent.size(); i++) {
       if (outcomes.get(i) instanceof RequestRejected(var code, var message)
           && (code.equals(RequestRejected.NOT_REFUNDABLE)
+              || (hasReasons && !PASSING_REFUSALS.contains(code))
               || BookingPayments.isPastRefunds(booking, clock.millis()))) {
         var command = SeatCommand.newBuilder();
         command
             .getRecordFailedRefundBuilder()
             .setEventId(booking.getEventId())
             .setBookingId(booking.getBookingId())
-            .setRefusedNumber(sent.get(i).getNumber());
+            .setRefusedNumber(sent.get(i).getNumber())
+            .setFailureReason(hasReasons ? code : "");
         return log.apply(command, booking.getEventId());
       }
     }

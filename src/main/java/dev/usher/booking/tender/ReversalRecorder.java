@@ -112,6 +112,9 @@ public record ReversalRecorder(PaymentProvider payments, SeatSteps steps) {
             .setBookingId(booking.getBookingId())
             .setPaymentId(BookingPayments.idAtProvider(booking))
             .addAllReversals(read.stream().map(ReversalRecorder::toRecord).toList());
+    if (!ClusterFeature.RESENT_REFUNDS.isOn(steps.seats().groupOf(booking.getEventId()))) {
+      command.getReversalsBuilderList().forEach(ReversalRecord.Builder::clearFailureReason);
+    }
     return steps
         .seats()
         .propose("", SeatCommand.newBuilder().setRecordReversals(command).build(), steps.timeout())
@@ -203,6 +206,7 @@ public record ReversalRecorder(PaymentProvider payments, SeatSteps steps) {
         .setId(reversal.id())
         .setAmountMinor(reversal.amountMinor())
         .setNumber(reversal.sequence())
+        .setFailureReason(reversal.failureReason())
         .setState(
             switch (reversal.state()) {
               case REFUND_PENDING -> ReversalRecord.State.STATE_REFUND_PENDING;

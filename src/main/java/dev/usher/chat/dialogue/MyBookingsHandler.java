@@ -23,6 +23,7 @@ import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
+import dev.usher.seats.booking.PaymentStandings;
 import dev.usher.seats.booking.RefundTrail;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.PaymentAttempt;
@@ -171,7 +172,7 @@ record MyBookingsHandler(
           conversation.withoutConfirmation().withForm(null), withLink(obstacle.get(), own));
     }
     // No refund can be promised while a dispute is open.
-    if (BookingMoney.has(own.booking(), ReversalRecord.State.STATE_DISPUTE_OPEN)) {
+    if (PaymentStandings.dispute(own.booking()) == ReversalRecord.State.STATE_DISPUTE_OPEN) {
       return new Respond(
           conversation.withoutConfirmation().withForm(null),
           formatter.reply(ReplyId.REFUND_DISPUTED));

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 
 /** The webhook endpoints with their secrets. How far each has got is in the seat groups. */
 public final class WebhookTable {
@@ -40,7 +41,7 @@ public final class WebhookTable {
     var before = rows.get(command.getEndpointId());
     if (before == null) {
       return command.hasCreate()
-          ? create(timeMs, command, tracksTypes)
+          ? create(timeMs, command, clusterVersion)
           : notFound("webhookEndpoints/" + command.getEndpointId());
     }
     var row = before.toBuilder();
@@ -78,7 +79,7 @@ public final class WebhookTable {
   }
 
   private Optional<DirectoryRefusal> create(
-      long timeMs, WebhookCommand command, boolean tracksTypes) {
+      long timeMs, WebhookCommand command, int clusterVersion) {
     if (rows.size() >= MAX_ENDPOINTS) {
       return refused(
           ErrorReason.INTEGRATION_LIMIT,
@@ -89,8 +90,11 @@ public final class WebhookTable {
             .setEndpointId(command.getEndpointId())
             .setTarget(command.getCreate())
             .setSecret(command.getSecret())
-            .setSameTypesInRun(tracksTypes)
+            .setSameTypesInRun(ClusterFeature.WEBHOOK_TYPE_HISTORY.isOn(clusterVersion))
             .setCreateTimeMillis(timeMs);
+    if (ClusterFeature.DATED_ENDPOINTS.isOn(clusterVersion)) {
+      row.setBeforeOrders(false);
+    }
     beginRun(timeMs, row, command);
     return Optional.empty();
   }
@@ -102,6 +106,21 @@ public final class WebhookTable {
             .clearStartNumbers()
             .addAllStartNumbers(command.getStartNumbersList())
             .build());
+  }
+
+  /**
+   * Decides once for each endpoint whether it is older than orders, which version 6 did not store.
+   * That version marks an endpoint when it is created or resumed, until its types change.
+   *
+   * @param hadOrders whether anything else shows that the cluster had version 6 at a time
+   */
+  public void dateEndpoints(LongPredicate hadOrders) {
+    for (var row : all()) {
+      if (!row.hasBeforeOrders()) {
+        boolean isNewer = row.getSameTypesInRun() || hadOrders.test(row.getCreateTimeMillis());
+        put(row.toBuilder().setBeforeOrders(!isNewer).build());
+      }
+    }
   }
 
   /** Adds or replaces a row, also one of a snapshot. */

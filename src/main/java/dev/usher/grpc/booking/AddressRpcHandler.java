@@ -17,18 +17,21 @@ import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Orders;
+import dev.usher.seats.booking.RefundTrail;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
+import dev.usher.seats.proto.GiftRecord;
 import dev.usher.seats.proto.RedirectTickets;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.ticket.BookingName;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Shows and corrects the address of a booking or order. The system group takes the new address
- * first, which ends the link. Then the seat group renews the codes and queues the mail. Any later
- * call for the booking completes the second step if it was lost.
+ * first, which ends the link. Then the seat groups renew the codes of tickets and vouchers, and
+ * queue the mail. Any later call for the booking completes the second step if it was lost.
  */
 record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
   /** Each one is a reissue of the tickets, and leaves the other half of those to staff. */
@@ -71,6 +74,7 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
     setAddress(buyerOf(booking, call), booking, email, call);
     var buyer = buyerOf(booking, call); // with the new address
     renewParts(buyer, booking, call);
+    renewVouchers(buyer, booking, call);
     return mailAgain(buyer, booking, call);
   }
 
@@ -139,6 +143,34 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
         call.read(part.getEventId(), view -> view.booking(part.getEventId(), part.getBookingId()));
     if (found.filter(Orders::isPart).isPresent()) {
       call.propose("", command.build());
+    }
+  }
+
+  /** The gifts and the credit whose codes were mailed to the earlier address. */
+  private static void renewVouchers(User buyer, BookingRecord booking, CallContext call) {
+    var renewal = renewal(buyer, Exchanges.refOf(booking), call);
+    var group = call.seats().groupOf(BookingName.ORDERS);
+    if (renewal.getAddressVersion() == 0 || !ClusterFeature.CODE_VERSIONS.isOn(group)) {
+      return;
+    }
+    var ids =
+        Stream.concat(
+                booking.getOrder().getGiftsList().stream().map(GiftRecord::getVoucherId),
+                RefundTrail.alone(booking).all().stream()
+                    .filter(share -> share.destination() == RefundTrail.Destination.CREDIT)
+                    .map(share -> share.refund().getVoucherId()))
+            .toList();
+    for (var id : ids) {
+      var command = SeatCommand.newBuilder();
+      command
+          .getChangeVoucherBuilder()
+          .setVoucherId(id)
+          .setStaffUserId(renewal.getStaffUserId())
+          .setReplaceCode(true)
+          .setAddressVersion(renewal.getAddressVersion());
+      if (call.read(BookingName.ORDERS, view -> view.orders().voucher(id)).isPresent()) {
+        call.propose(group, "", command.build());
+      }
     }
   }
 

@@ -28,6 +28,7 @@ import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
+import dev.usher.seats.booking.PaymentStandings;
 import dev.usher.seats.booking.RefundTrail;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.booking.VoucherStatus;
@@ -40,7 +41,6 @@ import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.proto.Refusal;
-import dev.usher.seats.proto.ReversalRecord;
 import dev.usher.seats.proto.TicketLine;
 import dev.usher.seats.proto.TicketRedemption;
 import dev.usher.ticket.BookingNumber;
@@ -454,13 +454,13 @@ public final class BookingProtoMapper {
     if (due > 0) {
       message.setRefundPending(MoneyCodec.toProto(due, record.getCurrency()));
     }
-    if (BookingMoney.has(record, ReversalRecord.State.STATE_DISPUTE_OPEN)) {
-      message.setDispute(Booking.Dispute.DISPUTE_OPEN);
-    } else if (BookingMoney.has(record, ReversalRecord.State.STATE_DISPUTE_LOST)) {
-      message.setDispute(Booking.Dispute.DISPUTE_LOST);
-    } else if (BookingMoney.has(record, ReversalRecord.State.STATE_DISPUTE_WON)) {
-      message.setDispute(Booking.Dispute.DISPUTE_WON);
-    }
+    message.setDispute(
+        switch (PaymentStandings.dispute(record)) {
+          case STATE_DISPUTE_OPEN -> Booking.Dispute.DISPUTE_OPEN;
+          case STATE_DISPUTE_LOST -> Booking.Dispute.DISPUTE_LOST;
+          case STATE_DISPUTE_WON -> Booking.Dispute.DISPUTE_WON;
+          default -> Booking.Dispute.DISPUTE_UNSPECIFIED;
+        });
     if (message.getState() == Booking.State.STATE_CONFIRMED) {
       BookingMoney.ticketBlock(record)
           .map(

@@ -7,6 +7,7 @@ import dev.usher.api.booking.v1.ReissueTicketRequest;
 import dev.usher.api.booking.v1.Ticket;
 import dev.usher.api.booking.v1.TransferTicketRequest;
 import dev.usher.booking.ResourceIds;
+import dev.usher.booking.recovery.PassOnRecovery;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.directory.proto.CreateRecipient;
@@ -102,6 +103,11 @@ record TransferRpcHandler(LinkMailer mails, BuyerRules buyers) {
     call.checkWithRequestId();
     requireVersion(name.eventId(), call);
     var done = call.propose(SeatCommand.newBuilder().setReissueTickets(command).build());
+    // Recovery makes this step if it is not made in time.
+    var ended =
+        new PassOnRecovery(call.seats(), call.timeout().dividedBy(4))
+            .endLinkOfOrder(done.getBooking());
+    awaitOrElse(ended.thenApply(any -> true), false);
     return HolderViews.of(done.getBooking(), call.userId(), true).orElseThrow();
   }
 

@@ -38,6 +38,7 @@ import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.exchange.ExchangePrice;
 import dev.usher.seats.exchange.ExchangeSale;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.Done;
 import dev.usher.seats.proto.ExchangeCommand;
 import dev.usher.seats.proto.MoveTickets;
@@ -71,6 +72,7 @@ public record ExchangeRpcHandler(
             .map(paid -> TillPayment.parse(paid.getTender(), call.fields()));
     call.check();
     payment.ifPresent(paid -> terms.addAllPayments(paid.payments()).setShift(paid.findShift(call)));
+    terms.getExchangeBuilder().setNoReturn(isExchangeOnly(lock.getBooking(), call));
     var spelled = SeatRequests.spell(terms.getSeats().toBuilder(), call);
     var order = new ExchangeOrder(lock, terms.setSeats(spelled).build());
     if (in.getValidateOnly()) {
@@ -78,6 +80,14 @@ public record ExchangeRpcHandler(
     }
     passAddress(order, call);
     return run(order, call);
+  }
+
+  /** Its new tickets are too, or an exchange and a return would do what a return may not. */
+  private static boolean isExchangeOnly(BookingRef old, CallContext call) {
+    return ClusterFeature.PASSING_ON.isOn(call.seats().all())
+        && call.read(old.getEventId(), view -> view.booking(old.getEventId(), old.getBookingId()))
+            .filter(BookingRecord::getNoReturn)
+            .isPresent();
   }
 
   /**

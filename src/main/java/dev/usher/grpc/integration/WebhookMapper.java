@@ -59,6 +59,7 @@ final class WebhookMapper {
             .setDisplayName(row.getTarget().getDisplayName())
             .addAllTypes(row.getTarget().getTypesList())
             .setEtag(ContentEtag.of(row.getTarget()))
+            .setEventsOnly(WebhookMessage.isForEventsOnly(row))
             .setState(state(row, groups))
             .setCreateTime(Timestamps.fromMillis(row.getCreateTimeMillis()));
     if (nowMs < row.getOldSecretExpireMillis()) {

@@ -66,7 +66,7 @@ public final class LedgerMapper {
     if (record.getDonationMinor() != 0) {
       message.setDonation(MoneyCodec.toProto(record.getDonationMinor(), event.getCurrency()));
     }
-    if (record.getType() == dev.usher.seats.proto.LedgerRecord.Type.TYPE_VOUCHER) {
+    if (VoucherStatus.isAboutVoucher(record)) {
       message
           .setVoucher(VoucherStatus.name(record.getBookingId()))
           .setVoucherChange(

@@ -14,8 +14,10 @@ import dev.usher.mail.outbox.JobMailer;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.Replica;
 import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Orders;
+import dev.usher.seats.booking.PaymentStandings;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.outbox.MailRules;
 import dev.usher.seats.outbox.MailTables;
@@ -28,6 +30,7 @@ import dev.usher.text.Characters;
 import dev.usher.ticket.BookingNumber;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Queues the mails that staff ask for. */
 final class HolderMails {
@@ -64,6 +67,14 @@ final class HolderMails {
     if (Orders.isOrder(booking.getEventId())) {
       if (!booking.getOrder().getDelivered()) {
         throw ApiErrors.of(ErrorReason.TICKET_UNPAID, name + " is not paid.", Map.of("name", name));
+      }
+      if (BookingMoney.ticketBlock(booking).equals(Optional.of(ErrorReason.TICKET_DISPUTED))) {
+        throw ApiErrors.of(
+            ErrorReason.TICKET_DISPUTED, name + " is disputed.", Map.of("name", name));
+      }
+      if (PaymentStandings.of(booking).getRefunded()) {
+        throw ApiErrors.of(
+            ErrorReason.TICKET_REFUNDED, name + " is refunded.", Map.of("name", name));
       }
       return;
     }

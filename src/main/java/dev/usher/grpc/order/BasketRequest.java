@@ -144,7 +144,7 @@ record BasketRequest(
       VoucherLookup vouchers,
       CallContext call) {
     ApiErrors.requireSupported(ClusterFeature.ORDERS.isOn(call.seats().all()));
-    var found = vouchers.find(codes, call);
+    var found = vouchers.find(codes, orderId, call);
     var ids = found.stream().map(each -> each.record().getVoucherId()).distinct().toList();
     byte[] digest =
         RequestIds.sha256(HexFormat.of().formatHex(request.toByteArray()), String.join(" ", ids));

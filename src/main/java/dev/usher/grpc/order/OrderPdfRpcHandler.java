@@ -100,6 +100,7 @@ public record OrderPdfRpcHandler(
         .view()
         .voucher(id)
         .filter(isOpened)
+        .filter(mapper::showsCode)
         .map(
             found ->
                 new Found(

@@ -21,6 +21,7 @@ import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.booking.VoucherStatus;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
+import dev.usher.seats.proto.ExchangeRecord;
 import dev.usher.seats.proto.OrderTerms;
 import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.proto.Refusal;
@@ -35,9 +36,10 @@ import java.util.function.LongFunction;
  * Converts orders and vouchers to messages of the public API, in a read of the first seat group.
  *
  * @param reader gets the links and codes of its own orders
+ * @param isByLink whether the reader has shown only a link
  */
 public record OrderProtoMapper(
-    OrderView view, VoucherCodes codes, Optional<User> reader, long nowMs) {
+    OrderView view, VoucherCodes codes, Optional<User> reader, boolean isByLink, long nowMs) {
 
   static Voucher.Builder voucher(VoucherStatus status, long nowMs) {
     var record = status.record();
@@ -59,13 +61,18 @@ public record OrderProtoMapper(
   }
 
   OrderProtoMapper readBy(User user) {
-    return new OrderProtoMapper(view, codes, Optional.of(user), nowMs);
+    return new OrderProtoMapper(view, codes, Optional.of(user), isByLink, nowMs);
+  }
+
+  boolean showsCode(VoucherStatus status) {
+    return !isByLink || !status.record().getHiddenFromLinks();
   }
 
   Voucher withCode(VoucherStatus status) {
     var record = status.record();
     return voucher(status, nowMs)
-        .setCode(codes.of(record))
+        .setCode(showsCode(status) ? codes.of(record) : "")
+        .setCodeWithheld(!showsCode(status))
         .setSource(record.hasSource() ? Exchanges.name(record.getSource()) : "")
         .build();
   }
@@ -202,7 +209,7 @@ public record OrderProtoMapper(
       message
           .getPartsBuilder(i)
           .setBooking(Exchanges.name(booking))
-          .setLink(buyer.flatMap(user -> firstLink(user, order, booking)).orElse(""));
+          .setLink(buyer.flatMap(user -> linkOfPart(user, order, booking)).orElse(""));
     }
     for (int i = 0; i < message.getGiftsCount(); i++) {
       var voucher = view.voucher(order.getOrder().getGifts(i).getVoucherId()).orElseThrow();
@@ -213,18 +220,14 @@ public record OrderProtoMapper(
     }
   }
 
-  /** The order's link must not lead to one that has replaced a lost link of the booking. */
-  private Optional<String> firstLink(User buyer, BookingRecord order, BookingRef part) {
-    var asSold =
-        BookingRecord.newBuilder()
-            .setEventId(part.getEventId())
-            .setBookingId(part.getBookingId())
-            .build();
+  /** The order's link leads to a new link of the part only once it has been replaced too. */
+  private Optional<String> linkOfPart(User buyer, BookingRecord order, BookingRef part) {
+    int ended = Exchanges.find(order, part).map(ExchangeRecord::getEndedLinks).orElse(0);
     var ofPart = buyer.addressOf(part.getEventId(), part.getBookingId());
     var ofOrder = buyer.addressOf(order.getEventId(), order.getBookingId());
     return ofPart.getLinkVersion() == ofOrder.getLinkVersion()
             && ofPart.getEmail().equals(ofOrder.getEmail())
-        ? Optional.of(codes.signer().bookingLink(buyer, asSold).pathAndFragment())
+        ? Optional.of(codes.signer().bookingLink(buyer, part, ended).pathAndFragment())
         : Optional.empty();
   }
 }

@@ -73,12 +73,22 @@ record OrderReads(VoucherLookup vouchers, InstantSource clock) {
   /** Linearizable. */
   <T> T read(CallContext call, Function<OrderProtoMapper, T> query) {
     var codes = vouchers.codes(call);
+    boolean isByLink =
+        call.caller()
+            .filter(
+                caller ->
+                    caller.sessionId().isEmpty() && !isStaff(call) && caller.apiKey().isEmpty())
+            .isPresent();
     return call.read(
         BookingName.ORDERS,
         view ->
             query.apply(
                 new OrderProtoMapper(
-                    view.orders(), codes, call.user(), Math.max(view.timeMs(), clock.millis()))));
+                    view.orders(),
+                    codes,
+                    call.user(),
+                    isByLink,
+                    Math.max(view.timeMs(), clock.millis()))));
   }
 
   Order show(StoredOrder order, CallContext call) {

@@ -64,6 +64,9 @@ final class VoucherHistories {
     if (record.getNewVoucher()) {
       return "created";
     }
+    if (record.getType() == LedgerRecord.Type.TYPE_CODE_REPLACED) {
+      return "code_replaced";
+    }
     if (record.getOrderId().isEmpty()) {
       return record.getVoucherChangeMinor() == 0 ? "extended" : "voided";
     }

@@ -33,6 +33,11 @@ public record VoucherLookup(LinkSigners signers, CallLimiter limits) {
 
   /** Fails with VOUCHER_UNKNOWN at the first wrong code. */
   List<VoucherStatus> find(List<String> typed, CallContext call) {
+    return find(typed, "", call);
+  }
+
+  /** The same for an order. Its repeated request may have codes that were replaced since. */
+  List<VoucherStatus> find(List<String> typed, String orderId, CallContext call) {
     if (typed.isEmpty()) {
       return List.of();
     }
@@ -46,7 +51,17 @@ public record VoucherLookup(LinkSigners signers, CallLimiter limits) {
     var found =
         call.read(
             BookingName.ORDERS,
-            view -> typed.stream().map(code -> codes.find(code, view.orders())).toList());
+            view -> {
+              boolean isRepeated =
+                  !orderId.isEmpty()
+                      && view.orders()
+                          .find(orderId)
+                          .filter(any -> any.refusal().isEmpty())
+                          .isPresent();
+              return typed.stream()
+                  .map(code -> codes.find(code, view.orders(), isRepeated))
+                  .toList();
+            });
     // After the read, so that guesses which are sent together are limited too.
     synchronized (GUESSES) {
       var refusal = limits.checkWrongCodes(client, userId);

@@ -9,6 +9,7 @@ import dev.usher.api.order.v1.GetVoucherHistoryRequest;
 import dev.usher.api.order.v1.IssueVoucherRequest;
 import dev.usher.api.order.v1.ListVouchersRequest;
 import dev.usher.api.order.v1.ListVouchersResponse;
+import dev.usher.api.order.v1.ReplaceVoucherCodeRequest;
 import dev.usher.api.order.v1.Voucher;
 import dev.usher.api.order.v1.VoucherHistory;
 import dev.usher.api.order.v1.VoucherServiceGrpc;
@@ -69,6 +70,7 @@ public final class VoucherRpcHandler {
     writes.unary(
         VoucherServiceGrpc.getVoidVoucherMethod(),
         (in, call) -> change(newChange(in.getName(), in.getReason(), call).setVoided(true), call));
+    writes.unary(VoucherServiceGrpc.getReplaceVoucherCodeMethod(), this::replaceCode);
     writes.unary(VoucherServiceGrpc.getImportVouchersMethod(), imports::run);
   }
 
@@ -160,6 +162,12 @@ public final class VoucherRpcHandler {
               ViolationCode.EXPIRES_SOONER);
     }
     return change(change, call);
+  }
+
+  private Voucher replaceCode(ReplaceVoucherCodeRequest in, CallContext call) {
+    var change = newChange(in.getName(), in.getReason(), call).setReplaceCode(true);
+    change(change, call);
+    return ApiErrors.readBack(() -> withCode(change.getVoucherId(), call));
   }
 
   private static ChangeVoucher.Builder newChange(String name, String reason, CallContext call) {

@@ -78,6 +78,7 @@ public final class PaymentGrpcService {
     rpcs.unary(PaymentServiceGrpc.getReconcilePaymentsMethod(), this::reconcilePayments);
     rpcs.unary(
         PaymentServiceGrpc.getListPendingSettlementsMethod(), (in, call) -> settlements.list(call));
+    rpcs.unary(PaymentServiceGrpc.getResendRefundsMethod(), settlements::resend);
     rpcs.unary(PaymentServiceGrpc.getWriteOffSettlementMethod(), settlements::writeOff);
   }
 

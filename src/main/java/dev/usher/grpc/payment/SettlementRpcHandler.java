@@ -1,34 +1,51 @@
 package dev.usher.grpc.payment;
 
+import com.google.common.collect.Lists;
 import com.google.protobuf.Empty;
 import dev.usher.api.payment.v1.ListPendingSettlementsResponse;
 import dev.usher.api.payment.v1.PendingSettlement;
 import dev.usher.api.payment.v1.PendingSettlement.Kind;
+import dev.usher.api.payment.v1.ResendRefundsRequest;
+import dev.usher.api.payment.v1.ResendRefundsResponse;
 import dev.usher.api.payment.v1.WriteOffSettlementRequest;
+import dev.usher.error.ErrorReason;
 import dev.usher.error.ViolationCode;
+import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingPayments;
+import dev.usher.seats.booking.FailedRefunds;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.RefundRecord;
+import dev.usher.seats.proto.RefundRef;
+import dev.usher.seats.proto.ResendRefunds;
 import dev.usher.seats.proto.ReversalRecord;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.StaffAction;
 import dev.usher.seats.proto.WriteOffSettlement;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Lists pending settlements and open reversals of bookings, and writes off those that cannot be
- * completed.
+ * Lists pending settlements and open reversals of bookings, sends failed refunds again, and writes
+ * off what cannot be completed.
  */
 public final class SettlementRpcHandler {
   private static final int MAX_PER_GROUP = 500;
+
+  private final InstantSource clock;
+
+  public SettlementRpcHandler(InstantSource clock) {
+    this.clock = clock;
+  }
 
   ListPendingSettlementsResponse list(CallContext call) {
     var bookings =
@@ -46,7 +63,7 @@ public final class SettlementRpcHandler {
         .build();
   }
 
-  private static List<PendingSettlement> toMessages(BookingRecord booking) {
+  private List<PendingSettlement> toMessages(BookingRecord booking) {
     var found = new ArrayList<PendingSettlement>();
     if (BookingPayments.awaitsCapture(booking)) {
       found.add(message(booking, Kind.KIND_CAPTURE, BookingPayments.shareOfProvider(booking)));
@@ -71,11 +88,16 @@ public final class SettlementRpcHandler {
     return found;
   }
 
-  private static List<PendingSettlement> refunds(BookingRecord booking) {
+  private List<PendingSettlement> refunds(BookingRecord booking) {
     var found = new ArrayList<PendingSettlement>();
+    var resendable = FailedRefunds.resendable(booking, clock.millis());
     for (var refund : BookingMoney.outstanding(booking)) {
       boolean isFailed = refund.getState() == RefundRecord.State.STATE_FAILED;
-      found.add(refund(booking, refund.getNumber(), refund.getAmountMinor(), isFailed));
+      found.add(
+          refund(booking, refund.getNumber(), refund.getAmountMinor(), isFailed).toBuilder()
+              .setFailureReason(isFailed ? FailedRefunds.reason(booking, refund) : "")
+              .setResendable(resendable.contains(refund))
+              .build());
     }
     if (found.isEmpty()) {
       // Before cluster version 5 refunds have no numbers.
@@ -93,6 +115,7 @@ public final class SettlementRpcHandler {
     return message(booking, Kind.KIND_REFUND, minor).toBuilder()
         .setRefundNumber(number)
         .setRefundFailed(isFailed)
+        .setFailureReason(isFailed ? FailedRefunds.reasonOfStaffRefund(booking) : "")
         .build();
   }
 
@@ -115,6 +138,68 @@ public final class SettlementRpcHandler {
         .setAmount(MoneyCodec.toProto(minor, booking.getCurrency()))
         .setPayment(ResourceNames.payment(BookingPayments.idAtProvider(booking)))
         .build();
+  }
+
+  ResendRefundsResponse resend(ResendRefundsRequest in, CallContext call) {
+    if (in.getAll() && (!in.getBooking().isEmpty() || in.getRefundNumber() != 0)) {
+      call.fields().add("all", "give either all or booking");
+    }
+    if (in.getRefundNumber() < 0) {
+      call.fields().add("refund_number", "must not be negative", ViolationCode.NEGATIVE);
+    }
+    ApiErrors.requireSupported(ClusterFeature.RESENT_REFUNDS.isOn(call.seats().all()));
+    var refunds = in.getAll() ? allResendable(call) : resendable(in, call);
+    for (var group : call.seats().all()) {
+      var ofGroup =
+          refunds.stream()
+              .filter(each -> call.seats().groupOf(each.getEventId()).equals(group))
+              .toList();
+      for (var some : Lists.partition(ofGroup, SeatLimits.MAX_RESENT_PER_ENTRY)) {
+        var command = ResendRefunds.newBuilder().addAllRefunds(some).setStaffUserId(call.userId());
+        call.propose(group, "", SeatCommand.newBuilder().setResendRefunds(command).build());
+      }
+    }
+    return ResendRefundsResponse.newBuilder().setResentCount(refunds.size()).build();
+  }
+
+  private List<RefundRef> allResendable(CallContext call) {
+    return call.readAll(
+        view ->
+            view.pendingSettlements(Integer.MAX_VALUE).stream().flatMap(this::resendable).toList(),
+        Comparator.comparing(RefundRef::getBookingId));
+  }
+
+  private List<RefundRef> resendable(ResendRefundsRequest in, CallContext call) {
+    var name = ResourceNames.parseBookingOrOrder(in.getBooking(), "booking", call.fields());
+    var booking =
+        call.read(name.eventId(), view -> view.booking(name.eventId(), name.id()))
+            .orElseThrow(() -> ApiErrors.notFound(in.getBooking()));
+    int number = in.getRefundNumber();
+    var refunds =
+        resendable(booking).filter(each -> number == 0 || each.getNumber() == number).toList();
+    boolean isRepeated =
+        booking.getRefundsList().stream()
+            .anyMatch(each -> each.getNumber() == number && each.getSuccessor() > 0);
+    if (refunds.isEmpty() && !isRepeated) {
+      throw ApiErrors.of(
+          ErrorReason.SETTLEMENT_NOT_PENDING,
+          in.getBooking()
+              + " has no failed refund that the provider can still make. That of a part is its"
+              + " order's; see usher settlement list.",
+          Map.of("name", in.getBooking()));
+    }
+    return refunds;
+  }
+
+  private Stream<RefundRef> resendable(BookingRecord booking) {
+    return FailedRefunds.resendable(booking, clock.millis()).stream()
+        .map(
+            refund ->
+                RefundRef.newBuilder()
+                    .setEventId(booking.getEventId())
+                    .setBookingId(booking.getBookingId())
+                    .setNumber(refund.getNumber())
+                    .build());
   }
 
   Empty writeOff(WriteOffSettlementRequest in, CallContext call) {

@@ -19,6 +19,7 @@ import dev.usher.seats.CounterView;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.CounterMoney;
+import dev.usher.seats.booking.FailedRefunds;
 import dev.usher.seats.counter.CounterItems;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.LedgerRecord;
@@ -58,11 +59,13 @@ final class OwedReports {
           LedgerPosition.newBuilder().setGroup(group.group().value()).setNumber(open.lastNumber()));
       open.bookings().stream().flatMap(OwedReports::items).forEach(items::add);
     }
+    long timeMs =
+        readAgain(sources.seats().groupOf(BookingName.ORDERS), SeatGroupView::timeMs, call);
     items.stream()
         .map(item -> item.booking().getCurrency())
         .distinct()
         .sorted()
-        .forEach(currency -> report.addTotals(totals(currency, items)));
+        .forEach(currency -> report.addTotals(totals(currency, items, timeMs)));
     readAgain(
             sources.seats().groupOf(BookingName.ORDERS), view -> view.orders().openVouchers(), call)
         .forEach(
@@ -141,9 +144,16 @@ final class OwedReports {
         .filter(item -> item.minor() > 0);
   }
 
-  private static OwedTotals totals(String currency, List<Item> items) {
+  private static OwedTotals totals(String currency, List<Item> items, long timeMs) {
     var own = items.stream().filter(item -> item.booking().getCurrency().equals(currency)).toList();
+    long resendable =
+        own.stream()
+            .filter(item -> item.kind() == Kind.KIND_RETURNED_BY_BANK)
+            .flatMap(item -> FailedRefunds.resendable(item.booking(), timeMs).stream())
+            .mapToLong(RefundRecord::getAmountMinor)
+            .sum();
     return OwedTotals.newBuilder()
+        .setResendable(MoneyCodec.toProto(resendable, currency))
         .setTotal(sum(own, kind -> true, currency))
         .setPending(sum(own, Kind.KIND_PENDING::equals, currency))
         .setReturnedByBank(sum(own, Kind.KIND_RETURNED_BY_BANK::equals, currency))
@@ -173,8 +183,19 @@ final class OwedReports {
                           sources.seats().groupOf(id), view -> sources.event(view, id), call)))
           .setBuyer(people.of(booking, buyerOf(booking)))
           .setKind(item.kind())
-          .setAmount(MoneyCodec.toProto(item.minor(), booking.getCurrency()));
+          .setAmount(MoneyCodec.toProto(item.minor(), booking.getCurrency()))
+          .addAllFailureReasons(
+              item.kind() == Kind.KIND_RETURNED_BY_BANK ? reasons(booking) : List.of());
     }
+  }
+
+  private static List<String> reasons(BookingRecord booking) {
+    return Stream.concat(
+            FailedRefunds.of(booking).stream().map(refund -> FailedRefunds.reason(booking, refund)),
+            Stream.of(FailedRefunds.reasonOfStaffRefund(booking)))
+        .filter(reason -> !reason.isEmpty())
+        .distinct()
+        .toList();
   }
 
   private static String name(BookingRecord booking) {

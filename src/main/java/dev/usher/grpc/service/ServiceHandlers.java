@@ -208,7 +208,7 @@ final class ServiceHandlers {
         cards,
         backend.reconciliation(),
         call -> ReportCheck.run(reportSources(), environment.instant(), call),
-        new SettlementRpcHandler());
+        new SettlementRpcHandler(environment));
   }
 
   private ClusterGrpcService cluster() {

@@ -113,20 +113,30 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
     var papers =
         mailer.await(
             OrderPapers.read(order, settings(), to.language(), mailer.papers(), seats, TIMEOUT));
-    // Codes that were renewed since the recipient was read must not go to the address of that time.
     var current = mailer.await(mailer.directory().read(view -> view.user(to.userId()), TIMEOUT));
     if (current.isEmpty()) {
       return Optional::empty;
     }
-    if (!JobMailer.addressOf(current.get(), job).equals(JobMailer.addressOf(to, job))) {
-      throw new IllegalStateException("the order's address has just changed");
-    }
     var letter = new OrderLetter(papers, refunds(order.record(), current.get()), mailer.printer());
     if (order.isOpen()) {
+      requireSameAddress(to);
       return () -> Optional.of(letter.open());
     }
     var goods = goods(papers, current.get());
+    requireSameAddress(to);
     return () -> Optional.of(letter.delivered(goods));
+  }
+
+  /**
+   * Codes that were renewed since the recipient was read must not go to the address of that time.
+   */
+  private void requireSameAddress(User to) {
+    if (mailer
+        .await(mailer.directory().read(view -> view.user(to.userId()), TIMEOUT))
+        .filter(now -> !JobMailer.addressOf(now, job).equals(JobMailer.addressOf(to, job)))
+        .isPresent()) {
+      throw new IllegalStateException("the address has just changed");
+    }
   }
 
   private OrderLetter.Goods goods(OrderPapers papers, User to) {
@@ -192,6 +202,7 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
             .filter(share -> share.destination() == Destination.CREDIT)
             .findFirst()
             .flatMap(share -> voucher(share.refund().getVoucherId(), house, to));
+    requireSameAddress(to);
     return () -> credit.map(voucher -> letters.credit(voucher, mailer.printer()));
   }
 

@@ -3,6 +3,7 @@ package dev.usher.mail.outbox;
 import dev.usher.document.Wording;
 import dev.usher.mail.letter.Letter;
 import dev.usher.seats.booking.BookingPayments;
+import dev.usher.seats.booking.FailedRefunds;
 import dev.usher.seats.booking.RefundTrail;
 import dev.usher.seats.booking.RefundTrail.Destination;
 import dev.usher.seats.booking.RefundTrail.Share;
@@ -47,7 +48,8 @@ record RefundParagraphs(RefundTrail trail, Function<BookingRecord, Optional<Stri
           case SPENT_VOUCHER -> "refund.voucher";
           case CREDIT -> "refund.credit";
           case COUNTER -> "refund.counter";
-          case OWED -> "refund.owed";
+          case OWED ->
+              FailedRefunds.isForLowBalance(share.refund()) ? "refund.delayed" : "refund.owed";
           case SETTLED -> "refund.settled";
           case ORDER -> share.refund().getAsCredit() ? "refund.any-voucher" : "refund.order";
           case OLD_TICKETS -> "refund.exchange";

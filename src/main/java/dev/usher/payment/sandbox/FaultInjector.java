@@ -129,6 +129,8 @@ final class FaultInjector {
           REFUND_PENDING,
           SEARCH_STALE,
           REFUND_TOO_OLD,
+          LOW_BALANCE,
+          LOW_BALANCE_ERROR,
           PROCESSING,
           PAID_LATE,
           WEBHOOK_LOST,
@@ -299,6 +301,10 @@ final class FaultInjector {
     REFUND_PENDING("refund-pending", SandboxFault.UNTIL_CLEARED, Duration.ofMinutes(1)),
     /** Refuses refunds, as when the payment's time for them is over. */
     REFUND_TOO_OLD("refund-too-old", SandboxFault.UNTIL_CLEARED, Duration.ZERO),
+    /** Refunds are pending, and then fail because the account's balance is too low. */
+    LOW_BALANCE("low-balance", SandboxFault.UNTIL_CLEARED, Duration.ofSeconds(1)),
+    /** Refuses refunds because the account's balance is too low. */
+    LOW_BALANCE_ERROR("low-balance-error", SandboxFault.UNTIL_CLEARED, Duration.ZERO),
     /**
      * The buyer's answer takes effect late, and the payment cannot be cancelled meanwhile. Not for
      * cards.
@@ -347,6 +353,8 @@ final class FaultInjector {
             REFUND_FAILS,
             REFUND_PENDING,
             REFUND_TOO_OLD,
+            LOW_BALANCE,
+            LOW_BALANCE_ERROR,
             PROCESSING,
             PAID_LATE,
             WEBHOOK_LOST,

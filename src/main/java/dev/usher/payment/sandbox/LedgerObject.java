@@ -214,14 +214,24 @@ sealed interface LedgerObject {
       String currency,
       Map<String, String> metadata,
       boolean failed,
-      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean pending)
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean pending,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean lowBalance)
       implements LedgerObject {
     public Refund {
       metadata = Map.copyOf(metadata);
     }
 
     Refund finished(boolean fails) {
-      return new Refund(id, createdMs, intentId, amountMinor, currency, metadata, fails, false);
+      return new Refund(
+          id,
+          createdMs,
+          intentId,
+          amountMinor,
+          currency,
+          metadata,
+          fails,
+          false,
+          lowBalance && fails);
     }
   }
 

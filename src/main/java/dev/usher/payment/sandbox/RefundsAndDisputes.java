@@ -25,6 +25,10 @@ final class RefundsAndDisputes {
       Decision.refuse(
           StripeApiError.state("charge_not_refundable", "The payment is too old to be refunded."));
 
+  static final Decision LOW_BALANCE =
+      Decision.refuse(
+          StripeApiError.state("balance_insufficient", "The balance is too low for this refund."));
+
   private final Function<String, String> newId;
 
   /**
@@ -86,7 +90,8 @@ final class RefundsAndDisputes {
             intent.currency(),
             metadata,
             false,
-            pending),
+            pending,
+            lowBalance),
         intent.refunded(amount));
   }
 

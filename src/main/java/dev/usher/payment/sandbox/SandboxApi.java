@@ -210,11 +210,15 @@ final class SandboxApi {
     if (faults.consume(SandboxFault.REFUND_TOO_OLD).isPresent()) {
       return RefundsAndDisputes.TOO_OLD;
     }
-    var pendingFor = faults.consume(SandboxFault.REFUND_PENDING);
+    if (faults.consume(SandboxFault.LOW_BALANCE_ERROR).isPresent()) {
+      return RefundsAndDisputes.LOW_BALANCE;
+    }
+    var lowBalanceFor = faults.consume(SandboxFault.LOW_BALANCE);
+    var pendingFor = lowBalanceFor.or(() -> faults.consume(SandboxFault.REFUND_PENDING));
     var decision = reversals.refund(state, params, pendingFor.isPresent(), nowMs);
     if (decision.error() == null
         && decision.objects().getFirst() instanceof LedgerObject.Refund refund) {
-      var failsAfter = faults.consume(SandboxFault.REFUND_FAILS);
+      var failsAfter = lowBalanceFor.or(() -> faults.consume(SandboxFault.REFUND_FAILS));
       boolean fails =
           failsAfter.isPresent()
               || RefundsAndDisputes.wasPaidWith(state, refund.intentId(), CardOutcome.REFUND_FAILS);

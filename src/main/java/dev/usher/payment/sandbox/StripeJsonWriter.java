@@ -274,6 +274,11 @@ final class StripeJsonWriter {
     node.put("created", refund.createdMs() / 1000).put("currency", refund.currency());
     node.put("payment_intent", refund.intentId()).put("charge", chargeId(refund.intentId()));
     node.put("status", refund.failed() ? "failed" : refund.pending() ? "pending" : "succeeded");
+    if (refund.failed()) {
+      node.put(
+          "failure_reason",
+          refund.lowBalance() ? "insufficient_funds" : "expired_or_canceled_card");
+    }
     node.set("metadata", metadata(refund.metadata()));
     return node;
   }

@@ -84,7 +84,8 @@ final class StripeReversals {
             state == State.DISPUTE_LOST ? taken(object) : object.path("amount").asLong(),
             object.path("currency").asText().toUpperCase(Locale.ROOT)),
         object.path("metadata").path("sequence").asInt(),
-        object.path("created").asLong() * 1000);
+        object.path("created").asLong() * 1000,
+        state == State.REFUND_FAILED ? object.path("failure_reason").asText("") : "");
   }
 
   /**

@@ -155,7 +155,7 @@ public final class BookingMoney {
     return Math.clamp(refundable(booking) - outstandingMinor(booking), 0, failed);
   }
 
-  /** Whether a refund has failed, so that staff have to pay the buyer another way. */
+  /** Whether a refund has failed, so that staff have to deal with it. */
   public static boolean hasFailedRefund(BookingRecordOrBuilder booking) {
     return hasFailedOwnRefund(booking) || owedByStaff(booking) > 0;
   }
@@ -167,11 +167,18 @@ public final class BookingMoney {
 
   /** Why the tickets of a confirmed booking do not admit; empty if they do. */
   public static Optional<ErrorReason> ticketBlock(BookingRecordOrBuilder booking) {
-    if (has(booking, State.STATE_DISPUTE_OPEN) || has(booking, State.STATE_DISPUTE_LOST)) {
+    if (booking.getReversalsCount() == 0 && !booking.hasPayerStanding()) {
+      return Optional.empty();
+    }
+    var dispute = PaymentStandings.dispute(booking);
+    if (dispute == State.STATE_DISPUTE_OPEN || dispute == State.STATE_DISPUTE_LOST) {
       return Optional.of(ErrorReason.TICKET_DISPUTED);
     }
+    boolean isRefunded =
+        PaymentStandings.isRefundedWithPayer(booking)
+            || (booking.getReversalsCount() > 0 && refundable(booking) == 0);
     // Tickets that were credited in full stay valid.
-    return booking.getReversalsCount() > 0 && refundable(booking) == 0 && value(booking) > 0
+    return isRefunded && value(booking) > 0
         ? Optional.of(ErrorReason.TICKET_REFUNDED)
         : Optional.empty();
   }

@@ -1,6 +1,7 @@
 package dev.usher.seats.booking;
 
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.ExchangeRecord;
 import dev.usher.seats.proto.TicketIssue;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,8 +81,11 @@ public final class TicketHolders {
         .toList();
   }
 
-  /** How often a reissue has ended this user's link to the booking. */
+  /** How often a reissue has ended this user's link to the booking, or to a part of the order. */
   public static int endedLinks(BookingRecord booking, String userId) {
+    if (booking.hasOrder()) {
+      return booking.getExchangesList().stream().mapToInt(ExchangeRecord::getEndedLinks).sum();
+    }
     return (int)
         booking.getIssuesList().stream()
             .filter(issue -> issue.getEndsLink() && issue.getHolderId().equals(userId))

@@ -2,6 +2,7 @@ package dev.usher.seats.booking;
 
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.RefusalDetail;
 import dev.usher.seats.proto.VoucherRecord;
@@ -15,6 +16,12 @@ import java.util.Optional;
 public record VoucherStatus(VoucherRecord record, long reservedMinor, boolean isBlocked) {
   public static String name(String voucherId) {
     return "vouchers/" + voucherId;
+  }
+
+  /** Whether the record has a voucher's id in place of a booking's. */
+  public static boolean isAboutVoucher(LedgerRecord record) {
+    return record.getType() == LedgerRecord.Type.TYPE_VOUCHER
+        || record.getType() == LedgerRecord.Type.TYPE_CODE_REPLACED;
   }
 
   /** A new voucher out of the money of a booking or order. Credit is listed to the buyer. */

@@ -168,7 +168,12 @@ public final class BookingArchive {
 
   public Stream<BookingRecord> withReversals(ArchivedBookings block) {
     return block.getBookingsList().stream()
-        .filter(booking -> booking.getReversalsCount() > 0)
+        .filter(
+            booking ->
+                booking.getReversalsCount() > 0
+                    || booking.hasPayerStanding()
+                    || booking.hasEndedLinksToPassOn()
+                    || SettlementIndex.isIndexed(booking.getWholeOrder()))
         .map(booking -> decode(block.getEventId(), booking).booking());
   }
 
@@ -479,10 +484,10 @@ public final class BookingArchive {
       return archived.build();
     }
 
-    /** One with reversals keeps its lines: a restore reads it before the price lists. */
+    /** One that is indexed keeps its lines: a restore reads it before the price lists. */
     private static boolean hasLinesAsSold(EventTable.LiveEvent event, BookingRecord booking) {
       return booking.getInLedger()
-          && booking.getReversalsCount() == 0
+          && !SettlementIndex.isIndexed(booking)
           && booking.getIssuesList().stream().allMatch(each -> each.getPreviousSeatIdsCount() == 0)
           && booking.getLinesCount() == booking.getSeatIdsCount()
           && booking.getLinesList().equals(Bookkeeper.linesAsSold(event, booking));

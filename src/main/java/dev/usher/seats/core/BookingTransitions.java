@@ -3,6 +3,7 @@ package dev.usher.seats.core;
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingPayments;
+import dev.usher.seats.booking.FailedRefunds;
 import dev.usher.seats.core.SeatResourceName.ResourceKey;
 import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.proto.BookingRecord;
@@ -231,8 +232,7 @@ public final class BookingTransitions {
   public SeatResult recordFailedRefund(long index, long timeMs, RecordFailedRefund command) {
     var key = new ResourceKey(command.getEventId(), command.getBookingId());
     if (command.getRefusedNumber() != 0) {
-      return changePaidOnline(
-          key, booking -> recordRefusedRefund(index, timeMs, booking, command.getRefusedNumber()));
+      return changePaidOnline(key, booking -> recordRefusedRefund(index, timeMs, booking, command));
     }
     return changePaidOnline(
         key,
@@ -262,15 +262,22 @@ public final class BookingTransitions {
   }
 
   private SeatResult recordRefusedRefund(
-      long index, long timeMs, BookingRecord booking, int number) {
+      long index, long timeMs, BookingRecord booking, RecordFailedRefund command) {
+    int number = command.getRefusedNumber();
+    var reason = FailedRefunds.bounded(command.getFailureReason());
     var owing = booking.toBuilder();
     var refund = RefundRules.find(owing, number).filter(RefundRules::isDueAtProvider);
     if (refund.isEmpty()) {
       return SeatResults.done(booking);
     }
-    long minor = refund.get().setState(RefundRecord.State.STATE_FAILED).getAmountMinor();
+    long minor =
+        refund
+            .get()
+            .setState(RefundRecord.State.STATE_FAILED)
+            .setFailureReason(reason)
+            .getAmountMinor();
     balance(owing, timeMs, 0);
-    var record = Bookkeeper.record(Type.TYPE_REFUND_FAILED, number, minor);
+    var record = Bookkeeper.record(Type.TYPE_REFUND_FAILED, number, minor).setReason(reason);
     return SeatResults.done(books.put(index, timeMs, booking, owing, List.of(record)));
   }
 

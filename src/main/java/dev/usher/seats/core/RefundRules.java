@@ -5,6 +5,7 @@ import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.FailedRefunds;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.MoneyMovement;
@@ -22,10 +23,10 @@ import java.util.stream.IntStream;
  *
  * <pre>
  *   DUE → PENDING → MADE → FAILED      as the provider reports it, by number
- *   DUE → FAILED                       the payment is too old; a new one fails at once
+ *   DUE → FAILED                       the provider refuses it, or the payment is too old
  *   DUE, FAILED → WRITTEN_OFF          by finance
  *   AT_COUNTER → MADE, WRITTEN_OFF     by a payout, or by finance
- *   DUE, FAILED → REPLACED             see {@link #balance}
+ *   DUE, FAILED → REPLACED             see {@link #balance} and {@link #resend}
  * </pre>
  *
  * A refund that is DUE may have been made without the log knowing. So it is replaced only where the
@@ -48,8 +49,8 @@ public final class RefundRules {
 
   /**
    * Makes due what the buyer has paid beyond the booking's value and has not got back. Replaces
-   * refunds that the payment no longer covers, and failed ones that staff have made again. Sets
-   * {@code refund_pending} and {@code refund_failed}.
+   * refunds that the payment no longer covers, and failed or unchecked ones that staff have made
+   * again. Sets {@code refund_pending} and {@code refund_failed}.
    *
    * @param failedMinor this much of what is missing has failed, and is not sent again
    */
@@ -66,6 +67,10 @@ public final class RefundRules {
       if (refund.getState() == State.STATE_FAILED && BookingMoney.surplus(booking) < 0) {
         refund.setState(State.STATE_REPLACED);
         failed += refund.getAmountMinor();
+      } else if (isDueAtProvider(refund)
+          && refund.getUnchecked()
+          && BookingMoney.surplus(booking) < 0) {
+        refund.setState(State.STATE_REPLACED);
       }
     }
     int first = booking.getRefundsCount();
@@ -143,6 +148,16 @@ public final class RefundRules {
     add(booking, timeMs, RefundRecord.newBuilder().setAmountMinor(BookingMoney.surplus(booking)));
     nameSuccessor(booking, first, refund -> true);
     asCredit(booking, timeMs, first);
+  }
+
+  /** Replaces one of {@link FailedRefunds#resendable} with one that is due, and returns that. */
+  static RefundRecord resend(BookingRecord.Builder booking, long timeMs, int number) {
+    var failed = find(booking, number).orElseThrow().setState(State.STATE_REPLACED);
+    var due = RefundRecord.newBuilder().setState(State.STATE_DUE).setUnchecked(true);
+    add(booking, timeMs, due.setAmountMinor(failed.getAmountMinor()));
+    failed.setSuccessor(due.getNumber());
+    balance(booking, timeMs, 0);
+    return due.build();
   }
 
   /** Marks one of the booking's refunds as made without the provider, and returns its record. */
@@ -253,7 +268,7 @@ public final class RefundRules {
       }
     } else if (refund.getState() != State.STATE_WRITTEN_OFF
         && (refund.getState() != State.STATE_REPLACED || state != State.STATE_FAILED)) {
-      refund.setState(state);
+      refund.setState(state).setFailureReason(reversal.getFailureReason());
     }
   }
 

@@ -5,6 +5,7 @@ import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingPayments;
+import dev.usher.seats.booking.FailedRefunds;
 import dev.usher.seats.core.SeatResourceName.ResourceKey;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.LedgerRecord;
@@ -140,7 +141,8 @@ public final class ReversalHandler {
       if (recorded == 0 || money != 0) {
         var record =
             Bookkeeper.record(
-                typeOf(reversal.getState()), reversal.getNumber(), reversal.getAmountMinor());
+                    typeOf(reversal.getState()), reversal.getNumber(), reversal.getAmountMinor())
+                .setReason(reversal.getFailureReason());
         records.add(Bookkeeper.addMoney(record, Method.METHOD_CARD, money, reversal.getId()));
       }
     }
@@ -171,6 +173,7 @@ public final class ReversalHandler {
   }
 
   private void merge(BookingRecord.Builder booking, ReversalRecord read) {
+    var reason = FailedRefunds.bounded(read.getFailureReason());
     for (var known : booking.getReversalsBuilderList()) {
       if (known.getId().equals(read.getId())) {
         if (version.has(ClusterFeature.CORRECTED_LOSSES)
@@ -178,7 +181,7 @@ public final class ReversalHandler {
           known.setAmountMinor(read.getAmountMinor());
         }
         if (read.getStateValue() > known.getStateValue()) {
-          known.setState(read.getState()).clearReviewed();
+          known.setState(read.getState()).setFailureReason(reason).clearReviewed();
         }
         return;
       }
@@ -195,7 +198,10 @@ public final class ReversalHandler {
     // The number is read from metadata, which staff can edit at the provider.
     boolean isNumber = read.getNumber() > 0 && read.getNumber() <= MAX_NUMBER;
     booking.addReversals(
-        read.toBuilder().clearReviewed().setNumber(isNumber ? read.getNumber() : 0));
+        read.toBuilder()
+            .clearReviewed()
+            .setFailureReason(reason)
+            .setNumber(isNumber ? read.getNumber() : 0));
   }
 
   /**

@@ -4,6 +4,7 @@ import dev.usher.seats.SeatGroupView.SettlementBacklog;
 import dev.usher.seats.SeatGroupView.SettlementKind;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingPayments;
+import dev.usher.seats.booking.PaymentStandings;
 import dev.usher.seats.core.SeatResourceName.ResourceKey;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.RefundRecord;
@@ -21,7 +22,8 @@ import java.util.function.ToLongFunction;
 
 /**
  * Finds the bookings of a {@link BookingTable} whose money is not settled: those with a pending
- * capture, void or refund, and those with an open reversal.
+ * capture, void or refund, those with an open reversal, and those that have something to pass on to
+ * another booking.
  */
 public final class SettlementIndex {
   private record Pending(long sinceRevision, ResourceKey key) {}
@@ -35,8 +37,9 @@ public final class SettlementIndex {
   private final TreeSet<Pending> settlements = new TreeSet<>(OLDEST_FIRST);
   private final TreeSet<Pending> capturesAndVoids = new TreeSet<>(OLDEST_FIRST);
   private final TreeSet<Pending> dueRefunds = new TreeSet<>(OLDEST_FIRST);
-  // Includes archived bookings.
+  // These two include archived bookings.
   private final TreeSet<ResourceKey> openReversals = new TreeSet<>(BookingTable.BY_EVENT);
+  private final TreeSet<ResourceKey> toPassOn = new TreeSet<>(BookingTable.BY_EVENT);
 
   SettlementIndex(
       Function<ResourceKey, BookingRecord> bookingOf,
@@ -88,10 +91,22 @@ public final class SettlementIndex {
                 .anyMatch(refund -> refund.getState() == RefundRecord.State.STATE_DUE));
   }
 
+  /** Whether {@link #indexReversals} needs the booking. Once it does, it always will. */
+  static boolean isIndexed(BookingRecord booking) {
+    return booking.getReversalsCount() > 0
+        || booking.hasPayerStanding()
+        || booking.hasEndedLinksToPassOn();
+  }
+
   /** Takes each state of a booking in turn; the last one counts. */
   public void indexReversals(BookingRecord booking) {
-    if (booking.getReversalsCount() == 0) {
+    if (!isIndexed(booking)) {
       return;
+    }
+    if (booking.getEndedLinksToPassOn() > 0 || !PaymentStandings.uninformed(booking).isEmpty()) {
+      toPassOn.add(sharedKeyOf.apply(booking));
+    } else {
+      toPassOn.remove(BookingTable.keyOf(booking));
     }
     if (BookingTable.isSold(booking) && !BookingMoney.open(booking).isEmpty()) {
       openReversals.add(sharedKeyOf.apply(booking));
@@ -134,6 +149,14 @@ public final class SettlementIndex {
     return openReversals.stream().limit(limit).map(bookingOf).toList();
   }
 
+  public List<BookingRecord> toPassOn(Predicate<String> except, int limit) {
+    return toPassOn.stream()
+        .filter(key -> !except.test(SeatResourceName.booking(key)))
+        .limit(limit)
+        .map(bookingOf)
+        .toList();
+  }
+
   public Map<SettlementKind, SettlementBacklog> backlog() {
     return backlog(settlements);
   }
@@ -165,5 +188,6 @@ public final class SettlementIndex {
     capturesAndVoids.clear();
     dueRefunds.clear();
     openReversals.clear();
+    toPassOn.clear();
   }
 }

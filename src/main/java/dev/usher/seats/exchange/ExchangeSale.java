@@ -87,6 +87,7 @@ public final class ExchangeSale {
   /** Sets the prices and the origin of the booking. */
   public void reprice(BookingRecord.Builder booking) {
     booking.clearLines().addAllLines(price.lines()).setTotalMinor(price.totalMinor());
+    booking.setNoReturn(offer.getNoReturn());
     if (keepsDiscounts) {
       booking.setPromoSpelling(offer.getPromoSpelling());
     }

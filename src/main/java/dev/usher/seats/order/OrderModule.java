@@ -43,6 +43,8 @@ public record OrderModule(OrderView view) {
         SeatCommand::getIssueVouchers,
         core.books().needsLedger(vouchers::issue));
     on.command(CommandCase.CHANGE_VOUCHER, SeatCommand::getChangeVoucher, vouchers::change);
+    on.command(
+        CommandCase.PASS_ON, SeatCommand::getPassOn, new PassOnHandler(core.books(), mail)::apply);
     var series = new SeriesTable(core.tables());
     on.command(CommandCase.SET_SERIES, SeatCommand::getSetSeries, series::set);
     return new OrderModule(new OrderReader(table, vouchers, locks, series));

@@ -1,10 +1,12 @@
 package dev.usher.seats.order;
 
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.booking.VoucherStatus;
 import dev.usher.seats.core.Bookkeeper;
+import dev.usher.seats.core.GroupVersion;
 import dev.usher.seats.core.SeatCommandChecks;
 import dev.usher.seats.core.SeatCore;
 import dev.usher.seats.core.SeatResults;
@@ -44,6 +46,7 @@ final class VoucherTable {
 
   private final OrderTable orders;
   private final Ledger ledger;
+  private final GroupVersion version;
   private final RowTable<String, VoucherRecord> rows;
   private final RowTable<String, VoucherRecord>.Index<Integer> byNumber;
   private final RowTable<String, VoucherRecord>.Index<String> byOwner;
@@ -51,6 +54,7 @@ final class VoucherTable {
   VoucherTable(SeatCore core, OrderTable orders) {
     this.orders = orders;
     this.ledger = core.ledger();
+    this.version = core.version();
     this.rows =
         core.tables()
             .declare(
@@ -166,6 +170,13 @@ final class VoucherTable {
                           money.getReference(),
                           -money.getAmountMinor(),
                           isRefund ? Origin.ORIGIN_CREDIT : Origin.ORIGIN_GIFT));
+      if (isRefund && isVoided(voucher)) {
+        replaceCode(
+            record.getRevision(),
+            timeMs,
+            voucher.setHiddenFromLinks(true),
+            LedgerRecord.newBuilder());
+      }
       if (isRefund && voucher.getExpireTimeMillis() != 0) {
         voucher.setExpireTimeMillis(
             Math.max(voucher.getExpireTimeMillis(), timeMs + RENEWAL.toMillis()));
@@ -177,6 +188,21 @@ final class VoucherTable {
           -money.getAmountMinor(),
           LedgerRecord.newBuilder().setOrderId(order.getBookingId()));
     }
+  }
+
+  /** Under its present code. Only the ledger knows of a void before cluster version 7. */
+  private boolean isVoided(VoucherRecord.Builder voucher) {
+    return voucher.getVoided()
+        || (version.has(ClusterFeature.CODE_VERSIONS)
+            && voucher.getCodeVersion() == 0
+            && ledger.ofBooking(BookingName.ORDERS, voucher.getVoucherId()).stream()
+                .anyMatch(each -> each.getOrderId().isEmpty() && each.getVoucherChangeMinor() < 0));
+  }
+
+  private void replaceCode(
+      long index, long timeMs, VoucherRecord.Builder voucher, LedgerRecord.Builder record) {
+    voucher.setCodeVersion(voucher.getCodeVersion() + 1).clearVoided();
+    put(index, timeMs, voucher, record.setType(LedgerRecord.Type.TYPE_CODE_REPLACED));
   }
 
   /** Credit is due already, so it is made beyond the limit too. */
@@ -248,14 +274,25 @@ final class VoucherTable {
       return SeatResults.refused(refusal.get());
     }
     var voucher = status.record().toBuilder();
+    var record = OrderHandler.by(command.getStaffUserId()).setReason(command.getReason());
+    if (command.getReplaceCode()) {
+      if (command.getAddressVersion() == 0) {
+        replaceCode(index, timeMs, voucher.setHiddenFromLinks(true), record);
+      } else if (command.getAddressVersion() > voucher.getAddressVersion()) {
+        replaceCode(index, timeMs, voucher.setAddressVersion(command.getAddressVersion()), record);
+      }
+      return SeatResults.done();
+    }
     if (command.hasExpireTimeMillis()) {
       voucher.setExpireTimeMillis(command.getExpireTimeMillis());
     }
     long minor = command.getVoided() ? -voucher.getBalanceMinor() : 0;
     if (minor != 0 || !voucher.build().equals(status.record())) {
-      var record = OrderHandler.by(command.getStaffUserId()).setReason(command.getReason());
       withMoney(record, status.record(), minor, Method.METHOD_OTHER);
       add(index, timeMs, voucher, minor, record);
+    }
+    if (command.getVoided() && version.has(ClusterFeature.CODE_VERSIONS)) {
+      rows.put(voucher.setVoided(true).build());
     }
     return SeatResults.done();
   }
@@ -277,14 +314,18 @@ final class VoucherTable {
       voucher.setNumber(rows.size() + 1).setCreateTimeMillis(timeMs);
       record.setNewVoucher(true);
     }
-    rows.put(voucher.setBalanceMinor(voucher.getBalanceMinor() + minor).build());
-    record.getEventBuilder().setEventId(BookingName.ORDERS).setCurrency(voucher.getCurrency());
-    ledger.append(
+    voucher.setBalanceMinor(voucher.getBalanceMinor() + minor);
+    put(
         index,
         timeMs,
-        record
-            .setType(LedgerRecord.Type.TYPE_VOUCHER)
-            .setBookingId(voucher.getVoucherId())
-            .setVoucherChangeMinor(minor));
+        voucher,
+        record.setType(LedgerRecord.Type.TYPE_VOUCHER).setVoucherChangeMinor(minor));
+  }
+
+  private void put(
+      long index, long timeMs, VoucherRecord.Builder voucher, LedgerRecord.Builder record) {
+    rows.put(voucher.build());
+    record.getEventBuilder().setEventId(BookingName.ORDERS).setCurrency(voucher.getCurrency());
+    ledger.append(index, timeMs, record.setBookingId(voucher.getVoucherId()));
   }
 }

@@ -1,7 +1,7 @@
 package dev.usher.seats.outbox;
 
-import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.booking.FailedRefunds;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.plan.PlanCorrections;
@@ -12,7 +12,6 @@ import dev.usher.seats.proto.MailJob;
 import dev.usher.seats.proto.MailJob.Kind;
 import dev.usher.seats.proto.MailNotice;
 import dev.usher.seats.proto.MoneyMovement;
-import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.proto.WishRecord;
 import java.util.List;
 import java.util.Optional;
@@ -91,10 +90,18 @@ public final class MailRules {
         : List.of();
   }
 
-  private static int failedCount(BookingRecord booking) {
-    return BookingPayments.refunds(
-            booking, MoneyMovement.Method.METHOD_CARD, RefundRecord.State.STATE_FAILED)
-        .size();
+  /** Without those that were sent again while the balance was still too low. */
+  private static long failedCount(BookingRecord booking) {
+    return FailedRefunds.of(booking).stream()
+        .filter(
+            failed ->
+                booking.getRefundsList().stream()
+                    .noneMatch(
+                        earlier ->
+                            earlier.getSuccessor() == failed.getNumber()
+                                && FailedRefunds.isForLowBalance(earlier)
+                                && FailedRefunds.isForLowBalance(failed)))
+        .count();
   }
 
   private static boolean isExchangeWithoutRefund(LedgerRecord record) {
@@ -153,6 +160,10 @@ public final class MailRules {
         .setEventId(reservation.getEventId())
         .setBookingId(reservation.getBookingId())
         .build();
+  }
+
+  public static MailJob tickets(BookingRecord booking) {
+    return confirmation(booking).toBuilder().setKind(Kind.KIND_TICKETS).build();
   }
 
   public static boolean isForWish(MailJob job) {

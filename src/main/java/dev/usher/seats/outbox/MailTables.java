@@ -7,6 +7,7 @@ import dev.usher.seats.core.GroupVersion;
 import dev.usher.seats.ledger.LedgerView;
 import dev.usher.seats.proto.AdvanceMail;
 import dev.usher.seats.proto.BegunMail;
+import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.FailedMail;
 import dev.usher.seats.proto.MailCommand;
 import dev.usher.seats.proto.MailCursor;
@@ -229,6 +230,16 @@ public final class MailTables implements MailView {
         fail(timeMs, MailOutcome.newBuilder().setJob(job).setStatus("too many mails wait").build());
       }
     }
+  }
+
+  /** Mails the codes of a booking's or order's credit again. */
+  public void queueCredit(long timeMs, BookingRecord booking) {
+    queueAll(
+        timeMs,
+        ledger.ofBooking(booking.getEventId(), booking.getBookingId()).stream()
+            .flatMap(record -> MailRules.job(record).stream())
+            .filter(job -> job.getKind() == MailJob.Kind.KIND_CREDIT)
+            .toList());
   }
 
   /**

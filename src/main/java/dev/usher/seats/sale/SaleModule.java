@@ -3,6 +3,7 @@ package dev.usher.seats.sale;
 import dev.usher.seats.core.BookingTransitions;
 import dev.usher.seats.core.EntryHandlers;
 import dev.usher.seats.core.EntryHandlers.Stage;
+import dev.usher.seats.core.ResendHandler;
 import dev.usher.seats.core.ReversalHandler;
 import dev.usher.seats.core.SeatCore;
 import dev.usher.seats.core.SeatResults;
@@ -69,6 +70,9 @@ public record SaleModule(
         CommandCase.WRITE_OFF_SETTLEMENT,
         SeatCommand::getWriteOffSettlement,
         transitions::writeOff);
+    var resends = new ResendHandler(core.books());
+    on.command(CommandCase.RESEND_REFUNDS, SeatCommand::getResendRefunds, resends::resend);
+    on.command(CommandCase.CLEAR_REFUND, SeatCommand::getClearRefund, resends::clear);
     return new SaleModule(attempts, unfinished, rejections, commit);
   }
 }

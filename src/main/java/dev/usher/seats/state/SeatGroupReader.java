@@ -297,6 +297,11 @@ final class SeatGroupReader implements SeatGroupView {
   }
 
   @Override
+  public List<BookingRecord> toPassOn(Predicate<String> except, int limit) {
+    return core.bookings().settlements().toPassOn(except, limit);
+  }
+
+  @Override
   public Map<SettlementKind, SettlementBacklog> settlementBacklog() {
     return core.bookings().settlements().backlog();
   }

@@ -4,6 +4,7 @@ import dev.usher.error.ErrorReason;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.ScannedTickets;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.core.BookingTable;
@@ -174,6 +175,9 @@ public final class TransferHandler {
             : mail.apply(index, timeMs, MailCommand.newBuilder().setQueueTickets(tickets).build());
     if (refusal.isPresent()) {
       return SeatResults.refused(refusal.get());
+    }
+    if (command.getAddressVersion() > 0 && version.has(ClusterFeature.CODE_VERSIONS)) {
+      mail.queueCredit(timeMs, booking);
     }
     int renewedFor =
         booking.getIssuesList().stream().mapToInt(TicketIssue::getAddressVersion).max().orElse(0);
@@ -391,7 +395,22 @@ public final class TransferHandler {
       issue.getSeatIdsList().forEach(id -> record.addLines(LedgerLine.newBuilder().setSeatId(id)));
       records.add(record);
     }
+    if (endsLinkOfOrder(booking, issues)) {
+      changed.setEndedLinksToPassOn(TicketHolders.endedLinks(changed.build(), booking.getUserId()));
+    }
     return SeatResults.done(books.put(index, timeMs, booking, changed, records));
+  }
+
+  /** Both links were in one mail. A part's new address does not concern its order. */
+  private boolean endsLinkOfOrder(BookingRecord booking, List<TicketIssue.Builder> issues) {
+    return Orders.isPart(booking)
+        && version.has(ClusterFeature.PASSING_ON)
+        && issues.stream()
+            .anyMatch(
+                issue ->
+                    issue.getEndsLink()
+                        && issue.getAddressVersion() == 0
+                        && issue.getHolderId().equals(booking.getUserId()));
   }
 
   private static Refusal refusal(ErrorReason reason, String name, String predicate) {

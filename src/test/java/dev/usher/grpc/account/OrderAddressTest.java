@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.usher.grpc.account.ShopFixture.Visitor;
 import dev.usher.grpc.testing.EdgeFixture;
+import dev.usher.grpc.testing.TestReversals;
 import dev.usher.mail.outbox.TestOutbox;
 import java.util.List;
 import java.util.Map;
@@ -170,5 +171,96 @@ class OrderAddressTest {
                       Map.of("name", order.at("/gifts/0/voucher/name"), "source", own.get("name"))))
           .containsExactly("", "RESOURCE_NOT_FOUND");
     }
+  }
+
+  private static String check(JsonNode code) {
+    return shop.visitor().reason("order/CheckVoucher", Map.of("code", code));
+  }
+
+  @Test
+  void aCorrectedAddressReplacesTheCodesOfGiftsAndCreditOnceAndMailsThem() {
+    var order = buy(other);
+    var name = Map.of("name", order.get("name"));
+    buyer.ok(
+        "booking/ReturnTickets", Map.of("name", order.at("/parts/0/booking"), "asCredit", true));
+    var credit = buyer.ok("order/ListCredit", name).at("/vouchers/0/code");
+    orderMail(other);
+    var request = Map.of("name", order.get("name"), "email", anna);
+
+    buyer.ok("booking/RedirectBooking", request);
+    var link = buyer.ok("order/GetOrder", name).get("link").asText();
+    var gift = shop.visitor().withLink(link).ok("order/GetOrder", name).at("/gifts/0/voucher/code");
+    buyer.ok("booking/RedirectBooking", request);
+
+    var newCredit = buyer.ok("order/ListCredit", name).at("/vouchers/0/code");
+    assertThat(List.of(order.at("/gifts/0/voucher/code"), credit, gift, newCredit))
+        .map(OrderAddressTest::check)
+        .containsExactly("VOUCHER_UNKNOWN", "VOUCHER_UNKNOWN", "", "");
+    outbox.send();
+    assertThat(shop.edge.inbox.to(anna).stream().map(mail -> mail.text()))
+        .anyMatch(text -> text.contains(gift.asText()))
+        .anyMatch(text -> text.contains(newCredit.asText()));
+  }
+
+  @Test
+  void aReissueEndsTheOrdersLinkAndMailsOneThatLeadsToTheNewTickets() {
+    var order = buy(anna);
+    orderMail(anna);
+    var name = Map.of("name", order.get("name"));
+    var part = Map.of("name", order.at("/parts/0/booking"));
+    var seats = buyer.ok("booking/GetBooking", part).get("seats");
+
+    shop.staff("BOX_OFFICE")
+        .ok("booking/ReissueTicket", Map.of("name", part.get("name"), "seats", seats));
+
+    assertThat(shop.visitor().withLink(order.get("link").asText()).reason("order/GetOrder", name))
+        .isEqualTo("LINK_INVALID");
+    var link = buyer.ok("order/GetOrder", name).get("link").asText();
+    assertThat(orderMail(anna)).contains(link);
+    var ofPart = shop.visitor().withLink(link).ok("order/GetOrder", name).at("/parts/0/link");
+    assertThat(shop.visitor().withLink(ofPart.asText()).reason("booking/GetBooking", part))
+        .isEmpty();
+  }
+
+  @Test
+  void theLinkThatCameWithAStolenCodeDoesNotShowItsSuccessor() {
+    var order = buy(anna);
+    var name = Map.of("name", order.get("name"));
+    var gift = order.at("/gifts/0/voucher/name");
+    var thief = shop.visitor().withLink(order.get("link").asText());
+
+    var replaced =
+        shop.staff("BOX_OFFICE")
+            .call("voucher/ReplaceVoucherCode", Map.of("name", gift, "reason", "Stolen"));
+
+    assertThat(thief.ok("order/GetOrder", name).at("/gifts/0/voucher").has("code")).isFalse();
+    assertThat(
+            thief.reason("order/GetVoucherPdf", Map.of("name", gift, "source", order.get("name"))))
+        .isEqualTo("RESOURCE_NOT_FOUND");
+    assertThat(buyer.ok("order/GetOrder", name).at("/gifts/0/voucher/code"))
+        .isEqualTo(replaced.get("code"));
+  }
+
+  @Test
+  void aRefundThatWaitsForTheBalanceIsMailedAsDelayedAndFinanceSendsItAgain() {
+    var order = buy(anna);
+    var name = order.get("name").asText();
+    var finance = shop.staff("FINANCE");
+    buyer.ok("booking/CancelBooking", Map.of("name", order.at("/parts/0/booking")));
+    TestReversals.failLastRefund(shop.edge, name, "insufficient_funds");
+    outbox.send();
+
+    assertThat(shop.edge.inbox.take(mail -> mail.text().contains("did not reach you")).text())
+        .contains("is delayed")
+        .doesNotContain("could not send");
+    var owed = finance.ok("report/GetOwedReport", Map.of());
+    assertThat(owed.at("/items/0/failureReasons/0").asText()).isEqualTo("insufficient_funds");
+    assertThat(owed.at("/totals/0/resendable")).isEqualTo(owed.at("/items/0/amount"));
+    assertThat(finance.reason("payment/ResendRefunds", Map.of())).isNotEmpty();
+    assertThat(finance.ok("payment/ResendRefunds", Map.of("all", true)).path("resentCount").asInt())
+        .isOne();
+    assertThat(finance.ok("payment/ResendRefunds", Map.of("all", true)).has("resentCount"))
+        .isFalse();
+    assertThat(buyer.ok("order/GetOrder", Map.of("name", name)).has("refundFailed")).isFalse();
   }
 }

@@ -342,7 +342,7 @@ final class ShopFixture implements AutoCloseable {
       var path =
           "usher.%s.v1.%S%sService%s"
               .formatted(
-                  service.equals("series") ? "order" : service,
+                  service.matches("series|voucher") ? "order" : service,
                   service.charAt(0),
                   service.substring(1),
                   method.substring(service.length()));

@@ -13,6 +13,7 @@ import dev.usher.grpc.testing.ApiError;
 import dev.usher.grpc.testing.ApiScene;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.GrpcTestClient;
+import dev.usher.grpc.testing.TestReversals;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.proto.ReversalRecord;
@@ -74,7 +75,14 @@ class BookingKindsMatrixTest {
     /** Both tickets were reissued, as after a theft. */
     REISSUED,
     /** The buyer's bank has taken back the whole payment. */
-    DISPUTE_LOST
+    DISPUTE_LOST,
+    DISPUTE_OPEN,
+    /** After it was open. */
+    DISPUTE_WON,
+    /** Staff have refunded the whole payment at the provider. */
+    REFUNDED,
+    /** The tickets were returned, and their refund has failed at the provider. */
+    BOUNCED
   }
 
   private record Row(
@@ -193,12 +201,12 @@ class BookingKindsMatrixTest {
       scene.put("$seat", scene.fill("seats: '$event/seats/A-1'"));
       link =
           switch (state) {
-            case CARD, CREDITED, SCANNED, REISSUED, DISPUTE_LOST ->
+            case CARD, CREDITED, SCANNED, REISSUED ->
                 scene.field(
                     "owner",
                     kind == Kind.ORDER ? "GetOrder link" : "GetBooking link",
                     "name: '$it'");
-            case CASH, OF_GUEST, AT_PAYPAL, UNPAID, INVOICED, OWED -> "";
+            default -> "";
           };
       afterBuying(state, payer);
       var recovery = new OrderRecovery(edge.seats);
@@ -215,7 +223,15 @@ class BookingKindsMatrixTest {
     private String buy(State state) {
       var later = ACCOUNT + "pay_by_time { $soon }";
       return switch (state) {
-        case CARD, CREDITED, SCANNED, REISSUED, DISPUTE_LOST ->
+        case CARD,
+            CREDITED,
+            SCANNED,
+            REISSUED,
+            DISPUTE_LOST,
+            DISPUTE_OPEN,
+            DISPUTE_WON,
+            REFUNDED,
+            BOUNCED ->
             online("provider_payment_method: 'pm_card_visa'");
         case AT_PAYPAL -> online("way_to_pay: 'paypal'");
         case CASH, OWED -> atCounter("SellTickets", ACCOUNT + cash);
@@ -257,25 +273,24 @@ class BookingKindsMatrixTest {
         case DISPUTE_LOST -> {
           // A blocked ticket shows no code.
           scene.get("$ticketCode");
-          loseDispute(BookingName.parse(payer).orElseThrow());
+          reverse(payer, ReversalRecord.State.STATE_DISPUTE_LOST);
+        }
+        case DISPUTE_OPEN -> reverse(payer, ReversalRecord.State.STATE_DISPUTE_OPEN);
+        case DISPUTE_WON -> {
+          reverse(payer, ReversalRecord.State.STATE_DISPUTE_OPEN);
+          reverse(payer, ReversalRecord.State.STATE_DISPUTE_WON);
+        }
+        case REFUNDED -> reverse(payer, ReversalRecord.State.STATE_REFUND_SUCCEEDED);
+        case BOUNCED -> {
+          scene.call("owner", "CancelBooking", "name: '$booking'");
+          TestReversals.failLastRefund(edge, payer, "insufficient_funds");
         }
       }
     }
 
-    private static void loseDispute(BookingName payer) {
-      var log = edge.backend.steps();
-      var stored = await(log.read(payer.eventId(), payer.bookingId())).orElseThrow();
-      var command = SeatCommand.newBuilder();
-      command
-          .getRecordReversalsBuilder()
-          .setEventId(payer.eventId())
-          .setBookingId(payer.bookingId())
-          .setPaymentId(stored.getPaymentId())
-          .addReversalsBuilder()
-          .setId("du_1")
-          .setState(ReversalRecord.State.STATE_DISPUTE_LOST)
-          .setAmountMinor(stored.getCapturedMinor());
-      await(log.apply(command, payer.eventId()));
+    private static void reverse(String payer, ReversalRecord.State state) {
+      TestReversals.reverseAll(edge, payer, state);
+      TestReversals.passOn(edge);
     }
 
     String answer(Row row) {

@@ -339,6 +339,11 @@ record LaggingReplica(Replica<SeatGroupView> origin, long knownFrom)
     }
 
     @Override
+    public List<BookingRecord> toPassOn(Predicate<String> except, int limit) {
+      return now.toPassOn(except, limit);
+    }
+
+    @Override
     public List<BookingRecord> withOpenReversals(int limit) {
       return now.withOpenReversals(limit);
     }

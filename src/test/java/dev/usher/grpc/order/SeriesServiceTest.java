@@ -22,6 +22,9 @@ import dev.usher.api.booking.v1.CancelBookingRequest;
 import dev.usher.api.booking.v1.CreateBookingRequest;
 import dev.usher.api.booking.v1.ReturnTicketsRequest;
 import dev.usher.api.counter.v1.SeatChoice;
+import dev.usher.api.exchange.v1.ExchangeService;
+import dev.usher.api.exchange.v1.ExchangeTicketsRequest;
+import dev.usher.api.exchange.v1.ExchangeTicketsResponse;
 import dev.usher.api.order.v1.GetOrderPdfRequest;
 import dev.usher.api.order.v1.GetSeriesSeatsRequest;
 import dev.usher.api.order.v1.HoldSeriesRequest;
@@ -40,6 +43,7 @@ import dev.usher.api.order.v1.Subscriber;
 import dev.usher.grpc.testing.BooksFixture;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.OrderFixture;
+import dev.usher.grpc.testing.TestAccounts;
 import java.io.IOException;
 import java.util.BitSet;
 import java.util.List;
@@ -176,6 +180,25 @@ class SeriesServiceTest {
             refusal(
                 BookingService.name + "/ReturnTickets",
                 ReturnTicketsRequest.newBuilder().setName(exchange.getParts(0).getBooking()),
+                ALICE))
+        .isEqualTo("EXCHANGE_ONLY");
+
+    var atCounter =
+        ExchangeTicketsRequest.newBuilder()
+            .setName(exchange.getParts(0).getBooking())
+            .setNewEvent("events/" + SECOND_EVENT)
+            .setRequestId("again");
+    atCounter.getChoiceBuilder().getBestAvailableBuilder().setCount(1);
+    var last =
+        books.edge.client.call(
+            ExchangeService.name + "/ExchangeTickets",
+            atCounter.build(),
+            ExchangeTicketsResponse.getDefaultInstance(),
+            TestAccounts.BOX_OFFICE);
+    assertThat(
+            refusal(
+                BookingService.name + "/ReturnTickets",
+                ReturnTicketsRequest.newBuilder().setName(last.getNewBooking().getName()),
                 ALICE))
         .isEqualTo("EXCHANGE_ONLY");
   }

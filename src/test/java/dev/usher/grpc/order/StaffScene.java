@@ -5,15 +5,21 @@ import com.google.protobuf.Message;
 import dev.usher.api.order.v1.Voucher;
 import dev.usher.grpc.testing.ApiScene;
 import dev.usher.grpc.testing.EdgeFixture;
+import dev.usher.replica.ClusterVersion;
 import java.time.Duration;
 import java.util.List;
 
 /** An {@link ApiScene} with typed answers. A ticket costs 12.50. */
 final class StaffScene implements AutoCloseable {
-  final EdgeFixture edge = new EdgeFixture();
+  final EdgeFixture edge;
   final ApiScene things;
 
   StaffScene() {
+    this(ClusterVersion.NEWEST);
+  }
+
+  StaffScene(int clusterVersion) {
+    edge = new EdgeFixture(clusterVersion);
     ApiScene.prepare(edge);
     things = new ApiScene(edge);
   }
@@ -42,6 +48,10 @@ final class StaffScene implements AutoCloseable {
 
   Voucher voucher(String code) {
     return call(Voucher.class, "anonymous", "CheckVoucher", "code: '" + code + "'");
+  }
+
+  void upgradeTo(int version) {
+    List.of(edge.system, edge.first, edge.second).forEach(log -> log.raiseClusterVersion(version));
   }
 
   void advanceTime(Duration step) {

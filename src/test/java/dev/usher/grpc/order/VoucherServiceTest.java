@@ -99,7 +99,10 @@ class VoucherServiceTest {
             tuple("spent", eur(-1250), order.getName()),
             tuple("extended", eur(0), "Ill"),
             tuple("voided", eur(-750), "Stolen"),
+            tuple("code_replaced", eur(0), ""),
             tuple("refunded", eur(1250), order.getName()));
+    assertThat(scene.refusal("anonymous", "CheckVoucher", "code: '$voucherCode'"))
+        .isEqualTo("VOUCHER_UNKNOWN");
     assertThat(history.getVoucher().getBalance()).isEqualTo(eur(1250));
     assertThat(
             scene.refusal(
@@ -107,6 +110,28 @@ class VoucherServiceTest {
                 "ExtendVoucher",
                 "name: '$voucher' expire_time { $soon } reason: 'Sooner'"))
         .isEqualTo("FIELD_INVALID");
+  }
+
+  @Test
+  void aReplacedCodePaysNothingButStillRepeatsItsOrder() {
+    importFile("code,balance\nOLD-CODE-1,20", "");
+    var name = "name: '" + scene.voucher("OLD-CODE-1").getName() + "'";
+    var second = scene.call(Voucher.class, "clerk", "ShowVoucherCode", name).getCode();
+    var sale = "items { holds: '$counterHold' voucher_codes: 'OLD-CODE-1' } $cash request_id: 'a'";
+    var order = scene.call(Order.class, "clerk", "SellOrder", sale);
+    var stolen = name + " reason: 'Stolen' request_id: 'a'";
+
+    var replaced = scene.call(Voucher.class, "clerk", "ReplaceVoucherCode", stolen);
+
+    assertThat(scene.things.call("clerk", "ReplaceVoucherCode", stolen)).isEqualTo(replaced);
+    assertThat(scene.voucher(replaced.getCode()).getBalance()).isEqualTo(eur(750));
+    assertThat(List.of("OLD-CODE-1", second))
+        .map(code -> scene.refusal("anonymous", "CheckVoucher", "code: '" + code + "'"))
+        .containsOnly("VOUCHER_UNKNOWN");
+    assertThat(scene.call(Order.class, "clerk", "SellOrder", sale).getName())
+        .isEqualTo(order.getName());
+    assertThat(scene.refusal("clerk", "SellOrder", sale.replace("'a'", "'b'")))
+        .isEqualTo("VOUCHER_UNKNOWN");
   }
 
   @Test

@@ -217,6 +217,8 @@ public final class HouseModel {
     }
     long value = old.exchanged(given);
     var booking = sold(purchase, name, tickets);
+    booking.payer = Optional.of(old);
+    booking.isExchangeOnly = old.isExchangeOnly;
     var totals =
         purchase.counterTotals(tickets, deal.keepsTerms() ? given : List.of()).stream()
             .map(total -> deal.isWaived() ? Math.min(total + fees, value) : total + fees)

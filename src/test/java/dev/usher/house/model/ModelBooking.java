@@ -68,14 +68,11 @@ public final class ModelBooking extends ModelPayer {
 
   boolean isOnInvoice;
 
-  /** It is a date of a subscription, or one has paid for it online. */
+  /** It is a date of a subscription, or one has paid for it. */
   boolean isExchangeOnly;
 
   /** A returned ticket has given its seat up, so its category is no longer that of its sale. */
   boolean hasSwappedSeats;
-
-  /** Its tickets admit nobody, for good. */
-  boolean isChargedBack;
 
   ModelBooking(
       String name, ModelPurchase purchase, List<ModelPurchase.Told> told, LongSupplier moments) {
@@ -167,7 +164,7 @@ public final class ModelBooking extends ModelPayer {
   }
 
   public boolean hasChanged() {
-    return wasTouched
+    return mayHaveBeenBlocked()
         || tickets.stream()
             .anyMatch(ticket -> ticket.isCredited() || ticket.hasMoved || !ticket.friend.isEmpty());
   }
@@ -206,6 +203,7 @@ public final class ModelBooking extends ModelPayer {
   void paidBy(ModelOrder order) {
     isPart = true;
     origin = order.origin;
+    payer = Optional.of(order);
     handOut();
   }
 
@@ -287,8 +285,13 @@ public final class ModelBooking extends ModelPayer {
     return more;
   }
 
-  public void chargedBack() {
-    isChargedBack = true;
+  /** Its tickets admit nobody, for good. */
+  private boolean isBlocked() {
+    return isChargedBack || (isPart && total() > 0 && payer.orElseThrow().isChargedBack);
+  }
+
+  public Optional<ModelOrder> order() {
+    return payer.filter(any -> isPart).map(ModelOrder.class::cast);
   }
 
   /** It has ended without money or a receipt. */
@@ -388,6 +391,7 @@ public final class ModelBooking extends ModelPayer {
     if (toBuyer) {
       friendsOf(given).forEach(friend -> mail.expect("withdrawn", friend));
     }
+    order().ifPresent(ModelOrder::mayBeMailedAgain);
     issueAnew(given, ticket -> hand(ticket, toBuyer ? "" : ticket.friend));
     mailHolders("reissue", given);
   }
@@ -503,7 +507,7 @@ public final class ModelBooking extends ModelPayer {
         !ticket.isReturned
             && ticket.admissions == 0
             && !ticket.replacedCodes.contains(code)
-            && !isChargedBack;
+            && !isBlocked();
     if (errand.wasAlone() && (isUntouchedAtProvider() || !isValid)) {
       Expect.equal(isAdmitted, isValid, "whether %s of %s is admitted", ticket, name);
     }

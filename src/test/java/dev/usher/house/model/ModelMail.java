@@ -114,7 +114,7 @@ public final class ModelMail {
         to,
         () ->
             !booking.show.isCancelled()
-                && !booking.wasTouched
+                && !booking.mayHaveBeenBlocked()
                 && tickets.stream()
                     .anyMatch(ticket -> !ticket.isReturned && issues.contains(ticket.heldSince)));
   }
@@ -205,7 +205,8 @@ public final class ModelMail {
     for (var change : booking.show.changes(kind)) {
       boolean isDue =
           booking.isPaid
-              && (kind == Kind.CANCEL || (!booking.show.isCancelled() && !booking.wasTouched))
+              && (kind == Kind.CANCEL
+                  || (!booking.show.isCancelled() && !booking.mayHaveBeenBlocked()))
               && booking.ticketsLeft().stream()
                   .anyMatch(
                       ticket ->

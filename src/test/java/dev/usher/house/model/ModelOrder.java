@@ -138,6 +138,10 @@ public final class ModelOrder extends ModelPayer {
     corrections++;
   }
 
+  void mayBeMailedAgain() {
+    corrections++;
+  }
+
   public void returnedGift(String voucher) {
     gifts.remove(voucher);
   }
@@ -156,6 +160,7 @@ public final class ModelOrder extends ModelPayer {
     exchanged = bill.exchanged();
     spent.keySet().forEach(house.vouchers()::spend);
     choice.oldBooking.ifPresent(old -> origin = old.origin);
+    payer = choice.oldBooking.map(ModelPayer.class::cast);
     for (var purchase : choice.purchases) {
       var booking =
           bill.parts().keySet().stream()

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The money of a booking or an order, apart from that in the provider's books. */
 public abstract sealed class ModelPayer permits ModelBooking, ModelOrder {
@@ -11,6 +12,9 @@ public abstract sealed class ModelPayer permits ModelBooking, ModelOrder {
 
   /** The first of those that share their money: an order and its parts, and their exchanges. */
   ModelPayer origin = this;
+
+  /** The order or old booking that has paid for it. */
+  Optional<ModelPayer> payer = Optional.empty();
 
   long paidAtCounter;
   long paidBackOtherwise;
@@ -32,6 +36,12 @@ public abstract sealed class ModelPayer permits ModelBooking, ModelOrder {
 
   /** Less those of which Usher must know that they are won. */
   private int disputes;
+
+  /** Usher must know that a dispute of its own payment is lost. */
+  boolean isChargedBack;
+
+  /** Such as a failed one that was sent again. */
+  private boolean hasReplacedRefund;
 
   boolean wantsCredit;
 
@@ -115,13 +125,28 @@ public abstract sealed class ModelPayer permits ModelBooking, ModelOrder {
     origin.wantsCredit = true;
   }
 
+  public void listsAReplacedRefund() {
+    hasReplacedRefund = true;
+  }
+
   public void listsRefunds(List<Long> amounts, Map<String, Long> byVoucher) {
     refunds = amounts;
     toVouchers = byVoucher;
   }
 
+  /** With the payments that have paid for it. */
   public boolean isUntouchedAtProvider() {
-    return !isRefundedByStaff && disputes == 0;
+    return !isRefundedByStaff
+        && disputes == 0
+        && payer.map(ModelPayer::isUntouchedAtProvider).orElse(true);
+  }
+
+  boolean mayHaveBeenBlocked() {
+    return wasTouched || payer.map(ModelPayer::mayHaveBeenBlocked).orElse(false);
+  }
+
+  public void chargedBack() {
+    isChargedBack = true;
   }
 
   /** Staff have paid back by other means, and also at the provider. */
@@ -130,6 +155,6 @@ public abstract sealed class ModelPayer permits ModelBooking, ModelOrder {
   }
 
   boolean mayHaveFailedRefund() {
-    return paidBackOtherwise > 0 || origin.wantsCredit || wasTouched;
+    return paidBackOtherwise > 0 || origin.wantsCredit || wasTouched || hasReplacedRefund;
   }
 }

@@ -315,6 +315,15 @@ final class Circumstances {
         call.names().stream().filter(name -> name.startsWith("vouchers/")));
   }
 
+  /** By staff, by a refund after a void, or by the correction of its source's address. */
+  boolean mayBeReplaced(Call call, String code) {
+    var voucher = vouchersByCode.get(code);
+    return voucher != null
+        && others(call, "ReplaceVoucherCode VoidVoucher RedirectBooking")
+            .map(other -> other.text("name"))
+            .anyMatch(name -> name.equals(voucher.getName()) || name.equals(voucher.getSource()));
+  }
+
   /** Only an unused one can be returned. */
   boolean mayBeSpent(Call call, String voucher) {
     return emptyVouchers.contains(voucher)

@@ -60,6 +60,8 @@ public final class HouseFaults {
               Map.entry("refund-fails", 5_000),
               Map.entry("refund-pending", 15_000),
               Map.entry("refund-too-old", 0),
+              Map.entry("low-balance", 2_000),
+              Map.entry("low-balance-error", 0),
               Map.entry("webhook-lost", 0)));
 
   /** The last words of the steps at which a node can crash. */

@@ -171,6 +171,9 @@ final class OrderBook {
   }
 
   static void enterRefunds(ModelPayer payer, List<Refund> refunds) {
+    if (refunds.stream().anyMatch(each -> each.getState() == Refund.State.STATE_REPLACED)) {
+      payer.listsAReplacedRefund();
+    }
     payer.listsRefunds(
         refunds.stream().map(each -> cents(each.getAmount())).toList(), toVouchers(refunds));
   }

@@ -10,6 +10,7 @@ import dev.usher.api.counter.v1.HoldSeatsRequest;
 import dev.usher.api.counter.v1.ListPayoutsDueRequest;
 import dev.usher.api.counter.v1.ListPayoutsDueResponse;
 import dev.usher.api.order.v1.CancelOrderRequest;
+import dev.usher.api.order.v1.CheckVoucherRequest;
 import dev.usher.api.order.v1.ExtendVoucherRequest;
 import dev.usher.api.order.v1.GetVoucherHistoryRequest;
 import dev.usher.api.order.v1.ImportVouchersRequest;
@@ -20,6 +21,7 @@ import dev.usher.api.order.v1.ListVouchersResponse;
 import dev.usher.api.order.v1.Order;
 import dev.usher.api.order.v1.PayOrderRequest;
 import dev.usher.api.order.v1.QuoteCounterOrderRequest;
+import dev.usher.api.order.v1.ReplaceVoucherCodeRequest;
 import dev.usher.api.order.v1.SellOrderRequest;
 import dev.usher.api.order.v1.ShowVoucherCodeRequest;
 import dev.usher.api.order.v1.TakeCreditRequest;
@@ -120,6 +122,21 @@ record OrderClerks(
       house.sleep(Duration.ofSeconds(house.upTo(15)));
       voidVoucher(voucher.getName());
     }
+  }
+
+  /** The old code stays in circulation, and must pay for nothing. */
+  void replaceCode() {
+    book.anyVoucher()
+        .ifPresent(
+            stolen -> {
+              book.keep(
+                  clerk.call(
+                      ReplaceVoucherCodeRequest.newBuilder()
+                          .setName(stolen.getName())
+                          .setReason(REASON)));
+              var found = clerk.attempt(CheckVoucherRequest.newBuilder().setCode(stolen.getCode()));
+              Expect.that(found.isEmpty(), "the replaced code of %s works", stolen.getName());
+            });
   }
 
   /** Orders may overlap it, so only its history has the amount. */

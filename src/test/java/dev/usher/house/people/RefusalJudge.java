@@ -15,6 +15,7 @@ import static dev.usher.house.people.SimulatedHouse.cents;
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.booking.v1.CreditTicketsRequest;
 import dev.usher.api.counter.v1.ReserveTicketsRequest;
+import dev.usher.booking.recovery.ExchangeRecovery;
 import dev.usher.house.model.HouseModel;
 import dev.usher.house.model.ModelBooking;
 import dev.usher.house.model.ModelOrder;
@@ -211,6 +212,11 @@ final class RefusalJudge {
         call -> call.copies > 1 || house.loop.millis() - call.begunMs > UNDISTURBED_MS);
     allow(
         "PAYMENT_.*", ANY, call -> house.faults.providerFailures() > call.earlierProviderFailures);
+    // A leader whose clock is ahead takes a new lock for an abandoned one.
+    allow(
+        "BOOKING_FENCED",
+        "ExchangeTickets",
+        call -> house.faults.largestClockError().compareTo(ExchangeRecovery.MAX_LOCK_AGE) >= 0);
     allow("VOUCHER_BLOCKED", "PayOrder", call -> true);
     allow(
         "TOTAL_BELOW_MINIMUM",
@@ -221,6 +227,12 @@ final class RefusalJudge {
         "VOUCHER_SPENT",
         vouchers,
         call -> known.vouchers(call).anyMatch(name -> known.mayBeSpent(call, name)));
+    allow(
+        "VOUCHER_UNKNOWN",
+        ORDERS + "CheckVoucher",
+        call ->
+            call.texts("voucher_codes", "code").stream()
+                .anyMatch(code -> known.mayBeReplaced(call, code)));
     allow(
         "VOUCHER_EXPIRED",
         vouchers,

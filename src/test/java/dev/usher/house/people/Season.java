@@ -93,6 +93,7 @@ public final class Season {
         new Errand(orderClerks::sell, 4, 3, 2),
         new Errand(orderClerks::issueVoucher, 2, 1, 1),
         new Errand(orderClerks::importVoucher, 1, 1, 0),
+        new Errand(orderClerks::replaceCode, 1, 1, 1),
         new Errand(orderClerks::giveCredit, 1, 1, 1),
         new Errand(
             () -> patrons.with(buyer -> !buyer.savedCard.isEmpty(), shoppers::chat), 4, 3, 1),
@@ -160,6 +161,7 @@ public final class Season {
         new Errand(treasurers::takeMoneyAtProvider, 1, 4, 3),
         new Errand(treasurers::takeMoneyOfAnOrder, 1, 2, 1),
         new Errand(treasurers::decideDisputes, 0, 1, 1),
+        new Errand(treasurers::runOutOfMoney, 1, 2, 2),
         new Errand(treasurers::report, 1, 1, 1),
         new Errand(reports::compareOwed, 1, 1, 1),
         new Errand(treasurers::chargeACard, 1, 0, 0),

@@ -22,13 +22,14 @@ import dev.usher.api.payment.v1.ListPendingSettlementsResponse;
 import dev.usher.api.payment.v1.Payment;
 import dev.usher.api.payment.v1.PaymentMethod;
 import dev.usher.api.payment.v1.PendingSettlement;
+import dev.usher.api.payment.v1.ResendRefundsRequest;
 import dev.usher.api.payment.v1.WriteOffSettlementRequest;
 import dev.usher.api.report.v1.GetSalesReportRequest;
 import dev.usher.api.report.v1.GetSalesReportRequest.Grouping;
 import dev.usher.api.report.v1.SalesReport;
 import dev.usher.house.model.Expect;
-import dev.usher.house.model.ModelBooking;
 import dev.usher.house.model.ModelPayer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -45,7 +46,7 @@ final class Treasurers {
   /** By the id of their payment. */
   private final SortedMap<String, ModelPayer> openDisputes = new TreeMap<>();
 
-  private final List<ModelBooking> lostDisputes = new ArrayList<>();
+  private final List<ModelPayer> lostDisputes = new ArrayList<>();
   private final List<ModelPayer> wonDisputes = new ArrayList<>();
 
   Treasurers(SimulatedHouse house, ApiCaller finance) {
@@ -125,7 +126,7 @@ final class Treasurers {
         if (decided.get().path("balance_transactions").size() > 1) {
           house.count(Reached.DISPUTE_IS_WON_IN_PART);
         }
-        house.model.booking(dispute.getValue().name()).ifPresent(lostDisputes::add);
+        lostDisputes.add(dispute.getValue());
       }
     }
   }
@@ -142,6 +143,7 @@ final class Treasurers {
     byBooking.forEach(
         (name, entries) -> {
           if (entries.stream().allMatch(Treasurers::needsAPerson)
+              && !resends(name, entries)
               && !(entries.getFirst().getRefundFailed() && house.chance(40) && takesCredit(name))) {
             finance.call(
                 WriteOffSettlementRequest.newBuilder()
@@ -163,6 +165,35 @@ final class Treasurers {
     return pending.getSettlementsList();
   }
 
+  /** Always after a low balance, and now and then to a card that has refused the money. */
+  private boolean resends(String name, List<PendingSettlement> entries) {
+    var failed =
+        entries.stream()
+            .filter(PendingSettlement::getResendable)
+            .filter(entry -> entry.getFailureReason().contains("insufficient") || house.chance(20))
+            .toList();
+    for (var entry : failed) {
+      Expect.that(!entry.getFailureReason().isEmpty(), "%s has failed without a reason", entry);
+      finance.call(
+          ResendRefundsRequest.newBuilder()
+              .setBooking(name)
+              .setRefundNumber(entry.getRefundNumber()));
+      house.count(Reached.FAILED_REFUND_IS_SENT_AGAIN);
+    }
+    return !failed.isEmpty();
+  }
+
+  /**
+   * The balance runs out while refunds are made. Finance then sends all again, perhaps too early.
+   */
+  void runOutOfMoney() {
+    var fault = house.loop.anyOf(List.of("low-balance", "low-balance-error"));
+    atProvider("/usher/faults", "name=" + fault + "&times=" + house.upTo(3));
+    credit();
+    house.sleep(Duration.ofSeconds(house.upTo(8)));
+    finance.call(ResendRefundsRequest.newBuilder().setAll(true));
+  }
+
   private boolean takesCredit(String name) {
     house.model.payer(name).orElseThrow().askForCredit();
     return finance.attempt(TakeCreditRequest.newBuilder().setName(name)).isPresent();
@@ -178,7 +209,7 @@ final class Treasurers {
   void noteDecidedDisputes() {
     wonDisputes.forEach(ModelPayer::disputeEnded);
     wonDisputes.clear();
-    lostDisputes.forEach(ModelBooking::chargedBack);
+    lostDisputes.forEach(ModelPayer::chargedBack);
   }
 
   /** A report has every sale that was confirmed before, at whatever node. */

@@ -300,7 +300,7 @@ class BookingLettersTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, will go back to you through PayPal", "3, can no longer send it back"})
+  @CsvSource({"1, will go back to you through PayPal", "3, could not send it back"})
   void papersNameTheWayToPayAndPromiseNoRefundAfterItsEnd(int days, String refund) {
     box.propose(
         SeatCommand.newBuilder()

@@ -95,7 +95,7 @@ final class RandomCommands {
     return switch (kind) {
       case COMMIT_BOOKING, RECORD_CAPTURE, RECORD_REVERSALS, EXCHANGE, ORDER -> 10;
       case CREATE_HOLD, SELL_TICKETS, RETURN_TICKETS, UPDATE_HOLD, ADOPT_HOLDS, PAY_BOOKING -> 6;
-      case RECORD_REFUND, RECORD_FAILED_REFUND, LEAVE_WAITLIST -> 4;
+      case RECORD_REFUND, RECORD_FAILED_REFUND, RESEND_REFUNDS, CLEAR_REFUND, LEAVE_WAITLIST -> 4;
       case MAIL -> 7;
       case RECORD_ATTEMPT, CANCEL_BOOKING, CREDIT_TICKETS, REDEEM_TICKET, UPDATE_EVENT -> 3;
       case COMMAND_NOT_SET -> 0;
@@ -200,6 +200,9 @@ final class RandomCommands {
       case ISSUE_VOUCHERS -> always(orders.issue());
       case CHANGE_VOUCHER -> orders.changeVoucher();
       case TAKE_CREDIT -> orders.takeCredit();
+      case PASS_ON -> orders.passOn();
+      case RESEND_REFUNDS -> orders.resend();
+      case CLEAR_REFUND -> orders.clearRefund();
       case IMPORT_BOOKINGS -> choose.freeSeats().map(this::importBookings);
       case RECORD_ATTEMPT ->
           order()

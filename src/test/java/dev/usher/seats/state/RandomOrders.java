@@ -7,6 +7,8 @@ import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Orders;
+import dev.usher.seats.booking.PaymentStandings;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.booking.VoucherStatus;
 import dev.usher.seats.proto.BookingRecord;
@@ -15,8 +17,12 @@ import dev.usher.seats.proto.HoldLock;
 import dev.usher.seats.proto.MoneyMovement.Method;
 import dev.usher.seats.proto.OpenOrder;
 import dev.usher.seats.proto.OrderCommand;
+import dev.usher.seats.proto.PassOn;
+import dev.usher.seats.proto.PaymentStanding;
 import dev.usher.seats.proto.RecordCapture;
 import dev.usher.seats.proto.RefundRecord;
+import dev.usher.seats.proto.RefundRef;
+import dev.usher.seats.proto.ResendRefunds;
 import dev.usher.seats.proto.ReversalRecord;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.TakeCredit;
@@ -27,6 +33,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -316,6 +323,8 @@ record RandomOrders(SeatGroupView view, Random random, RandomChoices choose) {
                             .setVoucherId(found.record().getVoucherId())
                             .setStaffUserId("finance")
                             .setVoided(choose.oneIn(3))
+                            .setReplaceCode(choose.oneIn(3))
+                            .setAddressVersion(random.nextInt(3))
                             .setExpireTimeMillis(view.timeMs() + 60_000L * random.nextInt(30))));
   }
 
@@ -327,5 +336,71 @@ record RandomOrders(SeatGroupView view, Random random, RandomChoices choose) {
             booking ->
                 SeatCommand.newBuilder()
                     .setTakeCredit(TakeCredit.newBuilder().setBooking(Exchanges.refOf(booking))));
+  }
+
+  /** What recovery would pass on, or else any standing for any booking. */
+  Optional<SeatCommand.Builder> passOn() {
+    var steps = new ArrayList<PassOn.Builder>();
+    for (var booking : view.toPassOn(name -> false, 10)) {
+      var self = Exchanges.refOf(booking);
+      var standing = PaymentStandings.of(booking);
+      for (var paid : PaymentStandings.uninformed(booking)) {
+        var passed =
+            PassOn.Passed.newBuilder()
+                .setTo(paid.getNewBooking())
+                .setVersion(standing.getVersion());
+        steps.add(PassOn.newBuilder().setBooking(paid.getNewBooking()).setPayerStanding(standing));
+        steps.add(PassOn.newBuilder().setBooking(self).setStandingPassed(passed));
+      }
+      int count = booking.getEndedLinksToPassOn();
+      if (count > 0) {
+        var ended = PassOn.EndedLinks.newBuilder().setPart(self).setCount(count);
+        steps.add(PassOn.newBuilder().setBooking(Exchanges.payer(booking)).setEndedLinks(ended));
+        steps.add(PassOn.newBuilder().setBooking(self).setEndedLinksPassed(count));
+      }
+    }
+    return choose
+        .anyOf(steps.stream())
+        .or(() -> choose.anyOf(bookings().filter(Orders::isPart)).map(this::anyStanding))
+        .map(step -> SeatCommand.newBuilder().setPassOn(step));
+  }
+
+  private PassOn.Builder anyStanding(BookingRecord part) {
+    return PassOn.newBuilder()
+        .setBooking(Exchanges.refOf(part))
+        .setPayerStanding(
+            PaymentStanding.newBuilder()
+                .setVersion(random.nextInt(4))
+                .setDisputeValue(4 + random.nextInt(3)));
+  }
+
+  Optional<SeatCommand.Builder> resend() {
+    return anyRefund(refund -> refund.getState() == RefundRecord.State.STATE_FAILED)
+        .map(
+            refund ->
+                SeatCommand.newBuilder()
+                    .setResendRefunds(
+                        ResendRefunds.newBuilder().addRefunds(refund).setStaffUserId("finance")));
+  }
+
+  Optional<SeatCommand.Builder> clearRefund() {
+    return anyRefund(RefundRecord::getUnchecked)
+        .map(refund -> SeatCommand.newBuilder().setClearRefund(refund));
+  }
+
+  private Optional<RefundRef> anyRefund(Predicate<RefundRecord> fits) {
+    return choose.anyOf(
+        bookings()
+            .flatMap(
+                booking ->
+                    booking.getRefundsList().stream()
+                        .filter(fits)
+                        .map(
+                            refund ->
+                                RefundRef.newBuilder()
+                                    .setEventId(booking.getEventId())
+                                    .setBookingId(booking.getBookingId())
+                                    .setNumber(refund.getNumber())
+                                    .build())));
   }
 }
