@@ -129,6 +129,8 @@ final class Auditor {
     orders.compareWhatBuyersSee();
     model.compareMail(house.mailboxes.byBookingId(), Mailboxes::isReachable);
     reports.compareSales(cards.values().stream().reduce(AtProvider.NONE, AtProvider::plus));
+    Expect.equal(
+        house.cluster.provider().breachesOfContract(), Set.of(), "what Stripe's API does not have");
     house.cluster.requireEqualReplicas();
     return ledger();
   }

@@ -19,8 +19,10 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -45,6 +47,7 @@ public final class SimulatedSandbox {
   private final StripeJsonWriter json;
   private final SandboxApi api;
   private final List<Arrival> arrivals = new ArrayList<>();
+  private final Set<String> breaches = new HashSet<>();
   private Predicate<String> isSubscribed = type -> true;
   private long resetsUntilMs;
   private long refundFailedAtMs;
@@ -121,6 +124,8 @@ public final class SimulatedSandbox {
     var used = process.timer(Duration.ZERO).thenRun(() -> countUsed(before));
     var response = handle(request);
     used.join();
+    breaches.addAll(StripeContract.checkRequest(request.method(), request.path(), request.form()));
+    breaches.addAll(StripeContract.checkJson(response.body()));
     if (request.key().isPresent()
         && request.path().equals("/v1/refunds")
         && response.status() >= 400) {
@@ -139,6 +144,11 @@ public final class SimulatedSandbox {
                       + response.status());
     }
     return response;
+  }
+
+  /** Where the nodes' requests, its answers or its events have differed from Stripe's API. */
+  public Set<String> breachesOfContract() {
+    return Set.copyOf(breaches);
   }
 
   private void countUsed(List<FaultInjector.ActiveFaults.ActiveFault> before) {
@@ -238,6 +248,7 @@ public final class SimulatedSandbox {
 
     private void post(LedgerObject.WebhookEvent event) {
       var body = json.write(event, false).toString();
+      breaches.addAll(StripeContract.checkJson(body));
       var signature =
           StripeSignature.sign(
               settings.webhooks().getFirst().secret(), process.millis() / 1000, body);

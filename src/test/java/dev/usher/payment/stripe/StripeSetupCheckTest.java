@@ -17,6 +17,7 @@ import dev.usher.payment.RequestBudget;
 import dev.usher.payment.sandbox.PaymentSandbox;
 import dev.usher.payment.sandbox.SandboxFixture;
 import dev.usher.payment.sandbox.SandboxSettings;
+import dev.usher.payment.sandbox.StripeContract;
 import dev.usher.payment.stripe.StripeSetupCheck.Setup;
 import dev.usher.payment.stripe.StripeTransport.Request;
 import dev.usher.ticket.WayToPay;
@@ -188,9 +189,13 @@ class StripeSetupCheckTest {
   @Test
   void everyPathParameterAndSearchInTheClientsSourceIsTried() throws IOException {
     var sent = new CopyOnWriteArrayList<String>();
+    var breaches = new CopyOnWriteArrayList<String>();
     runThrough(
         request -> {
           sent.add(URLDecoder.decode(request + " " + request.form(), StandardCharsets.UTF_8));
+          var target = request.target().split("\\?", 2);
+          var form = target.length == 2 ? target[1] : request.form();
+          breaches.addAll(StripeContract.checkRequest(request.method(), target[0], form));
           return request;
         });
     var source = new StringBuilder();
@@ -200,6 +205,7 @@ class StripeSetupCheckTest {
       }
     }
 
+    assertThat(breaches).as("what Stripe's API does not have").isEmpty();
     var all = String.join("\n", sent);
     assertThat(find(source, "(?:params\\.put|Map\\.of)\\(\\s*\"(?!metadata)([a-z][^\"]*)\""))
         .contains("amount_to_capture", "card[cvc]")
