@@ -294,6 +294,7 @@ final class Organizers {
     return event.toBuilder()
         .clearRevision()
         .clearEtag()
+        .clearReturnTerms()
         .clearSeatCount()
         .clearFreeSeatCount()
         .clearAvailability()
