@@ -5,6 +5,7 @@ import dev.usher.cli.command.CliContext;
 import dev.usher.cli.local.Installation;
 import dev.usher.node.Node;
 import dev.usher.node.SandboxProcess;
+import dev.usher.setup.SetupCommand;
 import dev.usher.tools.bench.AotTrainingRun;
 import dev.usher.tools.bench.BenchCommand;
 import dev.usher.tools.bench.FailoverBenchCommand;
@@ -53,11 +54,12 @@ public final class Main {
     }
   }
 
-  /** Commands of {@code dev.usher.tools}, which {@code dev.usher.cli} does not depend on. */
+  /** Commands of packages that {@code dev.usher.cli} does not depend on. */
   static List<Function<CliContext, Object>> tools(Installation installation) {
     var tools =
         new ArrayList<Function<CliContext, Object>>(
             List.of(
+                SetupCommand::new,
                 DemoCommand::new,
                 cli -> new DemoProgrammeCommand(),
                 LoadCommand::new,

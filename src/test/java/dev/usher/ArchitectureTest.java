@@ -48,7 +48,7 @@ class ArchitectureTest {
           "auth backup booking chat document journal mail payment room upload webhook",
           "grpc",
           "node cli",
-          "tools");
+          "setup tools");
 
   private static final String BASICS = LAYERS.getFirst() + " api";
 

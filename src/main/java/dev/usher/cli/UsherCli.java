@@ -47,6 +47,7 @@ import dev.usher.upgrade.OldArguments;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -104,12 +105,15 @@ public final class UsherCli {
     boolean version;
   }
 
+  /** An additional command that the help lists under Operations. */
+  public interface ForOperators {}
+
   private UsherCli() {}
 
   /**
    * Runs one command line in this process.
    *
-   * @param tools constructors of additional commands, listed last in the help
+   * @param tools constructors of additional commands
    * @return the exit code, see {@link ExitCode}
    */
   public static int run(String[] args, List<Function<CliContext, Object>> tools) {
@@ -279,8 +283,11 @@ public final class UsherCli {
             new LedgerCommand(),
             PaymentCommands.settlementGroup(),
             new PaymentCommands.Reconcile()));
-    sections.put(
-        "Operations",
+    var added = new ArrayList<>(tools.stream().map(tool -> tool.apply(cli)).toList());
+    var operations =
+        new ArrayList<>(added.stream().filter(ForOperators.class::isInstance).toList());
+    added.removeAll(operations);
+    operations.addAll(
         List.of(
             NodesCommands.group(cli),
             CertificateCommands.group(cli),
@@ -293,9 +300,9 @@ public final class UsherCli {
             WebhookCommands.group(),
             AuditCommands.group(cli),
             SandboxCommands.group(cli)));
-    if (!tools.isEmpty()) {
-      sections.put(
-          "Demo, tests and benchmarks", tools.stream().map(tool -> tool.apply(cli)).toList());
+    sections.put("Operations", operations);
+    if (!added.isEmpty()) {
+      sections.put("Demo, tests and benchmarks", added);
     }
     return sections;
   }

@@ -37,7 +37,7 @@ public record MailSettings(
   private static final Pattern LOOPBACK =
       Pattern.compile("localhost|127(\\.\\d{1,3}){3}|\\[?::1]?", Pattern.CASE_INSENSITIVE);
 
-  static MailSettings read(Config usher) {
+  public static MailSettings read(Config usher) {
     var relay = optional(usher, "mail.smtp.host").map(host -> relay(usher, host));
     var passwordFile =
         optional(usher, "mail.smtp.password-file")
@@ -186,7 +186,7 @@ public record MailSettings(
    *
    * @throws ConfigurationException if the password file is empty, or readable by everybody
    */
-  Optional<MailTransport> transport(String ownHost) {
+  public Optional<MailTransport> transport(String ownHost) {
     passwordFile.ifPresent(NodeSettings::secret);
     return relay
         .<MailTransport>map(server -> new SmtpRelay(server, credentials(server), ownHost))

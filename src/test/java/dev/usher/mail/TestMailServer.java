@@ -49,7 +49,7 @@ public final class TestMailServer implements AutoCloseable {
         .formatted(HOST, port);
   }
 
-  int port() {
+  public int port() {
     return port;
   }
 

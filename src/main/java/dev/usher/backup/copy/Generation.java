@@ -20,7 +20,7 @@ public record Generation(String history, String node, String id) {
   private static final Pattern NAME =
       Pattern.compile("([^/]+)/([^/]+)/(\\d{8}T\\d{6}Z-[0-9a-f]{8})(/.*)?");
 
-  static Generation create(String history, String node, Environment environment) {
+  public static Generation create(String history, String node, Environment environment) {
     return new Generation(
         history,
         node,

@@ -27,7 +27,7 @@ public record RecoverySheet(
     String target, String region, String accessKeyId, String secretKey, String key) {
   private static final int KEY_DIGITS = 64;
   private static final int CHECK_DIGITS = 4;
-  private static final String DEFAULT_REGION = "us-east-1";
+  public static final String DEFAULT_REGION = "us-east-1";
   private static final Pattern BUCKET =
       Pattern.compile("https?://[A-Za-z0-9.-]+(:\\d{1,5})?(/\\w[\\w.-]*)+");
   private static final Pattern LINE =
@@ -129,7 +129,7 @@ public record RecoverySheet(
     return key + HexFormat.of().toHexDigits(crc.getValue(), CHECK_DIGITS);
   }
 
-  boolean isDirectory() {
+  public boolean isDirectory() {
     return target.startsWith("/");
   }
 

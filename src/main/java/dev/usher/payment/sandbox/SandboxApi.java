@@ -55,6 +55,7 @@ final class SandboxApi {
   private final StripeJsonWriter json;
   private final ThreeDSecurePage page;
   private final CardForm cardForm;
+  private final WebhookEndpointApi endpoints;
   private final RequestFingerprint fingerprint;
   private final byte[] secretDigest;
   private final byte[] publishableDigest;
@@ -76,6 +77,7 @@ final class SandboxApi {
     this.faults = faults;
     this.json = json;
     this.page = new ThreeDSecurePage(ledger, this::authenticate);
+    this.endpoints = new WebhookEndpointApi(settings.webhooks());
     this.fingerprint = new RequestFingerprint(secretKey);
     this.secretDigest = sha256("Bearer " + secretKey);
     var publishableKey = "pk_test_" + fingerprint.of("", FormParams.parse(""));
@@ -145,6 +147,9 @@ final class SandboxApi {
 
   private Response routeStripe(Request request, FormParams params) {
     request.version().ifPresent(StripeRules::requireVersion);
+    if (request.isPost() && request.path().startsWith(WebhookEndpointApi.PATH)) {
+      return endpoints.handle(request, params);
+    }
     var written = new CompletableFuture<Void>();
     var change = request.isPost() ? change(request, params, written) : null;
     boolean isKnown =

@@ -80,6 +80,12 @@ final class StripeRules {
               reason refund_application_fee reverse_transfer
               """),
           endpoint("POST " + DISPUTES + "/ID", "evidence[* metadata[* submit"),
+          endpoint(
+              "POST " + WebhookEndpointApi.PATH,
+              "api_version connect description enabled_events[* metadata[* url"),
+          endpoint(
+              "POST " + WebhookEndpointApi.PATH + "/ID",
+              "description disabled enabled_events[* metadata[* url"),
           endpoint("GET " + INTENTS, "customer" + LIST),
           endpoint("GET " + INTENTS + "/search", "limit page query"),
           endpoint("GET " + REFUNDS, "charge payment_intent" + LIST),

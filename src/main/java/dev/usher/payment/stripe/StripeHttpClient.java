@@ -41,7 +41,7 @@ final class StripeHttpClient implements AutoCloseable {
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
   /** The version that this client understands; otherwise the account's default applies. */
-  private static final String API_VERSION = "2026-07-29.dahlia";
+  static final String API_VERSION = "2026-07-29.dahlia";
 
   private static final int MAX_KEY_LENGTH = 255;
   private static final int TOO_MANY_REQUESTS = 429;

@@ -1,0 +1,113 @@
+package dev.usher.setup;
+
+import dev.usher.backup.BackupWriter;
+import dev.usher.backup.copy.CopyStore;
+import dev.usher.backup.copy.RecoverySheet;
+import dev.usher.cli.command.CliException;
+import dev.usher.cli.command.ExitCode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A lost machine's files and data, fetched from its continuous copy into a scratch directory. */
+final class Rebuild implements AutoCloseable {
+  private final Machine machine;
+  private final RecoverySheet sheet;
+  private final Path scratch;
+
+  Rebuild(Machine machine, RecoverySheet sheet) throws IOException {
+    if (machine.hasData()) {
+      throw CliException.usage(
+          """
+          this machine has data. To finish an interrupted rebuild, run `usher setup`. To replace the data:
+            systemctl stop usher
+            mv /var/lib/usher/data /var/lib/usher/data.old\
+          """);
+    }
+    this.machine = machine;
+    this.sheet = sheet;
+    this.scratch = Files.createTempDirectory(machine.path("/var/tmp"), "usher-rebuild");
+  }
+
+  /**
+   * Changes nothing on the machine. Returns when the copy ends, as a sentence.
+   *
+   * @param options of {@code usher backup fetch}
+   */
+  String fetch(Path sheetFile, List<String> options) throws IOException {
+    var command = new ArrayList<>(List.of("usher", "backup", "fetch", backup().toString()));
+    command.addAll(List.of("--sheet", sheetFile.toString(), "--files", scratch + "/files"));
+    command.addAll(options);
+    var output = Machine.interact(command.toArray(String[]::new));
+    // A damaged copy has been reported, and is restored as far as it goes.
+    if (output.code() != ExitCode.OK && output.code() != ExitCode.REFUSED) {
+      throw new CliException(output.code(), "the copy was not fetched. Nothing was changed.");
+    }
+    var config = fetchedFiles().resolve("node.conf");
+    if (!Files.exists(config) || !NodeFiles.isOfSetup(Files.readString(config))) {
+      throw CliException.usage(
+          "this copy is of nodes that were set up by hand. Follow docs/operating/restore.md");
+    }
+    return output.text().replaceFirst("^Saved \\S+ ", "");
+  }
+
+  /**
+   * Writes only below {@code /etc/usher}: a node that somebody has taken over could have put any
+   * file into the copy. The sheet in hand may have newer credentials than the copied one.
+   */
+  NodeFiles restoreFiles() throws IOException {
+    try (var walk = Files.walk(fetchedFiles())) {
+      for (var file : walk.filter(Files::isRegularFile).toList()) {
+        var name = fetchedFiles().relativize(file);
+        if (!name.startsWith("proxy")) {
+          Machine.write(
+              machine.path("/etc/usher").resolve(name),
+              Files.readAllBytes(file),
+              name.startsWith("secrets") || name.startsWith("certs")
+                  ? Machine.SECRET
+                  : Machine.PUBLIC);
+        }
+      }
+    }
+    var files = NodeFiles.open(machine);
+    files.setSheet(sheet);
+    return files;
+  }
+
+  void restoreData(NodeFiles files) throws IOException {
+    var data = machine.dataDir().toString();
+    Machine.run(
+        "usher",
+        "snapshot",
+        "restore",
+        backup().toString(),
+        "--closed",
+        "--keep-cluster-name",
+        "--config",
+        files.config().toString(),
+        "--data-dir",
+        data);
+    Machine.run("chown", "-R", "usher:", data);
+    if (sheet.isDirectory()) {
+      // The user may have had another number on the lost machine.
+      for (var history : new CopyStore(sheet).histories()) {
+        Machine.run("chown", "-R", "usher:", Path.of(sheet.target(), history).toString());
+      }
+    }
+  }
+
+  private Path backup() {
+    return scratch.resolve("latest.usnap");
+  }
+
+  private Path fetchedFiles() {
+    return scratch.resolve("files/etc/usher");
+  }
+
+  @Override
+  public void close() throws IOException {
+    BackupWriter.delete(scratch);
+  }
+}

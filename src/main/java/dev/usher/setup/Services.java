@@ -1,0 +1,152 @@
+package dev.usher.setup;
+
+import dev.usher.backup.copy.RecoverySheet;
+import dev.usher.cli.command.CliException;
+import dev.usher.cli.command.ExitCode;
+import dev.usher.environment.Environment;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.stream.Stream;
+
+/** The node, nginx and certbot, under systemd. Each step can be repeated. */
+record Services(Machine machine) {
+  private static final Duration START_TIME = Duration.ofMinutes(10);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+
+  void requireInstalled() {
+    if (!Files.exists(machine.path("/usr/lib/usher/usher.jar"))
+        || !Files.isDirectory(machine.path("/run/systemd/system"))) {
+      throw CliException.usage(
+          "this command needs the Debian package and systemd (docs/operating/install.md). To try"
+              + " Usher out, run `usher nodes start`");
+    }
+    if (!Files.isWritable(machine.path("/etc/usher"))) {
+      throw CliException.usage("run this as root");
+    }
+  }
+
+  boolean hasCertificate() {
+    return Files.exists(machine.path("/etc/letsencrypt/live/usher"));
+  }
+
+  void askForConsent(Questions questions) throws IOException {
+    var config = machine.path("/etc/nginx/nginx.conf");
+    var sites =
+        Stream.concat(
+                Machine.list(machine.path("/etc/nginx/sites-enabled")).stream(),
+                Machine.list(machine.path("/etc/nginx/conf.d")).stream())
+            .filter(name -> !name.equals("default"))
+            .toList();
+    var text = Files.exists(config) ? Files.readString(config) : "";
+    if (!text.contains("/usr/lib/usher/") && (!sites.isEmpty() || hasOwnServer())) {
+      questions.requireConsent(
+          "--replace-nginx",
+          "nginx serves other sites on this machine, and will then serve only Usher. Go on?");
+    }
+    if (!hasCertificate()) {
+      questions.requireConsent(
+          "--agree-tos",
+          "The certificate comes from Let's Encrypt. Do you accept its subscriber agreement"
+              + " (https://letsencrypt.org/repository/)?");
+    }
+  }
+
+  /** Whether a name or a port was entered into the files that Debian ships. */
+  private boolean hasOwnServer() throws IOException {
+    for (var name : new String[] {"nginx.conf", "sites-enabled/default"}) {
+      var file = machine.path("/etc/nginx").resolve(name);
+      if (Files.exists(file)
+          && Files.readAllLines(file).stream()
+              .anyMatch(line -> line.matches("\\s*(server_name\\s+[^_\\s]|proxy_pass).*"))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  boolean lacksPrograms() {
+    return !Stream.of("/usr/sbin/nginx", "/usr/bin/certbot", "/usr/bin/openssl")
+        .allMatch(program -> Files.exists(machine.path(program)));
+  }
+
+  void installPrograms() throws IOException {
+    Machine.run("apt-get", "update");
+    Machine.run(
+        "apt-get",
+        "-o",
+        "DPkg::Lock::Timeout=300",
+        "install",
+        "--yes",
+        "--no-install-recommends",
+        "nginx",
+        "certbot",
+        "openssl");
+  }
+
+  void stopNode() throws IOException {
+    Machine.run("systemctl", "stop", "usher");
+  }
+
+  /** Returns when the node serves. */
+  void startNode(NodeFiles files, boolean restart) throws IOException {
+    var directory =
+        files.sheet().filter(sheet -> files.hasCopy()).filter(RecoverySheet::isDirectory);
+    if (directory.isPresent() && restart) {
+      Machine.run("chown", "usher:", directory.get().target());
+    }
+    Machine.run("systemctl", "daemon-reload");
+    Machine.run("systemctl", "enable", "usher");
+    Machine.run("systemctl", restart ? "restart" : "start", "usher");
+    awaitNode();
+    Machine.run("systemctl", files.hasCopy() ? "disable" : "enable", "--now", "usher-backup.timer");
+  }
+
+  private void awaitNode() throws IOException {
+    var environment = Environment.system();
+    long endMs = environment.monotonicMillis() + START_TIME.toMillis();
+    var request =
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:7301/ready"))
+            .timeout(Duration.ofSeconds(5))
+            .build();
+    try (var client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+      while (!client
+          .sendAsync(request, HttpResponse.BodyHandlers.discarding())
+          .handle((response, failure) -> failure == null && response.statusCode() == 200)
+          .join()) {
+        if (environment.monotonicMillis() > endMs
+            || Machine.attempt("systemctl", "is-active", "usher").code() != 0) {
+          throw new CliException(
+              ExitCode.FAILED,
+              "the node does not start. Correct this, and run `usher setup` again:\n"
+                  + Machine.attempt("journalctl", "-u", "usher", "-n", "15", "-o", "cat").text());
+        }
+        environment.sleep(POLL_INTERVAL);
+      }
+    }
+  }
+
+  void startProxy(NodeFiles files) throws IOException {
+    Machine.run("systemctl", "enable", "--now", "nginx");
+    var output =
+        Machine.attempt(
+            "/usr/lib/usher/bin/setup-proxy",
+            files.domain(),
+            "--non-interactive",
+            "--agree-tos",
+            "--no-eff-email",
+            "--email",
+            files.get("doctor.email"));
+    if (output.code() != 0) {
+      throw new CliException(
+          ExitCode.FAILED,
+          "the node runs, but HTTPS was not set up. Check the DNS record and that ports 80 and 443"
+              + " are open, and run `usher setup` again.\n"
+              + output.text());
+    }
+  }
+}

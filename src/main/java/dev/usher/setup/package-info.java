@@ -1,0 +1,10 @@
+/**
+ * {@code usher setup}: turns a machine with the Debian package into a shop with one node, or
+ * rebuilds it from the continuous copy. Start with {@link dev.usher.setup.SetupCommand}.
+ *
+ * <p>It tries its answers with the node's own code, so it lies above {@code node} and {@code cli}.
+ */
+@NullMarked
+package dev.usher.setup;
+
+import org.jspecify.annotations.NullMarked;
