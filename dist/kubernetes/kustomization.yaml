@@ -1,5 +1,5 @@
 # kubectl apply -k dist/kubernetes
-# docs/operating/install.md says what to create first: the secrets and the image.
+# docs/operating/three-machines.md says what to create first: the secrets and the image.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: usher

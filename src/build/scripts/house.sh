@@ -14,7 +14,7 @@ run() {
 
 booking_in_output() { grep -o 'events/reading/bookings/[0-9a-z]*' output | head -n 1; }
 
-# write_single_node_conf FROM TO: leaves only node-1 in the list of nodes, as docs/operating/install.md says.
+# write_single_node_conf FROM TO: leaves only node-1 in the list of nodes.
 write_single_node_conf() {
   mkdir "$2"
   cp "$1/sandbox.conf" "$2"

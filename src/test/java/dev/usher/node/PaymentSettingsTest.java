@@ -154,7 +154,7 @@ class PaymentSettingsTest {
         .isEqualTo(status);
   }
 
-  /** The step of docs/operating/install.md: the operator enters the publishable key. */
+  /** The step of docs/operating/three-machines.md: the operator enters the publishable key. */
   @ParameterizedTest
   @ValueSource(strings = {"deb", "kubernetes"})
   void theShippedSettingsTakeCardsOnceThePublishableKeyIsEntered(String kind) throws IOException {
