@@ -75,7 +75,7 @@ boot() {
   echo 'DPkg::Options { "--force-confold"; "--force-unsafe-io"; };' > "$1/etc/apt/apt.conf.d/90check"
   systemd-nspawn --directory "$1" --boot --register=no --keep-unit --console=passive --resolv-conf=copy-host "${@:2}" &> "$1.log" &
   await has_booted "$1" $!
-  on "$1" update-ca-certificates > /dev/null
+  on "$1" update-ca-certificates &> /dev/null
 }
 
 # As by a power cut, and then the disk is gone.
