@@ -8,7 +8,14 @@ provider=http://127.0.0.1:17500
 base=${XDG_CACHE_HOME:-$HOME/.cache}/usher/debian-12
 scratch=$(mktemp -d -p /var/tmp)
 cd "$scratch" || exit
-trap 'for machine in */etc; do destroy "${machine%/etc}"; done; jobs -p | xargs -r kill 2> /dev/null; rm -rf "$scratch"' EXIT
+
+clean_up() {
+  local file
+  for file in *.pid; do destroy "${file%.pid}"; done
+  jobs -p | xargs -r kill 2> /dev/null || true
+  rm -rf "$scratch"
+}
+trap clean_up EXIT
 
 say() { echo "check-setup: $1"; }
 
