@@ -1,5 +1,7 @@
 package dev.usher.setup;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.management.OperatingSystemMXBean;
 import com.typesafe.config.ConfigException;
@@ -26,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -147,6 +150,8 @@ public final class SetupCommand implements Callable<Integer>, UsherCli.ForOperat
   @Override
   public Integer call() {
     services.requireInstalled();
+    // The node's code logs what this command says in its own words.
+    ((Logger) LoggerFactory.getLogger("dev.usher")).setLevel(Level.OFF);
     try {
       var flags = flags();
       if (restore.isPresent()) {
