@@ -15,7 +15,7 @@ public enum WayToPay {
   CARD("Card", 0, ""),
   PAYPAL("PayPal", 180, "AUD CAD CHF CZK DKK EUR GBP HKD NOK NZD PLN SEK SGD USD"),
   KLARNA("Klarna", 180, "AUD CAD CHF CZK DKK EUR GBP NOK NZD PLN RON SEK USD"),
-  IDEAL("iDEAL", 180, "EUR"),
+  IDEAL("iDEAL | Wero", 180, "EUR"),
   BANCONTACT("Bancontact", 730, "EUR"),
   TWINT("TWINT", 180, "CHF");
 

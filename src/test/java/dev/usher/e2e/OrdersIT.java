@@ -116,7 +116,7 @@ class OrdersIT {
 
     assertThat(charges()).containsExactly(dueMinor);
     assertThat(tab.locator(".money").innerText())
-        .isEqualTo("You paid " + euros(dueMinor) + " with iDEAL.");
+        .isEqualTo("You paid " + euros(dueMinor) + " with iDEAL | Wero.");
     assertThat(tab.getByText("See the tickets").count()).isEqualTo(2);
     assertThat(tab.locator(".order").innerText()).contains("Its balance is now €0.");
     assertThat(Chromium.barriers(tab)).isEmpty();

@@ -145,7 +145,7 @@ final class StripeRules {
           "klarna",
               new Redirect(
                   "Klarna", true, true, 180, "aud cad chf czk dkk eur gbp nok nzd pln ron sek usd"),
-          "ideal", new Redirect("iDEAL", false, false, 180, "eur"),
+          "ideal", new Redirect("iDEAL | Wero", false, false, 180, "eur"),
           "bancontact", new Redirect("Bancontact", false, false, 730, "eur"),
           "twint", new Redirect("TWINT", false, true, 180, "chf"));
 

@@ -275,7 +275,7 @@ class OrderMailTest {
     edge.awaitValue(() -> alice.get(open), Order::hasProviderRefundEndTime);
     var order =
         alice.call("CancelOrder", CancelOrderRequest.newBuilder().setName(open.getName()), open);
-    assertThat(mail("tickets").text()).contains("Paid with iDEAL");
+    assertThat(mail("tickets").text()).contains("Paid with iDEAL | Wero");
     edge.first.advanceTime(Duration.ofDays(200));
 
     giveBack(order, "seats: 'events/" + SECOND_EVENT + "/seats/A-1'");
@@ -347,7 +347,7 @@ class OrderMailTest {
     join(recovery.find(Set.of())).forEach(paid -> join(recovery.complete(paid)));
 
     assertThat(mail("refund").text())
-        .contains("too late", "€25.00 will go back to you through iDEAL");
+        .contains("too late", "€25.00 will go back to you through iDEAL | Wero");
   }
 
   @Test
