@@ -5,7 +5,8 @@ import { Note, Refusal, Waiting } from '../shared/parts.js';
 import { FREE } from '../shared/plan.js';
 import { html, useMemo, useState } from '../shared/preact.js';
 import { explain } from '../shared/refusals.js';
-import { dateCount, loadSeats, obstacleOf } from '../shared/series.js';
+import { call } from '../shared/rpc.js';
+import { dateCount, loadSeats, obstacleOf, SERIES } from '../shared/series.js';
 import { user } from '../shared/session.js';
 import { useLoaded, useStore } from '../shared/store.js';
 import { dateAndTime, describeSeats, price, shortDate, sum, translated, w } from '../shared/words.js';
@@ -24,7 +25,7 @@ import { t } from './series-words.js';
 
 const FULL = 'full';
 const DEFAULT_LIMIT = 10;
-const PLAIN_HALL = { standing: {}, own: new Map(), focus: [], onAddPlace: () => {} };
+const PLAIN_HALL = { standing: {}, own: new Map(), onAddPlace: () => {} };
 
 /** @type {(date: EventJson, kindId?: string) => NonNullable<EventJson['ticketKinds']>[number] | undefined} */
 const kindAt = ({ ticketKinds }, kindId) => ticketKinds?.find((kind) => kind.kindId === kindId);
@@ -72,8 +73,31 @@ export function SeriesChoice({ series, dates, Hall, onHold, atCounter, theirs, i
       ),
     });
 
-  const { category } = prices.find((each) => each.category === wish.category) ?? prices[0] ?? {};
+  // Best seats are never wheelchair spaces or standing places.
+  const forBest = prices.filter(
+    (each) =>
+      !sale ||
+      sale.plan.seats.some(
+        (/** @type {{ category: string, access?: string, standingArea?: string }} */ seat) =>
+          seat.category === each.category && !seat.access && !seat.standingArea,
+      ),
+  );
+  const { category } = forBest.find((each) => each.category === wish.category) ?? forBest[0] ?? {};
   const count = wish.count ?? 1;
+  const [isUnmet, setUnmet] = useState(false);
+  const [focus, setFocus] = useState(/** @type {number[]} */ ([]));
+  const findBest = useAction(async () => {
+    const asked = { name: series.name, events, bestCount: count, bestCategory: category };
+    const { bestSeatIds } = await call(SERIES, 'GetSeriesSeats', asked);
+    setUnmet(!bestSeatIds);
+    if (!bestSeatIds) return;
+    const found = sale?.indexesOf(bestSeatIds) ?? [];
+    // The map is not live, so it may not know yet that they are free.
+    if (!found.every((seat) => sale?.isFree(seat))) seats.reload();
+    change({ seatIds: bestSeatIds });
+    setFocus(found);
+    requestAnimationFrame(() => document.querySelector('.subscribing .choice')?.scrollIntoView({ block: 'nearest' }));
+  });
   /** @type {(key: string, name: string, of?: string) => Line} */
   const line = (key, name, of) => {
     const offered = prices.filter((each) => each.category === of);
@@ -104,6 +128,10 @@ export function SeriesChoice({ series, dates, Hall, onHold, atCounter, theirs, i
   );
   const isRenewal = lines.every(({ key }) => kept.includes(key));
   const showsMap = hasMap && (!isClosed || kept.length > 0);
+  const best = html`
+    <button class=${chosen.length > 0 ? 'quiet' : 'primary'} disabled=${!sale || findBest.isBusy} onClick=${findBest.run}>${w.findBest}</button>
+    <p class="hint" role="status">${isUnmet && t.noneFound}</p>
+    ${findBest.error && html`<${Refusal} error=${findBest.error} />`}`;
   const summary = html`
     <div class="choice">
       <h2>${w.yourSeats}</h2>
@@ -118,13 +146,13 @@ export function SeriesChoice({ series, dates, Hall, onHold, atCounter, theirs, i
         ${children(kept.length > 0)}
         <${Dates} ...${{ dates, events, atCounter }} left=${wanted - events.length} onChange=${open.length > wanted && change} />
         ${open.length < wanted && html`<${Note} title=${t.tooFew}><p>${t.tooFewText}</p><//>`}
-        ${isBest && html`<${BestFields} ...${{ prices, category, count }} limit=${dates[0].seatLimitPerBooking || DEFAULT_LIMIT} onChange=${change} />`}
+        ${(isBest || (hasMap && !isClosed)) && html`<${BestFields} ...${{ prices: forBest, category, count }} limit=${dates[0].seatLimitPerBooking || DEFAULT_LIMIT} onChange=${change}>${hasMap && best}<//>`}
         ${showsMap && html`<p class="hint">${t.chooseSeats}</p>`}
         ${seats.error && html`<${Refusal} error=${seats.error} retry=${seats.reload} />`}
         ${hold.error && html`<${RefusedDate} error=${hold.error} dates=${dates} />`}
         ${lines.length > 0 && summary}
       </section>
-      ${showsMap && (sale ? html`<${Hall} ...${PLAIN_HALL} sale=${sale} chosen=${chosen} onToggle=${toggle} />` : !seats.error && html`<${Waiting} />`)}
+      ${showsMap && (sale ? html`<${Hall} ...${PLAIN_HALL} sale=${sale} chosen=${chosen} focus=${focus} onToggle=${toggle} />` : !seats.error && html`<${Waiting} />`)}
     </div>`;
 }
 
@@ -152,12 +180,13 @@ const Select = ({ label, value, options, onChange }) => html`
     </select>
   </span>`;
 
-/** @param {{ prices: Series_PriceJson[], category: string, count: number, limit: number, onChange: (changes: Wish) => void }} props */
-const BestFields = ({ prices, category, count, limit, onChange }) => html`
+/** @param {{ prices: Series_PriceJson[], category: string, count: number, limit: number, onChange: (changes: Wish) => void, children?: unknown }} props */
+const BestFields = ({ prices, category, count, limit, onChange, children }) => html`
   <div class="wish">
     <${Select} label=${t.count} value=${count} options=${Array.from({ length: limit }, (_, i) => [i + 1, w.tickets(i + 1)])} onChange=${(next = '') => onChange({ count: Number(next) })} />
     <${Select} label=${t.category} value=${category} options=${[...new Set(prices.map((each) => each.category))].map((name) => [name, translated(name)])}
       onChange=${(next = '') => onChange({ category: next })} />
+    ${children}
   </div>`;
 
 /** @param {Line & { date: EventJson, onKind: (kindId: string) => void }} props */
@@ -172,6 +201,7 @@ function SeatLine({ name, offered, chosen, date, onKind, onRemove }) {
       <span>${price(chosen.price)}</span>
       ${onRemove && html`<button class="remove" aria-label=${w.remove(name)} onClick=${onRemove}>×</button>`}
       ${offered.some(({ kindId }) => kindId !== FULL) && html`<${Select} label=${w.kindOf(name)} value=${chosen.kindId} options=${options} onChange=${onKind} />`}
+      ${chosen.saving && html`<small>${t.less(price(chosen.saving))}</small>`}
       ${kindAt(date, chosen.kindId)?.needsProof && html`<small>${w.bringProof}</small>`}
     </li>`;
 }

@@ -12,11 +12,16 @@ import { useLoaded, useStore } from '../shared/store.js';
 import { dateAndTime, describeSeats, isFree, nanos, price, translated, w } from '../shared/words.js';
 import { refreshReservations, reservations } from './holds.js';
 import { NotFound } from './pages.js';
+import { byStart, useProgramme } from './programme.js';
+import { Poster } from './programme-parts.js';
 import { SeriesChoice } from './series-choice.js';
 import { t } from './series-words.js';
 
+/** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
 /** @import { HoldSeriesRequestJson, SeriesJson } from '@api/order/v1/series_service_pb.js' */
 /** @import { Sale } from '../shared/sale.js' */
+
+const MAX_PICTURES = 4;
 
 const isAhead = (time = '') => Date.parse(time) > serverNow();
 
@@ -34,21 +39,42 @@ function About({ series }) {
   const [lowest] = (series.prices ?? [])
     .flatMap((each) => (each.kindId === 'full' && !isFree(each.price) ? [each.price] : []))
     .sort((a, b) => nanos(a) - nanos(b));
+  const savings = (series.prices ?? [])
+    .flatMap((each) => (each.kindId === 'full' && !isFree(each.price) ? [each.saving ?? {}] : []))
+    .sort((a, b) => nanos(b) - nanos(a));
+  const isSame = savings.every((each) => nanos(each) === nanos(savings[0]));
   return html`
     <p class="facts">${t.dates(dateCount(series), series.events?.length)} · ${series.sameSeat ? t.sameSeat : t.bestSeats}${lowest && ` · ${w.from(price(lowest))}`}</p>
+    ${!isFree(savings[0]) && html`<p class="saving">${(isSame ? t.saves : t.savesUpTo)(price(savings[0]))}</p>`}
     ${series.description && html`<p class="lines">${translated(series.description)}</p>`}
     ${isAhead(series.saleStartTime) && html`<p><b>${t.startsAt(dateAndTime(series.saleStartTime ?? ''))}</b></p>`}
     ${hasEnded(series) && html`<p><b>${t.ended}</b></p>`}`;
 }
 
+/** A series has the pictures of its shows. @param {{ series: SeriesJson, dates: EventJson[] }} props */
+function Pictures({ series, dates }) {
+  const uris = [...new Set(dates.flatMap(({ pictureUri }) => pictureUri || []))].slice(0, MAX_PICTURES);
+  return html`
+    <div class="series-pictures">
+      ${uris.length === 0 ? html`<${Poster} name=${translated(series.displayName)} />` : uris.map((uri) => html`<${Poster} uri=${uri} />`)}
+    </div>`;
+}
+
 export function SubscriptionsPage() {
   const { value, error, reload } = useLoaded(listPublished, []);
+  const coming = (useProgramme().productions ?? []).flatMap(({ dates }) => dates).sort(byStart);
   const offers = value
     ?.filter((series) => !hasEnded(series) || isAhead(series.renewEndTime))
+    .map((series) => ({
+      series,
+      dates: coming.filter((date) => series.events?.includes(date.name ?? '') && date.state !== 'STATE_CANCELLED'),
+    }))
     .map(
-      (series) => html`
+      ({ series, dates }) => html`
     <section class="order">
+      <${Pictures} series=${series} dates=${dates} />
       <h2><bdi>${translated(series.displayName)}</bdi></h2>
+      <p>${[...new Set(dates.map(({ displayName }) => translated(displayName)))].map((show, i) => html`${i > 0 && ' · '}<b><bdi>${show}</bdi></b>`)}</p>
       <${About} series=${series} />
       <p><a class="button primary" href="/subscriptions/${lastPart(series.name)}">${t.open}</a></p>
     </section>`,
@@ -95,6 +121,7 @@ export function SeriesPage({ id }) {
   const logIn = !isAccount(buyer) && html`<button class="link" onClick=${() => askForLogin()}>${w.logIn}</button>`;
   const head = (hasKept = false) => html`
     ${title}
+    <${Pictures} series=${series} dates=${dates} />
     <${About} series=${series} />
     ${until && (hasKept ? html`<p class="note" data-tone="offer">${t.keptUntil(until)}</p>` : html`<p class="hint">${t.toRenew(until)} ${logIn}</p>`)}`;
   return html`<${SeriesChoice} ...${{ series, dates, onHold, Hall }} isClosed=${isAhead(series.saleStartTime) || hasEnded(series)}>${head}<//>`;

@@ -7,6 +7,7 @@ import java.util.AbstractList;
 import java.util.BitSet;
 import java.util.RandomAccess;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 
 /** All seats of an event at one revision, in plan order, with their plan. Immutable. */
 public final class EventSeatList extends AbstractList<Seat> implements RandomAccess {
@@ -46,6 +47,13 @@ public final class EventSeatList extends AbstractList<Seat> implements RandomAcc
 
   BitSet free() {
     return free;
+  }
+
+  /** The same hall for a choice among other seats than the free ones. */
+  public EventSeatList withFree(Predicate<Seat> isFree) {
+    var ranks = new BitSet();
+    rows.all().stream().filter(rank -> isFree.test(get(rows.position(rank)))).forEach(ranks::set);
+    return new EventSeatList(plan, rows, ranks, this::get);
   }
 
   @Override

@@ -13,17 +13,22 @@ import dev.usher.booking.ResourceIds;
 import dev.usher.booking.order.Basket;
 import dev.usher.booking.order.OrderSaga;
 import dev.usher.error.ErrorReason;
+import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.account.BookingAccess;
 import dev.usher.grpc.booking.BuyerRules;
 import dev.usher.grpc.booking.SeatRequests;
+import dev.usher.seats.EventSeatList;
 import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.SeatLimits;
+import dev.usher.seats.SeatOffers;
 import dev.usher.seats.SeatOutcome;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Subscriptions;
+import dev.usher.seats.proto.BestSeats;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CreateHold;
 import dev.usher.seats.proto.ExpectedAmount;
@@ -113,6 +118,10 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
   }
 
   SeriesSeats seats(GetSeriesSeatsRequest in, CallContext call) {
+    int most = SeatLimits.MAX_SEATS_PER_BOOKING;
+    if (in.getBestCount() < 0 || in.getBestCount() > most) {
+      call.fields().add("best_count", "must be 0 to " + most, ViolationCode.OUT_OF_RANGE, 0, most);
+    }
     var offer = offer(in.getName(), call);
     var eventIds = chosen(in.getEventsList(), offer.series(), call);
     var halls = eventIds.stream().map(id -> Hall.read(id, call)).toList();
@@ -128,11 +137,31 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
         .getMapBuilder()
         .setSeatingPlan(ResourceNames.seatingPlan(halls.getFirst().planId()))
         .setBooked(ByteString.copyFrom(taken.toByteArray()));
+    if (in.getBestCount() > 0) {
+      answer.addAllBestSeatIds(best(in, halls.getFirst(), open));
+    }
     return answer.build();
   }
 
+  private static List<String> best(GetSeriesSeatsRequest in, Hall hall, Set<String> open) {
+    var category = in.getBestCategory();
+    var fitting =
+        hall.seats()
+            .withFree(
+                seat ->
+                    open.contains(seat.seatId())
+                        && (category.isEmpty() || category.equals(seat.category())));
+    var wish = BestSeats.newBuilder().setCount(in.getBestCount()).build();
+    return SeatOffers.find(fitting, new SeatOffers.Wish(wish, Long.MAX_VALUE, Set.of(), ""))
+        .stream()
+        .limit(1)
+        .flatMap(found -> found.seats().stream())
+        .map(SeatGroupView.Seat::seatId)
+        .toList();
+  }
+
   /** The seats of one date. */
-  record Hall(SeatGroupView.Event event, String planId, List<SeatGroupView.Seat> seats) {
+  record Hall(SeatGroupView.Event event, String planId, EventSeatList seats) {
     static Hall read(String eventId, CallContext call) {
       var found =
           call.read(

@@ -53,6 +53,37 @@ final class SeriesMapper {
     return message.build();
   }
 
+  /**
+   * @param events of any series
+   */
+  static Series withSavings(
+      SeriesRecord series, boolean forStaff, List<SeatGroupView.Event> events) {
+    var message = toProto(series, forStaff).toBuilder();
+    var dates =
+        events.stream()
+            .filter(event -> series.getEventIdsList().contains(event.eventId()))
+            .toList();
+    int count = Subscriptions.dateCount(series);
+    for (int i = 0; i < series.getPricesCount(); i++) {
+      var price = series.getPrices(i);
+      var singles =
+          dates.stream()
+              .flatMap(
+                  date ->
+                      TicketPrice.of(date.priceList(), price.getCategory(), price.getKindId())
+                          .stream())
+              .mapToLong(TicketPrice::priceMinor)
+              .sorted()
+              .limit(count)
+              .summaryStatistics();
+      long saving = singles.getSum() - price.getPriceMinor();
+      if (singles.getCount() == count && saving > 0) {
+        message.getPricesBuilder(i).setSaving(MoneyCodec.toProto(saving, series.getCurrency()));
+      }
+    }
+    return message.build();
+  }
+
   private static Optional<Timestamp> time(long ms) {
     return ms == 0 ? Optional.empty() : Optional.of(Timestamps.fromMillis(ms));
   }

@@ -99,6 +99,17 @@ public final class SeriesRpcHandler {
     return Empty.getDefaultInstance();
   }
 
+  private static List<SeatGroupView.Event> publishedEvents(
+      List<SeriesRecord> all, CallContext call) {
+    var ids = all.stream().flatMap(series -> series.getEventIdsList().stream()).distinct().toList();
+    return call.readAllStale(
+        view ->
+            ids.stream()
+                .flatMap(id -> view.event(id).stream())
+                .filter(event -> event.published() && !event.row().hasCancellation())
+                .toList());
+  }
+
   private static ListSeriesResponse list(ListSeriesRequest in, CallContext call) {
     var pages = new Paginator("ListSeries", PAGE_SIZE, PAGE_SIZE);
     var window = pages.window(in.getPageSize(), in.getPageToken(), call.fields());
@@ -113,10 +124,11 @@ public final class SeriesRpcHandler {
             window,
             series -> series.getSeriesId().compareTo(window.after()) > 0,
             SeriesRecord::getSeriesId);
+    var events = publishedEvents(page.items(), call);
     return ListSeriesResponse.newBuilder()
         .addAllSeries(
             page.items().stream()
-                .map(series -> SeriesMapper.toProto(series, seesAll(call)))
+                .map(series -> SeriesMapper.withSavings(series, seesAll(call), events))
                 .toList())
         .setNextPageToken(page.nextToken())
         .build();

@@ -20,6 +20,8 @@ import dev.usher.api.booking.v1.BookingPdf;
 import dev.usher.api.booking.v1.BookingService;
 import dev.usher.api.booking.v1.CancelBookingRequest;
 import dev.usher.api.booking.v1.CreateBookingRequest;
+import dev.usher.api.booking.v1.CreateHoldRequest;
+import dev.usher.api.booking.v1.Hold;
 import dev.usher.api.booking.v1.ReturnTicketsRequest;
 import dev.usher.api.counter.v1.SeatChoice;
 import dev.usher.api.exchange.v1.ExchangeService;
@@ -47,6 +49,7 @@ import dev.usher.grpc.testing.TestAccounts;
 import java.io.IOException;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.Supplier;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.text.PDFTextStripper;
 import org.junit.jupiter.api.AutoClose;
@@ -123,6 +126,41 @@ class SeriesServiceTest {
         GetSeriesSeatsRequest.newBuilder().setName(of.getName()),
         SeriesSeats.getDefaultInstance(),
         caller);
+  }
+
+  @Test
+  void theListSaysWhatASeatSavesAtTheDatesThatAreTaken() {
+    save(terms("dearer", FIRST_EVENT, SECOND_EVENT).setChoiceCount(1));
+
+    var listed =
+        call(
+            "ListSeries",
+            ListSeriesRequest.newBuilder(),
+            ListSeriesResponse.getDefaultInstance(),
+            ALICE);
+
+    assertThat(listed.getSeries(0).getPrices(0).getSaving()).isEqualTo(eur(501));
+    assertThat(listed.getSeries(1).getPrices(0).hasSaving()).isFalse();
+  }
+
+  @Test
+  void theBestSeatsAreFreeAtEveryDate() {
+    var request = GetSeriesSeatsRequest.newBuilder().setName(series.getName()).setBestCount(2);
+    Supplier<List<String>> best =
+        () ->
+            call("GetSeriesSeats", request, SeriesSeats.getDefaultInstance(), ALICE)
+                .getBestSeatIdsList();
+    var first = best.get();
+    var single = CreateHoldRequest.newBuilder().setParent(series.getEvents(1));
+    single.getHoldBuilder().addSeats(series.getEvents(1) + "/seats/" + first.getFirst());
+    books.edge.client.call(
+        BookingService.name + "/CreateHold", single.build(), Hold.getDefaultInstance(), BOB);
+
+    assertThat(best.get()).hasSize(2).doesNotContain(first.getFirst());
+    request.setBestCategory("circle");
+    assertThat(best.get()).isEmpty();
+    assertThat(refusal("GetSeriesSeats", request.setBestCount(-1), ALICE))
+        .isEqualTo("FIELD_INVALID");
   }
 
   @Test

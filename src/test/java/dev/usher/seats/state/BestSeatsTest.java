@@ -244,6 +244,21 @@ class BestSeatsTest {
   }
 
   @Test
+  void offersAmongOtherSeatsThanTheFreeOnesReachEveryRow() {
+    var seats =
+        SeatPlanFixture.of("sss", "sss", "sss").group.view().seats(SeatGroupStateFixture.EVENT);
+    var wish = new SeatOffers.Wish(request(2).build(), Long.MAX_VALUE, Set.of(), "");
+    var open = Set.of("A-1", "C-2", "C-3");
+
+    assertThat(
+            SeatOffers.find(seats.withFree(seat -> open.contains(seat.seatId())), wish)
+                .getFirst()
+                .seats())
+        .extracting(SeatGroupView.Seat::seatId)
+        .containsExactly("C-2", "C-3");
+  }
+
+  @Test
   void theBestSeatsAreAroundTheSeatThatTheVenueNames() {
     var hall = SeatPlanFixture.of("sssssss", "sssssss", "sssssss", "sssssss", "sssssss");
     var copy = SeatCommand.newBuilder();
