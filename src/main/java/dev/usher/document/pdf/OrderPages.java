@@ -10,7 +10,7 @@ import dev.usher.document.VoucherPaper;
 import dev.usher.document.pdf.PdfSheet.Style;
 import java.io.IOException;
 
-/** The confirmation of an order, and a voucher. */
+/** The confirmation of an order, and a voucher on a roll. */
 record OrderPages(TextPages pages) {
   void draw(OrderPapers papers) throws IOException {
     boolean isOpen = papers.order().isOpen();
@@ -35,17 +35,16 @@ record OrderPages(TextPages pages) {
   void draw(VoucherPaper paper, String dedication) throws IOException {
     var words = paper.words();
     pages.begin(paper.house(), words.say("voucher.heading"));
-    pages.writeLarge(paper.value(), 48, 10);
+    pages.writeLarge(paper.value(), 29, 10);
     pages.write(dedication, new Style(14, false, PdfSheet.INK), 6);
     pages.qrCode(paper.code(), words.say("voucher.qr"));
-    pages.writeLarge(paper.code(), 22, 4);
+    pages.writeLarge(paper.code(), 13, 4);
     pages.write(paper.lastDay(), STRONG, 14);
     pages.write(words.say("voucher.use", paper.house().shopUrl()), PLAIN, 8);
     pages.write(
         BookingPapers.join(" · ", paper.title(), String.join(", ", paper.house().seller())),
         SMALL,
         0);
-    pages.frame(paper.house().color());
     pages.endPage();
   }
 }

@@ -122,8 +122,13 @@ public final class PdfPrinter {
   public ByteString printVoucher(VoucherPaper voucher, String dedication, Paper paper) {
     return render(
         new Cover(voucher.house(), voucher.words(), voucher.title()),
-        sheet ->
-            new OrderPages(new TextPages(sheet, paper == Paper.ROLL)).draw(voucher, dedication));
+        sheet -> {
+          if (paper == Paper.ROLL) {
+            new OrderPages(new TextPages(sheet, true)).draw(voucher, dedication);
+          } else {
+            new VoucherPage(sheet, voucher).draw(dedication);
+          }
+        });
   }
 
   private record Cover(Letterhead house, Wording words, String title) {

@@ -300,6 +300,18 @@ final class PdfSheet implements AutoCloseable {
     page().endMarkedContent();
   }
 
+  /**
+   * A filled loop, as of a bow, that leaves a point and returns to it. Offsets are from that point.
+   */
+  void loop(float x, float y, float width, float outY, float backY, int color) throws IOException {
+    tags.beginContent(page(), PdfTags.ARTIFACT);
+    color(color);
+    page().moveTo(x, up(y));
+    page().curveTo(x + width, up(y + outY), x + width, up(y + backY), x, up(y));
+    page().fill();
+    page().endMarkedContent();
+  }
+
   void frame(Box box, float height) throws IOException {
     tags.beginContent(page(), PdfTags.ARTIFACT);
     color(RULE);

@@ -51,22 +51,13 @@ final class TextPages {
   /** One line, which shrinks to fit. */
   void writeLarge(String text, float size, float gap) throws IOException {
     makeRoom(2 * size);
-    y = sheet.text(text, new Style(isOnRoll ? size * 0.6f : size, true, INK), box(), 1) + gap;
+    y = sheet.text(text, new Style(size, true, INK), box(), 1) + gap;
   }
 
   void qrCode(String code, String description) throws IOException {
     makeRoom(QR_SIZE);
     sheet.qrCode(code, description, new Box(box().x(), y, QR_SIZE));
     y += QR_SIZE;
-  }
-
-  /** Around all that is on the page. A roll has no room for it. */
-  void frame(int color) throws IOException {
-    if (!isOnRoll) {
-      var around = new Box(LEFT - 20, TOP - 24, RIGHT - LEFT + 40);
-      sheet.frame(around, y - TOP + 44);
-      sheet.fill(around, 8, color);
-    }
   }
 
   private void makeRoom(float height) throws IOException {
