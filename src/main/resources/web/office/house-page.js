@@ -44,6 +44,7 @@ const labels = ownWords({
     privacyPolicy: 'Privacy policy',
     legalNotice: 'Legal notice',
     accessibilityStatement: 'Accessibility statement',
+    withdrawalInstructions: 'Withdrawal instructions',
   },
   de: {
     displayName: 'Name des Hauses',
@@ -71,6 +72,7 @@ const labels = ownWords({
     privacyPolicy: 'Datenschutzerklärung',
     legalNotice: 'Impressum',
     accessibilityStatement: 'Erklärung zur Barrierefreiheit',
+    withdrawalInstructions: 'Widerrufsbelehrung',
   },
 });
 
@@ -99,6 +101,8 @@ const t = ownWords({
     giftsText: 'The shop sells vouchers once you name the largest, and takes donations once you name their purpose.',
     limitHint: 'With its currency, such as 250 EUR.',
     amountsHint: 'Up to six whole amounts, such as 10 25 50.',
+    withdrawalHint:
+      'For gift vouchers. Without them, buyers get a general text that no lawyer has checked. A form is added to either.',
     texts: 'Legal texts',
     textsText: 'Plain text, with an empty line between paragraphs. Each gets a page in the shop.',
   },
@@ -107,6 +111,8 @@ const t = ownWords({
     text: 'Alles hier ist öffentlich.',
     look: 'Name und Auftritt',
     lookText: 'Für Shop, Karten und E-Mails. Die Farbe wird angepasst, bis sie gut lesbar ist.',
+    withdrawalHint:
+      'Für Geschenkgutscheine. Ohne sie erhalten Gäste einen allgemeinen, nicht juristisch geprüften Text. Ein Formular wird immer angefügt.',
     chooseLogo: 'Logo wählen',
     logoHint: 'Am besten quadratisch.',
     languageHint: 'Wenn die Sprache des Gastes unbekannt ist.',
@@ -256,6 +262,7 @@ function HouseForm({ house }) {
         <//>
         <${FormSection} title=${t.texts} text=${t.textsText}>
           ${text('terms', long)}${text('privacyPolicy', long)}${text('legalNotice', long)}${text('accessibilityStatement', long)}
+          ${text('withdrawalInstructions', { ...long, hint: t.withdrawalHint })}
         <//>
         ${form.conflict}
       <//>

@@ -113,6 +113,7 @@ export const de = {
   reserve: (n, price) => `${count(n, 'Platz', 'Plätze')} reservieren · ${price}`,
   payLater: 'Wir halten sie frei, während Sie bezahlen.',
   replacesReservation: 'Diese Plätze ersetzen Ihre Reservierung.',
+  joinsReservation: (n) => `Neue Plätze kommen zu ${n === 1 ? 'Ihrem reservierten Platz' : `Ihren ${n} reservierten`} hinzu.`,
   taken: (seat) => `${seat} ist vergeben`,
   chooseAnother: 'Bitte wählen Sie einen anderen Platz.',
   justTaken: (seats) => `${seats.join('; ')}: inzwischen vergeben.`,
@@ -165,7 +166,8 @@ export const de = {
 
   toBasket: 'Zum Warenkorb',
   subscription: 'Abonnement',
-  inBasket: (n) => `${n} Reservierungen`,
+  inBasket: (n) => count(n, 'Termin', 'Termine'),
+  basket: 'Warenkorb',
   exchanging: (n, event) => `Umtausch von ${count(n, 'Karte', 'Karten')} (${event})`,
   ordersAndCredit: 'Bestellungen und Guthaben',
   voucherCode: 'Gutscheincode',
@@ -327,7 +329,7 @@ export const de = {
     },
     PROMO_CODE_UNKNOWN: {
       title: 'Dieser Code gilt nicht für diese Vorstellung',
-      text: 'Bitte prüfen Sie die Schreibweise und den Termin. Für Gutscheine gibt es beim Bezahlen ein eigenes Feld.',
+      text: 'Bitte prüfen Sie die Schreibweise und den Termin.',
     },
     PROMO_CODE_USED_UP: {
       title: 'Dieser Code ist aufgebraucht oder reicht nur für weniger Karten',

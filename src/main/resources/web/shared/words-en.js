@@ -113,6 +113,7 @@ export const en = {
   reserve: (n, price) => `Reserve ${count(n, 'seat', 'seats')} · ${price}`,
   payLater: 'We keep them for you while you pay.',
   replacesReservation: 'These seats replace your reservation.',
+  joinsReservation: (n) => `New seats join the ${n === 1 ? 'one' : n} that you have reserved.`,
   taken: (seat) => `${seat} is taken`,
   chooseAnother: 'Please choose another one.',
   justTaken: (seats) => `${seats.join('; ')}: taken in the meantime.`,
@@ -165,7 +166,8 @@ export const en = {
 
   toBasket: 'Go to the basket',
   subscription: 'Subscription',
-  inBasket: (n) => `${n} reservations`,
+  inBasket: (n) => count(n, 'show', 'shows'),
+  basket: 'Basket',
   exchanging: (n, event) => `Trading in ${count(n, 'ticket', 'tickets')} (${event})`,
   ordersAndCredit: 'Orders and credit',
   voucherCode: 'Voucher code',
@@ -315,7 +317,7 @@ export const en = {
     },
     PROMO_CODE_UNKNOWN: {
       title: 'This code is not valid for this performance',
-      text: 'Please check the spelling and the date. A voucher has its own field at the payment.',
+      text: 'Please check the spelling and the date.',
     },
     PROMO_CODE_USED_UP: {
       title: 'This code is used up, or covers fewer tickets',

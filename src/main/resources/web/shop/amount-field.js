@@ -2,14 +2,7 @@
 import { Field } from '../shared/field.js';
 import { html } from '../shared/preact.js';
 import { money } from '../shared/words.js';
-
-/** @import { Money } from '../shared/words.js' */
-
-/** @type {(text: string, currencyCode?: string) => Money | undefined} reads "12", "12.5" and "12,50"; no thousands */
-export function readAmount(text, currencyCode) {
-  const [, units, cents = ''] = /^\s*(\d{1,9})(?:[.,](\d{0,2}))?\s*$/.exec(text) ?? [];
-  return units ? { currencyCode, units: String(Number(units)), nanos: Number(cents.padEnd(9, '0')) } : undefined;
-}
+import { readAmount } from './typed-amount.js';
 
 /**
  * A second press takes a suggestion back. Other properties go to the field.

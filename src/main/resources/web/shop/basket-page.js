@@ -10,6 +10,7 @@ import { price, sum, translated, w } from '../shared/words.js';
 import { Subscription, together, useItems } from './basket-items.js';
 import { AddPerformance, Countdown } from './checkout-page.js';
 import { t } from './checkout-words.js';
+import { changeSeats } from './choice.js';
 import { EventFacts, useNewDate } from './event-facts.js';
 import { refreshReservations, releaseHolds, reservations, UNREAD } from './holds.js';
 import { OrderForm, RefusedOrder, ResumedOrder } from './order-form.js';
@@ -88,6 +89,7 @@ const BasketPart = ({ title, hold, sale, isLocked, onRemove }) => html`
     </header>
     <${EventFacts} event=${sale.event} />
     <${HeldTickets} sale=${sale} hold=${hold} isLocked=${isLocked} onChange=${refreshReservations} />
+    ${!hold.offer && html`<button class="link code-opener" disabled=${isLocked} onClick=${() => changeSeats(hold)}>${t.changeSeats}</button>`}
     <${HeldCode} hold=${hold} isLocked=${isLocked} onChange=${refreshReservations} />
   </div>`;
 

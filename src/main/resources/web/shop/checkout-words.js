@@ -24,6 +24,7 @@ export const t = ownWords({
     emptyBasket: 'You have no reserved seats.',
     notChargedUnlessLate:
       'Nothing was charged for this reservation, unless you paid at your bank too late. That goes back in full.',
+    changeSeats: 'Change seats',
     addPerformance: 'Add another performance',
     gone: ['These seats are no longer in your basket', 'See why'],
     apart: ['This further reservation needs its own payment', 'Open it'],
@@ -33,8 +34,6 @@ export const t = ownWords({
     donationStays: 'A donation is not refunded with the tickets.',
     donationIn: (/** @type {string} */ currency) => `Donation in ${currency}`,
     notAnAmount: 'Write it like 5 or 2.50.',
-    haveVoucher: 'Use a voucher',
-    redeem: 'Redeem',
     useCredit: (/** @type {string} */ amount) => `Use your credit of ${amount}`,
     voucher: (/** @type {string} */ end) => `Voucher …${end}`,
     staysOnIt: (/** @type {string} */ amount) => `${amount} will be left on it.`,
@@ -68,6 +67,7 @@ export const t = ownWords({
     emptyBasket: 'Sie haben keine Plätze reserviert.',
     notChargedUnlessLate:
       'Abgebucht wurde dafür nichts, außer Sie haben bei Ihrer Bank zu spät bezahlt. Das geht vollständig zurück.',
+    changeSeats: 'Plätze ändern',
     addPerformance: 'Weitere Vorstellung hinzufügen',
     gone: ['Diese Plätze sind nicht mehr im Warenkorb', 'Mehr dazu'],
     apart: ['Diese weitere Reservierung wird einzeln bezahlt', 'Öffnen'],
@@ -77,8 +77,6 @@ export const t = ownWords({
     donationStays: 'Die Spende wird nicht mit den Karten erstattet.',
     donationIn: (currency) => `Spende in ${currency}`,
     notAnAmount: 'Bitte wie 5 oder 2,50.',
-    haveVoucher: 'Gutschein verwenden',
-    redeem: 'Einlösen',
     useCredit: (amount) => `Guthaben von ${amount} verwenden`,
     voucher: (end) => `Gutschein …${end}`,
     staysOnIt: (amount) => `Es bleiben ${amount}.`,

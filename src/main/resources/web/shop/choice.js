@@ -1,6 +1,7 @@
 /** The seats that the buyer has chosen and not reserved yet, and those that are the buyer's already. */
 import { hasSeats } from '../shared/booking-status.js';
 import { useEffect, useMemo, useState } from '../shared/preact.js';
+import { navigate, path } from '../shared/router.js';
 import { user } from '../shared/session.js';
 import { Store, useStore } from '../shared/store.js';
 import { eventOf, listBookings, reservations, UNREAD } from './holds.js';
@@ -29,6 +30,23 @@ const choice = new Store(JSON.parse(sessionStorage.getItem(KEY) ?? 'null'));
 export function setChoice(next) {
   sessionStorage.setItem(KEY, JSON.stringify(next));
   choice.set(next);
+}
+
+/** Opens the hall with a hold's seats chosen. @param {HoldJson} hold */
+export function changeSeats({ name, seats = [] }) {
+  const event = eventOf({ name });
+  setChoice({ event, seats, replaces: { name, seats } });
+  if (path.value !== `/${event}`) navigate(`/${event}`);
+}
+
+/** The hold that new seats of this event replace or join. @param {string} event */
+export function useOwnHold(event) {
+  const changed = useStore(choice)?.replaces?.name;
+  const holds = useStore(reservations).filter((hold) => eventOf(hold) === event && !hold.order);
+  return (
+    holds.find(({ name }) => name === changed) ??
+    holds.find(({ state, offer, series }) => state === 'STATE_ACTIVE' && !offer && !series)
+  );
 }
 
 /**

@@ -2,9 +2,9 @@ import { ownWords } from '../shared/own-words.js';
 import { Refusal } from '../shared/parts.js';
 import { html } from '../shared/preact.js';
 import { translated } from '../shared/words.js';
+import { AppliedCode } from './code-field.js';
 import { setPromoCode, useEventsOfCode } from './kept-code.js';
 import { addressOf, useProgramme } from './programme.js';
-import { AppliedCode } from './promo-code.js';
 
 const t = ownWords({
   en: {

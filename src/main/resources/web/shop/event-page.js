@@ -4,13 +4,15 @@
  */
 import { html, useEffect, useRef, useState } from '../shared/preact.js';
 import { BestSeats, findOffers } from './best-seats.js';
-import { setChoice, useChoice } from './choice.js';
+import { setChoice, useChoice, useOwnHold } from './choice.js';
 import { useSale } from './event-facts.js';
 import { EventFrame } from './event-intro.js';
 import { ClosedSale, isOnSale } from './event-status.js';
 import { NotFound } from './pages.js';
-import { eventOf, refreshReservations, releaseHold, reservations } from './holds.js';
-import { CodeNote, EventCodeField, priceWith, usePromo } from './promo-code.js';
+import { eventOf, refreshReservations, reservations } from './holds.js';
+import { spreadCode } from './code-field.js';
+import { CodeNote, EventCodeField, priceWith, usePromo, VoucherNotes } from './promo-code.js';
+import { reserve } from './reserving.js';
 import { StandingAreas } from './standing.js';
 import { WheelchairQuestion } from './wheelchair-question.js';
 import { HallView, Legend } from '../shared/hall-view.js';
@@ -20,24 +22,24 @@ import { Lazy } from '../shared/page-loader.js';
 import { WHEELCHAIR } from '../shared/plan.js';
 import { Note, Receipt, Refusal, Waiting } from '../shared/parts.js';
 import { navigate } from '../shared/router.js';
-import { call } from '../shared/rpc.js';
 import { SeatList } from '../shared/seat-list.js';
-import { SessionDeclined, withBuyer } from '../shared/session.js';
+import { SessionDeclined } from '../shared/session.js';
 import { describeSeats, isFree, price, sum, translated, w } from '../shared/words.js';
 
 const DEFAULT_LIMIT = 10;
 
 export function EventPage({ id }) {
   const { value: sale, error, reload } = useSale(`events/${id}`, { hasMap: true });
-  const promo = usePromo(`events/${id}`, sale);
+  const held = useOwnHold(`events/${id}`);
+  const promo = usePromo(`events/${id}`, sale, held);
   if (['not_found', 'invalid_argument'].includes(error?.code)) return html`<${NotFound} />`;
   if (error) return html`<div class="narrow"><${Refusal} error=${error} retry=${reload} /></div>`;
   if (!sale || promo.isChecking) return html`<div class="narrow"><${Waiting} lines=${5} /></div>`;
   const { event } = sale;
   const isEarly = event.saleState === 'SALE_STATE_NOT_STARTED';
   const open = html`
-    <${Choosing} sale=${sale} promo=${promo} />
-    ${!promo.offer && html`<div class="wide code-entry"><${EventCodeField} event=${sale.name} /></div>`}`;
+    <${Choosing} sale=${sale} promo=${promo} held=${held} />
+    <div class="wide code-entry"><${EventCodeField} event=${sale.name} /></div>`;
   const closed = html`
     <div class="wide closed-sale">
       <${ClosedSale} event=${event} onChange=${reload} />
@@ -48,11 +50,12 @@ export function EventPage({ id }) {
   return html`
     <${EventFrame} event=${event}>
       <${CodeNote} sale=${sale} promo=${promo} />
+      <${VoucherNotes} />
       ${hasRoom ? html`<${Lazy} module="room-page.js" component="RoomGate" props=${{ event, seats }} />` : seats}
     <//>`;
 }
 
-function Choosing({ sale, promo }) {
+function Choosing({ sale, promo, held }) {
   const { chosen, setChosen, standing, setStanding, count, own, replaces, isAvailable } = useChoice(sale);
   /** A wheelchair space, and perhaps its companion's seat, that wait for the buyer's yes. */
   const [asked, setAsked] = useState(null);
@@ -61,7 +64,10 @@ function Choosing({ sale, promo }) {
   const [unmet, setUnmet] = useState();
   // Reserved seats are not free either, and the stream may say so before the answer arrives.
   const isReserving = useRef(false);
-  const limit = promo.offer?.ticketLimit || sale.event.seatLimitPerBooking || DEFAULT_LIMIT;
+  const most = promo.offer?.ticketLimit || sale.event.seatLimitPerBooking || DEFAULT_LIMIT;
+  // Beside a full hold, more seats get one of their own.
+  const joins = !replaces && held?.seats.length < most;
+  const limit = most - (joins ? held.seats.length : 0);
 
   // A seat that is taken leaves the choice, with an offer in its place. That may have been before a reload.
   useEffect(() => {
@@ -80,7 +86,7 @@ function Choosing({ sale, promo }) {
   };
   const { plan } = sale;
   const nameOf = (seat) => describeSeats([plan.seats[seat]])[0];
-  const tooMany = () => setProblem({ title: w.limit(limit), text: w.limitNext });
+  const tooMany = () => setProblem({ title: w.limit(most), text: joins ? `${w.joinsReservation(held.seats.length)} ${w.limitNext}` : w.limitNext });
   /** A companion's seat goes with its wheelchair space. */
   const without = (seats) => chosen.filter((seat) => !seats.includes(seat) && !seats.includes(plan.spaceOf(seat)));
   const toggle = (seat) => {
@@ -133,7 +139,7 @@ function Choosing({ sale, promo }) {
         <${StandingAreas} sale=${sale} standing=${standing} placesLeft=${placesLeft} onCount=${countPlaces} />
         <${Waitlist} sale=${sale} unmet=${unmet} />
         ${isProblem && html`<${Problem} sale=${sale} problem=${problem} onTake=${(seats) => choose(seats, seats)} />`}
-        <${Choice} sale=${sale} chosen=${chosen} standing=${standing} count=${count} replaces=${replaces} promo=${promo}
+        <${Choice} sale=${sale} chosen=${chosen} standing=${standing} count=${count} old=${replaces || joins ? held : undefined} joins=${joins} promo=${promo}
           isReserving=${isReserving} onRemove=${toggle} onRemoveArea=${(area) => countPlaces(area, 0)} onLost=${lose} />
       </section>
       ${
@@ -201,24 +207,7 @@ function Problem({ sale, problem: { title, text, offer = [], receipt }, onTake }
     <//>`;
 }
 
-/** Returns the new hold, or the booking if the reservation that it should replace was paid meanwhile. */
-async function createHold(sale, { chosen, standing, replaces, promo, requestId }) {
-  // A code can look used up because the reservation that is being changed has its last uses.
-  const heldCode = promo.code && reservations.value.find(({ name }) => name === replaces)?.promoCode;
-  const promoCode = promo.offer?.promoCode ?? heldCode;
-  const replaced = replaces && (await releaseHold(replaces));
-  if (replaced?.state === 'STATE_BOOKED') return replaced.booking;
-  const places = Object.entries(standing).map(([areaId, count]) => ({ areaId, count }));
-  return call('booking.BookingService', 'CreateHold', {
-    parent: sale.name,
-    hold: { seats: chosen.map((seat) => sale.seatName(seat)) },
-    ...(places.length > 0 && { standing: places }),
-    ...(promoCode && { promoCode }),
-    requestId,
-  });
-}
-
-function Choice({ sale, chosen, standing, count, replaces, promo, isReserving, onRemove, onRemoveArea, onLost }) {
+function Choice({ sale, chosen, standing, count, old, joins, promo, isReserving, onRemove, onRemoveArea, onLost }) {
   const [isBusy, setBusy] = useState(false);
   const [error, setError] = useState(null);
   const requestId = useRef('');
@@ -228,20 +217,22 @@ function Choice({ sale, chosen, standing, count, replaces, promo, isReserving, o
   }, [chosen, promo.code]);
   if (count === 0) return null;
 
-  const reserve = async () => {
+  const submit = async () => {
     setBusy(true);
     setError(null);
     try {
-      const { name } = await withBuyer(() => {
-        isReserving.current = true;
-        return createHold(sale, { chosen, standing, replaces, promo, requestId: requestId.current });
-      });
+      isReserving.current = true;
+      const seats = lines.flatMap((line) => line.seats).map((seat) => sale.seatName(seat));
+      const promoCode = promo.offer?.promoCode;
+      const { name } = await reserve(sale, { seats, old, joins, promoCode, requestId: requestId.current });
+      if (promoCode) await spreadCode(promoCode, reservations.value.filter((hold) => eventOf(hold) !== sale.name));
       setChoice(null);
       const isAdded = reservations.value.some((hold) => eventOf(hold) !== sale.name && hold.state !== 'STATE_PAYING');
       navigate(isAdded && name.includes('/holds/') ? '/basket' : `/${name}`);
     } catch (refusal) {
       // The hold may exist although its answer was lost.
       refreshReservations();
+      if (joins) requestId.current = newRequestId();
       const taken = sale.indexesOf((refusal.metadata?.seats ?? '').split(/,\s*/));
       if (refusal.reason === 'SEAT_UNAVAILABLE' && taken.length > 0) onLost(taken, refusal.metadata);
       else if (!(refusal instanceof SessionDeclined)) setError(refusal);
@@ -273,9 +264,9 @@ function Choice({ sale, chosen, standing, count, replaces, promo, isReserving, o
         })}
       </ul>
       ${error && html`<${Refusal} error=${error} />`}
-      <button class="primary" disabled=${isBusy} onClick=${reserve}>
+      <button class="primary" disabled=${isBusy} onClick=${submit}>
         ${(count > chosen.length ? t.reserveTickets : w.reserve)(count, price(total))}
       </button>
-      <p class=${replaces ? 'hint replaces' : 'hint'}>${replaces ? w.replacesReservation : !isFree(total) && w.payLater}</p>
+      <p class=${old ? 'hint replaces' : 'hint'}>${joins ? w.joinsReservation(old.seats.length) : old ? w.replacesReservation : !isFree(total) && w.payLater}</p>
     </div>`;
 }

@@ -1,6 +1,5 @@
 /** What is on: the productions, or a calendar of their dates, with a search and a choice of month. */
-import { titleOf } from './footer.js';
-import { site } from '../shared/site.js';
+import { offerPages, titleOf } from './footer.js';
 import { html, useMemo } from '../shared/preact.js';
 import { Lazy } from '../shared/page-loader.js';
 import { Refusal, Title } from '../shared/parts.js';
@@ -33,9 +32,11 @@ function useFilter() {
 export function EventsPage() {
   const { productions, error, reload } = useProgramme();
   const code = useStore(promoCode);
+  const offers = offerPages();
   return html`
     <div class="wide season">
       <${Title}>${w.onSale}<//>
+      ${offers.length > 0 && html`<p class="season-offers">${offers.map((page) => html`<a class="button quiet" href=${page}>${titleOf(page)}</a>`)}</p>`}
       ${code && html`<${Lazy} module="code-events.js" component="WhereCodeWorks" />`}
       ${error && html`<${Refusal} error=${error} retry=${reload} />`}
       ${!error && !productions && html`<${Loading} />`}
@@ -70,7 +71,6 @@ function Programme({ productions }) {
   const filters = html`
     <input class="season-search" type="search" aria-label=${t.search} placeholder=${t.search} value=${q}
       onInput=${(event) => change({ q: event.target.value })} />
-    ${site.hasSeries && html`<p><a class="button quiet" href="/subscriptions">${titleOf('/subscriptions')}</a></p>`}
     <div class="season-filters">
       <div class="pills" role="group" aria-label=${t.month}>
         ${choice(t.allMonths, !month, { month: '' })}

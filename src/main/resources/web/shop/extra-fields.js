@@ -1,7 +1,7 @@
 /** The fields of the payment form that change the extras, and what those make of the total. */
 import { useAction } from '../shared/action.js';
-import { announce, Refusal } from '../shared/parts.js';
-import { html, useEffect, useRef, useState } from '../shared/preact.js';
+import { Refusal } from '../shared/parts.js';
+import { html, useState } from '../shared/preact.js';
 import { call } from '../shared/rpc.js';
 import { isAccount, user } from '../shared/session.js';
 import { site } from '../shared/site.js';
@@ -9,21 +9,12 @@ import { useLoaded, useStore } from '../shared/store.js';
 import { difference, isFree, money, translated, w } from '../shared/words.js';
 import { AmountField } from './amount-field.js';
 import { t } from './checkout-words.js';
+import { applyToHolds, CodeField, onEnter, useAddVoucher } from './code-field.js';
 import { changeExtras } from './extras.js';
 
+/** @import { HoldJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { OrderJson } from '@api/order/v1/order_service_pb.js' */
 /** @import { Extras } from './extras.js' */
-
-const MAX_VOUCHERS = 5;
-
-/** In a field of the payment form, Enter would pay. */
-const onEnter =
-  (action = () => {}) =>
-  (/** @type {KeyboardEvent} */ event) => {
-    if (event.key !== 'Enter') return;
-    event.preventDefault();
-    action();
-  };
 
 /** @param {{ text?: string, currency: string, isValid: boolean }} props */
 export function Donation({ text = '', currency, isValid }) {
@@ -39,11 +30,13 @@ export function Donation({ text = '', currency, isValid }) {
     </details>`;
 }
 
-/** @param {Extras & { currency: string, tryCode: (code: string) => Promise<unknown> }} props */
-export function VoucherEntry({ vouchers = [], currency, tryCode }) {
-  const [isOpen, setOpen] = useState(false);
-  const input = useRef(/** @type {HTMLInputElement | null} */ (null));
-  useEffect(() => input.current?.focus(), [isOpen]);
+/**
+ * The field for a promo code or a voucher, and the account's own credit.
+ *
+ * @param {Extras & { holds: HoldJson[], currency: string, tryCode: (code: string) => Promise<unknown>, onChange?: () => unknown }} props
+ */
+export function Codes({ vouchers = [], holds, currency, tryCode, onChange }) {
+  const addVoucher = useAddVoucher(tryCode);
   const buyer = useStore(user);
   const own = useLoaded(
     async () => (isAccount(buyer) ? call('order.OrderService', 'ListCredit') : null),
@@ -53,29 +46,11 @@ export function VoucherEntry({ vouchers = [], currency, tryCode }) {
   const credit = own.value?.vouchers?.find(
     ({ name, balance, expired, blocked }) => isNew(name) && balance?.currencyCode === currency && !expired && !blocked,
   );
-  const { run, isBusy, error } = useAction(async (/** @type {string | undefined} */ code) => {
-    if (!code) return;
-    const { name } = await call('order.OrderService', 'CheckVoucher', { code });
-    await tryCode(code);
-    if (isNew(name)) changeExtras({ vouchers: [...vouchers, { code, name }] });
-    setOpen(false);
-    announce(t.voucher(code.slice(-4)));
-  });
-  const redeem = () => run(input.current?.value.trim());
-  if (vouchers.length >= MAX_VOUCHERS) return null;
-  const field = html`
-    <div class="code-field">
-      <label class="field">
-        <span>${w.voucherCode}</span>
-        <input ref=${input} maxlength="100" autocomplete="off" autocapitalize="characters" spellcheck=${false}
-          onKeyDown=${onEnter(redeem)} />
-      </label>
-      <button type="button" class="quiet" disabled=${isBusy} onClick=${redeem}>${t.redeem}</button>
-    </div>`;
+  const { run, isBusy, error } = useAction(addVoucher);
   return html`
     ${credit && html`<button type="button" class="quiet" disabled=${isBusy} onClick=${() => run(credit.code)}>${t.useCredit(money(credit.balance))}</button>`}
-    ${isOpen ? field : html`<button type="button" class="link code-opener" onClick=${() => setOpen(true)}>${t.haveVoucher}</button>`}
-    ${error && html`<${Refusal} error=${error} />`}`;
+    ${error && html`<${Refusal} error=${error} />`}
+    <${CodeField} onPromo=${(code = '') => applyToHolds(code, holds).finally(onChange)} onVoucher=${addVoucher} />`;
 }
 
 /** @param {Extras & { quote?: OrderJson }} props without a quote, what stands in its way can still be removed */

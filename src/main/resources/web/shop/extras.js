@@ -4,7 +4,7 @@ import { Store, useStore } from '../shared/store.js';
 
 /**
  * @typedef {object} Extras
- * @property {{ code: string, name?: string }[]} [vouchers]
+ * @property {{ code: string, name?: string, balance?: import('../shared/words.js').Money }[]} [vouchers]
  * @property {string} [donation] as typed
  * @property {{ booking: string, seats: string[], title?: string }} [exchange]
  * @property {string} [order] has taken them; they count again if it ends unpaid

@@ -37,6 +37,12 @@ export function titleOf(address) {
   return title?.[language.value] ?? title?.en ?? '';
 }
 
+/** What the house sells besides tickets. */
+export const offerPages = () => [
+  ...(site.hasSeries ? ['/subscriptions'] : []),
+  ...(site.house.giftLimit ? ['/vouchers'] : []),
+];
+
 export const canBeReached = () => Boolean(site.house.telephone || site.house.contactEmail);
 
 export function ContactLinks() {
@@ -58,8 +64,7 @@ export function WebsiteLink() {
 export function Footer() {
   const { postalAddress, boxOfficeHours, texts = [] } = site.house;
   const pages = [
-    ...(site.hasSeries ? ['/subscriptions'] : []),
-    ...(site.house.giftLimit ? ['/vouchers'] : []),
+    ...offerPages(),
     ...(canBeReached() || postalAddress || boxOfficeHours ? ['/contact'] : []),
     ...Object.entries(TEXT_PAGES).flatMap(([name, address]) => (texts.includes(name) ? [address] : [])),
   ];
@@ -82,6 +87,7 @@ export function Footer() {
       </div>
       <div class="foot-line">
         <nav aria-label=${houseWords.about}>${pages.map((page) => html`<a href=${page}>${titleOf(page)}</a>`)}</nav>
+        ${site.house.giftLimit && html`<a class="button quiet withdraw" href="/withdraw">${titleOf('/withdraw')}</a>`}
         <div>${languages}</div>
       </div>
     </footer>`;

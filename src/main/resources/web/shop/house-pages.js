@@ -35,7 +35,7 @@ export function ContactPage() {
  *
  * @param {string} text
  */
-function paragraphs(text) {
+export function paragraphs(text) {
   return text.split(/\n\s*\n/).map((part, index, all) => {
     const isHeading = part.length <= MAX_HEADING_LENGTH && !/\n|[.,;:!。]$/.test(part) && index < all.length - 1;
     return isHeading ? html`<h2 dir="auto">${part}</h2>` : html`<p class="lines" dir="auto">${part}</p>`;

@@ -54,7 +54,7 @@ function Header({ onAssistant, isAssistantOpen }) {
             ? html`<a href="/account" aria-current=${current('/account')}>${w.account}</a>`
             : html`<button class="link" onClick=${() => askForLogin()}>${w.logIn}</button>`
         }
-        <button class="link" lang=${other} aria-label=${LANGUAGES[other].languageName} onClick=${() => awaitTranslations(other).then(() => setLanguage(other))}>
+        <button class="link" lang=${other} aria-label=${`${other.toUpperCase()}: ${LANGUAGES[other].languageName}`} onClick=${() => awaitTranslations(other).then(() => setLanguage(other))}>
           ${other.toUpperCase()}
         </button>
       </nav>

@@ -7,14 +7,14 @@ import { user, withSession } from '../shared/session.js';
 import { site } from '../shared/site.js';
 import { useLoaded, useStore } from '../shared/store.js';
 import { isFree, shortDate, sum, translated, w } from '../shared/words.js';
-import { readAmount } from './amount-field.js';
 import { t } from './checkout-words.js';
 import { shownStarts } from './event-facts.js';
-import { Donation, Sums, VoucherEntry } from './extra-fields.js';
+import { Codes, Donation, Sums } from './extra-fields.js';
 import { useExtras } from './extras.js';
 import { PaymentForm } from './payment-form.js';
 import { adviceOn, UnansweredOrder } from './payment-status.js';
 import { returnRule } from './return-rule.js';
+import { readAmount } from './typed-amount.js';
 
 /** @import { HoldJson, Hold_RefusalJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
@@ -94,7 +94,7 @@ export function OrderForm({ placing, holds = [], events = [], more, wording, onB
   const extras = html`
     ${takesDonation && html`<${Donation} text=${kept.donation} currency=${listed.currencyCode} isValid=${Boolean(donation)} />`}
     ${(exchange || items.donation || vouchers.length > 0) && html`<${Sums} quote=${quote} vouchers=${vouchers} exchange=${exchange} />`}
-    ${takesVouchers && !isFree(due) && html`<${VoucherEntry} vouchers=${vouchers} currency=${listed.currencyCode} tryCode=${tryCode} />`}`;
+    ${takesVouchers && html`<${Codes} vouchers=${vouchers} holds=${holds} currency=${listed.currencyCode} tryCode=${tryCode} onChange=${placing.refresh} />`}`;
   const isPrepaid = quote?.spentVouchers || quote?.exchange;
   const words = {
     returns: isPlain || quote ? returnRules(events, quote?.parts) : '',

@@ -45,6 +45,9 @@ export const t = ownWords({
     giftText:
       'It pays for tickets to any of our performances, at once or bit by bit. You get its code as soon as you have paid.',
     amountUpTo: (amount = '') => `Amount, up to ${amount}`,
+    notAnAmount: 'Write it like 50 or 37.50.',
+    outOfRange: (amount = '') => `Please choose an amount above 0 and up to ${amount}.`,
+    rightToWithdraw: 'Your right to withdraw',
     toPayment: 'Continue to payment',
     otherAmount: 'Choose another amount',
     giftWording: {
@@ -53,7 +56,7 @@ export const t = ownWords({
         goesTo: 'The voucher goes to',
         keptFor: 'The voucher is kept in the account of',
       },
-      returns: 'You can withdraw within 14 days: return the unused voucher on the page of your order.',
+      returns: 'You can withdraw within 14 days. The instructions and a form come with the voucher.',
       assurance: 'You are charged once, and only if you get the voucher.',
     },
     checkBalance: 'What is left of my voucher?',
@@ -133,6 +136,9 @@ export const t = ownWords({
     giftText:
       'Er gilt für Karten zu allen unseren Vorstellungen, auf einmal oder nach und nach. Den Code erhalten Sie gleich nach der Zahlung.',
     amountUpTo: (amount = '') => `Betrag, bis ${amount}`,
+    notAnAmount: 'Bitte wie 50 oder 37,50.',
+    outOfRange: (amount = '') => `Bitte einen Betrag über 0 und bis ${amount}.`,
+    rightToWithdraw: 'Ihr Widerrufsrecht',
     toPayment: 'Weiter zur Zahlung',
     otherAmount: 'Anderen Betrag wählen',
     giftWording: {
@@ -141,8 +147,7 @@ export const t = ownWords({
         goesTo: 'Der Gutschein geht an',
         keptFor: 'Der Gutschein liegt im Konto von',
       },
-      returns:
-        'Sie können binnen 14 Tagen widerrufen: Geben Sie den unbenutzten Gutschein auf der Seite Ihrer Bestellung zurück.',
+      returns: 'Sie können binnen 14 Tagen widerrufen. Belehrung und Formular kommen mit dem Gutschein.',
       assurance: 'Es wird einmal abgebucht, und nur, wenn Sie den Gutschein bekommen.',
     },
     checkBalance: 'Wie viel ist noch auf meinem Gutschein?',

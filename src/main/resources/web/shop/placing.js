@@ -70,6 +70,7 @@ export function usePlacing(refresh) {
   }, [sent]);
   return {
     ...state,
+    refresh,
     /** @param {CreateOrderRequestJson} order */
     place(order) {
       const request = { ...order, requestId: newRequestId(), interactive: true };

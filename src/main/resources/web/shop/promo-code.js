@@ -1,24 +1,24 @@
 /** Discount and presale codes: the one that this tab has got from a link or a field, and what it does at an event. */
-import { useAction } from '../shared/action.js';
 import { ownWords } from '../shared/own-words.js';
 import { Lazy } from '../shared/page-loader.js';
-import { announce, Refusal } from '../shared/parts.js';
-import { html, useEffect, useRef, useState } from '../shared/preact.js';
+import { Refusal } from '../shared/parts.js';
+import { html, useRef } from '../shared/preact.js';
 import { call } from '../shared/rpc.js';
 import { useLoaded, useStore } from '../shared/store.js';
-import { isFree, money, number, w } from '../shared/words.js';
+import { isFree, money, number } from '../shared/words.js';
+import { useOwnHold } from './choice.js';
+import { AppliedCode, CodeField, spreadCode, useAddVoucher } from './code-field.js';
+import { changeExtras, useExtras } from './extras.js';
+import { refreshReservations, reservations } from './holds.js';
 import { eventsOfCode, promoCode, setPromoCode } from './kept-code.js';
 
-/** @import { PromoCodeOfferJson } from '@api/booking/v1/booking_service_pb.js' */
+/** @import { HoldJson, PromoCodeOfferJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { Sale } from '../shared/sale.js' */
 
 const t = ownWords({
   en: {
-    have: 'Have a code?',
     havePresale: 'Have a presale code?',
-    apply: 'Apply',
-    named: (/** @type {string} */ code) => `Code ${code}`,
-    remove: 'Remove the code',
+    pays: (/** @type {string} */ amount) => `This voucher has ${amount}. It is used when you pay.`,
     percentOff: (/** @type {string} */ rate) => `${rate}% off each ticket.`,
     amountOff: (/** @type {string} */ amount) => `${amount} off each ticket.`,
     feeStays: 'The fee stays the same.',
@@ -27,11 +27,8 @@ const t = ownWords({
     opens: (/** @type {number} */ n) => `It opens ${n} more ${n === 1 ? 'seat' : 'seats'} in the hall.`,
   },
   de: {
-    have: 'Sie haben einen Code?',
     havePresale: 'Sie haben einen Vorverkaufscode?',
-    apply: 'Einlösen',
-    named: (code) => `Code ${code}`,
-    remove: 'Code entfernen',
+    pays: (amount) => `Auf diesem Gutschein sind ${amount}. Er wird beim Bezahlen angerechnet.`,
     percentOff: (rate) => `${rate} % Rabatt auf jede Karte.`,
     amountOff: (amount) => `${amount} Rabatt auf jede Karte.`,
     feeStays: 'Die Gebühr bleibt gleich.',
@@ -41,25 +38,30 @@ const t = ownWords({
   },
 });
 
-/** @type {(event: string, code: string) => Promise<PromoCodeOfferJson>} */
-const check = (parent, code) => call('booking.BookingService', 'CheckPromoCode', { parent, promoCode: code });
+/** @type {(event: string, code: string, replacedHold?: string) => Promise<PromoCodeOfferJson>} */
+const checkPromoCode = (parent, code, replacedHold) =>
+  call('booking.BookingService', 'CheckPromoCode', { parent, promoCode: code, replacedHold });
 
 /**
  * What the tab's code does at an event. The seats that it opens become free in `sale`.
  *
  * @param {string} event
  * @param {Sale} [sale]
+ * @param {HoldJson} [held] the next hold will take its place, and its uses of the code
  */
-export function usePromo(event, sale) {
+export function usePromo(event, sale, held) {
   const code = useStore(promoCode);
-  const { value, error, reload } = useLoaded(
-    async () => (code ? eventsOfCode(code).then(() => check(event, code)) : null),
-    [event, code],
+  const replaced = held?.promoCode && held.name;
+  const { reload, ...loaded } = useLoaded(
+    async () => (code ? eventsOfCode(code).then(() => checkPromoCode(event, code, replaced)) : null),
+    [event, code, replaced],
   );
   // The hall stays on the screen while the same code is checked again.
-  const last = useRef(/** @type {{ code: string, offer?: PromoCodeOfferJson | null }} */ ({ code }));
-  if (value !== undefined || error || last.current.code !== code) last.current = { code, offer: value };
-  const offer = last.current.offer ?? undefined;
+  const last = useRef({ code, ...loaded });
+  if (last.current.code !== code) last.current = { code };
+  else if (loaded.value !== undefined || loaded.error) last.current = { code, ...loaded };
+  const { error } = last.current;
+  const offer = last.current.value ?? undefined;
   const isChecking = Boolean(code) && !offer && !error;
   if (sale && !isChecking) sale.open(offer?.openedSeats ?? NO_SEATS);
   return { code, offer, error, isChecking, reload };
@@ -104,56 +106,31 @@ export function CodeNote({ sale, promo: { code, offer, error } }) {
     </div>`;
 }
 
-/** @param {{ event: string, isPresale?: boolean }} props */
+/** The page then says at its top what the code does. @param {{ event: string, isPresale?: boolean }} props */
 export function EventCodeField({ event, isPresale }) {
-  const apply = async (/** @type {string} */ typed) => {
-    const offer = await check(event, typed).catch(async (error) => {
+  const held = useOwnHold(event);
+  const addVoucher = useAddVoucher();
+  const onPromo = async (/** @type {string} */ typed) => {
+    const offer = await checkPromoCode(event, typed, held?.name).catch(async (error) => {
       if (error.reason !== 'PROMO_CODE_UNKNOWN' || !(await eventsOfCode(typed))) throw error;
     });
+    await spreadCode(typed, reservations.value).finally(refreshReservations);
     setPromoCode(offer?.promoCode ?? typed);
     scrollTo(0, 0);
   };
-  return html`<${CodeField} label=${isPresale ? t.havePresale : t.have} onApply=${apply} />`;
+  const onVoucher = (code = '') => addVoucher(code).then(() => scrollTo(0, 0));
+  return html`<${CodeField} label=${isPresale ? t.havePresale : undefined} onPromo=${onPromo} onVoucher=${onVoucher} />`;
 }
 
-/** @param {{ code: string, isLocked?: boolean, onRemove: () => void, children: unknown }} props */
-export const AppliedCode = ({ code, isLocked, onRemove, children }) => html`
-  <p class="applied-code">
-    <span><b>${t.named(code)}</b> ${children}</span>
-    <button type="button" class="link" aria-label=${t.remove} disabled=${isLocked} onClick=${() => onRemove()}>
-      ${w.removeCard}
-    </button>
-  </p>`;
-
-/**
- * Closed at first: an open field sends buyers away to look for a code.
- *
- * @param {{ label?: string, isLocked?: boolean, onApply: (code: string) => Promise<unknown> }} props
- */
-export function CodeField({ label = t.have, isLocked, onApply }) {
-  const [isOpen, setOpen] = useState(false);
-  const input = useRef(/** @type {HTMLInputElement | null} */ (null));
-  useEffect(() => input.current?.focus(), [isOpen]);
-  const { run, isBusy, error } = useAction(async () => {
-    const code = input.current?.value.trim();
-    if (!code) return;
-    await onApply(code);
-    announce(t.named(code));
-  });
-  const submit = (/** @type {Event} */ event) => {
-    event.preventDefault();
-    run();
-  };
-  if (!isOpen) {
-    return html`<button class="link code-opener" disabled=${isLocked} onClick=${() => setOpen(true)}>${label}</button>`;
-  }
-  return html`
-    <form class="code-field" onSubmit=${submit}>
-      <label class="field">
-        <span>${w.code}</span>
-        <input ref=${input} required maxlength="64" autocomplete="off" autocapitalize="characters" spellcheck=${false} />
-      </label>
-      <button class="quiet" disabled=${isBusy || isLocked}>${t.apply}</button>
-      ${error && html`<${Refusal} error=${error} />`}
-    </form>`;
+/** The vouchers that wait for the checkout. */
+export function VoucherNotes() {
+  const { vouchers = [] } = useExtras();
+  return vouchers.map(
+    ({ code, name, balance = {} }) => html`
+      <div class="wide code-note" key=${name}>
+        <${AppliedCode} code=${`…${code.slice(-4)}`} onRemove=${() => changeExtras({ vouchers: vouchers.filter((other) => other.name !== name) })}>
+          ${t.pays(money(balance))}
+        <//>
+      </div>`,
+  );
 }

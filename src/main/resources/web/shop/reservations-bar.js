@@ -1,4 +1,4 @@
-/** The buyer's running reservations, above every page: the time left, and pay, change, give back. */
+/** The buyer's running reservations, above every page: one with pay, change and give back; several as a basket. */
 import { useAction } from '../shared/action.js';
 import { announce, Refusal } from '../shared/parts.js';
 import { html, useEffect } from '../shared/preact.js';
@@ -7,7 +7,7 @@ import { call } from '../shared/rpc.js';
 import { user } from '../shared/session.js';
 import { useLoaded, useStore } from '../shared/store.js';
 import { duration, isFree, shortDate, translated, w } from '../shared/words.js';
-import { setChoice } from './choice.js';
+import { changeSeats } from './choice.js';
 import { changeExtras, useExtras } from './extras.js';
 import {
   eventOf,
@@ -40,11 +40,6 @@ export function ReservationsBar() {
     return () => document.removeEventListener('visibilitychange', refresh);
   }, []);
   if (address === '/basket' || (holds.length === 0 && (!exchange || all.length > 0))) return null;
-  const basket = html`
-    <div class="reservation">
-      <p><strong>${w.inBasket(all.length)}</strong></p>
-      <p><a class="button quiet" href="/basket">${w.toBasket}</a></p>
-    </div>`;
   const exchanging =
     exchange &&
     html`
@@ -52,29 +47,45 @@ export function ReservationsBar() {
       <p><strong>${w.exchanging(exchange.seats.length, translated(exchange.title))}</strong></p>
       <p><button class="link" onClick=${() => changeExtras({ exchange: undefined })}>${w.cancelNo}</button></p>
     </div>`;
-  const soonest = holds.sort((a, b) => timeLeftMs(a) - timeLeftMs(b)).slice(0, MAX_LISTED);
+  const isBasket = unpaid.length > 1;
+  const listed = holds
+    .filter((hold) => !(isBasket && unpaid.includes(hold)))
+    .filter((hold, _, others) => !hold.order || hold === others.find(({ order }) => order === hold.order))
+    .sort(byTimeLeft)
+    .slice(0, MAX_LISTED);
   return html`
     <section class="reservations no-print" aria-label=${w.yourReservations}>
       ${exchanging}
-      ${soonest.map((hold) => html`<${Reservation} key=${hold.name} hold=${hold} />`)}
-      ${(unpaid.length > 1 || holds.length > MAX_LISTED) && basket}
+      ${listed.map((hold) => html`<${Reservation} key=${hold.name} hold=${hold} />`)}
+      ${isBasket && html`<${Basket} holds=${unpaid.flatMap((hold) => withOthers(hold, reservations.value))} />`}
     </section>`;
 }
+
+/** @type {(a: HoldJson, b: HoldJson) => number} */
+const byTimeLeft = (a, b) => timeLeftMs(a) - timeLeftMs(b);
+
+/** @param {{ hold: HoldJson }} props */
+function TimeLeft({ hold }) {
+  const leftMs = useTimeLeft(hold);
+  return html`<span role="timer">${leftMs > 0 ? w.left(duration(leftMs)) : w.checkingTime}</span>`;
+}
+
+/** @param {{ holds: HoldJson[] }} props the first to end counts */
+const Basket = ({ holds }) => html`
+  <div class="reservation">
+    <p><strong>${w.inBasket(new Set(holds.map(eventOf)).size)}</strong><${TimeLeft} hold=${[...holds].sort(byTimeLeft)[0]} /></p>
+    <p><a class="button quiet" href="/basket">${w.basket}</a></p>
+  </div>`;
 
 /** @param {{ hold: HoldJson }} props */
 function Reservation({ hold }) {
   const { name = '', seats = [] } = hold;
   const event = useLoaded(() => call('catalog.CatalogService', 'GetEvent', { name: eventOf(hold) }), [name]);
-  const leftMs = useTimeLeft(hold);
   const giveBack = useAction(async () => {
     const { booking, state } = await releaseHolds(withOthers(hold, reservations.value));
     if (state === 'STATE_BOOKED') navigate(`/${booking?.name}`);
     else announce(w.givenBack);
   });
-  const change = () => {
-    setChoice({ event: eventOf(hold), seats, replaces: { name, seats } });
-    if (path.value !== `/${eventOf(hold)}`) navigate(`/${eventOf(hold)}`);
-  };
   const isPaying = hold.state === 'STATE_PAYING';
   return html`
     <div class="reservation">
@@ -82,11 +93,11 @@ function Reservation({ hold }) {
         <strong>${hold.series ? w.subscription : translated(event.value?.displayName)}</strong>
         ${!hold.series && event.value?.startTime && html`<span>${shortDate(event.value.startTime, event.value.timeZone)}</span>`}
         <span>${isPaying ? w.paymentUnfinished : w.seatsReserved(seats.length)}</span>
-        ${!hold.order && html`<span role="timer">${leftMs > 0 ? w.left(duration(leftMs)) : w.checkingTime}</span>`}
+        ${!hold.order && html`<${TimeLeft} hold=${hold} />`}
       </p>
       <p>
         <a class="button quiet" href="/${hold.order ?? (hold.series ? 'basket' : name)}">${isPaying ? w.seePayment : isFree(hold.total) ? w.getTickets : w.payNow}</a>
-        ${!isPaying && !hold.offer && !hold.series && html`<button class="link" onClick=${change}>${w.change}</button>`}
+        ${!isPaying && !hold.offer && !hold.series && html`<button class="link" onClick=${() => changeSeats(hold)}>${w.change}</button>`}
         ${!hold.offer && !hold.order && html`<button class="link" disabled=${giveBack.isBusy} onClick=${giveBack.run}>${w.giveBackShort}</button>`}
       </p>
       ${giveBack.error && html`<${Refusal} error=${giveBack.error} />`}

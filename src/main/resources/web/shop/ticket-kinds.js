@@ -6,8 +6,8 @@ import { call } from '../shared/rpc.js';
 import { withSession } from '../shared/session.js';
 import { describeSeats, isFree, money, number, price, sum, translated, w } from '../shared/words.js';
 import { t } from './checkout-words.js';
+import { AppliedCode, setCodeOf } from './code-field.js';
 import { setPromoCode } from './kept-code.js';
-import { AppliedCode, CodeField } from './promo-code.js';
 
 /** @import { HoldJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { Sale } from '../shared/sale.js' */
@@ -65,17 +65,13 @@ export function HeldTickets({ sale, hold, isLocked, onChange }) {
 }
 
 /** @param {{ hold: HoldJson, isLocked: boolean, onChange: () => Promise<void> }} props */
-export function HeldCode({ hold: { name, promoCode, ticketPrices = [] }, isLocked, onChange }) {
-  const apply = async (/** @type {string} */ code) => {
-    const request = { name, kindIds: ticketPrices.map(({ kindId = FULL }) => kindId), promoCode: code };
-    const changed = await withSession(() => call('booking.BookingService', 'UpdateHold', request)).finally(onChange);
-    setPromoCode(changed.promoCode ?? '');
-  };
-  const remove = useAction(() => apply(''));
-  if (!promoCode) {
-    const isOfUse = ticketPrices.some(({ price: amount }) => !isFree(amount));
-    return isOfUse && html`<${CodeField} isLocked=${isLocked} onApply=${apply} />`;
-  }
+export function HeldCode({ hold, isLocked, onChange }) {
+  const { promoCode, ticketPrices = [] } = hold;
+  const remove = useAction(async () => {
+    await setCodeOf(hold, '').finally(onChange);
+    setPromoCode('');
+  });
+  if (!promoCode) return null;
   const saved = sum(ticketPrices.flatMap(({ discount }) => discount ?? []));
   return html`
     <${AppliedCode} code=${promoCode} isLocked=${isLocked || remove.isBusy} onRemove=${remove.run}>

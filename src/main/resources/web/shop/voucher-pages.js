@@ -8,11 +8,13 @@ import { navigate } from '../shared/router.js';
 import { call } from '../shared/rpc.js';
 import { setUser, withBuyer } from '../shared/session.js';
 import { site } from '../shared/site.js';
-import { useLoaded } from '../shared/store.js';
+import { useLoaded, useStore } from '../shared/store.js';
 import { isFree, money, nanos, w } from '../shared/words.js';
-import { AmountField, readAmount } from './amount-field.js';
+import { AmountField } from './amount-field.js';
+import { promoCode, setPromoCode } from './kept-code.js';
 import { t } from './order-words.js';
 import { NotFound } from './pages.js';
+import { readAmount } from './typed-amount.js';
 import { Voucher } from './vouchers.js';
 
 /** @import { VoucherJson } from '@api/order/v1/order_service_pb.js' */
@@ -39,24 +41,32 @@ function GiftChoice() {
     event.preventDefault();
     navigate(`/vouchers/buy?${new URLSearchParams({ amount: text })}`);
   };
+  const isWrong = Boolean(text.trim()) && !giftOf(text);
+  const hint = isWrong && (readAmount(text, currency) ? t.outOfRange(money(limit)) : t.notAnAmount);
   return html`
     <section>
       <h2>${t.giveOne}</h2>
       <p>${t.giftText}</p>
       <form class="account-form" onSubmit=${submit}>
         <${AmountField} label=${t.amountUpTo(money(limit))} suggested=${site.house.giftAmounts?.split(' ').filter(giftOf) ?? []}
-          currency=${currency} value=${text} aria-invalid=${Boolean(text) && !giftOf(text)} onChange=${setText} />
+          currency=${currency} value=${text} aria-invalid=${isWrong} hint=${hint} onChange=${setText} />
         <button class="primary" disabled=${!giftOf(text)}>${t.toPayment}</button>
       </form>
     </section>`;
 }
 
 function Balance() {
+  const promo = useStore(promoCode);
   const [voucher, setVoucher] = useState(/** @type {VoucherJson | null} */ (null));
   const { run, isBusy, error } = useAction(async (/** @type {Event & { target: HTMLFormElement }} */ event) => {
     event.preventDefault();
     setVoucher(null);
-    setVoucher(await call('order.OrderService', 'CheckVoucher', { code: event.target.code.value }));
+    const code = event.target.code.value.trim();
+    const found = await call('order.OrderService', 'CheckVoucher', { code }).catch((failure) =>
+      failure.metadata?.promoCode ? null : Promise.reject(failure),
+    );
+    if (!found) setPromoCode(code);
+    setVoucher(found);
   });
   return html`
     <section>
@@ -67,6 +77,7 @@ function Balance() {
       </form>
       ${error && html`<${Refusal} error=${error} />`}
       <div role="status">${voucher && html`<${Voucher} voucher=${voucher} />`}</div>
+      ${promo && html`<${Lazy} module="code-events.js" component="WhereCodeWorks" />`}
     </section>`;
 }
 
@@ -84,6 +95,7 @@ export function GiftPage() {
       <p>${t.giftText}</p>
       <p class="total"><span>${t.gift}</span><b>${money(amount)}</b></p>
       <a href="/vouchers">${t.otherAmount}</a>
+      <a href="/withdraw" target="_blank">${t.rightToWithdraw}</a>
     </section>`;
   return html`<${Lazy} module="gift-checkout.js" component="GiftCheckout" props=${{ amount, summary, wording: t.giftWording }} />`;
 }

@@ -26,9 +26,9 @@ the same in German:
     - { say: "Gibt es ein Abo?", hear: ["Wenn wir Abonnements anbieten"] }
 
 a voucher's code is no promo code:
-  - { say: "code K49J-6SAM-VMT0-0002", hear: ["Use a voucher"], never: ["K49J"] }
-  - { say: "k49j6samvmt00002", hear: ["Use a voucher"] }
-  - { say: "two tickets for the Tempest with voucher K49J 6SAM VMT0 0002", hear: ["£90.00", "Use a voucher"], never: ["K49J"] }
+  - { say: "code K49J-6SAM-VMT0-0002", hear: ["Have a code or voucher?"], never: ["K49J"] }
+  - { say: "k49j6samvmt00002", hear: ["Have a code or voucher?"] }
+  - { say: "two tickets for the Tempest with voucher K49J 6SAM VMT0 0002", hear: ["£90.00", "Have a code or voucher?"], never: ["K49J"] }
 
 a hold that an order has locked is neither paid again nor called expired:
   - { say: "two tickets for the Tempest" }

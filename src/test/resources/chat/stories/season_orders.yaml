@@ -32,7 +32,7 @@ a wrong code is named, and a code alone is asked about:
   season: true
   in_page: true
   steps:
-    - { say: "where do I put a code?", hear: ["Have a code?"] }
+    - { say: "where do I put a code?", hear: ["Have a code or voucher?"] }
     - { say: "winter", hear: ["Code WINTER"], suggests: [Code WINTER] }
     - { say: "Code WINTER", hear: ["I'll try the code"] }
     - { say: "two for Hamlet on 17 January", hear: ["couldn't use WINTER"], button: ["Pay £108.00"] }

@@ -36,8 +36,16 @@ public record HouseSettings(HouseState state) {
           "donation_purpose",
           "donation_amounts");
 
+  /** The same for cluster version 7. */
+  public static final Set<String> SINCE_V7 = Set.of("withdrawal_instructions");
+
   private static final Set<String> LONG_TEXTS =
-      Set.of("terms", "privacy_policy", "legal_notice", "accessibility_statement");
+      Set.of(
+          "terms",
+          "privacy_policy",
+          "legal_notice",
+          "accessibility_statement",
+          "withdrawal_instructions");
 
   /** A setting that was never made is empty. */
   public HouseRecord current() {

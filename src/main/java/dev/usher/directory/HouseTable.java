@@ -73,7 +73,9 @@ final class HouseTable {
       var field = HouseRecord.getDescriptor().findFieldByName(name);
       if (field == null
           || (HouseSettings.SINCE_V6.contains(name)
-              && !ClusterFeature.NEWER_SETTINGS.isOn(clusterVersion))) {
+              && !ClusterFeature.NEWER_SETTINGS.isOn(clusterVersion))
+          || (HouseSettings.SINCE_V7.contains(name)
+              && !ClusterFeature.WITHDRAWAL_INSTRUCTIONS.isOn(clusterVersion))) {
         return Optional.of(DirectoryResults.malformed("fields: not a setting"));
       }
       var problem =

@@ -17,6 +17,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -204,6 +205,15 @@ public final class AccountMails implements AutoCloseable {
                 .button(words.say("test.button"), "/"));
   }
 
+  /** To the house's contact address, or else to that from which it sends. */
+  public CompletionStage<Delivery> sendToHouse(
+      String kind, BiFunction<Letterhead, Wording, Letter> letter) {
+    return send(
+        kind,
+        own -> new Addressee(own.replyTo().isEmpty() ? own.sender() : own.replyTo(), ""),
+        letter);
+  }
+
   /**
    * Sends any letter.
    *
@@ -211,6 +221,13 @@ public final class AccountMails implements AutoCloseable {
    */
   public CompletionStage<Delivery> send(
       String kind, Addressee to, BiFunction<Letterhead, Wording, Letter> letter) {
+    return send(kind, own -> to, letter);
+  }
+
+  private CompletionStage<Delivery> send(
+      String kind,
+      Function<Letterhead, Addressee> to,
+      BiFunction<Letterhead, Wording, Letter> letter) {
     if (transport.isEmpty()) {
       return CompletableFuture.failedStage(new RelayException("mail is off; see usher.mail"));
     }
@@ -232,9 +249,12 @@ public final class AccountMails implements AutoCloseable {
   }
 
   private Delivery deliver(
-      String kind, Addressee to, BiFunction<Letterhead, Wording, Letter> letter)
+      String kind,
+      Function<Letterhead, Addressee> addressee,
+      BiFunction<Letterhead, Wording, Letter> letter)
       throws RelayException {
     var letterhead = house.get();
+    var to = addressee.apply(letterhead);
     var mail =
         letter
             .apply(letterhead, letterhead.wordsFor(to.language()))

@@ -130,6 +130,14 @@ class CheckoutIT {
     tab.locator(".countdown").waitFor();
     assertThat(holds()).flatMap(Hold::getSeatsList).hasSize(1).isSubsetOf(first.getSeatsList());
 
+    var kept = holds().getFirst().getSeats(0);
+    tab.goBack();
+    click(tab, "Find the best seats");
+    tab.getByText("New seats join the one").waitFor();
+    click(tab, "Reserve 2 seats");
+    tab.locator(".countdown").waitFor();
+    assertThat(holds()).hasSize(1).flatMap(Hold::getSeatsList).hasSize(3).contains(kept);
+
     tab.getByText("My tickets").click();
     click(tab, "Give back");
     awaitGone(tab.locator(".reservation"));

@@ -316,11 +316,11 @@ class GuestIT {
     reserve(tab);
     tab.locator(".contact input").fill(email);
 
-    enterCode(tab, "Have a code?", "on the house");
+    enterCode(tab, "Have a code or voucher?", "on the house");
     tab.locator(".total").getByText("Free").waitFor();
     click(tab, "Remove the code");
     tab.locator(".total").getByText("€90").waitFor();
-    enterCode(tab, "Have a code?", "on the house");
+    enterCode(tab, "Have a code or voucher?", "on the house");
     tab.locator(".total").getByText("Free").waitFor();
     assertThat(tab.locator(".card-form")).hasCount(0);
     assertFits(tab);

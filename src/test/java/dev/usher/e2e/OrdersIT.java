@@ -9,6 +9,7 @@ import com.google.protobuf.util.Timestamps;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import dev.usher.api.booking.v1.BookingServiceGrpc;
+import dev.usher.api.booking.v1.CreatePromoCodeRequest;
 import dev.usher.api.booking.v1.DeleteHoldRequest;
 import dev.usher.api.catalog.v1.CatalogServiceGrpc;
 import dev.usher.api.catalog.v1.GetEventRequest;
@@ -77,13 +78,26 @@ class OrdersIT {
     String code;
     try (var friend = BrowserBuyer.guest(fixture)) {
       var gift = friend.openTab("vouchers");
-      gift.getByLabel("Amount").fill("20,50");
+      gift.getByLabel("Amount").fill("300,-");
+      gift.getByText("above 0 and up to €250").waitFor();
+      gift.getByLabel("Amount").fill("20 $");
+      gift.getByText("Write it like").waitFor();
+      gift.getByLabel("Amount").fill("20,50 €");
       click(gift, "Continue to payment");
       pay(gift, GOOD_CARD);
       code = gift.locator(".voucher code").innerText();
       theOfficeWarnsThatANewAddressLeavesTheCode(fixture, friend.nameIn(gift));
     }
-    long dueMinor = 4 * ticketMinor + 300 - 2050;
+    for (var event : List.of(first, second)) {
+      var promo = CreatePromoCodeRequest.newBuilder().setParent(event);
+      promo
+          .getPromoCodeBuilder()
+          .setCode("BOTH")
+          .getDiscountBuilder()
+          .setAmount(Amounts.parse("1", "EUR"));
+      fixture.sale().operator().call(BookingServiceGrpc.getCreatePromoCodeMethod(), promo.build());
+    }
+    long dueMinor = 4 * (ticketMinor - 100) + 300 - 2050;
 
     var tab = guest.reserve(first);
     reloadAt(tab, "Add another performance");
@@ -94,8 +108,15 @@ class OrdersIT {
     tab.getByText("2 seats reserved").waitFor();
     click(tab, "Reserve 2 seats");
     reloadAt(tab, "Your basket");
-    tab.locator(".contact input").fill(UUID.randomUUID() + "@example.org");
+    tab.goBack();
+    tab.locator(".reservation").getByText("2 shows").waitFor();
     redeem(tab, code);
+    reloadAt(tab, "This voucher has €20.50");
+    assertThat(Chromium.barriers(tab)).isEmpty();
+    tab.locator(".reservation a").click();
+    tab.locator(".contact input").fill(UUID.randomUUID() + "@example.org");
+    redeem(tab, "both");
+    tab.getByText("saves you €2").nth(1).waitFor();
     tab.getByText("Add a donation").click();
     tab.getByLabel("Donation in EUR").fill("3");
     reloadAt(tab, "Pay " + euros(dueMinor));
@@ -171,6 +192,18 @@ class OrdersIT {
 
     tab.getByText("You paid €30. We have refunded €30.").waitFor();
     assertThat(charges()).containsExactly(3000L);
+
+    tab.getByText("Withdraw from contract here").click();
+    tab.getByText("Withdrawal form").waitFor();
+    tab.getByLabel("Your name").fill("Ada");
+    tab.getByLabel("Email").first().fill(UUID.randomUUID() + "@example.org");
+    tab.getByLabel("Order number").fill("12");
+    click(tab, "Confirm withdrawal");
+    tab.getByText("has eight characters").waitFor();
+    assertThat(Chromium.barriers(tab)).isEmpty();
+    tab.getByLabel("Order number").fill("");
+    click(tab, "Confirm withdrawal");
+    reloadAt(tab, "We have received your withdrawal");
   }
 
   @Test
@@ -226,6 +259,9 @@ class OrdersIT {
       var tab = buyer.openTab("");
       tab.getByText("Subscriptions").first().click();
       tab.getByText("Dates and seats").first().click();
+      click(tab, "Find the best seats");
+      tab.getByText("less than single tickets").waitFor();
+      tab.locator(".choice .remove").click();
       List.of("List", "Stalls", "Row C", "Seat 5").forEach(button -> click(tab, button));
       reloadAt(tab, "Stalls, row C, seat 5");
       assertThat(Chromium.barriers(tab)).isEmpty();
@@ -323,10 +359,9 @@ class OrdersIT {
   }
 
   private static void redeem(Page tab, String code) {
-    click(tab, "Use a voucher");
-    tab.getByLabel("Voucher code").fill(code);
+    click(tab, "Have a code or voucher?");
+    tab.getByLabel("Code or voucher").fill(code);
     tab.keyboard().press("Enter");
-    reloadAt(tab, "Voucher …");
   }
 
   private static void goToTheBank(Page tab) {

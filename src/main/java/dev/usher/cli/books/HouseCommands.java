@@ -192,6 +192,12 @@ public final class HouseCommands {
     Optional<String> accessibility = Optional.empty();
 
     @Option(
+        names = "--withdrawal",
+        paramLabel = "FILE",
+        description = "Instructions on withdrawing from a gift voucher, likewise.")
+    Optional<String> withdrawal = Optional.empty();
+
+    @Option(
         names = "--logo",
         paramLabel = "FILE",
         description = "PNG, JPEG or WebP. A large one is made smaller.")
@@ -250,6 +256,7 @@ public final class HouseCommands {
       settings.put("privacy_policy", privacy.map(this::readText));
       settings.put("legal_notice", legalNotice.map(this::readText));
       settings.put("accessibility_statement", accessibility.map(this::readText));
+      settings.put("withdrawal_instructions", withdrawal.map(this::readText));
       return settings;
     }
 
@@ -312,6 +319,7 @@ public final class HouseCommands {
     texts.put("Privacy policy", house.getPrivacyPolicy());
     texts.put("Legal notice", house.getLegalNotice());
     texts.put("Accessibility", house.getAccessibilityStatement());
+    texts.put("Withdrawal", house.getWithdrawalInstructions());
     return texts;
   }
 

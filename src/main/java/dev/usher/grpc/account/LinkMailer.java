@@ -291,14 +291,6 @@ public final class LinkMailer {
   public Empty sendBookingLinks(SendBookingLinksRequest in, CallContext call) {
     var language = language(in.getLanguage());
     var email = BuyerRpcHandler.email(in.getEmail());
-    Function<AccountDirectoryView, List<User>> owners =
-        view ->
-            Stream.concat(
-                    CredentialFormat.account(view, in.getEmail()).stream(),
-                    view.guestsByEmail(email).limit(BookingAccess.MAX_GUESTS))
-                .filter(user -> !user.account().getDisabled())
-                .distinct()
-                .toList();
     return start(
         call,
         "find",
@@ -306,7 +298,7 @@ public final class LinkMailer {
         inBackground(
             call,
             signer -> {
-              var found = upcoming(await(directory.read(owners, TIMEOUT)), email);
+              var found = upcoming(owners(in.getEmail(), email), email);
               if (!found.isEmpty()) {
                 var to =
                     new AccountMails.Addressee(
@@ -316,22 +308,69 @@ public final class LinkMailer {
             }));
   }
 
+  private List<User> owners(String typed, String email) {
+    Function<AccountDirectoryView, List<User>> owners =
+        view ->
+            Stream.concat(
+                    CredentialFormat.account(view, typed).stream(),
+                    view.guestsByEmail(email).limit(BookingAccess.MAX_GUESTS))
+                .filter(user -> !user.account().getDisabled())
+                .distinct()
+                .toList();
+    return await(directory.read(owners, TIMEOUT));
+  }
+
+  /** An order that has bought gift vouchers. */
+  public record GiftOrder(BookingRecord order, String link) {}
+
+  /** Passes on the newest gift orders of an address, if it has any. The call does not wait. */
+  public void withGiftOrders(String email, CallContext call, Consumer<List<GiftOrder>> work) {
+    offer(
+        "withdrawal",
+        inBackground(
+            call,
+            signer -> {
+              var found =
+                  bookings.first(
+                      owners(email, email),
+                      (view, user) ->
+                          view
+                              .bookingsOf(
+                                  UserBookingsQuery.newestOrders(
+                                      user.userId(), MAX_BOOKINGS_PER_USER))
+                              .stream()
+                              .filter(
+                                  order ->
+                                      Orders.isPaid(order)
+                                          && order.getOrder().getGiftsCount() > 0
+                                          && goesTo(email, user, order))
+                              .map(
+                                  order ->
+                                      new GiftOrder(
+                                          order,
+                                          signer.bookingLink(user, order).pathAndFragment())),
+                      Comparator.comparingLong(each -> -each.order().getCreateTimeMillis()),
+                      AccountMails.MAX_BOOKINGS,
+                      TIMEOUT);
+              if (!found.isEmpty()) {
+                work.accept(found);
+              }
+            }));
+  }
+
+  private static boolean goesTo(String email, User user, BookingRecord booking) {
+    var address = user.addressOf(booking.getEventId(), booking.getBookingId());
+    return mailbox(address.getEmail()).equals(mailbox(email));
+  }
+
   /** Those of these users' bookings that go to this address. */
   private List<Upcoming> upcoming(List<User> users, String email) {
     long fromMs = clock.millis() - AFTER_START.toMillis();
-    var wanted = mailbox(email);
     return bookings.first(
         users,
         (view, user) ->
             Stream.concat(upcoming(view, user, fromMs), withVouchers(view, user))
-                .filter(
-                    found ->
-                        mailbox(
-                                user.addressOf(
-                                        found.booking().getEventId(),
-                                        found.booking().getBookingId())
-                                    .getEmail())
-                            .equals(wanted)),
+                .filter(found -> goesTo(email, user, found.booking())),
         SOONEST_FIRST,
         AccountMails.MAX_BOOKINGS,
         TIMEOUT);

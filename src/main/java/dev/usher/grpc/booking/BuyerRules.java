@@ -7,6 +7,7 @@ import dev.usher.api.booking.v1.CreateBookingRequest;
 import dev.usher.auth.AuthActorMessages.Principal;
 import dev.usher.auth.link.LinkSigner;
 import dev.usher.auth.link.LinkSigners;
+import dev.usher.auth.link.VoucherCodes;
 import dev.usher.booking.BookingCoordinator;
 import dev.usher.booking.BookingOrder;
 import dev.usher.booking.TurnCheck;
@@ -23,6 +24,8 @@ import dev.usher.seats.booking.Orders;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CreateHold;
 import dev.usher.text.PromoCodeKeys;
+import dev.usher.ticket.BookingName;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -99,8 +102,17 @@ public final class BuyerRules {
     try {
       return work.get();
     } catch (ApiErrors.CallException error) {
-      if (error.reason() == ErrorReason.PROMO_CODE_UNKNOWN && isGuess(promoKey, call)) {
+      if (error.reason() != ErrorReason.PROMO_CODE_UNKNOWN || isPromoCode(promoKey, call)) {
+        throw error;
+      }
+      if (!isVoucher(promoKey, call)) {
         limits.countWrongCode(call.client(), userId);
+      } else if (limits.checkWrongCodes(call.client(), userId).isEmpty()) {
+        // Checked again after the read, so that guesses which are sent together are limited too.
+        throw ApiErrors.of(
+            ErrorReason.PROMO_CODE_UNKNOWN,
+            "This is the code of a voucher, which pays for an order.",
+            Map.of("voucher", "true"));
       }
       throw error;
     }
@@ -113,18 +125,28 @@ public final class BuyerRules {
     }
     var userId = call.caller().map(Principal::userId);
     require(limits.checkWrongCodes(call.client(), userId), "wrongCodes");
-    var found = EventCode.findAll(PromoCodeKeys.of(typed), call);
-    if (found.isEmpty()) {
+    if (!isPromoCode(typed, call) && !isVoucher(typed, call)) {
       limits.countWrongCode(call.client(), userId);
     }
   }
 
-  /** A newsletter's code is tried at every event that its reader looks at. */
-  private static boolean isGuess(String promoKey, CallContext call) {
+  /** At any event: a newsletter's code is tried at every event that its reader looks at. */
+  public static boolean isPromoCode(String typed, CallContext call) {
     try {
-      return EventCode.findAll(promoKey, call).isEmpty();
+      return !EventCode.findAll(PromoCodeKeys.of(typed), call).isEmpty();
     } catch (RuntimeException unread) {
-      return true;
+      return false;
+    }
+  }
+
+  private boolean isVoucher(String typed, CallContext call) {
+    try {
+      var codes = signer(call).map(VoucherCodes::new);
+      return call.read(
+          BookingName.ORDERS,
+          view -> codes.flatMap(all -> all.find(typed, view.orders())).isPresent());
+    } catch (RuntimeException unread) {
+      return false;
     }
   }
 

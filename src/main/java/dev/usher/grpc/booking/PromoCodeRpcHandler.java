@@ -13,6 +13,7 @@ import dev.usher.api.booking.v1.ListPromoCodesResponse;
 import dev.usher.api.booking.v1.PromoCode;
 import dev.usher.api.booking.v1.PromoCodeOffer;
 import dev.usher.api.booking.v1.UpdatePromoCodeRequest;
+import dev.usher.auth.AuthActorMessages.Principal;
 import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
@@ -20,6 +21,7 @@ import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
 import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.SeatGroupView.HoldStatus;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.event.EventRows;
 import dev.usher.seats.price.TicketPrice;
@@ -239,12 +241,19 @@ public final class PromoCodeRpcHandler {
   PromoCodeOffer check(CheckPromoCodeRequest in, CallContext call) {
     var eventId = ResourceNames.parse(in.getParent(), "events", "parent", call.fields());
     var key = requiredKey(in.getPromoCode(), call.fields());
+    var holdId =
+        in.getReplacedHold().isEmpty()
+            ? ""
+            : ResourceNames.parseEventResource(
+                    in.getReplacedHold(), "holds", "replaced_hold", call.fields())
+                .id();
+    var userId = call.caller().map(Principal::userId).orElse("");
     call.check();
     Function<SeatGroupView, Optional<Lookup>> query =
         view ->
             view.event(eventId)
                 .filter(event -> event.published() || call.canSeeDrafts())
-                .map(event -> lookUp(view, event, key));
+                .map(event -> lookUp(view, event, key, view.holdStatus(eventId, holdId, userId)));
     return buyers.tryCode(
         key,
         call,
@@ -273,14 +282,22 @@ public final class PromoCodeRpcHandler {
         .build();
   }
 
-  private Lookup lookUp(SeatGroupView view, SeatGroupView.Event event, String key) {
-    var code = view.promoCode(event.eventId(), key);
+  private Lookup lookUp(
+      SeatGroupView view, SeatGroupView.Event event, String key, Optional<HoldStatus> replaced) {
+    var code = view.promoCode(event.eventId(), key).map(status -> withoutUses(status, replaced));
     boolean opensBlock = code.isPresent() && !code.get().getCode().getTerms().getBlock().isEmpty();
     return new Lookup(
         event,
         code,
         opensBlock ? view.seats(event.eventId()) : List.of(),
         Math.max(view.timeMs(), clock.millis()));
+  }
+
+  private static PromoCodeStatus withoutUses(PromoCodeStatus code, Optional<HoldStatus> replaced) {
+    return replaced.orElse(null) instanceof HoldStatus.Live live
+            && live.hold().getPromo().getId() == code.getCode().getTerms().getId()
+        ? code.toBuilder().setHeldCount(code.getHeldCount() - live.hold().getSeatIdsCount()).build()
+        : code;
   }
 
   private static PromoCodeOffer offer(Lookup found) {

@@ -15,6 +15,8 @@ import dev.usher.directory.HouseSettings;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.directory.proto.HouseRecord;
 import dev.usher.directory.proto.UpdateHouse;
+import dev.usher.document.WithdrawalText;
+import dev.usher.document.Wording;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
@@ -55,7 +57,12 @@ public final class HouseGrpcService {
 
   private House getHouse(GetHouseRequest in, CallContext call) {
     var house = in.getAllowStale() ? await(call.directory().house()) : read(call);
-    return HouseMapper.toProto(house, clusterZone, in.getOmitTexts());
+    var message = HouseMapper.toProto(house, clusterZone, in.getOmitTexts()).toBuilder();
+    if (!in.getOmitTexts() && !message.getGiftLimit().isEmpty()) {
+      Wording.ALL.forEach(
+          words -> message.putWithdrawalTexts(words.language(), WithdrawalText.of(house, words)));
+    }
+    return message.build();
   }
 
   private HouseSettings read(CallContext call) {

@@ -43,7 +43,7 @@ final class HouseMapper {
     return UpdateMasks.paths(mask, house, HouseMapper::isEditable, violations).stream()
         .filter(
             path ->
-                !HouseSettings.SINCE_V6.contains(path)
+                !(HouseSettings.SINCE_V6.contains(path) || HouseSettings.SINCE_V7.contains(path))
                     || !UpdateMasks.isWhole(mask)
                     || house.hasField(House.getDescriptor().findFieldByName(path)))
         .toList();

@@ -9,13 +9,16 @@ import dev.usher.auth.link.VoucherCodes;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
+import dev.usher.grpc.booking.BuyerRules;
 import dev.usher.grpc.limit.CallLimiter;
 import dev.usher.grpc.limit.ClientAddress;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.booking.VoucherStatus;
 import dev.usher.ticket.BookingName;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Finds vouchers by their codes. Every entrance passes here, so that wrong ones are counted. */
 public record VoucherLookup(LinkSigners signers, CallLimiter limits) {
@@ -62,16 +65,28 @@ public record VoucherLookup(LinkSigners signers, CallLimiter limits) {
                   .map(code -> codes.find(code, view.orders(), isRepeated))
                   .toList();
             });
+    var unknown =
+        IntStream.range(0, typed.size())
+            .filter(i -> found.get(i).isEmpty())
+            .mapToObj(typed::get)
+            .toList();
+    boolean isGuess = !unknown.stream().allMatch(code -> BuyerRules.isPromoCode(code, call));
     // After the read, so that guesses which are sent together are limited too.
     synchronized (GUESSES) {
       var refusal = limits.checkWrongCodes(client, userId);
       if (refusal.isPresent()) {
         throw ApiErrors.rateLimited(refusal.get(), "wrongCodes");
       }
-      if (found.stream().anyMatch(Optional::isEmpty)) {
+      if (isGuess) {
         limits.countWrongCode(client, userId);
         throw ApiErrors.of(ErrorReason.VOUCHER_UNKNOWN, "No voucher has this code; check it.");
       }
+    }
+    if (!unknown.isEmpty()) {
+      throw ApiErrors.of(
+          ErrorReason.VOUCHER_UNKNOWN,
+          "This is a promo code, which lowers the prices of a hold.",
+          Map.of("promoCode", "true"));
     }
     return found.stream().map(Optional::orElseThrow).toList();
   }

@@ -50,6 +50,7 @@ import dev.usher.grpc.order.OrderRpcHandler;
 import dev.usher.grpc.order.SeriesRpcHandler;
 import dev.usher.grpc.order.VoucherLookup;
 import dev.usher.grpc.order.VoucherRpcHandler;
+import dev.usher.grpc.order.WithdrawalRpcHandler;
 import dev.usher.grpc.payment.NonBookingPaymentRpcHandler;
 import dev.usher.grpc.payment.PaymentGrpcService;
 import dev.usher.grpc.payment.PaymentMethodRpcHandler;
@@ -148,6 +149,7 @@ final class ServiceHandlers {
     new OrderRpcHandler(
             deps.bookings(), buyerRules(), vouchers, environment, deps.payments().ways())
         .register(rpcs);
+    new WithdrawalRpcHandler(deps.mail().accounts(), links, deps.bookings(), clock).register(rpcs);
     new ImportGrpcService(scans, uploads, signers, clock.getZone()).register(rpcs);
     CounterGrpcService.register(rpcs, links::isUnproved, ticketCodes, clock);
     new ExchangeRpcHandler(deps.bookings(), ticketCodes, environment).register(rpcs);

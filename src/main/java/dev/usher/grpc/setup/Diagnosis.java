@@ -69,7 +69,7 @@ public enum Diagnosis {
   SELLER_OK(STATUS_OK, "Receipts name the seller: %s", ""),
   SELLER_INCOMPLETE(
       STATUS_FAILED, "Receipts lack: %s.", "Complete the office's Settings before the first sale."),
-  TEXTS_OK(STATUS_OK, "The shop has all four legal texts.", ""),
+  TEXTS_OK(STATUS_OK, "The shop has all its legal texts.", ""),
   TEXTS_INCOMPLETE(
       STATUS_WARNING,
       "The shop lacks: %s.",

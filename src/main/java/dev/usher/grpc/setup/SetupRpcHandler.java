@@ -10,6 +10,7 @@ import dev.usher.directory.proto.HouseRecord;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.RpcRegistry;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
@@ -66,17 +67,15 @@ public final class SetupRpcHandler {
   }
 
   private static SetupFinding texts(HouseRecord house) {
-    var missing =
-        missing(
-            Map.of(
-                "terms",
-                house.getTerms(),
-                "privacy policy",
-                house.getPrivacyPolicy(),
-                "legal notice",
-                house.getLegalNotice(),
-                "accessibility statement",
-                house.getAccessibilityStatement()));
+    var texts = new HashMap<String, String>();
+    texts.put("terms", house.getTerms());
+    texts.put("privacy policy", house.getPrivacyPolicy());
+    texts.put("legal notice", house.getLegalNotice());
+    texts.put("accessibility statement", house.getAccessibilityStatement());
+    if (!house.getGiftLimit().isEmpty()) {
+      texts.put("withdrawal instructions of your own", house.getWithdrawalInstructions());
+    }
+    var missing = missing(texts);
     return missing.isEmpty() ? Diagnosis.TEXTS_OK.of() : Diagnosis.TEXTS_INCOMPLETE.of(missing);
   }
 

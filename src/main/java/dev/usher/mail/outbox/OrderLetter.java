@@ -2,6 +2,7 @@ package dev.usher.mail.outbox;
 
 import static dev.usher.mail.outbox.BookingLetters.PDF;
 
+import com.google.common.base.Splitter;
 import com.google.protobuf.ByteString;
 import dev.usher.auth.link.BookingLink;
 import dev.usher.document.BookingPapers;
@@ -30,12 +31,14 @@ final class OrderLetter {
   /**
    * @param printable the parts that can be attached, with their codes, by booking id
    * @param missing the records by which parts without a booking were refunded
+   * @param withdrawal what the buyer of gifts must be told
    */
   record Goods(
       Map<String, BookingPapers> printable,
       List<VoucherPaper> gifts,
       List<LedgerRecord> missing,
-      Optional<OldBooking> old) {}
+      Optional<OldBooking> old,
+      String withdrawal) {}
 
   private final OrderPapers papers;
   private final Wording words;
@@ -82,7 +85,13 @@ final class OrderLetter {
     if (papers.order().terms().getDonationMinor() > 0) {
       letter.paragraph(words.say("order.donation.thanks"));
     }
-    return end();
+    end();
+    if (!goods.gifts().isEmpty()) {
+      letter.subheading(words.say("withdrawal.heading"));
+      Splitter.on("\n\n").split(goods.withdrawal()).forEach(letter::paragraph);
+      letter.button(words.say("withdrawal.button"), "/withdraw");
+    }
+    return letter;
   }
 
   static Letter addVoucher(Letter letter, VoucherPaper voucher, PdfPrinter printer) {

@@ -11,6 +11,7 @@ import dev.usher.document.Letterhead;
 import dev.usher.document.OrderPapers;
 import dev.usher.document.PapersReader;
 import dev.usher.document.VoucherPaper;
+import dev.usher.document.WithdrawalText;
 import dev.usher.mail.letter.Letter;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
@@ -160,7 +161,8 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
         printable,
         gifts,
         missing,
-        terms.hasOldTickets() ? old(terms.getOldTickets().getBooking(), to) : Optional.empty());
+        terms.hasOldTickets() ? old(terms.getOldTickets().getBooking(), to) : Optional.empty(),
+        WithdrawalText.of(settings(), papers.words()));
   }
 
   private Optional<OrderLetter.OldBooking> old(BookingRef ref, User to) {

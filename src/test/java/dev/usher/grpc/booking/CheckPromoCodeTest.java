@@ -15,6 +15,7 @@ import dev.usher.api.booking.v1.CreateHoldRequest;
 import dev.usher.api.booking.v1.CreatePromoCodeRequest;
 import dev.usher.api.booking.v1.FindPromoCodeRequest;
 import dev.usher.api.booking.v1.FindPromoCodeResponse;
+import dev.usher.api.booking.v1.Hold;
 import dev.usher.api.booking.v1.PromoCode;
 import dev.usher.api.booking.v1.PromoCodeOffer;
 import dev.usher.api.chatbot.v1.ChatbotService;
@@ -72,6 +73,24 @@ class CheckPromoCodeTest {
     assertThat(offer.getTicketLimit()).isEqualTo(3);
     assertThat(offer.getPrices(0).getPrice()).isEqualTo(MoneyCodec.toProto(1244, "EUR"));
     assertThat(offer.toString()).doesNotContain("critics");
+  }
+
+  @Test
+  void theUsesOfAHoldThatItsOwnerWillReplaceAreLeft() {
+    var create =
+        CreateHoldRequest.newBuilder().setParent(plays.event()).setPromoCode("grossenacht");
+    create.getHoldBuilder().addSeats(plays.seat(1)).addSeats(plays.seat(3));
+    var hold = plays.call("CreateHold", create.build(), Hold.getDefaultInstance(), ALICE);
+    var replacing = check("grossenacht").toBuilder().setReplacedHold(hold.getName()).build();
+    BiFunction<Message, String, Integer> limit =
+        (request, token) ->
+            plays
+                .call("CheckPromoCode", request, PromoCodeOffer.getDefaultInstance(), token)
+                .getTicketLimit();
+
+    assertThat(limit.apply(replacing, ALICE)).isEqualTo(3);
+    assertThat(limit.apply(replacing, BOB)).isEqualTo(1);
+    assertThat(limit.apply(check("grossenacht"), ALICE)).isEqualTo(1);
   }
 
   @Test

@@ -29,6 +29,22 @@ class WebModulesTest {
   }
 
   @Test
+  void amountsAreReadAsPeopleTypeThem() throws Exception {
+    assertResults(
+        "shop/typed-amount.js",
+        """
+        const cents = (text) => ((read) => read ? read.units * 100 + read.nanos / 1e7 : -1)(readAmount(text, 'EUR'));
+        """,
+        """
+        ['50 €', '€50', '50,-', '50,– €', 'EUR 50', '50 Euro', ' 50. '].every((text) => cents(text) === 5000) -> true
+        cents('12,5') -> 1250
+        cents('1.000') -> 100000
+        cents('1.000,50 €') -> 100050
+        ['50 $', '-5', '0,500', 'fifty', '5 or 10', '1,2345', ''].every((text) => cents(text) === -1) -> true
+        """);
+  }
+
+  @Test
   void refusedHoldsCountAsRefusals() throws Exception {
     assertResults(
         "operator/metrics.js",

@@ -13,6 +13,7 @@ import dev.usher.api.booking.v1.RedirectBookingRequest;
 import dev.usher.api.order.v1.CancelOrderRequest;
 import dev.usher.api.order.v1.CheckVoucherRequest;
 import dev.usher.api.order.v1.CreateOrderRequest;
+import dev.usher.api.order.v1.DeclareWithdrawalRequest;
 import dev.usher.api.order.v1.GetOrderPdfRequest;
 import dev.usher.api.order.v1.GetOrderRequest;
 import dev.usher.api.order.v1.GetVoucherPdfRequest;
@@ -212,6 +213,14 @@ record OrderBuyers(SimulatedHouse house, Patrons patrons, OrderBook book) {
                         buyer.caller.call(GetOrderPdfRequest.newBuilder().setName(order.name()));
                         buyer.caller.call(GetVoucherPdfRequest.newBuilder().setName(gift));
                       }
+                      // Without the order's number this returns nothing, and its receipt leads
+                      // here.
+                      new ApiCaller(house, buyer.caller.name)
+                          .attempt(
+                              DeclareWithdrawalRequest.newBuilder()
+                                  .setDisplayName("A buyer")
+                                  .setEmail(buyer.email),
+                              "MAIL_UNAVAILABLE");
                       buyer.caller.call(
                           ReturnVoucherRequest.newBuilder().setName(order.name()).setVoucher(gift));
                       order.returnedGift(gift);
