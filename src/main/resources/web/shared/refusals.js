@@ -7,7 +7,7 @@
 import { isScriptError } from './rpc.js';
 import { SessionDeclined } from './session.js';
 import { wayName } from './way-names.js';
-import { w } from './words.js';
+import { language, w } from './words.js';
 
 export function explain(error) {
   if (isScriptError(error)) return w.pageFault;
@@ -19,5 +19,7 @@ export function explain(error) {
   if (metadata.limit === 'guestDeclines') return w.guestDeclines;
   if (metadata.limit === 'guestSeats') return w.guestSeats;
   if (error instanceof SessionDeclined) return w.refusals.unauthenticated;
-  return w.refusals[reason] ?? w.refusals[code] ?? { title: w.refusals.other.title, text: error.message };
+  // The server's message is English.
+  const { title, text } = w.refusals.other;
+  return w.refusals[reason] ?? w.refusals[code] ?? { title, text: (language.value === 'en' && error.message) || text };
 }

@@ -288,7 +288,7 @@ export const de = {
     next: 'Versuchen Sie es noch einmal oder mit einer anderen Karte, oder fragen Sie Ihre Bank.',
   },
   refusals: {
-    other: { title: 'Das hat nicht geklappt' },
+    other: { title: 'Das hat nicht geklappt', text: 'Bitte laden Sie die Seite neu oder fragen Sie die Theaterkasse.' },
     unauthenticated: { title: 'Bitte melden Sie sich an', text: 'Ihre Reservierungen und Karten sehen nur Sie.' },
     unavailable: {
       title: 'Die Theaterkasse antwortet nicht',

@@ -285,7 +285,7 @@ export const en = {
     next: 'Try again or with another card, or ask your bank.',
   },
   refusals: {
-    other: { title: 'That did not work' },
+    other: { title: 'That did not work', text: 'Please reload the page, or ask the box office.' },
     unauthenticated: { title: 'Please log in', text: 'Only you can see your reservations and tickets.' },
     unavailable: {
       title: 'The box office does not answer',

@@ -39,11 +39,16 @@ export function MailFacts({ booking, source, isLive }) {
   const [corrected, setCorrected] = useState('');
   const email = isBuyer ? corrected || stored : '';
   const isConfirmed = isValid(booking);
+  // Mails about the money of an order go to the order's address, which takes the booking along.
+  const withOrder = {
+    name: booking.order ?? '',
+    replaceLink: async () => source.replaceLink((await call(BOOKINGS, 'GetBooking', { name })).link ?? ''),
+  };
   const correction =
     email &&
     isConfirmed &&
     reader?.guest &&
-    html`<${WrongAddress} email=${email} source=${source} onDone=${setCorrected} />`;
+    html`<${WrongAddress} email=${email} source=${booking.soleOrder ? withOrder : source} onDone=${setCorrected} />`;
   if (mailProblem?.failed) {
     const advice = correction ? t.mailFailedOwn : t.mailFailedText;
     return html`<${Note} title=${t.mailFailed}>${email && html`<p>${email}</p>`}<p>${advice}</p><//>${correction}`;

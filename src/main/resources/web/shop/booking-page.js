@@ -15,7 +15,8 @@ import { Lazy } from '../shared/page-loader.js';
 import { counterWords, UnfinishedPayment } from './payment-status.js';
 import { CancelBooking, ReturnTicket } from './returns.js';
 import { navigate } from '../shared/router.js';
-import { hasSession } from '../shared/session.js';
+import { hasSession, user } from '../shared/session.js';
+import { useStore } from '../shared/store.js';
 import { Ticket, isPast, seatOf } from './ticket.js';
 import { t } from './ticket-words.js';
 import { SendTicket } from './transfer.js';
@@ -108,9 +109,15 @@ function Booking(props) {
         </li>`,
       )}
     </ul>
-    ${isLive && can(booking, 'ACTION_EXCHANGE_ONLINE') && html`<p class="actions no-print"><a class="button quiet" href="/${booking.name}/exchange">${t.exchange}</a></p>`}
+    ${isLive && can(booking, 'ACTION_EXCHANGE_ONLINE') && html`<${Exchange} booking=${booking} />`}
     ${isLive && status !== 'STATUS_CHARGING' && html`<${CancelBooking} key=${booking.revision} booking=${booking} source=${source} />`}`;
 }
+
+/** An exchange needs the buyer's session. A guest has one only in the browser that has bought. */
+const Exchange = ({ booking }) =>
+  useStore(user)?.name === booking.user || booking.buyerHasAccount
+    ? html`<p class="actions no-print"><a class="button quiet" href="/${booking.name}/exchange">${t.exchange}</a></p>`
+    : html`<p class="hint no-print">${t.exchangeAtCounter}</p>`;
 
 const isUnspent = ({ redeemTime, transferred }) => !redeemTime && !transferred;
 

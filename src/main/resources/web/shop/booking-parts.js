@@ -17,7 +17,7 @@ import { ReceiptBuyer } from './receipt-buyer.js';
 import { refundWords } from './refund-status.js';
 import { t } from './ticket-words.js';
 
-/** @import { BookingJson } from '@api/booking/v1/booking_service_pb.js' */
+/** @import { BookingJson, SoleOrderJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { BookingCopy } from '../shared/kept-bookings.js' */
 /** @import { BookingSource, Shown } from './booking-source.js' */
 
@@ -31,7 +31,7 @@ export function Status({ booking: { received, captured, counter } }) {
 
 /** @param {{ booking: BookingJson, zone?: string }} props */
 export function MoneyFacts({ booking, zone }) {
-  const { received, total, number, order, series } = booking;
+  const { received, total, number, order, series, soleOrder } = booking;
   const owed = booking.orderRefunds?.find(({ state }) => state === 'STATE_FAILED' || state === 'STATE_AT_COUNTER');
   const sentences = received
     ? [isValid(booking) ? t.receivedText : hasSeats(booking) ? '' : t.takenBack]
@@ -40,10 +40,24 @@ export function MoneyFacts({ booking, zone }) {
       : describeMoney(booking, zone);
   return html`
     <p class="money" role="status">${sentences.join(' ')}</p>
+    ${soleOrder && html`<${OrderExtras} ...${soleOrder} />`}
     ${owed && html`<p class="no-print"><a href="/${owed.payer}">${refundWords.takeVoucher}</a></p>`}
     ${number && html`<p class="hint">${t.number} <b class="booking-number">${number}</b></p>`}
     ${series && !received && html`<${Subscription} name=${series} />`}
-    ${order && !received && html`<p class="hint"><a href="/${order}">${t.openOrder}</a></p>`}`;
+    ${order && !received && (!soleOrder || soleOrder.giftCount) && html`<p class="hint"><a href="/${order}">${t.openOrder}</a></p>`}`;
+}
+
+/** @param {SoleOrderJson} order */
+function OrderExtras({ spentVouchers = [], donation, giftCount, exchange, exchanged, surplus }) {
+  const sentences = [
+    exchange && t.byOldTickets(money(exchanged)),
+    !isFree(surplus) && t.surplus(money(surplus)),
+    ...spentVouchers.map(({ number = 0, amount, balance }) => t.byVoucher(money(amount), number, money(balance))),
+    !isFree(donation) && t.donated(money(donation)),
+    giftCount && t.hasGift,
+  ].filter(Boolean);
+  const old = exchange && html` <a class="no-print" href="/${exchange}">${t.openOld}</a>`;
+  return sentences.length > 0 && html`<p class="order-extras">${sentences.join(' ')}${old}</p>`;
 }
 
 /** @param {{ name: string }} props its title is missing without a network, and once the series is not published */

@@ -3,6 +3,7 @@ import { Field } from '../shared/field.js';
 import { html, useState } from '../shared/preact.js';
 import { call } from '../shared/rpc.js';
 import { askForLogin, isAccount, setUser, user, withSession } from '../shared/session.js';
+import { site } from '../shared/site.js';
 import { useStore } from '../shared/store.js';
 import { language, w } from '../shared/words.js';
 import { t } from './checkout-words.js';
@@ -37,6 +38,13 @@ export function useContact() {
         await withSession(async () => {
           if (user.value?.guest) setUser(await call('auth.AuthService', 'UpdateContact', request));
         });
+      }
+      // An account that staff have made has no language, and would get its tickets in the house's.
+      if (isAccount(person) && !person?.language && language.value !== (site.house.languageCode || 'en')) {
+        await call('auth.AuthService', 'UpdateContact', { name: 'users/me', language: language.value }).then(
+          setUser,
+          () => {},
+        );
       }
       sessionStorage.removeItem(KEY);
       return user.value?.email;

@@ -14,7 +14,7 @@ import { EventFacts } from './event-facts.js';
 import { restoreExtras } from './extras.js';
 import { refreshReservations, reservations } from './holds.js';
 import { useLinkToken } from './link-token.js';
-import { describeOrderMoney, stageOf } from './order-status.js';
+import { describeOrderMoney, numberOf, solePart, stageOf } from './order-status.js';
 import { t } from './order-words.js';
 import { AskFirst, Credit, Voucher } from './vouchers.js';
 
@@ -111,12 +111,24 @@ function Order({ order, source, isByLink }) {
     : gifts.length > 0
       ? ['/vouchers', w.tryAgain]
       : ['/', w.seeWhatIsOn];
+  const sole = solePart(order);
+  // A refund that is owed becomes a voucher here, so the booking's page leads back for that.
+  const tickets =
+    sole?.booking &&
+    !order.creditable &&
+    sole.status !== 'STATUS_NOT_PAID' &&
+    (isByLink ? sole.link : `/${sole.booking}`);
+  useLayoutEffect(() => {
+    if (tickets) navigate(tickets, { replace: true });
+  }, [tickets]);
+  if (tickets) return html`<${Waiting} lines=${5} />`;
+  const isNumbered = !sole || (stage !== 'paying' && stage !== 'finishing');
   const { timeZone } = Intl.DateTimeFormat().resolvedOptions();
   return html`
     <${Title}>${t.titles[stage]}<//>
     ${refusal && !refusal.metadata?.part && html`<p>${explain(refusal).title}.</p>`}
     <p class="money" role="status">${describeOrderMoney(order)}</p>
-    <p class="hint">${t.number} <b>${order.number}</b></p>
+    ${isNumbered && html`<p class="hint">${sole?.bookingNumber ? t.bookingNumber : t.number} <b>${numberOf(order)}</b></p>`}
     ${stage === 'confirmed' && html`<${Lazy} module="booking-mail.js" component="OrderMailFacts" props=${{ order, source }} />`}
     ${stage === 'paying' && expireTime && html`<p class="hint">${t.endsAt(zonedClock(expireTime, timeZone))}</p>`}
     ${stage === 'paying' && html`<${Lazy} module="payment-status.js" component="UnfinishedPayment" props=${payment} />`}
@@ -147,18 +159,24 @@ function Confirmation({ source }) {
 
 /** @param {{ part: Order_PartJson, order: OrderJson, isByLink: boolean }} props */
 function Part({
-  part: { event: name, booking, link, ticketCount = 0, amount, seriesDisplayName },
+  part: { event: name, booking, link, ticketCount = 0, amount, seriesDisplayName, status, remainingTicketCount = 0 },
   order: { refusal },
   isByLink,
 }) {
   const { value: event } = useLoaded(() => callCached('catalog.CatalogService', 'GetEvent', { name }), []);
+  const isOver = Boolean(status) && remainingTicketCount === 0;
+  const fate = event?.cancellation
+    ? w.eventCancelledShort
+    : (Reflect.get(t.fates, status ?? '') ??
+      (status === 'STATUS_PARTLY_RETURNED' && t.stillValid(remainingTicketCount, ticketCount)));
+  const facts = isOver ? [price(amount), fate] : [w.tickets(ticketCount), price(amount), fate];
   return html`
     <div class="basket-part">
       ${event && html`<h2><bdi>${translated(event.displayName)}</bdi></h2><${EventFacts} event=${event} />`}
-      <p>${w.tickets(ticketCount)} · ${price(amount)}${event?.cancellation && ` · ${w.eventCancelledShort}`}</p>
+      <p>${facts.filter(Boolean).join(' · ')}</p>
       ${seriesDisplayName && html`<p class="hint">${w.subscription} <b><bdi>${translated(seriesDisplayName)}</bdi></b></p>`}
       ${refusal?.metadata?.part === name && html`<${Refusal} error=${refusal} />`}
-      ${booking && html`<a class="button primary no-print" href=${(isByLink && link) || `/${booking}`}>${w.seeTickets}</a>`}
+      ${booking && html`<a class="button ${isOver ? 'quiet' : 'primary'} no-print" href=${(isByLink && link) || `/${booking}`}>${isOver ? t.seeBooking : w.seeTickets}</a>`}
     </div>`;
 }
 

@@ -4,7 +4,7 @@ import { isFree, money, w } from '../shared/words.js';
 import { t } from './order-words.js';
 import { describeRefunds } from './refund-status.js';
 
-/** @import { OrderJson } from '@api/order/v1/order_service_pb.js' */
+/** @import { Order_PartJson, OrderJson } from '@api/order/v1/order_service_pb.js' */
 
 /** @type {(order: OrderJson) => keyof typeof t.stages} */
 export function stageOf({ state }) {
@@ -13,6 +13,12 @@ export function stageOf({ state }) {
   if (state === 'STATE_RESERVED') return 'atCounter';
   return state === 'STATE_CANCELLED' || state === 'STATE_PAYMENT_FAILED' ? 'ended' : 'paying';
 }
+
+/** @type {(order: OrderJson) => Order_PartJson | undefined} buyers know an order of one part as that booking */
+export const solePart = ({ parts = [], gifts }) => (parts.length === 1 && !gifts ? parts[0] : undefined);
+
+/** @type {(order: OrderJson) => string | undefined} */
+export const numberOf = (order) => solePart(order)?.bookingNumber ?? order.number;
 
 /** @param {OrderJson} order */
 function describePayment(order) {

@@ -5,7 +5,7 @@ import { call } from '../shared/rpc.js';
 import { user, withSession } from '../shared/session.js';
 import { useLoaded, useStore } from '../shared/store.js';
 import { dayOfMonth, isFree, monthName, price, w } from '../shared/words.js';
-import { stageOf } from './order-status.js';
+import { numberOf, stageOf } from './order-status.js';
 import { t } from './order-words.js';
 import { Voucher } from './vouchers.js';
 
@@ -30,13 +30,13 @@ export function OrdersPage() {
 
 /** @param {{ order: OrderJson }} props */
 function OrderLink({ order }) {
-  const { name, number, createTime = '', parts = [], gifts, donation, total } = order;
+  const { name, createTime = '', parts = [], gifts, donation, total } = order;
   const count = parts.reduce((all, { ticketCount = 0 }) => all + ticketCount, 0);
   const goods = [count > 0 ? w.tickets(count) : '', gifts ? t.gift : '', isFree(donation) ? '' : t.donation];
   return html`
     <a href="/${name}">
       <time datetime=${createTime}><b>${dayOfMonth(createTime)}</b><span>${monthName(createTime)}</span></time>
-      <span class="what"><strong>${goods.filter(Boolean).join(' · ')}</strong><span>${number}</span></span>
+      <span class="what"><strong>${goods.filter(Boolean).join(' · ')}</strong><span>${numberOf(order)}</span></span>
       <span class="price">${t.stages[stageOf(order)]}<small>${price(total)}</small></span>
     </a>`;
 }

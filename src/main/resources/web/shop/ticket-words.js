@@ -91,6 +91,14 @@ export const t = ownWords({
     exchange: 'Exchange for another date',
     exchangedOnline: (/** @type {number} */ count) =>
       `You have exchanged ${count === 1 ? 'a ticket' : `${count} tickets`} of this booking.`,
+    exchangeAtCounter: 'To exchange these tickets for another date, please ask the box office.',
+    byOldTickets: (/** @type {string} */ amount) => `${amount} came from your old tickets.`,
+    surplus: (/** @type {string} */ amount) => `Their other ${amount} became credit, whose code is on their page.`,
+    openOld: 'Open the old booking',
+    byVoucher: (/** @type {string} */ amount, /** @type {number} */ number, /** @type {string} */ balance) =>
+      `${amount} came from voucher no. ${number}, which now has a balance of ${balance}.`,
+    donated: (/** @type {string} */ amount) => `You also donated ${amount}. Thank you very much.`,
+    hasGift: 'Your gift voucher is on the page of the order.',
     openOrder: 'Open the order',
     openExchange: 'See the exchange',
     asCredit: 'Give me a voucher instead of the money',
@@ -185,6 +193,14 @@ export const t = ownWords({
     exchange: 'In einen anderen Termin umtauschen',
     exchangedOnline: (count) =>
       `Sie haben ${count === 1 ? 'eine Karte' : `${count} Karten`} dieser Buchung umgetauscht.`,
+    exchangeAtCounter: 'Für einen Umtausch auf einen anderen Termin wenden Sie sich bitte an die Theaterkasse.',
+    byOldTickets: (amount) => `${amount} kamen von Ihren alten Karten.`,
+    surplus: (amount) => `Die übrigen ${amount} wurden zu Guthaben; der Code steht auf der Seite der alten Karten.`,
+    openOld: 'Alte Buchung öffnen',
+    byVoucher: (amount, number, balance) =>
+      `${amount} kamen von Gutschein Nr. ${number}, auf dem jetzt noch ${balance} sind.`,
+    donated: (amount) => `Dazu kam Ihre Spende von ${amount}. Vielen Dank dafür.`,
+    hasGift: 'Ihr Geschenkgutschein steht auf der Seite der Bestellung.',
     openOrder: 'Bestellung öffnen',
     openExchange: 'Umtausch ansehen',
     asCredit: 'Ich möchte einen Gutschein statt des Geldes',

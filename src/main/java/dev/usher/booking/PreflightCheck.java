@@ -9,6 +9,7 @@ import dev.usher.payment.stripe.StripeCurrency;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Orders;
 import dev.usher.seats.event.TurnRule;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CommitBooking;
@@ -177,8 +178,7 @@ final class PreflightCheck {
     var shown =
         view.orders()
             .find(order.bookingId())
-            .filter(found -> found.terms().getPartsCount() == 1)
-            .map(found -> found.terms().getParts(0).getBooking())
+            .flatMap(found -> Orders.solePart(found.terms()))
             .orElseGet(() -> Exchanges.ref(order.eventId(), order.bookingId()));
     return new PaymentLabel(
         BookingNumber.of(shown.getEventId(), shown.getBookingId()),

@@ -167,7 +167,7 @@ public record OrderPapers(
     for (var each : terms.getSubscriptionsList()) {
       sums.add(
           new Sum(
-              words.say("order.subscription", each.getDisplayName()),
+              words.say("order.subscription", words.translated(each.getDisplayName())),
               money(partsMinor(each.getSeriesId()))));
     }
     if (!Subscriptions.parts(terms, "").isEmpty()) {

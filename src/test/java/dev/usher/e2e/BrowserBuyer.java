@@ -86,7 +86,10 @@ final class BrowserBuyer implements AutoCloseable {
   }
 
   private static Session signUp(UsherClient anonymous) {
-    var email = UUID.randomUUID() + "@example.org";
+    return signUp(anonymous, UUID.randomUUID() + "@example.org");
+  }
+
+  static Session signUp(UsherClient anonymous, String email) {
     var password = UUID.randomUUID().toString();
     anonymous.call(
         AuthServiceGrpc.getCreateUserMethod(),

@@ -10,7 +10,6 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import dev.usher.api.booking.v1.BookingServiceGrpc;
 import dev.usher.api.booking.v1.CreatePromoCodeRequest;
-import dev.usher.api.booking.v1.DeleteHoldRequest;
 import dev.usher.api.catalog.v1.CatalogServiceGrpc;
 import dev.usher.api.catalog.v1.GetEventRequest;
 import dev.usher.api.catalog.v1.UpdateEventRequest;
@@ -32,7 +31,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -154,24 +152,19 @@ class OrdersIT {
   }
 
   @Test
-  void aHoldThatEndsBeforeTheOrderArrivesIsNamedAndNothingIsBought() {
-    guest.reserveElsewhere(first, Duration.ofMinutes(5));
-    var ending =
-        DeleteHoldRequest.newBuilder()
-            .setName(guest.reserveElsewhere(second, Duration.ofMinutes(5)));
-    var tab = guest.openTab("basket");
-    tab.route(
-        "**/CreateOrder",
-        route -> {
-          guest.client.call(BookingServiceGrpc.getDeleteHoldMethod(), ending.build());
-          route.resume();
-        });
-
-    pay(tab, GOOD_CARD);
-
-    tab.getByText(Pattern.compile("The Magic Flute, .*: Your reservation has ended")).waitFor();
-    tab.getByText("Pay " + euros(2 * ticketMinor)).waitFor();
-    assertThat(charges()).isEmpty();
+  void aGermanGuestMeetsNoEnglishInAnyWayOfBuying(EndToEndFixture fixture) throws IOException {
+    var operator = fixture.sale().operator();
+    var hall =
+        new OrganizerClient(operator)
+            .importVenue("walk", Files.readAllBytes(Path.of("conf", "venues", "theatre.json")));
+    var series = saveSeries(fixture, GermanWalk.SERIES, hall, Series.newBuilder());
+    try (var walk = new GermanWalk(fixture, guest, series)) {
+      walk.run();
+    } finally {
+      operator.call(
+          SeriesServiceGrpc.getDeleteSeriesMethod(),
+          DeleteSeriesRequest.newBuilder().setName(series.getName()).build());
+    }
   }
 
   @Test
@@ -223,7 +216,7 @@ class OrdersIT {
     tab.getByText("Trading in 1 ticket").waitFor();
     tab.navigate(guest.site + "/" + guest.reserveElsewhere(second, Duration.ofMinutes(5)));
     pay(tab, GOOD_CARD);
-    tab.getByText("See the tickets").click();
+    tab.getByText("came from your old tickets").waitFor();
     assertThat(charges()).containsExactlyInAnyOrder(2 * ticketMinor, ticketMinor);
 
     click(tab, "Cancel this booking");
@@ -317,7 +310,7 @@ class OrdersIT {
     page.context().close();
   }
 
-  private static void saveSeries(
+  private static Series saveSeries(
       EndToEndFixture fixture, String id, Venue hall, Series.Builder series) {
     var sale = fixture.sale();
     for (int day : List.of(90, 91)) {
@@ -333,13 +326,13 @@ class OrdersIT {
     }
     series.setName("series/" + id).setDisplayName(id).setSameSeat(true).setPublished(true);
     series.addPricesBuilder().setCategory("Stalls").setPrice(Amounts.parse("19.99", "EUR"));
-    sale.operator()
+    return sale.operator()
         .call(
             SeriesServiceGrpc.getSaveSeriesMethod(),
             SaveSeriesRequest.newBuilder().setSeries(series).build());
   }
 
-  private static void moveByAnHour(EndToEndFixture fixture, String name) {
+  static void moveByAnHour(EndToEndFixture fixture, String name) {
     var operator = fixture.sale().operator();
     var event =
         operator.call(

@@ -327,7 +327,9 @@ public final class BookingRpcHandler {
     if (in.getIncludeQrCodes()) {
       booking = TicketCodeService.withQrCodes(booking);
     }
-    booking = PartRefunds.add(booking, call);
+    booking = SoleOrders.add(PartRefunds.add(booking, call), call);
+    boolean hasAccount = booking.getUser().equals(caller) && !call.isGuest();
+    booking = booking.toBuilder().setBuyerHasAccount(hasAccount).build();
     booking = TransferRpcHandler.withRecipients(booking, call);
     return in.getIncludeEmail() ? AddressRpcHandler.withEmail(booking, call) : booking;
   }

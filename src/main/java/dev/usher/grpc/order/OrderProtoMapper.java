@@ -209,6 +209,7 @@ public record OrderProtoMapper(
       message
           .getPartsBuilder(i)
           .setBooking(Exchanges.name(booking))
+          .setBookingNumber(BookingNumber.of(booking.getEventId(), booking.getBookingId()))
           .setLink(buyer.flatMap(user -> linkOfPart(user, order, booking)).orElse(""));
     }
     for (int i = 0; i < message.getGiftsCount(); i++) {

@@ -1,6 +1,7 @@
 package dev.usher.grpc.order;
 
 import static dev.usher.environment.Waiting.await;
+import static dev.usher.environment.Waiting.awaitOrElse;
 
 import com.google.protobuf.Empty;
 import dev.usher.api.booking.v1.CreateBookingRequest;
@@ -30,14 +31,18 @@ import dev.usher.grpc.payment.PaymentChoice;
 import dev.usher.payment.HouseWays;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
+import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.ExpectedAmount;
+import dev.usher.seats.proto.OrderPart;
+import dev.usher.seats.proto.OrderTerms;
 import dev.usher.ticket.BookingName;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
@@ -93,7 +98,39 @@ public final class OrderRpcHandler {
                         && !call.principal().sessionId().isEmpty())
             .map(buyer -> buyer.addressOf(BookingName.ORDERS, order.id()).getEmail())
             .orElse("");
-    return reads.show(order, call).toBuilder().setEmail(email).build();
+    var shown = reads.show(order, call).toBuilder().setEmail(email);
+    if (order.terms().getDelivered()) {
+      addStatuses(shown, order.terms(), call);
+    }
+    return shown.build();
+  }
+
+  /** Leaves out those whose group does not answer. */
+  private static void addStatuses(Order.Builder order, OrderTerms terms, CallContext call) {
+    var statuses =
+        terms.getPartsList().stream()
+            .map(OrderPart::getBooking)
+            .map(
+                ref ->
+                    call.seats()
+                        .groupOf(ref.getEventId())
+                        .read(
+                            view ->
+                                view.booking(ref.getEventId(), ref.getBookingId())
+                                    .map(view::status),
+                            call.timeout().dividedBy(4)))
+            .toList();
+    for (int i = 0; i < statuses.size(); i++) {
+      var part = order.getPartsBuilder(i);
+      awaitOrElse(statuses.get(i), Optional.<BookingStatus>empty())
+          .ifPresent(
+              found ->
+                  part.setStatus(found.status())
+                      .setRemainingTicketCount(
+                          BookingStatus.hasTickets(found.booking())
+                              ? found.booking().getSeatIdsCount()
+                              : 0));
+    }
   }
 
   private Order quote(QuoteOrderRequest in, CallContext call) {

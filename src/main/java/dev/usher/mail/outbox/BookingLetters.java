@@ -72,7 +72,7 @@ final class BookingLetters {
    */
   Optional<Letter> write(MailJob job, Optional<MailNotice> notice, String otherParty) {
     return switch (job.getKind()) {
-      case KIND_TICKETS -> Optional.of(papers.tickets().isEmpty() ? ticketsGone() : tickets());
+      case KIND_TICKETS -> Optional.of(sold());
       case KIND_REFUND ->
           creditOf(record -> record.getRevision() == job.getRevision()).map(this::refund);
       case KIND_MOVED -> moved(job.getPreviousStartTimeMillis());
@@ -90,6 +90,10 @@ final class BookingLetters {
       case KIND_CREDIT, KIND_OWED, KIND_OFFER, KIND_WISH, KIND_UNSPECIFIED, UNRECOGNIZED ->
           Optional.empty();
     };
+  }
+
+  Letter sold() {
+    return papers.tickets().isEmpty() ? ticketsGone() : tickets();
   }
 
   private Optional<LedgerRecord> creditOf(Predicate<LedgerRecord> wanted) {

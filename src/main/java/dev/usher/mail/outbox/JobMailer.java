@@ -126,20 +126,24 @@ public record JobMailer(
     var to = current.get();
     var notice = await(group.readStale(view -> view.mail().notice(job.getRevision())));
     var booking = complete(stored.get(), to);
-    var refunds = orders.refunds(booking.booking(), to);
-    var link = signer().bookingLink(to, stored.get().booking());
+    var letters = letters(group, booking, to, orders.refunds(booking.booking(), to));
     var other = otherParty(job, booking.booking());
-    var pictureId = booking.event().getPictureId();
-    var picture = await(group.readStale(view -> view.picture(pictureId)));
     return () ->
-        new BookingLetters(
-                booking,
-                link,
-                printer,
-                () -> picture.map(file -> pictures.of(pictureId, file)).orElse(ByteString.EMPTY),
-                refunds)
+        letters
             .write(job, notice, other)
             .map(letter -> letter.to(addressOf(to, job), id(job, stored.get().series())));
+  }
+
+  BookingLetters letters(
+      Replica<SeatGroupView> group, BookingPapers booking, User to, RefundParagraphs refunds) {
+    var pictureId = booking.event().getPictureId();
+    var picture = await(group.readStale(view -> view.picture(pictureId)));
+    return new BookingLetters(
+        booking,
+        signer().bookingLink(to, booking.booking()),
+        printer,
+        () -> picture.map(file -> pictures.of(pictureId, file)).orElse(ByteString.EMPTY),
+        refunds);
   }
 
   BookingPapers complete(BookingPapers.Stored stored, User to) {

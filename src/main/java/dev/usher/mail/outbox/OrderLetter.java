@@ -36,6 +36,7 @@ final class OrderLetter {
   record Goods(
       Map<String, BookingPapers> printable,
       List<VoucherPaper> gifts,
+      List<VoucherPaper> spent,
       List<LedgerRecord> missing,
       Optional<OldBooking> old,
       String withdrawal) {}
@@ -47,14 +48,22 @@ final class OrderLetter {
   private final Letter letter;
 
   OrderLetter(OrderPapers papers, RefundParagraphs refunds, PdfPrinter printer) {
+    this(papers, refunds, printer, begin(papers));
+  }
+
+  /** Continues a letter. */
+  OrderLetter(OrderPapers papers, RefundParagraphs refunds, PdfPrinter printer, Letter letter) {
     this.papers = papers;
     this.words = papers.words();
     this.refunds = refunds;
     this.printer = printer;
-    var subject =
-        words.say(
-            papers.order().isOpen() ? "order.open.subject" : "order.subject", papers.number());
-    this.letter = new Letter(papers.house(), words, subject).heading(subject);
+    this.letter = letter;
+  }
+
+  private static Letter begin(OrderPapers papers) {
+    var key = papers.order().isOpen() ? "order.open.subject" : "order.subject";
+    var subject = papers.words().say(key, papers.number());
+    return new Letter(papers.house(), papers.words(), subject).heading(subject);
   }
 
   Letter open() {
@@ -75,6 +84,40 @@ final class OrderLetter {
         .missing()
         .forEach(
             record -> refunds.addTo(letter.paragraph(words.say("order.missing")), words, record));
+    addExtras(goods);
+    end();
+    return goods.gifts().isEmpty() ? letter : addWithdrawal(goods);
+  }
+
+  /** For an order of one part, after the letter of that booking: what else the order has. */
+  Letter besides(Goods goods) {
+    var terms = papers.order().terms();
+    boolean hasMore = terms.getDonationMinor() > 0 || terms.getGiftsCount() > 0;
+    if (hasMore || terms.getPrepaidCount() > 0 || terms.hasOldTickets()) {
+      addSums(words.say("order.payment"));
+    }
+    if (hasMore) {
+      attachConfirmation(); // the receipt has only the tickets
+    }
+    addExtras(goods);
+    if (goods.gifts().isEmpty()) {
+      return letter;
+    }
+    addLink().note(papers.title()); // a withdrawal names the order's number
+    return addWithdrawal(goods);
+  }
+
+  private Letter addWithdrawal(Goods goods) {
+    letter.subheading(words.say("withdrawal.heading"));
+    Splitter.on("\n\n").split(goods.withdrawal()).forEach(letter::paragraph);
+    return letter.button(words.say("withdrawal.button"), "/withdraw");
+  }
+
+  private void addExtras(Goods goods) {
+    for (var voucher : goods.spent()) {
+      letter.paragraph(
+          words.say("order.voucher.rest", voucher.voucher().getNumber(), voucher.value()));
+    }
     goods.old().ifPresent(this::addOld);
     goods.gifts().forEach(gift -> addVoucher(letter, gift, printer));
     if (!goods.gifts().isEmpty()) {
@@ -85,13 +128,6 @@ final class OrderLetter {
     if (papers.order().terms().getDonationMinor() > 0) {
       letter.paragraph(words.say("order.donation.thanks"));
     }
-    end();
-    if (!goods.gifts().isEmpty()) {
-      letter.subheading(words.say("withdrawal.heading"));
-      Splitter.on("\n\n").split(goods.withdrawal()).forEach(letter::paragraph);
-      letter.button(words.say("withdrawal.button"), "/withdraw");
-    }
-    return letter;
   }
 
   static Letter addVoucher(Letter letter, VoucherPaper voucher, PdfPrinter printer) {
@@ -170,13 +206,26 @@ final class OrderLetter {
   }
 
   private Letter end() {
-    return letter
-        .subheading(papers.title())
+    addSums(papers.title());
+    attachConfirmation();
+    return addLink();
+  }
+
+  private void attachConfirmation() {
+    letter.attach(papers.fileName(), PDF, printer.printOrder(papers, Paper.A4));
+  }
+
+  private void addSums(String heading) {
+    letter
+        .subheading(heading)
         .facts(
-            papers.sums().stream().map(sum -> new Letter.Fact(sum.label(), sum.amount())).toList())
+            papers.sums().stream().map(sum -> new Letter.Fact(sum.label(), sum.amount())).toList());
+  }
+
+  private Letter addLink() {
+    return letter
         .button(
             words.say("order.button"), refunds.links().apply(papers.order().record()).orElseThrow())
-        .note(words.say("order.private"))
-        .attach(papers.fileName(), PDF, printer.printOrder(papers, Paper.A4));
+        .note(words.say("order.private"));
   }
 }

@@ -118,14 +118,26 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
     if (current.isEmpty()) {
       return Optional::empty;
     }
-    var letter = new OrderLetter(papers, refunds(order.record(), current.get()), mailer.printer());
+    var refunds = refunds(order.record(), current.get());
+    var printer = mailer.printer();
     if (order.isOpen()) {
       requireSameAddress(to);
-      return () -> Optional.of(letter.open());
+      return () -> Optional.of(new OrderLetter(papers, refunds, printer).open());
     }
     var goods = goods(papers, current.get());
     requireSameAddress(to);
-    return () -> Optional.of(letter.delivered(goods));
+    var sole =
+        Orders.solePart(order.terms())
+            .map(part -> goods.printable().get(part.getBookingId()))
+            .filter(part -> refunds.links().apply(part.booking()).isPresent())
+            .orElse(null);
+    if (sole == null) {
+      return () -> Optional.of(new OrderLetter(papers, refunds, printer).delivered(goods));
+    }
+    var booking =
+        mailer.letters(seats.groupOf(sole.booking().getEventId()), sole, current.get(), refunds);
+    return () ->
+        Optional.of(new OrderLetter(papers, refunds, printer, booking.sold()).besides(goods));
   }
 
   /**
@@ -157,9 +169,14 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
             .flatMap(gift -> voucher(gift.getVoucherId(), papers.house(), to).stream())
             .toList();
     var missing = recordsOfJob().stream().filter(LedgerRecord::hasRefund).toList();
+    var spent =
+        Orders.byVoucher(terms).stream()
+            .flatMap(payment -> voucher(payment.getReference(), papers.house(), to).stream())
+            .toList();
     return new OrderLetter.Goods(
         printable,
         gifts,
+        spent,
         missing,
         terms.hasOldTickets() ? old(terms.getOldTickets().getBooking(), to) : Optional.empty(),
         WithdrawalText.of(settings(), papers.words()));

@@ -5,6 +5,7 @@ import dev.usher.document.VoucherPaper;
 import dev.usher.document.Wording;
 import dev.usher.document.pdf.PdfPrinter;
 import dev.usher.mail.letter.Letter;
+import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.RefundTrail;
 import dev.usher.seats.proto.LedgerRecord;
@@ -40,13 +41,19 @@ record RefundLetters(Letterhead house, Wording words, RefundParagraphs refunds) 
 
   private Letter begin(String kind) {
     var booking = refunds.trail().booking();
+    var known =
+        Orders.solePart(booking.getOrder())
+            .filter(
+                part ->
+                    booking.getOrder().getDelivered() && booking.getOrder().getGiftsCount() == 0)
+            .orElse(Exchanges.refOf(booking));
     var heading = words.say(kind + ".heading");
     var subject =
         "%s: %s %s"
             .formatted(
                 heading,
-                words.say(isOrder() ? "receipt.order" : "booking"),
-                BookingNumber.of(booking.getEventId(), booking.getBookingId()));
+                words.say(Orders.isOrder(known.getEventId()) ? "receipt.order" : "booking"),
+                BookingNumber.of(known.getEventId(), known.getBookingId()));
     return new Letter(house, words, subject).heading(heading).paragraph(words.say(kind + ".text"));
   }
 

@@ -14,6 +14,7 @@ import dev.usher.ticket.BookingName;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Reads orders. One is stored as a booking without seats, so that it is paid, refunded and disputed
@@ -55,6 +56,13 @@ public final class Orders {
 
   public static boolean isPaid(BookingRecordOrBuilder order) {
     return order.hasOrder() && order.getState() == BookingRecord.State.STATE_CONFIRMED;
+  }
+
+  /** Buyers know an order of one part as that booking. */
+  public static Optional<BookingRef> solePart(OrderTermsOrBuilder terms) {
+    return terms.getPartsCount() == 1
+        ? Optional.of(terms.getParts(0).getBooking())
+        : Optional.empty();
   }
 
   public static long ticketsMinor(OrderTermsOrBuilder terms) {

@@ -152,6 +152,14 @@ record HoldLockHandler(
             .setSeriesId(hold.getSeriesId())
             .setPromoId(hold.getPromo().getId())
             .setPromoSpelling(hold.getPromo().getSpelling());
+    // The buyer has ordered another date, and gets the rights of those who bought before the move.
+    var event = core.events().get(hold.getEventId()).row();
+    long shownMs = lock.getPart().getExpectedStartTimeMillis();
+    if (shownMs != 0
+        && shownMs != event.getStartTimeMillis()
+        && event.getMoveTimeMillis() >= hold.getCreateTimeMillis()) {
+      draft.setCreateTimeMillis(event.getMoveTimeMillis());
+    }
     if (hold.getAtCounter()) {
       draft.getCounterBuilder().setNoCustomer(lock.getNoCustomer());
     }

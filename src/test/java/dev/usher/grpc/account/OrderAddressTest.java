@@ -74,7 +74,7 @@ class OrderAddressTest {
         "booking/RedirectBooking", Map.of("name", order.at("/parts/0/booking"), "email", other));
     assertThat(orderMail(anna))
         .contains("another email address")
-        .doesNotContain("/tickets/", "tickets are attached");
+        .doesNotContain("/tickets/", "tickets are attached", "in the attached PDF");
 
     // This ends the order's link, so that both links have the same version again.
     var third = shop.newEmail();
@@ -111,7 +111,7 @@ class OrderAddressTest {
     var link = corrected.get("link").asText();
     var partLink =
         shop.visitor().withLink(link).ok("order/GetOrder", name).at("/parts/0/link").asText();
-    assertThat(orderMail(anna)).contains(link, partLink, "tickets are attached");
+    assertThat(orderMail(anna)).contains(link, partLink, "in the attached PDF");
     assertThat(List.of(anna, other)).allMatch(email -> shop.edge.inbox.to(email).isEmpty());
     assertThat(
             shop.visitor()

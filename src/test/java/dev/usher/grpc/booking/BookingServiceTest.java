@@ -247,6 +247,7 @@ class BookingServiceTest {
             call("GetBooking", get, Booking.getDefaultInstance()).toBuilder()
                 .clearActions()
                 .clearReturnTerms()
+                .clearBuyerHasAccount()
                 .build())
         .isEqualTo(booked);
     assertThat(bookings(plays.event())).contains(booked.getName());

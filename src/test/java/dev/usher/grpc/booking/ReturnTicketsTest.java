@@ -179,7 +179,8 @@ class ReturnTicketsTest {
         .isEqualTo("RESOURCE_NOT_FOUND");
     assertThat(credit(crediting(300).setValidateOnly(true)).getCredit().getRefund())
         .isEqualTo(eur(600));
-    assertThat(get().toBuilder().clearActions().clearReturnTerms().build()).isEqualTo(booked);
+    assertThat(get().toBuilder().clearActions().clearReturnTerms().clearBuyerHasAccount().build())
+        .isEqualTo(booked);
   }
 
   @Test

@@ -214,6 +214,27 @@ class StatedTermsTest {
   }
 
   @Test
+  void anOrderThatIsAtTheBankDuringAMoveCountsAsBoughtBefore() {
+    books.book(BOB, FIRST_EVENT, 2);
+    var name = "events/" + FIRST_EVENT;
+    var open =
+        alice.create(
+            byCard(items(alice.hold(FIRST_EVENT, 1)))
+                .clearProviderPaymentMethod()
+                .setWayToPay("ideal")
+                .putExpectedStartTimes(name, event(FIRST_EVENT).getStartTime()));
+    books.update(Event.newBuilder().setName(name).setMoveReturnEndTime(move(FIRST_EVENT)));
+    books.advanceTime(Duration.ofSeconds(1));
+
+    edge.answerAtBank(open.getName(), open.getNextActionUri(), true);
+
+    edge.awaitValue(() -> alice.get(open), Order::hasProviderRefundEndTime);
+    var paid = call(Order.class, ALICE, "CancelOrder", "name: '%s'", open.getName());
+    assertThat(alice.booking(paid.getParts(0).getBooking()).getReturnTerms().getRule())
+        .isEqualTo(Rule.RULE_MOVED);
+  }
+
+  @Test
   void aBookingIsRefusedIfItsEventMovesWhileTheBankAsks() {
     var hold = alice.hold(FIRST_EVENT, 1);
     var request =

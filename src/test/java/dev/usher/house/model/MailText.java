@@ -17,6 +17,7 @@ public record MailText(String text) {
     DONATION("Donation|Spende"),
     TOTAL("Total|Summe"),
     VOUCHER("Voucher no|Gutschein Nr"),
+    VOUCHER_REST("Left on voucher|Rest auf Gutschein"),
     PAID_BY_VOUCHER("Paid with a voucher|Bezahlt mit Gutschein"),
     PAID_BY_TICKETS("Paid with exchanged|Mit umgetauschten"),
     PAID("Paid|Bezahlt|(Mit|Bar|An der) .*bezahlt"),

@@ -39,7 +39,11 @@ public final class ModelMail {
 
     /** Equal for its repetitions, which are written anew. */
     Delivered withoutText() {
-      return new Delivered(id, kind, to, new MailText(""));
+      return with("");
+    }
+
+    Delivered with(String otherText) {
+      return new Delivered(id, kind, to, new MailText(otherText));
     }
   }
 

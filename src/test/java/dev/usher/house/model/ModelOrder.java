@@ -297,15 +297,16 @@ public final class ModelOrder extends ModelPayer {
   private void checkAmounts(ModelMail.Delivered mail) {
     long extras = sum(choice.gifts) + choice.donation;
     if (mail.kind().equals("tickets")) {
-      checkItems(mail, exchanged + paidByVouchers() + money - extras);
-      mail.expect(Figure.PART, parts.stream().map(ModelBooking::total));
-      mail.expect(Figure.PAID_BY_VOUCHER, spent.values().stream());
-      mail.expectOneOf(Figure.PAID_BY_TICKETS, Set.of(exchanged));
-      mail.expectOneOf(Figure.PAID, Set.of(money));
-      if (hasPlainMoney()) {
-        mail.expectOneOf(Figure.REFUND, Set.of(surplus));
+      long tickets = exchanged + paidByVouchers() + money - extras;
+      if (parts.size() == 1 && mail.text().amounts(Figure.PART).isEmpty()) {
+        checkAsBooking(mail, tickets);
+      } else {
+        mail.expect(Figure.PART, parts.stream().map(ModelBooking::total));
+        mail.expectOneOf(Figure.PART, Set.of(tickets));
+        checkPayment(mail, tickets);
       }
     } else if (mail.kind().equals("reservation")) {
+      mail.expectOneOf(Figure.PART, Set.of(quotedTotal - extras));
       checkItems(mail, quotedTotal - extras);
       mail.expect(
           Figure.TO_PAY, Collections.nCopies(quotedMoney == 0 ? 1 : 2, quotedMoney).stream());
@@ -315,8 +316,28 @@ public final class ModelOrder extends ModelPayer {
     }
   }
 
+  /** The mail of the only booking, and after it the sums unless money has paid just for tickets. */
+  private void checkAsBooking(ModelMail.Delivered mail, long tickets) {
+    var halves = mail.text().text().split("Your payment|Ihre Zahlung", 2);
+    boolean hasTickets = halves[0].contains("PDF");
+    mail.with(halves[0]).expectOneOf(Figure.PAID, Set.of(hasTickets ? tickets : 0));
+    if (money != tickets || halves.length == 2 || choice.donation > 0 || !choice.gifts.isEmpty()) {
+      Expect.that(halves.length == 2, "the mail %s lacks its sums", mail.id());
+      checkPayment(mail.with(halves[1]), tickets);
+    }
+  }
+
+  private void checkPayment(ModelMail.Delivered mail, long tickets) {
+    checkItems(mail, tickets);
+    mail.expect(Figure.PAID_BY_VOUCHER, spent.values().stream());
+    mail.expectOneOf(Figure.PAID_BY_TICKETS, Set.of(exchanged));
+    mail.expectOneOf(Figure.PAID, Set.of(money));
+    if (hasPlainMoney()) {
+      mail.expectOneOf(Figure.REFUND, Set.of(surplus));
+    }
+  }
+
   private void checkItems(ModelMail.Delivered mail, long tickets) {
-    mail.expectOneOf(Figure.PART, Set.of(tickets));
     mail.expectOneOf(Figure.TICKETS, Set.of(tickets));
     mail.expect(Figure.GIFT, choice.gifts.stream());
     mail.expectOneOf(Figure.DONATION, Set.of(choice.donation));

@@ -151,6 +151,25 @@ class OrderMailTest {
   }
 
   @Test
+  void anOrderOfOnePartHasTheMailOfItsBookingAndAddsTheRest() {
+    var code = new OrderFixture(books, BOB).gift(5000);
+    books.book(ALICE, SECOND_EVENT, 2);
+    var plain = mail("tickets");
+
+    var order =
+        alice.buy(items(alice.hold(SECOND_EVENT, 1)).setDonation(eur(500)).addVoucherCodes(code));
+
+    var booking = alice.booking(order.getParts(0).getBooking());
+    var mail = mail("tickets");
+    assertThat(mail.subject()).isEqualTo(plain.subject());
+    assertThat(mail.text())
+        .contains(
+            booking.getNumber(), booking.getLink(), "Donation: €5.00", "voucher no. 1: €37.50")
+        .doesNotContain(order.getNumber(), code);
+    assertThat(booking.getSoleOrder().getSpentVouchers(0).getBalance()).isEqualTo(eur(3750));
+  }
+
+  @Test
   void anOpenOrderAsksForItsPaymentAndALargeOneLinksToTheRest() {
     call(
         House.class,
@@ -247,9 +266,7 @@ class OrderMailTest {
     for (int i = 0; i < 3; i++) {
       edge.second.advanceTime(Duration.ofSeconds(1));
     }
-    assertThat(mail("tickets").text())
-        .contains("this event is cancelled")
-        .doesNotContain("tickets are attached");
+    assertThat(mail("tickets").text()).contains("no longer valid").doesNotContain("attached");
 
     edge.sandbox.fault("down", "refund");
     settle();
@@ -275,7 +292,7 @@ class OrderMailTest {
     edge.awaitValue(() -> alice.get(open), Order::hasProviderRefundEndTime);
     var order =
         alice.call("CancelOrder", CancelOrderRequest.newBuilder().setName(open.getName()), open);
-    assertThat(mail("tickets").text()).contains("Paid with iDEAL | Wero");
+    assertThat(mail("tickets").subject()).startsWith("Your tickets");
     edge.first.advanceTime(Duration.ofDays(200));
 
     giveBack(order, "seats: 'events/" + SECOND_EVENT + "/seats/A-1'");

@@ -1,0 +1,63 @@
+package dev.usher.grpc.booking;
+
+import static dev.usher.environment.Waiting.awaitOrElse;
+
+import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.booking.v1.SoleOrder;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.MoneyCodec;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Orders;
+import dev.usher.seats.proto.OrderTerms;
+import dev.usher.ticket.BookingName;
+import java.util.Optional;
+
+/** Adds to the only booking of an order what else that order has. */
+final class SoleOrders {
+  private SoleOrders() {}
+
+  /** Never fails: tickets open without their order. */
+  static Booking add(Booking booking, CallContext call) {
+    var order = BookingName.parse(booking.getOrder());
+    if (order.isEmpty()) {
+      return booking;
+    }
+    var currency = booking.getTotal().getCurrencyCode();
+    var read =
+        call.seats()
+            .groupOf(BookingName.ORDERS)
+            .read(
+                view ->
+                    view.orders()
+                        .find(order.get().bookingId())
+                        .filter(found -> Orders.solePart(found.terms()).isPresent())
+                        .map(found -> describe(found.terms(), currency, view)),
+                call.timeout().dividedBy(4));
+    return awaitOrElse(read, Optional.<SoleOrder>empty())
+        .map(sole -> booking.toBuilder().setSoleOrder(sole).build())
+        .orElse(booking);
+  }
+
+  private static SoleOrder describe(OrderTerms terms, String currency, SeatGroupView view) {
+    var sole =
+        SoleOrder.newBuilder()
+            .setDonation(MoneyCodec.toProto(terms.getDonationMinor(), currency))
+            .setGiftCount(terms.getGiftsCount());
+    for (var payment : Orders.byVoucher(terms)) {
+      var voucher = view.orders().voucher(payment.getReference()).orElseThrow().record();
+      sole.addSpentVouchersBuilder()
+          .setNumber(voucher.getNumber())
+          .setAmount(MoneyCodec.toProto(payment.getAmountMinor(), currency))
+          .setBalance(MoneyCodec.toProto(voucher.getBalanceMinor(), currency));
+    }
+    if (terms.hasOldTickets()) {
+      long surplus = Orders.surplusMinor(terms);
+      sole.setExchange(Exchanges.name(terms.getOldTickets().getBooking()))
+          .setExchanged(
+              MoneyCodec.toProto(terms.getOldTickets().getValueMinor() - surplus, currency))
+          .setSurplus(MoneyCodec.toProto(surplus, currency));
+    }
+    return sole.build();
+  }
+}
