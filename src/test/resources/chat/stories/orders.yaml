@@ -9,10 +9,10 @@ questions about vouchers, baskets, donations and subscriptions:
     - { say: "cancel my voucher", hear: ["14 days"] }
     - { say: "can I have a voucher instead of a refund?", hear: ["instead of the money"] }
     - { say: "can I pay for two shows together?", hear: ["several performances"], link: /basket }
-    - { say: "can I make a donation?", hear: ["no donations online"] }
-    - { say: "do you have season tickets?", hear: ["If we offer any"], link: /subscriptions }
-    - { say: "I want to renew my subscription", hear: ["If we offer any"] }
     - { say: "can I exchange my tickets online?", hear: ["surplus becomes credit"] }
+    - { say: "can I make a donation?", hear: ["no donations online"] }
+    - { say: "do you have season tickets?", hear: ["no subscriptions on sale"] }
+    - { say: "I want to renew my subscription", hear: ["no subscriptions on sale", "0113 496"] }
 
 the same in German:
   language: de
@@ -23,7 +23,7 @@ the same in German:
     - { say: "Wie viel ist noch auf meinem Gutschein?", hear: ["Restwert"] }
     - { say: "Kann ich zwei Vorstellungen zusammen bezahlen?", hear: ["mehrere Vorstellungen"] }
     - { say: "Kann ich etwas spenden?", hear: ["keine Spenden"] }
-    - { say: "Gibt es ein Abo?", hear: ["Wenn wir Abonnements anbieten"] }
+    - { say: "Gibt es ein Abo?", hear: ["keine Abonnements", "Mo-Fr 10-18 · Sa 10-14"] }
 
 a voucher's code is no promo code:
   - { say: "code K49J-6SAM-VMT0-0002", hear: ["Have a code or voucher?"], never: ["K49J"] }

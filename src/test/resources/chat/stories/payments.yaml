@@ -82,6 +82,9 @@ a disputed payment:
   - { say: "cancel my booking", hear: ["can't refund"], never: ["goes back"] }
 
 the ways to pay are those of the house:
-  - { say: "can I pay with PayPal?", hear: ["also takes: PayPal, iDEAL"] }
-  - { say: "do you take iDEAL?", hear: ["also takes: PayPal, iDEAL"] }
-  - { say: "can I pay with TWINT?", hear: ["debit cards"], never: ["TWINT"] }
+  - { say: "can I pay with PayPal?", hear: ["Yes, you can pay with PayPal"] }
+  - { say: "can I pay with Klarna?", hear: ["No, you can't pay with Klarna", "cards and PayPal"] }
+  # The house has it, but it takes no pounds.
+  - { say: "do you take iDEAL?", hear: ["No, you can't pay with iDEAL"] }
+  - { say: "which payment methods do you accept?", hear: ["also takes: PayPal."] }
+  - { say: "can I pay with TWINT?", hear: ["No, you can't pay with TWINT", "debit cards"] }

@@ -32,7 +32,7 @@ the same order for two events:
 several requests at a read-back:
   - { say: "two tickets for the Tempest", hear: ["Shall I book"] }
   - { say: "make it 3 and how long is the show?", hear: ["150 minutes", "3 tickets"] }
-  - { say: "yes and also two for Hamlet on Friday", hear: ["come to that next", "Nothing is booked yet"] }
+  - { say: "yes and also two for Hamlet on Friday", hear: ["Still to come after this: Hamlet, Friday 9 January", "Nothing is booked yet"] }
   - { say: "yes", hear: ["Done: The Tempest", "2 tickets for Hamlet"] }
 
 a question is about the event of the order beside it:

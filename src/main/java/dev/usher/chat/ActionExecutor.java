@@ -47,7 +47,9 @@ import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.RefusalDetail;
 import dev.usher.seats.proto.ReturnTickets;
 import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.proto.SeriesRecord;
 import dev.usher.text.PromoCodeKeys;
+import dev.usher.ticket.BookingName;
 import dev.usher.ticket.WayToPay;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -61,7 +63,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -156,11 +157,13 @@ public record ActionExecutor(
 
   CompletionStage<Offer> readOffer(ChatClient.Turn turn, long nowMs, Duration timeout) {
     var house = directory.house().thenApply(Optional::of).exceptionally(unread -> Optional.empty());
-
+    var series = seats.groupOf(BookingName.ORDERS).readStale(view -> view.orders().allSeries());
     return seats
         .readAll(
             ActionExecutor::published, Comparator.comparing(Published::event, BY_START), timeout)
-        .thenCombine(house, (events, known) -> offer(events, known, turn, nowMs));
+        .thenCompose(
+            events ->
+                house.thenCombine(series, (known, all) -> offer(events, all, known, turn, nowMs)));
   }
 
   private record Published(Event event, SeatPlan plan) {}
@@ -174,7 +177,11 @@ public record ActionExecutor(
   }
 
   private Offer offer(
-      List<Published> all, Optional<HouseSettings> house, ChatClient.Turn turn, long nowMs) {
+      List<Published> all,
+      List<SeriesRecord> series,
+      Optional<HouseSettings> house,
+      ChatClient.Turn turn,
+      long nowMs) {
     var plans = new HashMap<String, SeatPlan>();
     var sections = new HashMap<String, List<String>>();
     var events = new ArrayList<Event>();
@@ -191,8 +198,12 @@ public record ActionExecutor(
     var translated =
         translations.all().stream().map(one -> Map.entry(one.getOriginal(), one.getText()));
     var catalog =
-        new EventCatalog(events, sections, ImmutableListMultimap.copyOf(translated.toList()));
-    var contact = house.map(ActionExecutor::contactOf).orElse("");
+        new EventCatalog(
+            events,
+            sections,
+            ImmutableListMultimap.copyOf(translated.toList()),
+            series.stream().filter(SeriesRecord::getPublished).toList());
+    var contact = house.map(ActionExecutor::contactOf).orElse(List.of());
     var page = new ShownPage(nullToEmpty(turn.eventId()), nullToEmpty(turn.bookingId()));
     var facts =
         new TurnFacts(
@@ -216,13 +227,10 @@ public record ActionExecutor(
     return names;
   }
 
-  private static String contactOf(HouseSettings house) {
+  private static List<String> contactOf(HouseSettings house) {
     var settings = house.current();
-    var ways = Stream.of(settings.getTelephone(), settings.getContactEmail());
-    return Stream.concat(ways, settings.getBoxOfficeHours().lines())
-        .map(String::strip)
-        .filter(part -> !part.isEmpty())
-        .collect(Collectors.joining(" · "));
+    return List.of(
+        settings.getTelephone(), settings.getContactEmail(), settings.getBoxOfficeHours());
   }
 
   private CompletionStage<EventSeats> readSeats(String eventId, Duration timeout) {

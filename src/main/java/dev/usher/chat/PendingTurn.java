@@ -124,15 +124,28 @@ final class PendingTurn {
             turn().confirmationToken(),
             lastReplyText,
             now.toEpochMilli());
+    return dialogue.withOmissions(
+        conversation,
+        input,
+        firstAction(dialogue, conversation, input, today, mention.isPresent()));
+  }
+
+  private DialogueAction firstAction(
+      DialogueManager dialogue,
+      Conversation conversation,
+      TurnInput input,
+      LocalDate today,
+      boolean hasCode) {
+    String text = input.text();
     if (deps.languages().requestsLanguage(text)) {
-      String language = choice.language();
+      String language = conversation.languageChoice().language();
       return dialogue.changeLanguage(
           conversation,
           exactly(input, IntentId.INFORM, "language_request." + language, "asks for " + language));
     }
     boolean consent =
         turn().confirmed()
-            || (mention.isEmpty() && dialogue.isConsent(conversation, text, parsed.entities()));
+            || (!hasCode && dialogue.isConsent(conversation, text, input.nluResult().entities()));
     if (consent) {
       var yes = exactly(input, IntentId.AFFIRM, "consent", "a yes word for word");
       // Repeating a booking without an outcome is how its saga is asked.
@@ -146,7 +159,7 @@ final class PendingTurn {
     if (outcome.isPresent()) {
       return outcome.get();
     }
-    if (mention.isPresent()) {
+    if (hasCode) {
       return dialogue.handleCode(conversation, input);
     }
     if (conversation.acceptsCard()) {
@@ -157,7 +170,8 @@ final class PendingTurn {
       }
     }
     if (conversation.acceptsSeveralRequests()) {
-      var parts = pipeline.nlu().parseRequests(text, catalog, today, conversation.context());
+      var parts =
+          pipeline.nlu().parseRequests(text, input.catalog(), today, conversation.context());
       if (parts.size() > 1) {
         return dialogue.handleAll(conversation, input, parts);
       }

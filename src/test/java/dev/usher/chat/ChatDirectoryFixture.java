@@ -42,7 +42,17 @@ final class ChatDirectoryFixture {
         .setGiftLimit("100 GBP")
         .setTelephone("0113 496 0000")
         .setBoxOfficeHours("Mon-Fri 10-18\nSat 10-14");
-    Map.of("Swan Lake", "Schwanensee", "The Magic Flute", "Die Zauberflöte", "Balcony", "Balkon")
+    Map.of(
+            "Swan Lake",
+            "Schwanensee",
+            "The Magic Flute",
+            "Die Zauberflöte",
+            "Balcony",
+            "Balkon",
+            "Four Classics",
+            "Vier Klassiker",
+            "Mon-Fri 10-18\nSat 10-14",
+            "Mo-Fr 10-18\nSa 10-14")
         .forEach(
             (original, text) ->
                 house

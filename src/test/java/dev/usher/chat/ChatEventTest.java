@@ -61,7 +61,8 @@ class ChatEventTest {
     var written = written("other-release");
     var cbor = new CBORMapper();
     var event = (ObjectNode) cbor.readTree(written.getData().toByteArray());
-    for (var field : List.of("atCheckout", "confirms", "page", "kinds", "promoCode", "age")) {
+    for (var field :
+        List.of("atCheckout", "confirms", "page", "kinds", "promoCode", "age", "topic")) {
       assertThat(event.findParents(field)).isNotEmpty();
       event
           .findParents(field)

@@ -346,6 +346,10 @@ final class ChatFixture {
     }
   }
 
+  void proposeToOrders(SeatCommand.Builder command) {
+    SeatGroups.propose(replica, "", command.build(), TIMEOUT).toCompletableFuture().join();
+  }
+
   /** Another user books these seats. */
   void bookAsOther(String eventId, List<String> seatIds) {
     for (int from = 0; from < seatIds.size(); from += SEAT_LIMIT) {

@@ -51,6 +51,22 @@ final class ChatSeason {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+    var series = SeatCommand.newBuilder();
+    var classics =
+        series
+            .getSetSeriesBuilder()
+            .getSeriesBuilder()
+            .setSeriesId("classics")
+            .setDisplayName("Four Classics")
+            .addAllEventIds(List.of("hamlet-1", "magic-flute-1", "four-seasons-1", "swan-lake-1"))
+            .setCurrency("GBP")
+            .setPublished(true);
+    classics.addPricesBuilder().setCategory("Stalls").setPriceMinor(18500);
+    classics.addPricesBuilder().setCategory("Balcony").setPriceMinor(9200);
+    classics.addPricesBuilder().setCategory("Stalls").setKindId("reduced").setPriceMinor(13900);
+    fixture.proposeToOrders(series);
+    classics.setSeriesId("draft").setDisplayName("Secret Plans").setPublished(false);
+    fixture.proposeToOrders(series);
     var cancel = SeatCommand.newBuilder();
     cancel.getCancelEventBuilder().setEventId("hamlet-3").setStaffUserId("olga").setReason("storm");
     fixture.propose(cancel.build());

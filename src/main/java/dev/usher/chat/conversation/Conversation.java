@@ -51,6 +51,8 @@ public record Conversation(
    * @param later further requests of an earlier message, handled after the current one
    * @param promoCode for the next holds, until one is booked or refuses it; or empty
    * @param age of the child that was last mentioned, or 0
+   * @param topic what was last asked about besides tickets, as {@code ShopTopic} writes it; or
+   *     empty
    */
   public record Task(
       int completedActions,
@@ -61,13 +63,15 @@ public record Conversation(
       String recentBooking,
       List<Request> later,
       String promoCode,
-      int age) {
-    static final Task NONE = new Task(0, null, null, null, false, "", List.of(), "", 0);
+      int age,
+      String topic) {
+    static final Task NONE = new Task(0, null, null, null, false, "", List.of(), "", 0, "");
 
-    /** Older nodes store none of the last four. */
+    /** Older nodes store none of the last five. */
     public Task {
       recentBooking = Objects.requireNonNullElse(recentBooking, "");
       promoCode = Objects.requireNonNullElse(promoCode, "");
+      topic = Objects.requireNonNullElse(topic, "");
       later = later == null ? List.of() : List.copyOf(later);
     }
   }
@@ -300,6 +304,7 @@ public record Conversation(
     List<Request> later = task.later();
     String promoCode = task.promoCode();
     int age = task.age();
+    String topic = task.topic();
 
     Task toTask() {
       return new Task(
@@ -311,7 +316,8 @@ public record Conversation(
           recentBooking,
           later,
           promoCode,
-          age);
+          age,
+          topic);
     }
   }
 
@@ -359,7 +365,7 @@ public record Conversation(
 
   /** The outcome of the confirmed action is known. */
   public Conversation withActionCompleted(@Nullable Form next) {
-    return withConfirmation(next, null).with(draft -> draft.completedActions++);
+    return withConfirmation(next, null).withTopic("").with(draft -> draft.completedActions++);
   }
 
   /**
@@ -375,6 +381,10 @@ public record Conversation(
 
   public Conversation withPromoCode(String code) {
     return with(draft -> draft.promoCode = code);
+  }
+
+  public Conversation withTopic(String topic) {
+    return with(draft -> draft.topic = topic);
   }
 
   public Conversation withAge(int years) {

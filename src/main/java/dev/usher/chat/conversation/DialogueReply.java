@@ -102,7 +102,7 @@ public record DialogueReply(
   public DialogueReply followedBy(String link, DialogueReply next) {
     return new DialogueReply(
         next.id,
-        text + "\n" + (link + " " + next.text).strip(),
+        next.text.startsWith(text) ? next.text : text + "\n" + (link + " " + next.text).strip(),
         next.missing,
         Stream.concat(
                 next.suggestions.stream(),

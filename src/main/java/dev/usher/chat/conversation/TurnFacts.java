@@ -10,14 +10,14 @@ import java.util.Map;
  * What one turn knows besides the conversation and the catalog.
  *
  * @param plans by event id
- * @param contact how buyers reach the box office; empty if the house has not said
+ * @param contact how buyers reach the box office, in the house's own words
  * @param otherWays what the checkout takes besides cards
  */
 public record TurnFacts(
     Caller caller,
     ShownPage page,
     Map<String, SeatPlan> plans,
-    String contact,
+    List<String> contact,
     boolean hasMail,
     HouseTranslations translations,
     List<WayToPay> otherWays,
@@ -28,7 +28,7 @@ public record TurnFacts(
           Caller.ACCOUNT,
           ShownPage.NONE,
           Map.of(),
-          "",
+          List.of(),
           false,
           HouseTranslations.NONE,
           List.of(),

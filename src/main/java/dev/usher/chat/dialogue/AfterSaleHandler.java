@@ -14,6 +14,7 @@ import dev.usher.chat.language.Lexicon;
 import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
 import dev.usher.chat.rules.AfterSaleTopic;
+import dev.usher.error.ErrorReason;
 import dev.usher.seats.SeatGroupView.Seat;
 import dev.usher.ticket.BookingNumber;
 import java.util.List;
@@ -50,27 +51,9 @@ record AfterSaleHandler(
       reply = formatter.withLink(reply, ReplyId.LINK_EVENT, "events/" + events.getFirst());
     }
     return topic == AfterSaleTopic.GENERAL
-        ? new Respond(conversation, asOffered(reply))
+        ? new Respond(
+            conversation, new ShopHandler(formatter, lexicon).asOffered(reply, conversation, input))
         : withBooking(conversation, input, reply);
-  }
-
-  /** Follows the house's settings, and leads to the page that a general answer speaks of. */
-  private DialogueReply asOffered(DialogueReply reply) {
-    var facts = formatter.facts();
-    return switch (reply.id()) {
-      case GIFTS ->
-          facts.sellsGifts()
-              ? formatter.withLink(reply, ReplyId.LINK_VOUCHERS, "vouchers")
-              : formatter.reply(ReplyId.GIFTS_NOT_ONLINE);
-      case DONATIONS ->
-          facts.takesDonations() ? reply : formatter.reply(ReplyId.DONATIONS_NOT_ONLINE);
-      case VOUCHER_HOW, VOUCHER_BALANCE ->
-          formatter.withLink(reply, ReplyId.LINK_VOUCHERS, "vouchers");
-      case VOUCHER_LOST, VOUCHER_RETURN -> formatter.withLink(reply, ReplyId.LINK_ORDERS, "orders");
-      case SUBSCRIPTIONS -> formatter.withLink(reply, ReplyId.LINK_SUBSCRIPTIONS, "subscriptions");
-      case BASKET -> formatter.withLink(reply, ReplyId.LINK_BASKET, "basket");
-      default -> reply;
-    };
   }
 
   /** Leads to the booking that a reply speaks of, or to where its link is mailed. */
@@ -102,7 +85,12 @@ record AfterSaleHandler(
                     .orElse(elsewhere)));
   }
 
-  private DialogueReply withBooking(DialogueReply reply, OwnBooking own) {
+  private DialogueReply withBooking(DialogueReply usual, OwnBooking own) {
+    var reply =
+        usual.id() == ReplyId.CANCELLATION_POLICY
+                && own.terms().refusal().equals(ErrorReason.EXCHANGE_ONLY.name())
+            ? formatter.reply(ReplyId.SUBSCRIPTION_TERMS)
+            : usual;
     String number = BookingNumber.of(own.booking().getEventId(), own.booking().getBookingId());
     String line = formatter.text(ReplyId.NUMBERED_BOOKING, number, myBookings.line(own));
     return myBookings.withLink(reply.withText(line + "\n" + reply.text()), own);

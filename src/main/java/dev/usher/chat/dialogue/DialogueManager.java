@@ -25,6 +25,7 @@ import dev.usher.chat.rules.ConsentRule;
 import dev.usher.chat.rules.KindWishes;
 import dev.usher.chat.rules.MessageInterpreter;
 import dev.usher.chat.rules.RuleContext;
+import dev.usher.chat.rules.ShopTopic;
 import dev.usher.chat.rules.SubjectRules;
 import dev.usher.chat.understanding.Entity;
 import dev.usher.chat.understanding.EventCatalog;
@@ -75,6 +76,7 @@ public final class DialogueManager {
   private final PartialReturnRule partialReturns;
   private final AfterSaleHandler afterSale;
   private final RemarkHandler remarks;
+  private final ShopHandler shop;
 
   /**
    * @param zone for events that have no time zone of their own
@@ -108,6 +110,7 @@ public final class DialogueManager {
     this.interruptionHandler = new InterruptionHandler(formatter, confirmationPrompt);
     this.afterSale = new AfterSaleHandler(formatter, lexicon, myBookingsHandler, bookingHandler);
     this.remarks = new RemarkHandler(formatter, lexicon, eventResolver, interruptionHandler);
+    this.shop = new ShopHandler(formatter, lexicon);
     this.answers =
         new AnswerHandler(
             formatter, confirmationPrompt, interruptionHandler, outcomes, myBookingsHandler);
@@ -197,8 +200,8 @@ public final class DialogueManager {
 
   private DialogueAction afterNews(Respond news, TurnInput input) {
     var conversation = news.conversation().afterReply(news.reply().id());
-    var message = MessageInterpreter.interpret(context(conversation, input)).message();
-    var request = input.withNluResult(message);
+    var read = MessageInterpreter.interpret(context(conversation, input));
+    var message = read.message();
     var intent = message.intent();
     boolean asks =
         intent.isQuestion()
@@ -214,7 +217,7 @@ public final class DialogueManager {
         return outcomes.stop(conversation, hold, input);
       }
       return asks
-          ? dispatch(conversation, request)
+          ? dispatch(conversation, input, read)
               .mapResponse(
                   answer -> new Respond(conversation, answer.reply().followedBy("", news.reply())))
           : news;
@@ -227,7 +230,7 @@ public final class DialogueManager {
     boolean orders =
         intent == IntentId.BOOK_TICKETS && (otherEvent || (failed && !conversation.isAtCheckout()));
     return asks || ends || orders
-        ? dispatch(conversation, request)
+        ? dispatch(conversation, input, read)
             .mapResponse(response -> partialReturns.apply(conversation, input, asks, response))
             .after(news.reply())
         : news;
@@ -240,9 +243,12 @@ public final class DialogueManager {
     var read = MessageInterpreter.interpret(context(before, input));
     var conversation =
         before.withAge(AgeGrammar.youngest(input.text(), lexicon).orElse(before.task().age()));
+    String topic = ShopTopic.after(before, input, read, lexicon);
     return answer(conversation, input, read, last)
         .mapResponse(
-            done -> new Respond(done.conversation(), done.reply().withRules(read.rules())));
+            done ->
+                new Respond(
+                    done.conversation().withTopic(topic), done.reply().withRules(read.rules())));
   }
 
   private DialogueAction answer(
@@ -275,7 +281,7 @@ public final class DialogueManager {
         read.rules().contains(MessageInterpreter.SEAT_LOCATION)
             ? visitorQuestions.answerAboutSeats(conversation, input, myBookingsHandler)
             : queueAddition(conversation, resolved)
-                .orElseGet(() -> dispatch(conversation, resolved));
+                .orElseGet(() -> dispatch(conversation, input, read));
     return action
         .mapResponse(done -> remarks.aboutUnmetWishes(resolved, done))
         .mapResponse(done -> partialReturns.apply(conversation, input, asks, done))
@@ -287,25 +293,42 @@ public final class DialogueManager {
   private Optional<DialogueAction> queueAddition(Conversation conversation, TurnInput input) {
     var message = input.nluResult();
     var later = new ArrayList<>(conversation.task().later());
-    if (!(conversation.confirmation() instanceof ConfirmationRequest.OfBooking booking)
+    var wording = input.wording();
+    boolean adds =
+        wording.has(cues.also())
+            || (wording.beginsWith(lexicon.joiners()) && message.has(SlotId.QUANTITY));
+    var ordered = conversation.slots().eventIds();
+    var named = EventCatalog.ids(eventFilter.matching(slotsOf(message), input.catalog()));
+    var readBack = conversation.confirmation();
+    // At the checkout the first seats stay held, so the next can follow at once.
+    if (!conversation.concernsBooking()
+        || (readBack == null && (conversation.requestedSlot() == null || ordered.isEmpty()))
         || !message.has(SlotId.EVENT)
-        || slotsOf(message).eventIds().contains(booking.eventId())
+        || !Collections.disjoint(named, ordered)
         || message.intent().isQuestion()
-        || !input.wording().has(cues.also())) {
+        || !adds
+        || wording.has(cues.instead())) {
       return Optional.empty();
     }
-    if (later.size() >= MAX_LATER) {
-      return Optional.of(answers.askAgain(conversation, booking, input));
+    if (later.size() < MAX_LATER) {
+      later.add(
+          Conversation.Request.of(
+              message.intent() == IntentId.CANCEL_BOOKING
+                  ? message
+                  : message.withIntent(IntentId.BOOK_TICKETS)));
     }
-    later.add(
-        Conversation.Request.of(
-            message.intent() == IntentId.CANCEL_BOOKING
-                ? message
-                : message.withIntent(IntentId.BOOK_TICKETS)));
+    var next = conversation.withLater(later);
     return Optional.of(
-        answers
-            .askAgain(conversation.withLater(later), booking, input)
-            .after(formatter.reply(ReplyId.REQUEST_QUEUED)));
+        readBack == null
+            ? bookingHandler.continueForm(
+                next, next.slots(), input.withNluResult(message.asOnly(IntentId.BOOK_TICKETS)))
+            : answers.askAgain(next, readBack, input));
+  }
+
+  /** Makes the reply of a turn begin with what the turn has left out or given up. */
+  public DialogueAction withOmissions(Conversation before, TurnInput input, DialogueAction turn) {
+    return turn.mapResponse(
+        new OmissionReporter(formatter, eventFilter, shop, before, input)::report);
   }
 
   /**
@@ -506,6 +529,13 @@ public final class DialogueManager {
         : new DialogueAction.Release(hold, () -> new Respond(conversation.withHold(null), reply));
   }
 
+  private DialogueAction dispatch(
+      Conversation conversation, TurnInput input, MessageInterpreter.Interpretation read) {
+    return read.rules().contains(MessageInterpreter.SHOP_TOPIC)
+        ? new Respond(conversation.withFallbackCount(0), shop.answer(conversation, input))
+        : dispatch(conversation, input.withNluResult(read.message()));
+  }
+
   private DialogueAction dispatch(Conversation before, TurnInput input) {
     var message = input.nluResult();
     var conversation =
@@ -534,7 +564,7 @@ public final class DialogueManager {
           outcomes
               .openPayment(conversation, input)
               .orElseGet(() -> respond(conversation, ReplyId.PAY));
-      case PAYMENT_METHODS -> new Respond(conversation, formatter.waysToPay());
+      case PAYMENT_METHODS -> new Respond(conversation, shop.waysToPay(conversation, input));
       case PAYMENT_ISSUE ->
           outcomes
               .openPayment(conversation, input)

@@ -9,6 +9,7 @@ import dev.usher.chat.language.Lexicon;
 import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
 import dev.usher.chat.rules.AgeGrammar;
+import dev.usher.chat.rules.ShopTopic;
 import dev.usher.chat.rules.SubjectRules;
 import dev.usher.chat.rules.TimeWindow;
 import dev.usher.chat.understanding.EventCatalog;
@@ -68,7 +69,7 @@ record RemarkHandler(
     if (conversation.concernsBooking() && ofSeats && wording.has(cues.unsupported())) {
       remarks.add(formatter.text(ReplyId.WISH_UNSUPPORTED));
     }
-    if (ofSeats && wording.has(cues.promo())) {
+    if (ofSeats && wording.has(cues.promo()) && ShopTopic.named(input, lexicon).isEmpty()) {
       remarks.add(formatter.text(ReplyId.CODE_HOW));
     }
     if (wording.has(cues.waitlist())

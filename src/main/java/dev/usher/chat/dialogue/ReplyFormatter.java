@@ -14,8 +14,8 @@ import dev.usher.chat.understanding.PhraseMatcher;
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.SeatGroupView.Event;
 import dev.usher.seats.proto.KindRecord;
+import dev.usher.text.Characters;
 import dev.usher.text.MoneyDecimals;
-import dev.usher.ticket.WayToPay;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -73,14 +73,6 @@ record ReplyFormatter(Language language, ZoneId zone, boolean inPage, TurnFacts 
     return TICKETS_NOT_HERE.contains(reply) ? withFindTickets(plain) : plain;
   }
 
-  DialogueReply waysToPay() {
-    var cards = reply(ReplyId.PAYMENT_METHODS);
-    var others = facts.otherWays().stream().map(WayToPay::displayName).toList();
-    return others.isEmpty()
-        ? cards
-        : cards.withSuffix(text(ReplyId.OTHER_WAYS_TO_PAY, String.join(", ", others)));
-  }
-
   DialogueReply withFindTickets(DialogueReply reply) {
     return facts.hasMail() && inPage && reply.id() != ReplyId.WRONG_ADDRESS
         ? withLink(
@@ -89,8 +81,8 @@ record ReplyFormatter(Language language, ZoneId zone, boolean inPage, TurnFacts 
   }
 
   /** In a page, puts a link first, unless the reply has it. */
-  DialogueReply withLink(DialogueReply reply, ReplyId label, String path) {
-    var link = SuggestedAction.link(text(label), path);
+  DialogueReply withLink(DialogueReply reply, ReplyId label, String path, String... values) {
+    var link = SuggestedAction.link(text(label, values), path);
     return inPage
             && reply.suggestions().stream()
                 .noneMatch(other -> Objects.equals(other.page(), link.page()))
@@ -198,6 +190,11 @@ record ReplyFormatter(Language language, ZoneId zone, boolean inPage, TurnFacts 
     return date(event.startTimeMs(), zoneOf(event));
   }
 
+  /** "Hamlet, Friday 9 January 2026, 19:30". */
+  String performance(Event event) {
+    return Characters.printable(translated(event.displayName())) + ", " + start(event);
+  }
+
   /** "Friday 9 January 2026, 19:30". */
   String date(long timeMs, ZoneId eventZone) {
     return date(language.formats().date(), timeMs, eventZone);
@@ -252,11 +249,15 @@ record ReplyFormatter(Language language, ZoneId zone, boolean inPage, TurnFacts 
 
   /** Adds how to reach the box office, once, after the first line that sends the user there. */
   DialogueReply withContact(DialogueReply reply) {
-    String contact = text(ReplyId.BOX_OFFICE_CONTACT, facts.contact());
+    String ways =
+        facts.contact().stream()
+            .flatMap(part -> translated(part).lines())
+            .map(String::strip)
+            .filter(part -> !part.isEmpty())
+            .collect(Collectors.joining(" · "));
+    String contact = text(ReplyId.BOX_OFFICE_CONTACT, ways);
     var lines = new ArrayList<>(reply.text().lines().toList());
-    for (int i = 0;
-        i < lines.size() && !facts.contact().isEmpty() && !lines.contains(contact);
-        i++) {
+    for (int i = 0; i < lines.size() && !ways.isEmpty() && !lines.contains(contact); i++) {
       if (new PhraseMatcher(lines.get(i), List.of()).has(language.lexicon().cues().referrals())) {
         lines.add(i + 1, contact);
       }
@@ -281,7 +282,6 @@ record ReplyFormatter(Language language, ZoneId zone, boolean inPage, TurnFacts 
     return text(ReplyId.LIST_AND, first, items.getLast());
   }
 
-  /** The name of an event that may no longer be listed. */
   /** A text that the house has written, as its pages show it in this language. */
   String translated(String original) {
     return facts.translations().find(language.id(), original).orElse(original);

@@ -270,6 +270,7 @@ public record Lexicon(
    * @param staff only a person can help: complaints, lost property
    * @param programme a search for events has one of these: "playing"
    * @param also a request is added to the current one: "as well"
+   * @param instead it takes the place of the current one
    * @param same refers to the last booking: "the same"
    * @param part some of the people or tickets: "of them"
    * @param corrections the last of several numbers counts: "I mean"
@@ -302,6 +303,7 @@ public record Lexicon(
       Set<String> staff,
       Set<String> programme,
       Set<String> also,
+      Set<String> instead,
       Set<String> same,
       Set<String> part,
       Set<String> corrections,
@@ -335,7 +337,26 @@ public record Lexicon(
       Map<IntentId, Set<String>> intents,
       Map<ReplyId, Set<String>> answers,
       ProgrammeCues schedule,
+      ShopCues shop,
       AfterSaleCues afterSale) {}
+
+  /**
+   * What only the shop's pages sell or take.
+   *
+   * @param bookings the user's own: "my tickets"
+   * @param ideal the way to pay, and not the adjective
+   * @param ways to pay that no setting names, by their answer
+   * @param questions choose the answer once the topic is known: "expire"
+   * @param asides wishes that count only beside an order or a cancellation: "as a present"
+   */
+  public record ShopCues(
+      Set<String> tickets,
+      Set<String> bookings,
+      Set<String> cards,
+      Set<String> ideal,
+      Map<ReplyId, Set<String>> ways,
+      Map<ReplyId, Set<String>> questions,
+      Map<ReplyId, Set<String>> asides) {}
 
   /**
    * Searches of the programme.

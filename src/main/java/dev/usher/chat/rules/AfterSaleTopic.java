@@ -36,13 +36,7 @@ public enum AfterSaleTopic {
                 || (message.intent() == IntentId.BOOK_TICKETS
                     && message.has(SlotId.EVENT)
                     && message.has(SlotId.QUANTITY)));
-    // "Cancel my voucher" must not read back a booking.
-    boolean isAboutVoucher =
-        wording
-            .find(lexicon.cues().answers())
-            .filter(reply -> reply == ReplyId.VOUCHER_RETURN || reply == ReplyId.VOUCHER_INSTEAD)
-            .isPresent();
-    if ((acts && !isAboutVoucher) || wording.has(lexicon.cues().elsewhere())) {
+    if (acts || wording.has(lexicon.cues().elsewhere())) {
       return Optional.empty();
     }
     if (wording.has(cues.wrongAddress())) {

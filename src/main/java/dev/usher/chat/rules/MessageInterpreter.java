@@ -9,7 +9,8 @@ import java.util.function.UnaryOperator;
 
 /** Reinterprets a message where the conversation or its wording says more than the model knows. */
 public final class MessageInterpreter {
-  // The dialogue has answers of its own to these four.
+  // The dialogue has answers of its own to these five.
+  public static final String SHOP_TOPIC = "shop_topic";
   public static final String CODE_ALONE = "code_alone";
   public static final String UNKNOWN_TITLE = "unknown_title";
   public static final String ASKS_FOR_TIME = "asks_for_time";
@@ -34,9 +35,13 @@ public final class MessageInterpreter {
     var events = new SubjectRules(turn);
     var numbers = new QuantityRules(turn);
     var intents = new IntentRules(turn);
+    var shop = new ShopRules(turn);
 
     return List.of(
         finalRule(CODE_ALONE, intents::codeAlone),
+        rule("request_with_aside", shop::requestWithAside),
+        finalRule(SHOP_TOPIC, shop::topic),
+        finalRule("way_to_pay", shop::wayToPay),
         finalRule(UNKNOWN_TITLE, events::unknownTitle),
         new Rule(
             ASKS_FOR_TIME, message -> Optional.of(message).filter(intents::asksForTime), false),

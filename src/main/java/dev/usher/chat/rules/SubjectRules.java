@@ -27,6 +27,7 @@ public record SubjectRules(RuleContext turn) {
     var task = order ? IntentId.BOOK_TICKETS : search ? IntentId.FIND_EVENTS : message.intent();
     boolean applies =
         turn.input().names().title().isPresent()
+            && !message.has(SlotId.EVENT)
             && (order || search || IntentRules.EVENT_QUESTIONS.contains(task))
             && !turn.conversation().outcomePending()
             && !message.is(IntentId.CANCEL_BOOKING)

@@ -250,6 +250,7 @@ final class EntityExtractor {
             at == 0
                 || !words.gapBefore(at).isBlank()
                 || words.in(at - 1, lexicon.separators())
+                || (at < lead && words.in(at - 1, quantities.more()))
                 || (at < lead && words.in(at - 1, quantities.leads()));
         if (name.slot() == SlotId.EVENT
             && begins

@@ -2,6 +2,7 @@ package dev.usher.chat.understanding;
 
 import com.google.common.collect.ImmutableListMultimap;
 import dev.usher.seats.SeatGroupView.Event;
+import dev.usher.seats.proto.SeriesRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,16 +16,18 @@ import java.util.stream.Stream;
  *     are cancelled or whose sale is not open, so that a reply can say so
  * @param sections of each event's seating plan, by event id
  * @param translations of the house's texts, by original; buyers may use them as names
+ * @param series those that the shop lists
  */
 public record EventCatalog(
     List<Event> events,
     Map<String, List<String>> sections,
-    ImmutableListMultimap<String, String> translations) {
+    ImmutableListMultimap<String, String> translations,
+    List<SeriesRecord> series) {
   /** The candidates are stored with the conversation. */
   private static final int MAX_IDS = 200;
 
   public EventCatalog(List<Event> events, Map<String, List<String>> sections) {
-    this(events, sections, ImmutableListMultimap.of());
+    this(events, sections, ImmutableListMultimap.of(), List.of());
   }
 
   public EventCatalog {

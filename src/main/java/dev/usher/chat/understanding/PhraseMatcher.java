@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The words of a message as typed, to look for phrases. Names of events and venues are left out.
@@ -70,9 +71,11 @@ public final class PhraseMatcher {
 
   /** The first key of which the message has a phrase. */
   public <T> Optional<T> find(Map<T, Set<String>> phrases) {
-    return phrases.keySet().stream()
-        .filter(key -> has(phrases.getOrDefault(key, Set.of())))
-        .findFirst();
+    return findAll(phrases).findFirst();
+  }
+
+  public <T> Stream<T> findAll(Map<T, Set<String>> phrases) {
+    return phrases.keySet().stream().filter(key -> has(phrases.getOrDefault(key, Set.of())));
   }
 
   public boolean beginsWith(Set<String> phrases) {

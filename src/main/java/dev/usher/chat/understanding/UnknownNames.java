@@ -76,8 +76,22 @@ public record UnknownNames(
     UnknownNames find(TokenizedMessage words, NluResult parsed, EventCatalog catalog) {
       var cues = lexicon.cues();
       var place = first(words, parsed, at -> words.follows(at, cues.placeLeads()), at -> true);
+      var numbers = lexicon.quantities().numbers();
+      IntPredicate isNumber =
+          at ->
+              parsed.entitiesOf(SlotId.QUANTITY).stream().anyMatch(one -> one.endToken() == at + 1)
+                  || (parsed.has(SlotId.CHOICE, SlotId.EVENT)
+                      && words.number(at, 1, numbers).isPresent());
+      IntPredicate afterNumber =
+          at ->
+              words.in(at - 1, lexicon.quantities().eventLeads())
+                  && !words.in(at - 2, lexicon.articles())
+                  && isNumber.test(at - 2);
+      var ordered = afterNumber.or(at -> words.follows(at, cues.titles()));
+      IntPredicate unusual = at -> !spelling.isKnown(words.at(at)) || words.isWrittenAsName(at);
       if (parsed.has(SlotId.EVENT)) {
-        return new UnknownNames(Optional.empty(), place, List.of());
+        return new UnknownNames(
+            first(words, parsed, ordered, words::isWrittenAsName), place, List.of());
       }
       // As typed: "ballet" is one letter from a word that the model knows.
       var typed = new TokenizedMessage(words.message(), Tokenizer.tokens(words.message()));
@@ -90,18 +104,6 @@ public record UnknownNames(
               .filter(token -> !genreOf(token.text()).isEmpty())
               .map(token -> words.message().substring(token.begin(), token.end()))
               .findFirst();
-      var numbers = lexicon.quantities().numbers();
-      IntPredicate isNumber =
-          at ->
-              parsed.entitiesOf(SlotId.QUANTITY).stream().anyMatch(one -> one.endToken() == at + 1)
-                  || (parsed.has(SlotId.CHOICE) && words.number(at, 1, numbers).isPresent());
-      IntPredicate afterNumber =
-          at ->
-              words.in(at - 1, lexicon.quantities().eventLeads())
-                  && !words.in(at - 2, lexicon.articles())
-                  && isNumber.test(at - 2);
-      var ordered = afterNumber.or(at -> words.follows(at, cues.titles()));
-      IntPredicate unusual = at -> !spelling.isKnown(words.at(at)) || words.isWrittenAsName(at);
       IntPredicate asked = at -> words.follows(at, cues.titleQuestions());
       var title =
           first(words, parsed, ordered, unusual)

@@ -1,0 +1,207 @@
+package dev.usher.chat.dialogue;
+
+import dev.usher.chat.conversation.ConfirmationRequest.OfCancellation;
+import dev.usher.chat.conversation.Conversation;
+import dev.usher.chat.conversation.DialogueReply;
+import dev.usher.chat.conversation.TurnInput;
+import dev.usher.chat.language.IntentId;
+import dev.usher.chat.language.Lexicon;
+import dev.usher.chat.language.ReplyId;
+import dev.usher.chat.language.SlotId;
+import dev.usher.chat.rules.KindWishes;
+import dev.usher.chat.rules.ShopRules;
+import dev.usher.chat.rules.ShopTopic;
+import dev.usher.seats.SeatGroupView.Event;
+import dev.usher.seats.proto.SeriesPriceRecord;
+import dev.usher.seats.proto.SeriesRecord;
+import dev.usher.ticket.BookingName;
+import dev.usher.ticket.WayToPay;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Explains subscriptions, vouchers, donations and ways to pay as the house offers them. */
+record ShopHandler(ReplyFormatter formatter, Lexicon lexicon) {
+
+  /** Answers within the topic that the message names, or else the conversation's last one. */
+  DialogueReply answer(Conversation conversation, TurnInput input) {
+    var topic =
+        ShopTopic.named(input, lexicon).or(() -> ShopTopic.last(conversation)).orElseThrow();
+    var named = input.wording().find(lexicon.cues().answers()).filter(topic.replies()::contains);
+    var id =
+        named
+            .filter(one -> one != ReplyId.SUBSCRIPTIONS && one != ReplyId.VOUCHER_HOW)
+            .or(() -> topic.question(input, lexicon))
+            .or(() -> named.filter(one -> one != ReplyId.SUBSCRIPTIONS))
+            .orElseGet(() -> byIntent(topic, input));
+    if (topic == ShopTopic.VOUCHERS
+        && named.isPresent()
+        && conversation.concerns(IntentId.CANCEL_BOOKING)) {
+      id = ReplyId.VOUCHER_INSTEAD;
+    }
+    if (id == ReplyId.TOPIC_UNSURE) {
+      var label = topic == ShopTopic.VOUCHERS ? ReplyId.LINK_VOUCHERS : ReplyId.LINK_SUBSCRIPTIONS;
+      return formatter.withLink(formatter.reply(id, formatter.text(label)), label, topic.id());
+    }
+    var reply = asOffered(formatter.reply(id), conversation, input);
+    if (reply.id() != ReplyId.SUBSCRIPTIONS) {
+      return reply;
+    }
+    var series = ShopTopic.series(conversation, input);
+    var lines =
+        series.size() == 1
+            ? details(series.getFirst(), input)
+            : series.stream().limit(EventResolver.MAX_LINES).map(this::summary).toList();
+    return reply.withText(String.join("\n", lines) + "\n" + reply.text());
+  }
+
+  private ReplyId byIntent(ShopTopic topic, TurnInput input) {
+    var message = input.nluResult();
+    boolean buys = message.is(IntentId.ASK_PRICE, IntentId.BOOK_TICKETS, IntentId.INFORM);
+    return switch (topic) {
+      case DONATIONS -> ReplyId.DONATIONS;
+      case VOUCHERS -> buys || message.has(SlotId.MONEY) ? ReplyId.GIFTS : ReplyId.TOPIC_UNSURE;
+      case SUBSCRIPTIONS ->
+          message.is(
+                  IntentId.CANCELLATION_POLICY,
+                  IntentId.REFUND_POLICY,
+                  IntentId.CHANGE_BOOKING,
+                  IntentId.CANCEL_BOOKING,
+                  IntentId.REFUND_REQUEST)
+              ? ReplyId.SUBSCRIPTION_TERMS
+              : buys
+                      || message.is(IntentId.EVENT_INFO)
+                      || ShopTopic.named(input, lexicon).isPresent()
+                  ? ReplyId.SUBSCRIPTIONS
+                  : ReplyId.TOPIC_UNSURE;
+    };
+  }
+
+  /** Follows the house's settings, and leads to the page that a general answer speaks of. */
+  DialogueReply asOffered(DialogueReply reply, Conversation conversation, TurnInput input) {
+    var facts = formatter.facts();
+    return switch (reply.id()) {
+      case GIFTS, VOUCHER_DELIVERY ->
+          facts.sellsGifts()
+              ? formatter.withLink(reply, ReplyId.LINK_VOUCHERS, "vouchers")
+              : formatter.reply(ReplyId.GIFTS_NOT_ONLINE);
+      case DONATIONS ->
+          facts.takesDonations() ? reply : formatter.reply(ReplyId.DONATIONS_NOT_ONLINE);
+      case VOUCHER_HOW, VOUCHER_BALANCE, VOUCHER_VALIDITY ->
+          formatter.withLink(reply, ReplyId.LINK_VOUCHERS, "vouchers");
+      case VOUCHER_LOST, VOUCHER_RETURN -> formatter.withLink(reply, ReplyId.LINK_ORDERS, "orders");
+      case VOUCHER_INSTEAD, SUBSCRIPTION_TERMS ->
+          conversation.confirmation() instanceof OfCancellation own
+              ? formatter.withLink(
+                  reply, ReplyId.LINK_BOOKING, BookingName.of(own.eventId(), own.bookingId()))
+              : formatter.withLink(reply, ReplyId.LINK_BOOKINGS, "bookings");
+      case SUBSCRIPTIONS -> {
+        var series = ShopTopic.series(conversation, input);
+        String page = series.size() == 1 ? ShopTopic.id(series.getFirst()) : "subscriptions";
+        yield series.isEmpty()
+            ? formatter.reply(ReplyId.NO_SUBSCRIPTIONS)
+            : formatter.withLink(reply, ReplyId.LINK_SUBSCRIPTIONS, page);
+      }
+      case BASKET -> formatter.withLink(reply, ReplyId.LINK_BASKET, "basket");
+      default -> reply;
+    };
+  }
+
+  private String title(SeriesRecord series) {
+    int chosen = series.getChoiceCount();
+    boolean all = chosen == 0 || chosen == series.getEventIdsCount();
+    return formatter.text(
+        all ? ReplyId.SERIES_ALL : ReplyId.SERIES_CHOICE,
+        series.getDisplayName(),
+        Integer.toString(all ? series.getEventIdsCount() : chosen));
+  }
+
+  private String summary(SeriesRecord series) {
+    long lowest =
+        series.getPricesList().stream()
+            .filter(price -> price.getKindId().isEmpty() && price.getPriceMinor() > 0)
+            .mapToLong(SeriesPriceRecord::getPriceMinor)
+            .min()
+            .orElse(0);
+    String from = formatter.text(ReplyId.PRICE_FROM, formatter.money(lowest, series.getCurrency()));
+    return title(series) + (lowest == 0 ? "" : ", " + from);
+  }
+
+  /** Its coming dates and its prices. Whether it can be bought now is for its page to say. */
+  private List<String> details(SeriesRecord series, TurnInput input) {
+    var events =
+        series.getEventIdsList().stream()
+            .flatMap(id -> input.catalog().event(id).stream())
+            .filter(event -> !event.row().hasCancellation())
+            .toList();
+    var lines = new ArrayList<>(List.of(title(series) + ":"));
+    events.forEach(event -> lines.add(formatter.performance(event)));
+    prices(series, "").ifPresent(all -> lines.add(formatter.text(ReplyId.SERIES_PRICES, all)));
+    for (var kind : events.stream().limit(1).flatMap(one -> KindWishes.of(one).stream()).toList()) {
+      prices(series, kind.getKindId())
+          .ifPresent(
+              all -> lines.add(formatter.text(ReplyId.CATEGORY_PRICE, KindWishes.name(kind), all)));
+    }
+    return lines;
+  }
+
+  private Optional<String> prices(SeriesRecord series, String kindId) {
+    return series.getPricesList().stream()
+        .filter(price -> price.getKindId().equals(kindId))
+        .map(
+            price ->
+                formatter.translated(price.getCategory())
+                    + " "
+                    + formatter.price(price.getPriceMinor(), series.getCurrency()))
+        .reduce((one, other) -> one + "; " + other);
+  }
+
+  /** Begins with a yes or a no if the message names a way. */
+  DialogueReply waysToPay(Conversation conversation, TurnInput input) {
+    var reply = formatter.reply(ReplyId.PAYMENT_METHODS);
+    var others = otherWays(conversation, input).stream().map(WayToPay::displayName).toList();
+    String verdicts = verdicts(conversation, input);
+    if (!verdicts.isEmpty()) {
+      var all = Stream.concat(Stream.of(formatter.text(ReplyId.CARDS)), others.stream()).toList();
+      return reply.withText(
+          verdicts + " " + formatter.text(ReplyId.WAYS_TAKEN, formatter.join(all)));
+    }
+    return reply
+        .withPrefix(
+            input.wording().has(lexicon.cues().shop().cards())
+                ? formatter.text(ReplyId.WAY_CARD)
+                : "")
+        .withSuffix(
+            others.isEmpty()
+                ? ""
+                : formatter.text(ReplyId.OTHER_WAYS_TO_PAY, String.join(", ", others)));
+  }
+
+  /** A sentence for each way besides cards that the message names. */
+  String verdicts(Conversation conversation, TurnInput input) {
+    var taken = otherWays(conversation, input);
+    return Stream.concat(
+            ShopRules.ways(input, lexicon).stream()
+                .map(
+                    way ->
+                        formatter.text(
+                            taken.contains(way) ? ReplyId.WAY_TAKEN : ReplyId.WAY_NOT_TAKEN,
+                            way.displayName())),
+            input.wording().findAll(lexicon.cues().shop().ways()).map(formatter::text))
+        .collect(Collectors.joining(" "));
+  }
+
+  /** Those that take the currency of the conversation's events, or else of any event. */
+  private List<WayToPay> otherWays(Conversation conversation, TurnInput input) {
+    var ids = conversation.slots().eventIds();
+    var about = input.catalog().performances(ids);
+    var currencies =
+        (about.isEmpty() ? input.catalog().events() : about).stream().map(Event::currency).toList();
+    return formatter.facts().otherWays().stream()
+        .filter(
+            way -> currencies.isEmpty() || way.currencies().stream().anyMatch(currencies::contains))
+        .toList();
+  }
+}

@@ -1,0 +1,73 @@
+# The examples are model-labelled.
+a second event is named before the read-back:
+  in_page: true
+  season: true
+  language: de
+  steps:
+    - { say: "Eine Karte für Schwanensee am 13. März und eine für Hamlet am 10. Januar", hear: ["Danach folgt noch: Hamlet, Samstag, 10. Januar", "1 Karte für Schwanensee"], link: /events/hamlet-2 }
+
+an addition keeps the seats that are held:
+  - { say: "one ticket for the Tempest" }
+  - { say: "and add one for Hamlet on 9 January", hear: ["Still to come after this: Hamlet", "1 ticket for The Tempest"], free: 15, bookings: [] }
+
+an addition keeps an order that is not complete:
+  - { say: "two tickets for Hamlet" }
+  - { say: "and add two for the Tempest", hear: ["Still to come after this: The Tempest", "Which of these"] }
+
+seats that are given up are named:
+  - { say: "two tickets for the Tempest" }
+  - { say: "two for Hamlet on Friday instead", hear: ["no longer hold the earlier seats for The Tempest", "2 tickets for Hamlet"], free: 16 }
+  - { say: "no", hear: ["no longer hold the earlier seats for Hamlet"] }
+
+seats at the checkout stay in the basket:
+  in_page: true
+  steps:
+    - { as: berta, card: none, say: "two tickets for the Tempest" }
+    - { as: berta, card: none, say: "and add two for Hamlet on 9 January", hear: ["The Tempest, Sunday 1 February 2026, 19:30, stay held", "2 tickets for Hamlet"], link: /basket, free: 14 }
+
+a second date is named:
+  - { say: "two seats for Hamlet on 9 January and 10 January", hear: ["leaves out \"9 January\"", "Saturday 10 January"] }
+
+wishes beside an order are answered, and an amount is not its budget:
+  in_page: true
+  steps:
+    - { say: "two tickets for the Tempest and a £20 gift voucher", hear: ["You can buy a gift voucher"], never: ["found nothing for"], link: /vouchers, button: ["Pay £90.00"] }
+    - { say: "three tickets for the Tempest, I'd like to donate 10 pounds and pay with PayPal", hear: ["no donations online", "Yes, you can pay with PayPal"], button: ["Pay £135.00"], bookings: [] }
+
+credit instead of a refund leads to the booking:
+  in_page: true
+  steps:
+    - { say: "two tickets for the Tempest" }
+    - { press: 1, say: "yes" }
+    - { say: "cancel my booking for credit please", hear: ["I can only cancel for a refund"], link: /events/tempest/bookings/ }
+    - { say: "yes cancel, but I'd prefer a voucher", hear: ["I can only cancel for a refund"], bookings: ["tempest:A-3,A-4"] }
+    - { say: "no" }
+    - { code: de, say: "Bitte die Buchung stornieren und mir den Betrag gutschreiben", hear: ["nur gegen Erstattung"], link: /events/tempest/bookings/, bookings: ["tempest:A-3,A-4"] }
+
+a follow-up keeps its topic until the subject changes:
+  in_page: true
+  season: true
+  steps:
+    - { say: "do you have subscriptions?", hear: ["Four Classics, 4 dates", "Swan Lake", "Stalls £185.00", "Reduced: Stalls £139.00"], never: ["Secret"], link: /subscriptions/classics }
+    - { say: "is Hamlet one of them?", hear: ["Four Classics"] }
+    - { say: "can I get a refund for one evening?", hear: ["cannot be returned"], never: ["you can return"] }
+    - { say: "do you sell gift cards?" }
+    - { say: "does it expire?", hear: ["does not expire"] }
+    - { say: "can I get it sent by post?", hear: ["no vouchers by post"] }
+    - { say: "what colour is it?", hear: ["If you still mean"], link: /vouchers }
+    - { say: "two tickets for Hamlet on 10 January", hear: ["£108.00"] }
+    - { say: "can I get a refund?", hear: ["you can return unused tickets"] }
+
+a series has its name in the language of the conversation:
+  season: true
+  language: de
+  steps:
+    - { say: "Was kostet das Abo Vier Klassiker?", hear: ["Vier Klassiker, 4 Termine", "Schwanensee", "Balkon 92,00"] }
+    - { say: "Geht PayPal?", hear: ["Ja, mit PayPal"] }
+    - { say: "Kann ich mit Klarna zahlen?", hear: ["Nein, mit Klarna"] }
+    - { say: "Ich möchte mein Abo stornieren", hear: ["nicht zurückgeben"] }
+
+a subscriber is not promised a return:
+  - { say: "two tickets for the Tempest" }
+  - { checkout: opens_subscription }
+  - { checkout: pays_order, say: "what is your cancellation policy?", hear: ["cannot be returned"], never: ["you can return"] }
