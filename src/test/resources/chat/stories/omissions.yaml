@@ -25,8 +25,9 @@ seats at the checkout stay in the basket:
     - { as: berta, card: none, say: "two tickets for the Tempest" }
     - { as: berta, card: none, say: "and add two for Hamlet on 9 January", hear: ["The Tempest, Sunday 1 February 2026, 19:30, stay held", "2 tickets for Hamlet"], link: /basket, free: 14 }
 
-a second date is named:
+a second date and an unknown title are named:
   - { say: "two seats for Hamlet on 9 January and 10 January", hear: ["leaves out \"9 January\"", "Saturday 10 January"] }
+  - { say: "two tickets for the Tempest and two for Rigoletto", hear: ["no event called \"Rigoletto\""] }
 
 wishes beside an order are answered, and an amount is not its budget:
   in_page: true
