@@ -49,13 +49,13 @@ final class Interview {
 
   private final Machine machine;
   private final NodeFiles files;
-  private final Questions questions;
+  private final Prompter prompter;
   private final Config before;
 
-  Interview(Machine machine, NodeFiles files, Questions questions) {
+  Interview(Machine machine, NodeFiles files, Prompter prompter) {
     this.machine = machine;
     this.files = files;
-    this.questions = questions;
+    this.prompter = prompter;
     this.before = files.settings();
   }
 
@@ -63,13 +63,13 @@ final class Interview {
     var paymentKey = files.secret(NodeFiles.PAYMENT_KEY);
     var smtpPassword = files.secret(NodeFiles.SMTP_PASSWORD);
     providerUrl.ifPresent(url -> files.set("payment.base-url", url.replaceFirst("/+$", "")));
-    questions.untilItWorks("The shop's name", this::domain);
-    questions.untilItWorks("Your address", this::email);
-    questions.untilItWorks("Time zone", this::zone);
-    questions.untilItWorks("Stripe", () -> stripe(paymentKey));
-    questions.untilItWorks("Mail", () -> relay(smtpPassword));
-    questions.untilItWorks("Backup", this::backup);
-    questions.untilItWorks("Heartbeat", this::heartbeat);
+    prompter.untilItWorks("The shop's name", this::domain);
+    prompter.untilItWorks("Your address", this::email);
+    prompter.untilItWorks("Time zone", this::zone);
+    prompter.untilItWorks("Stripe", () -> stripe(paymentKey));
+    prompter.untilItWorks("Mail", () -> relay(smtpPassword));
+    prompter.untilItWorks("Backup", this::backup);
+    prompter.untilItWorks("Heartbeat", this::heartbeat);
   }
 
   private boolean hasChanged(String setting) {
@@ -83,7 +83,7 @@ final class Interview {
 
   private void domain() throws IOException {
     var present = before.getString("web.public-url").replace("https://", "");
-    var typed = questions.ask("--domain", "The shop's name, such as tickets.example.org", present);
+    var typed = prompter.ask("--domain", "The shop's name, such as tickets.example.org", present);
     var name = IDN.toASCII(typed.toLowerCase(Locale.ROOT).replaceAll("^https?://|\\.?/*$", ""));
     if (!name.matches("([a-z0-9][a-z0-9-]*\\.)*[a-z][a-z0-9-]*")) {
       throw new IllegalArgumentException(
@@ -92,7 +92,7 @@ final class Interview {
     if (!name.equals(present)) {
       try {
         var address = InetAddress.getByName(name).getHostAddress();
-        questions.tell(name + " leads to " + address + ", which must be this machine.");
+        prompter.tell(name + " leads to " + address + ", which must be this machine.");
       } catch (UnknownHostException e) {
         throw new IOException(name + " has no DNS record; add one with this machine's address", e);
       }
@@ -104,7 +104,7 @@ final class Interview {
   private void email() {
     var prompt = "Your email address, for your login and for news of faults";
     var address =
-        EmailAddresses.read(questions.ask("--email", prompt, before.getString("doctor.email")));
+        EmailAddresses.read(prompter.ask("--email", prompt, before.getString("doctor.email")));
     files.set("doctor.email", address);
     if (files.isNew()) {
       files.set("auth.operator-email", address);
@@ -116,7 +116,7 @@ final class Interview {
     var own = ZoneId.systemDefault();
     var suggestion = own.normalized().equals(ZoneOffset.UTC) ? "" : own.getId();
     var typed =
-        questions.ask(
+        prompter.ask(
             "--zone",
             "Time zone of your venues, such as Europe/Berlin",
             files.isNew() ? suggestion : before.getString("chat.zone"));
@@ -128,7 +128,7 @@ final class Interview {
   }
 
   private void stripe(String presentKey) throws IOException {
-    var key = questions.askSecret("--stripe-key-file", "Stripe's secret key, sk_…", presentKey);
+    var key = prompter.askSecret("--stripe-key-file", "Stripe's secret key, sk_…", presentKey);
     files.setSecret(NodeFiles.PAYMENT_KEY, key, "payment.secret-key-file");
     try (var account = new StripeAccount(URI.create(files.get("payment.base-url")), key)) {
       boolean isNewKey = !key.equals(presentKey) || hasChanged("payment.base-url");
@@ -137,7 +137,7 @@ final class Interview {
       }
       if (account.isStripe()) {
         var publishable =
-            questions.ask(
+            prompter.ask(
                 "--stripe-publishable-key",
                 "Stripe's publishable key, pk_…",
                 before.getString("payment.publishable-key"));
@@ -152,13 +152,13 @@ final class Interview {
   private void relay(String presentPassword) throws IOException {
     var host = before.getString("mail.smtp.host");
     var typed =
-        questions.ask(
+        prompter.ask(
             "--smtp",
             "Mail relay as HOST or HOST:PORT, or none",
             presentOrNone(host.isEmpty() ? "" : host + ":" + before.getInt("mail.smtp.port")));
     if (typed.equalsIgnoreCase(NONE)) {
       files.set("mail.smtp.host", "");
-      questions.tell("Without a relay, buyers need an account, and no fault is mailed to you.");
+      prompter.tell("Without a relay, buyers need an account, and no fault is mailed to you.");
       return;
     }
     var relay = RELAY.matcher(typed);
@@ -171,16 +171,16 @@ final class Interview {
         "mail.smtp.port", Integer.valueOf(Objects.requireNonNullElse(relay.group(2), usualPort)));
     var user = before.getString("mail.smtp.user");
     user =
-        questions.ask(
+        prompter.ask(
             "--smtp-user", "Its user, or none", host.isEmpty() ? user : presentOrNone(user));
     boolean logsIn = !user.equalsIgnoreCase(NONE);
     files.set("mail.smtp.user", logsIn ? user : "");
     var password =
         logsIn && files.get("mail.smtp.oauth.token-url").isEmpty()
-            ? questions.askSecret("--smtp-password-file", "Its password", presentPassword)
+            ? prompter.askSecret("--smtp-password-file", "Its password", presentPassword)
             : "";
     files.setSecret(NodeFiles.SMTP_PASSWORD, password, "mail.smtp.password-file");
-    var from = questions.ask("--mail-from", "The sender's address", before.getString("mail.from"));
+    var from = prompter.ask("--mail-from", "The sender's address", before.getString("mail.from"));
     files.set("mail.from", EmailAddresses.read(from));
     if (hasChanged("mail") || hasChanged("doctor.email") || !password.equals(presentPassword)) {
       sendTestMail(password);
@@ -212,7 +212,7 @@ final class Interview {
       if (delivery.verdict() != MailTransport.Verdict.ACCEPTED) {
         throw new IOException("the relay refuses a mail to " + to + ": " + delivery.status());
       }
-      questions.tell("A test mail is on its way to " + to + ".");
+      prompter.tell("A test mail is on its way to " + to + ".");
     } catch (MailTransport.RelayException e) {
       throw new IOException(e.reason(), e);
     } finally {
@@ -224,13 +224,13 @@ final class Interview {
     var present = files.sheet().filter(sheet -> !files.isNew());
     boolean hadCopy = !before.getString("backup.sheet-file").isEmpty();
     var target =
-        questions.ask(
+        prompter.ask(
             "--backup",
             "Backup target: https://HOST/BUCKET, a directory on another machine's disk, or none",
             presentOrNone(present.filter(sheet -> hadCopy).map(RecoverySheet::target).orElse("")));
     if (target.equalsIgnoreCase(NONE)) {
       files.set("backup.sheet-file", "");
-      questions.tell("Without a target, backups are hourly and are lost with this machine.");
+      prompter.tell("Without a target, backups are hourly and are lost with this machine.");
       return;
     }
     var sheet = sheetFor(target, present);
@@ -248,7 +248,7 @@ final class Interview {
       if (!isOwn && sheet.isDirectory()) {
         requireOwnDisk(Path.of(sheet.target()));
       }
-      questions.tell("The target works.");
+      prompter.tell("The target works.");
     }
     files.setSheet(sheet);
   }
@@ -262,7 +262,7 @@ final class Interview {
       var guess = REGION.matcher(target).results().map(MatchResult::group).findAny();
       var old = present.filter(sheet -> !sheet.isDirectory());
       region =
-          questions.ask(
+          prompter.ask(
               "$AWS_REGION",
               "Its region",
               old.filter(sheet -> sheet.target().equals(target))
@@ -270,12 +270,12 @@ final class Interview {
                   .or(() -> guess)
                   .orElse(RecoverySheet.DEFAULT_REGION));
       keyId =
-          questions.ask(
+          prompter.ask(
               "$AWS_ACCESS_KEY_ID",
               "Its access key id",
               old.map(RecoverySheet::accessKeyId).orElse(""));
       secret =
-          questions.askSecret(
+          prompter.askSecret(
               "$AWS_SECRET_ACCESS_KEY",
               "Its secret key",
               old.map(RecoverySheet::secretKey).orElse(""));
@@ -302,7 +302,7 @@ final class Interview {
   private void heartbeat() throws IOException {
     var present = before.getString("doctor.heartbeat-url");
     var url =
-        questions.ask(
+        prompter.ask(
             "--heartbeat",
             "Heartbeat address of a service that warns you when Usher stops calling it, or none",
             present.isEmpty() ? NONE : present);

@@ -34,7 +34,7 @@ record Services(Machine machine) {
     return Files.exists(machine.path("/etc/letsencrypt/live/usher"));
   }
 
-  void askForConsent(Questions questions) throws IOException {
+  void askForConsent(Prompter prompter) throws IOException {
     var config = machine.path("/etc/nginx/nginx.conf");
     var sites =
         Stream.concat(
@@ -44,12 +44,12 @@ record Services(Machine machine) {
             .toList();
     var text = Files.exists(config) ? Files.readString(config) : "";
     if (!text.contains("/usr/lib/usher/") && (!sites.isEmpty() || hasOwnServer())) {
-      questions.requireConsent(
+      prompter.requireConsent(
           "--replace-nginx",
           "nginx serves other sites on this machine, and will then serve only Usher. Go on?");
     }
     if (!hasCertificate()) {
-      questions.requireConsent(
+      prompter.requireConsent(
           "--agree-tos",
           "The certificate comes from Let's Encrypt. Do you accept its subscriber agreement"
               + " (https://letsencrypt.org/repository/)?");

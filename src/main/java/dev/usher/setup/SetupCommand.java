@@ -201,11 +201,11 @@ public final class SetupCommand implements Callable<Integer>, UsherCli.ForOperat
             .ifPresent(value -> flags.put("$" + name, value));
       }
     }
-    var questions = new Questions(cli.terminal(), flags, asksAgain);
+    var prompter = new Prompter(cli.terminal(), flags, asksAgain);
     var sheetBefore = files.sheet();
     boolean isFirst = files.isNew() || !services.hasCertificate();
-    services.askForConsent(questions);
-    new Interview(machine, files, questions).run(providerUrl);
+    services.askForConsent(prompter);
+    new Interview(machine, files, prompter).run(providerUrl);
 
     installPrograms();
     addWebhook(files).ifPresent(cli.terminal().err()::println);
@@ -221,7 +221,7 @@ public final class SetupCommand implements Callable<Integer>, UsherCli.ForOperat
         .forEach(name -> options.add(name + "=" + flags.get(name)));
     NodeFiles files;
     try (var rebuild = new Rebuild(machine, RecoverySheet.read(sheetFile))) {
-      services.askForConsent(new Questions(cli.terminal(), flags, false));
+      services.askForConsent(new Prompter(cli.terminal(), flags, false));
       progress("Fetching the copy");
       cli.terminal().err().println("  " + rebuild.fetch(sheetFile, options));
       installPrograms();

@@ -82,8 +82,8 @@ class InterviewTest {
   /** Returns whether the node must restart. */
   private boolean setUp(TestTerminal terminal) throws IOException {
     var files = NodeFiles.open(machine);
-    var questions = new Questions(terminal.terminal(), flags, files.isNew() || flags.isEmpty());
-    new Interview(machine, files, questions).run(Optional.of(sandbox.baseUrl()));
+    var prompter = new Prompter(terminal.terminal(), flags, files.isNew() || flags.isEmpty());
+    new Interview(machine, files, prompter).run(Optional.of(sandbox.baseUrl()));
     assertThat(SetupCommand.addWebhook(files)).isEmpty();
     return files.save(memoryBytes, Instant.now());
   }
@@ -315,15 +315,15 @@ class InterviewTest {
   @Test
   void otherSitesOfNginxAndTheAuthoritysTermsNeedConsent() throws IOException {
     var services = new Services(machine);
-    var questions = new Questions(TestTerminal.piped("").terminal(), flags, true);
+    var prompter = new Prompter(TestTerminal.piped("").terminal(), flags, true);
     var site = Files.createDirectories(machine.path("/etc/nginx/sites-enabled")).resolve("default");
     Files.writeString(site, "server {\n  server_name _;\n  # server_name example.com;\n}");
-    assertThatThrownBy(() -> services.askForConsent(questions)).hasMessageContaining("--agree-tos");
+    assertThatThrownBy(() -> services.askForConsent(prompter)).hasMessageContaining("--agree-tos");
     flags.put("--agree-tos", "");
-    services.askForConsent(questions);
+    services.askForConsent(prompter);
 
     Files.writeString(site, "server {\n  server_name theatre.example.org;\n}");
-    assertThatThrownBy(() -> services.askForConsent(questions))
+    assertThatThrownBy(() -> services.askForConsent(prompter))
         .hasMessageContaining("--replace-nginx");
   }
 }

@@ -58,7 +58,7 @@ public record PassOnRecovery(SeatGroups seats, Duration timeout)
   public CompletionStage<Boolean> complete(BookingRecord booking) {
     var self = Exchanges.refOf(booking);
     var standing = PaymentStandings.of(booking);
-    var done = endLinkOfOrder(booking);
+    CompletionStage<?> done = endLinkOfOrder(booking);
     for (var paid : PaymentStandings.uninformed(booking)) {
       var passed = to(self);
       passed
@@ -73,7 +73,7 @@ public record PassOnRecovery(SeatGroups seats, Duration timeout)
   }
 
   /** Does nothing unless the booking is a part whose reissue its order does not know. */
-  public CompletionStage<?> endLinkOfOrder(BookingRecord part) {
+  public CompletionStage<BookingRecord> endLinkOfOrder(BookingRecord part) {
     int count = part.getEndedLinksToPassOn();
     if (count == 0) {
       return CompletableFuture.completedStage(part);

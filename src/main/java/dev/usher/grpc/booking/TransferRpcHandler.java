@@ -107,7 +107,7 @@ record TransferRpcHandler(LinkMailer mails, BuyerRules buyers) {
     var ended =
         new PassOnRecovery(call.seats(), call.timeout().dividedBy(4))
             .endLinkOfOrder(done.getBooking());
-    awaitOrElse(ended.thenApply(any -> true), false);
+    awaitOrElse(ended, done.getBooking());
     return HolderViews.of(done.getBooking(), call.userId(), true).orElseThrow();
   }
 

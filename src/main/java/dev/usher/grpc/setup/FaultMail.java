@@ -9,6 +9,7 @@ import dev.usher.environment.Waiting;
 import dev.usher.mail.AccountMails;
 import dev.usher.mail.AccountMails.Addressee;
 import dev.usher.mail.letter.Letter;
+import dev.usher.mail.transport.MailTransport.Delivery;
 import dev.usher.mail.transport.MailTransport.Verdict;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,6 +24,7 @@ import java.util.stream.Collectors;
  */
 public record FaultMail(AccountMails mails, Optional<String> administrator) {
   private static final int MAX_RECIPIENTS = 20;
+  private static final Delivery UNSENT = new Delivery(Verdict.DEFERRED, "");
 
   /** Such as the first operator's, {@code operator@usher.local}. */
   private static final Pattern NO_MAILBOX = Pattern.compile(".*[@.](local|localhost|invalid)");
@@ -38,17 +40,13 @@ public record FaultMail(AccountMails mails, Optional<String> administrator) {
             Faults.findings(changed.stream().filter(Faults::lasts).toList()),
             Faults.findings(changed.stream().filter(fault -> !Faults.lasts(fault)).toList()),
             Faults.findings(lasting));
-    var accepted =
-        recipients(operators).stream()
-            .map(
-                to ->
-                    mails
-                        .send("doctor", to, news::letter)
-                        .handle(
-                            (sent, failure) ->
-                                failure == null && sent.verdict() == Verdict.ACCEPTED))
-            .toList();
-    return Waiting.awaitAll(accepted).contains(true);
+    var deliveries =
+        recipients(operators).stream().map(to -> mails.send("doctor", to, news::letter)).toList();
+    boolean isAccepted = false;
+    for (var delivery : deliveries) {
+      isAccepted |= Waiting.awaitOrElse(delivery, UNSENT).verdict() == Verdict.ACCEPTED;
+    }
+    return isAccepted;
   }
 
   private List<Addressee> recipients(List<User> operators) {

@@ -327,6 +327,7 @@ class BookingAddressTest {
         .containsExactlyInAnyOrder(own.get("link"), later.get("link"));
     var opened = (ObjectNode) account.ok("booking/GetBooking", named(own));
     assertThat(opened.remove("actions").toString()).contains("ACTION_SEND_ON");
+    assertThat(opened.remove("returnTerms").path("rule").asText()).isEqualTo("RULE_OPEN");
     assertThat(opened).isEqualTo(own);
     assertThat(account.reason("booking/GetBooking", named(gift))).isEqualTo("RESOURCE_NOT_FOUND");
     assertThat(account.ok("booking/CancelBooking", named(own)).get("state").asText())

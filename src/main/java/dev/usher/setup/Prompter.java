@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Takes each answer from its flag, or else from the terminal, or else keeps the present one. */
-final class Questions {
+final class Prompter {
   private static final int MAX_ATTEMPTS = 5;
 
   private final Terminal terminal;
@@ -33,7 +33,7 @@ final class Questions {
    * @param flags the answers that were given, by the name of their flag
    * @param asksAgain whether a question that has a present answer is asked too
    */
-  Questions(Terminal terminal, Map<String, String> flags, boolean asksAgain) {
+  Prompter(Terminal terminal, Map<String, String> flags, boolean asksAgain) {
     this.terminal = terminal;
     this.flags = flags;
     this.asksAgain = asksAgain;
