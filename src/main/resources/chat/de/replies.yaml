@@ -246,6 +246,7 @@ replies:
   cancellation_paused: "Das eilt nicht. Ihre Buchung bleibt, wie sie ist. Wenn Sie sie stornieren möchten, sagen Sie „Ja“ oder „Stornieren“."
   refund_would_be: "Zurück gehen {total}."
   cancellation_deadline: "Für {event} endet die Frist am {date}."
+  return_after_move: "Die Veranstaltung wurde verlegt. Deshalb können Sie unbenutzte Karten bis {date} zurückgeben und bekommen auch die Gebühren zurück."
   cancellation_refused: "Diese Buchung konnte ich nicht stornieren ({reason}). Die Theaterkasse hilft Ihnen gern."
   booking_changed: "Diese Buchung hat sich seit dem Vorlesen geändert, deshalb habe ich nichts storniert."
   whole_booking_only: "Storniert ist nichts: Ich kann nur eine ganze Buchung stornieren. Einzelne Karten von {seats} geben Sie so zurück: `usher return {booking} PLATZ`, mit einem oder mehreren von {seat_ids}. Für alle sagen Sie „Buchung stornieren“."
@@ -460,6 +461,7 @@ suggestions:
   booked_free: ["Meine Buchungen"]
   one_event: ["1 Karte", "2 Karten"]
   cancellation_policy: ["Buchung stornieren"]
+  return_after_move: ["Buchung stornieren"]
   change_booking: ["Meine Buchungen", "Buchung stornieren"]
   delivery_by_mail: ["Meine Buchungen"]
   code_meant: ["Code {code}"]

@@ -246,6 +246,7 @@ replies:
   cancellation_paused: "No hurry. Your booking stays as it is. If you want to cancel it, say \"yes\" or \"cancel it\"."
   refund_would_be: "The refund would be {total}."
   cancellation_deadline: "For {event} the deadline is {date}."
+  return_after_move: "The event has moved, so you can return unused tickets until {date}, and get the fees back too."
   cancellation_refused: "I could not cancel that booking ({reason}). The people at the box office will gladly help."
   booking_changed: "That booking has changed since I read it back to you, so I haven't cancelled anything."
   whole_booking_only: "Nothing is cancelled: I can cancel only a whole booking. To return single tickets of {seats}: `usher return {booking} SEAT`, with one or more of {seat_ids}. To give up all of them, say \"cancel my booking\"."
@@ -460,6 +461,7 @@ suggestions:
   booked_free: ["My bookings"]
   one_event: ["1 ticket", "2 tickets"]
   cancellation_policy: ["Cancel my booking"]
+  return_after_move: ["Cancel my booking"]
   change_booking: ["My bookings", "Cancel my booking"]
   delivery_by_mail: ["My bookings"]
   code_meant: ["Code {code}"]

@@ -29,6 +29,7 @@ a move shows, and lets the buyer cancel after the deadline, with the fees:
   - { organizer: ends_refunds }
   - { after_minutes: 2, say: "cancel my booking", hear: ["too late"] }
   - { organizer: moves, say: "my bookings", hear: ["Sunday 8 February 2026, 18:00: Stalls, row A, seats 3", "moved from Sunday 1 February 2026, 19:30"] }
+  - { say: "until when can I return my tickets?", hear: ["has moved, so you can return unused tickets until Thursday 15 January"], never: ["the deadline is"] }
   - { say: "cancel my booking", hear: ["£90.00 goes back"], never: ["Fees"] }
 
 a cancelled event:

@@ -1,5 +1,6 @@
 package dev.usher.chat.dialogue;
 
+import dev.usher.api.catalog.v1.ReturnTerms;
 import dev.usher.chat.conversation.Conversation;
 import dev.usher.chat.conversation.DialogueAction;
 import dev.usher.chat.conversation.DialogueAction.OwnBooking;
@@ -16,6 +17,7 @@ import dev.usher.chat.language.SlotId;
 import dev.usher.chat.rules.AfterSaleTopic;
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.SeatGroupView.Seat;
+import dev.usher.seats.booking.ReturnRight;
 import dev.usher.ticket.BookingNumber;
 import java.util.List;
 import java.util.Optional;
@@ -81,16 +83,34 @@ record AfterSaleHandler(
                     .map(
                         own ->
                             withBooking(
-                                reply.id() == ReplyId.DELIVERY_BY_MAIL ? elsewhere : reply, own))
+                                switch (reply.id()) {
+                                  case DELIVERY_BY_MAIL -> elsewhere;
+                                  case CANCELLATION_POLICY ->
+                                      returnTerms(own, input.nowMs()).orElse(reply);
+                                  default -> reply;
+                                },
+                                own))
                     .orElse(elsewhere)));
   }
 
-  private DialogueReply withBooking(DialogueReply usual, OwnBooking own) {
-    var reply =
-        usual.id() == ReplyId.CANCELLATION_POLICY
-                && own.terms().refusal().equals(ErrorReason.EXCHANGE_ONLY.name())
-            ? formatter.reply(ReplyId.SUBSCRIPTION_TERMS)
-            : usual;
+  /** Empty if the event's usual rule holds for the booking. */
+  private Optional<DialogueReply> returnTerms(OwnBooking own, long nowMs) {
+    if (own.terms().refusal().equals(ErrorReason.EXCHANGE_ONLY.name())) {
+      return Optional.of(formatter.reply(ReplyId.SUBSCRIPTION_TERMS));
+    }
+    if (!own.terms().refusal().isEmpty() || own.event().isEmpty()) {
+      return Optional.empty();
+    }
+    var event = own.event().get();
+    var right = ReturnRight.of(own.booking(), event.row(), nowMs);
+    if (right.rule() != ReturnTerms.Rule.RULE_MOVED) {
+      return Optional.empty();
+    }
+    String end = formatter.date(right.endMs(), formatter.zoneOf(event));
+    return Optional.of(formatter.reply(ReplyId.RETURN_AFTER_MOVE, end));
+  }
+
+  private DialogueReply withBooking(DialogueReply reply, OwnBooking own) {
     String number = BookingNumber.of(own.booking().getEventId(), own.booking().getBookingId());
     String line = formatter.text(ReplyId.NUMBERED_BOOKING, number, myBookings.line(own));
     return myBookings.withLink(reply.withText(line + "\n" + reply.text()), own);

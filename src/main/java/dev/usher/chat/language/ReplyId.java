@@ -250,6 +250,7 @@ public enum ReplyId {
   CANCELLATION_PAUSED,
   REFUND_WOULD_BE("total"),
   CANCELLATION_DEADLINE("event", "date"),
+  RETURN_AFTER_MOVE("date"),
   CANCELLATION_REFUSED("reason"),
   BOOKING_CHANGED,
   WHOLE_BOOKING_ONLY("booking", "seats", "seat_ids"),
