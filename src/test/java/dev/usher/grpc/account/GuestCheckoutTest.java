@@ -208,6 +208,7 @@ class GuestCheckoutTest {
     var opened = reader.ok("booking/GetBooking", name);
 
     assertThat(((ObjectNode) opened).remove("actions").toString()).contains("ACTION_SEND_ON");
+    assertThat(((ObjectNode) opened).remove("returnTerms").toString()).contains("RULE_OPEN");
     assertThat(opened).isEqualTo(booking);
     assertThat(opened.at("/tickets/1/code").asText()).isNotEmpty();
     assertThat(reader.cookie).isEmpty();

@@ -41,7 +41,8 @@ class UnfinishedPaymentsTest {
     assertThat(paying.getBooking().getState()).isEqualTo(Booking.State.STATE_AUTHORIZING);
     assertThat(paying.getBooking().getNextActionUri()).isEqualTo(BANK);
     assertThat(paying.getBooking().getTotal()).isEqualTo(hold.getTotal());
-    assertThat(get(name).toBuilder().clearLink().build()).isEqualTo(paying.getBooking());
+    assertThat(get(name).toBuilder().clearLink().build())
+        .isEqualTo(paying.getBooking().toBuilder().setBuyerHasAccount(true).build());
     assertThat(unfinished(ALICE)).containsExactly(paying.getBooking());
     assertThat(unfinished(BOB)).isEmpty();
 
