@@ -53,12 +53,18 @@ class SeatTicketProperties {
   void redemptionsAgreeWithTheReferenceModel(@ForAll("logs") List<RandomLogEntry> log) {
     var group = withBookings();
     Map<Ticket, TicketRedemption> redeemed = new HashMap<>();
+    boolean wasRestored = false;
     for (var step : log) {
       var command = step.command(group);
       // First, because a reservation may lapse in this time.
       group.advanceTime(step.delay());
       var expected = expectation(group, redeemed, command);
+      boolean isScanned = command.hasRedeemTicket() && !command.getRedeemTicket().getByName();
+      if (wasRestored && isScanned && expected.equals("RESOURCE_NOT_FOUND")) {
+        expected = "TICKET_NOT_RESTORED";
+      }
       var result = group.propose(command.toBuilder());
+      wasRestored |= command.getRestore().hasOpen() && result.hasDone();
       if (!expected.isEmpty()) {
         assertThat(outcome(result)).isEqualTo(expected);
       }
