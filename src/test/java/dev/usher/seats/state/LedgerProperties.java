@@ -18,6 +18,7 @@ import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.LedgerLine;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.MoneyMovement;
+import dev.usher.seats.proto.ReceiptNumber;
 import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.proto.ReversalRecord;
 import dev.usher.seats.proto.ReversalRecord.State;
@@ -160,11 +161,15 @@ class LedgerProperties {
       assertThat(group.model.digest()).isEqualTo(both.getLast().model.digest());
       var all = group.view().ledger().range(1, Long.MAX_VALUE).toList();
       assertNumbered(all.stream().map(LedgerRecord::getNumber).toList());
-      assertNumbered(
-          all.stream()
-              .filter(LedgerRecord::hasReceipt)
-              .map(record -> record.getReceipt().getNumber())
-              .toList());
+      all.stream()
+          .filter(LedgerRecord::hasReceipt)
+          .map(LedgerRecord::getReceipt)
+          .collect(
+              Collectors.groupingBy(
+                  ReceiptNumber::getSeries,
+                  Collectors.mapping(ReceiptNumber::getNumber, Collectors.toList())))
+          .values()
+          .forEach(LedgerProperties::assertNumbered);
       assertOrdersAddUp(group.view(), all);
       for (var booking : group.view().bookingsAfter("", "", 100)) {
         var records = group.view().ledger().ofBooking(booking.getEventId(), booking.getBookingId());

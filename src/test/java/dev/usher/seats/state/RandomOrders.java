@@ -7,10 +7,10 @@ import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Exchanges;
-import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.PaymentStandings;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.booking.VoucherStatus;
+import dev.usher.seats.core.BookingTable;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.ChangeVoucher;
 import dev.usher.seats.proto.HoldLock;
@@ -361,13 +361,13 @@ record RandomOrders(SeatGroupView view, Random random, RandomChoices choose) {
     }
     return choose
         .anyOf(steps.stream())
-        .or(() -> choose.anyOf(bookings().filter(Orders::isPart)).map(this::anyStanding))
+        .or(() -> choose.anyOf(bookings().filter(BookingTable::isSold)).map(this::anyStanding))
         .map(step -> SeatCommand.newBuilder().setPassOn(step));
   }
 
-  private PassOn.Builder anyStanding(BookingRecord part) {
+  private PassOn.Builder anyStanding(BookingRecord booking) {
     return PassOn.newBuilder()
-        .setBooking(Exchanges.refOf(part))
+        .setBooking(Exchanges.refOf(booking))
         .setPayerStanding(
             PaymentStanding.newBuilder()
                 .setVersion(random.nextInt(4))
