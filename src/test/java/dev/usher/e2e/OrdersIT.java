@@ -84,7 +84,7 @@ class OrdersIT {
       click(gift, "Continue to payment");
       pay(gift, GOOD_CARD);
       code = gift.locator(".voucher code").innerText();
-      theOfficeWarnsThatANewAddressLeavesTheCode(fixture, friend.nameIn(gift));
+      theOfficeSaysThatANewAddressReplacesTheCode(fixture, friend.nameIn(gift));
     }
     for (var event : List.of(first, second)) {
       var promo = CreatePromoCodeRequest.newBuilder().setParent(event);
@@ -300,13 +300,13 @@ class OrdersIT {
     }
   }
 
-  private static void theOfficeWarnsThatANewAddressLeavesTheCode(
+  private static void theOfficeSaysThatANewAddressReplacesTheCode(
       EndToEndFixture fixture, String order) {
     var page =
         new BrowserCounter(fixture.browser(), fixture.site(), CounterIT.newClerk(fixture)).page;
     page.navigate(fixture.site() + "/office/" + order);
     click(page, "Send tickets again");
-    page.getByText("Vouchers keep their codes").waitFor();
+    page.getByText("its tickets and vouchers new codes").waitFor();
     page.context().close();
   }
 
