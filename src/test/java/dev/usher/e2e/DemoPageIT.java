@@ -33,7 +33,8 @@ class DemoPageIT {
       assertThat(Chromium.barriers(page)).isEmpty();
 
       button(page.locator("#you"), "Take the best free seat").click();
-      page.getByText("is held for you").waitFor();
+      page.locator("#you .clock, #you .failed").waitFor();
+      assertThat(page.locator("#you").textContent()).contains("is held for you");
 
       var leader = page.locator(".node.leads");
       String name = leader.locator("h3").textContent();

@@ -3,7 +3,6 @@ package dev.usher.tools.demo;
 import dev.usher.api.booking.v1.BookingServiceGrpc;
 import dev.usher.api.booking.v1.ListSeatsRequest;
 import dev.usher.api.booking.v1.SeatMap;
-import dev.usher.api.booking.v1.SuggestSeatsRequest;
 import dev.usher.api.catalog.v1.CatalogServiceGrpc;
 import dev.usher.api.catalog.v1.GetSeatingPlanRequest;
 import dev.usher.api.catalog.v1.SeatingPlan;
@@ -126,14 +125,6 @@ final class LiveSeats {
       seat = taken.nextClearBit(seat + 1);
     }
     return seat;
-  }
-
-  /** The seat that a node offers first; empty if there is none. */
-  OptionalInt bestFree() {
-    var request = SuggestSeatsRequest.newBuilder().setParent(event).setCount(1).build();
-    return client.call(BookingServiceGrpc.getSuggestSeatsMethod(), request).getOffersList().stream()
-        .mapToInt(offer -> index(offer.getSeats(0).getName()))
-        .findFirst();
   }
 
   /** A free seat in the middle of the hall; empty if there is none. */

@@ -67,12 +67,14 @@ final class VisitorBookingSession {
   synchronized Reply hold(Optional<Integer> wanted) {
     long begin = System.nanoTime();
     try {
-      int seat = wanted.orElseGet(() -> hall.bestFree().orElse(-1));
-      if (seat < 0 || seat >= hall.size()) {
+      if (wanted.filter(seat -> seat < 0 || seat >= hall.size()).isPresent()) {
         return new Reply(false, "There is no such free seat.", 0);
       }
       var earlier = hold;
-      hold = buyer().hold(hall.event(), hall.name(seat));
+      hold =
+          wanted.isPresent()
+              ? buyer().hold(hall.event(), hall.name(wanted.get()))
+              : buyer().holdBest(hall.event());
       if (earlier != null) {
         release(earlier);
       }

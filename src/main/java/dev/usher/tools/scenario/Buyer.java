@@ -5,6 +5,7 @@ import dev.usher.api.auth.v1.AuthServiceGrpc;
 import dev.usher.api.auth.v1.CreateSessionRequest;
 import dev.usher.api.auth.v1.CreateUserRequest;
 import dev.usher.api.auth.v1.User;
+import dev.usher.api.booking.v1.BestAvailable;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.BookingServiceGrpc;
 import dev.usher.api.booking.v1.CreateBookingRequest;
@@ -118,11 +119,20 @@ public record Buyer(String email, UsherClient client, String paymentMethod) {
 
   /** Holds one seat for five minutes. */
   public Hold hold(String event, String seat) {
+    return hold(event, CreateHoldRequest.newBuilder().setHold(Hold.newBuilder().addSeats(seat)));
+  }
+
+  /** Holds the best free seat. The log chooses it, so no other buyer can get there first. */
+  public Hold holdBest(String event) {
+    var one = BestAvailable.newBuilder().setCount(1);
+    return hold(event, CreateHoldRequest.newBuilder().setBestAvailable(one));
+  }
+
+  private Hold hold(String event, CreateHoldRequest.Builder seats) {
     return client.call(
         BookingServiceGrpc.getCreateHoldMethod(),
-        CreateHoldRequest.newBuilder()
+        seats
             .setParent(event)
-            .setHold(Hold.newBuilder().addSeats(seat))
             .setTtl(Duration.newBuilder().setSeconds(HOLD_SECONDS))
             .setRequestId(UUID.randomUUID().toString())
             .build());
