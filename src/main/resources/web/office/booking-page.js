@@ -26,6 +26,7 @@ import { CreditDialog, ReissueDialog, ResendDialog, ReturnDialog, WriteOffDialog
 import { History } from './booking-history.js';
 import { BookingBadge, nameOf, seatText, ticketOf } from './booking-parts.js';
 import { b } from './booking-words.js';
+import { CustomerLink } from './customer-field.js';
 import { FailedRefund } from './failed-refunds.js';
 import { loadHall } from './hall-places.js';
 import { BankTransferDialog, InvoiceReservationDialog } from './invoice-dialogs.js';
@@ -198,12 +199,13 @@ function Buyer({ buyer = {}, booking, telephone, note }) {
         ${note?.split('\n').map((line) => html`<p><i><bdi>${line}</bdi></i></p>`)}
         <p class="hint">${b.booked}: ${when(booking.createTime, houseZone())}</p>
       </div>
+      <${CustomerLink} person=${buyer} />
       ${buyer.email && html`<button class="link" onClick=${() => search(buyer.email ?? '')}>${b.othersOf}</button>`}
     <//>`;
 }
 
 /** @param {Part} props */
-function Money({ booking, buyer, open }) {
+function Money({ booking, open }) {
   const { name, total, captured, refunded, refundPending, promoCode, counter = {}, receipts = [] } = booking;
   const pdf = useAction(async () => savePdf(await loadPdf(name)));
   const invoice = useAction(async () => printPdf(await loadPdf(name, undefined, 'CONTENT_RECEIPTS')));
@@ -239,7 +241,7 @@ function Money({ booking, buyer, open }) {
         html`<button class="quiet" aria-busy=${pdf.isBusy} onClick=${pdf.run}><${Icon} name="download" />${b.pdf}</button>`
       }
       ${counter.invoiceDueTime && html`<button class="quiet" aria-busy=${invoice.isBusy} onClick=${invoice.run}>${invoiceWords.print}</button>`}
-      ${documents.length > 0 && !buyer?.erased && html`<button class="link" onClick=${open('receiptBuyer')}>${buyerWords.title}</button>`}
+      ${documents.length > 0 && html`<button class="link" onClick=${open('receiptBuyer')}>${buyerWords.title}</button>`}
       ${can(booking, 'ACTION_CORRECT_METHOD') && html`<button class="link" onClick=${open('correctMethod')}>${counterWords.correctMethod}</button>`}
       ${can(booking, 'ACTION_CORRECT_KIND') && html`<button class="link" onClick=${open('correctKind')}>${counterWords.correctKind}</button>`}
       <${Problem} error=${pdf.error ?? invoice.error} />

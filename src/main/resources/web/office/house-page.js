@@ -29,6 +29,7 @@ const labels = ownWords({
     vatId: 'VAT ID',
     taxExemption: 'Tax exemption',
     bankAccount: 'Bank account',
+    receiptYears: 'Years to keep a receipt’s buyer',
     contactEmail: 'Email',
     telephone: 'Telephone',
     websiteUri: 'Website',
@@ -57,6 +58,7 @@ const labels = ownWords({
     vatId: 'USt-IdNr.',
     taxExemption: 'Steuerbefreiung',
     bankAccount: 'Bankverbindung',
+    receiptYears: 'Jahre, die ein Beleg seinen Empfänger behält',
     contactEmail: 'E-Mail',
     telephone: 'Telefon',
     websiteUri: 'Website',
@@ -88,6 +90,8 @@ const t = ownWords({
     zoneHint: 'Of new venues, and of the days in reports.',
     seller: 'Seller',
     sellerText: 'Receipts name the seller of their time, so fill this in before the first sale.',
+    yearsHint:
+      'After the year of the receipt, also once the buyer is erased. 3 to 30; a lower number erases older names at once.',
     accountHint: 'Such as holder and IBAN. Invoices print it, and only an operator can change it.',
     exemptionHint: 'Receipts print this sentence for amounts with a VAT rate of 0.',
     contact: 'Contact',
@@ -119,6 +123,8 @@ const t = ownWords({
     zoneHint: 'Für neue Spielstätten und die Tage in Berichten.',
     seller: 'Verkäufer',
     sellerText: 'Belege nennen den Verkäufer ihrer Zeit. Bitte vor dem ersten Verkauf ausfüllen.',
+    yearsHint:
+      'Nach dem Jahr des Belegs, auch wenn die Person gelöscht ist. 3 bis 30; eine kleinere Zahl löscht ältere Namen sofort.',
     accountHint: 'Etwa Inhaber und IBAN. Sie steht auf Rechnungen, und nur die Administration kann sie ändern.',
     exemptionHint: 'Dieser Satz steht auf Belegen bei Beträgen mit dem Steuersatz 0.',
     contact: 'Kontakt',
@@ -243,6 +249,7 @@ function HouseForm({ house }) {
           ${text('postalAddress', { rows: 3, maxlength: 500 })}
           ${text('taxExemption', { hint: t.exemptionHint })}
           ${text('bankAccount', { hint: t.accountHint, ...forOperator })}
+          ${text('receiptYears', { hint: t.yearsHint, inputmode: 'numeric', placeholder: '10', ...forOperator })}
         <//>
         <${FormSection} title=${t.contact} text=${t.contactText}>
           <div class="field-row">${text('contactEmail', { type: 'email' })}${text('telephone', { type: 'tel' })}${text('websiteUri')}</div>

@@ -20,6 +20,7 @@ import { ResendDialog, WriteOffDialog } from './booking-dialogs.js';
 import { History } from './booking-history.js';
 import { PersonName } from './booking-parts.js';
 import { b } from './booking-words.js';
+import { CustomerLink } from './customer-field.js';
 import { FailedRefund } from './failed-refunds.js';
 import { BankTransferDialog } from './invoice-dialogs.js';
 import { t as invoiceWords } from './invoice-words.js';
@@ -101,6 +102,7 @@ function Order({ shown, reload }) {
         <${Card} title=${b.buyer}>
           <div class="stack">
             <${PersonName} person=${buyer} />
+            <${CustomerLink} person=${buyer} />
             ${canSend && html`<button class="quiet" onClick=${open(ResendDialog)}>${b.resend}</button>`}
           </div>
         <//>

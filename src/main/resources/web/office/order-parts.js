@@ -17,6 +17,7 @@ import { houseZone, when } from '../staff/words.js';
 import { exactMoney } from './amounts.js';
 import { PersonName } from './booking-parts.js';
 import { b } from './booking-words.js';
+import { c } from './customer-words.js';
 import { o } from './order-words.js';
 import { VoucherCode } from './voucher-parts.js';
 
@@ -56,12 +57,29 @@ export function OpenOrders() {
     <//>`;
 }
 
+/** @param {FoundOrderJson} order */
+const extrasOf = ({ seriesDisplayNames = [], giftCount, donation }) =>
+  [
+    ...seriesDisplayNames.map(o.subscription),
+    giftCount && c.gifts(giftCount),
+    donation && c.donation(exactMoney(donation)),
+  ]
+    .filter(Boolean)
+    .join(' · ');
+
 /** @param {{ orders: FoundOrderJson[] }} props */
 export function FoundOrders({ orders }) {
-  /** @type {Column<FoundOrderJson>[]} */
+  /** @type {(Column<FoundOrderJson> | false)[]} */
   const columns = [
-    { title: o.order, cell: ({ number }) => html`<span class="booking-number">${number}</span>` },
-    { title: b.buyer, cell: ({ buyer }) => html`<${PersonName} person=${buyer} />` },
+    {
+      title: o.order,
+      cell: (order) =>
+        html`<span class="booking-number">${order.number}</span><small><bdi>${extrasOf(order)}</bdi></small>`,
+    },
+    orders.some(({ buyer }) => buyer) && {
+      title: b.buyer,
+      cell: ({ buyer }) => html`<${PersonName} person=${buyer} />`,
+    },
     { title: b.booked, isMinor: true, cell: ({ createTime }) => when(createTime, houseZone()) },
     { title: b.total, kind: 'number', isMinor: true, cell: ({ total }) => exactMoney(total) },
     { title: b.state, cell: ({ state }) => html`<${OrderBadge} state=${state} />` },

@@ -7,11 +7,14 @@ import { api, staff } from '../staff/api.js';
 import { inArea } from '../staff/area.js';
 import { useFirstControl } from '../staff/first-control.js';
 import { Icon } from '../staff/icons.js';
-import { Empty, Loaded, PageHeader } from '../staff/layout.js';
+import { Badge, Empty, Loaded, PageHeader } from '../staff/layout.js';
 import { Table } from '../staff/table.js';
 import { mayLeave } from '../staff/unsaved.js';
 import { bookingColumns, bookingPath, EventName, nameOf, PersonName } from './booking-parts.js';
 import { b } from './booking-words.js';
+import { useCustomerSearch } from './customer-field.js';
+import { c } from './customer-words.js';
+import { FoundCustomers } from './customers-page.js';
 import { FoundOrders } from './order-parts.js';
 import { REPORTS, SCAN } from './report-parts.js';
 import { findVoucher } from './voucher-parts.js';
@@ -74,12 +77,13 @@ export function SearchPage() {
     if (state.value?.exact) navigate(inArea(state.value.exact), { replace: true });
   }, [state.value]);
   if (!query) return html`<${PageHeader} title=${b.search} /><${Empty} title=${b.searchHint} text=${b.searchText} />`;
-  const show = (/** @type {SearchBookingsResponseJson} */ found) => html`<${Results} ...${found} />`;
+  const show = (/** @type {SearchBookingsResponseJson} */ found) => html`<${Results} ...${found} query=${query} />`;
   return html`<${PageHeader} title=${b.search} text=${b.resultsFor(query)} /><${Loaded} state=${state}>${show}<//>`;
 }
 
-/** @param {SearchBookingsResponseJson} props Enter opens the first */
-function Results({ bookings = [], orders, incomplete }) {
+/** @param {SearchBookingsResponseJson & { query: string }} props Enter opens the first */
+function Results({ query, bookings = [], orders, incomplete }) {
+  const customers = useCustomerSearch(query).found?.customers;
   const { ref } = useFirstControl('a');
   const { number, total, state: badge } = bookingColumns();
   /** @type {Column<FoundBookingJson>[]} */
@@ -90,7 +94,11 @@ function Results({ bookings = [], orders, incomplete }) {
       cell: ({ buyer, holder }) =>
         html`<${PersonName} person=${buyer} />${holder && html`<small>${b.sentTo(nameOf(holder))}</small>`}`,
     },
-    { title: b.event, cell: ({ event }) => html`<${EventName} event=${event} />` },
+    {
+      title: b.event,
+      cell: ({ event, booking }) =>
+        html`<${EventName} event=${event} />${booking?.series && html`<${Badge} tone="accent">${c.subscription}<//>`}`,
+    },
     { title: b.tickets, kind: 'number', isMinor: true, cell: ({ booking }) => booking?.seats?.length ?? 0 },
     total,
     { ...badge, isMinor: true },
@@ -99,10 +107,11 @@ function Results({ bookings = [], orders, incomplete }) {
     ${incomplete && html`<p class="hint">${b.incomplete}</p>`}
     <div class="stack" ref=${ref}>
       ${
-        (bookings.length > 0 || !orders) &&
+        (bookings.length > 0 || (!orders && !customers)) &&
         html`<${Table} label=${b.bookings} rows=${bookings} columns=${columns} href=${bookingPath}
         empty=${html`<${Empty} title=${b.nothingFound} text=${b.nothingFoundText} />`} />`
       }
       ${orders && html`<${FoundOrders} orders=${orders} />`}
+      <${FoundCustomers} customers=${customers} />
     </div>`;
 }

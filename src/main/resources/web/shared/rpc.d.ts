@@ -6,6 +6,7 @@ import type { CatalogService } from '@api/catalog/v1/catalog_service_pb.js';
 import type { ChatbotService } from '@api/chatbot/v1/chatbot_service_pb.js';
 import type { ClusterService } from '@api/cluster/v1/cluster_service_pb.js';
 import type { CounterService } from '@api/counter/v1/counter_service_pb.js';
+import type { CustomerService } from '@api/customer/v1/customer_service_pb.js';
 import type { ExchangeService } from '@api/exchange/v1/exchange_service_pb.js';
 import type { GateService } from '@api/gate/v1/gate_service_pb.js';
 import type { HouseService } from '@api/house/v1/house_service_pb.js';
@@ -32,6 +33,7 @@ interface Services {
   'catalog.CatalogService': typeof CatalogService;
   'chatbot.ChatbotService': typeof ChatbotService;
   'cluster.ClusterService': typeof ClusterService;
+  'customer.CustomerService': typeof CustomerService;
   'exchange.ExchangeService': typeof ExchangeService;
   'gate.GateService': typeof GateService;
   'house.HouseService': typeof HouseService;

@@ -169,6 +169,9 @@ function Password({ person: { email = '', totpEnabled } }) {
 
 /** @param {{ person: UserJson, onErased: () => void }} props */
 function Erasure({ person, onErased }) {
+  /** @type {{ receiptNumbers?: string[], lastYear?: number }[]} */
+  const kept =
+    useLoaded(() => call('customer.CustomerService', 'PreviewErasure', { name: 'users/me' }), []).value?.kept ?? [];
   const erase = async (/** @type {Record<string, string>} */ { password, totpCode }) => {
     await withSession(() =>
       call(AUTH, 'EraseUser', { name: 'users/me', password, totpCode, requestId: newRequestId() }),
@@ -183,6 +186,7 @@ function Erasure({ person, onErased }) {
         <summary>${t.erase}</summary>
         <${AccountForm} button=${t.eraseYes} onSubmit=${erase}>
           <p>${t.eraseText}</p>
+          ${kept.length > 0 && html`<p>${t.keptReceipts(kept.flatMap((each) => each.receiptNumbers).join(', '), kept[0].lastYear ?? 0)}</p>`}
           <p>${t.eraseTickets}</p>
           <label class="check"><input type="checkbox" required /> ${t.eraseSure}</label>
           <${Field} name="password" type="password" label=${w.password} autocomplete="current-password" />

@@ -30,8 +30,10 @@ export const t = ownWords({
     passwordChanged: 'Your password is changed. Your other devices are logged out.',
     erase: 'Delete your account',
     eraseText:
-      'We erase your name, address, password and saved cards. This cannot be undone. Bookings and receipts stay in ' +
+      'We erase your name, address, password and saved cards. This cannot be undone. Your bookings stay in ' +
       'our books, without your name.',
+    keptReceipts: (/** @type {string} */ numbers, /** @type {number} */ year) =>
+      `Tax law makes us keep the name and address on these receipts, until the end of ${year} at the latest: ${numbers}.`,
     eraseTickets:
       'Nothing is cancelled or refunded. Tickets that you have printed or saved stay valid, but you can no longer ' +
       'open or return them here or by a link, and we cannot tell you if a date changes.',
@@ -84,7 +86,9 @@ export const t = ownWords({
     erase: 'Konto löschen',
     eraseText:
       'Wir löschen Namen, Adresse, Passwort und gespeicherte Zahlungskarten. Das lässt sich nicht zurücknehmen. ' +
-      'Buchungen und Belege bleiben ohne Ihren Namen in unseren Büchern.',
+      'Ihre Buchungen bleiben ohne Ihren Namen in unseren Büchern.',
+    keptReceipts: (numbers, year) =>
+      `Name und Anschrift auf diesen Belegen müssen wir nach dem Steuerrecht aufbewahren, längstens bis Ende ${year}: ${numbers}.`,
     eraseTickets:
       'Nichts wird storniert oder erstattet. Gedruckte oder gespeicherte Karten bleiben gültig, aber Sie können sie ' +
       'weder hier noch per Link öffnen oder zurückgeben, und wir können Ihnen keine Terminänderung mehr mitteilen.',

@@ -19,6 +19,9 @@ import dev.usher.api.auth.v1.Session;
 import dev.usher.api.auth.v1.UpdateContactRequest;
 import dev.usher.api.auth.v1.UpdateUserRequest;
 import dev.usher.api.auth.v1.User;
+import dev.usher.api.customer.v1.CustomerServiceGrpc;
+import dev.usher.api.customer.v1.Erasure;
+import dev.usher.api.customer.v1.PreviewErasureRequest;
 import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.UsherClient;
@@ -601,6 +604,7 @@ final class UserCommands {
               .equals(Optional.of("yes"))) {
         throw CliException.usage("nothing was erased; confirm with 'yes' or --yes");
       }
+      var remains = whatRemains(client, name);
       var request = EraseUserRequest.newBuilder().setName(name).setRequestId(newRequestId());
       Function<String, Empty> erase =
           password ->
@@ -620,7 +624,30 @@ final class UserCommands {
         }
         done = PasswordInput.read(cli, passwordFile, "Your password: ").tryWith(erase);
       }
-      return print(done, () -> "Erased " + user + ".");
+      return print(done, () -> "Erased " + user + "." + remains);
+    }
+
+    /** Empty also if the node is older, or the caller may not ask. */
+    private static String whatRemains(UsherClient client, String name) {
+      Erasure erasure;
+      try {
+        erasure =
+            client.call(
+                CustomerServiceGrpc.getPreviewErasureMethod(),
+                PreviewErasureRequest.newBuilder().setName(name).build());
+      } catch (CallFailedException e) {
+        return "";
+      }
+      var text = new StringBuilder();
+      erasure.getUsersList().stream()
+          .skip(1)
+          .forEach(other -> text.append("\n" + other + " was merged into it, and is not erased."));
+      for (var kept : erasure.getKeptList()) {
+        text.append(
+            "\n%s: the buyer stays until the end of %d."
+                .formatted(String.join(", ", kept.getReceiptNumbersList()), kept.getLastYear()));
+      }
+      return erasure.getKeptCount() == 0 ? text.toString() : text + "\n" + erasure.getReason();
     }
   }
 }

@@ -12,6 +12,12 @@ public final class AccountDirectoryLimits {
   /** Counted apart from the accounts. Another one replaces the oldest guest without an address. */
   public static final int MAX_GUESTS = 200_000;
 
+  /** Guests with a profile. They take no place of another guest. */
+  public static final int MAX_CUSTOMERS = 500_000;
+
+  /** Users that are merged into one customer. */
+  public static final int MAX_DOUBLES = 200;
+
   /** Shorter than {@link #FIRST_GUEST_REVIEW}, so that a guest under review can buy nothing. */
   public static final Duration MAX_GUEST_SESSION_LIFETIME = Duration.ofHours(12);
 
@@ -30,7 +36,10 @@ public final class AccountDirectoryLimits {
   public static final int MAX_BOOKING_ADDRESSES = 200_000;
 
   /** Bookings whose receipts name their buyer. */
-  public static final int MAX_RECEIPT_BUYERS = 100_000;
+  public static final int MAX_RECEIPT_BUYERS = 500_000;
+
+  /** Before {@code ClusterFeature.CUSTOMERS}. */
+  static final int EARLIER_MAX_RECEIPT_BUYERS = 100_000;
 
   public static final int MAX_RESERVATION_CONTACTS = 100_000;
   public static final int MAX_TELEPHONE_LENGTH = 40;

@@ -55,7 +55,8 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
   private final ReceiptBuyerTable receiptBuyers = new ReceiptBuyerTable(users);
   private final ReservationContactTable reservationContacts = new ReservationContactTable(users);
   private final ContactHandler contacts =
-      new ContactHandler(users, guests, sessions, paymentMethods, this::eraseBookingDetails);
+      new ContactHandler(users, guests, sessions, paymentMethods, this::afterErasure);
+  private final CustomerHandler customers = new CustomerHandler(users, guests);
   private final JournalTable journal = new JournalTable();
   private final TicketKeyTable ticketKeys = new TicketKeyTable();
   private final HouseTable house = new HouseTable();
@@ -98,6 +99,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     ticketKeys.expire(timeMs);
     apiKeys.expire(timeMs);
     consents.expire(timeMs);
+    receiptBuyers.expire(timeMs, house.get());
     rooms.advance(timeMs);
   }
 
@@ -125,8 +127,10 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
       case CREATE_RECIPIENTS -> contacts.createRecipients(timeMs, command.getCreateRecipients());
       case SET_CONTACT -> setContact(command.getSetContact());
       case SET_BOOKING_ADDRESS -> contacts.setBookingAddress(command.getSetBookingAddress());
-      case SET_RECEIPT_BUYER -> receiptBuyers.set(command.getSetReceiptBuyer());
+      case SET_RECEIPT_BUYER -> receiptBuyers.set(timeMs, command.getSetReceiptBuyer());
       case SET_RESERVATION_CONTACT -> reservationContacts.set(command.getSetReservationContact());
+      case SAVE_CUSTOMER -> customers.save(timeMs, command.getSaveCustomer());
+      case MERGE_CUSTOMER -> customers.merge(timeMs, command.getMergeCustomer());
       case CONFIRM_EMAIL -> contacts.confirmEmail(command.getConfirmEmail());
       case REVIEW_GUESTS -> contacts.review(timeMs, command.getReviewGuests());
       case CREATE_LINK_SECRET -> createLinkSecret(command.getCreateLinkSecret());
@@ -231,14 +235,15 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
       paymentMethods.removeAll(command.getUserId());
       rooms.erase(command.getUserId());
       consents.erasedOnRequest(timeMs, before.orElseThrow());
-      eraseBookingDetails(command.getUserId());
+      afterErasure(before.orElseThrow(), true);
     }
     return result;
   }
 
-  private void eraseBookingDetails(String userId) {
-    receiptBuyers.erase(userId);
-    reservationContacts.erase(userId);
+  private void afterErasure(User user, boolean hasBought) {
+    receiptBuyers.erase(user.userId(), hasBought);
+    reservationContacts.erase(user.userId());
+    customers.erased(timeMs, user);
   }
 
   @Override
@@ -254,6 +259,9 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     if (ClusterFeature.PROVED_ADDRESSES.isOn(version)) {
       contacts.endLinks();
       rooms.countAddresses(userId -> users.find(userId).map(AccountDirectoryView.User::email));
+    }
+    if (ClusterFeature.CUSTOMERS.isOn(version)) {
+      receiptBuyers.keepForYears();
     }
     if (ClusterFeature.DATED_ENDPOINTS.isOn(version)) {
       // Staff accounts have this mark from version 6 on.
@@ -275,6 +283,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
             journal.nextExpiryMs(),
             apiKeys.nextExpiryMs(),
             consents.nextExpiryMs(),
+            receiptBuyers.nextExpiryMs(house.get()),
             rooms.nextDeadlineMs(),
             ticketKeys.nextExpiryMs())
         .flatMapToLong(OptionalLong::stream)
@@ -542,6 +551,16 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     }
 
     @Override
+    public List<ReceiptBuyer> receiptBuyersOf(String userId) {
+      return receiptBuyers.of(userId);
+    }
+
+    @Override
+    public List<ReservationContact> reservationContactsOf(String userId) {
+      return reservationContacts.of(userId);
+    }
+
+    @Override
     public ReservationContact reservationContact(String eventId, String bookingId) {
       return reservationContacts.get(eventId, bookingId);
     }
@@ -580,8 +599,9 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     return Stream.of(
         TableSize.estimate("accounts", users.count(), 700),
         TableSize.estimate("guests", guests.count(), 600),
+        TableSize.estimate("customers", guests.customerCount(), 900),
         TableSize.estimate("booking_addresses", guests.addresses().count(), 400),
-        TableSize.estimate("receipt_buyers", receiptBuyers.all().size(), 500),
+        TableSize.estimate("receipt_buyers", receiptBuyers.count(), 500),
         TableSize.estimate("reservation_contacts", reservationContacts.count(), 600),
         TableSize.estimate("consents", consents.count(), 600),
         TableSize.estimate("sessions", sessions.count(), 700),

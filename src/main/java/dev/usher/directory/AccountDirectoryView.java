@@ -9,6 +9,7 @@ import dev.usher.directory.proto.JournalEvent;
 import dev.usher.directory.proto.JournalSnapshot;
 import dev.usher.directory.proto.ReceiptBuyer;
 import dev.usher.directory.proto.ReservationContact;
+import dev.usher.directory.proto.SaveCustomer;
 import dev.usher.directory.proto.UpdateUser;
 import dev.usher.directory.proto.WebhookState;
 import dev.usher.directory.room.RoomView;
@@ -36,6 +37,17 @@ public interface AccountDirectoryView {
 
   /** An account, a guest, or the service account of an API key. */
   Optional<User> user(String userId);
+
+  /** The customer into which a user is merged, or else that user. */
+  default Optional<User> customerOf(String userId) {
+    return user(userId).map(user -> user(user.mergedInto()).orElse(user));
+  }
+
+  /** The user, and then those that are merged into it. */
+  default List<User> withDoubles(User user) {
+    var ids = user.mergedInto().isEmpty() ? user.mergedIds() : List.<String>of();
+    return Stream.concat(Stream.of(user), ids.stream().flatMap(id -> user(id).stream())).toList();
+  }
 
   /**
    * The users that gave this address as guests, for themselves or for one booking, the newest
@@ -99,6 +111,12 @@ public interface AccountDirectoryView {
   HouseSettings house();
 
   Optional<ReceiptBuyer> receiptBuyer(String eventId, String bookingId);
+
+  /** By event and booking. */
+  List<ReceiptBuyer> receiptBuyersOf(String userId);
+
+  /** By event and booking. */
+  List<ReservationContact> reservationContactsOf(String userId);
 
   /** The default instance if there is none. */
   ReservationContact reservationContact(String eventId, String bookingId);
@@ -191,6 +209,41 @@ public interface AccountDirectoryView {
       var editable = UpdateUser.newBuilder().setDisabled(account.getDisabled());
       editable.getRolesBuilder().addAllRoles(roles.stream().sorted().toList());
       return ContentEtag.of(editable.build());
+    }
+
+    /** Whether it has a profile. */
+    public boolean isCustomer() {
+      return account.hasProfile();
+    }
+
+    /** Not true of staff, of keys, and of guests who have given neither a name nor an address. */
+    public boolean mayBeCustomer() {
+      return isCustomer()
+          || !mergedInto().isEmpty()
+          || (roles.size() == 1
+              && roles.contains("CUSTOMER")
+              && (guest() ? !email.isEmpty() || !displayName.isEmpty() : !email.isEmpty()));
+    }
+
+    /** Empty unless it is merged. */
+    public String mergedInto() {
+      return account.getMergedInto();
+    }
+
+    List<String> mergedIds() {
+      return account.getProfile().getMergedIdsList();
+    }
+
+    /** Of what {@link SaveCustomer} changes. */
+    public String profileEtag() {
+      var profile = account.getProfile();
+      return ContentEtag.of(
+          SaveCustomer.newBuilder()
+              .setDisplayName(displayName)
+              .setPostalAddress(profile.getPostalAddress())
+              .setTelephone(profile.getTelephone())
+              .setNote(profile.getNote())
+              .build());
     }
 
     /** Also true of staff who have given themselves another address, and not confirmed it. */

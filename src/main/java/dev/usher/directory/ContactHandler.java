@@ -13,16 +13,20 @@ import dev.usher.directory.proto.SetContact;
 import dev.usher.error.ErrorReason;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Applies the commands about guests, and about the address and language of any user. */
 final class ContactHandler {
+  /** Removes what other tables have of an erased user. */
+  interface AfterErasure {
+    void accept(User user, boolean hasBought);
+  }
+
   private final UserTable users;
   private final GuestTable guests;
   private final SessionTable sessions;
   private final PaymentMethodTable paymentMethods;
-  private final Consumer<String> afterErasure;
+  private final AfterErasure afterErasure;
   private boolean endsLinks;
 
   ContactHandler(
@@ -30,7 +34,7 @@ final class ContactHandler {
       GuestTable guests,
       SessionTable sessions,
       PaymentMethodTable paymentMethods,
-      Consumer<String> afterErasure) {
+      AfterErasure afterErasure) {
     this.users = users;
     this.guests = guests;
     this.sessions = sessions;
@@ -78,19 +82,23 @@ final class ContactHandler {
     return result;
   }
 
+  static Optional<DirectoryResult> checkGuest(
+      String userId, String email, String name, String language) {
+    return DirectoryResults.checkId("user_id", userId)
+        .or(() -> DirectoryResults.malformedIf((email + name).isEmpty(), "email: missing"))
+        .or(() -> email.isEmpty() ? Optional.empty() : UserTable.checkEmail(email))
+        .or(
+            () ->
+                DirectoryResults.checkText(
+                    "display_name", name, AccountDirectoryLimits.MAX_TEXT_LENGTH))
+        .or(() -> UserTable.checkLanguage(language));
+  }
+
   DirectoryResult createRecipient(long timeMs, CreateRecipient command) {
     var userId = command.getUserId();
     var email = command.getEmail();
     var name = command.getDisplayName();
-    var problem =
-        DirectoryResults.checkId("user_id", userId)
-            .or(() -> DirectoryResults.malformedIf((email + name).isEmpty(), "email: missing"))
-            .or(() -> email.isEmpty() ? Optional.empty() : UserTable.checkEmail(email))
-            .or(
-                () ->
-                    DirectoryResults.checkText(
-                        "display_name", name, AccountDirectoryLimits.MAX_TEXT_LENGTH))
-            .or(() -> UserTable.checkLanguage(command.getLanguage()));
+    var problem = checkGuest(userId, email, name, command.getLanguage());
     if (problem.isPresent()) {
       return problem.get();
     }
@@ -229,7 +237,7 @@ final class ContactHandler {
           .filter(user -> GuestTable.reviewMs(user) != 0 && GuestTable.reviewMs(user) <= timeMs)
           .ifPresent(account -> review(timeMs, account, untilMs > timeMs));
       if (untilMs <= timeMs) {
-        due.ifPresent(this::erase);
+        due.ifPresent(guest -> erase(guest, untilMs != 0));
       } else {
         due.ifPresent(
             guest ->
@@ -251,7 +259,7 @@ final class ContactHandler {
       users.put(account.withAccount(state.setReviewMillis(nextMs)));
     } else {
       users.erase(EraseUser.newBuilder().setUserId(account.userId()).build());
-      afterErasure.accept(account.userId());
+      afterErasure.accept(account, true);
     }
   }
 
@@ -269,9 +277,13 @@ final class ContactHandler {
         .orElse(OptionalLong.empty());
   }
 
-  private void erase(User guest) {
+  private void erase(User unknown) {
+    erase(unknown, false);
+  }
+
+  private void erase(User guest, boolean hasBought) {
     guests.remove(guest.userId());
-    afterErasure.accept(guest.userId());
+    afterErasure.accept(guest, hasBought);
     sessions.endAll(guest.userId(), "");
   }
 

@@ -27,6 +27,7 @@ final class GuestTable {
   private final TreeSet<User> unknown = new TreeSet<>(BY_REVIEW);
   private final TreeSet<User> known = new TreeSet<>(BY_REVIEW);
   private final BookingAddresses addresses = new BookingAddresses();
+  private int customers;
 
   static long reviewMs(User guest) {
     return guest.account().getReviewMillis();
@@ -47,6 +48,7 @@ final class GuestTable {
     boolean isKnown = !guest.email().isEmpty() || !guest.displayName().isEmpty();
     (isKnown ? known : unknown).add(guest);
     addresses.add(guest);
+    customers += guest.isCustomer() ? 1 : 0;
   }
 
   void remove(String userId) {
@@ -55,6 +57,7 @@ final class GuestTable {
       unknown.remove(guest);
       known.remove(guest);
       addresses.remove(guest);
+      customers -= guest.isCustomer() ? 1 : 0;
     }
   }
 
@@ -75,8 +78,13 @@ final class GuestTable {
     return known.stream().takeWhile(guest -> reviewMs(guest) <= timeMs).limit(limit).toList();
   }
 
+  /** Without the customers. */
   int count() {
-    return guests.size();
+    return guests.size() - customers;
+  }
+
+  int customerCount() {
+    return customers;
   }
 
   /** By id. */
@@ -93,5 +101,6 @@ final class GuestTable {
     unknown.clear();
     known.clear();
     addresses.clear();
+    customers = 0;
   }
 }

@@ -1,5 +1,6 @@
 package dev.usher.directory;
 
+import com.google.common.primitives.Ints;
 import dev.usher.directory.proto.HouseLogo;
 import dev.usher.directory.proto.HouseRecord;
 import dev.usher.directory.proto.HouseState;
@@ -37,7 +38,11 @@ public record HouseSettings(HouseState state) {
           "donation_amounts");
 
   /** The same for cluster version 7. */
-  public static final Set<String> SINCE_V7 = Set.of("withdrawal_instructions");
+  public static final Set<String> SINCE_V7 = Set.of("withdrawal_instructions", "receipt_years");
+
+  public static final int MIN_RECEIPT_YEARS = 3;
+  public static final int MAX_RECEIPT_YEARS = 30;
+  private static final int DEFAULT_RECEIPT_YEARS = 10;
 
   private static final Set<String> LONG_TEXTS =
       Set.of(
@@ -71,6 +76,14 @@ public record HouseSettings(HouseState state) {
 
   public ZoneId zone(ZoneId clusterZone) {
     return current().getTimeZone().isEmpty() ? clusterZone : ZoneId.of(current().getTimeZone());
+  }
+
+  /** For how many years after its own a receipt keeps its buyer. */
+  public int receiptYears() {
+    var years = Ints.tryParse(current().getReceiptYears());
+    return years == null
+        ? DEFAULT_RECEIPT_YEARS
+        : Math.clamp(years, MIN_RECEIPT_YEARS, MAX_RECEIPT_YEARS);
   }
 
   public HouseTranslations translations() {

@@ -83,6 +83,12 @@ final class ReservationContactTable {
         User.bookingKey(eventId, bookingId), ReservationContact.getDefaultInstance());
   }
 
+  List<ReservationContact> of(String userId) {
+    return bookingsByUser.containsKey(userId)
+        ? bookingsByUser.get(userId).stream().sorted().map(byBooking::get).toList()
+        : List.of();
+  }
+
   private static String keyOf(ReservationContact contact) {
     return User.bookingKey(contact.getEventId(), contact.getBookingId());
   }

@@ -88,7 +88,11 @@ final class UserTable {
       var former = BookingAddresses.keep(guest.get(), command.getKeptBookingsList()).account();
       account
           .setLinkVersion(former.getLinkVersion())
-          .addAllBookingAddresses(former.getBookingAddressesList());
+          .addAllBookingAddresses(former.getBookingAddressesList())
+          .setMergedInto(former.getMergedInto());
+      if (former.hasProfile()) {
+        account.setProfile(former.getProfile());
+      }
     }
     var user = user(command, timeMs, 0, 0, account.build());
     var existing = users.get(command.getUserId());

@@ -100,6 +100,8 @@ public enum ClusterFeature {
   DATED_ENDPOINTS(ClusterVersion.V7),
   /** An update of the house can name the settings of this version, also to remove them. */
   NEWER_SETTINGS(ClusterVersion.V6),
+  /** Users have profiles, and a receipt keeps its buyer for years, also an erased one. */
+  CUSTOMERS(ClusterVersion.V7),
   /** A setting of the house. */
   WITHDRAWAL_INSTRUCTIONS(ClusterVersion.V7),
   /** Any booking can have several payments, not only one of the counter. */

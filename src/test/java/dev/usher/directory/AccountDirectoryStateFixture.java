@@ -41,7 +41,11 @@ final class AccountDirectoryStateFixture {
   private long timeMs = 1_767_225_600_000L;
 
   AccountDirectoryStateFixture() {
-    model.clusterVersion(ClusterVersion.NEWEST);
+    this(ClusterVersion.NEWEST);
+  }
+
+  AccountDirectoryStateFixture(int clusterVersion) {
+    model.clusterVersion(clusterVersion);
     done(user("ann", "ann@example.org"));
   }
 

@@ -45,7 +45,13 @@ public final class RandomDirectoryCommands {
                   Collections.nCopies(
                       switch (kind) {
                         case ROOM -> 8;
-                        case WEBHOOK, API_KEY, CREATE_USER, CREATE_SESSION, CONFIRM_EMAIL -> 3;
+                        case WEBHOOK,
+                            API_KEY,
+                            CREATE_USER,
+                            CREATE_SESSION,
+                            CONFIRM_EMAIL,
+                            MERGE_CUSTOMER ->
+                            3;
                         default -> 1;
                       },
                       kind)
@@ -148,6 +154,28 @@ public final class RandomDirectoryCommands {
                       .setBookingId("b" + random.nextInt(3))
                       .setUserId(userId)
                       .setDisplayName(random.nextInt(4) == 0 ? "" : "School " + number));
+      case SAVE_CUSTOMER ->
+          command(
+              c -> {
+                boolean isNew = random.nextBoolean();
+                c.getSaveCustomerBuilder()
+                    .setUserId(isNew ? newId + "c" : userId)
+                    .setCreate(isNew)
+                    .setDoubleId(random.nextBoolean() ? userId : "")
+                    .setDisplayName("Customer " + number)
+                    .setTelephone("030 " + number);
+              });
+      case MERGE_CUSTOMER -> {
+        var customers =
+            view.usersAndGuestsAfter("", 100).stream().filter(User::isCustomer).map(User::userId);
+        var customerId = existing(customers.toList(), "u");
+        yield command(
+            c ->
+                c.getMergeCustomerBuilder()
+                    .setUserId(customerId)
+                    .setDoubleId(userId)
+                    .setUndo(account.filter(user -> !user.mergedInto().isEmpty()).isPresent()));
+      }
       case RECORD_CONSENT ->
           command(
               c ->

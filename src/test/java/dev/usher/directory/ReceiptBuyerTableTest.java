@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.error.ErrorReason;
+import dev.usher.replica.ClusterVersion;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ReceiptBuyerTableTest {
-  private final AccountDirectoryStateFixture state = new AccountDirectoryStateFixture();
+  private AccountDirectoryStateFixture state = new AccountDirectoryStateFixture();
 
   private static DirectoryCommand.Builder name(String bookingId, String userId, String name) {
     var command = DirectoryCommand.newBuilder();
@@ -20,28 +24,97 @@ class ReceiptBuyerTableTest {
     return command;
   }
 
-  @Test
-  void aNameSurvivesASnapshotButNotTheEndOfItsGuest() {
+  private void nameGus() {
     var guest = DirectoryCommand.newBuilder();
     guest.getCreateRecipientBuilder().setUserId("gus").setEmail("gus@example.org");
     state.done(guest);
     state.done(name("online", "gus", "School"));
     state.done(name("counter", "", "Firm"));
-    var restored = AccountDirectoryStateFixture.restored(state.model.snapshot(), state);
-    assertThat(restored.view().receiptBuyer("show", "online")).isPresent();
+  }
 
-    restored.advanceTime(AccountDirectoryLimits.FIRST_GUEST_REVIEW);
+  private void reviewGus(long keepUntilMs) {
+    state.advanceTime(AccountDirectoryLimits.FIRST_GUEST_REVIEW);
     var review = DirectoryCommand.newBuilder();
-    review.getReviewGuestsBuilder().addReviewsBuilder().setUserId("gus");
-    restored.done(review);
+    review
+        .getReviewGuestsBuilder()
+        .addReviewsBuilder()
+        .setUserId("gus")
+        .setKeepUntilMillis(keepUntilMs);
+    state.done(review);
+    assertThat(state.view().user("gus")).isEmpty();
+  }
 
-    assertThat(restored.view().receiptBuyer("show", "online")).isEmpty();
-    assertThat(restored.view().receiptBuyer("show", "counter")).isPresent();
+  private void advanceTo(String instant) {
+    state.advanceTime(Duration.ofMillis(Instant.parse(instant).toEpochMilli() - state.timeMs()));
+  }
+
+  private Optional<String> buyerOf(String bookingId) {
+    return state
+        .view()
+        .receiptBuyer("show", bookingId)
+        .map(row -> row.getDisplayName() + row.getUserId());
   }
 
   @Test
-  void aFullTableStillChangesAndRemovesNames() {
-    for (int i = 0; i < AccountDirectoryLimits.MAX_RECEIPT_BUYERS; i++) {
+  void aNameOutlastsItsGuestAndASnapshotUntilTenYearsAfterItsYear() {
+    nameGus();
+    reviewGus(state.timeMs());
+    state = AccountDirectoryStateFixture.restored(state.model.snapshot(), state);
+
+    advanceTo("2037-01-01T11:59:59Z");
+    assertThat(buyerOf("online")).contains("School");
+    assertThat(state.model.nextDeadlineMs()).hasValue(state.timeMs() + 1000);
+    advanceTo("2037-01-01T12:00:00Z");
+    assertThat(buyerOf("online")).isEmpty();
+    assertThat(buyerOf("counter")).isEmpty();
+  }
+
+  @Test
+  void theNameOfARefusedSaleGoesWithAGuestWhoHasBoughtNothing() {
+    nameGus();
+    reviewGus(0);
+
+    assertThat(buyerOf("online")).isEmpty();
+    assertThat(buyerOf("counter")).isPresent();
+  }
+
+  @Test
+  void theHouseSetsTheYears() {
+    nameGus();
+    var update = DirectoryCommand.newBuilder();
+    update
+        .getUpdateHouseBuilder()
+        .addFields("receipt_years")
+        .getValuesBuilder()
+        .setReceiptYears("7");
+    state.done(update);
+
+    advanceTo("2033-12-31T23:00:00Z");
+    assertThat(buyerOf("counter")).isPresent();
+    advanceTo("2034-01-02T00:00:00Z");
+    assertThat(buyerOf("counter")).isEmpty();
+  }
+
+  @Test
+  void anOlderLogErasesANameWithItsGuestAndTheOthersCountFromTheUpgrade() {
+    state = new AccountDirectoryStateFixture(ClusterVersion.V6);
+    nameGus();
+    reviewGus(state.timeMs());
+    advanceTo("2040-06-01T00:00:00Z");
+    assertThat(buyerOf("online")).isEmpty();
+
+    state.model.clusterVersion(ClusterVersion.V7);
+    advanceTo("2040-06-02T00:00:00Z");
+    advanceTo("2050-12-31T00:00:00Z");
+    assertThat(buyerOf("counter")).isPresent();
+    advanceTo("2051-01-02T00:00:00Z");
+    assertThat(buyerOf("counter")).isEmpty();
+  }
+
+  @Test
+  void aFullTableStillChangesAndRemovesNamesAndAnUpgradeMakesRoom() {
+    state = new AccountDirectoryStateFixture(ClusterVersion.V6);
+    for (int i = 0; i < AccountDirectoryLimits.EARLIER_MAX_RECEIPT_BUYERS; i++) {
       state.done(name("b" + i, "", "School"));
     }
 
@@ -49,5 +122,7 @@ class ReceiptBuyerTableTest {
     state.done(name("b0", "", "Firm"));
     state.done(name("b1", "", ""));
     state.done(name("new", "", "School"));
+    state.model.clusterVersion(ClusterVersion.V7);
+    state.done(name("newer", "", "School"));
   }
 }

@@ -112,6 +112,7 @@ final class FullHouse implements AutoCloseable {
     sellASubscription(show, moved);
     sellAtTheCounter(show, cancelled);
     importATicket(show);
+    mergeACustomer();
     names.add(hold(show));
     staff.call("UpdateEvent", "event { name: '%s' start_time %s }", moved, inDays(13));
     staff.call("CancelEvent", "name: '%s' reason: 'Storm'", cancelled);
@@ -261,6 +262,16 @@ final class FullHouse implements AutoCloseable {
         "PayBooking",
         "name: '%s' invoice { buyer_display_name: 'A school' buyer_postal_address: 'Leeds' }",
         atTheCounter("ReserveTickets", show, ""));
+  }
+
+  private void mergeACustomer() {
+    var user = customer.make("GetUser", "name: 'users/me'");
+    var other =
+        staff.make(
+            "SaveCustomer",
+            "customer { display_name: 'P. Everything' telephone: '0113 496 0000' note: 'Aisle' }");
+    var merged = staff.make("MergeCustomer", "name: '%s' other: '%s'", user, other);
+    names.add(merged.replace("users/", "customers/"));
   }
 
   private String atTheCounter(String method, String event, String tender) {

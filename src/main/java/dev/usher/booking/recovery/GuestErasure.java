@@ -1,5 +1,6 @@
 package dev.usher.booking.recovery;
 
+import com.google.common.collect.Maps;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryLimits;
 import dev.usher.directory.AccountDirectoryOutcome;
@@ -7,7 +8,6 @@ import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.directory.proto.GuestReview;
-import dev.usher.directory.proto.ReviewGuests;
 import dev.usher.environment.Backoff;
 import dev.usher.raft.Bytes;
 import dev.usher.seats.SeatGroupView;
@@ -24,8 +24,10 @@ import dev.usher.seats.proto.ReversalRecord;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -41,6 +43,9 @@ import java.util.stream.Stream;
 public final class GuestErasure implements RecoveryTask<List<String>> {
   /** After the guest's last event, order, or refund to a voucher. */
   static final Duration RETENTION = Duration.ofDays(180);
+
+  /** For subscribers. For a customer and its doubles, after the last event or edit of any. */
+  static final Duration CUSTOMER_RETENTION = Duration.ofDays(3 * 365 + 1);
 
   /** Between two reviews while money is open, or the guest is on a waiting list. */
   private static final Duration RECHECK = Duration.ofDays(1);
@@ -87,6 +92,7 @@ public final class GuestErasure implements RecoveryTask<List<String>> {
             due -> due.isEmpty() ? List.of() : List.of(due.stream().map(User::userId).toList()));
   }
 
+  /** A batch ends early if its customers have many doubles, since one read reviews them all. */
   private List<User> due(AccountDirectoryView view) {
     long timeMs = nowMs.getAsLong();
     int limit = AccountDirectoryLimits.MAX_REVIEWED_GUESTS;
@@ -94,7 +100,25 @@ public final class GuestErasure implements RecoveryTask<List<String>> {
     if (hasMail) {
       due.addAll(view.accountsToReview(timeMs, limit - due.size()));
     }
+    var reviewed = new HashSet<User>();
+    for (int i = 0; i < due.size(); i++) {
+      reviewed.addAll(keptTogether(view, due.get(i).userId()));
+      if (reviewed.size() >= limit) {
+        return due.subList(0, i + 1);
+      }
+    }
     return due;
+  }
+
+  /** The users whose purchases keep this one. A merge keeps no account. */
+  private static List<User> keptTogether(AccountDirectoryView view, String userId) {
+    return view.user(userId)
+        .map(
+            user ->
+                user.guest()
+                    ? view.withDoubles(view.customerOf(userId).orElseThrow())
+                    : List.of(user))
+        .orElse(List.of());
   }
 
   @Override
@@ -104,27 +128,42 @@ public final class GuestErasure implements RecoveryTask<List<String>> {
 
   @Override
   public CompletionStage<Boolean> complete(List<String> userIds) {
+    return directory
+        .replica()
+        .readStale(view -> Maps.toMap(userIds, id -> keptTogether(view, id)))
+        .thenCompose(this::review)
+        .thenApply(AccountDirectoryOutcome.Applied.class::isInstance);
+  }
+
+  private CompletionStage<AccountDirectoryOutcome> review(Map<String, List<User>> due) {
+    var users = due.values().stream().flatMap(List::stream).distinct().toList();
     return seats
         .readAll(
-            view -> review(view, userIds),
+            view -> review(view, users),
             Comparator.comparingLong(GuestReview::getKeepUntilMillis),
             TIMEOUT)
         .thenCompose(
             ofAllGroups -> {
-              var latest = new LinkedHashMap<String, GuestReview>();
-              ofAllGroups.forEach(review -> latest.put(review.getUserId(), review));
-              var command = ReviewGuests.newBuilder().addAllReviews(latest.values());
-              return directory.propose(
-                  "",
-                  Bytes.EMPTY,
-                  DirectoryCommand.newBuilder().setReviewGuests(command).build(),
-                  TIMEOUT);
-            })
-        .thenApply(AccountDirectoryOutcome.Applied.class::isInstance);
+              var latest = new HashMap<String, Long>();
+              ofAllGroups.forEach(each -> latest.put(each.getUserId(), each.getKeepUntilMillis()));
+              var command = DirectoryCommand.newBuilder();
+              due.forEach(
+                  (userId, together) ->
+                      command
+                          .getReviewGuestsBuilder()
+                          .addReviewsBuilder()
+                          .setUserId(userId)
+                          .setKeepUntilMillis(
+                              together.stream()
+                                  .mapToLong(user -> latest.getOrDefault(user.userId(), 0L))
+                                  .max()
+                                  .orElse(0)));
+              return directory.propose("", Bytes.EMPTY, command.build(), TIMEOUT);
+            });
   }
 
   /** An order that was refused is not listed to its buyer, but its money may come late. */
-  private List<GuestReview> review(SeatGroupView view, List<String> userIds) {
+  private List<GuestReview> review(SeatGroupView view, List<User> users) {
     var orders = Orders.name("");
     var unsettled =
         Stream.concat(
@@ -135,10 +174,13 @@ public final class GuestErasure implements RecoveryTask<List<String>> {
             .filter(GuestErasure::isMoneyOpen)
             .map(BookingRecord::getUserId)
             .collect(Collectors.toSet());
-    return userIds.stream().map(id -> review(view, id, unsettled.contains(id))).toList();
+    return users.stream()
+        .map(user -> review(view, user, unsettled.contains(user.userId())))
+        .toList();
   }
 
-  private GuestReview review(SeatGroupView view, String userId, boolean isUnsettled) {
+  private GuestReview review(SeatGroupView view, User user, boolean isUnsettled) {
+    var userId = user.userId();
     long recheckMs = Math.max(nowMs.getAsLong(), view.timeMs()) + RECHECK.toMillis();
     long untilMs =
         !isUnsettled
@@ -150,31 +192,45 @@ public final class GuestErasure implements RecoveryTask<List<String>> {
     var bought =
         new ArrayList<>(view.bookingsOf(UserBookingsQuery.newest(userId, Integer.MAX_VALUE)));
     bought.addAll(view.bookingsOf(UserBookingsQuery.newestOrders(userId, Integer.MAX_VALUE)));
+    boolean isKnown =
+        user.isCustomer()
+            || !user.mergedInto().isEmpty()
+            || bought.stream().anyMatch(GuestErasure::isSubscription);
+    long retentionMs = (isKnown ? CUSTOMER_RETENTION : RETENTION).toMillis();
+    if (user.isCustomer()) {
+      untilMs = Math.max(untilMs, user.account().getProfile().getEditTimeMillis() + retentionMs);
+    }
     for (var booking : bought) {
       for (var refund :
           BookingPayments.refunds(
               booking, MoneyMovement.Method.METHOD_VOUCHER, RefundRecord.State.STATE_MADE)) {
-        untilMs = Math.max(untilMs, refund.getCreateTimeMillis() + RETENTION.toMillis());
+        untilMs = Math.max(untilMs, refund.getCreateTimeMillis() + retentionMs);
       }
       if (isMoneyOpen(booking) || (Orders.isPaid(booking) && !booking.getOrder().getDelivered())) {
         untilMs = Math.max(untilMs, recheckMs);
       }
       if (booking.getState() != BookingRecord.State.STATE_RELEASED) {
-        untilMs = Math.max(untilMs, retentionEndMs(view, booking));
+        untilMs = Math.max(untilMs, lastUseMs(view, booking) + retentionMs);
       }
     }
     for (var booking : view.bookingsSentTo(userId)) {
-      untilMs = Math.max(untilMs, retentionEndMs(view, booking));
+      untilMs = Math.max(untilMs, lastUseMs(view, booking) + retentionMs);
     }
     return GuestReview.newBuilder().setUserId(userId).setKeepUntilMillis(untilMs).build();
   }
 
-  private static long retentionEndMs(SeatGroupView view, BookingRecord booking) {
+  /** Also the order, since its parts may be in other groups. */
+  private static boolean isSubscription(BookingRecord booking) {
+    return booking.getState() != BookingRecord.State.STATE_RELEASED
+        && (!booking.getSeriesId().isEmpty() || booking.getOrder().getSubscriptionsCount() > 0);
+  }
+
+  private static long lastUseMs(SeatGroupView view, BookingRecord booking) {
     long startMs =
         view.event(booking.getEventId())
             .map(SeatGroupView.Event::startTimeMs)
             .orElse(booking.getCreateTimeMillis());
-    return Math.max(startMs, booking.getCreateTimeMillis()) + RETENTION.toMillis();
+    return Math.max(startMs, booking.getCreateTimeMillis());
   }
 
   private static boolean isMoneyOpen(BookingRecord booking) {

@@ -97,6 +97,12 @@ public final class HouseCommands {
     Optional<String> bankAccount = Optional.empty();
 
     @Option(
+        names = "--receipt-years",
+        paramLabel = "N",
+        description = "Years for which a receipt keeps its buyer's name. Default: 10.")
+    Optional<String> receiptYears = Optional.empty();
+
+    @Option(
         names = "--newsletter",
         paramLabel = "TEXT",
         description = "What buyers agree to with the newsletter's box. Without it there is no box.")
@@ -238,6 +244,7 @@ public final class HouseCommands {
       settings.put("vat_id", vatId);
       settings.put("tax_exemption", taxExemption);
       settings.put("bank_account", bankAccount);
+      settings.put("receipt_years", receiptYears);
       settings.put("newsletter_wording", newsletter);
       settings.put("gift_limit", giftLimit);
       settings.put("gift_amounts", giftAmounts);
@@ -286,6 +293,7 @@ public final class HouseCommands {
     rows.put("VAT ID", house.getVatId());
     rows.put("Tax exemption", house.getTaxExemption());
     rows.put("Bank account", house.getBankAccount());
+    rows.put("Receipt years", house.getReceiptYears());
     rows.put("Email", house.getContactEmail());
     rows.put("Telephone", house.getTelephone());
     rows.put("Hours", house.getBoxOfficeHours());

@@ -31,9 +31,9 @@ import java.util.Set;
 
 /** The settings of the house, and its logo. */
 public final class HouseGrpcService {
-  /** They decide where mailed links lead, and who gets bounced mail and transferred money. */
+  /** They decide where links lead, who gets bounced mail and money, and when names are erased. */
   private static final Set<String> OPERATOR_SETTINGS =
-      Set.of("shop_uri", "mail_sender", "bank_account");
+      Set.of("shop_uri", "mail_sender", "bank_account", "receipt_years");
 
   private final ZoneId clusterZone;
   private final UploadCalls uploads;

@@ -1,5 +1,6 @@
 package dev.usher.grpc.catalog;
 
+import com.google.common.primitives.Ints;
 import com.google.protobuf.FieldMask;
 import dev.usher.api.house.v1.House;
 import dev.usher.directory.HouseSettings;
@@ -19,6 +20,7 @@ import java.net.URISyntaxException;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -113,6 +115,7 @@ final class HouseMapper {
           require(firstGroup(LANGUAGE, lower), "must be en or de", ViolationCode.INVALID);
       case "time_zone" -> VenueMapper.parseZone("house.time_zone", text, violations);
       case "gift_limit" -> giftLimit(text);
+      case "receipt_years" -> receiptYears(text, violations);
       case "gift_amounts", "donation_amounts" ->
           require(
               firstGroup(AMOUNTS, text).map(amounts -> amounts.replaceAll("\\D+", " ")),
@@ -120,6 +123,21 @@ final class HouseMapper {
               ViolationCode.INVALID);
       default -> text;
     };
+  }
+
+  private static String receiptYears(String text, Violations violations) {
+    int years = Objects.requireNonNullElse(Ints.tryParse(text), 0);
+    int min = HouseSettings.MIN_RECEIPT_YEARS;
+    int max = HouseSettings.MAX_RECEIPT_YEARS;
+    if (years < min || years > max) {
+      violations.add(
+          "house.receipt_years",
+          "must be " + min + " to " + max,
+          ViolationCode.OUT_OF_RANGE,
+          min,
+          max);
+    }
+    return String.valueOf(years);
   }
 
   private static String giftLimit(String text) {

@@ -16,7 +16,7 @@ import java.util.Optional;
 
 /**
  * The {@link InvoiceTerms} of a request. The buyer is stored before the sale, so that no copy of
- * the invoice lacks them. That of a refused sale is erased with the customer.
+ * the invoice lacks them. That of a refused sale is erased with a guest who has bought nothing.
  */
 record NewInvoice(ReceiptBuyer buyer, int days) {
   private static final int DEFAULT_DAYS = 14;

@@ -106,7 +106,7 @@ public final class LedgerMapper {
             .setSeller(seller(document.seller()))
             .setBuyerDisplayName(document.buyer().getDisplayName())
             .setBuyerPostalAddress(document.buyer().getPostalAddress())
-            .setEtag(ContentEtag.of(document.buyer()))
+            .setEtag(ContentEtag.of(document.buyer().toBuilder().clearYear().build()))
             .setTaxExemption(document.taxExemption())
             .setEvent(event(document.event(), document.zone()))
             .setBooking(ResourceNames.booking(document.event().getEventId(), record.getBookingId()))

@@ -23,17 +23,27 @@ public final class ReceiptBuyers {
                 violations.name(
                     prefix + "buyer_display_name",
                     name,
-                    AccountDirectoryLimits.MAX_BUYER_NAME_LENGTH))
-            .setPostalAddress(
-                violations.requiredLines(
-                    addressField, address, AccountDirectoryLimits.MAX_BUYER_ADDRESS_LENGTH));
-    if (buyer.getPostalAddress().lines().count() > MAX_ADDRESS_LINES) {
+                    AccountDirectoryLimits.MAX_BUYER_NAME_LENGTH));
+    var lines =
+        violations.requiredLines(
+            addressField, address, AccountDirectoryLimits.MAX_BUYER_ADDRESS_LENGTH);
+    return buyer.setPostalAddress(limitLines(addressField, lines, violations));
+  }
+
+  /** One that fits on a receipt; may be empty. */
+  public static String address(String field, String typed, Violations violations) {
+    var lines = violations.lines(field, typed, AccountDirectoryLimits.MAX_BUYER_ADDRESS_LENGTH);
+    return limitLines(field, lines, violations);
+  }
+
+  private static String limitLines(String field, String address, Violations violations) {
+    if (address.lines().count() > MAX_ADDRESS_LINES) {
       violations.add(
-          addressField,
+          field,
           "must have at most " + MAX_ADDRESS_LINES + " lines",
           ViolationCode.TOO_MANY_LINES,
           MAX_ADDRESS_LINES);
     }
-    return buyer;
+    return address;
   }
 }

@@ -99,7 +99,11 @@ final class ReceiptRpcHandler {
     if (booking.getReceiptsCount() == 0) {
       throw ApiErrors.notFound(in.getParent() + "/receipts");
     }
-    buyer.setUserId(booking.getCounter().getNoCustomer() ? "" : booking.getUserId());
+    // Staff can still correct the receipt of an erased buyer.
+    boolean hasUser = call.readDirectory(view -> view.user(booking.getUserId())).isPresent();
+    boolean outlastsUser = ClusterFeature.CUSTOMERS.isOn(call.directory().replica());
+    boolean isNobody = booking.getCounter().getNoCustomer() || (!hasUser && outlastsUser);
+    buyer.setUserId(isNobody ? "" : booking.getUserId());
     var command = DirectoryCommand.newBuilder().setSetReceiptBuyer(buyer).build();
     call.propose(
         call.requestKey(),

@@ -41,7 +41,7 @@ import java.util.function.LongFunction;
 public record OrderProtoMapper(
     OrderView view, VoucherCodes codes, Optional<User> reader, boolean isByLink, long nowMs) {
 
-  static Voucher.Builder voucher(VoucherStatus status, long nowMs) {
+  public static Voucher.Builder voucher(VoucherStatus status, long nowMs) {
     var record = status.record();
     var currency = record.getCurrency();
     var message =

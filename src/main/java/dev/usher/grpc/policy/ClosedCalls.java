@@ -17,6 +17,7 @@ public final class ClosedCalls {
           """
           OpenCluster TransferLeadership DrainMember UndrainMember
           CreateSession DeleteSession ChangePassword ResetPassword UpdateUser EraseUser
+          EraseCustomer
           RevokeApiKey RotateTicketKey DeleteWebhookEndpoint WithdrawConsent WithdrawConsentByLink
           ScanTicket RecordScans UndoScan RedeemTicket BlockSeats UnblockSeats
           """

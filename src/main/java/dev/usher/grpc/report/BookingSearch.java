@@ -85,7 +85,7 @@ public final class BookingSearch {
     this.codes = codes;
   }
 
-  static String readQuery(String typed, CallContext call) {
+  public static String readQuery(String typed, CallContext call) {
     var query = Characters.singleSpaced(call.fields().limited("query", typed, MAX_QUERY_LENGTH));
     if (query.length() < MIN_QUERY_LENGTH) {
       call.fields()

@@ -4,6 +4,7 @@ import static dev.usher.grpc.report.BookingSearch.MAX_RESULTS;
 
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.report.v1.FoundBooking.Match;
+import dev.usher.api.report.v1.FoundOrder;
 import dev.usher.api.report.v1.SearchBookingsResponse;
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.grpc.CallContext;
@@ -21,7 +22,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** The orders of one {@link BookingSearch}, in the order in which they are found. */
-final class OrderSearch {
+public final class OrderSearch {
   private final ReportSources sources;
   private final CallContext call;
   private final Map<StoredOrder, Match> hits = new LinkedHashMap<>();
@@ -85,17 +86,32 @@ final class OrderSearch {
             first.stream().map(order -> ReportSources.buyerOf(order.record())).toList(), call);
     for (var order : first) {
       var record = order.record();
-      response
-          .addOrdersBuilder()
-          .setName(Orders.name(order.id()))
-          .setNumber(BookingNumber.of(BookingName.ORDERS, order.id()))
-          .setState(OrderProtoMapper.asBooking(order).getState())
-          .setTotal(MoneyCodec.toProto(Orders.totalMinor(order.terms()), record.getCurrency()))
-          .setCreateTime(Timestamps.fromMillis(record.getCreateTimeMillis()))
-          .setBuyer(people.of(record, ReportSources.buyerOf(record)))
-          .setMatch(hits.get(order));
+      response.addOrders(
+          summary(order)
+              .setBuyer(people.of(record, ReportSources.buyerOf(record)))
+              .setMatch(hits.get(order)));
     }
     return response.setIncomplete(response.getIncomplete() || hits.size() > MAX_RESULTS).build();
+  }
+
+  /** Without its buyer. */
+  public static FoundOrder.Builder summary(StoredOrder order) {
+    var terms = order.terms();
+    var currency = order.record().getCurrency();
+    var found =
+        FoundOrder.newBuilder()
+            .setName(Orders.name(order.id()))
+            .setNumber(BookingNumber.of(BookingName.ORDERS, order.id()))
+            .setState(OrderProtoMapper.asBooking(order).getState())
+            .setTotal(MoneyCodec.toProto(Orders.totalMinor(terms), currency))
+            .setCreateTime(Timestamps.fromMillis(order.record().getCreateTimeMillis()))
+            .setGiftCount(terms.getGiftsCount());
+    terms
+        .getSubscriptionsList()
+        .forEach(each -> found.addSeriesDisplayNames(each.getDisplayName()));
+    return terms.getDonationMinor() == 0
+        ? found
+        : found.setDonation(MoneyCodec.toProto(terms.getDonationMinor(), currency));
   }
 
   private Replica<SeatGroupView> group() {

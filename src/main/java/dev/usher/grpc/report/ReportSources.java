@@ -53,7 +53,7 @@ public record ReportSources(
   }
 
   /** A booking that was never sold may name an event that does not exist. */
-  RecordedEvent event(SeatGroupView view, String eventId) {
+  public RecordedEvent event(SeatGroupView view, String eventId) {
     return view.event(eventId)
         .map(this::event)
         .orElseGet(

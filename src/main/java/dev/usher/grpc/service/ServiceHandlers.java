@@ -35,6 +35,7 @@ import dev.usher.grpc.cluster.ClusterWatch;
 import dev.usher.grpc.cluster.MemberRpcHandler;
 import dev.usher.grpc.cluster.SnapshotExportRpcHandler;
 import dev.usher.grpc.counter.CounterGrpcService;
+import dev.usher.grpc.customer.CustomerRpcHandler;
 import dev.usher.grpc.exchange.ExchangeRpcHandler;
 import dev.usher.grpc.gate.GateGrpcService;
 import dev.usher.grpc.imports.ImportGrpcService;
@@ -136,6 +137,7 @@ final class ServiceHandlers {
     new ApiKeyGrpcService(environment.random()).register(rpcs);
     new WebhookGrpcService(deps.webhooks(), environment).register(rpcs);
     new CustomerGrpcService(directory, environment.random()).register(rpcs);
+    new CustomerRpcHandler(links::isUnproved).register(rpcs, reportSources(), cards, environment);
     new NewsletterGrpcService(links, signers, clock).register(rpcs);
     CatalogGrpcService.register(rpcs, clock, ticketCodes, uploads);
     new HouseGrpcService(

@@ -28,6 +28,7 @@ final class StateFindings {
       Map.of(
           "accounts", AccountDirectoryLimits.MAX_USERS,
           "guests", AccountDirectoryLimits.MAX_GUESTS,
+          "customers", AccountDirectoryLimits.MAX_CUSTOMERS,
           "booking_addresses", AccountDirectoryLimits.MAX_BOOKING_ADDRESSES,
           "receipt_buyers", AccountDirectoryLimits.MAX_RECEIPT_BUYERS,
           "reservation_contacts", AccountDirectoryLimits.MAX_RESERVATION_CONTACTS,

@@ -106,6 +106,54 @@ class GuestErasureTest {
   }
 
   @Test
+  void aCustomerAndItsDoubleStayThreeYearsAfterTheLastEventOfEither() {
+    apply(SeatGroupStateFixture.commit("b", "customer", 2500, "a-1"));
+    apply(SeatGroupStateFixture.captured("b", 2500));
+    mergeIntoACustomer();
+
+    assertThat(existsOnDay(1)).isTrue();
+    assertThat(existsOnDay(30 + 1095)).isTrue();
+    assertThat(join(directory.user("customer", TIMEOUT))).isPresent();
+    assertThat(existsOnDay(30 + 1096)).isFalse();
+    assertThat(join(directory.user("customer", TIMEOUT))).isEmpty();
+  }
+
+  @Test
+  void aCustomerWhoBuysNothingStaysThreeYearsAfterTheLastEdit() {
+    mergeIntoACustomer();
+    assertThat(existsOnDay(100)).isTrue();
+    var edit = DirectoryCommand.newBuilder();
+    edit.getSaveCustomerBuilder().setUserId("customer").setDisplayName("Gus Grey");
+    join(directory.propose("", Bytes.EMPTY, edit.build(), TIMEOUT));
+
+    assertThat(existsOnDay(100 + 1095)).isTrue();
+    assertThat(existsOnDay(100 + 1096)).isFalse();
+  }
+
+  @Test
+  void aGuestWhoseMergeIsUndoneHasItsOwnPeriodAgain() {
+    mergeIntoACustomer();
+    assertThat(existsOnDay(100)).isTrue();
+    var undo = DirectoryCommand.newBuilder();
+    undo.getMergeCustomerBuilder().setUserId("customer").setDoubleId(GUEST).setUndo(true);
+    join(directory.propose("", Bytes.EMPTY, undo.build(), TIMEOUT));
+
+    assertThat(existsOnDay(101)).isFalse();
+  }
+
+  private void mergeIntoACustomer() {
+    var command = DirectoryCommand.newBuilder();
+    command
+        .getSaveCustomerBuilder()
+        .setUserId("customer")
+        .setCreate(true)
+        .setDisplayName("Gus")
+        .setDoubleId(GUEST);
+    assertThat(join(directory.propose("", Bytes.EMPTY, command.build(), TIMEOUT)))
+        .isInstanceOf(AccountDirectoryOutcome.Applied.class);
+  }
+
+  @Test
   void theHolderOfASentTicketIsErased180DaysAfterTheEvent() {
     apply(SeatGroupStateFixture.commit("b", "ann", 2500, "a-1"));
     apply(SeatGroupStateFixture.captured("b", 2500));

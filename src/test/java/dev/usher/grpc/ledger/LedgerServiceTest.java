@@ -215,8 +215,7 @@ class LedgerServiceTest {
   }
 
   @Test
-  void aBuyerStandsOnTheDocumentsOfOneBookingUntilTheyAreErased() {
-    var issued = receipt("A-1", FINANCE);
+  void aBuyerStandsOnTheDocumentsOfOneBookingAlsoAfterTheirErasure() {
     var school = buyer(" Hill School ", "2 Hill Road\r\nYork");
     call("SetReceiptBuyer", school, Empty.getDefaultInstance(), ALICE);
     books.giveBack(ALICE, alices, "");
@@ -226,9 +225,10 @@ class LedgerServiceTest {
     assertThat(receipt("B-1", FINANCE).getBuyerDisplayName()).isEmpty();
 
     eraseAlice();
-    assertThat(refused("SetReceiptBuyer", school, FINANCE).reason())
-        .isEqualTo("RESOURCE_NOT_FOUND");
-    assertThat(receipt("A-1", FINANCE)).isEqualTo(issued);
+    assertThat(receipt("A-1", FINANCE).getBuyerDisplayName()).isEqualTo("Hill School");
+    var corrected = buyer("Hill School", "3 Hill Road").setEtag(receipt("A-1", FINANCE).getEtag());
+    call("SetReceiptBuyer", corrected, Empty.getDefaultInstance(), FINANCE);
+    assertThat(receipt("A-2", FINANCE).getBuyerPostalAddress()).isEqualTo("3 Hill Road");
   }
 
   @Test

@@ -146,18 +146,24 @@ final class Clerks {
   }
 
   void sellOnInvoice() {
+    var address = patrons.newAddress();
+    sellOnInvoice(Customer.newBuilder().setEmail(address), address);
+  }
+
+  ModelBooking sellOnInvoice(Customer.Builder customer, String address) {
     var show = house.anyShow();
     var choice = choose(show, house.upTo(4));
-    var address = patrons.newAddress();
     var purchase = house.model.begin(show, Channel.COUNTER, "", address);
     maybeUseCode(choice, purchase);
     var sale =
         SellTicketsRequest.newBuilder()
             .setParent(show.name())
             .setChoice(choice)
-            .setCustomer(Customer.newBuilder().setEmail(address))
+            .setCustomer(customer)
             .setInvoice(SCHOOL);
-    house.sold(purchase, clerk.call(sale)).invoiced();
+    var booking = house.sold(purchase, clerk.call(sale));
+    booking.invoiced();
+    return booking;
   }
 
   void takeTheRestOfAnInvoice() {

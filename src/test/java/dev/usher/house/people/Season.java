@@ -128,6 +128,11 @@ public final class Season {
         new Errand(() -> owners.correctAddress(boxOffice), 3, 2, 1),
         new Errand(clerks::sell, 6, 4, 4),
         new Errand(clerks::sellOnInvoice, 3, 3, 2),
+        new Errand(
+            new RegularCustomers(house, patrons, clerks, boxOffice, operators.caller())::serve,
+            2,
+            2,
+            1),
         new Errand(clerks::takeTheRestOfAnInvoice, 0, 1, 1),
         new Errand(statements::recordOne, 2, 2, 2),
         new Errand(clerks::reserve, 6, 4, 3),

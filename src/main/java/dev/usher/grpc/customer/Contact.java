@@ -1,0 +1,90 @@
+package dev.usher.grpc.customer;
+
+import com.google.protobuf.util.Timestamps;
+import dev.usher.api.customer.v1.CustomerRecord;
+import dev.usher.directory.AccountDirectoryView;
+import dev.usher.directory.AccountDirectoryView.User;
+import dev.usher.directory.proto.ReceiptBuyer;
+import dev.usher.directory.proto.ReservationContact;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.ResourceNames;
+import java.util.ArrayList;
+import java.util.List;
+
+/** All that the directory has of one user by which staff may know them. Immutable. */
+record Contact(User user, List<ReceiptBuyer> receipts, List<ReservationContact> reservations) {
+  static Contact of(AccountDirectoryView view, User user) {
+    return new Contact(
+        user, view.receiptBuyersOf(user.userId()), view.reservationContactsOf(user.userId()));
+  }
+
+  /** The user, and then those that are merged into it. Fails with NOT_FOUND, also for staff. */
+  static List<Contact> withDoubles(String userId, CallContext call) {
+    return call.readDirectory(
+            view ->
+                view.user(userId)
+                    .filter(User::mayBeCustomer)
+                    .map(
+                        user ->
+                            view.withDoubles(user).stream().map(each -> of(view, each)).toList()))
+        .orElseThrow(() -> ApiErrors.notFound(ResourceNames.user(userId)));
+  }
+
+  String userId() {
+    return user.userId();
+  }
+
+  List<String> emails() {
+    var emails = new ArrayList<String>();
+    emails.add(user.email());
+    user.account().getBookingAddressesList().forEach(address -> emails.add(address.getEmail()));
+    emails.removeIf(String::isEmpty);
+    return emails;
+  }
+
+  List<String> telephones() {
+    var numbers = new ArrayList<String>();
+    numbers.add(user.account().getProfile().getTelephone());
+    reservations.forEach(reservation -> numbers.add(reservation.getTelephone()));
+    numbers.removeIf(String::isEmpty);
+    return numbers;
+  }
+
+  /** Its names, and its postal and email addresses. */
+  List<String> texts() {
+    var texts = new ArrayList<>(emails());
+    texts.add(user.displayName());
+    texts.add(user.account().getProfile().getPostalAddress());
+    for (var receipt : receipts) {
+      texts.add(receipt.getDisplayName());
+      texts.add(receipt.getPostalAddress());
+    }
+    return texts;
+  }
+
+  CustomerRecord.Builder toProto() {
+    var profile = user.account().getProfile();
+    var record =
+        CustomerRecord.newBuilder()
+            .setName(ResourceNames.user(userId()))
+            .setDisplayName(user.displayName())
+            .setEmail(user.email())
+            .setLanguage(user.language())
+            .setPostalAddress(profile.getPostalAddress())
+            .setTelephone(profile.getTelephone())
+            .setNote(profile.getNote())
+            .setAccount(!user.guest())
+            .setHasProfile(user.isCustomer())
+            .setMergedInto(user.mergedInto().isEmpty() ? "" : ResourceNames.user(user.mergedInto()))
+            .setCreateTime(Timestamps.fromMillis(user.createTimeMs()))
+            .setEtag(user.profileEtag());
+    if (!user.isCustomer()) {
+      telephones().stream().findFirst().ifPresent(record::setTelephone);
+      receipts.stream()
+          .findFirst()
+          .ifPresent(row -> record.setPostalAddress(row.getPostalAddress()));
+    }
+    return record;
+  }
+}

@@ -1,0 +1,251 @@
+package dev.usher.grpc.customer;
+
+import com.google.type.Money;
+import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.customer.v1.CustomerBooking;
+import dev.usher.api.customer.v1.CustomerFile;
+import dev.usher.api.customer.v1.GetCustomerRequest;
+import dev.usher.api.ledger.v1.RecordedEvent;
+import dev.usher.directory.AccountDirectoryView;
+import dev.usher.directory.AccountDirectoryView.User;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.MoneyCodec;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.booking.BookingProtoMapper;
+import dev.usher.grpc.ledger.ScanPool;
+import dev.usher.grpc.order.OrderProtoMapper;
+import dev.usher.grpc.report.OrderSearch;
+import dev.usher.grpc.report.ReportSources;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.UserBookingsQuery;
+import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.booking.Invoices;
+import dev.usher.seats.booking.Orders;
+import dev.usher.seats.booking.StoredOrder;
+import dev.usher.seats.booking.Subscriptions;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.SeriesRecord;
+import dev.usher.ticket.BookingName;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Collects all that is one customer's. Each read takes one user, so that none is long. */
+record CustomerFiles(ReportSources sources) {
+  static final int MAX_ROWS = 1_000;
+  private static final int MAX_BOOKING_BYTES = 2 << 20;
+
+  private record Row(Contact owner, BookingStatus status, RecordedEvent event) {
+    BookingRecord booking() {
+      return status.booking();
+    }
+
+    boolean isReceived() {
+      return !booking().getUserId().equals(owner.userId());
+    }
+  }
+
+  private static final Comparator<Row> NEWEST_FIRST =
+      Comparator.comparing(Row::booking, UserBookingsQuery.Order.NEWEST_FIRST);
+
+  CustomerFile get(GetCustomerRequest in, CallContext call) {
+    var contacts =
+        Contact.withDoubles(
+            ResourceNames.parse(in.getName(), "users", "name", call.fields()), call);
+    var file = CustomerFile.newBuilder().setCustomer(contacts.getFirst().toProto());
+    contacts.stream().skip(1).forEach(other -> file.addMerged(other.toProto()));
+    List<Row> rows = List.of();
+    List<StoredOrder> orders = List.of();
+    for (var contact : contacts) {
+      ScanPool.requireWanted(call);
+      var own = call.readAll(view -> bookingsOf(contact, view), NEWEST_FIRST);
+      rows = newest(Stream.concat(rows.stream(), own.stream()), NEWEST_FIRST, file);
+      var ordered = call.readStale(BookingName.ORDERS, view -> ordersOf(contact.userId(), view));
+      orders =
+          newest(
+              Stream.concat(orders.stream(), ordered.stream()),
+              Comparator.comparing(StoredOrder::record, UserBookingsQuery.Order.NEWEST_FIRST),
+              file);
+      file.addAllWaitingFor(call.readAllStale(view -> wishesOf(contact.userId(), view)));
+    }
+    var bought = addBookings(file, rows);
+    orders.forEach(order -> file.addOrders(OrderSearch.summary(order)));
+    addSums(file, bought, orders);
+    addVouchers(file, contacts, orders, call);
+    addSubscriptions(file, bought, call);
+    return file.addAllNewsletterEmails(call.readDirectory(view -> readers(contacts, view))).build();
+  }
+
+  private static <T> List<T> newest(Stream<T> all, Comparator<T> order, CustomerFile.Builder file) {
+    var sorted = all.sorted(order).toList();
+    file.setIncomplete(file.getIncomplete() || sorted.size() > MAX_ROWS);
+    return sorted.subList(0, Math.min(sorted.size(), MAX_ROWS));
+  }
+
+  private List<Row> bookingsOf(Contact contact, SeatGroupView view) {
+    var userId = contact.userId();
+    return Stream.concat(
+            view.bookingsOf(UserBookingsQuery.newest(userId, MAX_ROWS + 1)).stream(),
+            view.bookingsSentTo(userId).stream().filter(sent -> !sent.getUserId().equals(userId)))
+        .map(each -> new Row(contact, view.status(each), sources.event(view, each.getEventId())))
+        .toList();
+  }
+
+  private static List<StoredOrder> ordersOf(String userId, SeatGroupView view) {
+    return Stream.concat(
+            view.orders().openOf(userId).stream(),
+            view.bookingsOf(UserBookingsQuery.newestOrders(userId, MAX_ROWS + 1)).stream()
+                .map(StoredOrder::ofSold))
+        .filter(order -> !order.record().getCurrency().isEmpty())
+        .toList();
+  }
+
+  private List<RecordedEvent> wishesOf(String userId, SeatGroupView view) {
+    return view.waitlist().ofUser(userId).stream()
+        .map(wish -> sources.event(view, wish.getEventId()))
+        .toList();
+  }
+
+  /** Returns those of the added ones that the customer has bought or reserved. */
+  private static List<BookingRecord> addBookings(CustomerFile.Builder file, List<Row> rows) {
+    var bought = new ArrayList<BookingRecord>();
+    int bytes = 0;
+    for (var row : rows) {
+      var message =
+          BookingProtoMapper.booking(row.status()).map(all -> toProto(row, all)).orElse(null);
+      if (message == null) {
+        continue;
+      }
+      bytes += message.getSerializedSize();
+      if (bytes > MAX_BOOKING_BYTES) {
+        file.setIncomplete(true);
+        break;
+      }
+      file.addBookings(message);
+      if (!row.isReceived()) {
+        bought.add(row.booking());
+      }
+    }
+    return bought;
+  }
+
+  /** The file is exported to the customer, so it has nothing of who has sent them tickets. */
+  private static CustomerBooking toProto(Row row, Booking booking) {
+    var message = CustomerBooking.newBuilder().setEvent(row.event());
+    if (row.isReceived()) {
+      message
+          .getBookingBuilder()
+          .setName(booking.getName())
+          .setNumber(booking.getNumber())
+          .setReceived(true);
+      return message.build();
+    }
+    var eventId = row.booking().getEventId();
+    var id = row.booking().getBookingId();
+    for (var receipt : row.owner().receipts()) {
+      if (receipt.getEventId().equals(eventId) && receipt.getBookingId().equals(id)) {
+        message
+            .setBuyerDisplayName(receipt.getDisplayName())
+            .setBuyerPostalAddress(receipt.getPostalAddress());
+      }
+    }
+    for (var noted : row.owner().reservations()) {
+      if (noted.getEventId().equals(eventId) && noted.getBookingId().equals(id)) {
+        message.setTelephone(noted.getTelephone()).setNote(noted.getNote());
+      }
+    }
+    return message
+        .setBooking(booking)
+        .setEmail(row.owner().user().addressOf(eventId, id).getEmail())
+        .build();
+  }
+
+  private static void addSums(
+      CustomerFile.Builder file, List<BookingRecord> bookings, List<StoredOrder> orders) {
+    var unpaid = new TreeMap<String, Long>();
+    var owed = new TreeMap<String, Long>();
+    var donated = new TreeMap<String, Long>();
+    for (var booking : bookings) {
+      boolean isReserved = booking.getState() == BookingRecord.State.STATE_RESERVED;
+      unpaid.merge(
+          booking.getCurrency(),
+          isReserved ? booking.getTotalMinor() : Invoices.open(booking),
+          Long::sum);
+      owed.merge(booking.getCurrency(), BookingMoney.due(booking), Long::sum);
+    }
+    for (var order : orders) {
+      var currency = order.record().getCurrency();
+      unpaid.merge(
+          currency, order.waitsAtCounter() ? Orders.moneyMinor(order.terms()) : 0, Long::sum);
+      owed.merge(currency, BookingMoney.due(order.record()), Long::sum);
+      donated.merge(currency, order.isPaid() ? order.terms().getDonationMinor() : 0, Long::sum);
+    }
+    file.addAllUnpaid(amounts(unpaid)).addAllOwed(amounts(owed)).addAllDonated(amounts(donated));
+  }
+
+  private static List<Money> amounts(Map<String, Long> byCurrency) {
+    return byCurrency.entrySet().stream()
+        .filter(sum -> sum.getValue() > 0)
+        .map(sum -> MoneyCodec.toProto(sum.getValue(), sum.getKey()))
+        .toList();
+  }
+
+  private static void addVouchers(
+      CustomerFile.Builder file,
+      List<Contact> contacts,
+      List<StoredOrder> orders,
+      CallContext call) {
+    var found =
+        call.readStale(
+            BookingName.ORDERS,
+            view ->
+                Stream.concat(
+                        contacts.stream().flatMap(each -> view.orders().vouchersOf(each.userId())),
+                        orders.stream()
+                            .flatMap(order -> order.terms().getGiftsList().stream())
+                            .flatMap(gift -> view.orders().voucher(gift.getVoucherId()).stream()))
+                    .map(voucher -> OrderProtoMapper.voucher(voucher, view.timeMs()).build())
+                    .distinct()
+                    .toList());
+    file.addAllVouchers(
+        newest(found.stream(), Comparator.comparingInt(each -> -each.getNumber()), file));
+  }
+
+  private static void addSubscriptions(
+      CustomerFile.Builder file, List<BookingRecord> bookings, CallContext call) {
+    var dates = new LinkedHashMap<String, Integer>();
+    for (var booking : bookings) {
+      if (!booking.getSeriesId().isEmpty() && BookingStatus.hasTickets(booking)) {
+        dates.merge(booking.getSeriesId(), 1, Integer::sum);
+      }
+    }
+    dates.forEach(
+        (id, count) ->
+            file.addSubscriptionsBuilder()
+                .setSeries(Subscriptions.name(id))
+                .setDateCount(count)
+                .setDisplayName(
+                    call.readStale(BookingName.ORDERS, view -> view.orders().series(id))
+                        .map(SeriesRecord::getDisplayName)
+                        .orElse("")));
+  }
+
+  private static List<String> readers(List<Contact> contacts, AccountDirectoryView view) {
+    return contacts.stream()
+        .map(Contact::user)
+        .filter(
+            user ->
+                view.consents()
+                    .of(user)
+                    .filter(row -> row.getWithdrawTimeMillis() == 0)
+                    .isPresent())
+        .map(User::email)
+        .distinct()
+        .toList();
+  }
+}

@@ -1,0 +1,9 @@
+/**
+ * Customers as staff see them: the search, one customer's file, merges and erasure. Start with
+ * {@link dev.usher.grpc.customer.CustomerRpcHandler}. No buyer's call reads a profile or follows a
+ * merge.
+ */
+@NullMarked
+package dev.usher.grpc.customer;
+
+import org.jspecify.annotations.NullMarked;

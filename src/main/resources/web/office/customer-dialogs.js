@@ -1,0 +1,94 @@
+/** Edits, merges and erases a customer. */
+import { html, useState } from '../shared/preact.js';
+import { useLoaded } from '../shared/store.js';
+import { language } from '../shared/words.js';
+import { api, useRequestId } from '../staff/api.js';
+import { Confirm } from '../staff/dialog.js';
+import { TextField, useValues } from '../staff/fields.js';
+import { Facts, Loaded } from '../staff/layout.js';
+import { notify } from '../staff/notice.js';
+import { CUSTOMERS, CustomerChoices, CustomerDetails, CustomerSummary, draftOf } from './customer-field.js';
+import { c } from './customer-words.js';
+
+/** @import { CustomerFileJson, CustomerRecordJson as Customer, ErasureJson } from '@api/customer/v1/customer_service_pb.js' */
+
+/** @typedef {{ customer: Customer, onDone: (customer: Customer) => void, onClose: () => void }} Props */
+
+/** @param {Props & { typed?: string }} props a customer without `name` is new */
+export function EditDialog({ customer, typed = '', onDone, onClose }) {
+  const { values, field } = useValues(() => ({ ...draftOf(typed), note: '', language: language.value, ...customer }));
+  // After a refused email address, the next try edits what the first has saved.
+  const [stored, setStored] = useState(customer);
+  const once = useRequestId();
+  const action = async () => {
+    const { name, etag } = stored;
+    const saved = await once({ customer: { ...values, name, etag, email: name ? '' : values.email } }, (request) =>
+      api(CUSTOMERS, 'SaveCustomer', request),
+    );
+    setStored(saved);
+    if (name && values.email !== (customer.email ?? '')) {
+      await api('auth.AuthService', 'UpdateContact', { name: saved.name, email: values.email });
+    }
+    notify(c.saved);
+    onDone(saved);
+  };
+  const email = customer.account
+    ? { disabled: true, hint: c.ownEmail }
+    : customer.email && { required: true, hint: c.emailHint };
+  return html`
+    <${Confirm} title=${customer.name ? c.edit : c.add} label=${c.save} texts=${c.problems} ...${{ action, onClose }}>
+      <${CustomerDetails} field=${field} name=${{ required: !stored.email && Boolean(stored.name || !values.email) }} email=${email} />
+      <${TextField} label=${c.note} hint=${c.noteHint} rows="3" maxlength="500" ...${field('note')} />
+    <//>`;
+}
+
+/** @param {Props & { other?: Customer }} props without `other` it searches for one */
+export function MergeDialog({ customer, other: suggested, onDone, onClose }) {
+  const [other, setOther] = useState(suggested);
+  const [text, setText] = useState('');
+  const once = useRequestId();
+  // The one that staff have saved, and of two such an account, stays in sight.
+  const rank = (/** @type {Customer} */ each) => (each.hasProfile ? 1 + Number(Boolean(each.account)) : 0);
+  const [stays, joins] = other && rank(other) > rank(customer) ? [other, customer] : [customer, other];
+  const action = async () => {
+    const merged = await once({ name: stays.name, other: joins?.name }, (request) =>
+      api(CUSTOMERS, 'MergeCustomer', request),
+    );
+    notify(c.isMerged);
+    onDone(merged);
+  };
+  const summary = (/** @type {Customer=} */ each) => each && html`<${CustomerSummary} customer=${each} />`;
+  return html`
+    <${Confirm} title=${c.merge} label=${c.merge} text=${c.mergeText} disabled=${!other} texts=${c.problems} ...${{ action, onClose }}>
+      <${Facts} rows=${[[c.stays, summary(stays)], [c.joins, summary(joins)]]} />
+      ${
+        !other &&
+        html`
+        <div class="customer-field">
+          <${TextField} label=${c.find} hint=${c.findHint} value=${text} onChange=${setText} />
+          <${CustomerChoices} text=${text} except=${customer.name} onChoose=${setOther} />
+        </div>`
+      }
+    <//>`;
+}
+
+/** @param {{ file: CustomerFileJson, onDone: (erasure: ErasureJson) => void, onClose: () => void }} props */
+export function EraseDialog({ file: { customer = {}, merged = [], unpaid, owed }, onDone, onClose }) {
+  const { name } = customer;
+  const preview = useLoaded(() => api(CUSTOMERS, 'PreviewErasure', { name }), [name]);
+  const action = async () => onDone(await api(CUSTOMERS, 'EraseCustomer', { name }));
+  return html`
+    <${Confirm} title=${c.erase} label=${c.erase} isDanger disabled=${!preview.value} texts=${c.problems} ...${{ action, onClose }}
+      head=${html`<${CustomerSummary} customer=${customer} />`} text=${c.eraseText(merged.length)}>
+      ${(unpaid || owed) && html`<p><b>${c.stillOpen}</b></p>`}
+      <${Loaded} state=${preview}>${(/** @type {ErasureJson} */ erasure) => html`<${KeptReceipts} ...${erasure} />`}<//>
+    <//>`;
+}
+
+/** @param {ErasureJson} props */
+export const KeptReceipts = ({ kept = [] }) => html`
+  <p>${kept.length > 0 ? c.kept : c.noneKept}</p>
+  <${Facts} rows=${kept.map(({ receiptNumbers = [], buyerDisplayName, lastYear = 0 }) => [
+    receiptNumbers.join(', '),
+    html`<bdi>${buyerDisplayName}</bdi>, ${c.keptUntil(lastYear)}`,
+  ])} />`;

@@ -1,0 +1,179 @@
+/** How a clerk finds or makes a customer, inside any form. */
+import { useAction } from '../shared/action.js';
+import { lastPart } from '../shared/ids.js';
+import { html, useEffect, useLayoutEffect, useRef, useState } from '../shared/preact.js';
+import { language } from '../shared/words.js';
+import { api, useRequestId } from '../staff/api.js';
+import { inArea } from '../staff/area.js';
+import { TextField, useValues } from '../staff/fields.js';
+import { Badge } from '../staff/layout.js';
+import { Problem } from '../staff/notice.js';
+import { s, when } from '../staff/words.js';
+import { c } from './customer-words.js';
+
+/** @import { CustomerRecordJson as Customer, SearchCustomersResponseJson } from '@api/customer/v1/customer_service_pb.js' */
+/** @import { Content } from '../staff/layout.js' */
+
+export const CUSTOMERS = 'customer.CustomerService';
+
+const PAUSE_MS = 250;
+/** A `pattern` with which a field that has any text stops its form. */
+const NOTHING = '(?!)';
+
+/** @param {string} [user] such as `users/ID` */
+export const customerPath = (user = '') => inArea(`customers/${lastPart(user)}`);
+
+/** @param {{ person?: { user?: string, erased?: boolean } }} props */
+export const CustomerLink = ({ person: { user, erased } = {} }) =>
+  user && !erased && html`<a href=${customerPath(user)}>${c.show}</a>`;
+
+/** @param {Customer} customer */
+export const nameOfCustomer = ({ displayName, email }) => displayName || email || '';
+
+/** @param {{ customer: Customer }} props with all that tells two of one name apart */
+export function CustomerSummary({ customer }) {
+  const { displayName, email, postalAddress, telephone, account, hasProfile, lastEvent: last } = customer;
+  const details = [postalAddress?.replace(/\n+/g, ', '), telephone, displayName && email].filter(Boolean);
+  return html`
+    <span class="customer-summary">
+      <span><b><bdi>${nameOfCustomer(customer)}</bdi></b> ${(account || !hasProfile) && html`<${Badge}>${account ? c.account : c.guest}<//>`}</span>
+      <small>${details.map((text, i) => html`${i > 0 && ' · '}<bdi>${text}</bdi>`)}</small>
+      ${last && html`<small>${c.last}: <bdi>${last.displayName}</bdi>, ${when(last.startTime, last.timeZone)}</small>`}
+    </span>`;
+}
+
+/**
+ * Searches after a pause in the typing. `found` is unset until there is an answer to this very text.
+ *
+ * @param {string} text
+ */
+export function useCustomerSearch(text) {
+  const query = text.trim();
+  const [state, setState] = useState(
+    /** @type {{ query?: string, found?: SearchCustomersResponseJson, error?: Error }} */ ({}),
+  );
+  useEffect(() => {
+    if (query.length < 2) return;
+    let isCurrent = true;
+    const ask = () =>
+      api(CUSTOMERS, 'SearchCustomers', { query }, { timeoutMs: 30_000, attemptMs: 30_000 }).then(
+        (found) => isCurrent && setState({ query, found }),
+        (error) => isCurrent && setState({ query, error }),
+      );
+    const timer = setTimeout(ask, PAUSE_MS);
+    return () => {
+      isCurrent = false;
+      clearTimeout(timer);
+    };
+  }, [query]);
+  const { found, error } = state.query === query ? state : {};
+  const count = found?.customers?.length ?? 0;
+  const status = found?.incomplete ? c.more : count ? c.found(count) : c.nobody;
+  return { found, error, status: found ? status : query.length < 2 || error ? '' : '…' };
+}
+
+/** @param {string} typed what has found nobody */
+export function draftOf(typed) {
+  const text = typed.trim();
+  const key = text.includes('@') ? 'email' : /^[\d\s+()/.-]+$/.test(text) ? 'telephone' : 'displayName';
+  return { displayName: '', email: '', telephone: '', postalAddress: '', [key]: text };
+}
+
+/** @param {{ field: (name: 'displayName' | 'email' | 'telephone' | 'postalAddress') => object, name?: object, email?: object }} props with more properties for two fields */
+export const CustomerDetails = ({ field, name, email }) => html`
+  <${TextField} label=${c.name} maxlength="200" ...${name} ...${field('displayName')} />
+  <div class="field-row">
+    <${TextField} label=${c.email} inputmode="email" ...${email} ...${field('email')} />
+    <${TextField} label=${c.telephone} type="tel" maxlength="40" ...${field('telephone')} />
+  </div>
+  <${TextField} label=${c.address} rows="3" maxlength="300" ...${field('postalAddress')} />`;
+
+/**
+ * Enter in a field of one line does this, and does not send the form around it.
+ *
+ * @type {(action: () => unknown) => (event: KeyboardEvent) => void}
+ */
+const onEnter = (action) => (event) => {
+  if (event.key !== 'Enter' || !(event.target instanceof HTMLInputElement)) return;
+  event.preventDefault();
+  action();
+};
+
+/**
+ * Its value has a profile, and its `name` goes into `Customer.user`. While a text is typed and nobody is chosen, the
+ * form is not sent.
+ *
+ * @param {{ value?: Customer, onChange: (customer?: Customer) => void, required?: boolean, label?: string, hint?: Content }} props
+ */
+export function CustomerField({ value, onChange, required, label = c.customer, hint = c.findHint }) {
+  const [text, setText] = useState('');
+  const [isAdding, setAdding] = useState(false);
+  const box = useRef(/** @type {HTMLElement | null} */ (null));
+  const once = useRequestId();
+  const save = useAction(async (/** @type {Customer} */ customer) => {
+    const saved = customer.hasProfile
+      ? customer
+      : await once({ customer }, (request) => api(CUSTOMERS, 'SaveCustomer', request));
+    setText('');
+    setAdding(false);
+    onChange(saved);
+  });
+  /** @param {string} selector */
+  const focus = (selector) =>
+    /** @type {HTMLElement | null | undefined} */ (box.current?.querySelector(selector))?.focus();
+  const step = value ? 'chosen' : isAdding ? 'adding' : 'finding';
+  const lastStep = useRef(step);
+  useLayoutEffect(() => {
+    if (lastStep.current !== step) focus('input, [tabindex]');
+    lastStep.current = step;
+  }, [step]);
+  const content = {
+    chosen: () => html`
+      <div class="chosen-customer" role="group" aria-label=${label} tabindex="-1">
+        <${CustomerSummary} customer=${value} />
+        <button type="button" class="link" onClick=${() => onChange(undefined)}>${c.change}</button>
+        ${value?.note && html`<small class="customer-lines"><bdi>${value.note}</bdi></small>`}
+      </div>`,
+    adding: () => html`<${NewCustomer} typed=${text} save=${save} onCancel=${() => setAdding(false)} />`,
+    finding: () => html`
+      <div onKeyDown=${onEnter(() => focus('.customer-choices button'))}>
+        <${TextField} ...${{ label, hint, required }} name="customer" value=${text} onChange=${setText} maxlength="500"
+          spellcheck=${false} pattern=${NOTHING} title=${c.chooseOne} />
+      </div>
+      <${CustomerChoices} text=${text} onChoose=${save.run} />
+      <div><button type="button" class="quiet" onClick=${() => setAdding(true)}>${c.add}</button></div>`,
+  };
+  return html`
+    <div class="customer-field" ref=${box}>
+      ${content[step]()}
+      <${Problem} error=${save.error} texts=${c.problems}
+        labels=${{ displayName: c.name, telephone: c.telephone, postalAddress: c.address }} />
+    </div>`;
+}
+
+/** @param {{ text: string, except?: string, onChoose: (customer: Customer) => void }} props */
+export function CustomerChoices({ text, except, onChoose }) {
+  const { found, error, status } = useCustomerSearch(text);
+  const customers = found?.customers?.filter(({ name }) => name !== except) ?? [];
+  /** @param {Customer} customer */
+  const choice = (customer) => html`
+    <li key=${customer.name}><button type="button" onClick=${() => onChoose(customer)}><${CustomerSummary} customer=${customer} /></button></li>`;
+  return html`
+    ${customers.length > 0 && html`<ul class="customer-choices" aria-label=${c.customers}>${customers.map(choice)}</ul>`}
+    <small class="hint" role="status">${status}</small>
+    <${Problem} error=${error} />`;
+}
+
+/** @param {{ typed: string, save: { run: (customer: Customer) => unknown, isBusy?: boolean }, onCancel: () => void }} props */
+function NewCustomer({ typed, save, onCancel }) {
+  const { values, field } = useValues(() => draftOf(typed));
+  const submit = () => save.run({ ...values, language: language.value });
+  return html`
+    <div class="stack new-customer" role="group" aria-label=${c.add} onKeyDown=${onEnter(submit)}>
+      <${CustomerDetails} field=${field} name=${{ required: true, pattern: NOTHING, title: c.saveFirst }} />
+      <div class="cluster">
+        <button type="button" class="quiet" aria-busy=${save.isBusy} onClick=${submit}>${c.save}</button>
+        <button type="button" class="link" onClick=${onCancel}>${s.cancel}</button>
+      </div>
+    </div>`;
+}

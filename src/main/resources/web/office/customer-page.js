@@ -1,0 +1,201 @@
+/** One customer, with all that is theirs. */
+import { useAction } from '../shared/action.js';
+import { saveFile } from '../shared/download.js';
+import { html, useLayoutEffect, useState } from '../shared/preact.js';
+import { navigate } from '../shared/router.js';
+import { useLoaded } from '../shared/store.js';
+import { sum } from '../shared/words.js';
+import { api, hasRole } from '../staff/api.js';
+import { inArea } from '../staff/area.js';
+import { Badge, Card, Facts, Figures, Loaded, PageHeader } from '../staff/layout.js';
+import { notify, Problem } from '../staff/notice.js';
+import { Table } from '../staff/table.js';
+import { houseZone, when } from '../staff/words.js';
+import { exactMoney } from './amounts.js';
+import { BookingBadge, bookingColumns, EventName } from './booking-parts.js';
+import { b } from './booking-words.js';
+import { EditDialog, EraseDialog, KeptReceipts, MergeDialog } from './customer-dialogs.js';
+import { CUSTOMERS, CustomerSummary, customerPath, nameOfCustomer } from './customer-field.js';
+import { c } from './customer-words.js';
+import { FoundOrders } from './order-parts.js';
+import { o } from './order-words.js';
+import { SCAN } from './report-parts.js';
+
+/** @import { CustomerBookingJson, CustomerFileJson, CustomerRecordJson as Customer, ErasureJson } from '@api/customer/v1/customer_service_pb.js' */
+/** @import { VoucherJson } from '@api/order/v1/order_service_pb.js' */
+/** @import { Money } from '../shared/words.js' */
+/** @import { Content } from '../staff/layout.js' */
+/** @import { Column } from '../staff/table.js' */
+
+const back = () => ({ href: inArea('customers'), text: c.customers });
+
+/** @param {{ id: string }} props */
+export const CustomerPage = ({ id }) => html`<${Page} key=${id} name="users/${id}" />`;
+
+/** @param {{ name: string }} props */
+function Page({ name }) {
+  const state = useLoaded(() => api(CUSTOMERS, 'GetCustomer', { name }, SCAN), []);
+  const [erasure, setErasure] = useState(/** @type {ErasureJson | undefined} */ (undefined));
+  const mergedInto = state.value?.customer?.mergedInto;
+  useLayoutEffect(() => {
+    if (mergedInto) navigate(customerPath(mergedInto), { replace: true });
+  }, [mergedInto]);
+  if (erasure)
+    return html`<${PageHeader} title=${c.erased} back=${back()} /><${Card}><${KeptReceipts} ...${erasure} /><//>`;
+  if (state.error) {
+    return html`<${PageHeader} title=${c.customer} back=${back()} /><${Problem} error=${state.error} retry=${state.reload} texts=${c.problems} />`;
+  }
+  /** @param {Customer} changed a new one, if this was a guest */
+  const onDone = (changed) =>
+    changed.name === name ? state.reload() : navigate(customerPath(changed.name), { replace: true });
+  return html`
+    <${Loaded} state=${mergedInto ? {} : state}>${(/** @type {CustomerFileJson} */ file) => html`<${CustomerFile} file=${file} onDone=${onDone} onErased=${setErasure} />`}<//>`;
+}
+
+/** @param {Money[]} amounts */
+function sums(amounts) {
+  const currencies = [...new Set(amounts.map(({ currencyCode }) => currencyCode))];
+  return (
+    currencies.map((code) => exactMoney(sum(amounts.filter((each) => each.currencyCode === code)))).join(', ') || '–'
+  );
+}
+
+/** @param {{ file: CustomerFileJson, onDone: (customer: Customer) => void, onErased: (erasure: ErasureJson) => void }} props */
+function CustomerFile({ file, onDone, onErased }) {
+  const { customer = {}, bookings = [], orders, vouchers = [], unpaid = [], owed = [], donated = [] } = file;
+  const [dialog, setDialog] = useState(/** @type {Content} */ (null));
+  const props = { customer, onDone, onClose: () => setDialog(null) };
+  const download = () =>
+    saveFile(new File([JSON.stringify(file, null, 2)], 'customer.json', { type: 'application/json' }));
+  const open = bookings.filter(({ booking }) => booking?.counter?.paymentDue);
+  const others = bookings.filter((row) => !open.includes(row));
+  const figures = [
+    { label: c.unpaid, value: sums(unpaid) },
+    { label: c.owed, value: sums(owed) },
+    {
+      label: c.credit,
+      value: sums(vouchers.flatMap(({ balance, expired }) => (balance && !expired ? [balance] : []))),
+    },
+    { label: c.donated, value: sums(donated) },
+  ];
+  return html`
+    <${PageHeader} title=${nameOfCustomer(customer)} back=${back()}
+      badge=${(customer.account || !customer.hasProfile) && html`<${Badge}>${customer.account ? c.account : c.guest}<//>`}>
+      ${hasRole('BOX_OFFICE') && html`<button class="quiet" onClick=${() => setDialog(html`<${EditDialog} ...${props} />`)}>${c.edit}</button>`}
+      <button class="quiet" onClick=${download}>${c.export}</button>
+      ${hasRole('OPERATOR') && html`<button class="quiet" onClick=${() => setDialog(html`<${EraseDialog} ...${props} file=${file} onDone=${onErased} />`)}>${c.erase}</button>`}
+    <//>
+    <div class="stack">
+      <${Contact} ...${file} />
+      <${Figures} figures=${figures} />
+      ${file.incomplete && html`<p class="hint">${c.incomplete}</p>`}
+      ${open.length > 0 && html`<${Bookings} title=${c.open} rows=${open} />`}
+      ${(others.length > 0 || open.length === 0) && html`<${Bookings} title=${b.bookings} rows=${others} />`}
+      ${orders && html`<${Card} title=${o.orders}><${FoundOrders} orders=${orders} /><//>`}
+      ${vouchers.length > 0 && html`<${Vouchers} vouchers=${vouchers} />`}
+      <${Doubles} ...${file} onDone=${onDone}
+        onMerge=${(/** @type {Customer=} */ other) => setDialog(html`<${MergeDialog} ...${props} other=${other} />`)} />
+      ${!hasRole('OPERATOR') && html`<p class="hint">${c.onlyOperator}</p>`}
+    </div>
+    ${dialog}`;
+}
+
+/** @param {CustomerFileJson} props */
+function Contact({ customer = {}, subscriptions, waitingFor, newsletterEmails }) {
+  const lines = (text = '') => text && html`<bdi class="customer-lines">${text}</bdi>`;
+  const subscribed = subscriptions?.map(({ series, displayName, dateCount = 0 }) => {
+    const title = html`<bdi>${displayName || c.subscription}</bdi>`;
+    return html`<div>${displayName && hasRole('BOX_OFFICE') ? html`<a href="/office/${series}">${title}</a>` : title} · ${c.dates(dateCount)}</div>`;
+  });
+  const rows = [
+    [c.address, lines(customer.postalAddress)],
+    [c.telephone, lines(customer.telephone)],
+    [c.email, lines(customer.email)],
+    [c.note, lines(customer.note)],
+    [c.subscriptions, subscribed],
+    [
+      c.waitingFor,
+      waitingFor?.map(
+        (event) => html`<div><bdi>${event.displayName}</bdi> · ${when(event.startTime, event.timeZone)}</div>`,
+      ),
+    ],
+    [c.newsletter, newsletterEmails?.join(', ')],
+    [c.since, when(customer.createTime, houseZone())],
+  ];
+  return html`<${Card} title=${c.contact}><${Facts} rows=${rows} /><//>`;
+}
+
+/** @param {{ title: string, rows: CustomerBookingJson[] }} props */
+function Bookings({ title, rows }) {
+  const { number, total } = bookingColumns();
+  /** @type {Column<CustomerBookingJson>[]} */
+  const columns = [
+    { title: b.event, cell: ({ event }) => html`<${EventName} event=${event} />` },
+    { ...number, isMinor: true },
+    { title: b.tickets, kind: 'number', isMinor: true, cell: ({ booking }) => booking?.seats?.length },
+    total,
+    {
+      title: b.state,
+      cell: ({ booking = {}, buyerDisplayName }) => html`
+        ${booking.received ? html`<${Badge}>${c.received}<//>` : html`<${BookingBadge} booking=${booking} />`}
+        ${booking.series && html`<small>${c.subscription}</small>`}
+        ${booking.counter?.paymentDue && html`<small>${c.unpaid}: ${exactMoney(booking.counter.paymentDue)}</small>`}
+        ${booking.refundPending && html`<small>${c.owed}: ${exactMoney(booking.refundPending)}</small>`}
+        ${buyerDisplayName && booking.receipts && html`<small>${booking.receipts[0].number} · <bdi>${c.invoiceTo(buyerDisplayName)}</bdi></small>`}`,
+    },
+  ];
+  return html`
+    <${Card} title=${title}>
+      <${Table} label=${title} rows=${rows} columns=${columns} empty=${c.noBookings}
+        href=${(/** @type {CustomerBookingJson} */ { booking }) => inArea(booking?.name)} />
+    <//>`;
+}
+
+/** @param {{ vouchers: VoucherJson[] }} props */
+function Vouchers({ vouchers }) {
+  /** @type {Column<VoucherJson>[]} */
+  const columns = [
+    { title: b.number, cell: ({ number = 0 }) => c.voucher(number) },
+    { title: b.booked, isMinor: true, cell: ({ createTime }) => when(createTime, houseZone()) },
+    { title: c.value, kind: 'number', cell: ({ initial }) => exactMoney(initial) },
+    { title: c.balance, kind: 'number', cell: ({ balance }) => exactMoney(balance) },
+  ];
+  return html`
+    <${Card} title=${c.vouchers}>
+      <${Table} label=${c.vouchers} rows=${vouchers} columns=${columns} href=${(/** @type {VoucherJson} */ { name }) => inArea(name)} />
+    <//>`;
+}
+
+/** @param {CustomerFileJson & { onDone: (customer: Customer) => void, onMerge: (other?: Customer) => void }} props */
+function Doubles({ customer: { name } = {}, merged, onDone, onMerge }) {
+  const similar = useLoaded(() => api(CUSTOMERS, 'SearchCustomers', { similarTo: name }, SCAN), [name]);
+  const undo = useAction(async (/** @type {Customer} */ other) => {
+    const customer = await api(CUSTOMERS, 'MergeCustomer', { name, other: other.name, undo: true });
+    notify(c.isUndone);
+    onDone(customer);
+  });
+  const mayMerge = hasRole('BOX_OFFICE');
+  /** @type {(label: string, action: (other: Customer) => unknown) => (Column<Customer> | false)[]} */
+  const columns = (label, action) => [
+    { title: c.name, cell: (other) => html`<${CustomerSummary} customer=${other} />` },
+    mayMerge && {
+      title: label,
+      kind: 'actions',
+      cell: (other) => html`<button class="link" onClick=${() => action(other)}>${label}</button>`,
+    },
+  ];
+  return html`
+    ${
+      merged &&
+      html`
+      <${Card} title=${c.merged}>
+        <${Table} label=${c.merged} rows=${merged} columns=${columns(c.undo, undo.run)} />
+        <${Problem} error=${undo.error} texts=${c.problems} />
+      <//>`
+    }
+    <${Card} title=${c.similar} text=${similar.value?.customers && c.similarText}
+      actions=${mayMerge && html`<button class="link" onClick=${() => onMerge()}>${c.another}</button>`}>
+      <${Table} label=${c.similar} rows=${similar.value && (similar.value.customers ?? [])} error=${similar.error} reload=${similar.reload}
+        columns=${columns(c.merge, onMerge)} empty=${c.noneSimilar} href=${(/** @type {Customer} */ other) => customerPath(other.name)} />
+    <//>`;
+}

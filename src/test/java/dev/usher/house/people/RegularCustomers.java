@@ -1,0 +1,109 @@
+package dev.usher.house.people;
+
+import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.booking.v1.GetBookingRequest;
+import dev.usher.api.counter.v1.Customer;
+import dev.usher.api.customer.v1.CustomerBooking;
+import dev.usher.api.customer.v1.CustomerFile;
+import dev.usher.api.customer.v1.CustomerRecord;
+import dev.usher.api.customer.v1.EraseCustomerRequest;
+import dev.usher.api.customer.v1.Erasure;
+import dev.usher.api.customer.v1.GetCustomerRequest;
+import dev.usher.api.customer.v1.MergeCustomerRequest;
+import dev.usher.api.customer.v1.PreviewErasureRequest;
+import dev.usher.api.customer.v1.SaveCustomerRequest;
+import dev.usher.api.customer.v1.SearchCustomersRequest;
+import dev.usher.api.customer.v1.SearchCustomersResponse;
+import dev.usher.api.ledger.v1.ListReceiptsRequest;
+import dev.usher.api.ledger.v1.ListReceiptsResponse;
+import dev.usher.house.model.Expect;
+import dev.usher.house.model.ModelBooking;
+import java.util.List;
+
+/** Callers whom the box office comes to know, mistakes for others, and at last forgets. */
+record RegularCustomers(
+    SimulatedHouse house, Patrons patrons, Clerks clerks, ApiCaller clerk, ApiCaller operator) {
+  void serve() {
+    var number = "030 " + (700_000 + house.nextNumber());
+    var details =
+        CustomerRecord.newBuilder()
+            .setDisplayName("Ann Müller")
+            .setTelephone(number)
+            .setEmail(patrons.newAddress());
+    CustomerRecord customer = clerk.call(SaveCustomerRequest.newBuilder().setCustomer(details));
+    var name = customer.getName();
+    house.hesitate();
+    Expect.equal(find("mueller " + number), List.of(name), "the customers with %s", number);
+    var invoice = clerks.sellOnInvoice(Customer.newBuilder().setUser(name), customer.getEmail());
+    patrons.with(any -> true, patron -> mergeAndUndo(customer, invoice, patron));
+    Expect.equal(bookingsOf(name), List.of(invoice.name()), "the bookings of %s", name);
+    if (house.chance(50)) {
+      erase(name, invoice);
+      Expect.equal(find(number), List.of(), "the customers with %s after the erasure", number);
+    }
+  }
+
+  /** Staff see both as one, and the patron sees no more than before. */
+  private void mergeAndUndo(CustomerRecord customer, ModelBooking invoice, Patron patron) {
+    var own =
+        house.model.bookings().stream()
+            .filter(each -> each.user().equals(patron.user) && each.isPaid())
+            .map(ModelBooking::name)
+            .toList();
+    var merge = MergeCustomerRequest.newBuilder().setName(customer.getName()).setOther(patron.user);
+    // A patron that has given no address is nobody.
+    if (clerk.find(merge).isEmpty()) {
+      return;
+    }
+    var shown = bookingsOf(customer.getName());
+    Expect.that(
+        shown.contains(invoice.name()) && shown.containsAll(own),
+        "%s has %s, without some of %s",
+        customer.getName(),
+        shown,
+        own);
+    patron.caller.expectRefusal(GetBookingRequest.newBuilder().setName(invoice.name()));
+    clerk.call(
+        MergeCustomerRequest.newBuilder()
+            .setName(customer.getName())
+            .setOther(patron.user)
+            .setUndo(true));
+    house.count(Reached.CUSTOMERS_ARE_MERGED);
+  }
+
+  private void erase(String name, ModelBooking invoice) {
+    Erasure preview = operator.call(PreviewErasureRequest.newBuilder().setName(name));
+    Expect.equal(preview.getUsersList(), List.of(name), "those erased with %s", name);
+    Expect.equal(
+        preview.getKeptCount(), invoice.total() == 0 ? 0 : 1, "the receipts that keep %s", name);
+    var erased = new Patron(new ApiCaller(house, "regular"), name, "", true);
+    erased.isErased = true;
+    house.customers.put(name, erased);
+    house.model.bookings().stream()
+        .filter(each -> each.user().equals(name))
+        .forEach(each -> each.mail().mayBeMissing());
+    operator.find(EraseCustomerRequest.newBuilder().setName(name));
+    ListReceiptsResponse receipts =
+        clerk.call(ListReceiptsRequest.newBuilder().setParent(invoice.name()));
+    for (var receipt : receipts.getReceiptsList()) {
+      Expect.that(
+          !receipt.getBuyerDisplayName().isEmpty(), "%s has lost its buyer", receipt.getName());
+      house.count(Reached.INVOICE_OUTLASTS_ITS_CUSTOMER);
+    }
+  }
+
+  private List<String> find(String query) {
+    SearchCustomersResponse found = clerk.call(SearchCustomersRequest.newBuilder().setQuery(query));
+    return found.getCustomersList().stream().map(CustomerRecord::getName).toList();
+  }
+
+  /** Without those of exchanges, which other clerks may have made since. */
+  private List<String> bookingsOf(String name) {
+    CustomerFile file = clerk.call(GetCustomerRequest.newBuilder().setName(name));
+    return file.getBookingsList().stream()
+        .map(CustomerBooking::getBooking)
+        .filter(booking -> !booking.getUser().equals(name) || booking.getExchangedFrom().isEmpty())
+        .map(Booking::getName)
+        .toList();
+  }
+}
