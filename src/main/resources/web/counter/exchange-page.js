@@ -53,6 +53,8 @@ const x = ownWords({
     refund: 'Goes back online or to the earlier booking',
     even: 'Difference',
     waive: 'Waive',
+    freeTerms: 'Subscription: another night of this production costs nothing, in the same category and kind of ticket.',
+    freeChange: 'Subscriber’s free change',
     keep: (code = '') => `Keep the discount of ${code}`,
     confirm: 'Exchange',
     held: 'The new seats are held for 15 minutes. The old tickets stop working.',
@@ -84,6 +86,8 @@ const x = ownWords({
     refund: 'Geht online zurück oder an die frühere Buchung',
     even: 'Differenz',
     waive: 'Erlassen',
+    freeTerms: 'Abo: Ein anderer Termin dieser Produktion kostet nichts, in derselben Kategorie und Kartenart.',
+    freeChange: 'Kostenloser Abo-Tausch',
     keep: (code = '') => `Rabatt von ${code} behalten`,
     confirm: 'Umtauschen',
     held: 'Die neuen Plätze sind 15 Minuten vorgemerkt. Die alten Karten werden ungültig.',
@@ -148,6 +152,7 @@ function Exchange({ old, events, parent, shift }) {
     <${Card} title=${x.title(old.number)} text=${event && `${event.displayName} · ${dateAndTime(event.startTime ?? 0, event.timeZone)}`}
       actions=${html`<a href=${counterPath(old)}>${t.showBooking}</a>`}>
       <${CheckList} label=${x.oldValue} options=${tickets.map((ticket) => [seatOf(ticket), nameOfSeat(ticket.seat ?? {}), kindOf(ticket)])} value=${seats} onChange=${setSeats} />
+      ${old.returnTerms?.freeChange && html`<p class="hint">${x.freeTerms}</p>`}
       ${old.promoCode && html`<${CheckField} label=${x.keep(old.promoCode)} name="keepTerms" value=${keepTerms} onChange=${setKeepTerms} />`}
       ${tickets.length > 0 ? html`<${SelectField} label=${x.newEvent} name="newEvent" value=${newEvent} onChange=${setNewEvent} options=${[['', x.choose], ...options]} />` : html`<p>${x.nothing}</p>`}
     <//>`;
@@ -186,7 +191,7 @@ function NewSeats({ sale, ...props }) {
       <${ChoiceFields} sale=${sale} choice=${choice} />
       <${ChoiceTotal} choice=${choice} />
       <${Problem} error=${preview.error} retry=${preview.reload} texts=${problems()} />
-      <div role="status">${sums && html`<${Facts} kind="sums" rows=${rowsOf(sums, false)} />`}</div>
+      <div role="status">${sums && html`<${Facts} kind="sums" rows=${rowsOf(sums, Boolean(sums.freeChange))} />`}</div>
       <button class="primary" name="exchange" disabled=${!sums} onClick=${() => setConfirming({ sums, choice: choice.request })}>${x.begin}</button>
     <//>
     ${sale.plan.numbered > 0 && html`<div class="stack new-seats"><${ChoiceMap} sale=${sale} choice=${choice} /></div>`}
@@ -194,12 +199,12 @@ function NewSeats({ sale, ...props }) {
 }
 
 /** @type {(sums: ExchangeSumsJson, waives: boolean) => FactRows} */
-function rowsOf({ oldValue, newTotal, payment, refund, payout }, waives) {
+function rowsOf({ oldValue, newTotal, payment, refund, payout, freeChange }, waives) {
   const asPaid = difference(refund, payout);
   return [
     [x.oldValue, exactMoney(oldValue)],
     [x.newTotal, exactMoney(newTotal)],
-    !isFree(payment) && [waives ? x.waived : x.toPay, exactMoney(payment)],
+    !isFree(payment) && [waives ? (freeChange ? x.freeChange : x.waived) : x.toPay, exactMoney(payment)],
     !isFree(asPaid) && [x.refund, exactMoney(asPaid)],
     !isFree(payout) && [t.payouts, exactMoney(payout)],
     isFree(payment) && isFree(refund) && [x.even, exactMoney(payment)],
@@ -217,8 +222,12 @@ function ExchangeDialog({ order, event, shift, sums, choice, onDone, onClose }) 
     [],
   );
   const held = useLoaded(() => holding, []);
-  const [reason, setReason] = useState('');
-  const paying = useTender(sums.payment, { shift, others: [['waive', x.waive]] });
+  const [reason, setReason] = useState(sums.freeChange ? x.freeChange : '');
+  const paying = useTender(sums.payment, {
+    shift,
+    method: sums.freeChange ? 'waive' : 'cash',
+    others: [['waive', x.waive]],
+  });
   const way = isFree(sums.payment) ? '' : paying.method;
   const waives = way === 'waive';
   const exchange = async () => {

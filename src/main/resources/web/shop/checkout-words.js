@@ -40,6 +40,8 @@ export const t = ownWords({
     surplus: (/** @type {string} */ amount) => `You get the other ${amount} as credit.`,
     leftToPay: 'Left to pay',
     payByVoucher: 'Pay with the voucher',
+    freeChange: (/** @type {number} */ count) =>
+      `Your subscription’s free change: ${count === 1 ? 'one ticket costs' : `${count} tickets cost`} the same as before.`,
     exchangeNow: 'Exchange the tickets',
     covered: 'Nothing is left to pay.',
     nothingBought: 'This attempt has bought nothing.',
@@ -83,6 +85,8 @@ export const t = ownWords({
     surplus: (amount) => `Die übrigen ${amount} erhalten Sie als Guthaben.`,
     leftToPay: 'Noch zu zahlen',
     payByVoucher: 'Zahlungspflichtig bestellen',
+    freeChange: (count) =>
+      `Kostenloser Abo-Tausch: ${count === 1 ? 'Eine Karte kostet' : `${count} Karten kosten`} so viel wie bisher.`,
     exchangeNow: 'Verbindlich umtauschen',
     covered: 'Es ist nichts mehr zu zahlen.',
     nothingBought: 'Mit diesem Versuch wurde nichts gekauft.',

@@ -11,6 +11,7 @@ import { describeSeats, translated, w } from '../shared/words.js';
 import { EventFacts } from './event-facts.js';
 import { changeExtras } from './extras.js';
 import { t } from './order-words.js';
+import { t as programmeWords } from './programme-words.js';
 
 /** @import { BookingJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
@@ -39,7 +40,7 @@ export function ExchangePage({ id, booking: bookingId }) {
 }
 
 /** @param {{ booking: BookingJson, event: EventJson }} props */
-function OldTickets({ booking: { name = '', tickets = [] }, event }) {
+function OldTickets({ booking: { name = '', tickets = [], returnTerms }, event }) {
   const unspent = tickets.filter(({ redeemTime, transferred }) => !redeemTime && !transferred);
   const [chosen, setChosen] = useState(unspent);
   const begin = () => {
@@ -54,6 +55,7 @@ function OldTickets({ booking: { name = '', tickets = [] }, event }) {
       <label class="check"><input type="checkbox" checked=${isChosen} onChange=${toggle} /> ${describeSeats([ticket.seat ?? {}])}</label>`;
   });
   return html`
+    ${returnTerms?.freeChange && html`<p><strong>${programmeWords.freeChange}</strong></p>`}
     <p>${t.exchangeText}</p>
     <section class="order">
       <h2><bdi>${translated(event.displayName)}</bdi></h2>

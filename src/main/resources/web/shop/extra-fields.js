@@ -71,11 +71,12 @@ export function Sums({ quote, vouchers = [], exchange }) {
     const without = { vouchers: vouchers.filter((other) => other.name !== name) };
     return paidBy(t.voucher(code.slice(-4)), spent?.amount, without, !isFree(left) && t.staysOnIt(money(left)));
   });
-  const { total, donation, exchanged, surplus } = quote ?? {};
+  const { total, donation, exchanged, surplus, parts = [] } = quote ?? {};
+  const changed = parts.reduce((count, { freeChangeCount = 0 }) => count + freeChangeCount, 0);
   const credit = !isFree(surplus) && t.surplus(money(surplus));
   return html`
     <ul class="sums">
-      ${total && html`<li><span>${t.tickets}</span><span>${money(difference(total, donation))}</span></li>`}
+      ${total && html`<li><span>${t.tickets}</span><span>${money(difference(total, donation))}</span>${changed > 0 && html`<small>${t.freeChange(changed)}</small>`}</li>`}
       ${!isFree(donation) && html`<li><span>${t.donation}</span><span>${money(donation)}</span></li>`}
       ${exchange && paidBy(w.exchanging(exchange.seats.length, translated(exchange.title)), exchanged, { exchange: undefined }, credit)}
       ${byVoucher}

@@ -11,11 +11,12 @@ import { t } from './programme-words.js';
  * @param {ReturnTermsJson} [terms] those of a quote
  */
 export function returnRule({ startTime, timeZone, prices, returnTerms }, terms = returnTerms) {
-  const { rule, endTime = '', feeKept } = terms ?? {};
+  const { rule, endTime = '', feeKept, freeChange } = terms ?? {};
   const sentences = [
     rule === 'RULE_OPEN' &&
       (endTime === startTime ? t.returnUntilStart : t.returnUntil(dateAndTime(endTime, timeZone))),
     rule === 'RULE_EXCHANGE_ONLY' && t.exchangeOnly,
+    freeChange && t.freeChange,
     rule === 'RULE_CLOSED' && t.noReturns,
     feeKept && t.feeStays,
     prices?.some(({ price }) => !isFree(price)) && t.ifCancelled,

@@ -11,6 +11,7 @@ import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.booking.VoucherStatus;
+import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.MoneyMovement.Method;
 import dev.usher.seats.proto.OpenOrder;
@@ -37,6 +38,11 @@ public final class OrderQuote {
   private final OpenOrder.Builder order;
   private final OrderTerms.Builder terms;
   private final Map<String, List<SubscriptionPrice.Evening>> bySeries = new TreeMap<>();
+
+  /** A hold that old tickets may pay at another price. */
+  private record Single(OrderPart.Builder part, HoldRecord hold, List<FreeChange.Ticket> tickets) {}
+
+  private final List<Single> singles = new ArrayList<>();
 
   private OrderQuote(Basket basket) {
     this.basket = basket;
@@ -101,6 +107,9 @@ public final class OrderQuote {
       bySeries
           .computeIfAbsent(hold.getSeriesId(), id -> new ArrayList<>())
           .add(SubscriptionPrice.Evening.of(part, hold, view));
+    } else if (terms.hasOldTickets()) {
+      singles.add(
+          new Single(part, hold, FreeChange.tickets(hold.getEventId(), hold.getLinesList(), view)));
     }
     return takeCurrency(hold.getCurrency());
   }
@@ -156,6 +165,11 @@ public final class OrderQuote {
     terms
         .getPartsBuilderList()
         .forEach(part -> part.setNoReturn(part.getNoReturn() || old.getNoReturn()));
+    var change = new FreeChange(old, Exchanges.lines(old, exchange), view);
+    for (var single : singles) {
+      var part = single.part().addAllShares(change.take(single.tickets()));
+      part.setAmountMinor(TicketLines.left(Subscriptions.linesOf(part.build(), single.hold())));
+    }
     spend(Method.METHOD_EXCHANGE, "", exchange.getValueMinor());
     return takeCurrency(old.getCurrency());
   }

@@ -13,6 +13,7 @@ import dev.usher.booking.BookingCoordinator;
 import dev.usher.booking.ResourceIds;
 import dev.usher.booking.exchange.ExchangeOrder;
 import dev.usher.booking.exchange.ExchangeSaga;
+import dev.usher.booking.order.FreeChange;
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.environment.Environment;
@@ -46,8 +47,10 @@ import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.SellTickets;
+import dev.usher.seats.proto.TicketLine;
 import java.util.Collections;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -197,7 +200,24 @@ public record ExchangeRpcHandler(
       throw ApiErrors.refusal(refusal.get());
     }
     var sums = sums(sale.price(), choice.getEventId(), old, laterPayout(old, sale.price()));
-    return ExchangeTicketsResponse.newBuilder().setSums(sums).build();
+    boolean isFree =
+        isFreeChange(
+            old, command.getExchange().getLinesList(), choice.getEventId(), sale.price(), call);
+    return ExchangeTicketsResponse.newBuilder()
+        .setSums(sums.toBuilder().setFreeChange(isFree))
+        .build();
+  }
+
+  /** The preview has just read both groups linearizably. */
+  private static boolean isFreeChange(
+      BookingRecord old,
+      List<TicketLine> given,
+      String eventId,
+      ExchangePrice price,
+      CallContext call) {
+    var change = call.readStale(old.getEventId(), view -> new FreeChange(old, given, view));
+    var wanted = call.readStale(eventId, view -> FreeChange.tickets(eventId, price.lines(), view));
+    return wanted.size() == given.size() && change.take(wanted).size() == given.size();
   }
 
   private Done read(String eventId, Function<SeatGroupView, SeatResult> query, CallContext call) {

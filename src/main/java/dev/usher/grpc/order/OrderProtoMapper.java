@@ -92,6 +92,7 @@ public record OrderProtoMapper(
           .setEvent(ResourceNames.event(eventId))
           .setHold(ResourceNames.hold(eventId, part.getHoldId()))
           .setTicketCount(part.getSeatCount())
+          .setFreeChangeCount(part.getSeriesId().isEmpty() ? part.getSharesCount() : 0)
           .setSeries(Subscriptions.name(part.getSeriesId()))
           .setSeriesDisplayName(
               Subscriptions.of(terms, part).map(SubscriptionRecord::getDisplayName).orElse(""))

@@ -15,8 +15,9 @@ import java.util.List;
  *
  * @param endMs when the rule ends, or has ended
  * @param losesFee the tickets have fees, which do not go back
+ * @param isChangeFree another event of the same run costs nothing more
  */
-public record ReturnRight(Rule rule, long endMs, boolean losesFee) {
+public record ReturnRight(Rule rule, long endMs, boolean losesFee, boolean isChangeFree) {
   public static ReturnRight of(BookingRecord booking, EventRecord event, long timeMs) {
     if (booking.getNoReturn()) {
       return exchangeOnly(event, timeMs);
@@ -26,7 +27,7 @@ public record ReturnRight(Rule rule, long endMs, boolean losesFee) {
     }
     long usualEndMs = event.getKeepFeeOnReturn() ? 0 : EventRows.refundEndMs(event);
     return new ReturnRight(
-        Rule.RULE_MOVED, Math.max(event.getMoveReturnEndTimeMillis(), usualEndMs), false);
+        Rule.RULE_MOVED, Math.max(event.getMoveReturnEndTimeMillis(), usualEndMs), false, false);
   }
 
   /** For single tickets that no move of their event concerns. */
@@ -35,13 +36,22 @@ public record ReturnRight(Rule rule, long endMs, boolean losesFee) {
     return new ReturnRight(
         timeMs < endMs ? Rule.RULE_OPEN : Rule.RULE_CLOSED,
         endMs,
-        hasFees && event.getKeepFeeOnReturn());
+        hasFees && event.getKeepFeeOnReturn(),
+        false);
   }
 
   public static ReturnRight exchangeOnly(EventRecord event, long timeMs) {
     long endMs = event.getStartTimeMillis();
     return new ReturnRight(
-        timeMs < endMs ? Rule.RULE_EXCHANGE_ONLY : Rule.RULE_CLOSED, endMs, false);
+        timeMs < endMs ? Rule.RULE_EXCHANGE_ONLY : Rule.RULE_CLOSED,
+        endMs,
+        false,
+        changesFreely(event));
+  }
+
+  /** Whether a subscriber's tickets for this event have other nights to change to. */
+  public static boolean changesFreely(EventRecord event) {
+    return !event.getRun().isEmpty();
   }
 
   public static boolean hasFees(List<TicketLine> lines) {
@@ -58,7 +68,10 @@ public record ReturnRight(Rule rule, long endMs, boolean losesFee) {
     if (isOpen()) {
       // An end in the year 9999 moves with its event.
       long lastMs = Timestamps.toMillis(Timestamps.MAX_VALUE);
-      terms.setEndTime(Timestamps.fromMillis(Math.min(endMs, lastMs))).setFeeKept(losesFee);
+      terms
+          .setEndTime(Timestamps.fromMillis(Math.min(endMs, lastMs)))
+          .setFeeKept(losesFee)
+          .setFreeChange(isChangeFree);
     }
     return terms.build();
   }

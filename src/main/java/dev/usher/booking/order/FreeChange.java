@@ -1,0 +1,74 @@
+package dev.usher.booking.order;
+
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.booking.ReturnRight;
+import dev.usher.seats.ledger.TicketLines;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.SeatShare;
+import dev.usher.seats.proto.TicketLine;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A subscriber changes to another night of the same production for nothing: a new ticket costs what
+ * an old one of its category and kind is worth. Each old ticket counts once.
+ */
+public final class FreeChange {
+  /**
+   * @param run empty for an event without one
+   */
+  public record Ticket(String run, String eventId, String category, TicketLine line) {}
+
+  private final List<Ticket> unused;
+
+  /**
+   * @param lines those that the old booking gives
+   */
+  public FreeChange(BookingRecord old, List<TicketLine> lines, SeatGroupView view) {
+    var event = view.event(old.getEventId()).orElseThrow().row();
+    boolean applies = old.getNoReturn() && ReturnRight.changesFreely(event);
+    unused = new ArrayList<>(applies ? tickets(old.getEventId(), lines, view) : List.of());
+  }
+
+  public static List<Ticket> tickets(String eventId, List<TicketLine> lines, SeatGroupView view) {
+    var run = view.event(eventId).orElseThrow().row().getRun();
+    return lines.stream()
+        .map(
+            line ->
+                new Ticket(
+                    run,
+                    eventId,
+                    view.seat(eventId, line.getSeatId())
+                        .map(SeatGroupView.Seat::category)
+                        .orElse(""),
+                    line))
+        .toList();
+  }
+
+  /** The prices of those new tickets for which an old one is left. */
+  public List<SeatShare> take(List<Ticket> wanted) {
+    var shares = new ArrayList<SeatShare>();
+    for (var ticket : wanted) {
+      var old = unused.stream().filter(each -> covers(each, ticket)).findFirst().orElse(null);
+      if (old != null) {
+        unused.remove(old);
+        shares.add(
+            SeatShare.newBuilder()
+                .setSeatId(ticket.line().getSeatId())
+                .setListedMinor(ticket.line().getPriceMinor())
+                .setAmountMinor(TicketLines.left(old.line()))
+                .build());
+      }
+    }
+    return shares;
+  }
+
+  /** A ticket with a promo code's discount keeps its price, or the books would count both. */
+  private static boolean covers(Ticket old, Ticket wanted) {
+    return old.run().equals(wanted.run())
+        && !old.eventId().equals(wanted.eventId())
+        && old.category().equals(wanted.category())
+        && old.line().getKindId().equals(wanted.line().getKindId())
+        && wanted.line().getDiscountMinor() == 0;
+  }
+}
