@@ -47,9 +47,11 @@ export function MergeDialog({ customer, other: suggested, onDone, onClose }) {
   const [other, setOther] = useState(suggested);
   const [text, setText] = useState('');
   const once = useRequestId();
-  // The one that staff have saved, and of two such an account, stays in sight.
-  const rank = (/** @type {Customer} */ each) => (each.hasProfile ? 1 + Number(Boolean(each.account)) : 0);
-  const [stays, joins] = other && rank(other) > rank(customer) ? [other, customer] : [customer, other];
+  const [isSwapped, setSwapped] = useState(false);
+  // Later sales go to the one that stays, so by default that is the one that the tickets reach.
+  const rank = (/** @type {Customer} */ { account, email, hasProfile }) =>
+    (account ? 4 : 0) + (email ? 2 : 0) + (hasProfile ? 1 : 0);
+  const [stays, joins] = other && rank(other) > rank(customer) !== isSwapped ? [other, customer] : [customer, other];
   const action = async () => {
     const merged = await once({ name: stays.name, other: joins?.name }, (request) =>
       api(CUSTOMERS, 'MergeCustomer', request),
@@ -61,6 +63,7 @@ export function MergeDialog({ customer, other: suggested, onDone, onClose }) {
   return html`
     <${Confirm} title=${c.merge} label=${c.merge} text=${c.mergeText} disabled=${!other} texts=${c.problems} ...${{ action, onClose }}>
       <${Facts} rows=${[[c.stays, summary(stays)], [c.joins, summary(joins)]]} />
+      ${other && html`<div><button type="button" class="link" onClick=${() => setSwapped(!isSwapped)}>${c.swap}</button></div>`}
       ${
         !other &&
         html`
@@ -89,6 +92,6 @@ export function EraseDialog({ file: { customer = {}, merged = [], unpaid, owed }
 export const KeptReceipts = ({ kept = [] }) => html`
   <p>${kept.length > 0 ? c.kept : c.noneKept}</p>
   <${Facts} rows=${kept.map(({ receiptNumbers = [], buyerDisplayName, lastYear = 0 }) => [
-    receiptNumbers.join(', '),
+    receiptNumbers.map((number) => html`<div>${number}</div>`),
     html`<bdi>${buyerDisplayName}</bdi>, ${c.keptUntil(lastYear)}`,
   ])} />`;

@@ -43,11 +43,12 @@ export function CustomerSummary({ customer }) {
 }
 
 /**
- * Searches after a pause in the typing. `found` is unset until there is an answer to this very text.
+ * Searches after a pause in the typing. `customers` is unset unless this very text has found some.
  *
  * @param {string} text
+ * @param {string} [except] a customer's name
  */
-export function useCustomerSearch(text) {
+export function useCustomerSearch(text, except) {
   const query = text.trim();
   const [state, setState] = useState(
     /** @type {{ query?: string, found?: SearchCustomersResponseJson, error?: Error }} */ ({}),
@@ -67,9 +68,13 @@ export function useCustomerSearch(text) {
     };
   }, [query]);
   const { found, error } = state.query === query ? state : {};
-  const count = found?.customers?.length ?? 0;
-  const status = found?.incomplete ? c.more : count ? c.found(count) : c.nobody;
-  return { found, error, status: found ? status : query.length < 2 || error ? '' : '…' };
+  const customers = found?.customers?.filter(({ name }) => name !== except) ?? [];
+  const status = found?.incomplete ? c.more : customers.length > 0 ? c.found(customers.length) : c.nobody;
+  return {
+    customers: customers.length > 0 ? customers : undefined,
+    error,
+    status: found ? status : query.length < 2 || error ? '' : '…',
+  };
 }
 
 /** @param {string} typed what has found nobody */
@@ -153,13 +158,12 @@ export function CustomerField({ value, onChange, required, label = c.customer, h
 
 /** @param {{ text: string, except?: string, onChoose: (customer: Customer) => void }} props */
 export function CustomerChoices({ text, except, onChoose }) {
-  const { found, error, status } = useCustomerSearch(text);
-  const customers = found?.customers?.filter(({ name }) => name !== except) ?? [];
+  const { customers, error, status } = useCustomerSearch(text, except);
   /** @param {Customer} customer */
   const choice = (customer) => html`
     <li key=${customer.name}><button type="button" onClick=${() => onChoose(customer)}><${CustomerSummary} customer=${customer} /></button></li>`;
   return html`
-    ${customers.length > 0 && html`<ul class="customer-choices" aria-label=${c.customers}>${customers.map(choice)}</ul>`}
+    ${customers && html`<ul class="customer-choices" aria-label=${c.customers}>${customers.map(choice)}</ul>`}
     <small class="hint" role="status">${status}</small>
     <${Problem} error=${error} />`;
 }

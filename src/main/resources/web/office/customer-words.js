@@ -60,8 +60,9 @@ export const c = ownWords({
     merge: 'Merge',
     mergeText:
       'Staff then see both as one customer. The buyers see no more than before, and mail goes where it went. You can undo this.',
-    stays: 'Stays',
+    stays: 'Stays, and gets later sales',
     joins: 'Is merged',
+    swap: 'The other way round',
     isMerged: 'Merged.',
     undo: 'Undo',
     isUndone: 'The merge is undone.',
@@ -138,8 +139,9 @@ export const c = ownWords({
     merge: 'Zusammenführen',
     mergeText:
       'Das Team sieht beide dann als eine Person. Wer gekauft hat, sieht nicht mehr als zuvor, und E-Mails gehen an dieselben Adressen. Sie können das zurücknehmen.',
-    stays: 'Bleibt',
+    stays: 'Bleibt, auch für spätere Käufe',
     joins: 'Kommt hinzu',
+    swap: 'Andersherum',
     isMerged: 'Zusammengeführt.',
     undo: 'Trennen',
     isUndone: 'Wieder getrennt.',

@@ -20,7 +20,7 @@ staff.subscribe((person) => person || typed.set(''));
 
 export function CustomersPage() {
   const text = useStore(typed);
-  const { found, error, status } = useCustomerSearch(text);
+  const { customers, error, status } = useCustomerSearch(text);
   const [isAdding, setAdding] = useState(false);
   const { ref } = useFirstControl();
   return html`
@@ -30,7 +30,7 @@ export function CustomersPage() {
     <div class="stack" ref=${ref}>
       <${TextField} label=${c.find} hint=${c.findHint} type="search" maxlength="500" spellcheck=${false} value=${text}
         onChange=${(/** @type {string} */ next) => typed.set(next)} />
-      <${FoundCustomers} customers=${found?.customers} />
+      <${FoundCustomers} customers=${customers} />
       <p class="hint" role="status">${status}</p>
       <${Problem} error=${error} />
     </div>

@@ -83,7 +83,7 @@ export function SearchPage() {
 
 /** @param {SearchBookingsResponseJson & { query: string }} props Enter opens the first */
 function Results({ query, bookings = [], orders, incomplete }) {
-  const customers = useCustomerSearch(query).found?.customers;
+  const { customers, status } = useCustomerSearch(query);
   const { ref } = useFirstControl('a');
   const { number, total, state: badge } = bookingColumns();
   /** @type {Column<FoundBookingJson>[]} */
@@ -107,7 +107,7 @@ function Results({ query, bookings = [], orders, incomplete }) {
     ${incomplete && html`<p class="hint">${b.incomplete}</p>`}
     <div class="stack" ref=${ref}>
       ${
-        (bookings.length > 0 || (!orders && !customers)) &&
+        (bookings.length > 0 || (!orders && !customers && status !== '…')) &&
         html`<${Table} label=${b.bookings} rows=${bookings} columns=${columns} href=${bookingPath}
         empty=${html`<${Empty} title=${b.nothingFound} text=${b.nothingFoundText} />`} />`
       }

@@ -18,6 +18,7 @@ import dev.usher.api.report.v1.SalesReport;
 import dev.usher.cli.client.TestCard;
 import dev.usher.cli.local.SandboxClient;
 import dev.usher.cli.term.Amounts;
+import dev.usher.grpc.testing.TextClient;
 import dev.usher.tools.scenario.Buyer;
 import dev.usher.tools.scenario.OrganizerClient;
 import java.io.IOException;
@@ -77,7 +78,43 @@ class ReportsIT {
     office.link("Outbox").click();
     page.getByText("To be tried later").waitFor();
     office.assertAccessible();
+    mergeExportAndEraseTheBuyer(office, fixture, booking);
     assertThat(scriptErrors).isEmpty();
+  }
+
+  private static void mergeExportAndEraseTheBuyer(
+      BrowserOffice office, EndToEndFixture fixture, Booking booking) throws IOException {
+    var page = office.page();
+    new TextClient(fixture.sale().operator())
+        .call(
+            "SetReceiptBuyer",
+            "parent: '%s' buyer_display_name: 'Küppersbusch AG' buyer_postal_address: 'Essen'",
+            booking.getName());
+    office.link("Customers").click();
+    office.field("Find a customer").fill("Kueppersbusch, Oystein");
+    page.getByText("1 found.").waitFor();
+    office.button("New customer").click();
+    office.field("Telephone").fill("0201 / 55 66 77");
+    office.field("Postal address").fill("Hauptstraße 5\n45127 Essen");
+    office.field("Note").fill("Aisle seat");
+    office.assertAccessible();
+    office.confirm("Save the customer");
+    office.button("Merge").click();
+    page.locator("dialog dd").first().getByText(EMAIL).waitFor();
+    office.confirm("Merge");
+    page.getByText(booking.getNumber()).waitFor();
+    office.button("Undo").waitFor();
+    page.reload();
+    page.getByText("Nobody else has").waitFor();
+    office.assertAccessible();
+    var export = page.waitForDownload(() -> office.button("Export").click());
+    assertThat(Files.readString(export.path())).contains(EMAIL, "Aisle seat", booking.getName());
+
+    office.button("Erase").click();
+    page.getByText("Küppersbusch AG, until the end of").waitFor();
+    office.confirm("Erase");
+    page.getByText("The customer is erased").waitFor();
+    office.assertAccessible();
   }
 
   private static Booking sellThreeTickets(EndToEndFixture fixture) throws IOException {
@@ -103,7 +140,8 @@ class ReportsIT {
             .setEmail("clara@reports.example")
             .setDisplayName("Clara")
             .addRoles(Role.ROLE_BOX_OFFICE)
-            .addRoles(Role.ROLE_FINANCE);
+            .addRoles(Role.ROLE_FINANCE)
+            .addRoles(Role.ROLE_OPERATOR);
     var password = UUID.randomUUID().toString();
     fixture
         .sale()

@@ -26,11 +26,14 @@ final class CustomerQuery {
   private static final List<String> LATIN =
       IntStream.range(0, 0x250).mapToObj(CustomerQuery::foldSlowly).toList();
 
+  private static final CharMatcher DIGIT = CharMatcher.inRange('0', '9');
+
   private final List<String> words;
+
+  /** What is left without the words that have letters. */
   private final Optional<TelephoneQuery> number;
 
-  /** For each of the words, if it may be a part of a telephone number. */
-  private final List<Optional<TelephoneQuery>> numbers;
+  private final boolean isOnlyNumber;
 
   CustomerQuery(String typed) {
     // "Hauptstraße" is to find "Hauptstr.", and the other way round it is a part anyway.
@@ -38,29 +41,25 @@ final class CustomerQuery {
         wordsOf(typed.replaceFirst("(?i)^mailto:", "")).stream()
             .map(word -> word.replaceFirst("strasse$", "str"))
             .toList();
-    number = TelephoneQuery.parse(typed);
-    var digits = TelephoneQuery.parse(typed.replaceAll("\\S*\\p{L}\\S*", ""));
-    numbers =
-        words.stream()
-            .map(word -> digits.filter(any -> word.chars().allMatch(Character::isDigit)))
-            .toList();
+    var whole = TelephoneQuery.parse(typed);
+    isOnlyNumber = whole.isPresent();
+    number = whole.or(() -> TelephoneQuery.parse(typed.replaceAll("\\S*\\p{L}\\S*", "")));
   }
 
   Fit fit(Contact contact) {
-    if (number.isPresent() && hasNumber(contact, number.get())) {
+    if (isOnlyNumber && hasNumber(contact)) {
       return Fit.EXACT;
     }
     var texts = contact.texts();
-    var folded = new StringBuilder(" ");
+    var folded = new StringBuilder(128).append(' ');
     texts.forEach(text -> fold(text, folded));
     var all = folded.toString();
     var worst = words.isEmpty() ? Fit.NONE : Fit.WHOLE_WORDS;
-    for (int i = 0; i < words.size(); i++) {
-      var word = words.get(i);
+    for (var word : words) {
       if (all.contains(word)) {
         worst = all.contains(' ' + word + ' ') ? worst : Fit.PARTS;
       } else if (isPostcodeIn(all, word)
-          || numbers.get(i).filter(part -> hasNumber(contact, part)).isPresent()) {
+          || (!isOnlyNumber && DIGIT.matchesAllOf(word) && hasNumber(contact))) {
         worst = Fit.PARTS;
       } else {
         return Fit.NONE;
@@ -72,35 +71,37 @@ final class CustomerQuery {
         : worst;
   }
 
-  private static boolean hasNumber(Contact contact, TelephoneQuery number) {
-    return contact.telephones().stream().anyMatch(number::matches);
+  private boolean hasNumber(Contact contact) {
+    return number.isPresent() && contact.telephones().stream().anyMatch(number.get()::matches);
   }
 
   /** Such as 1012AB for 1012 AB. */
   private static boolean isPostcodeIn(String all, String word) {
     return word.length() >= 5
-        && CharMatcher.inRange('0', '9').matchesAnyOf(word)
+        && DIGIT.matchesAnyOf(word)
+        && !DIGIT.matchesAllOf(word)
         && all.replace(" ", "").contains(word);
   }
 
   /** Folded and sorted, so "Smith, Ann" has those of "Ann Smith". */
   static List<String> wordsOf(String text) {
-    var folded = new StringBuilder(" ");
+    var folded = new StringBuilder();
     fold(text, folded);
     return Splitter.on(' ').omitEmptyStrings().splitToStream(folded).sorted().toList();
   }
 
   /** Appends the words in lower case, without accents and the e of an umlaut, each with a space. */
   private static void fold(String text, StringBuilder out) {
+    char last = ' ';
     for (int i = 0; i < text.length(); ) {
       int c = text.codePointAt(i);
       i += Character.charCount(c);
       var plain = c < LATIN.size() ? LATIN.get(c) : foldSlowly(c);
       for (int j = 0; j < plain.length(); j++) {
         char next = plain.charAt(j);
-        char last = out.charAt(out.length() - 1);
         if (!(next == 'e' && (last == 'a' || last == 'o' || last == 'u'))) {
           out.append(next);
+          last = next;
         }
       }
     }

@@ -124,11 +124,17 @@ public record CustomerRpcHandler(Predicate<User> isUnproved) {
       call.fields().add("other", "must be another user");
     }
     call.checkWithRequestId();
-    Contact.withDoubles(otherId, call);
+    var other = Contact.withDoubles(otherId, call).getFirst();
     var contact = Contact.withDoubles(userId, call).getFirst();
     var customerId = contact.user().mergedInto().isEmpty() ? userId : contact.user().mergedInto();
     if (!contact.user().isCustomer() && customerId.equals(userId) && !in.getUndo()) {
-      var first = parse(contact.toProto().clearEmail().clearEtag().build(), call);
+      // It begins with what staff have saved about the other.
+      var details = other.user().isCustomer() ? other.toProto() : CustomerRecord.newBuilder();
+      var own = contact.toProto();
+      if (!details.getPostalAddress().isEmpty()) {
+        own.clearPostalAddress();
+      }
+      var first = parse(details.mergeFrom(own.build()).clearEmail().clearEtag().build(), call);
       aim(first, contact.user(), call);
       call.propose("", Bytes.EMPTY, DirectoryCommand.newBuilder().setSaveCustomer(first).build());
       customerId = first.getUserId();

@@ -41,7 +41,7 @@ public record TelephoneQuery(String digits, List<String> nationals) {
     for (char c : text.replace("(0)", "").toCharArray()) {
       int digit = Character.digit(c, 10);
       if (digit > 0 || (digit == 0 && !digits.isEmpty())) {
-        digits.append(digit);
+        digits.append((char) ('0' + digit));
       }
     }
     return digits.toString();

@@ -106,6 +106,27 @@ class GuestErasureTest {
   }
 
   @Test
+  void aSubscriberStaysThreeYearsAfterTheEvent() {
+    var command = SeatCommand.newBuilder();
+    command
+        .getImportBookingsBuilder()
+        .setEventId(EVENT)
+        .setStaffUserId("operator")
+        .setSeriesId("classics")
+        .addBookingsBuilder()
+        .setBookingId("b")
+        .setUserId(GUEST)
+        .addTicketsBuilder()
+        .setKey("k1")
+        .setPlaceId("a-1")
+        .setPriceMinor(900);
+    apply(command);
+
+    assertThat(existsOnDay(30 + 1095)).isTrue();
+    assertThat(existsOnDay(30 + 1096)).isFalse();
+  }
+
+  @Test
   void aCustomerAndItsDoubleStayThreeYearsAfterTheLastEventOfEither() {
     apply(SeatGroupStateFixture.commit("b", "customer", 2500, "a-1"));
     apply(SeatGroupStateFixture.captured("b", 2500));

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Streams;
 import dev.usher.grpc.account.ShopFixture.Visitor;
+import dev.usher.grpc.testing.EdgeFixture;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -78,6 +80,79 @@ class CustomerFileTest {
     assertThat(found.at("/0/lastEvent/name").asText()).isEqualTo(event);
     assertThat(texts(file(ann).path("bookings"), "/booking/user")).containsExactly(ann, ann, ann);
     assertThat(file(ann).at("/unpaid/0/units").asInt()).isEqualTo(50);
+  }
+
+  @Test
+  void theFileAndTheSearchOfBookingsShowSubscriptionGiftAndDonationButNoCodeOrLink() {
+    var organizer = shop.staff("ORGANIZER");
+    organizer.ok(
+        "house/UpdateHouse",
+        Map.of("house", Map.of("giftLimit", "100 EUR", "donationPurpose", "Roof")));
+    var price = Map.of("category", "Stalls", "price", euros(30));
+    var series =
+        Map.of(
+            "name",
+            "series/classics",
+            "displayName",
+            "Classics",
+            "published",
+            true,
+            "sameSeat",
+            true,
+            "events",
+            List.of(event, shop.event()),
+            "prices",
+            List.of(price));
+    organizer.ok("series/SaveSeries", Map.of("series", series));
+    var buyer = shop.visitor().confirmed(email);
+    var choice = Map.of("seats", List.of(event + "/seats/a-1"));
+    var held =
+        buyer.ok(
+            "series/HoldSeries", Map.of("name", "series/classics", "choices", List.of(choice)));
+    var items =
+        Map.of(
+            "holds",
+            texts(held.path("parts"), "/hold"),
+            "gifts",
+            List.of(euros(25)),
+            "donation",
+            euros(5));
+    var order =
+        buyer.ok(
+            "order/CreateOrder",
+            Map.of(
+                "items", items, "providerPaymentMethod", EdgeFixture.GOOD_CARD, "requestId", "o"));
+
+    var file = file(order.get("user").asText());
+
+    assertThat(file.at("/subscriptions/0/displayName").asText()).isEqualTo("Classics");
+    assertThat(file.at("/subscriptions/0/dateCount").asInt()).isEqualTo(2);
+    assertThat(texts(file.path("vouchers"), "/balance/units")).containsExactly("25");
+    assertThat(texts(file.path("donated"), "/units")).containsExactly("5");
+    assertThat(file.findValues("code")).isEmpty();
+    assertThat(file.findValues("link")).isEmpty();
+    var found = clerk.ok("report/SearchBookings", Map.of("query", email));
+    assertThat(texts(found.path("bookings"), "/booking/series")).containsOnly("series/classics");
+    assertThat(found.at("/orders/0/donation/units").asInt()).isEqualTo(5);
+    assertThat(found.at("/orders/0/seriesDisplayNames/0").asText()).isEqualTo("Classics");
+  }
+
+  private static Map<String, ?> euros(int units) {
+    return Map.of("currencyCode", "EUR", "units", units);
+  }
+
+  @Test
+  void anAccountIntoWhichACallerIsMergedTakesOverWhatStaffHaveSaved() {
+    var account = shop.visitor().confirmed(email).me().get("name").asText();
+    var caller =
+        save(Map.of("displayName", "Kim", "postalAddress", "1 Mill Lane", "note", "Aisle"));
+
+    var merged = clerk.ok(MERGE, Map.of("name", account, "other", caller));
+
+    assertThat(
+            Stream.of("name", "displayName", "email", "postalAddress", "note")
+                .map(key -> merged.path(key).asText()))
+        .containsExactly(account, "Kim", email, "1 Mill Lane", "Aisle");
   }
 
   @Test

@@ -153,7 +153,7 @@ final class Clerks {
   ModelBooking sellOnInvoice(Customer.Builder customer, String address) {
     var show = house.anyShow();
     var choice = choose(show, house.upTo(4));
-    var purchase = house.model.begin(show, Channel.COUNTER, "", address);
+    var purchase = house.model.begin(show, Channel.COUNTER, customer.getUser(), address);
     maybeUseCode(choice, purchase);
     var sale =
         SellTicketsRequest.newBuilder()

@@ -1,7 +1,10 @@
 package dev.usher.house.people;
 
+import dev.usher.api.auth.v1.UpdateContactRequest;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.GetBookingRequest;
+import dev.usher.api.chatbot.v1.SendMessageRequest;
+import dev.usher.api.chatbot.v1.SendMessageResponse;
 import dev.usher.api.counter.v1.Customer;
 import dev.usher.api.customer.v1.CustomerBooking;
 import dev.usher.api.customer.v1.CustomerFile;
@@ -19,10 +22,15 @@ import dev.usher.api.ledger.v1.ListReceiptsResponse;
 import dev.usher.house.model.Expect;
 import dev.usher.house.model.ModelBooking;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** Callers whom the box office comes to know, mistakes for others, and at last forgets. */
 record RegularCustomers(
     SimulatedHouse house, Patrons patrons, Clerks clerks, ApiCaller clerk, ApiCaller operator) {
+  /** Or the assistant could not look. */
+  private static final Pattern NO_BOOKINGS =
+      Pattern.compile("no bookings|at the moment|in a moment");
+
   void serve() {
     var number = "030 " + (700_000 + house.nextNumber());
     var details =
@@ -35,7 +43,11 @@ record RegularCustomers(
     house.hesitate();
     Expect.equal(find("mueller " + number), List.of(name), "the customers with %s", number);
     var invoice = clerks.sellOnInvoice(Customer.newBuilder().setUser(name), customer.getEmail());
-    patrons.with(any -> true, patron -> mergeAndUndo(customer, invoice, patron));
+    if (house.chance(50)) {
+      patrons.with(any -> true, patron -> mergeAndUndo(customer, invoice, patron, () -> {}));
+    } else {
+      patrons.occupy(patrons.newGuest(), guest -> poseAs(customer, invoice, guest));
+    }
     Expect.equal(bookingsOf(name), List.of(invoice.name()), "the bookings of %s", name);
     if (house.chance(50)) {
       erase(name, invoice);
@@ -43,8 +55,34 @@ record RegularCustomers(
     }
   }
 
+  private void poseAs(CustomerRecord customer, ModelBooking invoice, Patron guest) {
+    guest.gaveAsGuest.add(customer.getEmail());
+    guest.caller.call(
+        UpdateContactRequest.newBuilder().setName(guest.user).setEmail(customer.getEmail()));
+    guest.email = customer.getEmail();
+    var question =
+        SendMessageRequest.newBuilder().setText("Show my bookings").setLanguageCode("en");
+    mergeAndUndo(
+        customer,
+        invoice,
+        guest,
+        () ->
+            guest
+                .caller
+                .<SendMessageResponse>attempt(question)
+                .map(SendMessageResponse::getText)
+                .ifPresent(
+                    reply ->
+                        Expect.that(
+                            NO_BOOKINGS.matcher(reply).find(),
+                            "the assistant tells %s %s",
+                            guest.user,
+                            reply)));
+  }
+
   /** Staff see both as one, and the patron sees no more than before. */
-  private void mergeAndUndo(CustomerRecord customer, ModelBooking invoice, Patron patron) {
+  private void mergeAndUndo(
+      CustomerRecord customer, ModelBooking invoice, Patron patron, Runnable meanwhile) {
     var own =
         house.model.bookings().stream()
             .filter(each -> each.user().equals(patron.user) && each.isPaid())
@@ -63,6 +101,7 @@ record RegularCustomers(
         shown,
         own);
     patron.caller.expectRefusal(GetBookingRequest.newBuilder().setName(invoice.name()));
+    meanwhile.run();
     clerk.call(
         MergeCustomerRequest.newBuilder()
             .setName(customer.getName())
