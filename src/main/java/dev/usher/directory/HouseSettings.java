@@ -20,6 +20,8 @@ public record HouseSettings(HouseState state) {
   /** Characters in each of the long texts. */
   public static final int MAX_TEXT_LENGTH = 50_000;
 
+  private static final int MAX_ACCOUNT_NUMBERS_LENGTH = 2_000;
+
   public static final int MAX_LOGO_BYTES = 512 << 10;
 
   /** Changes of the seller's details. None is dropped, since a receipt may need it. */
@@ -38,7 +40,8 @@ public record HouseSettings(HouseState state) {
           "donation_amounts");
 
   /** The same for cluster version 7. */
-  public static final Set<String> SINCE_V7 = Set.of("withdrawal_instructions", "receipt_years");
+  public static final Set<String> SINCE_V7 =
+      Set.of("withdrawal_instructions", "receipt_years", "account_numbers");
 
   public static final int MIN_RECEIPT_YEARS = 3;
   public static final int MAX_RECEIPT_YEARS = 30;
@@ -118,6 +121,14 @@ public record HouseSettings(HouseState state) {
   /** Whether a field of {@link HouseRecord} is one of the long texts. */
   public static boolean isLongText(String field) {
     return LONG_TEXTS.contains(field);
+  }
+
+  /** In characters, of a field of {@link HouseRecord}. */
+  public static int maxLength(String field) {
+    if (field.equals("account_numbers")) {
+      return MAX_ACCOUNT_NUMBERS_LENGTH;
+    }
+    return isLongText(field) ? MAX_TEXT_LENGTH : MAX_SETTING_LENGTH;
   }
 
   @Override

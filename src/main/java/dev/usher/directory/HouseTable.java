@@ -80,11 +80,7 @@ final class HouseTable {
       }
       var problem =
           DirectoryResults.checkText(
-              name,
-              (String) command.getValues().getField(field),
-              HouseSettings.isLongText(name)
-                  ? HouseSettings.MAX_TEXT_LENGTH
-                  : HouseSettings.MAX_SETTING_LENGTH);
+              name, (String) command.getValues().getField(field), HouseSettings.maxLength(name));
       if (problem.isPresent()) {
         return problem;
       }

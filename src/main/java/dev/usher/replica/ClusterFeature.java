@@ -104,6 +104,8 @@ public enum ClusterFeature {
   CUSTOMERS(ClusterVersion.V7),
   /** A setting of the house. */
   WITHDRAWAL_INSTRUCTIONS(ClusterVersion.V7),
+  /** A record with prices says where its booking was sold, and whether to a subscriber. */
+  SALES_CHANNELS(ClusterVersion.V7),
   /** Any booking can have several payments, not only one of the counter. */
   PAYMENT_ROWS(ClusterVersion.V6);
 

@@ -346,8 +346,11 @@ public interface SeatGroupView {
   /**
    * @param lastBookingId empty on the last page
    */
-  record CancellationPage(CancellationSums sums, String lastBookingId)
+  record CancellationPage(CancellationSums sums, String lastBookingId, List<Refunding> refunding)
       implements CancellationPreview {}
+
+  /** A booking or order as it would be, with new refunds from this position on. */
+  record Refunding(BookingRecord booking, int firstNew) {}
 
   enum SeatState {
     FREE,

@@ -26,7 +26,7 @@ public final class VoucherInvariantChecker {
   private final Map<String, Long> underWay = new HashMap<>();
 
   public void add(LedgerRecord record) {
-    if (record.getType() == LedgerRecord.Type.TYPE_VOUCHER) {
+    if (VoucherStatus.isAboutVoucher(record)) {
       changes.merge(record.getBookingId(), record.getVoucherChangeMinor(), Long::sum);
     }
     for (var money : record.getMoneyList()) {

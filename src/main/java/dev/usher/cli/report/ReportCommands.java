@@ -167,7 +167,8 @@ public final class ReportCommands {
       PERFORMANCE(Grouping.GROUPING_PERFORMANCE_DAY),
       EVENT(Grouping.GROUPING_EVENT),
       RUN(Grouping.GROUPING_RUN),
-      CATEGORY(Grouping.GROUPING_CATEGORY);
+      CATEGORY(Grouping.GROUPING_CATEGORY),
+      CHANNEL(Grouping.GROUPING_CHANNEL);
 
       final Grouping grouping;
 
@@ -180,8 +181,8 @@ public final class ReportCommands {
         names = "--by",
         paramLabel = "ROWS",
         description =
-            "hour, day (default) or month of sale; performance, for its day; event; run; or"
-                + " category, with the kind of ticket.")
+            "hour, day (default) or month of sale; performance, for its day; event; run; channel;"
+                + " or category, with the kind of ticket.")
     By by = By.DAY;
 
     @Mixin final Selection selection = new Selection();

@@ -31,7 +31,7 @@ public final class SalesRows {
   public static void sales(SalesReport report, Grouping grouping, SheetWriter sheet) {
     var rates = ofAllCurrencies(report, LedgerTotals::getVatTotalsList, TaxedAmount::getVatPercent);
     var methods =
-        grouping == Grouping.GROUPING_CATEGORY
+        grouping == Grouping.GROUPING_CATEGORY || grouping == Grouping.GROUPING_CHANNEL
             ? List.<String>of()
             : ofAllCurrencies(report, LedgerTotals::getMoneyList, MoneyMovement::getMethod);
     var columns = new ArrayList<>(keyColumns(grouping));
@@ -114,6 +114,7 @@ public final class SalesRows {
       case GROUPING_EVENT -> List.of("event", "event_name", "event_start");
       case GROUPING_RUN -> List.of("run", "event_name", "first_start", "events");
       case GROUPING_CATEGORY -> List.of("category", "kind", "kind_name");
+      case GROUPING_CHANNEL -> List.of("channel", "buyers");
       case GROUPING_UNSPECIFIED, UNRECOGNIZED -> List.of();
     };
   }
@@ -132,8 +133,16 @@ public final class SalesRows {
           List.of(row.getRun(), event.getDisplayName(), Cells.start(event), row.getEventCount());
       case GROUPING_CATEGORY ->
           List.of(row.getCategory(), row.getKindId(), row.getKindDisplayName());
+      case GROUPING_CHANNEL -> List.of(row.getChannel(), buyers(row));
       case GROUPING_UNSPECIFIED, UNRECOGNIZED -> List.of();
     };
+  }
+
+  private static String buyers(SalesRow row) {
+    if (row.getChannel().isEmpty()) {
+      return "";
+    }
+    return row.getSubscription() ? "subscribers" : "single";
   }
 
   private static List<Object> figures(

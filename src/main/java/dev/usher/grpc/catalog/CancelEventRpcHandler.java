@@ -12,6 +12,8 @@ import dev.usher.seats.proto.CancelEvent;
 import dev.usher.seats.proto.CancellationSums;
 import dev.usher.seats.proto.SeatCommand;
 import java.time.Clock;
+import java.util.List;
+import java.util.function.Consumer;
 
 /** Cancels an event, or adds up what that would give back. */
 final class CancelEventRpcHandler {
@@ -39,7 +41,13 @@ final class CancelEventRpcHandler {
     if (in.getValidateOnly()) {
       CatalogProposer.requireVersion(command, call.seats().groupOf(eventId).clusterVersion());
       var event = read(eventId, call);
-      return response(event, addRest(credited(event), cancel, call));
+      if (!in.getWithDestinations()) {
+        return response(event, addRest(credited(event), cancel, page -> {}, call));
+      }
+      var forecast = new RefundForecast(clock.millis(), call);
+      return response(event, addRest(credited(event), cancel, forecast::add, call)).toBuilder()
+          .setDestinations(forecast.toProto(event.currency()))
+          .build();
     }
     CatalogProposer.propose(command, call);
     var event = ApiErrors.readBack(() -> read(eventId, call));
@@ -57,7 +65,10 @@ final class CancelEventRpcHandler {
 
   /** Reads page by page, so that the group goes on selling in between. */
   private CancellationSums addRest(
-      CancellationSums credited, CancelEvent cancel, CallContext call) {
+      CancellationSums credited,
+      CancelEvent cancel,
+      Consumer<List<SeatGroupView.Refunding>> pages,
+      CallContext call) {
     var total = credited;
     var lastBookingId = "";
     do {
@@ -66,7 +77,8 @@ final class CancelEventRpcHandler {
       switch (call.read(
           cancel.getEventId(), view -> view.previewCancellation(cancel, after, nowMs))) {
         case SeatGroupView.Refused(var refusal) -> throw CatalogProposer.error(refusal);
-        case SeatGroupView.CancellationPage(var sums, var last) -> {
+        case SeatGroupView.CancellationPage(var sums, var last, var refunding) -> {
+          pages.accept(refunding);
           total = plus(total, sums);
           lastBookingId = last;
         }

@@ -79,6 +79,14 @@ public final class HouseGrpcService {
         isOnlyLogo
             ? List.<String>of()
             : HouseMapper.paths(in.getUpdateMask(), house, call.fields());
+    if (!call.has(Role.ORGANIZER)
+        && !call.has(Role.OPERATOR)
+        && (in.hasLogoContent() || !paths.equals(List.of("account_numbers")))) {
+      throw ApiErrors.of(
+          ErrorReason.ROLE_REQUIRED,
+          "Finance can change only account_numbers. Nothing was changed.",
+          Map.of("roles", "ORGANIZER,OPERATOR"));
+    }
     var update =
         UpdateHouse.newBuilder()
             .addAllFields(paths)

@@ -5,6 +5,7 @@ import com.google.protobuf.FieldMask;
 import dev.usher.api.house.v1.House;
 import dev.usher.directory.HouseSettings;
 import dev.usher.directory.proto.HouseRecord;
+import dev.usher.document.statement.AccountNumbers;
 import dev.usher.error.ViolationCode;
 import dev.usher.grpc.Violations;
 import dev.usher.grpc.web.PictureRoute;
@@ -78,6 +79,10 @@ final class HouseMapper {
       if (path.equals("newsletter_wording")) {
         return violations.limited(
             field, Names.readLines(typed).replace('\n', ' '), HouseSettings.MAX_SETTING_LENGTH);
+      }
+      if (path.equals("account_numbers")) {
+        var numbers = violations.limited(field, typed, HouseSettings.maxLength(path));
+        return AccountNumbers.read(numbers).toString();
       }
       var line = Names.readOptional(typed);
       boolean isParsed = !line.isEmpty() && line.length() <= MAX_LINE_LENGTH;

@@ -37,7 +37,7 @@ public final class LedgerMapper {
   private LedgerMapper() {}
 
   /** {@code TYPE_REFUND_MADE} becomes {@code refund_made}, and an unspecified value empty. */
-  static String label(Enum<?> value) {
+  public static String label(Enum<?> value) {
     var name = value.name().substring(value.name().indexOf('_') + 1);
     return name.equals("UNSPECIFIED") ? "" : name.toLowerCase(Locale.ROOT);
   }

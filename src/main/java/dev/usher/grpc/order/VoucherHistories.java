@@ -67,6 +67,9 @@ final class VoucherHistories {
     if (record.getType() == LedgerRecord.Type.TYPE_CODE_REPLACED) {
       return "code_replaced";
     }
+    if (record.getType() == LedgerRecord.Type.TYPE_VOUCHER_PAYOUT) {
+      return "paid_out";
+    }
     if (record.getOrderId().isEmpty()) {
       return record.getVoucherChangeMinor() == 0 ? "extended" : "voided";
     }

@@ -9,6 +9,7 @@ import dev.usher.api.order.v1.GetVoucherHistoryRequest;
 import dev.usher.api.order.v1.IssueVoucherRequest;
 import dev.usher.api.order.v1.ListVouchersRequest;
 import dev.usher.api.order.v1.ListVouchersResponse;
+import dev.usher.api.order.v1.PayOutVoucherRequest;
 import dev.usher.api.order.v1.ReplaceVoucherCodeRequest;
 import dev.usher.api.order.v1.Voucher;
 import dev.usher.api.order.v1.VoucherHistory;
@@ -23,6 +24,7 @@ import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.RpcRegistry;
 import dev.usher.grpc.catalog.UploadCalls;
+import dev.usher.grpc.counter.TillPayment;
 import dev.usher.grpc.ledger.ScanPool;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.OrderView;
@@ -30,6 +32,7 @@ import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.VoucherStatus;
 import dev.usher.seats.proto.ChangeVoucher;
 import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.proto.VoucherPayout;
 import dev.usher.seats.proto.VoucherRecord;
 import dev.usher.text.Characters;
 import dev.usher.ticket.BookingName;
@@ -70,6 +73,7 @@ public final class VoucherRpcHandler {
     writes.unary(
         VoucherServiceGrpc.getVoidVoucherMethod(),
         (in, call) -> change(newChange(in.getName(), in.getReason(), call).setVoided(true), call));
+    writes.unary(VoucherServiceGrpc.getPayOutVoucherMethod(), this::payOut);
     writes.unary(VoucherServiceGrpc.getReplaceVoucherCodeMethod(), this::replaceCode);
     writes.unary(VoucherServiceGrpc.getImportVouchersMethod(), imports::run);
   }
@@ -168,6 +172,39 @@ public final class VoucherRpcHandler {
     var change = newChange(in.getName(), in.getReason(), call).setReplaceCode(true);
     change(change, call);
     return ApiErrors.readBack(() -> withCode(change.getVoucherId(), call));
+  }
+
+  private Voucher payOut(PayOutVoucherRequest in, CallContext call) {
+    var id = parseName(in.getName(), call);
+    var requestId =
+        call.fields().required("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH);
+    var expected = TillPayment.expected(in.getExpectedTotal(), "expected_total", call.fields());
+    var money =
+        TillOrTransfer.parse(
+            in.hasTender() ? in.getTender() : null,
+            in.hasBankTransfer() ? in.getBankTransfer() : null,
+            call);
+    var payout =
+        VoucherPayout.newBuilder()
+            .setRequestId(ResourceIds.counterRequestId(call.userId(), requestId))
+            .addAllPayments(money.payments())
+            .setShift(money.shift())
+            .setExpected(expected);
+    // The voucher's group does not know of a dispute in another.
+    var voucher = find(id, call);
+    var refusal = voucher.checkPayout().filter(any -> voucher.isBlocked());
+    if (refusal.isPresent()
+        && !voucher.record().getPayoutIdsList().contains(payout.getRequestId())) {
+      throw ApiErrors.refusal(refusal.get());
+    }
+    var command = SeatCommand.newBuilder();
+    command
+        .getChangeVoucherBuilder()
+        .setVoucherId(id)
+        .setStaffUserId(call.userId())
+        .setPayout(payout);
+    call.propose(call.seats().groupOf(BookingName.ORDERS), "", command.build());
+    return show(ApiErrors.readBack(() -> find(id, call)));
   }
 
   private static ChangeVoucher.Builder newChange(String name, String reason, CallContext call) {

@@ -32,7 +32,8 @@ public final class ReportCheck {
           Grouping.GROUPING_PERFORMANCE_DAY,
           Grouping.GROUPING_EVENT,
           Grouping.GROUPING_RUN,
-          Grouping.GROUPING_CATEGORY);
+          Grouping.GROUPING_CATEGORY,
+          Grouping.GROUPING_CHANNEL);
 
   private ReportCheck() {}
 

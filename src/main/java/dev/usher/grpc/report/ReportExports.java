@@ -8,6 +8,7 @@ import dev.usher.api.newsletter.v1.Consent;
 import dev.usher.api.report.v1.ExportReportRequest;
 import dev.usher.api.report.v1.ExportReportResponse;
 import dev.usher.api.report.v1.GetSalesReportRequest;
+import dev.usher.api.report.v1.GetStatementRequest;
 import dev.usher.auth.Role;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.document.sheet.BookingRows;
@@ -67,11 +68,14 @@ final class ReportExports {
   private record Job(String title, Step first) {}
 
   private final ReportSources sources;
+  private final Statements statements;
   private final ScanPool scans;
   private final String defaultShopUrl;
 
-  ReportExports(ReportSources sources, ScanPool scans, String defaultShopUrl) {
+  ReportExports(
+      ReportSources sources, Statements statements, ScanPool scans, String defaultShopUrl) {
     this.sources = sources;
+    this.statements = statements;
     this.scans = scans;
     this.defaultShopUrl = defaultShopUrl;
   }
@@ -161,6 +165,14 @@ final class ReportExports {
           new Job(
               title("vat", in.getVat()),
               whole((sheet, call) -> SalesRows.vat(sales.report(in.getVat(), call), sheet)));
+      case STATEMENT ->
+          new Job(
+              title("statement", in.getStatement()),
+              whole((sheet, call) -> statements.writeBalances(in.getStatement(), sheet, call)));
+      case POSTINGS ->
+          new Job(
+              title("postings", in.getPostings()),
+              whole((sheet, call) -> statements.writePostings(in.getPostings(), sheet, call)));
       case LEDGER -> {
         require(caller, Role.FINANCE);
         yield new Job(title("ledger", in.getLedger()), ledger(in.getLedger()));
@@ -220,8 +232,19 @@ final class ReportExports {
   private String title(String report, GetSalesReportRequest in) {
     var query = SalesQuery.parse(in, sources.seats());
     var days = query.saleDays().isLimited() ? query.saleDays() : query.performanceDays();
+    return title(report, query.eventId(), days);
+  }
+
+  private static String title(String report, GetStatementRequest in) {
+    var violations = new Violations();
+    var days = SalesQuery.days("days", in.getDays(), violations);
+    violations.check();
+    return title(report, "", days);
+  }
+
+  private static String title(String report, String eventId, SalesQuery.Days days) {
     return Stream.concat(
-            Stream.of(report, query.eventId()),
+            Stream.of(report, eventId),
             Stream.of(days.first(), days.last()).flatMap(Optional::stream).map(Object::toString))
         .filter(part -> !part.isEmpty())
         .distinct()

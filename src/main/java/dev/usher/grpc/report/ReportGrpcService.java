@@ -25,6 +25,7 @@ public final class ReportGrpcService {
     // Somebody waits on the telephone, so a search does not queue behind a year's report.
     var lookUps = new ScanPool(environment, "search", MAX_WAITING_LOOK_UPS);
     var search = new BookingSearch(sources, codes);
+    var statements = new Statements(sources, environment);
     var rpcs = all.requiring(LedgerGrpcService::requireLedger);
     rpcs.unary(
         ReportServiceGrpc.getSearchBookingsMethod(),
@@ -35,6 +36,9 @@ public final class ReportGrpcService {
     rpcs.unary(
         ReportServiceGrpc.getGetSalesReportMethod(),
         (in, call) -> scans.run(() -> new SalesReports(sources).report(in, call)));
+    rpcs.unary(
+        ReportServiceGrpc.getGetStatementMethod(),
+        (in, call) -> scans.run(() -> statements.statement(in, call)));
     rpcs.unary(ReportServiceGrpc.getGetSeatReportMethod(), SeatReports::report);
     rpcs.unary(
         ReportServiceGrpc.getGetOwedReportMethod(),
@@ -49,7 +53,7 @@ public final class ReportGrpcService {
     rpcs.stream(
         ReportServiceGrpc.getExportReportMethod(),
         (in, call) ->
-            new ReportExports(sources, scans, defaultShopUrl)
+            new ReportExports(sources, statements, scans, defaultShopUrl)
                 .export(in, call)
                 .via(drainControl.untilShutdown()));
   }

@@ -1,9 +1,12 @@
 package dev.usher.grpc.report;
 
+import dev.usher.api.ledger.v1.LedgerPosition;
 import dev.usher.api.report.v1.DayRange;
 import dev.usher.api.report.v1.GetSalesReportRequest;
 import dev.usher.api.report.v1.GetSalesReportRequest.Grouping;
+import dev.usher.error.ErrorReason;
 import dev.usher.error.ViolationCode;
+import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
 import dev.usher.seats.SeatGroups;
@@ -12,6 +15,7 @@ import dev.usher.text.TimeReader;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -59,19 +63,8 @@ record SalesQuery(
     if (in.getGrouping() == Grouping.UNRECOGNIZED) {
       violations.add("grouping", "is unknown to this node");
     }
-    var zone = TimeReader.zone(in.getTimeZone());
-    if (zone.isEmpty() && !in.getTimeZone().isEmpty()) {
-      violations.add(
-          "time_zone", "must be an IANA name, such as Europe/Berlin", ViolationCode.NOT_TIME_ZONE);
-    }
-    var groups = seats.all().stream().map(group -> group.group().value()).toList();
-    var ends = new HashMap<String, Long>();
-    for (var end : in.getEndsList()) {
-      if (!groups.contains(end.getGroup()) || end.getNumber() < 0) {
-        violations.add("ends", "must name records of the seat groups " + String.join(", ", groups));
-      }
-      ends.put(end.getGroup(), end.getNumber());
-    }
+    var zone = zone(in.getTimeZone(), violations);
+    var ends = ends(in.getEndsList(), seats, violations);
     var query =
         new SalesQuery(
             in.getGrouping(),
@@ -86,7 +79,41 @@ record SalesQuery(
     return query;
   }
 
-  private static Days days(String field, DayRange range, Violations violations) {
+  static Optional<ZoneId> zone(String name, Violations violations) {
+    var zone = TimeReader.zone(name);
+    if (zone.isEmpty() && !name.isEmpty()) {
+      violations.add(
+          "time_zone", "must be an IANA name, such as Europe/Berlin", ViolationCode.NOT_TIME_ZONE);
+    }
+    return zone;
+  }
+
+  static Map<String, Long> ends(
+      List<LedgerPosition> given, SeatGroups seats, Violations violations) {
+    var groups = seats.all().stream().map(group -> group.group().value()).toList();
+    var ends = new HashMap<String, Long>();
+    for (var end : given) {
+      if (!groups.contains(end.getGroup()) || end.getNumber() < 0) {
+        violations.add("ends", "must name records of the seat groups " + String.join(", ", groups));
+      }
+      ends.put(end.getGroup(), end.getNumber());
+    }
+    return ends;
+  }
+
+  /** The last number to read of a group. Throws INVALID_ARGUMENT if it has not reached its end. */
+  static long end(Map<String, Long> ends, String group, long lastNumber) {
+    long end = ends.getOrDefault(group, lastNumber);
+    if (end > lastNumber) {
+      throw ApiErrors.invalidField(
+          ErrorReason.FIELD_INVALID,
+          "ends",
+          "is beyond the last record, " + group + "/" + lastNumber);
+    }
+    return end;
+  }
+
+  static Days days(String field, DayRange range, Violations violations) {
     var first = day(field + ".first_day", range.getFirstDay(), violations);
     var last = day(field + ".last_day", range.getLastDay(), violations);
     if (first.isPresent() && last.filter(first.get()::isAfter).isPresent()) {

@@ -6,8 +6,6 @@ import static dev.usher.grpc.report.ReportSources.readAgain;
 import dev.usher.api.ledger.v1.LedgerPosition;
 import dev.usher.api.report.v1.GetSalesReportRequest;
 import dev.usher.api.report.v1.SalesReport;
-import dev.usher.error.ErrorReason;
-import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ledger.ScanPool;
 import dev.usher.replica.Replica;
@@ -71,13 +69,7 @@ public final class SalesReports {
       SalesTable table,
       CallContext call) {
     var extent = read(group, view -> extent(view, query), call);
-    long end = query.ends().getOrDefault(group.group().value(), extent.lastNumber());
-    if (end > extent.lastNumber()) {
-      throw ApiErrors.invalidField(
-          ErrorReason.FIELD_INVALID,
-          "ends",
-          "is beyond the last record, " + group.group().value() + "/" + extent.lastNumber());
-    }
+    long end = SalesQuery.end(query.ends(), group.group().value(), extent.lastNumber());
     Map<String, LocalDate> days =
         query.needsPerformanceDays() ? performanceDays(group, extent, end, call) : Map.of();
     var runs = new HashMap<String, String>();
@@ -194,8 +186,7 @@ public final class SalesReports {
     return low;
   }
 
-  private static void forEach(
-      Stream<LedgerRecord> records, CallContext call, Consumer<LedgerRecord> use) {
+  static void forEach(Stream<LedgerRecord> records, CallContext call, Consumer<LedgerRecord> use) {
     records.forEachOrdered(
         record -> {
           if (record.getNumber() % RECORDS_PER_CHECK == 0) {

@@ -39,6 +39,20 @@ final class SalesTable {
     }
   }
 
+  /** They sort as text: the earlier records first, and single buyers before subscribers. */
+  private record Channel(String name, boolean isSubscription) {
+    static Channel of(LedgerRecord record) {
+      return new Channel(
+          record.getImported() ? "imported" : LedgerMapper.label(record.getChannel()),
+          record.getSubscription());
+    }
+
+    @Override
+    public String toString() {
+      return name + '\0' + isSubscription;
+    }
+  }
+
   private record Run(String id) {}
 
   private static final class Row {
@@ -53,7 +67,7 @@ final class SalesTable {
     String kindDisplayName = "";
   }
 
-  /** The keys of the rows are periods, ids of events, {@link Run}s or {@link Kind}s. */
+  /** The keys of the rows are periods, ids of events, {@link Run}s, kinds or channels. */
   private record OfCurrency(LedgerSums totals, Map<Object, Row> rows) {}
 
   private final Grouping grouping;
@@ -104,6 +118,10 @@ final class SalesTable {
           record.getLinesList().stream()
               .filter(LedgerLine::hasTicket)
               .forEach(line -> addLine(currency, record, line));
+      case GROUPING_CHANNEL ->
+          record.getLinesList().stream()
+              .filter(LedgerLine::hasTicket)
+              .forEach(line -> row(currency, Channel.of(record)).sums.add(record, line));
       case GROUPING_UNSPECIFIED, UNRECOGNIZED -> {}
     }
   }
@@ -188,6 +206,9 @@ final class SalesTable {
           .setCategory(category)
           .setKindId(kindId.isEmpty() ? TicketPrice.FULL : kindId)
           .setKindDisplayName(row.kindDisplayName);
+    }
+    if (key instanceof Channel(var name, var isSubscription)) {
+      return message.setChannel(name).setSubscription(isSubscription);
     }
     if (grouping == Grouping.GROUPING_RUN && !key.equals(BookingName.ORDERS)) {
       message.setRun(key instanceof Run(var id) ? id : "").setEventCount(row.eventIds.size());

@@ -21,6 +21,7 @@ public record VoucherStatus(VoucherRecord record, long reservedMinor, boolean is
   /** Whether the record has a voucher's id in place of a booking's. */
   public static boolean isAboutVoucher(LedgerRecord record) {
     return record.getType() == LedgerRecord.Type.TYPE_VOUCHER
+        || record.getType() == LedgerRecord.Type.TYPE_VOUCHER_PAYOUT
         || record.getType() == LedgerRecord.Type.TYPE_CODE_REPLACED;
   }
 
@@ -68,6 +69,16 @@ public record VoucherStatus(VoucherRecord record, long reservedMinor, boolean is
       return Optional.of(refusal(ErrorReason.VOUCHER_EXPIRED, "has expired"));
     }
     return minor <= availableMinor() ? Optional.empty() : Optional.of(spent());
+  }
+
+  /** Only credit was the buyer's money. A gift has its own return, and the others cost nothing. */
+  public Optional<Refusal> checkPayout() {
+    if (record.getOrigin() != VoucherRecord.Origin.ORIGIN_CREDIT || record.getBalanceMinor() == 0) {
+      return Optional.of(
+          refusal(ErrorReason.NO_PAYOUT_DUE, "is empty, or is no credit; pay nothing out"));
+    }
+    // Credit is owed also after its last day.
+    return check(record.getBalanceMinor(), record.getCurrency(), 0);
   }
 
   public Refusal spent() {

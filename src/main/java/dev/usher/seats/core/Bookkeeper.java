@@ -20,6 +20,7 @@ import dev.usher.seats.proto.BookingRecordOrBuilder;
 import dev.usher.seats.proto.LedgerEvent;
 import dev.usher.seats.proto.LedgerLine;
 import dev.usher.seats.proto.LedgerRecord;
+import dev.usher.seats.proto.LedgerRecord.Channel;
 import dev.usher.seats.proto.LedgerRecord.Type;
 import dev.usher.seats.proto.LedgerRefund;
 import dev.usher.seats.proto.MoneyMovement;
@@ -274,6 +275,13 @@ public final class Bookkeeper {
       record
           .getLinesBuilderList()
           .forEach(line -> line.clearDiscountChangeMinor().clearFullyCredited());
+    }
+    if (version.has(ClusterFeature.SALES_CHANNELS)
+        && record.getLinesList().stream().anyMatch(LedgerLine::hasTicket)) {
+      record
+          .setChannel(booking.hasCounter() ? Channel.CHANNEL_COUNTER : Channel.CHANNEL_ONLINE)
+          // An exchange passes on only that the tickets cannot be returned.
+          .setSubscription(!booking.getSeriesId().isEmpty() || booking.getNoReturn());
     }
     if (!booking.getWayToPay().isEmpty()) {
       record.getMoneyBuilderList().stream()

@@ -2,6 +2,7 @@ package dev.usher.seats.counter;
 
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.core.SeatCommandChecks;
+import dev.usher.seats.proto.ExpectedAmount;
 import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.ShiftRef;
@@ -25,5 +26,20 @@ public record TillMoney(ShiftTotalsTable shifts) {
   /** Counts checked payments in their shift (G17), and returns them with their amounts. */
   public List<MoneyMovement> take(long dueMinor, List<MoneyMovement> offered, ShiftRef shift) {
     return shifts.count(shift, CounterMoney.completed(offered, dueMinor));
+  }
+
+  /** The same for money that is paid out. The amounts that it returns are negative. */
+  public List<MoneyMovement> payOut(long dueMinor, List<MoneyMovement> offered, ShiftRef shift) {
+    return shifts.count(
+        shift,
+        CounterMoney.completed(offered, dueMinor).stream()
+            .map(money -> money.toBuilder().setAmountMinor(-money.getAmountMinor()).build())
+            .toList());
+  }
+
+  /** Refuses an amount other than the one that staff have seen. */
+  public static Optional<Refusal> checkExpected(
+      ExpectedAmount expected, long minor, String currency) {
+    return MoneyChecks.expected(expected, minor, currency);
   }
 }

@@ -26,7 +26,7 @@ public record OrderModule(OrderView view) {
       TillMoney till,
       MailTables mail) {
     var table = new OrderTable(core, sale);
-    var vouchers = new VoucherTable(core, table);
+    var vouchers = new VoucherTable(core, table, till);
     var locks = new HoldLockHandler(core, holds, sale, cancellations);
     var orders = new OrderHandler(table, vouchers, sale, core.books(), till, mail);
     on.command(

@@ -10,6 +10,7 @@ import dev.usher.seats.core.GroupVersion;
 import dev.usher.seats.core.SeatCommandChecks;
 import dev.usher.seats.core.SeatCore;
 import dev.usher.seats.core.SeatResults;
+import dev.usher.seats.counter.TillMoney;
 import dev.usher.seats.ledger.Ledger;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.ChangeVoucher;
@@ -20,6 +21,7 @@ import dev.usher.seats.proto.MoneyMovement.Method;
 import dev.usher.seats.proto.OrderTerms;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatResult;
+import dev.usher.seats.proto.VoucherPayout;
 import dev.usher.seats.proto.VoucherRecord;
 import dev.usher.seats.proto.VoucherRecord.Origin;
 import dev.usher.seats.table.RowTable;
@@ -41,18 +43,23 @@ import java.util.stream.Stream;
 final class VoucherTable {
   private static final int MAX_OPEN_ORDERS = 20;
 
+  /** It is paid out again only after it was spent and refunded, so no request is that late. */
+  private static final int KEPT_PAYOUT_IDS = 10;
+
   /** A voucher that gets a refund is valid for at least this long. */
   private static final Duration RENEWAL = Duration.ofDays(365);
 
   private final OrderTable orders;
+  private final TillMoney till;
   private final Ledger ledger;
   private final GroupVersion version;
   private final RowTable<String, VoucherRecord> rows;
   private final RowTable<String, VoucherRecord>.Index<Integer> byNumber;
   private final RowTable<String, VoucherRecord>.Index<String> byOwner;
 
-  VoucherTable(SeatCore core, OrderTable orders) {
+  VoucherTable(SeatCore core, OrderTable orders, TillMoney till) {
     this.orders = orders;
+    this.till = till;
     this.ledger = core.ledger();
     this.version = core.version();
     this.rows =
@@ -196,6 +203,7 @@ final class VoucherTable {
         || (version.has(ClusterFeature.CODE_VERSIONS)
             && voucher.getCodeVersion() == 0
             && ledger.ofBooking(BookingName.ORDERS, voucher.getVoucherId()).stream()
+                .filter(each -> each.getType() == LedgerRecord.Type.TYPE_VOUCHER)
                 .anyMatch(each -> each.getOrderId().isEmpty() && each.getVoucherChangeMinor() < 0));
   }
 
@@ -266,6 +274,9 @@ final class VoucherTable {
     if (status == null) {
       return SeatResults.refused(SeatResults.notFound(VoucherStatus.name(command.getVoucherId())));
     }
+    if (command.hasPayout()) {
+      return payOut(index, timeMs, status, command.getPayout(), command.getStaffUserId());
+    }
     var refusal =
         command.getVoided() && status.reservedMinor() > 0
             ? Optional.of(status.spent())
@@ -297,13 +308,45 @@ final class VoucherTable {
     return SeatResults.done();
   }
 
+  private SeatResult payOut(
+      long index, long timeMs, VoucherStatus status, VoucherPayout payout, String staffUserId) {
+    var voucher = status.record().toBuilder();
+    var ids = status.record().getPayoutIdsList();
+    if (ids.contains(payout.getRequestId())) {
+      return SeatResults.done();
+    }
+    long minor = voucher.getBalanceMinor();
+    var currency = voucher.getCurrency();
+    var refusal =
+        SeatCommandChecks.ids("staff_user_id", staffUserId, "request_id", payout.getRequestId())
+            .or(status::checkPayout)
+            .or(() -> TillMoney.checkExpected(payout.getExpected(), minor, currency))
+            .or(() -> till.check(minor, currency, payout.getPaymentsList(), payout.getShift()));
+    if (refusal.isPresent()) {
+      return SeatResults.refused(refusal.get());
+    }
+    var record =
+        OrderHandler.by(staffUserId)
+            .setType(LedgerRecord.Type.TYPE_VOUCHER_PAYOUT)
+            .setVoucherChangeMinor(-minor)
+            .addAllMoney(till.payOut(minor, payout.getPaymentsList(), payout.getShift()));
+    Bookkeeper.addMoney(record, Method.METHOD_VOUCHER, minor, voucher.getVoucherId());
+    voucher
+        .clearBalanceMinor()
+        .clearPayoutIds()
+        .addAllPayoutIds(ids.subList(Math.max(0, ids.size() + 1 - KEPT_PAYOUT_IDS), ids.size()))
+        .addPayoutIds(payout.getRequestId());
+    put(index, timeMs, voucher, record);
+    return SeatResults.done();
+  }
+
   private static void withMoney(
       LedgerRecord.Builder record, VoucherRecord voucher, long minor, Method from) {
     Bookkeeper.addMoney(record, from, minor, "");
     Bookkeeper.addMoney(record, Method.METHOD_VOUCHER, -minor, voucher.getVoucherId());
   }
 
-  /** Every change of a balance passes here. A voucher without a number is new. */
+  /** Every change of a balance but a payout passes here. A voucher without a number is new. */
   private void add(
       long index,
       long timeMs,

@@ -176,9 +176,10 @@ public final class CreditHandler {
     return line -> seatIds.contains(line.getSeatId()) ? TicketLines.returned(line, keepsFee) : line;
   }
 
-  /** What {@link #creditAll} would give back. */
-  CreditSummary previewAll(BookingRecord booking) {
-    return planAll(0, booking, StaffAction.getDefaultInstance()).summary();
+  /** What {@link #creditAll} would make of the booking, and would give back. */
+  Done previewAll(long timeMs, BookingRecord booking) {
+    var plan = planAll(timeMs, booking, StaffAction.getDefaultInstance());
+    return Done.newBuilder().setBooking(plan.after()).setCredit(plan.summary()).build();
   }
 
   private Plan planAll(long timeMs, BookingRecord booking, StaffAction staff) {

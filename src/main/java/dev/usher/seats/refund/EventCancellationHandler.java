@@ -28,6 +28,7 @@ import dev.usher.seats.proto.StaffAction;
 import dev.usher.seats.sale.AttemptHandler;
 import dev.usher.seats.table.RowTable;
 import dev.usher.seats.table.Tables;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -235,11 +236,18 @@ public final class EventCancellationHandler {
         bookings.pageOfEvent(
             new ResourceKey(command.getEventId(), afterBookingId), MAX_PREVIEW_BOOKINGS);
     var sums = CancellationSums.newBuilder();
-    page.stream()
-        .filter(BookingTable::isSold)
-        .forEach(booking -> add(sums, booking, credits.previewAll(booking)));
+    var refunding = new ArrayList<SeatGroupView.Refunding>();
+    for (var booking : page) {
+      if (BookingTable.isSold(booking)) {
+        var planned = credits.previewAll(timeMs, booking);
+        add(sums, booking, planned.getCredit());
+        refunding.add(new SeatGroupView.Refunding(planned.getBooking(), booking.getRefundsCount()));
+      }
+    }
     return new CancellationPage(
-        sums.build(), page.size() < MAX_PREVIEW_BOOKINGS ? "" : page.getLast().getBookingId());
+        sums.build(),
+        page.size() < MAX_PREVIEW_BOOKINGS ? "" : page.getLast().getBookingId(),
+        refunding);
   }
 
   private static void add(

@@ -20,6 +20,14 @@ import dev.usher.api.ledger.v1.LedgerSummary;
 import dev.usher.api.ledger.v1.ListLedgerRecordsRequest;
 import dev.usher.api.ledger.v1.ListReceiptsRequest;
 import dev.usher.api.ledger.v1.SummarizeLedgerRequest;
+import dev.usher.api.report.v1.AccountBalance;
+import dev.usher.api.report.v1.GetSalesReportRequest;
+import dev.usher.api.report.v1.GetSalesReportRequest.Grouping;
+import dev.usher.api.report.v1.GetStatementRequest;
+import dev.usher.api.report.v1.ReportService;
+import dev.usher.api.report.v1.SalesReport;
+import dev.usher.api.report.v1.SalesRow;
+import dev.usher.api.report.v1.Statement;
 import dev.usher.grpc.testing.BooksFixture;
 import dev.usher.replica.ClusterVersion;
 import java.util.List;
@@ -84,5 +92,24 @@ class BooksAcrossTheUpgradeTest {
     assertThat(
             List.of(totals.getTicketCount(), totals.getReceiptCount(), totals.getCreditNoteCount()))
         .containsExactly(2L, 1L, 1L);
+    assertThat(
+            report("GetStatement", GetStatementRequest.newBuilder(), Statement.getDefaultInstance())
+                .getCurrencies(0)
+                .getAccountsList())
+        .filteredOn(row -> !row.getClosing().equals(eur(0)))
+        .extracting(AccountBalance::getClosing)
+        .containsExactly(eur(2500), eur(-2500));
+    var byChannel = GetSalesReportRequest.newBuilder().setGrouping(Grouping.GROUPING_CHANNEL);
+    assertThat(
+            report("GetSalesReport", byChannel, SalesReport.getDefaultInstance())
+                .getCurrencies(0)
+                .getRowsList())
+        .extracting(SalesRow::getChannel)
+        .containsExactly("");
+  }
+
+  private <A extends Message> A report(String method, Message.Builder request, A type) {
+    return books.edge.client.call(
+        ReportService.name + "/" + method, request.build(), type, FINANCE);
   }
 }

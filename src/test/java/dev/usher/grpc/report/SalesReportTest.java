@@ -227,7 +227,7 @@ class SalesReportTest {
               each ->
                   each.getRowsList().stream().mapToLong(r -> r.getTotals().getSoldCount()).sum())
           .containsExactly(tuple("EUR", "26.50", 6L), tuple("JPY", "3000", 1L));
-      if (grouping != Grouping.GROUPING_CATEGORY) {
+      if (grouping != Grouping.GROUPING_CATEGORY && grouping != Grouping.GROUPING_CHANNEL) {
         assertThat(sum(currencies.getFirst().getRowsList(), LedgerTotals::getKept))
             .isEqualByComparingTo("59.50");
       }

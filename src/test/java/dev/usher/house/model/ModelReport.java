@@ -58,6 +58,7 @@ public record ModelReport(HouseModel house) {
     all.add("money_card", provider.captured() - provider.back())
         .add("card_received", provider.captured())
         .add("kept", ModelPayer.sum(all.only("money_.*").sums().values()))
+        .add("vouchers_refunded", -house.vouchers().paidOut())
         .add("vouchers_given", house.vouchers().givenByStaff());
     for (var order : house.orders()) {
       all.add("donations", order.donation())

@@ -11,6 +11,7 @@ import java.util.function.LongSupplier;
 /** G26: a voucher has what it was made with, less what paid orders have spent, plus its refunds. */
 public final class ModelVouchers {
   private final Map<String, Long> byStaff = new HashMap<>();
+  private final Map<String, Long> payouts = new HashMap<>();
   private final Map<String, Long> endsMs = new HashMap<>();
   private final Set<String> used = new HashSet<>();
   private final LongSupplier clock;
@@ -51,12 +52,21 @@ public final class ModelVouchers {
     byStaff.merge(voucher, amount, Long::sum);
   }
 
+  public void paidOut(String voucher, long amount) {
+    payouts.merge(voucher, amount, Long::sum);
+  }
+
+  long paidOut() {
+    return ModelPayer.sum(payouts.values());
+  }
+
   /**
    * @param balances of all vouchers that Usher lists, by name
    */
   public void compare(Map<String, Long> balances, HouseModel house) {
     var expected = new TreeMap<>(byStaff);
     BiConsumer<String, Long> add = (voucher, amount) -> expected.merge(voucher, amount, Long::sum);
+    payouts.forEach((voucher, amount) -> add.accept(voucher, -amount));
     for (var order : house.orders()) {
       order.gifts.forEach(add);
       order.spent.forEach((voucher, amount) -> add.accept(voucher, -amount));

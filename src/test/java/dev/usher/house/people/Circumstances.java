@@ -265,7 +265,10 @@ final class Circumstances {
                 other ->
                     other.caller.equals(call.caller)
                         || booking(other).anyMatch(old -> users.contains(old.user())))
-            .mapToInt(Call::seatCount)
+            // A conversation that died with its node leaves its hold, and the next makes another.
+            .mapToInt(
+                other ->
+                    other.seatCount() * (other.is("SendMessage") ? Math.max(1, other.copies) : 1))
             .sum();
   }
 
@@ -327,7 +330,7 @@ final class Circumstances {
   /** Only an unused one can be returned. */
   boolean mayBeSpent(Call call, String voucher) {
     return emptyVouchers.contains(voucher)
-        || others(call, ORDERS + "ReturnVoucher VoidVoucher")
+        || others(call, ORDERS + "ReturnVoucher VoidVoucher PayOutVoucher")
             .filter(other -> other.begunAt > morning || call.is("ReturnVoucher"))
             .anyMatch(other -> vouchers(other).anyMatch(voucher::equals));
   }

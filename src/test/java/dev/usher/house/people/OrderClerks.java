@@ -20,6 +20,7 @@ import dev.usher.api.order.v1.ListVouchersRequest;
 import dev.usher.api.order.v1.ListVouchersResponse;
 import dev.usher.api.order.v1.Order;
 import dev.usher.api.order.v1.PayOrderRequest;
+import dev.usher.api.order.v1.PayOutVoucherRequest;
 import dev.usher.api.order.v1.QuoteCounterOrderRequest;
 import dev.usher.api.order.v1.ReplaceVoucherCodeRequest;
 import dev.usher.api.order.v1.SellOrderRequest;
@@ -32,6 +33,7 @@ import dev.usher.house.model.Expect;
 import dev.usher.house.model.ModelOrder;
 import dev.usher.house.model.ModelPurchase.Channel;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 
 /** Staff who sell orders at the counter, and look after vouchers. */
@@ -146,6 +148,33 @@ record OrderClerks(
     history.getEntriesList().stream()
         .filter(entry -> entry.getType().equals("voided"))
         .forEach(entry -> house.model.vouchers().changedByStaff(name, cents(entry.getChange())));
+  }
+
+  /** Its owner may be spending it, and a colleague paying it out too. */
+  void payOutCredit() {
+    ListVouchersResponse listed = clerk.call(ListVouchersRequest.newBuilder().setPageSize(500));
+    house
+        .any(
+            listed.getVouchersList().stream()
+                .filter(each -> each.getOrigin().equals("credit") && cents(each.getBalance()) > 0))
+        .ifPresent(
+            credit -> house.together(Collections.nCopies(house.upTo(2), () -> payOut(credit))));
+  }
+
+  private void payOut(Voucher credit) {
+    long amount = cents(credit.getBalance());
+    var request =
+        PayOutVoucherRequest.newBuilder()
+            .setName(credit.getName())
+            .setExpectedTotal(credit.getBalance());
+    if (house.chance(50)) {
+      clerk.call(request.setTender(till.anyTender()));
+      till.take(request.getTender(), -amount);
+    } else {
+      finance.call(request.setBankTransfer(PayOrderRequest.BankTransfer.getDefaultInstance()));
+      house.model.took("bank_transfer", -amount);
+    }
+    house.model.vouchers().paidOut(credit.getName(), amount);
   }
 
   /** Its old code and its new one spend the same balance. */

@@ -222,7 +222,7 @@ final class RefusalJudge {
         "TOTAL_BELOW_MINIMUM",
         "PayReservation",
         call -> known.booking(call).anyMatch(each -> each.total() < ModelOrder.SMALLEST_CHARGE));
-    var vouchers = ORDERS + "GetVoucherPdf ReturnVoucher VoidVoucher";
+    var vouchers = ORDERS + "GetVoucherPdf ReturnVoucher VoidVoucher PayOutVoucher";
     allow(
         "VOUCHER_SPENT",
         vouchers,
@@ -370,6 +370,8 @@ final class RefusalJudge {
                 "PayBooking RecordBankTransfer RecordPayout TakeCredit CreditTickets " + RETURNS));
     // Refunds arrive in the background. If the refusal lasts, the evening does not come to rest.
     allow("PRICE_CHANGED|NO_PAYOUT_DUE", "RecordPayout", call -> true);
+    // So do those to vouchers, which orders spend meanwhile.
+    allow("PRICE_CHANGED|NO_PAYOUT_DUE", "PayOutVoucher", call -> true);
     allow(
         "NO_PAYOUT_DUE",
         "TakeCredit",

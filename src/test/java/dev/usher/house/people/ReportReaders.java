@@ -50,6 +50,7 @@ final class ReportReaders {
           Grouping.GROUPING_PERFORMANCE_DAY,
           Grouping.GROUPING_EVENT,
           Grouping.GROUPING_RUN,
+          Grouping.GROUPING_CHANNEL,
           Grouping.GROUPING_CATEGORY);
 
   /** The figures that follow a ticket to another category or kind. */
@@ -60,6 +61,7 @@ final class ReportReaders {
   private final SimulatedHouse house;
   private final ApiCaller finance;
   private final ModelReport model;
+  private final Bookkeepers bookkeepers;
   private SalesReport lastReport;
   private Figures lastTotals = new Figures();
   private LocalDate lastDay = LocalDate.EPOCH;
@@ -68,6 +70,7 @@ final class ReportReaders {
     this.house = house;
     this.finance = finance;
     this.model = new ModelReport(house.model);
+    this.bookkeepers = new Bookkeepers(house, finance);
   }
 
   /**
@@ -94,6 +97,7 @@ final class ReportReaders {
     }
     compareFilters(expected);
     compareExports(expected);
+    bookkeepers.compare(expected, provider);
     lastTotals = expected;
     lastDay = ModelShow.local(house.loop.millis()).toLocalDate();
   }
@@ -103,7 +107,9 @@ final class ReportReaders {
   }
 
   private static Figures inRows(Figures totals, Grouping grouping) {
-    return grouping == Grouping.GROUPING_CATEGORY ? totals.only(ModelReport.OF_TICKETS) : totals;
+    return grouping == Grouping.GROUPING_CATEGORY || grouping == Grouping.GROUPING_CHANNEL
+        ? totals.only(ModelReport.OF_TICKETS)
+        : totals;
   }
 
   private static String dayOf(ModelShow show) {
@@ -229,6 +235,7 @@ final class ReportReaders {
                     .add("KIND_AT_COUNTER", cents(each.getAtCounter()))
                     .add("KIND_RETURNED_BY_BANK", cents(each.getReturnedByBank())));
     totals.expect(byKind, "the total of money owed");
+    bookkeepers.compareOpenItems(report);
     if (house.isBusy() || report.getItemsCount() == 0) {
       return;
     }

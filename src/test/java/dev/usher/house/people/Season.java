@@ -95,6 +95,7 @@ public final class Season {
         new Errand(orderClerks::importVoucher, 1, 1, 0),
         new Errand(orderClerks::replaceCode, 1, 1, 1),
         new Errand(orderClerks::giveCredit, 1, 1, 1),
+        new Errand(orderClerks::payOutCredit, 0, 2, 2),
         new Errand(
             () -> patrons.with(buyer -> !buyer.savedCard.isEmpty(), shoppers::chat), 4, 3, 1),
         new Errand(() -> patrons.with(buyer -> buyer.isConfirmed, shoppers::joinWaitlist), 3, 8, 4),

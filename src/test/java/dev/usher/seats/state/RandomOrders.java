@@ -314,6 +314,20 @@ record RandomOrders(SeatGroupView view, Random random, RandomChoices choose) {
   }
 
   Optional<SeatCommand.Builder> changeVoucher() {
+    return changeOfVoucher().map(command -> choose.oneIn(3) ? asPayout(command) : command);
+  }
+
+  private SeatCommand.Builder asPayout(SeatCommand.Builder command) {
+    command
+        .getChangeVoucherBuilder()
+        .getPayoutBuilder()
+        .setRequestId("payout-" + random.nextInt(3))
+        .addPaymentsBuilder()
+        .setMethod(Method.METHOD_BANK_TRANSFER);
+    return command;
+  }
+
+  private Optional<SeatCommand.Builder> changeOfVoucher() {
     return voucher()
         .map(
             found ->

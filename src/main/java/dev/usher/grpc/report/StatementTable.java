@@ -1,0 +1,124 @@
+package dev.usher.grpc.report;
+
+import dev.usher.api.report.v1.AccountBalance;
+import dev.usher.api.report.v1.CurrencyStatement;
+import dev.usher.document.statement.AccountNumbers;
+import dev.usher.document.statement.LedgerAccount;
+import dev.usher.document.statement.LedgerAccount.Kind;
+import dev.usher.document.statement.Posting;
+import dev.usher.grpc.MoneyCodec;
+import dev.usher.seats.proto.LedgerRecord;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The balances of one currency while a statement is added up. For one thread. */
+final class StatementTable {
+  private record Sums(long openingMinor, long debitMinor, long creditMinor) {
+    static final Sums NONE = new Sums(0, 0, 0);
+
+    Sums plus(Sums other) {
+      return new Sums(
+          openingMinor + other.openingMinor,
+          debitMinor + other.debitMinor,
+          creditMinor + other.creditMinor);
+    }
+
+    long closingMinor() {
+      return openingMinor + debitMinor - creditMinor;
+    }
+  }
+
+  private final String currency;
+  private final Map<LedgerAccount, Sums> byAccount = new HashMap<>();
+  private final Map<String, Long> openDisputes = new HashMap<>();
+  private final Map<String, Long> pendingRefunds = new HashMap<>();
+
+  StatementTable(String currency) {
+    this.currency = currency;
+  }
+
+  /**
+   * @param isEarlier it counts only in the opening balances
+   */
+  void add(Posting posting, boolean isEarlier) {
+    addSide(posting.key().debit(), posting, 1, isEarlier);
+    addSide(posting.key().credit(), posting, -1, isEarlier);
+  }
+
+  private void addSide(LedgerAccount account, Posting posting, int sign, boolean isEarlier) {
+    long vat = account.kind() == Kind.SALES ? posting.vatMinor() : 0;
+    debit(account, sign * (posting.grossMinor() - vat), isEarlier);
+    debit(account.as(Kind.VAT), sign * vat, isEarlier);
+  }
+
+  private void debit(LedgerAccount account, long minor, boolean isEarlier) {
+    if (minor != 0) {
+      byAccount.merge(
+          account,
+          isEarlier ? new Sums(minor, 0, 0) : new Sums(0, Math.max(minor, 0), Math.max(-minor, 0)),
+          Sums::plus);
+    }
+  }
+
+  /** Notes what the provider has deducted and not decided. The ledger posts only its outcome. */
+  void follow(LedgerRecord record) {
+    var booking = record.getEvent().getEventId() + "/" + record.getBookingId();
+    long minor = record.getRefund().getAmountMinor();
+    // The refunds that staff make at the provider all have the number 0.
+    var refund = booking + "/" + record.getRefund().getNumber() + "/" + minor;
+    switch (record.getType()) {
+      case TYPE_DISPUTE_OPENED -> openDisputes.put(booking, minor);
+      case TYPE_DISPUTE_LOST, TYPE_DISPUTE_WON -> openDisputes.remove(booking);
+      case TYPE_REFUND_PENDING -> pendingRefunds.merge(refund, minor, Long::sum);
+      case TYPE_REFUND_MADE, TYPE_REFUND_FAILED ->
+          pendingRefunds.computeIfPresent(refund, (key, sum) -> sum > minor ? sum - minor : null);
+      default -> {}
+    }
+  }
+
+  /**
+   * @param names of tills
+   */
+  CurrencyStatement toProto(AccountNumbers numbers, Map<LedgerAccount, String> names) {
+    var parts = new TreeMap<>(byAccount);
+    parts.values().removeIf(Sums.NONE::equals);
+    var wholes = new TreeMap<Kind, Sums>();
+    parts.forEach((account, sums) -> wholes.merge(account.kind(), sums, Sums::plus));
+    var statement = CurrencyStatement.newBuilder().setCurrencyCode(currency);
+    for (var whole : wholes.entrySet()) {
+      var row = row(whole.getKey().whole(), whole.getValue(), numbers);
+      parts.forEach(
+          (part, sums) -> {
+            if (part.kind() == whole.getKey() && !part.part().isEmpty()) {
+              row.addParts(row(part, sums, numbers).setDisplayName(names.getOrDefault(part, "")));
+            }
+          });
+      statement.addAccounts(row);
+    }
+    long turnover = wholes.values().stream().mapToLong(Sums::debitMinor).sum();
+    long balances =
+        wholes.values().stream().mapToLong(sums -> Math.max(0, sums.closingMinor())).sum();
+    return statement
+        .setTurnover(MoneyCodec.toProto(turnover, currency))
+        .setBalances(MoneyCodec.toProto(balances, currency))
+        .setOpenDisputes(MoneyCodec.toProto(sum(openDisputes), currency))
+        .setPendingRefunds(MoneyCodec.toProto(sum(pendingRefunds), currency))
+        .build();
+  }
+
+  private AccountBalance.Builder row(LedgerAccount account, Sums sums, AccountNumbers numbers) {
+    return AccountBalance.newBuilder()
+        .setAccount(account.kind().id())
+        .setPart(account.part())
+        .setNumber(numbers.of(account))
+        .setOpening(MoneyCodec.toProto(sums.openingMinor(), currency))
+        .setDebit(MoneyCodec.toProto(sums.debitMinor(), currency))
+        .setCredit(MoneyCodec.toProto(sums.creditMinor(), currency))
+        .setClosing(MoneyCodec.toProto(sums.closingMinor(), currency));
+  }
+
+  private static long sum(Map<String, Long> amounts) {
+    return amounts.values().stream().mapToLong(Long::longValue).sum();
+  }
+}
