@@ -65,7 +65,7 @@ export function ShiftSales({ movements, names }) {
     {
       title: t.booking,
       cell: ({ bookingNumber, createTime, type = '', afterClose }) => html`
-        ${bookingNumber}<small>${when(createTime, houseZone())}</small>
+        ${bookingNumber ?? methodName('voucher')}<small>${when(createTime, houseZone())}</small>
         ${type !== 'sale' && html`<small>${Reflect.get(b.types, type)}${afterClose && `, ${t.afterClose}`}</small>`}`,
     },
     {
@@ -83,7 +83,7 @@ export function ShiftSales({ movements, names }) {
   ];
   return html`
     <${Card} title=${t.sales}>
-      <${Table} label=${t.sales} rows=${movements} columns=${columns} empty=${t.noSales} href=${(/** @type {Movement} */ { booking }) => inArea(booking)} />
+      <${Table} label=${t.sales} rows=${movements} columns=${columns} empty=${t.noSales} href=${(/** @type {Movement} */ { booking, voucher }) => inArea(booking ?? voucher)} />
     <//>`;
 }
 

@@ -10,7 +10,7 @@ import { isOrder, nameOf, seatsText, seatText } from './booking-parts.js';
 import { b } from './booking-words.js';
 import { failureText } from './failed-refunds.js';
 import { o } from './order-words.js';
-import { methodName, t } from './report-words.js';
+import { isOwnMethod, methodName, t } from './report-words.js';
 
 /** @import { BookingJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { HistoryEntryJson } from '@api/report/v1/report_service_pb.js' */
@@ -61,10 +61,12 @@ function Entry({ booking, record = {}, staff, holder, mailQueued }) {
   const facts = [
     when(record.createTime, houseZone()),
     staff && actor === 'staff' ? b.by(nameOf(staff)) : Reflect.get(actors, actor),
-    ...money.flatMap(({ method, wayToPay, reference, amount: part }) => [
-      money.length > 1 ? `${methodName(method, wayToPay)} ${exactMoney(part)}` : methodName(method, wayToPay),
-      method === 'bank_transfer' && reference,
-    ]),
+    ...money
+      .filter(isOwnMethod)
+      .flatMap(({ method, wayToPay, reference, amount: part }) => [
+        money.length > 1 ? `${methodName(method, wayToPay)} ${exactMoney(part)}` : methodName(method, wayToPay),
+        method === 'bank_transfer' && reference,
+      ]),
     record.receipt,
   ];
   const what = [

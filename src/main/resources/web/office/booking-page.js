@@ -35,7 +35,7 @@ import { CreditInsteadDialog, OrderOfPart, SeriesOfPart, VoucherRefunds } from '
 import { o } from './order-words.js';
 import { ReceiptBuyerDialog } from './receipt-buyer.js';
 import { REPORTS } from './report-parts.js';
-import { methodName, t } from './report-words.js';
+import { isOwnMethod, methodName, t } from './report-words.js';
 import { canChange, PaymentLink, ReservationDialog } from './reservation-parts.js';
 import { t as reservationWords } from './reservation-words.js';
 import { search } from './search.js';
@@ -224,7 +224,9 @@ function Money({ booking, open }) {
         [b.paid, unlessZero(captured)],
         [
           counterWords.method,
-          [...new Set(payments?.map(({ method }) => methodName(method, booking.wayToPay)))].join(', '),
+          [...new Set(payments?.filter(isOwnMethod).map(({ method }) => methodName(method, booking.wayToPay)))].join(
+            ', ',
+          ),
         ],
         [b.paidBack, unlessZero(refunded)],
         [b.stillOwed, unlessZero(refundPending)],

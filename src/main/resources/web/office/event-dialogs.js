@@ -6,7 +6,7 @@ import { html } from '../shared/preact.js';
 import { navigate } from '../shared/router.js';
 import { serverNow } from '../shared/rpc.js';
 import { useLoaded } from '../shared/store.js';
-import { isFree, number } from '../shared/words.js';
+import { isFree, number, sum } from '../shared/words.js';
 import { api, hasRole, useRequestId } from '../staff/api.js';
 import { Confirm } from '../staff/dialog.js';
 import { TextField, TimeField, useValues } from '../staff/fields.js';
@@ -16,6 +16,7 @@ import { exactMoney } from './amounts.js';
 import { CATALOG } from './catalog.js';
 import { labels } from './event-words.js';
 import { useOverlaps } from './overlaps.js';
+import { SCAN } from './report-parts.js';
 
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
 
@@ -50,8 +51,13 @@ export const t = ownWords({
     bookings: 'Bookings',
     tickets: 'Tickets',
     voided: 'Reserved online, to be released',
-    payout: 'Refunds at the counter',
-    refund: 'Refunds of online payments',
+    to: {
+      cards: 'Back to cards and other online payments',
+      vouchers: 'Back to vouchers',
+      counter: 'Owed at the counter',
+      outside: 'Too old for the provider; finance pays it',
+    },
+    refund: 'Refunds in all',
     confirmCancel: 'Cancel the event and refund',
     delete: 'Delete the event',
     deleteText: 'It goes with its prices, picture and promo codes. This cannot be undone.',
@@ -94,8 +100,13 @@ export const t = ownWords({
     bookings: 'Buchungen',
     tickets: 'Karten',
     voided: 'Vorgemerkt, wird freigegeben',
-    payout: 'Erstattungen an der Kasse',
-    refund: 'Erstattungen von Online-Zahlungen',
+    to: {
+      cards: 'Zurück auf Karten und andere Online-Zahlungen',
+      vouchers: 'Zurück auf Gutscheine',
+      counter: 'An der Kasse auszuzahlen',
+      outside: 'Zu alt für den Anbieter; die Buchhaltung zahlt',
+    },
+    refund: 'Erstattungen insgesamt',
     confirmCancel: 'Absagen und erstatten',
     delete: 'Veranstaltung löschen',
     deleteText: 'Preise, Bild und Aktionscodes gehen mit. Das lässt sich nicht rückgängig machen.',
@@ -220,7 +231,8 @@ export function CancelDialog(props) {
   const { name, etag, displayName, startTime, timeZone } = props.event;
   const { values, field } = useValues({ reason: '' });
   const audience = useAudience(props.event);
-  const sums = async () => sumsOf(await api(CATALOG, 'CancelEvent', { name, reason: t.cancel, validateOnly: true }));
+  const preview = { name, reason: t.cancel, validateOnly: true, withDestinations: true };
+  const sums = async () => sumsOf(await api(CATALOG, 'CancelEvent', preview, SCAN));
   const cancel = async () =>
     props.onChange((await api(CATALOG, 'CancelEvent', { name, etag, ...values })).event ?? props.event);
   return html`
@@ -232,13 +244,17 @@ export function CancelDialog(props) {
 }
 
 /** @param {import('@api/catalog/v1/catalog_service_pb.js').CancelEventResponseJson} sums */
-const sumsOf = ({ bookingCount = 0, ticketCount = 0, refund, voided, payout }) => [
-  [t.bookings, number(bookingCount)],
-  [t.tickets, number(ticketCount)],
-  !isFree(voided) && [t.voided, exactMoney(voided)],
-  !isFree(payout) && [t.payout, exactMoney(payout)],
-  [t.refund, refund && exactMoney(refund)],
-];
+function sumsOf({ bookingCount = 0, ticketCount = 0, refund = {}, voided, payout = {}, destinations }) {
+  const shares = Object.entries(destinations ?? {});
+  const all = sum(destinations ? Object.values(destinations) : [refund, payout]);
+  return [
+    [t.bookings, number(bookingCount)],
+    [t.tickets, number(ticketCount)],
+    !isFree(voided) && [t.voided, exactMoney(voided)],
+    ...shares.map(([key, amount]) => !isFree(amount) && [Reflect.get(t.to, key), exactMoney(amount)]),
+    [t.refund, exactMoney(all)],
+  ];
+}
 
 /**
  * The sums of a cancelled event, with what is still to be credited.

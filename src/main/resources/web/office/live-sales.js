@@ -7,7 +7,7 @@ import { exactMoney } from './amounts.js';
 import { Chart } from './chart.js';
 import { Downloads } from './downloads.js';
 import { addDays, periods, pointsOf, today } from './report-days.js';
-import { figuresOf, getSales, SalesTable, Share, useLive } from './report-parts.js';
+import { getSales, SalesTable, Share, useLive } from './report-parts.js';
 import { t } from './report-words.js';
 import { getSeats, SeatFigures } from './seat-figures.js';
 
@@ -93,23 +93,33 @@ async function loadEvent(event) {
   const byDay = await getSales({ grouping: 'GROUPING_DAY', event });
   /** @type {Parameters<typeof getSales>[0]} */
   const request = { grouping: 'GROUPING_CATEGORY', event, ends: byDay.ends };
-  return { byDay, request, byCategory: await getSales(request), seats: await getSeats(event) };
+  const byChannel = await getSales({ ...request, grouping: 'GROUPING_CHANNEL' });
+  return { byDay, request, byCategory: await getSales(request), byChannel, seats: await getSeats(event) };
 }
 
 /** @param {{ event: EventJson }} props */
 export function EventSales({ event }) {
   const state = useLive(() => loadEvent(event.name), [event.name]);
   /** @param {Awaited<ReturnType<typeof loadEvent>>} sales */
-  const show = ({ byDay, byCategory, request, seats }) => {
+  const show = ({ byDay, byCategory, byChannel, request, seats }) => {
     const [daily] = byDay.currencies ?? [];
     if (!daily?.rows) return html`<${Empty} title=${t.noSales} text=${t.noSalesYet} />`;
     const days = { firstDay: addDays(daily.rows[0].period ?? '', -1) };
+    const { sales, fees, unpaid, ticketCount = '0', paidCount = '0', freeCount = '0' } = daily.totals ?? {};
+    const figures = [
+      { label: t.sales, value: exactMoney(sales), hint: nanos(fees) !== 0 && t.withFees(exactMoney(fees)) },
+      { label: t.tickets, value: number(ticketCount), hint: t.paidAndFree(number(paidCount), number(freeCount)) },
+      ...(unpaid ? [{ label: t.unpaid, value: exactMoney(unpaid) }] : []),
+    ];
     return html`
-      <${Figures} figures=${figuresOf(daily.totals ?? {})} />
+      <${Figures} figures=${figures} />
       ${!seats.cancelled && html`<${SeatFigures} seats=${seats} />`}
       <${Card} title=${t.salesSoFar}>
         <${Chart} isLine label=${t.salesSoFar} currency=${daily.currencyCode}
           points=${pointsOf(daily, { step: 'GROUPING_DAY', days, isSummed: true })} />
+      <//>
+      <${Card} title=${t.byChannel}>
+        <${SalesTable} title=${t.groupings.channel} report=${inCurrency(byChannel, daily.currencyCode)} />
       <//>
       <${Card} title=${t.byCategory} actions=${html`<${Downloads} what=${t.sales} request=${{ sales: request }} />`}>
         <${SalesTable} title=${t.groupings.category} report=${inCurrency(byCategory, daily.currencyCode)} />

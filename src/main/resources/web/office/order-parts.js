@@ -10,7 +10,7 @@ import { isFree, sum } from '../shared/words.js';
 import { api, useRequestId } from '../staff/api.js';
 import { inArea } from '../staff/area.js';
 import { Confirm } from '../staff/dialog.js';
-import { Badge, Card } from '../staff/layout.js';
+import { Badge, Card, Facts } from '../staff/layout.js';
 import { Problem } from '../staff/notice.js';
 import { Table, usePaged } from '../staff/table.js';
 import { houseZone, when } from '../staff/words.js';
@@ -19,6 +19,7 @@ import { PersonName } from './booking-parts.js';
 import { b } from './booking-words.js';
 import { c } from './customer-words.js';
 import { o } from './order-words.js';
+import { methodName } from './report-words.js';
 import { VoucherCode } from './voucher-parts.js';
 
 /** @import { BookingJson, RefundJson } from '@api/booking/v1/booking_service_pb.js' */
@@ -95,11 +96,14 @@ export function OrderOfPart({ booking: { order: name, revision, orderRefunds = [
   const further = orderRefunds.find(
     ({ payer, state }) => payer !== name && (state === 'STATE_AT_COUNTER' || state === 'STATE_FAILED'),
   );
+  const taken = (order?.payments ?? []).filter(({ state }) => state === 'STATE_TAKEN');
+  const methods = new Set(taken.map(({ method }) => methodName(method, order?.wayToPay)));
   const link = isFree(due)
     ? html`<a class="button quiet" href=${inArea(name)}>${o.show}</a>`
     : html`<a class="button primary" href=${inArea(name)}>${t.payouts}: ${exactMoney(due)}</a>`;
   return html`
     <${Card} title=${o.title(order?.number)} text=${o.ofPart} actions=${link}>
+      <${Facts} rows=${[[t.method, [...methods].join(', ')]]} />
       ${further && html`<a href=${inArea(further.payer)}>${b.stillOwed}: ${b.otherOfExchange}</a>`}
       <${Problem} error=${error} retry=${reload} />
     <//>`;

@@ -21,6 +21,9 @@ export const today = () => toLocal(new Date(serverNow()).toISOString(), houseZon
 /** @type {(day: string, count: number) => string} */
 export const addDays = (day, count) => new Date(Date.parse(day) + count * DAY_MS).toISOString().slice(0, 10);
 
+/** @type {(first: string, last: string) => number} */
+export const daysBetween = (first, last) => (Date.parse(last) - Date.parse(first)) / DAY_MS;
+
 /** @type {(day: string, count: number) => string} the first day of that month */
 function addMonths(day, count) {
   const date = new Date(`${day.slice(0, 7)}-01`);
@@ -45,7 +48,7 @@ export function periods() {
 
 /** @type {(days: DayRangeJson) => Step} */
 export function stepFor({ firstDay = '', lastDay = '' }) {
-  const count = (Date.parse(lastDay || today()) - Date.parse(firstDay)) / DAY_MS + 1;
+  const count = daysBetween(firstDay, lastDay || today()) + 1;
   return count === 1 ? 'GROUPING_HOUR' : count <= MAX_DAYS ? 'GROUPING_DAY' : 'GROUPING_MONTH';
 }
 

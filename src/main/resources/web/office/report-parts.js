@@ -11,7 +11,7 @@ import { e } from './event-words.js';
 import { periodText } from './report-days.js';
 import { t } from './report-words.js';
 
-/** @import { LedgerTotalsJson } from '@api/ledger/v1/ledger_service_pb.js' */
+/** @import { LedgerPositionJson, LedgerTotalsJson } from '@api/ledger/v1/ledger_service_pb.js' */
 /** @import { CurrencyReportJson, GetSalesReportRequestJson, SalesRowJson } from '@api/report/v1/report_service_pb.js' */
 /** @import { Column } from '../staff/table.js' */
 
@@ -54,39 +54,26 @@ export function useLive(load, inputs) {
   return { ...first, value: first.value && (later ?? first.value) };
 }
 
-/** @param {LedgerTotalsJson} totals */
-export const figuresOf = ({
-  sales,
-  fees,
-  ticketCount = '0',
-  paidCount = '0',
-  freeCount = '0',
-  kept,
-  unpaid,
-  donations,
-  vouchers,
-}) => [
-  { label: t.sales, value: exactMoney(sales), hint: nanos(fees) !== 0 && t.withFees(exactMoney(fees)) },
-  { label: t.tickets, value: number(ticketCount), hint: t.paidAndFree(number(paidCount), number(freeCount)) },
-  { label: t.kept, value: exactMoney(kept), hint: t.keptHint },
-  ...(unpaid ? [{ label: t.unpaid, value: exactMoney(unpaid), hint: nanos(unpaid) < 0 && t.unpaidHint }] : []),
-  ...(donations ? [{ label: t.donations, value: exactMoney(donations) }] : []),
-  .../** @type {const} */ (['sold', 'spent', 'refunded', 'issued', 'imported'])
-    .filter((flow) => nanos(vouchers?.[flow]) !== 0)
-    .map((flow) => ({ label: t.voucherFlows[flow], value: exactMoney(vouchers?.[flow]) })),
-];
+/** @param {{ ends?: LedgerPositionJson[], timeZone?: string }} props */
+export const EndsHint = ({ ends = [], timeZone = '' }) =>
+  html`<p class="hint">${t.ends(ends.map(({ group, number: last = '0' }) => `${group}/${last}`).join(', '), timeZone)}</p>`;
 
 /** @param {{ value: number, max: number }} props only a picture of the figure beside it */
 export const Share = ({ value, max }) =>
   html`<progress class="share" aria-hidden="true" value=${Math.max(0, value)} max=${max || 1}></progress>`;
 
-/** @param {SalesRowJson} row */
-function rowName({ event, run, eventCount, category, kindDisplayName, period }) {
+/**
+ * @param {SalesRowJson} row
+ * @param {boolean} isByChannel
+ */
+function rowName({ event, run, eventCount, category, kindDisplayName, period, channel, subscription }, isByChannel) {
+  if (channel)
+    return html`${Reflect.get(t.channels, channel)}<small>${subscription ? t.subscribers : t.singleBuyers}</small>`;
   if (event && !event.name) return t.ofOrders;
   if (run)
     return html`<bdi>${event?.displayName}</bdi><small>${e.dates(eventCount)} · ${event?.venueDisplayName}</small>`;
   if (event) return html`<bdi>${event.displayName}</bdi><small>${when(event.startTime, event.timeZone)}</small>`;
-  if (category === undefined) return periodText(period);
+  if (category === undefined) return isByChannel ? t.noChannel : periodText(period);
   return html`<bdi>${category}</bdi><small>${kindDisplayName || t.fullPrice}</small>`;
 }
 
@@ -111,7 +98,7 @@ export function SalesTable({ title, report, rows, extra }) {
   const some = (has) => shown.some(({ totals = {} }) => has(totals));
   /** @type {(Column<SalesRowJson> | false)[]} */
   const columns = [
-    { title, cell: rowName, total: rows ? undefined : t.total },
+    { title, cell: (row) => rowName(row, title === t.groupings.channel), total: rows ? undefined : t.total },
     column(t.paid, ({ paidCount = '0' }) => number(paidCount)),
     column(t.free, ({ freeCount = '0' }) => number(freeCount)),
     some((all) => all.imported) &&

@@ -1,19 +1,20 @@
-/** The books of a day or a longer period. */
+/** The sales of a day or a longer period. */
 import { html } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
 import { difference, nanos, number, sum } from '../shared/words.js';
 import { hasRole } from '../staff/api.js';
-import { SelectField, Switch, TextField } from '../staff/fields.js';
-import { Card, Empty, Facts, Figures, Loaded, PageHeader } from '../staff/layout.js';
+import { Switch } from '../staff/fields.js';
+import { Card, Empty, Facts, Loaded } from '../staff/layout.js';
 import { Table } from '../staff/table.js';
 import { exactMoney } from './amounts.js';
 import { Chart } from './chart.js';
 import { Downloads } from './downloads.js';
 import { usePageState } from './parts.js';
-import { daysText, periods, pointsOf, stepFor } from './report-days.js';
-import { figuresOf, getSales, SalesTable } from './report-parts.js';
+import { ReportsHeader, usePeriod } from './report-choice.js';
+import { pointsOf, stepFor } from './report-days.js';
+import { EndsHint, getSales, SalesTable } from './report-parts.js';
 import { ShiftsCard } from './report-shifts.js';
-import { methodName, t } from './report-words.js';
+import { isOwnMethod, methodName, t } from './report-words.js';
 
 /** @import { LedgerTotalsJson, MethodTotalsJson, TaxedAmountJson } from '@api/ledger/v1/ledger_service_pb.js' */
 /** @import { CurrencyReportJson, DayRangeJson, GetSalesReportRequestJson, SalesReportJson } from '@api/report/v1/report_service_pb.js' */
@@ -23,36 +24,27 @@ import { methodName, t } from './report-words.js';
 
 /** @typedef {keyof typeof t.groupings} Rows */
 
+const GROUPINGS = /** @type {const} */ ({
+  event: 'GROUPING_EVENT',
+  run: 'GROUPING_RUN',
+  category: 'GROUPING_CATEGORY',
+  channel: 'GROUPING_CHANNEL',
+});
+
 /** @type {(rows: Rows, days: DayRangeJson) => GetSalesReportRequestJson} */
 function requestOf(rows, days) {
   if (rows === 'performance') return { grouping: 'GROUPING_PERFORMANCE_DAY', performanceDays: days };
   if (rows === 'time') return { grouping: stepFor(days), saleDays: days };
-  if (rows === 'run') return { grouping: 'GROUPING_RUN', saleDays: days };
-  return { grouping: rows === 'event' ? 'GROUPING_EVENT' : 'GROUPING_CATEGORY', saleDays: days };
+  return { grouping: GROUPINGS[rows], saleDays: days };
 }
 
-/** While a year is typed, a date field passes through the years 2, 20 and 202. */
-const isTyped = (day = '') => !day || /^[12]\d{3}-/.test(day);
-
 export function ReportsPage() {
-  const [days, setDays] = usePageState('days', periods().today);
+  const { days, isValid, fields, text } = usePeriod('today');
   const [rows, setRows] = usePageState('rows', /** @type {Rows} */ ('time'));
-  const { firstDay = '', lastDay = '' } = days;
-  const isValid = isTyped(firstDay) && isTyped(lastDay) && (!lastDay || firstDay <= lastDay);
-  const [period = 'own'] =
-    Object.entries(periods()).find(([, each]) => each.firstDay === firstDay && each.lastDay === lastDay) ?? [];
-  /** @type {(label: string, name: keyof DayRangeJson) => unknown} */
-  const dayField = (label, name) => html`
-    <${TextField} type="date" name=${name} max="2999-12-31" label=${label} value=${days[name]}
-      onChange=${(/** @type {string} */ day) => setDays({ ...days, [name]: day })} />`;
   return html`
-    <${PageHeader} title=${t.reports} text=${isValid && (daysText(days) || t.periods[period === 'all' ? 'all' : 'own'])} />
+    <${ReportsHeader} tab="sales" text=${text} />
     <div class="report-choice">
-      <${SelectField} name="period" label=${t.period} value=${period}
-        options=${Object.entries(t.periods).filter(([key]) => key !== 'own' || key === period)}
-        onChange=${(/** @type {string} */ key) => setDays(periods()[key])} />
-      ${dayField(t.from, 'firstDay')}
-      ${dayField(t.to, 'lastDay')}
+      ${fields}
       <${Switch} label=${t.rows} value=${rows} onChange=${setRows} options=${Object.entries(t.groupings)} />
     </div>
     ${isValid ? html`<${Report} key=${JSON.stringify([rows, days])} rows=${rows} days=${days} />` : html`<${Empty} text=${t.badPeriod} />`}`;
@@ -66,13 +58,12 @@ function Report({ rows, days }) {
   const show = ({ currencies = [], ends = [], timeZone = '' }) => {
     // The files have the figures that are on the screen.
     const request = { ...asked, ends, timeZone };
-    const records = ends.map(({ group, number: last = '0' }) => `${group}/${last}`).join(', ');
     return html`
       ${currencies.length === 0 && html`<${Empty} title=${t.noSales} text=${t.noSalesText} />`}
       ${currencies.map((report) => html`<${CurrencyReport} ...${{ report, request, rows, days }} />`)}
       ${request.saleDays && hasRole('BOX_OFFICE', 'FINANCE') && html`<${ShiftsCard} days=${days} />`}
       <div class="card-header">
-        <p class="hint">${t.ends(records, timeZone)}</p>
+        <${EndsHint} ...${{ ends, timeZone }} />
         ${request.saleDays && hasRole('FINANCE') && html`<${Downloads} isNamed what=${t.ledger} request=${{ ledger: request }} />`}
       </div>`;
   };
@@ -82,13 +73,10 @@ function Report({ rows, days }) {
 /** @param {{ report: CurrencyReportJson, request: GetSalesReportRequestJson, rows: Rows, days: DayRangeJson }} props */
 function CurrencyReport({ report, request, rows, days }) {
   const { totals = {}, currencyCode } = report;
-  const vat = (totals.vatTotals ?? []).flatMap((rate) => rate.vat ?? []);
-  const figures = [...figuresOf(totals), { label: t.vat, value: exactMoney({ ...sum(vat), currencyCode }) }];
   const step = rows === 'time' ? stepFor(days) : 'GROUPING_DAY';
   const hasChart = rows === 'time' || (rows === 'performance' && (report.rows?.length ?? 0) > 1);
   return html`
     <div class="stack" data-currency=${currencyCode}>
-      <${Figures} figures=${figures} />
       <${Card} title=${t.sales} text=${rows === 'performance' && t.ofPerformances}
         actions=${html`<${Downloads} what=${t.sales} request=${{ sales: request }} />`}>
         ${hasChart && html`<${Chart} label=${t.sales} currency=${currencyCode} points=${pointsOf(report, { step, days })} />`}
@@ -96,9 +84,13 @@ function CurrencyReport({ report, request, rows, days }) {
         ${totals.opening && html`<p class="hint">${t.opening(exactMoney(totals.opening))}</p>`}
       <//>
       <div class="halves">
-        <${Card} title=${t.methods} actions=${html`<${Downloads} what=${t.methods} request=${{ methods: request }} />`}>
-          <${MethodTable} totals=${totals} />
-        <//>
+        ${
+          // An order's money belongs to no performance.
+          rows !== 'performance' &&
+          html`<${Card} title=${t.methods} actions=${html`<${Downloads} what=${t.methods} request=${{ methods: request }} />`}>
+            <${MethodTable} totals=${totals} />
+          <//>`
+        }
         <${Card} title=${t.vat} actions=${html`<${Downloads} what=${t.vat} request=${{ vat: request }} />`}>
           <${VatTable} totals=${totals} />
           <${Facts} rows=${(totals.receipts ?? []).map(
@@ -113,7 +105,9 @@ function CurrencyReport({ report, request, rows, days }) {
 }
 
 /** @param {{ totals: LedgerTotalsJson }} props */
-function MethodTable({ totals: { methods = [], kept } }) {
+function MethodTable({ totals }) {
+  const methods = (totals.methods ?? []).filter(isOwnMethod);
+  const kept = { ...sum(methods.map((each) => each.kept ?? {})), currencyCode: totals.kept?.currencyCode };
   /** @type {(amount?: Money, count?: string) => Content} */
   const counted = (amount, count = '0') => html`${exactMoney(amount)}<small>${number(count)} ×</small>`;
   /** @type {(Column<MethodTotalsJson> | false)[]} */
@@ -129,16 +123,17 @@ function MethodTable({ totals: { methods = [], kept } }) {
     { title: t.kept, kind: 'number', cell: (row) => exactMoney(row.kept), total: exactMoney(kept) },
   ];
   const rows = methods.flatMap((method) => method.ways ?? method);
-  return html`<${Table} label="${t.methods}, ${kept?.currencyCode}" rows=${rows} columns=${columns} />`;
+  return html`<${Table} label="${t.methods}, ${kept.currencyCode}" rows=${rows} columns=${columns} />`;
 }
 
 /** @param {{ totals: LedgerTotalsJson }} props */
 function VatTable({ totals: { vatTotals = [], sales } }) {
+  const allVat = { ...sum(vatTotals.flatMap(({ vat }) => vat ?? [])), currencyCode: sales?.currencyCode };
   /** @type {Column<TaxedAmountJson>[]} */
   const columns = [
     { title: t.rate, cell: ({ vatPercent }) => (vatPercent ? `${number(vatPercent)} %` : t.noRate), total: t.total },
     { title: t.net, kind: 'number', cell: ({ gross, vat }) => vat && exactMoney(difference(gross, vat)) },
-    { title: t.vat, kind: 'number', cell: ({ vat }) => vat && exactMoney(vat) },
+    { title: t.vat, kind: 'number', cell: ({ vat }) => vat && exactMoney(vat), total: exactMoney(allVat) },
     { title: t.gross, kind: 'number', cell: ({ gross }) => exactMoney(gross), total: exactMoney(sales) },
   ];
   return html`<${Table} label="${t.vat}, ${sales?.currencyCode}" rows=${vatTotals} columns=${columns} />`;

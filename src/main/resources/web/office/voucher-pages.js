@@ -1,5 +1,6 @@
 /** The list of vouchers, and one voucher with its history. */
 import { ReasonField } from '../counter/parts.js';
+import { t } from '../counter/words.js';
 import { useAction } from '../shared/action.js';
 import { html, useState } from '../shared/preact.js';
 import { navigate } from '../shared/router.js';
@@ -21,6 +22,7 @@ import { b } from './booking-words.js';
 import { o } from './order-words.js';
 import { VoucherImport } from './voucher-import.js';
 import { findVoucher, useCurrency, VOUCHERS, VoucherCode } from './voucher-parts.js';
+import { TillPayoutDialog, TransferPayoutDialog } from './voucher-payout.js';
 import { v } from './voucher-words.js';
 
 /** @import { VoucherJson } from '@api/order/v1/order_service_pb.js' */
@@ -30,7 +32,13 @@ import { v } from './voucher-words.js';
 
 /** @typedef {{ voucher: VoucherJson, onDone: (notice: string) => void, onClose: () => void }} Props */
 
-const DIALOGS = { extend: ExtendDialog, replace: ReplaceDialog, void: VoidDialog };
+const DIALOGS = {
+  extend: ExtendDialog,
+  replace: ReplaceDialog,
+  void: VoidDialog,
+  payOut: TillPayoutDialog,
+  transfer: TransferPayoutDialog,
+};
 
 /** @param {VoucherJson} voucher */
 const untilOf = ({ expireTime }) => when(expireTime, houseZone()) || v.never;
@@ -41,6 +49,9 @@ const originOf = ({ origin = '' }) => Reflect.get(v.origins, origin);
 /** @param {VoucherJson} voucher */
 const badgeOf = ({ blocked, expired }) =>
   (blocked || expired) && html`<${Badge} tone=${blocked ? 'bad' : 'warn'}>${blocked ? v.blocked : v.expired}<//>`;
+
+/** @param {VoucherJson} voucher */
+const isCredit = ({ origin, balance }) => origin === 'credit' && !isFree(balance);
 
 /** @param {() => void} reload */
 function useDialog(reload) {
@@ -107,6 +118,8 @@ export function VoucherPage({ id }) {
     <${PageHeader} title=${v.title(voucher.number)} badge=${badgeOf(voucher)} back=${{ href: inArea('vouchers'), text: v.vouchers }}>
       ${voucher.expireTime && html`<button class="quiet" onClick=${() => dialog.open('extend')}>${v.extend}</button>`}
       <button class="quiet" onClick=${() => dialog.open('replace')}>${v.replace}</button>
+      ${hasRole('BOX_OFFICE') && isCredit(voucher) && html`<button class="quiet" onClick=${() => dialog.open('payOut')}>${t.payOut}</button>`}
+      ${hasRole('FINANCE') && isCredit(voucher) && html`<button class="quiet" onClick=${() => dialog.open('transfer')}>${v.transfer}</button>`}
       ${hasRole('FINANCE') && !isFree(voucher.balance) && html`<button class="quiet" onClick=${() => dialog.open('void')}>${v.void}</button>`}
     <//>
     <div class="stack">

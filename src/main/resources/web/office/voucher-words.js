@@ -27,6 +27,9 @@ export const v = ownWords({
     replaced: 'The voucher has a new code. Show it or print it for the customer.',
     void: 'Void',
     voidText: 'Its balance is lost, and nothing is paid out. This cannot be undone.',
+    transfer: 'Pay out by bank transfer',
+    transferText: 'Record it once the whole balance has been sent. The voucher is then empty.',
+    payOutText: 'The customer gets the whole balance. The voucher is then empty.',
     import: 'Import',
     importText: 'A table from another system, as CSV or Excel: code, balance, and the last day if there is one.',
     choose: 'Choose a file',
@@ -49,6 +52,7 @@ export const v = ownWords({
       returned: 'Taken back',
       extended: 'Extended',
       voided: 'Voided',
+      paid_out: 'Paid out',
       code_replaced: 'Code replaced',
     },
     faults: {
@@ -85,6 +89,9 @@ export const v = ownWords({
     replaced: 'Der Gutschein hat einen neuen Code. Zeigen oder drucken Sie ihn.',
     void: 'Entwerten',
     voidText: 'Das Guthaben verfällt, nichts wird ausgezahlt. Das lässt sich nicht rückgängig machen.',
+    transfer: 'Per Überweisung auszahlen',
+    transferText: 'Erfassen Sie die Auszahlung, sobald das ganze Guthaben überwiesen ist. Der Gutschein ist dann leer.',
+    payOutText: 'Das ganze Guthaben wird ausgezahlt. Der Gutschein ist dann leer.',
     import: 'Importieren',
     importText:
       'Eine Tabelle aus einem anderen System, als CSV oder Excel: Code, Guthaben und gegebenenfalls der letzte Tag.',
@@ -108,6 +115,7 @@ export const v = ownWords({
       returned: 'Zurückgenommen',
       extended: 'Verlängert',
       voided: 'Entwertet',
+      paid_out: 'Ausgezahlt',
       code_replaced: 'Code ersetzt',
     },
     faults: {

@@ -29,20 +29,17 @@ record DayReport(BrowserOffice office) {
     return this;
   }
 
-  /**
-   * @param label {@code Sales}, {@code Tickets}, {@code Money kept} or {@code VAT}
-   */
-  String figure(String label) {
-    return office
-        .page()
-        .locator("[data-currency=EUR] .figures > div:has(dt:text-is('" + label + "')) b")
-        .textContent();
+  /** The last line of a table, as in {@link #row}. */
+  List<String> totals(String table) {
+    table(table).waitFor();
+    return table(table).locator("tfoot td").allTextContents();
   }
 
   /**
    * The cells of a row, without their small print.
    *
-   * @param table {@code Methods of payment}, {@code VAT}, or {@code Sales: } and the rows
+   * @param table {@code Methods of payment}, {@code VAT}, {@code Statement}, or {@code Sales: } and
+   *     the rows
    * @param name part of the row's text, such as {@code Cash}
    */
   List<String> row(String table, String name) {

@@ -128,9 +128,8 @@ class HouseDayIT {
   private void readTheReport(BrowserOffice office) {
     var report = DayReport.open(office, today);
 
-    assertThat(report.figure("Sales")).isEqualTo("€37.50");
-    assertThat(report.figure("Tickets")).isEqualTo("3");
-    assertThat(report.figure("VAT")).isEqualTo("€2.46");
+    assertThat(report.totals("Sales: Time of sale")).startsWith("Total", "3").endsWith("€37.50");
+    assertThat(report.totals("VAT")).endsWith("€2.46", "€37.50");
     assertThat(report.row("Methods of payment", "Cash")).endsWith("€25.00");
     assertThat(report.row("Methods of payment", "terminal")).endsWith("€12.50");
     assertThat(office.page().locator("tr:has-text('foyer')").innerText())

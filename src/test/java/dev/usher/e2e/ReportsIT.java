@@ -70,11 +70,13 @@ class ReportsIT {
 
     readTheEventsLists(office);
     readTheDaysReport(office, fixture, booking);
+    readTheStatementAndTheOccupancy(office);
     office.link("Money owed").click();
     office.button("Reconcile").click();
     page.getByText("Everything agrees").waitFor();
     office.assertAccessible();
     replaceTheCodeOfAVoucher(office);
+    payOutCredit(office, fixture, booking);
     office.link("Outbox").click();
     page.getByText("To be tried later").waitFor();
     office.assertAccessible();
@@ -293,7 +295,8 @@ class ReportsIT {
 
     var report = DayReport.open(office, LocalDate.parse(own.getPeriod()));
 
-    assertThat(digits(report.figure("Sales"))).isEqualTo(Amounts.decimal(ofAll).toPlainString());
+    assertThat(digits(report.totals("Sales: Time of sale").getLast()))
+        .isEqualTo(Amounts.decimal(ofAll).toPlainString());
     var amount = Amounts.decimal(own.getTotals().getSales());
     assertThat(digits(report.by("Event").row("Sales: Event", TITLE).getLast()))
         .isEqualTo(amount.toPlainString());
@@ -312,6 +315,47 @@ class ReportsIT {
     office.page().goBack();
     assertThat(report.row("Sales: Production", TITLE)).startsWith(TITLE, "2", "0", "1");
     assertThat(office.field("Period").inputValue()).isEqualTo("all");
+  }
+
+  private static void readTheStatementAndTheOccupancy(BrowserOffice office) {
+    var page = office.page();
+    var report = new DayReport(office);
+    assertThat(report.by("Channel").row("Sales: Channel", "OnlineSingle buyers"))
+        .startsWith("Online");
+    office.link("Statement").click();
+    office.field("Period").selectOption("All time");
+    office.button("Account numbers").click();
+    page.locator("input[name=customers]").fill("10000");
+    office.assertAccessible();
+    office.button("Save").click();
+    assertThat(report.row("Statement", "10000").getLast()).isEqualTo("€0.00");
+    assertThat(report.download("Postings", "CSV")).content().contains(",10000,", "Advance sales");
+    office.assertAccessible();
+
+    office.link("Occupancy").click();
+    var plotted = page.locator("tr", new Page.LocatorOptions().setHasText(TITLE));
+    page.locator(".curves").waitFor();
+    if (plotted.count() == 0) {
+      office.field("Compare with").selectOption("events/reports");
+    }
+    page.reload();
+    plotted.getByText("2 / ").waitFor();
+    office.assertAccessible();
+  }
+
+  private static void payOutCredit(BrowserOffice office, EndToEndFixture fixture, Booking booking) {
+    var page = office.page();
+    var returned =
+        new TextClient(fixture.sale().operator())
+            .call("ReturnTickets", "name: '%s' reason: 'ill' as_credit: true", booking.getName());
+    fixture.awaitSettlements();
+    var voucher = returned.path("booking").findValue("voucher").asText();
+    page.navigate(fixture.site() + "/office/" + voucher);
+    office.button("Pay out by bank transfer").click();
+    page.locator(".sums dd").getByText("€37.50").waitFor();
+    office.confirm("Pay out");
+    page.locator(".history").getByText("Paid out").waitFor();
+    page.getByText("Balance: €0.00").waitFor();
   }
 
   private static SalesReport sales(EndToEndFixture fixture, GetSalesReportRequest.Builder request) {
