@@ -202,6 +202,18 @@ class NumberedRefundsTest {
   }
 
   @Test
+  void theRestOfAFailedRefundKeepsItsReasonWhenStaffRefundAPart() throws Exception {
+    var paymentId = failForLowBalance("low-balance-error").getPaymentId();
+    await(sandbox.provider.refund(paymentId, "dashboard", 1, 0));
+
+    await(new ReversalRecorder(sandbox.provider, fixture.backend.steps()).record(paymentId));
+
+    assertThat(booking().getRefundsList().getLast())
+        .extracting(RefundRecord::getAmountMinor, RefundRecord::getFailureReason)
+        .containsExactly(PRICE - 1, "balance_insufficient");
+  }
+
+  @Test
   void aRefusedRefundThatALateRequestHasMadeIsNotSentAgain() throws Exception {
     var atFrozenNode = failForLowBalance("low-balance-error");
     // The provider has forgotten its refusal by then.

@@ -58,6 +58,7 @@ public final class RefundRules {
     booking.clearRefundPending();
     long left = BookingMoney.leftAtProvider(booking);
     long failed = failedMinor;
+    var notSent = RefundRecord.newBuilder().setState(State.STATE_FAILED);
     for (var refund : booking.getRefundsBuilderList()) {
       if (isDueAtProvider(refund) && refund.getAmountMinor() > left) {
         refund.setState(State.STATE_REPLACED);
@@ -67,6 +68,9 @@ public final class RefundRules {
       if (refund.getState() == State.STATE_FAILED && BookingMoney.surplus(booking) < 0) {
         refund.setState(State.STATE_REPLACED);
         failed += refund.getAmountMinor();
+        if (!refund.getFailureReason().isEmpty()) {
+          notSent.setFailureReason(refund.getFailureReason());
+        }
       } else if (isDueAtProvider(refund)
           && refund.getUnchecked()
           && BookingMoney.surplus(booking) < 0) {
@@ -74,7 +78,6 @@ public final class RefundRules {
       }
     }
     int first = booking.getRefundsCount();
-    var notSent = RefundRecord.newBuilder().setState(State.STATE_FAILED);
     add(booking, timeMs, notSent.setAmountMinor(Math.min(failed, BookingMoney.surplus(booking))));
     long due = Math.max(0, BookingMoney.surplus(booking));
     BookingPayments.divide(booking, due).forEach(refund -> add(booking, timeMs, refund));
