@@ -1,4 +1,5 @@
 /** What is on: the productions, or a calendar of their dates, with a search and a choice of month. */
+import { listWords } from './events-words.js';
 import { offerPages, titleOf } from './footer.js';
 import { html, useMemo } from '../shared/preact.js';
 import { Lazy } from '../shared/page-loader.js';
@@ -40,7 +41,7 @@ export function EventsPage() {
       ${code && html`<${Lazy} module="code-events.js" component="WhereCodeWorks" />`}
       ${error && html`<${Refusal} error=${error} retry=${reload} />`}
       ${!error && !productions && html`<${Loading} />`}
-      ${productions?.length === 0 && html`<${Nothing} title=${t.comingSoon} text=${w.nothingOnSale} />`}
+      ${productions?.length === 0 && html`<${Nothing} title=${listWords.comingSoon} text=${w.nothingOnSale} />`}
       ${productions?.length > 0 && html`<${Programme} productions=${productions} />`}
     </div>`;
 }
@@ -69,25 +70,25 @@ function Programme({ productions }) {
   const choice = (label, isChosen, changes) =>
     html`<button aria-pressed=${isChosen} onClick=${() => change(changes)}>${label}</button>`;
   const filters = html`
-    <input class="season-search" type="search" aria-label=${t.search} placeholder=${t.search} value=${q}
+    <input class="season-search" type="search" aria-label=${listWords.search} placeholder=${listWords.search} value=${q}
       onInput=${(event) => change({ q: event.target.value })} />
     <div class="season-filters">
-      <div class="pills" role="group" aria-label=${t.month}>
-        ${choice(t.allMonths, !month, { month: '' })}
+      <div class="pills" role="group" aria-label=${listWords.month}>
+        ${choice(listWords.allMonths, !month, { month: '' })}
         ${[...months].map(([key, [first]]) => choice(monthName(first.startTime, first.timeZone), key === month, { month: key }))}
       </div>
-      <div class="switch" role="group" aria-label=${t.showAs}>
-        ${choice(t.productions, !isCalendar, { view: '' })} ${choice(t.calendar, isCalendar, { view: 'calendar' })}
+      <div class="switch" role="group" aria-label=${listWords.showAs}>
+        ${choice(listWords.productions, !isCalendar, { view: '' })} ${choice(listWords.calendar, isCalendar, { view: 'calendar' })}
       </div>
     </div>`;
   return html`
     ${(events.length >= MIN_DATES_FOR_FILTERS || isFiltered || isCalendar) && filters}
-    <p class="unseen" role="status">${isFiltered ? t.found(isCalendar ? found.length : bills.length) : ''}</p>
+    <p class="unseen" role="status">${isFiltered ? listWords.found(isCalendar ? found.length : bills.length) : ''}</p>
     ${
       found.length === 0
         ? html`
-          <${Nothing} title=${t.nothingFound} text=${t.nothingFoundText}>
-            <button class="quiet" onClick=${() => change({ q: '', month: '' })}>${t.showAll}</button>
+          <${Nothing} title=${listWords.nothingFound} text=${listWords.nothingFoundText}>
+            <button class="quiet" onClick=${() => change({ q: '', month: '' })}>${listWords.showAll}</button>
           <//>`
         : isCalendar
           ? html`<div><${DateList} events=${found} /></div>`
@@ -117,7 +118,7 @@ function Bill({ production, dates, isFeature, isEager }) {
   const when =
     dates.length === 1
       ? `${shortDate(startTime, timeZone)}, ${zonedClock(startTime, timeZone)}`
-      : `${dateRange(startTime, dates.at(-1).startTime, timeZone)} · ${t.dateCount(dates.length)}`;
+      : `${dateRange(startTime, dates.at(-1).startTime, timeZone)} · ${listWords.dateCount(dates.length)}`;
   const { lead, rest } = splitDescription(description);
   const teaser = lead || rest[0];
   return html`

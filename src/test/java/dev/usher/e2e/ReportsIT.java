@@ -105,7 +105,7 @@ class ReportsIT {
     page.locator("dialog dd").first().getByText(EMAIL).waitFor();
     office.confirm("Merge");
     page.getByText(booking.getNumber()).waitFor();
-    office.button("Undo").waitFor();
+    office.button("Undo").first().waitFor();
     page.reload();
     page.getByText("Nobody else has").waitFor();
     office.assertAccessible();
