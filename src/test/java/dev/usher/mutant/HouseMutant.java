@@ -50,8 +50,8 @@ enum HouseMutant {
       "seats.state.CorrectionHandlerTest#afterTheCloseItChangesTheBooksAndNoShift"),
   THE_FEE_IS_KEPT_AFTER_A_MOVE(
       "seats/booking/ReturnRight",
-      "usualEndMs), false)",
-      "usualEndMs), event.getKeepFeeOnReturn())",
+      "usualEndMs), false, false)",
+      "usualEndMs), event.getKeepFeeOnReturn(), false)",
       "seats.state.CreditHandlerTest"),
   ANY_BOOKING_IS_PAID_BACK_ELSEWHERE(
       "seats/counter/PayoutHandler",
