@@ -6,29 +6,26 @@ import { findVoucher } from '../office/voucher-parts.js';
 import { v } from '../office/voucher-words.js';
 import { useAction } from '../shared/action.js';
 import { newRequestId } from '../shared/ids.js';
-import { html, useEffect, useLayoutEffect, useMemo, useRef, useState } from '../shared/preact.js';
+import { html, useLayoutEffect, useMemo, useRef, useState } from '../shared/preact.js';
 import { navigate } from '../shared/router.js';
-import { serverNow } from '../shared/rpc.js';
-import { useLoaded } from '../shared/store.js';
-import { difference, isFree, sum } from '../shared/words.js';
+import { useLoaded, useStore } from '../shared/store.js';
+import { difference, isFree } from '../shared/words.js';
 import { api } from '../staff/api.js';
 import { inArea } from '../staff/area.js';
-import { Confirm, Dialog } from '../staff/dialog.js';
-import { AmountField, TextField, TimeField, useValues } from '../staff/fields.js';
+import { Dialog } from '../staff/dialog.js';
+import { AmountField, TextField } from '../staff/fields.js';
 import { useFirstControl } from '../staff/first-control.js';
 import { useScans } from '../staff/keyboard.js';
 import { Card, Empty, Facts } from '../staff/layout.js';
 import { notify, Problem } from '../staff/notice.js';
-import { Performance } from '../staff/performance.js';
 import { houseZone, when } from '../staff/words.js';
 import { CounterFrame } from './frame.js';
-import { useTender } from './parts.js';
-import { useCustomer } from './sale-dialogs.js';
-import { basket, COUNTER, COUNTER_ORDERS, eventsOf, lastOrder, send } from './till.js';
+import { Settle } from './settle-dialog.js';
+import { basket, COUNTER, COUNTER_ORDERS, eventsOf, toRequest } from './till.js';
 import { t } from './words.js';
 
 /** @import { ShiftJson } from '@api/counter/v1/counter_service_pb.js' */
-/** @import { OrderItemsJson, OrderJson } from '@api/order/v1/order_service_pb.js' */
+/** @import { OrderJson } from '@api/order/v1/order_service_pb.js' */
 /** @import { Money } from '../shared/words.js' */
 /** @import { Props } from './sale-dialogs.js' */
 /** @import { Item } from './till.js' */
@@ -37,17 +34,17 @@ const WAYS = /** @type {const} */ ([
   ['cash', 'C'],
   ['terminal', 'T'],
   ['later', 'R'],
+  ['invoice', 'I'],
 ]);
-const USUAL_TIME_TO_PAY_MS = 14 * 86_400_000;
 
 /** @param {Props & { next: string }} props holds the chosen seats, and goes on to the page `next` */
 export function AddToBasket({ sale, choice, next, onClose }) {
   const requestId = useMemo(newRequestId, []);
-  const [isTwice] = useState(eventsOf(basket.get() ?? []).some(({ name }) => name === sale.name));
+  const [isTwice] = useState(eventsOf(basket.value ?? []).some(({ name }) => name === sale.name));
   const { error, reload } = useLoaded(async () => {
     if (isTwice) return;
     const hold = await api(COUNTER, 'HoldSeats', { parent: sale.name, choice, requestId });
-    basket.set([...(basket.get() ?? []), { hold, event: sale.event }]);
+    basket.set([...(basket.value ?? []), { hold, event: sale.event }]);
     notify(o.added);
     navigate(next);
   }, []);
@@ -62,33 +59,15 @@ export function AddToBasket({ sale, choice, next, onClose }) {
 export const BasketPage = () =>
   html`<${CounterFrame} title=${o.order}>${(/** @type {ShiftJson} */ shift) => html`<${Basket} shift=${shift} />`}<//>`;
 
-/** @type {(items: Item[]) => OrderItemsJson} */
-function toRequest(items) {
-  const donations = items.flatMap(({ donation }) => donation ?? []);
-  return {
-    holds: items.flatMap(
-      ({ hold, subscription }) => subscription?.quote.parts?.map((part) => part.hold ?? '') ?? hold?.name ?? [],
-    ),
-    gifts: items.flatMap(({ gift }) => gift ?? []),
-    donation: donations.length > 0 ? sum(donations) : undefined,
-    voucherCodes: items.flatMap(({ voucher }) => voucher?.code ?? []),
-  };
-}
-
 /** @param {{ shift: ShiftJson }} props */
 function Basket({ shift }) {
-  const [items, setItems] = useState(basket.get() ?? []);
-  const [{ way, attempt }, setPaying] = useState({ way: '', attempt: 0 });
-  /** @param {string} next empty to close the dialog */
-  const setWay = (next) => setPaying({ way: next, attempt: attempt + (next ? 1 : 0) });
+  const items = useStore(basket) ?? [];
+  const [way, setWay] = useState('');
   /** @param {Item[]} next */
-  const keep = (next) => {
-    basket.set(next);
-    setItems(next);
-  };
+  const keep = (next) => basket.set(next.length > 0 ? next : null);
   /** @param {Item} item */
   const add = (item) =>
-    keep([...(basket.get() ?? []).filter(({ voucher }) => !voucher || voucher.name !== item.voucher?.name), item]);
+    keep([...(basket.value ?? []).filter(({ voucher }) => !voucher || voucher.name !== item.voucher?.name), item]);
   /** @param {Item[]} gone */
   const remove = (gone) => {
     // A hold also ends by itself.
@@ -100,18 +79,12 @@ function Basket({ shift }) {
   // The keys of the ways to pay work only outside a field.
   useLayoutEffect(() => {
     if (items.at(-1)?.voucher) ways.current?.querySelector('button')?.focus();
-  }, [items]);
+  }, [basket.value]);
   const buys = items.some(({ voucher }) => !voucher);
-  // Again before each payment, so that no card is charged for seats that are gone.
-  const { value, error } = useLoaded(
-    async () => ({
-      attempt,
-      quote: buys ? await api(COUNTER_ORDERS, 'QuoteCounterOrder', { items: toRequest(items) }) : undefined,
-    }),
-    [items, attempt],
+  const { value: quote, error } = useLoaded(
+    async () => (buys ? api(COUNTER_ORDERS, 'QuoteCounterOrder', { items: toRequest(items) }) : undefined),
+    [basket.value],
   );
-  const quote = value?.attempt === attempt ? value.quote : undefined;
-  useEffect(() => error && setWay(''), [error]);
   return html`
     <div class="columns booking basket" data-takes-scans aria-busy=${buys && !quote && !error}>
       <${Card} title=${o.order} actions=${html`
@@ -129,14 +102,14 @@ function Basket({ shift }) {
         <div role="status">${quote && html`<${Facts} kind="sums" rows=${sumsOf(quote)} />`}</div>
         <div class="ways" ref=${ways}>
           ${WAYS.map(
-            ([name, key]) => html`
-            <button class=${name === 'cash' ? 'primary' : 'quiet'} disabled=${!buys || Boolean(error || code.trim())} aria-keyshortcuts=${key} onClick=${() => setWay(name)}>
-              ${name === 'later' ? o.later : t[name]}<kbd aria-hidden="true">${key}</kbd>
+            ([name, key], i) => html`
+            <button class=${name === 'cash' ? 'primary' : 'quiet'} disabled=${!buys || Boolean(error || code.trim()) || (i > 1 && eventsOf(items).length === 0)} aria-keyshortcuts=${key} onClick=${() => setWay(name)}>
+              ${t.ways[name]}<kbd aria-hidden="true">${key}</kbd>
             </button>`,
           )}
         </div>
       <//>
-      ${way && quote && html`<${Checkout} ...${{ way, items, quote, shift }} onClose=${() => setWay('')} />`}
+      ${way && html`<${Settle} way=${way} onClose=${() => setWay('')} />`}
     </div>`;
 }
 
@@ -206,39 +179,4 @@ function CodeForm({ onAdd, code, setCode }) {
     </form>
     <p class="hint">${o.codeHint} <a href="/counter/vouchers">${v.find}</a></p>
     <${Problem} error=${error} texts=${o.problems} />`;
-}
-
-/** @param {{ way: string, items: Item[], quote: OrderJson, shift: ShiftJson, onClose: () => void }} props */
-function Checkout({ way, items, quote, shift, onClose }) {
-  const events = eventsOf(items);
-  const subscriptions = items.flatMap(({ subscription }) => subscription ?? []);
-  const starts = events.map(({ startTime = '' }) => Date.parse(startTime));
-  const { values, field } = useValues({
-    payByTime: new Date(Math.min(serverNow() + USUAL_TIME_TO_PAY_MS, ...starts)).toISOString(),
-  });
-  const isLater = way === 'later';
-  const isTerminal = way === 'terminal' && !isFree(quote.money);
-  const paying = useTender(quote.money, { shift, method: isTerminal ? 'terminal' : 'cash' });
-  const { customer, name, more } = useCustomer({
-    needsName: isLater || subscriptions.length > 0,
-    known: subscriptions.find(({ subscriber }) => subscriber)?.subscriber,
-  });
-  const action = async () => {
-    const order = await send('SellOrder', {
-      items: toRequest(items),
-      customer,
-      expectedMoney: quote.money,
-      ...(isLater ? values : { tender: paying.tender }),
-    });
-    lastOrder.set({ ...lastOrder.value, change: paying.change });
-    navigate(inArea(order.name), { replace: true });
-  };
-  return html`
-    <${Confirm} title=${isLater ? o.later : isTerminal ? t.terminalTitle : t.cashTitle} label=${isLater ? t.reserve : t.confirm} text=${isTerminal && o.terminalText}
-      head=${events.map((event) => html`<${Performance} event=${event} isSale />`)} sums=${sumsOf(quote)} ...${{ action, onClose }} disabled=${paying.isWrong}
-      texts=${{ ...t.problems, ...o.problems, RESOURCE_NOT_FOUND: t.noAccount }}>
-      ${name}
-      ${isLater ? html`<${TimeField} label=${t.payBy} hint=${o.payByHint} required zone=${houseZone()} ...${field('payByTime')} />` : paying.fields}
-      ${more}
-    <//>`;
 }

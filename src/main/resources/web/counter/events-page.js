@@ -1,10 +1,11 @@
 /** Chooses the event to sell. */
 
 import { listEvents } from '../office/catalog.js';
-import { o } from '../office/order-words.js';
+import { CustomerField } from '../office/customer-field.js';
 import { html, useState } from '../shared/preact.js';
 import { navigate } from '../shared/router.js';
 import { serverNow } from '../shared/rpc.js';
+import { useStore } from '../shared/store.js';
 import { number } from '../shared/words.js';
 import { EventBadge } from '../staff/event-frame.js';
 import { TextField } from '../staff/fields.js';
@@ -15,7 +16,7 @@ import { Table, usePaged } from '../staff/table.js';
 import { nextFirst, timingOf } from '../staff/timing.js';
 import { when } from '../staff/words.js';
 import { CounterFrame } from './frame.js';
-import { basket, counterPath } from './till.js';
+import { caller, counterPath } from './till.js';
 import { t } from './words.js';
 
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
@@ -36,7 +37,7 @@ export const CounterEventsPage = () => html`<${CounterFrame} title=${t.sell}>${(
 function Events() {
   const events = usePaged(async () => ({ rows: onOffer(await listEvents({})) }), []);
   const [text, setText] = useState('');
-  const count = basket.get()?.length ?? 0;
+  const customer = useStore(caller);
   const { ref } = useFirstControl();
   const rows = events.rows?.filter((event) =>
     matches(text, event.displayName, event.venueDisplayName, when(event.startTime, event.timeZone)),
@@ -58,7 +59,9 @@ function Events() {
     { title: t.free, kind: 'number', cell: (event) => number(event.freeSeatCount ?? 0) },
   ];
   return html`
-    ${count > 0 && html`<p><a class="button primary" href="/counter/order">${o.show} (${count})</a></p>`}
+    <div class="counter-find">
+      <details open=${Boolean(customer)}><summary>${t.forCustomer}</summary><${CustomerField} value=${customer ?? undefined} onChange=${caller.set} /></details>
+    </div>
     <form class="counter-find" ref=${ref} onSubmit=${takeFirst}>
       <${TextField} label=${t.findEvent} name="event" type="search" value=${text} onChange=${setText} />
     </form>

@@ -18,12 +18,12 @@ export const nameOfSeat = (seat) => (seat.standingArea ? `${seat.section}, ${t.s
  * How an amount is paid: in cash, or by terminal with or without a part in cash.
  *
  * @param {Money | undefined} total
- * @param {{ shift?: ShiftJson, method?: string, givesChange?: boolean, others?: string[][] }} options `others` are more choices of `choice`
+ * @param {{ shift?: ShiftJson, method?: string, givesChange?: boolean, others?: string[][], chosen?: string }} options `others` are more choices of `choice`; `chosen` is the method if the caller has its own
  */
-export function useTender(total, { shift, method = 'cash', givesChange = true, others = [] }) {
+export function useTender(total, { shift, method = 'cash', givesChange = true, others = [], chosen }) {
   const { values, field } = useValues(/** @type {Paying} */ ({ method, slip: '' }));
   const { given, cashPart, slip } = values;
-  const isCash = values.method === 'cash';
+  const isCash = (chosen ?? values.method) === 'cash';
   const rest = cashPart && difference(total, cashPart);
   const isTooMuch = Boolean(rest) && nanos(rest) <= 0;
   /** @type {TenderJson} */

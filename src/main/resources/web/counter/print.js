@@ -50,12 +50,22 @@ export async function printPdf(pdf) {
   else savePdf(pdf);
 }
 
-/** @param {{ booking: BookingJson, hasKey?: boolean }} props of a reservation it prints the confirmation */
-export function PrintButton({ booking: { name, state }, hasKey = true }) {
+/** Several bookings in one file. @type {(bookings: (string | undefined)[], content?: Content, paper?: Paper) => Promise<BookingPdfJson>} */
+export const loadPdfOfAll = (bookings, content, paper) =>
+  api(
+    'order.CounterOrderService',
+    'GetBookingsPdf',
+    { bookings: bookings.map(String), content, paper },
+    { attemptMs: 60_000, timeoutMs: 60_000 },
+  );
+
+/** @param {{ booking?: BookingJson, all?: string[], hasKey?: boolean }} props of a reservation it prints the bill; `all` are bookings whose tickets it prints instead */
+export function PrintButton({ booking: { name, state } = {}, all, hasKey = true }) {
   const paper = useStore(chosenPaper);
   const { run, isBusy, error } = useAction(async () => {
-    const pdf = await loadPdf(name, paper || undefined, state === 'STATE_RESERVED' ? 'CONTENT_RESERVATION' : undefined);
-    await printPdf(pdf);
+    const content = state === 'STATE_RESERVED' ? 'CONTENT_RESERVATION' : undefined;
+    const on = paper || undefined;
+    await printPdf(await (all || content ? loadPdfOfAll(all ?? [name], content, on) : loadPdf(name, on)));
   });
   /** @param {typeof paper} next */
   const choose = (next) => {

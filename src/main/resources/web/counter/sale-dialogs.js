@@ -1,22 +1,22 @@
 /** The ways to end a choice of seats: cash, terminal, invoice, free, and a reservation. */
 import { exactMoney } from '../office/amounts.js';
+import { CustomerField } from '../office/customer-field.js';
 import { useInvoiceTerms } from '../office/invoice-dialogs.js';
 import { t as invoiceWords } from '../office/invoice-words.js';
-import { ContactFields } from '../office/reservation-parts.js';
 import { t as reservationWords } from '../office/reservation-words.js';
 import { newRequestId } from '../shared/ids.js';
 import { html, useMemo } from '../shared/preact.js';
-import { useLoaded } from '../shared/store.js';
+import { useLoaded, useStore } from '../shared/store.js';
 import { language } from '../shared/words.js';
 import { api } from '../staff/api.js';
 import { Confirm, Dialog } from '../staff/dialog.js';
-import { CheckField, TextField, TimeField, useValues } from '../staff/fields.js';
+import { TextField, TimeField, useValues } from '../staff/fields.js';
 import { Loaded } from '../staff/layout.js';
 import { Problem } from '../staff/notice.js';
 import { Performance } from '../staff/performance.js';
 import { houseZone } from '../staff/words.js';
 import { ReasonField, useTender } from './parts.js';
-import { COUNTER, hasUnanswered, isSending, send, terminalHold } from './till.js';
+import { COUNTER, caller, hasUnanswered, isSending, send, terminalHold } from './till.js';
 import { t } from './words.js';
 
 /** @import { BookingJson, HoldJson } from '@api/booking/v1/booking_service_pb.js' */
@@ -30,45 +30,26 @@ import { t } from './words.js';
  *   onDone: (booking: BookingJson, change?: Money) => void }} Props
  */
 
-/** @param {{ needsName?: boolean, payer?: string, emailHint?: string, known?: { displayName?: string, email?: string, account?: boolean } }} options a name that is not needed is among `more` */
-export function useCustomer({ needsName, payer, emailHint = t.emailHint, known }) {
-  const { displayName = '', email = '', account = false } = known ?? {};
-  const { values, field } = useValues({ displayName, email, account });
-  const customer = {
-    ...values,
-    displayName: values.displayName || payer,
-    account: values.account && Boolean(values.email),
-    language: language.value,
-  };
-  const name = html`<${TextField} label=${t.name} required=${needsName} maxlength="100" ...${field('displayName')} />`;
-  const more = html`
-    <details open=${Boolean(email)}>
-      <summary>${needsName ? t.email : t.customer}</summary>
-      <div class="stack customer">
-        ${!needsName && name}
-        <${TextField} label=${t.email} hint=${emailHint} inputmode="email" ...${field('email')} />
-        <${CheckField} label=${t.isAccount} ...${field('account')} />
-      </div>
-    </details>`;
-  return { customer, name: needsName && name, more };
-}
-
 /**
  * @param {Props & { title: string, label?: string, text?: string, total?: Money, disabled?: boolean, needsName?: boolean,
  *   payer?: string, method?: 'ReserveTickets', request: object, change?: Money, children?: Content }} props
  */
 function SaleDialog({ sale, quote, onClose, onDone, total, needsName, method, request, change, children, ...dialog }) {
-  const { emailHint } = method === 'ReserveTickets' ? reservationWords : t;
-  const { customer, name, more } = useCustomer({ needsName, payer: dialog.payer, emailHint });
-  const action = async () =>
-    onDone(await send(method ?? 'SellTickets', { parent: sale.name, customer, ...request }), change);
+  const chosen = useStore(caller);
+  const field = html`<${CustomerField} value=${chosen ?? undefined} onChange=${caller.set} required=${needsName} />`;
+  const action = async () => {
+    const customer = chosen ? { user: chosen.name } : { displayName: dialog.payer, language: language.value };
+    const booking = await send(method ?? 'SellTickets', { parent: sale.name, customer, ...request });
+    caller.set(null);
+    onDone(booking, change);
+  };
   return html`
     <${Confirm} title=${dialog.title} text=${dialog.text} label=${dialog.label ?? t.confirm} action=${action} onClose=${onClose} disabled=${dialog.disabled}
       head=${html`<${Performance} event=${sale.event} isSale />`}
-      sums=${[[t.tickets, quote.seats?.length], total && [t.total, exactMoney(total)]]} texts=${{ ...t.problems, RESOURCE_NOT_FOUND: t.noAccount }}>
-      ${name}
+      sums=${[[t.tickets, quote.seats?.length], total && [t.total, exactMoney(total)]]} texts=${t.problems}>
+      ${needsName && field}
       ${children}
-      ${more}
+      ${!needsName && html`<details open=${Boolean(chosen)}><summary>${t.customer}</summary>${field}</details>`}
     <//>`;
 }
 
@@ -133,21 +114,21 @@ export function FreeDialog(props) {
 
 /** @param {Props} props */
 export function ReserveDialog(props) {
+  const telephone = useStore(caller)?.telephone;
   const { values, field } = useValues({
-    telephone: '',
     note: '',
     payByTime: /** @type {string | undefined} */ (undefined),
   });
   return html`
-    <${SaleDialog} ...${props} title=${t.reserveTitle} label=${t.reserve} total=${props.quote.total} needsName method="ReserveTickets" request=${{ choice: props.choice, ...values }}>
-      <${ContactFields} field=${field} />
+    <${SaleDialog} ...${props} title=${t.reserveTitle} label=${t.reserve} total=${props.quote.total} needsName method="ReserveTickets" request=${{ choice: props.choice, telephone, ...values }}>
+      <${TextField} label=${reservationWords.note} hint=${reservationWords.noteHint} maxlength="500" ...${field('note')} />
       <${TimeField} label=${t.payBy} hint=${t.payByHint} zone=${props.sale.event.timeZone ?? houseZone()} ...${field('payByTime')} />
     <//>`;
 }
 
 /** @param {Props} props */
 export function InvoiceDialog(props) {
-  const { invoice, fields } = useInvoiceTerms();
+  const { invoice, fields } = useInvoiceTerms(useStore(caller));
   const { total } = props.quote;
   return html`
     <${SaleDialog} ...${props} title=${invoiceWords.sell} text=${invoiceWords.sellText} total=${total} payer=${invoice.buyerDisplayName}

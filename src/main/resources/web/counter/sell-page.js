@@ -1,6 +1,7 @@
 /** Sells the seats of one event. Three actions are enough: the number of tickets, Enter, Enter. */
 import { exactMoney } from '../office/amounts.js';
 import { html, useEffect, useLayoutEffect, useState } from '../shared/preact.js';
+import { useStore } from '../shared/store.js';
 import { useFirstControl } from '../staff/first-control.js';
 import { Card, Facts, Loaded } from '../staff/layout.js';
 import { Performance } from '../staff/performance.js';
@@ -12,7 +13,7 @@ import { CounterFrame } from './frame.js';
 import { PrintButton } from './print.js';
 import { CashDialog, FreeDialog, InvoiceDialog, ReserveDialog, TerminalDialog } from './sale-dialogs.js';
 import { useCounterSale, useSeatChoice } from './seat-choice.js';
-import { counterPath, terminalHold } from './till.js';
+import { basket, counterPath, terminalHold } from './till.js';
 import { t } from './words.js';
 
 /** @import { BookingJson } from '@api/booking/v1/booking_service_pb.js' */
@@ -29,7 +30,7 @@ const WAYS = /** @type {const} */ ([
   { key: 'V', label: 'voucher', Dialog: AddToBasket, next: '/counter/order' },
   { key: 'O', label: 'toOrder', Dialog: AddToBasket, next: '/counter' },
 ]);
-const [CASH, TERMINAL] = WAYS;
+const [CASH, TERMINAL, , FREE, , TO_ORDER] = WAYS;
 
 /** @param {{ id: string }} props */
 export const SellPage = ({ id }) => html`
@@ -58,8 +59,9 @@ function Selling({ sale, shift }) {
   useEffect(() => {
     if (choice.error) setWay(undefined);
   }, [choice.error]);
-  /** @param {(typeof WAYS)[number]} next */
-  const begin = (next) => choice.canSell && setWay(next);
+  const hasOrder = Boolean(useStore(basket));
+  /** While an order waits, these seats join it, and are settled with it. @param {(typeof WAYS)[number]} next */
+  const begin = (next) => choice.canSell && setWay(hasOrder && next !== FREE && !('next' in next) ? TO_ORDER : next);
 
   /** @param {KeyboardEvent & { target: HTMLElement }} press */
   const onKeyDown = (press) => {
@@ -94,6 +96,7 @@ function Selling({ sale, shift }) {
         <div class="sale-end">
           <div role="status">${showsLast && html`<${LastSale} ...${last} zone=${event.timeZone} />`}</div>
           ${!showsLast && html`<${ChoiceTotal} choice=${choice} />`}
+          ${hasOrder && !showsLast && html`<p class="hint">${t.joinsOrder}</p>`}
           <div class="ways" hidden=${showsLast}>
             ${WAYS.map(
               (each) => html`

@@ -16,7 +16,7 @@ import { SelectField, TextField, useValues } from '../staff/fields.js';
 import { Loaded } from '../staff/layout.js';
 import { Problem } from '../staff/notice.js';
 import { CounterFrame } from './frame.js';
-import { basket, eventsOf } from './till.js';
+import { basket, caller, counterPath, eventsOf } from './till.js';
 
 /** @import { HoldSeriesRequestJson } from '@api/order/v1/series_service_pb.js' */
 /** @import { Shown } from '../office/series-pages.js' */
@@ -34,7 +34,11 @@ const Hall = (props) => html`
 /** @param {Shown} props */
 function Selling({ all, series, dates }) {
   const old = all.find(({ name }) => name === series.renewedSeries);
-  const { value: subscribers = [], error, reload } = useLoaded(async () => old && listSubscribers(old.name), []);
+  const {
+    value: subscribers = [],
+    error,
+    reload,
+  } = useLoaded(async () => old && listSubscribers(old.name, series.name), []);
   const seatNames = useSeatNames(series);
   const { values, field } = useValues({ query: '', user: '' });
   const subscriber = subscribers.find(({ user }) => user === values.user);
@@ -43,11 +47,13 @@ function Selling({ all, series, dates }) {
     .map((each) => [each.user, `${nameOf(each)} · ${seatNames(each.seatIds)}`]);
   /** @type {(request: HoldSeriesRequestJson, seats: string[]) => Promise<void>} */
   const onHold = async (request, seats) => {
-    const items = basket.get() ?? [];
+    const items = basket.value ?? [];
     const isWanted = ({ name = '' }) => request.events?.includes(name);
     if (eventsOf(items).some(isWanted)) throw new CallError({ code: 'already_exists', message: t.twice });
     const quote = await api(SERIES, 'HoldSeries', request);
-    basket.set([...items, { subscription: { quote, dates: dates.filter(isWanted), seats, subscriber } }]);
+    basket.set([...items, { subscription: { quote, dates: dates.filter(isWanted), seats } }]);
+    const { user: name, displayName, email } = subscriber ?? {};
+    if (displayName || email) caller.set({ name, displayName, email, hasProfile: true });
     navigate('/counter/order');
   };
   const renewal = html`
@@ -58,5 +64,6 @@ function Selling({ all, series, dates }) {
     <${Problem} error=${error} retry=${reload} />`;
   return html`
     ${old && renewal}
+    ${subscriber?.renewal === 'RENEWAL_OPEN' && html`<p>${t.isReserved} <a href=${counterPath({ name: subscriber.renewalBooking })}>${t.showRenewal}</a></p>`}
     <${SeriesChoice} key=${values.user} ...${{ series, dates, onHold, Hall }} atCounter theirs=${subscriber?.seatIds ?? []}>${() => html`<h2><bdi>${series.displayName}</bdi></h2>`}<//>`;
 }

@@ -1,4 +1,4 @@
-/** On the page of a booking or an order: takes what is due, or pays out what is owed. */
+/** On the page of a booking or an order: takes what is due, or pays out what is owed. `Settle` takes over for a reservation. */
 
 import { exactMoney } from '../office/amounts.js';
 import { isOrder } from '../office/booking-parts.js';
@@ -10,6 +10,7 @@ import { useFirstControl } from '../staff/first-control.js';
 import { Loaded } from '../staff/layout.js';
 import { Performance } from '../staff/performance.js';
 import { useTender } from './parts.js';
+import { Settle } from './settle-dialog.js';
 import { OpenShift } from './shift.js';
 import { send, useShifts } from './till.js';
 import { t } from './words.js';
@@ -24,7 +25,8 @@ import { t } from './words.js';
 /** @type {(booking: BookingJson) => Due | undefined} */
 export function dueOf(booking) {
   const { paymentDue, payoutDue } = booking.counter ?? {};
-  if (can(booking, 'ACTION_PAY')) return { title: t.takePayment, total: paymentDue, isPayment: true };
+  if (can(booking, 'ACTION_PAY'))
+    return { title: booking.state === 'STATE_RESERVED' ? t.settle : t.takePayment, total: paymentDue, isPayment: true };
   return can(booking, 'ACTION_PAY_OUT') ? { title: t.payOut, total: payoutDue } : undefined;
 }
 
@@ -36,6 +38,9 @@ export function SettleButton({ title, total, onClick }) {
 
 /** @param {DialogProps & { due?: Due }} props an order brings its own `due` */
 export function SettleDialog(props) {
+  const { name, state } = props.booking;
+  if (state === 'STATE_RESERVED' && !isOrder(name))
+    return html`<${Settle} ...${props} bill="${name}/bill" about=${name} />`;
   const due = props.due ?? dueOf(props.booking);
   if (!due) return null;
   return html`<${WithShift} title=${due.title} onClose=${props.onClose}>${(/** @type {ShiftJson} */ shift) => html`<${AtTill} ...${props} ...${due} shift=${shift} />`}<//>`;

@@ -1,4 +1,6 @@
 /** Stands above the counter's pages, in place of the office's navigation. */
+import { customerPath, nameOfCustomer } from '../office/customer-field.js';
+import { o } from '../office/order-words.js';
 import { SearchField } from '../office/search.js';
 import { html } from '../shared/preact.js';
 import { path } from '../shared/router.js';
@@ -8,7 +10,7 @@ import { useStore } from '../shared/store.js';
 import { w } from '../shared/words.js';
 import { staff } from '../staff/api.js';
 import { LanguageSwitch } from '../staff/navigation.js';
-import { nameOfTill, numberOf, ownShift } from './till.js';
+import { basket, caller, nameOfTill, numberOf, ownShift } from './till.js';
 import { t } from './words.js';
 
 const TABS = /** @type {const} */ ([
@@ -18,10 +20,29 @@ const TABS = /** @type {const} */ ([
   ['shift', '/counter/shift', /^\/counter\/(shift|tills)/],
 ]);
 
+/** Who the next sale is for, and what waits in the order. */
+function Pending() {
+  const items = useStore(basket) ?? [];
+  const customer = useStore(caller);
+  const titles = items.map(
+    ({ event, subscription, gift, donation }) =>
+      event?.displayName ??
+      subscription?.quote.parts?.[0].seriesDisplayName ??
+      (gift ? o.gift : donation ? o.donation : t.voucher),
+  );
+  if (!customer && items.length === 0) return null;
+  return html`
+    <div class="till-pending">
+      ${customer && html`<span>${t.customer}: <a href=${customerPath(customer.name)}><bdi>${nameOfCustomer(customer)}</bdi></a> <button class="link" onClick=${() => caller.set(null)}>${t.nobody}</button></span>`}
+      ${items.length > 0 && html`<span><a href="/counter/order"><b>${o.show} (${items.length})</b></a> <bdi>${titles.join(', ')}</bdi></span>`}
+    </div>`;
+}
+
 export function TillBar() {
   const shift = useStore(ownShift);
+  const pending = [useStore(basket), useStore(caller)];
   return html`
-    <header class="till-bar">
+    <header class="till-bar" data-pending=${pending.some(Boolean) || undefined}>
       <img class="logo" src=${site.logo} alt="" />
       <p>
         <b><bdi>${shift?.state === 'STATE_OPEN' ? t.atTill(nameOfTill(shift), numberOf(shift)) : t.counter}</bdi></b><br />
@@ -36,5 +57,6 @@ export function TillBar() {
         <${LanguageSwitch} />
         <button class="link" onClick=${logOut}>${w.logOut}</button>
       </div>
+    <${Pending} />
     </header>`;
 }

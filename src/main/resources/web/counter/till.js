@@ -1,18 +1,21 @@
 /** The till of this browser, and the calls that move money. */
 import { lastPart, newRequestId } from '../shared/ids.js';
+import { navigate } from '../shared/router.js';
 import { Store, useLoaded } from '../shared/store.js';
+import { sum } from '../shared/words.js';
 import { api, staff } from '../staff/api.js';
 
 /** @import { BookingJson, HoldJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
 /** @import { ShiftJson } from '@api/counter/v1/counter_service_pb.js' */
-/** @import { OrderJson, VoucherJson } from '@api/order/v1/order_service_pb.js' */
-/** @import { SubscriberJson } from '@api/order/v1/series_service_pb.js' */
+/** @import { CustomerRecordJson } from '@api/customer/v1/customer_service_pb.js' */
+/** @import { OrderItemsJson, OrderJson, VoucherJson } from '@api/order/v1/order_service_pb.js' */
 /** @import { CallError } from '../shared/rpc.js' */
 /** @import { Money } from '../shared/words.js' */
 
-/** @typedef {{ method: 'SellTickets' | 'ReserveTickets' | 'UpdateReservation' | 'PayBooking' | 'RecordPayout' | 'CorrectKind' | 'ExchangeTickets' | 'SellOrder' | 'PayOrder', request: object }} MoneyCall */
-/** @typedef {{ quote: OrderJson, dates: EventJson[], seats: string[], subscriber?: SubscriberJson }} Subscription */
+/** @typedef {{ method: 'SellTickets' | 'ReserveTickets' | 'UpdateReservation' | 'PayBooking' | 'RecordPayout' | 'CorrectKind' | 'ExchangeTickets' | 'SellOrder' | 'PayOrder' | 'ReserveOrder' | 'UpdateBill', request: { requestId: string, items?: OrderItemsJson, customer?: object } }} MoneyCall */
+/** @typedef {BookingJson & { names?: string[] }} Sent of an order only the name; `names` are those of new reservations */
+/** @typedef {{ quote: OrderJson, dates: EventJson[], seats: string[]}} Subscription */
 /** @typedef {{ hold?: HoldJson, event?: EventJson, subscription?: Subscription, gift?: Money, donation?: Money, voucher?: VoucherJson }} Item a hold with its event, or one of the others */
 
 export const COUNTER = 'counter.CounterService';
@@ -80,8 +83,51 @@ const unanswered = keptInTab('call');
  */
 export const terminalHold = keptInTab('hold');
 
-/** @type {ReturnType<typeof keptInTab<Item[]>>} the next order */
-export const basket = keptInTab('basket');
+/**
+ * The same as a store, for what several parts of a page show.
+ *
+ * @template Value
+ * @param {ReturnType<typeof keptInTab<Value>>} kept
+ */
+function storeOf(kept) {
+  const store = new Store(kept.get());
+  store.set = store.set.bind(store);
+  store.subscribe(() => kept.set(store.value));
+  staff.subscribe(() => store.set(kept.get()));
+  return store;
+}
+
+/** @type {Store<Item[] | null>} the next order */
+export const basket = storeOf(keptInTab('basket'));
+
+/** @type {Store<CustomerRecordJson | null | undefined>} for whom the next sale is */
+export const caller = storeOf(keptInTab('customer'));
+
+/** @param {CustomerRecordJson} customer */
+export function beginSale(customer) {
+  caller.set(customer);
+  navigate('/counter');
+}
+
+/** @type {(items: Item[]) => OrderItemsJson} */
+export function toRequest(items) {
+  const donations = items.flatMap(({ donation }) => donation ?? []);
+  return {
+    holds: items.flatMap(
+      ({ hold, subscription }) => subscription?.quote.parts?.map((part) => part.hold ?? '') ?? hold?.name ?? [],
+    ),
+    gifts: items.flatMap(({ gift }) => gift ?? []),
+    donation: donations.length > 0 ? sum(donations) : undefined,
+    voucherCodes: items.flatMap(({ voucher }) => voucher?.code ?? []),
+  };
+}
+
+/** Only gifts and a donation that an invoice has left out stay in the basket. @param {OrderItemsJson} [items] */
+function takeFromBasket({ holds = [], gifts = [], donation } = {}) {
+  if (holds.length + gifts.length === 0 && !donation) return;
+  const left = gifts.length > 0 || donation ? [] : (basket.value ?? []).filter((item) => item.gift || item.donation);
+  basket.set(left.length > 0 ? left : null);
+}
 
 /** @param {Item[]} items */
 export const eventsOf = (items) => items.flatMap(({ event, subscription }) => subscription?.dates ?? event ?? []);
@@ -97,24 +143,31 @@ export const hasUnanswered = () => Boolean(unanswered.get());
 /**
  * Keeps the call until its outcome is known, so that it is repeated under its ID instead of being made again.
  *
- * @type {(method: MoneyCall['method'], request: object) => Promise<BookingJson>}
+ * @type {(method: MoneyCall['method'], request: object) => Promise<Sent>}
  */
 export function send(method, request) {
   if (!hasUnanswered()) unanswered.set({ method, request: { ...request, requestId: newRequestId() } });
   return repeatUnanswered();
 }
 
-/** @type {(call: MoneyCall) => Promise<BookingJson>} of an order only the name */
+/** @type {(call: MoneyCall) => Promise<Sent>} */
 async function make({ method, request }) {
   if (method === 'ExchangeTickets') return (await api(EXCHANGE, method, request)).newBooking ?? {};
+  if (method === 'ReserveOrder' || method === 'UpdateBill') {
+    const { reservations = [] } = await api(COUNTER_ORDERS, method, request);
+    const made = reservations.filter(({ booking }) => request.items?.holds?.includes(booking?.hold ?? ''));
+    takeFromBasket(request.items);
+    return { name: (made[0] ?? reservations[0])?.booking?.name, names: made.map(({ booking }) => booking?.name ?? '') };
+  }
   if (method !== 'SellOrder' && method !== 'PayOrder') return api(COUNTER, method, request);
   const { name, gifts } = await api(COUNTER_ORDERS, method, request);
-  if (method === 'SellOrder') basket.set(null);
+  takeFromBasket(request.items);
+  if (request.customer) caller.set(null);
   lastOrder.set({ gifts });
   return { name };
 }
 
-/** @returns {Promise<BookingJson>} */
+/** @returns {Promise<Sent>} */
 export async function repeatUnanswered() {
   isSending.set(true);
   try {

@@ -1,8 +1,9 @@
 /** One booking, in the office and at the counter: who bought what, its money, mail and history, and what staff can do with it. */
 
+import { otherInvoices } from '../counter/bill.js';
 import { KindDialog, MethodDialog } from '../counter/corrections.js';
 import { UnlessUnanswered } from '../counter/frame.js';
-import { loadPdf, PrintButton, printPdf } from '../counter/print.js';
+import { loadPdf, loadPdfOfAll, PrintButton, printPdf } from '../counter/print.js';
 import { dueOf, PaidElsewhereDialog, SettleButton, SettleDialog } from '../counter/settle.js';
 import { t as counterWords } from '../counter/words.js';
 import { useAction } from '../shared/action.js';
@@ -29,14 +30,14 @@ import { b } from './booking-words.js';
 import { CustomerLink } from './customer-field.js';
 import { FailedRefund } from './failed-refunds.js';
 import { loadHall } from './hall-places.js';
-import { BankTransferDialog, InvoiceReservationDialog } from './invoice-dialogs.js';
+import { BankTransferDialog } from './invoice-dialogs.js';
 import { t as invoiceWords } from './invoice-words.js';
 import { CreditInsteadDialog, OrderOfPart, SeriesOfPart, VoucherRefunds } from './order-parts.js';
 import { o } from './order-words.js';
 import { ReceiptBuyerDialog } from './receipt-buyer.js';
 import { REPORTS } from './report-parts.js';
 import { isOwnMethod, methodName, t } from './report-words.js';
-import { canChange, PaymentLink, ReservationDialog } from './reservation-parts.js';
+import { canChange, PaymentLink, ReservationDialog, RestOfBill } from './reservation-parts.js';
 import { t as reservationWords } from './reservation-words.js';
 import { search } from './search.js';
 import { MoveDialog } from './seat-move.js';
@@ -52,7 +53,7 @@ import { MoveDialog } from './seat-move.js';
 const DIALOGS = {
   settle: SettleDialog,
   elsewhere: PaidElsewhereDialog,
-  invoice: InvoiceReservationDialog,
+  invoice: (/** @type {object} */ props) => html`<${SettleDialog} ...${props} way="invoice" />`,
   reservation: ReservationDialog,
   transfer: BankTransferDialog,
   giveBack: ReturnDialog,
@@ -111,6 +112,7 @@ function Booking({ shown, reload }) {
     reload();
   };
   const due = dueOf(booking);
+  const { payingOrder } = booking.counter ?? {};
   const start = event.startTime && dateAndTime(event.startTime, event.timeZone);
   return html`
     <${PageHeader} title=${b.title(booking.number ?? '')} badge=${html`<${BookingBadge} booking=${booking} />`}
@@ -118,6 +120,7 @@ function Booking({ shown, reload }) {
       text=${[start, event.venueDisplayName].filter(Boolean).join(' · ')}>
       ${due && html`<${SettleButton} ...${due} onClick=${part.open('settle')} />`}
       ${due?.isPayment && !booking.counter?.invoiceDueTime && html`<button class="quiet" aria-keyshortcuts="I" onClick=${part.open('invoice')}>${invoiceWords.sell}</button>`}
+      ${!due && booking.status === 'STATUS_RESERVED' && !payingOrder && hasRole('FINANCE') && html`<button class="quiet" onClick=${part.open('settle')}>${invoiceWords.transfer}</button>`}
       ${due && booking.counter?.imported && html`<button class="quiet" onClick=${part.open('elsewhere')}>${counterWords.elsewhere}</button>`}
       ${can(booking, 'ACTION_TAKE_CREDIT') && html`<button class="quiet" onClick=${part.open('creditInstead')}>${o.asCredit}</button>`}
       ${can(booking, 'ACTION_BANK_TRANSFER') && html`<button class="quiet" onClick=${part.open('transfer')}>${invoiceWords.transfer}</button>`}
@@ -130,12 +133,14 @@ function Booking({ shown, reload }) {
     <p><b><bdi>${nameOf(shown.buyer)}</bdi></b>${kindsOf(booking).map((text) => ` · ${text}`)}</p>
     ${booking.refundFailed && html`<${FailedRefund} payer=${booking} entries=${entries} onWriteOff=${!booking.order && part.open('writeOff')} onDone=${onDone} />`}
     ${booking.counter?.successor && html`<p>${reservationWords.replaced}. <a href=${inArea(booking.counter.successor)}>${reservationWords.openNew}</a></p>`}
+    ${payingOrder && html`<${Note} title=${counterWords.beingPaid}><a href=${inArea(payingOrder)}>${o.show}</a><//>`}
     ${booking.series && html`<${SeriesOfPart} name=${booking.series} />`}
     ${booking.order && html`<${OrderOfPart} booking=${booking} />`}
     <${VoucherRefunds} refunds=${booking.orderRefunds ?? booking.refunds} />
     <div class="columns booking">
       <div class="stack">
         <${Card} title=${b.tickets}><${Tickets} ...${part} /><//>
+        ${booking.status === 'STATUS_RESERVED' && html`<${RestOfBill} booking=${booking} />`}
         <${Card} title=${b.history}><${History} booking=${booking} entries=${entries} /><//>
       </div>
       <div class="stack">
@@ -208,7 +213,10 @@ function Buyer({ buyer = {}, booking, telephone, note }) {
 function Money({ booking, open }) {
   const { name, total, captured, refunded, refundPending, promoCode, counter = {}, receipts = [] } = booking;
   const pdf = useAction(async () => savePdf(await loadPdf(name)));
-  const invoice = useAction(async () => printPdf(await loadPdf(name, undefined, 'CONTENT_RECEIPTS')));
+  const invoice = useAction(async () => {
+    const others = counter.paymentDue ? await otherInvoices(booking) : [];
+    await printPdf(await loadPdfOfAll([name, ...others.map((each) => each.name)], 'CONTENT_RECEIPTS'));
+  });
   /** @param {typeof total} amount */
   const unlessZero = (amount) => !isFree(amount) && exactMoney(amount);
   const payments = booking.wayToPay ? booking.payments : counter.payments;

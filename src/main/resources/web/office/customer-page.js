@@ -1,4 +1,8 @@
 /** One customer, with all that is theirs. */
+import { UnlessUnanswered } from '../counter/frame.js';
+import { Settle } from '../counter/settle-dialog.js';
+import { beginSale } from '../counter/till.js';
+import { t } from '../counter/words.js';
 import { useAction } from '../shared/action.js';
 import { saveFile } from '../shared/download.js';
 import { html, useLayoutEffect, useState } from '../shared/preact.js';
@@ -30,7 +34,7 @@ import { SCAN } from './report-parts.js';
 const back = () => ({ href: inArea('customers'), text: c.customers });
 
 /** @param {{ id: string }} props */
-export const CustomerPage = ({ id }) => html`<${Page} key=${id} name="users/${id}" />`;
+export const CustomerPage = ({ id }) => html`<${UnlessUnanswered}><${Page} key=${id} name="users/${id}" /><//>`;
 
 /** @param {{ name: string }} props */
 function Page({ name }) {
@@ -69,6 +73,19 @@ function CustomerFile({ file, onDone, onErased }) {
     saveFile(new File([JSON.stringify(file, null, 2)], 'customer.json', { type: 'application/json' }));
   const open = bookings.filter(({ booking }) => booking?.counter?.paymentDue);
   const others = bookings.filter((row) => !open.includes(row));
+  // A merge leaves each reservation with its user, and so with that user's bill.
+  const reserved = open.flatMap(({ booking }) => (booking?.state === 'STATE_RESERVED' ? [booking] : []));
+  const bills = reserved.filter(({ user }, i) => reserved.findIndex((each) => each.user === user) === i);
+  /** @param {string} text */
+  const onSettled = (text) => {
+    notify(text);
+    onDone(customer);
+  };
+  const settleButtons = bills.map(({ user, number }) => {
+    const settle = () =>
+      setDialog(html`<${Settle} bill="${user}/bill" onDone=${onSettled} onClose=${props.onClose} />`);
+    return html`<button class="primary" name="settle" onClick=${settle}>${t.settle}${bills.length > 1 && `: ${number} …`}</button>`;
+  });
   const figures = [
     { label: c.unpaid, value: sums(unpaid) },
     { label: c.owed, value: sums(owed) },
@@ -81,6 +98,8 @@ function CustomerFile({ file, onDone, onErased }) {
   return html`
     <${PageHeader} title=${nameOfCustomer(customer)} back=${back()}
       badge=${(customer.account || !customer.hasProfile) && html`<${Badge}>${customer.account ? c.account : c.guest}<//>`}>
+      ${settleButtons}
+      ${hasRole('BOX_OFFICE') && customer.hasProfile && html`<button class="quiet" onClick=${() => beginSale(customer)}>${t.newSale}</button>`}
       ${hasRole('BOX_OFFICE') && html`<button class="quiet" onClick=${() => setDialog(html`<${EditDialog} ...${props} />`)}>${c.edit}</button>`}
       <button class="quiet" onClick=${download}>${c.export}</button>
       ${hasRole('OPERATOR') && html`<button class="quiet" onClick=${() => setDialog(html`<${EraseDialog} ...${props} file=${file} onDone=${onErased} />`)}>${c.erase}</button>`}

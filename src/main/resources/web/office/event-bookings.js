@@ -16,6 +16,7 @@ import { b } from './booking-words.js';
 import { allPages } from './catalog.js';
 import { Downloads } from './downloads.js';
 import { loadHall } from './hall-places.js';
+import { OpenOrders } from './order-parts.js';
 import { usePageState } from './parts.js';
 import { REPORTS, SCAN } from './report-parts.js';
 
@@ -68,7 +69,8 @@ export function EventBookings({ event }) {
         <${Downloads} what=${isDoor ? b.doorList : b.bookings} request=${isDoor ? { doorList: { name: event.name, bySurname: true } } : { bookings: event.name }} />
       </div>
     </div>
-    <${isDoor ? DoorList : Bookings} event=${event} describe=${describe} />`;
+    <${isDoor ? DoorList : Bookings} event=${event} describe=${describe} />
+    ${!isDoor && html`<${OpenOrders} event=${event.name} />`}`;
 }
 
 /**

@@ -32,7 +32,8 @@ export const t = ownWords({
     times: 'Doors, the end of sale and returns, and the usual deadline of reservations move along.',
     saleStart: 'Start of the sale stays',
     codeTimes: (code = '', more = 0) => `Times of the code ${code}${more ? ` and ${more} more` : ''} stay`,
-    fixedDeadlines: 'Reservations whose own deadline stays',
+    fixedDeadlines: 'Reservations whose own deadline stays, unless the new start is before it',
+    openOrders: 'Open orders with seats here, which a cancellation ends',
     release: (label = '') => `Release of “${label}” stays`,
     tellYourself: 'Tell these customers yourself:',
     moved: (time = '') => `Moved to ${time}.`,
@@ -79,7 +80,8 @@ export const t = ownWords({
     times: 'Einlass, Ende von Verkauf und Rückgabe und die übliche Frist von Reservierungen wandern mit.',
     saleStart: 'Verkaufsbeginn bleibt',
     codeTimes: (code = '', more = 0) => `Zeiten des Codes ${code}${more ? ` und ${more} weiterer` : ''} bleiben`,
-    fixedDeadlines: 'Reservierungen, deren eigene Frist bleibt',
+    fixedDeadlines: 'Reservierungen, deren eigene Frist bleibt, sofern der neue Beginn nicht davor liegt',
+    openOrders: 'Offene Bestellungen mit Plätzen hier, die eine Absage beendet',
     release: (label = '') => `Freigabe von „${label}“ bleibt`,
     tellYourself: 'Bitte selbst benachrichtigen:',
     moved: (time = '') => `Verlegt auf ${time}.`,
@@ -145,17 +147,21 @@ const useAudience = (/** @type {EventJson} */ { name }) =>
 /** @param {{ audience: ReturnType<typeof useAudience> }} props */
 function Unreachable({ audience: { value, error } }) {
   if (error) return html`<${Problem} error=${error} texts=${t.problems} />`;
-  if (!value?.unreachableCount) return null;
   const opens = hasRole('BOX_OFFICE') || hasRole('FINANCE');
-  const bookings = value.unreachableBookings?.map((booking) =>
-    opens
-      ? html` <a class="booking-number" href="/office/${booking.name}" target="_blank">${booking.number}</a>`
-      : ` ${booking.number}`,
-  );
-  return html`
-    <${Note} tone="question" title="${t.unreachable}: ${number(value.unreachableCount)}">
-      ${bookings && html`<p>${t.tellYourself}${bookings}</p>`}
+  const links = (/** @type {{ name?: string, number?: string }[]} */ all) =>
+    all.map((booking) =>
+      opens
+        ? html` <a class="booking-number" href="/office/${booking.name}" target="_blank">${booking.number}</a>`
+        : ` ${booking.number}`,
+    );
+  const { unreachableCount, unreachableBookings, openOrders } = value ?? {};
+  const unreachable =
+    unreachableCount &&
+    html`
+    <${Note} tone="question" title="${t.unreachable}: ${number(unreachableCount)}">
+      ${unreachableBookings && html`<p>${t.tellYourself}${links(unreachableBookings)}</p>`}
     <//>`;
+  return html`${openOrders && html`<p>${t.openOrders}:${links(openOrders)}</p>`}${unreachable}`;
 }
 
 /** @param {EventJson} event its times to come that a move does not take along, as rows of sums */

@@ -7,7 +7,7 @@ import { COUNTER_ORDERS, lastOrder } from '../counter/till.js';
 import { t } from '../counter/words.js';
 import { html, useEffect, useState } from '../shared/preact.js';
 import { useLoaded, useStore } from '../shared/store.js';
-import { difference, isFree } from '../shared/words.js';
+import { describeSeats, difference, isFree } from '../shared/words.js';
 import { api, hasRole, useRequestId } from '../staff/api.js';
 import { inArea, isAtCounter } from '../staff/area.js';
 import { Confirm } from '../staff/dialog.js';
@@ -18,7 +18,7 @@ import { houseZone, when } from '../staff/words.js';
 import { exactMoney } from './amounts.js';
 import { ResendDialog, WriteOffDialog } from './booking-dialogs.js';
 import { History } from './booking-history.js';
-import { PersonName } from './booking-parts.js';
+import { BookingBadge, PersonName } from './booking-parts.js';
 import { b } from './booking-words.js';
 import { CustomerLink } from './customer-field.js';
 import { FailedRefund } from './failed-refunds.js';
@@ -82,13 +82,15 @@ function Order({ shown, reload }) {
     ? { title: t.takePayment, total: order.money, isPayment: true }
     : payout && { title: t.payOut, total: payout };
   const { change } = useStore(lastOrder);
+  const valid = (order.parts ?? []).filter((part) => part.remainingTicketCount).map((part) => part.booking);
   return html`
     <${PageHeader} title=${o.title(order.number)} badge=${html`<${OrderBadge} state=${order.state} />`} text=${when(order.createTime, houseZone())}
       back=${isAtCounter() && { href: '/counter', text: t.sell }}>
       ${due && hasRole('BOX_OFFICE') && html`<${SettleButton} ...${due} onClick=${open(SettleDialog, { due })} />`}
       ${due && hasRole('FINANCE') && html`<button class="quiet" onClick=${open(isOpen ? TransferDialog : BankTransferDialog)}>${invoiceWords.transfer}</button>`}
       ${order.creditable && html`<button class="quiet" onClick=${open(CreditInsteadDialog)}>${o.asCredit}</button>`}
-      ${isOpen && html`<button class="quiet" onClick=${open(CancelDialog)}>${o.cancel}</button>`}
+      ${valid.length > 0 && html`<${PrintButton} all=${valid} />`}
+      ${order.expireTime && html`<button class="quiet" onClick=${open(CancelDialog)}>${o.cancel}</button>`}
     <//>
     ${change && html`<${Card} title="${t.change}: ${exactMoney(change)}" />`}
     ${order.refundFailed && html`<${FailedRefund} payer=${order} entries=${entries} onWriteOff=${open(WriteOffDialog)} onDone=${onDone} />`}
@@ -115,12 +117,13 @@ function Order({ shown, reload }) {
 /** @param {Part} props */
 function Items({ order: { parts = [], gifts = [], donation }, events, open }) {
   const tickets = parts.map(
-    ({ booking, ticketCount, amount, seriesDisplayName }, i) => html`
+    ({ booking, reservation, ticketCount, amount, seriesDisplayName, status, seats = [] }, i) => html`
     <li>
       <div>
-        <strong>${ticketCount} × <bdi>${events[i].displayName}</bdi></strong>
+        <strong>${ticketCount} × <bdi>${events[i].displayName}</bdi></strong> ${status && status !== 'STATUS_CONFIRMED' && html`<${BookingBadge} booking=${{ status }} />`}
+        <p>${describeSeats(seats).join('; ')}</p>
         <p>${when(events[i].startTime, events[i].timeZone)}${seriesDisplayName && ` · ${o.subscription(seriesDisplayName)}`}</p>
-        ${booking && html`<div class="cluster"><${PrintButton} booking=${{ name: booking }} hasKey=${i === 0} /><a href=${inArea(booking)}>${t.showBooking}</a></div>`}
+        ${(booking || reservation) && html`<a href=${inArea(booking || reservation)}>${t.showBooking}</a>`}
       </div>
       <span>${exactMoney(amount)}</span>
     </li>`,
@@ -185,11 +188,11 @@ function TransferDialog({ order: { name, money }, onDone, onClose }) {
     <//>`;
 }
 
-/** @param {DialogProps} props */
-function CancelDialog({ booking: { name }, onDone, onClose }) {
+/** @param {DialogProps & ShownOrder} props */
+function CancelDialog({ order: { name, parts = [] }, onDone, onClose }) {
   const action = async () =>
     onDone((await api(ORDERS, 'CancelOrder', { name })).refusal ? b.done('') : o.paidMeanwhile);
-  return html`<${Confirm} isDanger title=${o.cancel} label=${o.cancel} text=${o.cancelText} ...${{ action, onClose }} />`;
+  return html`<${Confirm} isDanger title=${o.cancel} label=${o.cancel} text=${parts.some(({ reservation }) => reservation) ? o.cancelPaymentText : o.cancelText} ...${{ action, onClose }} />`;
 }
 
 /** @param {DialogProps & { gift: Order_GiftJson }} props */

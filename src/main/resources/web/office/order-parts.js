@@ -40,11 +40,14 @@ export const OrderBadge = ({ state = '' }) =>
 const sumOf = (refunds, ...states) =>
   sum(refunds.filter(({ state = '' }) => states.includes(state)).map(({ amount }) => amount ?? {}));
 
-export function OpenOrders() {
+/** Only programs still make such orders, so there is no card while there are none. @param {{ event?: string }} props */
+export function OpenOrders({ event }) {
   const orders = usePaged(async (pageToken) => {
     const { orders: rows, nextPageToken } = await api(COUNTER_ORDERS, 'ListOpenOrders', { pageToken });
     return { rows, nextPageToken };
   }, []);
+  const rows = orders.rows?.filter(({ order }) => !event || order?.parts?.some((part) => part.event === event));
+  if (!rows?.length && !orders.more && !orders.error) return null;
   /** @type {Column<CounterOrderJson>[]} */
   const columns = [
     { title: o.order, cell: ({ order }) => order?.number },
@@ -54,7 +57,7 @@ export function OpenOrders() {
   ];
   return html`
     <${Card} title=${o.open}>
-      <${Table} label=${o.open} columns=${columns} ...${orders} href=${(/** @type {CounterOrderJson} */ { order }) => inArea(order?.name)} empty=${o.noneOpen} />
+      <${Table} label=${o.open} columns=${columns} ...${orders} rows=${rows} href=${(/** @type {CounterOrderJson} */ { order }) => inArea(order?.name)} />
     <//>`;
 }
 

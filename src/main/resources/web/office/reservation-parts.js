@@ -1,11 +1,14 @@
 /** On a reservation's page: its deadline and contact, its link, and its confirmation. */
+import { extrasOf, extraText, LineText, loadBill } from '../counter/bill.js';
 import { send } from '../counter/till.js';
 import { t as counterWords } from '../counter/words.js';
 import { useAction } from '../shared/action.js';
 import { statusOf } from '../shared/booking-status.js';
 import { html } from '../shared/preact.js';
 import { site } from '../shared/site.js';
+import { useLoaded } from '../shared/store.js';
 import { hasRole } from '../staff/api.js';
+import { inArea } from '../staff/area.js';
 import { Confirm } from '../staff/dialog.js';
 import { TextField, TimeField, useValues } from '../staff/fields.js';
 import { Card } from '../staff/layout.js';
@@ -17,10 +20,26 @@ import { t } from './reservation-words.js';
 /** @import { DialogProps } from './booking-dialogs.js' */
 
 /** @param {BookingJson} booking */
-export const canChange = (booking) => statusOf(booking) === 'STATUS_RESERVED' && hasRole('BOX_OFFICE');
+export const canChange = (booking) =>
+  statusOf(booking) === 'STATUS_RESERVED' && !booking.counter?.payingOrder && hasRole('BOX_OFFICE');
+
+/** @param {{ booking: BookingJson }} props a reservation */
+export function RestOfBill({ booking: { name, revision } }) {
+  const { value: bill, error, reload } = useLoaded(() => loadBill(`${name}/bill`), [revision]);
+  const others = bill?.lines.filter((line) => line.name !== name) ?? [];
+  const extras = extrasOf(bill, bill?.lines ?? []);
+  if (others.length + extras.length === 0) return html`<${Problem} error=${error} retry=${reload} />`;
+  return html`
+    <${Card} title=${counterWords.bill}>
+      <ul class="order-items">
+        ${others.map((line) => html`<li><${LineText} line=${line} /><a class="booking-number" href=${inArea(line.name)}>${line.booking?.number}</a></li>`)}
+        ${extras.map((item) => html`<li>${extraText(item)}</li>`)}
+      </ul>
+    <//>`;
+}
 
 /** @param {{ field: (name: 'telephone' | 'note') => object }} props */
-export const ContactFields = ({ field }) => html`
+const ContactFields = ({ field }) => html`
   <${TextField} label=${t.telephone} inputmode="tel" maxlength="40" ...${field('telephone')} />
   <${TextField} label=${t.note} hint=${t.noteHint} maxlength="500" rows=${2} ...${field('note')} />`;
 
@@ -68,7 +87,7 @@ export function ReservationDialog({
 
 /** @param {Pick<DialogProps, 'booking' | 'buyer' | 'onDone'>} props */
 export function PaymentLink({ booking: { name, counter = {} }, buyer = {}, onDone }) {
-  const link = (site.house.shopUri || location.origin) + counter.paymentLink;
+  const link = (site.house.shopUri || location.origin) + (counter.billLink ?? counter.paymentLink);
   const copy = useAction(() => navigator.clipboard.writeText(link).then(() => notify(t.copied)));
   const resend = useAction(() =>
     send('UpdateReservation', { name, etag: counter.etag, email: buyer.email }).then(() => onDone(t.resent)),

@@ -97,7 +97,7 @@ function Booking(props) {
       <${MailFacts} booking=${booking} source=${source} isLive=${isLive} />
     </header>
     <${MovedNote} event=${event} terms=${booking.returnTerms} />
-    ${status === 'STATUS_RESERVED' && booking.counter.paymentLink && html`<${Lazy} module="reservation-payment.js" component="ReservationPayment" props=${{ booking, source }} />`}
+    ${status === 'STATUS_RESERVED' && booking.counter.billLink && html`<${Lazy} module="bill-payment.js" component="BillPayment" props=${{ booking: booking.name, link: booking.counter.billLink.split('#')[1], onChange: source.refresh }} />`}
     <${Downloads} ...${props} />
     ${status === 'STATUS_CHARGING' && html`<${Waiting} lines=${3} />`}
     <ul class="tickets">

@@ -18,11 +18,9 @@ import { EventFacts, shownStarts, useNewDate, useSale } from './event-facts.js';
 import { refreshReservations, timeLeftMs, useTimeLeft } from './holds.js';
 import { setPromoCode } from './kept-code.js';
 import { OrderForm, ResumedOrder } from './order-form.js';
-import { PaymentForm } from './payment-form.js';
 import { RefusedPayment, UnansweredOrder, UnfinishedPayment } from './payment-status.js';
 import { useBeforeOrder, usePlacing } from './placing.js';
-import { heldSeats, Purchase } from './purchase.js';
-import { returnRule } from './return-rule.js';
+import { Purchase } from './purchase.js';
 import { HeldCode, HeldTickets } from './ticket-kinds.js';
 
 /** @import { HoldJson } from '@api/booking/v1/booking_service_pb.js' */
@@ -36,7 +34,7 @@ const OFFER_MS = 120_000;
 /** @param {{ id: string, hold: string }} props */
 export function CheckoutPage({ id, hold: holdId }) {
   const sale = useSale(`events/${id}`);
-  const purchase = useMemo(() => new Purchase(heldSeats(`events/${id}/holds/${holdId}`)), [id, holdId]);
+  const purchase = useMemo(() => new Purchase(`events/${id}/holds/${holdId}`), [id, holdId]);
   useEffect(() => () => purchase.close(), [purchase]);
   const placing = usePlacing(() => purchase.refresh());
   const state = useBeforeOrder(useStore(purchase), placing);
@@ -101,8 +99,8 @@ function Checkout({ sale, state, purchase, placing }) {
     }`;
 }
 
-/** @param {PurchaseState & { event: EventJson, hold: HoldJson, purchase: Purchase, placing?: Placing }} props no `placing` by a link */
-export function Payment({ placing, event, purchase, hold, isOrdering, answer, obstacle, refusal = hold.lastRefusal }) {
+/** @param {PurchaseState & { event: EventJson, hold: HoldJson, purchase: Purchase, placing: Placing }} props */
+function Payment({ placing, event, purchase, hold, isOrdering, answer, obstacle, refusal = hold.lastRefusal }) {
   const payment = hold.booking ?? answer;
   const payAnotherWay = () => purchase.payAnotherWay();
   if (payment) {
@@ -111,10 +109,8 @@ export function Payment({ placing, event, purchase, hold, isOrdering, answer, ob
   const book = (/** @type {Method} */ method) => purchase.pay(method, shownStarts([event])?.[event.name ?? '']);
   const lastAttempt = html`
     ${isOrdering && obstacle && html`<${UnansweredOrder} obstacle=${obstacle} onCancel=${payAnotherWay} />`}
-    ${!isOrdering && !obstacle && refusal && html`<${RefusedPayment} refusal=${refusal} event=${event} isByLink=${!placing} />`}`;
-  return placing
-    ? html`<${OrderForm} placing=${placing} holds=${[hold]} events=${[event]} isBooking=${isOrdering} onBook=${book}>${lastAttempt}<//>`
-    : html`<${PaymentForm} isByLink hold=${hold} wording=${{ returns: returnRule(event) }} isOrdering=${isOrdering} onPay=${book}>${lastAttempt}<//>`;
+    ${!isOrdering && !obstacle && refusal && html`<${RefusedPayment} refusal=${refusal} event=${event} />`}`;
+  return html`<${OrderForm} placing=${placing} holds=${[hold]} events=${[event]} isBooking=${isOrdering} onBook=${book}>${lastAttempt}<//>`;
 }
 
 /** @param {HoldJson} hold */

@@ -6,7 +6,7 @@ import { call } from '../shared/rpc.js';
 import { isAccount, user } from '../shared/session.js';
 import { site } from '../shared/site.js';
 import { useLoaded, useStore } from '../shared/store.js';
-import { difference, isFree, money, translated, w } from '../shared/words.js';
+import { difference, isFree, money, sum, translated, w } from '../shared/words.js';
 import { AmountField } from './amount-field.js';
 import { t } from './checkout-words.js';
 import { applyToHolds, CodeField, onEnter, useAddVoucher } from './code-field.js';
@@ -71,12 +71,13 @@ export function Sums({ quote, vouchers = [], exchange }) {
     const without = { vouchers: vouchers.filter((other) => other.name !== name) };
     return paidBy(t.voucher(code.slice(-4)), spent?.amount, without, !isFree(left) && t.staysOnIt(money(left)));
   });
-  const { total, donation, exchanged, surplus, parts = [] } = quote ?? {};
+  const { total, donation, exchanged, surplus, parts = [], gifts = [] } = quote ?? {};
   const changed = parts.reduce((count, { freeChangeCount = 0 }) => count + freeChangeCount, 0);
   const credit = !isFree(surplus) && t.surplus(money(surplus));
   return html`
     <ul class="sums">
-      ${total && html`<li><span>${t.tickets}</span><span>${money(difference(total, donation))}</span>${changed > 0 && html`<small>${t.freeChange(changed)}</small>`}</li>`}
+      ${total && html`<li><span>${t.tickets}</span><span>${money(sum(parts.map(({ amount = {} }) => amount)))}</span>${changed > 0 && html`<small>${t.freeChange(changed)}</small>`}</li>`}
+      ${gifts.map(({ amount }) => html`<li><span>${t.gift}</span><span>${money(amount)}</span></li>`)}
       ${!isFree(donation) && html`<li><span>${t.donation}</span><span>${money(donation)}</span></li>`}
       ${exchange && paidBy(w.exchanging(exchange.seats.length, translated(exchange.title)), exchanged, { exchange: undefined }, credit)}
       ${byVoucher}

@@ -23,8 +23,13 @@ import { readAmount } from './typed-amount.js';
 /** @import { Placing } from './placing.js' */
 /** @import { Method } from './purchase.js' */
 
-/** @param {OrderItemsJson} items */
-const quoteOf = (items) => withSession(() => call('order.OrderService', 'QuoteOrder', { items }));
+/** @typedef {{ name: string, link: string }} Bill */
+
+/** @type {(items: OrderItemsJson, bill?: Bill) => Promise<OrderJson>} */
+const quoteOf = (items, bill) =>
+  bill?.link
+    ? call('order.OrderService', 'QuoteOrder', { items, bill: bill.name }, { link: bill.link })
+    : withSession(() => call('order.OrderService', 'QuoteOrder', { items, bill: bill?.name }));
 
 /** @param {EventJson} event */
 export const performanceName = ({ displayName, startTime = '', timeZone }) =>
@@ -51,18 +56,19 @@ function returnRules(events, parts) {
  * @param {HoldJson[]} [props.holds]
  * @param {EventJson[]} [props.events] theirs
  * @param {OrderItemsJson} [props.more] further items, which the buyer cannot change here
+ * @param {Bill} [props.bill] `holds` then stand for its reservations, which `more` names
  * @param {Wording} [props.wording]
  * @param {(method: Method) => void} [props.onBook] pays a single hold without an order, where that is enough
  * @param {boolean} [props.isBooking] that payment is under way
  * @param {unknown} [props.children] what is known about it
  */
-export function OrderForm({ placing, holds = [], events = [], more, wording, onBook, isBooking, children }) {
+export function OrderForm({ placing, holds = [], events = [], more, bill, wording, onBook, isBooking, children }) {
   const kept = useExtras();
   const listed = sum([...holds.map(({ total = {} }) => total), ...(more?.gifts ?? [])]);
   const hasTickets = holds.length > 0;
   const takesVouchers = hasTickets && !isFree(listed);
   const vouchers = (takesVouchers && kept.vouchers) || [];
-  const exchange = hasTickets ? kept.exchange : undefined;
+  const exchange = hasTickets && !bill ? kept.exchange : undefined;
   const takesDonation = hasTickets && !exchange && site.house.donationPurpose;
   const donation = readAmount((takesDonation && kept.donation?.trim()) || '0', listed.currencyCode);
   const items = {
@@ -75,7 +81,7 @@ export function OrderForm({ placing, holds = [], events = [], more, wording, onB
   };
   const isPlain = onBook && !exchange && !items.donation && vouchers.length === 0;
   const inputs = [JSON.stringify([items, listed]), useStore(user)?.name, placing.refusal];
-  const loaded = useLoaded(async () => (isPlain ? undefined : quoteOf(items)), inputs);
+  const loaded = useLoaded(async () => (isPlain ? undefined : quoteOf(items, bill)), inputs);
   // The last sums stay while the next load, and with them a typed card.
   const last = useRef(/** @type {OrderJson | undefined} */ (undefined));
   last.current = isPlain || loaded.error ? undefined : (loaded.value ?? last.current);
@@ -87,14 +93,21 @@ export function OrderForm({ placing, holds = [], events = [], more, wording, onB
     if (isPlain && !paysFirst) {
       placing.forgetRefusal();
       onBook(method);
-    } else placing.place({ items, expectedMoney: due, expectedStartTimes: shownStarts(events), ...method });
+    } else
+      placing.place({
+        items,
+        bill: bill?.name,
+        expectedMoney: due,
+        expectedStartTimes: shownStarts(events),
+        ...method,
+      });
   };
   const isOrdering = Boolean(isBooking || placing.sent);
-  const tryCode = (code = '') => quoteOf({ ...items, voucherCodes: [...items.voucherCodes, code] });
+  const tryCode = (code = '') => quoteOf({ ...items, voucherCodes: [...items.voucherCodes, code] }, bill);
   const extras = html`
     ${takesDonation && html`<${Donation} text=${kept.donation} currency=${listed.currencyCode} isValid=${Boolean(donation)} />`}
     ${(exchange || items.donation || vouchers.length > 0) && html`<${Sums} quote=${quote} vouchers=${vouchers} exchange=${exchange} />`}
-    ${takesVouchers && html`<${Codes} vouchers=${vouchers} holds=${holds} currency=${listed.currencyCode} tryCode=${tryCode} onChange=${placing.refresh} />`}`;
+    ${takesVouchers && html`<${Codes} vouchers=${vouchers} holds=${bill ? [] : holds} currency=${listed.currencyCode} tryCode=${tryCode} onChange=${placing.refresh} />`}`;
   const isPrepaid = quote?.spentVouchers || quote?.exchange;
   const words = {
     returns: isPlain || quote ? returnRules(events, quote?.parts) : '',
@@ -106,7 +119,7 @@ export function OrderForm({ placing, holds = [], events = [], more, wording, onB
   const refusal = loaded.error ?? placing.refusal;
   return html`
     <${PaymentForm} hold=${{ total: due, ticketPrices: feesAndVat(holds) }}
-      wording=${words} extras=${(takesVouchers || takesDonation || exchange) && extras} mayPayFirst isOrdering=${isOrdering}
+      wording=${words} extras=${(takesVouchers || takesDonation || exchange) && extras} mayPayFirst isByLink=${Boolean(bill)} isOrdering=${isOrdering}
       isUnpriced=${!donation || !(isPlain || loaded.value)} onPay=${pay}>
       <${Unanswered} placing=${placing} />
       ${refusal ? html`<${RefusedOrder} refusal=${refusal} retry=${loaded.error && loaded.reload} />` : !placing.sent && children}

@@ -94,8 +94,9 @@ function Order({ order, source, isByLink }) {
     if (stage === 'ended') restoreExtras(source.name);
     refreshReservations();
   }, [stage]);
-  const isHeld = useStore(reservations).some(({ name }) => parts.some(({ hold }) => hold === name));
-  const checkout = parts.length === 1 ? `/${parts[0].hold}` : '/basket';
+  const bill = sessionStorage.getItem(`usher.bill.${source.name}`);
+  const isHeld = useStore(reservations).some(({ name }) => parts.some(({ hold }) => hold === name)) || Boolean(bill);
+  const checkout = bill ?? (parts.length === 1 ? `/${parts[0].hold}` : '/basket');
   const cancel = async () => {
     const request = { name: source.name };
     const after = await source
@@ -138,7 +139,7 @@ function Order({ order, source, isByLink }) {
       !isFree(order.total) || parts.length > 0
         ? html`
       <section class="order">
-        ${parts.map((part) => html`<${Part} key=${part.event} part=${part} order=${order} isByLink=${isByLink} />`)}
+        ${parts.map((part) => html`<${Part} key=${part.reservation ?? part.event} part=${part} order=${order} isByLink=${isByLink} />`)}
         ${gifts.map((gift) => html`<${Gift} gift=${gift} source=${source} />`)}
         <${Sums} order=${order} />
       </section>`

@@ -95,12 +95,11 @@ export function adviceOn(refusal, event) {
 /**
  * Only for a hold that was read after the refusal, and is active.
  *
- * @param {{ refusal: Hold_RefusalJson, event: EventJson, isByLink?: boolean }} props
+ * @param {{ refusal: Hold_RefusalJson, event: EventJson }} props
  */
-export function RefusedPayment({ refusal, event, isByLink }) {
+export function RefusedPayment({ refusal, event }) {
   const { title } = explain(refusal);
-  // A reservation shows its new price, and has no seats to choose.
-  const advice = isByLink && refusal.reason === 'PRICE_CHANGED' ? '' : adviceOn(refusal, event);
+  const advice = adviceOn(refusal, event);
   return html`<${Note} title=${title}><p>${w.attemptNotCharged} ${advice}</p><//>`;
 }
 

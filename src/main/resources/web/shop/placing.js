@@ -27,8 +27,11 @@ import { isOutcome, ONE_ATTEMPT, RESEND_MS } from './purchase.js';
 /** Nobody expects to be charged for a click that is older. */
 const RESUME_MS = 15 * 60_000;
 
-/** @param {() => Promise<unknown>} [refresh] reads the holds again before a refusal is shown; never fails */
-export function usePlacing(refresh) {
+/**
+ * @param {() => Promise<unknown>} [refresh] reads the holds again before a refusal is shown; never fails
+ * @param {string} [billLink] the token of a bill, which needs no session
+ */
+export function usePlacing(refresh, billLink) {
   const [key] = useState(`usher.placing.${location.pathname}`);
   const [state, setState] = useState(() => {
     const sent = JSON.parse(sessionStorage.getItem(key) ?? 'null');
@@ -46,14 +49,18 @@ export function usePlacing(refresh) {
     const send = async () => {
       if (!sent || !isShown) return;
       try {
-        await requireUser();
+        if (!billLink) await requireUser();
         // Under another user the same request would be a second order.
-        if (user.value?.name !== sent.buyer) return await end();
-        const { name, link, parts } = await call('order.OrderService', 'CreateOrder', sent.request, ONE_ATTEMPT);
+        if (!billLink && user.value?.name !== sent.buyer) return await end();
+        const { name, link, parts } = await call('order.OrderService', 'CreateOrder', sent.request, {
+          ...ONE_ATTEMPT,
+          link: billLink,
+        });
         sessionStorage.removeItem(key);
         if (parts) changeExtras({ order: name });
+        if (billLink) sessionStorage.setItem(`usher.bill.${name}`, location.pathname + location.hash);
         // An account's link would outlive its session in the history.
-        if (isShown) navigate((user.value?.guest && link) || `/${name}`, { replace: true });
+        if (isShown) navigate(((billLink || user.value?.guest) && link) || `/${name}`, { replace: true });
       } catch (failure) {
         const error = /** @type {Error} */ (failure);
         if (!isShown) return;

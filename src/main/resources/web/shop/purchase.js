@@ -2,7 +2,7 @@
  * A hold and the payment for it. The hold, as the server reports it, says what became of seats and money. This tab
  * adds only its own order, which it keeps until the server has decided it, in order to send it again.
  *
- *   const purchase = new Purchase(heldSeats('events/hamlet/holds/…'));
+ *   const purchase = new Purchase('events/hamlet/holds/…');
  *   const { hold, isOrdering, refusal } = useStore(purchase);
  *   purchase.pay({ providerPaymentMethod: 'pm_…' });
  *   purchase.close();
@@ -28,27 +28,6 @@ import { cancelPayment, eventOf, readHold, releaseHold, timeLeftMs } from './hol
  * @property {Hold_RefusalJson} [refusal] the final refusal of this tab's last order
  */
 
-/**
- * What is bought: a hold, or a reservation of the box office that reads as one.
- *
- * @typedef {object} Goods
- * @property {string} name
- * @property {() => Promise<HoldJson>} read
- * @property {(order: CreateBookingRequestJson, options: object) => Promise<BookingJson>} order
- * @property {(payment: BookingJson) => Promise<unknown>} cancelPayment
- */
-
-/** @type {(name: string) => Goods} */
-export const heldSeats = (name) => ({
-  name,
-  read: () => readHold(name),
-  order: (order, options) =>
-    withSession(() =>
-      call('booking.BookingService', 'CreateBooking', { ...order, parent: eventOf({ name }), hold: name }, options),
-    ),
-  cancelPayment,
-});
-
 const BUSY_POLL_MS = 1_500;
 const IDLE_POLL_MS = 5_000;
 /** Two tabs that repeat their orders stay below an account's limit of 60 payments a minute. */
@@ -61,7 +40,7 @@ export const isOutcome = (error) =>
 
 /** @extends {Store<PurchaseState>} */
 export class Purchase extends Store {
-  #goods;
+  #name;
   #storageKey;
   /** @type {CreateBookingRequestJson | null} */
   #order;
@@ -77,11 +56,11 @@ export class Purchase extends Store {
   #timer = 0;
   #closed = new AbortController();
 
-  /** @param {Goods} goods */
-  constructor(goods) {
+  /** @param {string} name of the hold */
+  constructor(name) {
     super({});
-    this.#goods = goods;
-    this.#storageKey = `usher.order.${goods.name}`;
+    this.#name = name;
+    this.#storageKey = `usher.order.${name}`;
     this.#order = JSON.parse(sessionStorage.getItem(this.#storageKey) ?? 'null');
     document.addEventListener('visibilitychange', () => document.hidden || this.refresh(), {
       signal: this.#closed.signal,
@@ -120,14 +99,14 @@ export class Purchase extends Store {
    */
   async payAnotherWay() {
     const payment = this.value.hold?.booking ?? this.value.answer;
-    if (payment) await this.#goods.cancelPayment(payment);
+    if (payment) await cancelPayment(payment);
     this.#forgetOrder();
     await this.refresh();
   }
 
   /** Frees the seats. Returns what became of the hold, which may have been paid meanwhile. */
   async giveBack() {
-    const hold = await releaseHold(this.#goods.name);
+    const hold = await releaseHold(this.#name);
     this.#forgetOrder();
     await this.refresh();
     return hold;
@@ -140,7 +119,7 @@ export class Purchase extends Store {
     const read = ++this.#reads;
     const isCurrent = () => read === this.#reads && !this.#closed.signal.aborted;
     try {
-      const hold = await this.#goods.read();
+      const hold = await readHold(this.#name);
       if (isCurrent()) this.#show(hold);
     } catch (error) {
       if (isCurrent()) this.#showFailure(/** @type {Error} */ (error));
@@ -184,7 +163,8 @@ export class Purchase extends Store {
     let pauseMs = RESEND_MS;
     try {
       // One attempt only: the hold is read before each repetition.
-      const answer = await this.#goods.order(order, ONE_ATTEMPT);
+      const request = { ...order, parent: eventOf({ name: this.#name }), hold: this.#name };
+      const answer = await withSession(() => call('booking.BookingService', 'CreateBooking', request, ONE_ATTEMPT));
       if (order === this.#order) this.#answered(answer);
     } catch (error) {
       if (error instanceof CallError) pauseMs = Math.max(pauseMs, error.retryMs);

@@ -95,8 +95,10 @@ export function SeriesPage({ id }) {
   const isHeld = useStore(reservations).some((hold) => hold.series === name);
   const { value, error, reload } = useLoaded(async () => {
     const series = (await listPublished()).find((each) => each.name === name);
-    return { series, dates: await loadDates(series ?? {}) };
-  }, []);
+    const renews = series && isAhead(series.renewEndTime) && isAccount(user.value);
+    const own = renews ? await call(SERIES, 'GetSeriesSeats', { name }).catch(() => undefined) : undefined;
+    return { series, dates: await loadDates(series ?? {}), reservation: own?.reservation };
+  }, [buyer?.name]);
   if (!value) return html`<div class="narrow"><${error ? Refusal : Waiting} error=${error} retry=${reload} /></div>`;
   const { series, dates } = value;
   if (!series) return html`<${NotFound} />`;
@@ -123,7 +125,8 @@ export function SeriesPage({ id }) {
     ${title}
     <${Pictures} series=${series} dates=${dates} />
     <${About} series=${series} />
-    ${until && (hasKept ? html`<p class="note" data-tone="offer">${t.keptUntil(until)}</p>` : html`<p class="hint">${t.toRenew(until)} ${logIn}</p>`)}`;
+    ${value.reservation && html`<p class="note" data-tone="offer">${t.isReserved} <a class="button primary" href="/${value.reservation}">${t.payRenewal}</a></p>`}
+    ${until && !value.reservation && (hasKept ? html`<p class="note" data-tone="offer">${t.keptUntil(until)}</p>` : html`<p class="hint">${t.toRenew(until)} ${logIn}</p>`)}`;
   return html`<${SeriesChoice} ...${{ series, dates, onHold, Hall }} isClosed=${isAhead(series.saleStartTime) || hasEnded(series)}>${head}<//>`;
 }
 

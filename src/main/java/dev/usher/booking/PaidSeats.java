@@ -58,11 +58,8 @@ public record PaidSeats(SortedMap<String, List<String>> byEvent) {
                 var ofEvent = byEvent.computeIfAbsent(eventId, id -> new ArrayList<>());
                 read =
                     read.thenAcceptBoth(
-                        seats
-                            .groupOf(eventId)
-                            .read(view -> view.hold(eventId, part.getHoldId()), timeout),
-                        (before, hold) ->
-                            hold.map(HoldRecord::getSeatIdsList).ifPresent(ofEvent::addAll));
+                        seats.groupOf(eventId).read(view -> view.orders().linesOf(part), timeout),
+                        (before, lines) -> lines.forEach(line -> ofEvent.add(line.getSeatId())));
               }
               return read.thenApply(all -> new PaidSeats(byEvent));
             });

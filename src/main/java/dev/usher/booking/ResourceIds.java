@@ -43,6 +43,17 @@ public final class ResourceIds {
     return "o" + digest("order", userId, requestId);
   }
 
+  /** Of an order that pays a bill. Its link must not reach the user's other orders. */
+  public static String billPaymentId(String userId, String bill, String requestId) {
+    return "o" + digest("bill payment", userId, bill, requestId);
+  }
+
+  /** Of the order that reserves a subscriber's seats in the next series. */
+  public static String renewalId(
+      String staffUserId, String seriesId, String subscriberId, String requestId) {
+    return "o" + digest("renewal", staffUserId, seriesId, subscriberId, requestId);
+  }
+
   /** Of the booking that an order makes at an event. */
   public static String partId(String orderId, String eventId) {
     return "b" + digest("part", orderId, eventId);

@@ -256,6 +256,13 @@ public interface AccountDirectoryView {
       return BookingAddresses.of(this, bookingKey(eventId, bookingId));
     }
 
+    /** Whether two bookings go to the same address, and their links have ended equally often. */
+    public boolean hasSameAddress(String eventId, String bookingId, BookingAddress other) {
+      var own = addressOf(eventId, bookingId);
+      return own.getEmail().equals(other.getEmail())
+          && own.getLinkVersion() == other.getLinkVersion();
+    }
+
     /** Whether a booking of this user goes to an address that was given as a guest. */
     public boolean isGuestOf(String eventId, String bookingId) {
       return guest() || BookingAddresses.own(this, bookingKey(eventId, bookingId)).isPresent();

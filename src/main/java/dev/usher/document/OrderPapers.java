@@ -98,6 +98,7 @@ public record OrderPapers(
         .filter(hold -> hold.getLock().getOrderId().equals(order.id()))
         .ifPresent(hold -> unbooked.addAllLines(hold.getLinesList()));
     return PapersReader.find(view, ref.getEventId(), ref.getBookingId())
+        .filter(stored -> Orders.isPartOf(stored.booking(), order.id()))
         .or(() -> PapersReader.stored(view, unbooked.build()));
   }
 
@@ -226,9 +227,12 @@ public record OrderPapers(
   /** For an open order: how much to pay, by when, and where. */
   public String paymentRequest() {
     long due = Orders.moneyMinor(order.terms());
-    var payBy =
-        words.dayAndTime(
-            Instant.ofEpochMilli(order.attempt().orElseThrow().getExpireTimeMillis()).atZone(zone));
+    // An event may have moved to before the deadline.
+    long payByMs =
+        parts.stream()
+            .mapToLong(part -> part.event().getStartTimeMillis())
+            .reduce(order.attempt().orElseThrow().getExpireTimeMillis(), Math::min);
+    var payBy = words.dayAndTime(Instant.ofEpochMilli(payByMs).atZone(zone));
     return due == 0
         ? words.say("order.open.free", payBy)
         : join(

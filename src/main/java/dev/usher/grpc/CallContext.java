@@ -144,6 +144,17 @@ public final class CallContext {
     return user.isPresent() && user.get().guest();
   }
 
+  /** Whether the caller acts as a customer without being logged in as that one. */
+  public boolean isByLink() {
+    return caller
+        .filter(
+            each ->
+                each.sessionId().isEmpty()
+                    && each.apiKey().isEmpty()
+                    && each.roles().equals(Set.of(Role.CUSTOMER)))
+        .isPresent();
+  }
+
   /** The caller of a method that requires a role. */
   public AuthActorMessages.Principal principal() {
     return caller.orElseThrow(

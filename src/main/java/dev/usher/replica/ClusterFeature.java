@@ -106,6 +106,8 @@ public enum ClusterFeature {
   WITHDRAWAL_INSTRUCTIONS(ClusterVersion.V7),
   /** A record with prices says where its booking was sold, and whether to a subscriber. */
   SALES_CHANNELS(ClusterVersion.V7),
+  /** Orders make and pay reservations, a move caps their deadlines, and open orders get notices. */
+  BILLS(ClusterVersion.V7),
   /** Any booking can have several payments, not only one of the counter. */
   PAYMENT_ROWS(ClusterVersion.V6);
 

@@ -20,6 +20,9 @@ public interface CounterView {
   /** The reservations that are not paid yet. */
   List<BookingRecord> reservations(Page page);
 
+  /** The same for one user, oldest first. */
+  List<BookingRecord> reservationsOf(String userId);
+
   /** As {@link #quote}, for the new seats of a reservation. */
   SeatResult quoteChange(String bookingId, CreateHold seats, long revision, long nowMs);
 

@@ -4,16 +4,18 @@ import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.booking.VoucherStatus;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.HoldLock;
+import dev.usher.seats.proto.OrderPart;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.SeriesRecord;
+import dev.usher.seats.proto.TicketLine;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.Stream;
 
-/** Orders and vouchers. Only the first group has any, but each has its locked holds. */
+/** Orders and vouchers. Only the first group has any, but each has its locks. */
 public interface OrderView {
   Optional<StoredOrder> find(String orderId);
 
@@ -32,12 +34,24 @@ public interface OrderView {
   /** The ids of the paid orders whose delivery is not recorded. */
   List<String> undelivered();
 
+  /** Of holds and reservations. */
   List<HoldLock> locks();
+
+  /** Those of the orders of the counter that wait for their payment with holds of this event. */
+  List<HoldLock> waitingAt(String eventId);
+
+  /**
+   * Orders of the counter that have ended unpaid in the last days. Use the stream after the read.
+   */
+  Stream<StoredOrder> endedAtCounter();
+
+  /** Of the part's hold or reservation; none if that is gone. */
+  List<TicketLine> linesOf(OrderPart part);
 
   /** Whether the event of one of the {@link #locks} is. */
   boolean isCancelled(HoldLock lock);
 
-  /** The hold, if it could be locked at its own price; or the refusal. */
+  /** The hold or reservation, if it could be locked at its own price; or the refusal. */
   SeatResult previewLock(HoldLock lock, long revision, long nowMs);
 
   Optional<VoucherStatus> voucher(String voucherId);

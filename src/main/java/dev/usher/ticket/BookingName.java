@@ -12,6 +12,9 @@ public record BookingName(String eventId, String bookingId) {
   private static final Pattern PATTERN =
       Pattern.compile("(?:events/([^/]+)/bookings|orders)/([^/]+)");
 
+  /** Appended to the name of a reservation or a user, it names the open reservations. */
+  public static final String BILL = "/bill";
+
   public static String of(String eventId, String bookingId) {
     return (eventId.equals(ORDERS) ? "orders/" : "events/" + eventId + "/bookings/") + bookingId;
   }

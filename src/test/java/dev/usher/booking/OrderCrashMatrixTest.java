@@ -97,7 +97,8 @@ class OrderCrashMatrixTest {
                     "",
                     List.of("v1"),
                     ExpectedAmount.getDefaultInstance(),
-                    Duration.ofMinutes(16)),
+                    Duration.ofMinutes(16),
+                    false),
                 otherNode.log()));
   }
 

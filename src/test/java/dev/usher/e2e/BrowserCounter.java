@@ -77,12 +77,30 @@ final class BrowserCounter {
   /**
    * Opens the dialog of a way to sell, and fills in its first field.
    *
-   * @param key Enter or C for cash, T for the terminal, F for free, R to reserve
+   * @param key Enter or C for cash, T for the terminal, F for free
    */
   void begin(String key, String typed) {
     press(key);
     page.locator("dialog[open] input:focus").waitFor();
     keys.type(typed);
+  }
+
+  /** Reserves the choice for a new customer, and returns the text about it. */
+  String reserve(String name, String telephone) {
+    press("r");
+    addCustomer(name, telephone);
+    keys.type("\t\t");
+    return confirm();
+  }
+
+  /** In the open dialog, whose customer field has the focus. */
+  void addCustomer(String name, String telephone) {
+    awaitFocus("customer");
+    keys.type(name);
+    button("New customer").click();
+    page.locator("dialog[open] [name=telephone]").fill(telephone);
+    press("Enter");
+    page.locator("dialog[open] .chosen-customer:focus").waitFor();
   }
 
   /** Confirms the dialog, and returns the text about the sale. */

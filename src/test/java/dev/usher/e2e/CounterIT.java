@@ -59,8 +59,7 @@ class CounterIT {
     var number = sellForCash(counter);
     sellByTerminalAcrossAReload(counter);
     counter.choose(2);
-    counter.begin("r", "Zoë <b>Müller</b>");
-    assertThat(counter.confirm()).contains("Reserved", "€36");
+    assertThat(counter.reserve("Zoë <b>Müller</b>", "")).contains("Reserved", "€36");
     sellWithALostAnswer(counter);
     counter.findByName("zoe mueller");
     findBarriers(counter.page);
@@ -151,9 +150,15 @@ class CounterIT {
     page.getByText("€11.00").waitFor();
     findBarriers(page);
     counter.button("Pay later").click();
-    page.locator("dialog[open] [name=displayName]").fill("Orestes");
+    counter.addCustomer("Orestes", "");
+    findBarriers(page);
+    page.locator("dialog[open] .primary").click();
+    page.locator("[name=settle]").click();
+    page.locator("dialog[open] [name=voucherCode]").fill(code);
     counter.press("Enter");
-    counter.settle();
+    page.locator("dialog[open] .sums").getByText("€11.00").waitFor();
+    findBarriers(page);
+    page.locator("dialog[open] .primary").click();
     page.getByText("Show booking").first().click();
     counter.awaitBooking("");
     counter.returnTickets("ill");
@@ -233,8 +238,7 @@ class CounterIT {
     page.locator(".choice-total").getByText("€567.00").waitFor();
     assertThat(counter.button("Reserve")).isInViewport();
     findBarriers(page);
-    counter.keys.type("rHügelschule 7b\n");
-    assertThat(counter.lastSale()).contains("Reserved", "60", "€567.00");
+    assertThat(counter.reserve("Hügelschule 7b", "")).contains("Reserved", "60", "€567.00");
 
     counter.findByName("huegelschule");
     page.getByText("3 × Full price · 57 × Child").waitFor();
@@ -278,8 +282,7 @@ class CounterIT {
     counter.openShift("Telephone test", "0");
     counter.chooseEvent("eurydike");
     counter.choose(2);
-    counter.begin("r", "Erma\t030 987654");
-    counter.confirm();
+    counter.reserve("Erma", "030 987654");
     counter.findByName("+49 30 98 76 54");
     counter.button("Deadline and contact").click();
     page.locator("dialog [name=displayName]").fill("Irma");
@@ -300,7 +303,9 @@ class CounterIT {
             .newWindow(new Browser.NewContextOptions().setViewportSize(390, 700))
             .newPage();
     phone.onPageError(counter.scriptErrors::add);
-    phone.navigate(fixture.site() + link.substring(link.indexOf("/tickets/")));
+    phone.navigate(fixture.site() + link.substring(link.indexOf("/pay/")));
+    phone.getByText("Orpheus").first().waitFor();
+    findBarriers(phone);
     BrowserBuyer.pay(phone, BrowserBuyer.CARD_WITH_3D_SECURE);
     phone.locator("iframe.bank").waitFor();
     BrowserBuyer.click(phone, "Pay another way");
@@ -382,8 +387,7 @@ class CounterIT {
     page.mouse().move(x + 60, y + 30);
     page.mouse().up();
     assertThat(page.locator("[name=count]")).hasValue(Pattern.compile("^([4-9]|[1-9]\\d+)$"));
-    counter.begin("r", "Choir");
-    var number = numberOf(counter.confirm());
+    var number = numberOf(counter.reserve("Choir", ""));
     page.mouse().move(x, y);
     page.locator(".seat-facts").getByText("Reserved").waitFor();
     page.mouse().click(x, y);

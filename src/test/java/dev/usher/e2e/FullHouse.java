@@ -258,6 +258,8 @@ final class FullHouse implements AutoCloseable {
     onlyAddresses.put(
         "/counter/events/:id/bookings/:booking/change",
         "/counter/" + atTheCounter("ReserveTickets", show, "") + "/change");
+    var bill = staff.call("GetBill", "name: '%s/bill'", atTheCounter("ReserveTickets", show, ""));
+    onlyAddresses.put("/pay/:id/:booking", bill.required("link").asText());
     staff.call(
         "PayBooking",
         "name: '%s' invoice { buyer_display_name: 'A school' buyer_postal_address: 'Leeds' }",

@@ -5,7 +5,8 @@ import dev.usher.seats.booking.Orders;
 /**
  * The link that opens one booking for one user, without a login.
  *
- * @param path {@code /tickets/EVENT/BOOKING} or {@code /orders/ORDER}
+ * @param path {@code /tickets/EVENT/BOOKING}, {@code /orders/ORDER}, or for a bill {@code
+ *     /pay/EVENT/BOOKING}
  * @param token goes into the fragment, which browsers send to no server
  */
 public record BookingLink(String path, String token) {

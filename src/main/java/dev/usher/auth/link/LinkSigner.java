@@ -96,6 +96,28 @@ public final class LinkSigner {
         .filter(user -> isEqual(token, bookingLink(user, booking).token()));
   }
 
+  /**
+   * Opens the user's open reservations that go to the same address as this one, and nothing else.
+   * It works until that address changes, also once this reservation is paid or has ended.
+   */
+  public BookingLink billLink(User user, BookingRecord reservation) {
+    var eventId = reservation.getEventId();
+    var bookingId = reservation.getBookingId();
+    var version = Long.toString(user.addressOf(eventId, bookingId).getLinkVersion());
+    return new BookingLink(
+        "/pay/" + eventId + "/" + bookingId,
+        user.userId() + "." + mac("BILL", user.userId(), version, eventId, bookingId));
+  }
+
+  /** As {@link #checkBookingToken}, for the bill of this reservation. */
+  public Optional<User> checkBillToken(
+      String token, BookingRecord reservation, Function<String, Optional<User>> users) {
+    return users
+        .apply(claimedUserId(token))
+        .filter(user -> !user.account().getDisabled())
+        .filter(user -> isEqual(token, billLink(user, reservation).token()));
+  }
+
   /** The user that a token of any kind names, genuine or not. */
   public static String claimedUserId(String token) {
     return token.substring(0, Math.max(0, token.indexOf('.')));

@@ -46,7 +46,7 @@ public final class OrderInvariantChecker {
       }
       for (var subscription : order.getOrder().getSubscriptionsList()) {
         if (!isSplit(
-            subscription, Subscriptions.parts(order.getOrder(), subscription.getSeriesId()))) {
+            subscription, Subscriptions.heldParts(order.getOrder(), subscription.getSeriesId()))) {
           differences.add(
               new Difference(
                   Promise.SHARES_ADD_UP,

@@ -15,6 +15,8 @@ import java.util.List;
  * @param voucherIds in the order in which they are spent
  * @param expected what is to be paid in money
  * @param ttl how long the order can stay unpaid
+ * @param keptExtras whether it is to get the gifts and donations that were kept with its
+ *     reservations
  */
 public record Basket(
     String orderId,
@@ -23,7 +25,18 @@ public record Basket(
     String currency,
     List<String> voucherIds,
     ExpectedAmount expected,
-    Duration ttl) {
+    Duration ttl,
+    boolean keptExtras) {
+  /** Only the holds of these terms, at any price. */
+  public static Basket ofHolds(String orderId, String userId, OrderTerms wanted, Duration ttl) {
+    return new Basket(
+        orderId, userId, wanted, "", List.of(), ExpectedAmount.getDefaultInstance(), ttl, false);
+  }
+
+  public Basket with(OrderTerms terms) {
+    return new Basket(orderId, userId, terms, currency, voucherIds, expected, ttl, keptExtras);
+  }
+
   public boolean isOnline() {
     return wanted.getStaffUserId().isEmpty();
   }

@@ -101,6 +101,14 @@ public final class OrderQuote {
     if (found.hasRefusal()) {
       return Optional.of(OrderSaga.naming(part.build(), found.getRefusal()));
     }
+    if (part.getReservation()) {
+      var reservation = found.getDone().getBooking();
+      part.setAmountMinor(CounterMoney.paymentDue(reservation))
+          .setSeatCount(reservation.getSeatIdsCount())
+          .setSeriesId(reservation.getSeriesId())
+          .setNoReturn(reservation.getNoReturn());
+      return takeCurrency(reservation.getCurrency());
+    }
     var hold = found.getDone().getHold();
     part.setAmountMinor(hold.getTotalMinor()).setSeatCount(hold.getSeatIdsCount());
     if (!hold.getSeriesId().isEmpty()) {

@@ -15,6 +15,7 @@ import dev.usher.seats.proto.Done;
 import dev.usher.seats.proto.EndHoldLock;
 import dev.usher.seats.proto.ExchangeCommand;
 import dev.usher.seats.proto.HoldLock;
+import dev.usher.seats.proto.KeepOrder;
 import dev.usher.seats.proto.LockTickets;
 import dev.usher.seats.proto.OpenOrder;
 import dev.usher.seats.proto.OrderCommand;
@@ -122,12 +123,19 @@ public record OrderSaga(SeatSteps log) {
                                 : CompletableFuture.completedStage(ended)));
   }
 
+  /** Decides that the holds of an order that {@link #lockAll} has returned become reservations. */
+  public CompletionStage<StoredOrder> keep(StoredOrder order) {
+    return order.isOpen()
+        ? change(order.id(), OrderCommand.newBuilder().setKeep(KeepOrder.getDefaultInstance()))
+        : CompletableFuture.completedStage(order);
+  }
+
   /** Has no effect unless the order is open. {@link #finish} it afterwards. */
   public CompletionStage<StoredOrder> refuse(String orderId, Refusal refusal) {
     return change(orderId, OrderCommand.newBuilder().setRefuse(refusal));
   }
 
-  /** Makes the bookings of a paid order, or gives back what an ended one has locked. */
+  /** Makes the bookings of a paid or kept order, or gives back what an ended one has locked. */
   public CompletionStage<StoredOrder> finish(StoredOrder order) {
     var terms = order.terms();
     if (order.isUndecided() || terms.getDelivered()) {
@@ -145,7 +153,7 @@ public record OrderSaga(SeatSteps log) {
               .thenCompose(before -> endLock(order, part))
               .thenAccept(
                   booking -> {
-                    if (!Orders.isPart(booking)) {
+                    if (!Orders.isPartOf(booking, order.id())) {
                       delivery.addMissing(part.getBooking());
                     }
                   });
@@ -159,10 +167,12 @@ public record OrderSaga(SeatSteps log) {
 
   /** For an order that is decided. If that is paid, the result is the part's booking. */
   public CompletionStage<BookingRecord> endLock(StoredOrder order, OrderPart part) {
+    boolean isOwn = order.terms().getPartsList().contains(part);
     var end =
         EndHoldLock.newBuilder()
             .setPart(part)
-            .setPaid(order.isPaid() && order.terms().getPartsList().contains(part));
+            .setPaid(isOwn && order.isPaid())
+            .setKept(isOwn && order.terms().getKept());
     return propose(
             part.getBooking().getEventId(), order.id(), OrderCommand.newBuilder().setEndLock(end))
         .thenApply(Done::getBooking);
@@ -191,12 +201,21 @@ public record OrderSaga(SeatSteps log) {
   }
 
   static HoldLock.Builder lockOf(String orderId, String userId, OrderTerms terms, OrderPart part) {
-    return HoldLock.newBuilder()
-        .setOrderId(orderId)
-        .setPart(part)
-        .setUserId(userId)
-        .setStaffUserId(terms.getStaffUserId())
-        .setNoCustomer(terms.getNoCustomer());
+    var lock =
+        HoldLock.newBuilder()
+            .setOrderId(orderId)
+            .setPart(part)
+            .setUserId(userId)
+            .setStaffUserId(terms.getStaffUserId())
+            .setNoCustomer(terms.getNoCustomer());
+    if (terms.hasKeeping()) {
+      // The mail about the last part lists them all.
+      boolean isLast = terms.getPartsList().getLast().getBooking().equals(part.getBooking());
+      lock.setKeeping(
+          terms.getKeeping().toBuilder()
+              .setWithoutMail(terms.getKeeping().getWithoutMail() || !isLast));
+    }
+    return lock;
   }
 
   static ExchangeCommand lockOfTickets(String orderId, String userId, OrderTerms terms) {

@@ -8,6 +8,7 @@ import dev.usher.environment.Backoff;
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
+import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.proto.BookingRef;
@@ -55,7 +56,8 @@ public record OrderRecovery(SeatGroups seats) implements RecoveryTask<OrderRecov
   public String key(Item item) {
     return switch (item) {
       case Undelivered order -> order.orderId();
-      case LockedHold hold -> hold.orderId() + " hold at " + hold.part().getBooking().getEventId();
+      case LockedHold hold ->
+          hold.orderId() + " lock for " + Exchanges.name(hold.part().getBooking());
       case LockedTickets tickets -> tickets.orderId() + " tickets";
     };
   }

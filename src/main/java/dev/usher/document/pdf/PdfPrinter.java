@@ -2,12 +2,14 @@ package dev.usher.document.pdf;
 
 import com.google.common.xml.XmlEscapers;
 import com.google.protobuf.ByteString;
+import dev.usher.document.BillPapers;
 import dev.usher.document.BookingPapers;
 import dev.usher.document.Letterhead;
 import dev.usher.document.OrderPapers;
 import dev.usher.document.VoucherPaper;
 import dev.usher.document.Wording;
 import dev.usher.document.receipt.ReceiptDocument;
+import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.proto.TicketLine;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
@@ -85,21 +87,62 @@ public final class PdfPrinter {
   /** A page for each ticket, then the receipts. Give at least one of either. */
   public ByteString print(
       BookingPapers papers, List<TicketLine> tickets, List<ReceiptDocument> receipts, Paper paper) {
+    return render(Cover.of(papers), sheet -> draw(sheet, papers, tickets, receipts, paper));
+  }
+
+  /**
+   * Several bookings in one file. Without tickets, several open invoices begin with their total.
+   */
+  public ByteString printAll(List<BookingPapers> all, boolean withTickets, Paper paper) {
+    var open = all.stream().filter(each -> Invoices.open(each.booking()) > 0).toList();
     return render(
-        Cover.of(papers),
+        Cover.of(all.getFirst()),
         sheet -> {
-          for (int i = 0; i < tickets.size(); i++) {
-            var ticket = tickets.get(i);
-            switch (paper) {
-              case A4 -> new TicketPage(sheet, papers, ticket).draw(i + 1, tickets.size());
-              case TICKET -> new SmallTicket(sheet, papers, ticket).drawOnCard();
-              case ROLL -> new SmallTicket(sheet, papers, ticket).drawOnRoll();
-            }
+          if (!withTickets && open.size() > 1) {
+            new BillPages(new TextPages(sheet, paper == Paper.ROLL)).drawTotal(open);
           }
-          if (paper != Paper.TICKET || tickets.isEmpty()) {
-            for (var receipt : receipts) {
-              new ReceiptPages(sheet, papers, receipt, paper).draw();
-            }
+          for (var each : all) {
+            draw(sheet, each, withTickets ? each.tickets() : List.of(), each.receipts(), paper);
+          }
+        });
+  }
+
+  private static void draw(
+      PdfSheet sheet,
+      BookingPapers papers,
+      List<TicketLine> tickets,
+      List<ReceiptDocument> receipts,
+      Paper paper)
+      throws IOException {
+    for (int i = 0; i < tickets.size(); i++) {
+      var ticket = tickets.get(i);
+      switch (paper) {
+        case A4 -> new TicketPage(sheet, papers, ticket).draw(i + 1, tickets.size());
+        case TICKET -> new SmallTicket(sheet, papers, ticket).drawOnCard();
+        case ROLL -> new SmallTicket(sheet, papers, ticket).drawOnRoll();
+      }
+    }
+    if (paper != Paper.TICKET || tickets.isEmpty()) {
+      for (var receipt : receipts) {
+        new ReceiptPages(sheet, papers, receipt, paper).draw();
+      }
+    }
+  }
+
+  /**
+   * @param addressee name and postal address, line by line
+   * @param link path and fragment; empty for none
+   */
+  public record AddressedBill(BillPapers papers, String addressee, String link) {}
+
+  /** At least one; on A4 unless the paper is a roll. */
+  public ByteString printBills(List<AddressedBill> letters, Paper paper) {
+    var first = letters.getFirst().papers();
+    return render(
+        new Cover(first.house(), first.words(), Wording.oneLine(first.title())),
+        sheet -> {
+          for (var letter : letters) {
+            new BillPages(new TextPages(sheet, paper == Paper.ROLL)).draw(letter);
           }
         });
   }

@@ -22,6 +22,11 @@ final class TextPages {
   private static final int MAX_LINES = 16;
   private static final float QR_SIZE = 160;
 
+  /** 55 to 90 mm from the top, which DL and C5 envelopes show. */
+  private static final float WINDOW_TOP = 156;
+
+  private static final float WINDOW_BOTTOM = 255;
+
   private final PdfSheet sheet;
   private final boolean isOnRoll;
   private float y;
@@ -32,6 +37,13 @@ final class TextPages {
   }
 
   void begin(Letterhead house, String title) throws IOException {
+    begin(house, "", title);
+  }
+
+  /**
+   * @param addressee name and postal address; on A4 they stand in the window of an envelope
+   */
+  void begin(Letterhead house, String addressee, String title) throws IOException {
     beginPage();
     if (isOnRoll) {
       write(house.name(), STRONG, 4);
@@ -40,6 +52,11 @@ final class TextPages {
       y += 44;
     }
     write(String.join(" · ", house.contact()), SMALL, 20);
+    if (!addressee.isEmpty()) {
+      y = isOnRoll ? y : Math.max(y, WINDOW_TOP);
+      write(addressee, PLAIN, 20);
+      y = isOnRoll ? y : Math.max(y, WINDOW_BOTTOM);
+    }
     write(title, new Style(isOnRoll ? 14 : 22, true, INK, "H1"), 4);
   }
 
@@ -58,6 +75,13 @@ final class TextPages {
     makeRoom(QR_SIZE);
     sheet.qrCode(code, description, new Box(box().x(), y, QR_SIZE));
     y += QR_SIZE;
+  }
+
+  /** The same below a caption, which stays on its page. */
+  void qrCode(String code, String description, String caption) throws IOException {
+    makeRoom(QR_SIZE + 2 * PLAIN.lineHeight());
+    write(caption, PLAIN, 0);
+    qrCode(code, description);
   }
 
   private void makeRoom(float height) throws IOException {

@@ -81,16 +81,21 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory)
       throw ApiErrors.of(
           ErrorReason.LINK_INVALID, "This is not the link of a booking; copy all of it.");
     }
-    return call.start(() -> byLink(call, token, eventOf(ids), ids.group(2)));
+    return call.start(() -> byLink(call, token, ids));
   }
 
-  private CallContext byLink(CallContext call, String token, String eventId, String bookingId) {
-    var booking = read(eventId, bookingId, call);
+  private CallContext byLink(CallContext call, String token, Matcher ids) {
+    var booking = read(eventOf(ids), ids.group(2), call);
+    boolean isBill = BookingName.BILL.equals(ids.group(3));
     var user =
         call.readDirectory(
             view ->
                 LinkSigner.of(view)
-                    .flatMap(signer -> signer.checkBookingToken(token, booking, view::user)));
+                    .flatMap(
+                        signer ->
+                            isBill
+                                ? signer.checkBillToken(token, booking, view::user)
+                                : signer.checkBookingToken(token, booking, view::user)));
     if (user.isEmpty()) {
       throw ApiErrors.of(
           ErrorReason.LINK_INVALID,

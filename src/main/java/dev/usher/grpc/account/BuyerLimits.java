@@ -77,7 +77,7 @@ public record BuyerLimits(GuestLimiter guests, LinkMailer links) {
       int held =
           booking.getHoldId().isEmpty()
               ? booking.getOrder().getPartsList().stream()
-                  .filter(part -> part.getAmountMinor() > 0)
+                  .filter(part -> part.getAmountMinor() > 0 && !part.getReservation())
                   .mapToInt(OrderPart::getSeatCount)
                   .sum()
               : booking.getSeatIdsCount();

@@ -130,18 +130,18 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
     for (var part : order.getOrder().getPartsList()) {
       var ref = part.getBooking();
       if (buyer.addressOf(ref.getEventId(), ref.getBookingId()).getEmail().equals(email)) {
-        renewPart(buyer, ref, call);
+        renewPart(buyer, ref, order.getBookingId(), call);
       }
     }
   }
 
   /** After a restore a part may have no booking. */
-  private static void renewPart(User buyer, BookingRef part, CallContext call) {
+  private static void renewPart(User buyer, BookingRef part, String orderId, CallContext call) {
     var command =
         SeatCommand.newBuilder().setRedirectTickets(renewal(buyer, part, call).setWithOrder(true));
     var found =
         call.read(part.getEventId(), view -> view.booking(part.getEventId(), part.getBookingId()));
-    if (found.filter(Orders::isPart).isPresent()) {
+    if (found.filter(booking -> Orders.isPartOf(booking, orderId)).isPresent()) {
       call.propose("", command.build());
     }
   }

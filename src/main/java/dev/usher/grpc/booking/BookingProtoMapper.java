@@ -375,6 +375,9 @@ public final class BookingProtoMapper {
           .setEtag(Long.toString(record.getRevision()))
           .setPayByTime(Timestamps.fromMillis(record.getCounter().getPayByMillis()));
     }
+    if (record.hasLock()) {
+      details.setPayingOrder(Orders.name(record.getLock().getOrderId()));
+    }
     if (record.getCounter().hasSuccessor()) {
       details.setSuccessor(Exchanges.name(record.getCounter().getSuccessor()));
     }

@@ -157,7 +157,8 @@ public final class BuyerRules {
       CallContext call,
       Supplier<BookingCoordinator.Result> book) {
     var bookingId = order.bookingId();
-    if (call.isGuest() && order.reservationId().isEmpty()) {
+    // The box office has made a reservation, also for a guest without an address.
+    if (call.isGuest() && order.reservationId().isEmpty() && !call.isByLink()) {
       checkGuestOrder(in, order, call);
     }
     boolean isNew = !limits.isUnfinished(bookingId);

@@ -111,7 +111,8 @@ public final class PdfRpcHandler {
     return BookingCalendar.newBuilder().setFileName(file.name()).setContent(file.content()).build();
   }
 
-  private BookingPapers read(String bookingName, String wantedLanguage, CallContext call) {
+  /** Fails with NOT_FOUND unless the caller may read the booking. */
+  public BookingPapers read(String bookingName, String wantedLanguage, CallContext call) {
     var name = ResourceNames.parseEventResource(bookingName, "bookings", "name", call.fields());
     var language = call.fields().limited("language", wantedLanguage, MAX_LANGUAGE_LENGTH);
     call.check();

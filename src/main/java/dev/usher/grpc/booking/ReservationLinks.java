@@ -69,6 +69,7 @@ public final class ReservationLinks {
     var counter = shown.getCounterBuilder();
     if (Reservations.isOpen(record)) {
       counter.setPaymentLink(signer.bookingLink(customer, record).pathAndFragment());
+      counter.setBillLink(signer.billLink(customer, record).pathAndFragment());
     }
     // A reissue or another address ends the new booking's link, and the reservation must not lead
     // to the next one. So this signs only its ids, and only at the same address.

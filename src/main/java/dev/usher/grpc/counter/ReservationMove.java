@@ -24,21 +24,29 @@ record ReservationMove(BookingRecord old, ChangeReservation change, CallContext 
     var eventId = change.getSeats().getEventId();
     var bookingId =
         ResourceIds.exchangeId(call.userId(), old.getBookingId(), eventId, call.requestKey());
-    var sale =
-        CounterSaleRpcHandler.withDigest(
-                SellTickets.newBuilder()
-                    .setSeats(change.getSeats())
-                    .setBookingId(bookingId)
-                    .setUserId(old.getUserId())
-                    .setNoCustomer(old.getCounter().getNoCustomer())
-                    .setPayByMillis(change.getPayByMillis()))
-            .build();
+    var next =
+        SellTickets.newBuilder()
+            .setSeats(change.getSeats())
+            .setBookingId(bookingId)
+            .setUserId(old.getUserId())
+            .setNoCustomer(old.getCounter().getNoCustomer())
+            .setPayByMillis(change.getPayByMillis());
+    if (old.getCounter().hasKeeping() && isInSameCurrency(eventId)) {
+      next.setKeeping(old.getCounter().getKeeping());
+    }
+    var sale = CounterSaleRpcHandler.withDigest(next).build();
     boolean isRepeated = call.read(eventId, view -> view.booking(eventId, bookingId).isPresent());
     if (!isRepeated) {
       prepare(sale);
     }
     var done = call.propose("", SeatCommand.newBuilder().setSellTickets(sale).build());
     return finish(done.getBooking());
+  }
+
+  private boolean isInSameCurrency(String eventId) {
+    return call.read(eventId, view -> view.event(eventId))
+        .filter(event -> event.currency().equals(old.getCurrency()))
+        .isPresent();
   }
 
   private void prepare(SellTickets sale) {
@@ -54,7 +62,10 @@ record ReservationMove(BookingRecord old, ChangeReservation change, CallContext 
   }
 
   private BookingRecord finish(BookingRecord next) {
-    boolean isLost = !BookingStatus.hasSeats(next) && !next.getCounter().hasSuccessor();
+    // An earlier attempt has ended the new one in favour of the old, which an order had locked.
+    boolean wasTakenBack = next.getCounter().getSuccessor().equals(Exchanges.refOf(old));
+    boolean isLost =
+        !BookingStatus.hasSeats(next) && (wasTakenBack || !next.getCounter().hasSuccessor());
     if (isLost && !old.getCounter().getSuccessor().equals(Exchanges.refOf(next))) {
       requireOpen(next, 0);
     }

@@ -179,9 +179,13 @@ record ReservationUpdate(ReservationContact contact, String email, CallContext c
         .getBooking();
   }
 
-  /** Whether the reservation has ended or changed, so that every repetition is refused too. */
+  /** Whether the reservation has ended or changed, or an order is paying it. */
   static boolean isTooLate(ApiErrors.CallException error) {
-    return Set.of(ErrorReason.NOT_RESERVED, ErrorReason.ETAG_MISMATCH, ErrorReason.EVENT_CANCELLED)
+    return Set.of(
+            ErrorReason.NOT_RESERVED,
+            ErrorReason.HOLD_PAYING,
+            ErrorReason.ETAG_MISMATCH,
+            ErrorReason.EVENT_CANCELLED)
         .contains(error.reason());
   }
 }

@@ -4,6 +4,7 @@ import dev.usher.api.mail.v1.MessageHoldersRequest;
 import dev.usher.api.mail.v1.MessageHoldersResponse;
 import dev.usher.api.mail.v1.ResendTicketsRequest;
 import dev.usher.api.mail.v1.ResendTicketsResponse;
+import dev.usher.api.mail.v1.UnreachableBooking;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.error.ErrorReason;
 import dev.usher.error.ViolationCode;
@@ -27,10 +28,12 @@ import dev.usher.seats.proto.QueueMessage;
 import dev.usher.seats.proto.QueueTickets;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.text.Characters;
+import dev.usher.ticket.BookingName;
 import dev.usher.ticket.BookingNumber;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Queues the mails that staff ask for. */
 final class HolderMails {
@@ -144,7 +147,42 @@ final class HolderMails {
         add(valid.get(i), reached.get(i), counts);
       }
     } while (page.size() >= BOOKINGS_PER_READ);
+    if (ClusterFeature.BILLS.isOn(call.seats().all())) {
+      addOpenOrders(eventId, counts, call);
+    }
     return counts.build();
+  }
+
+  private static void addOpenOrders(
+      String eventId, MessageHoldersResponse.Builder counts, CallContext call) {
+    var locks = call.readStale(eventId, view -> view.orders().waitingAt(eventId));
+    var reached =
+        call.readDirectory(
+            view ->
+                locks.stream()
+                    .filter(
+                        lock ->
+                            view.user(lock.getUserId())
+                                .filter(user -> JobMailer.isMailable(user.email()))
+                                .isPresent())
+                    .collect(Collectors.toSet()));
+    for (var lock : locks) {
+      var order =
+          UnreachableBooking.newBuilder()
+              .setName(Orders.name(lock.getOrderId()))
+              .setNumber(BookingNumber.of(BookingName.ORDERS, lock.getOrderId()));
+      if (counts.getOpenOrdersCount() < MAX_LISTED) {
+        counts.addOpenOrders(order);
+      }
+      if (reached.contains(lock)) {
+        counts.setRecipientCount(counts.getRecipientCount() + 1);
+        continue;
+      }
+      counts.setUnreachableCount(counts.getUnreachableCount() + 1);
+      if (!lock.getNoCustomer() && counts.getUnreachableBookingsCount() < MAX_LISTED) {
+        counts.addUnreachableBookings(order);
+      }
+    }
   }
 
   private static void add(

@@ -19,7 +19,9 @@ import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Orders;
+import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.ExpectedAmount;
+import dev.usher.seats.proto.OrderPart;
 import dev.usher.seats.proto.OrderTerms;
 import java.time.Duration;
 import java.util.HashMap;
@@ -31,10 +33,19 @@ import java.util.Set;
 
 /** The {@link OrderItems} of a request, before its vouchers are looked up. */
 record BasketRequest(
-    String orderId, OrderTerms.Builder wanted, String currency, List<String> codes) {
+    String orderId,
+    OrderTerms.Builder wanted,
+    String currency,
+    List<String> codes,
+    boolean keptExtras) {
 
   static BasketRequest parse(OrderItems in, String orderId, Violations fields) {
     atMost("items.holds", in.getHoldsCount(), Orders.MAX_PARTS, fields);
+    atMost(
+        "items.reservations",
+        in.getReservationsCount(),
+        Math.max(0, Orders.MAX_PARTS - in.getHoldsCount()),
+        fields);
     atMost("items.gifts", in.getGiftsCount(), Orders.MAX_GIFTS, fields);
     atMost("items.voucher_codes", in.getVoucherCodesCount(), Orders.MAX_VOUCHERS, fields);
     fields.check();
@@ -54,6 +65,7 @@ record BasketRequest(
           .setHoldId(hold.id())
           .setBooking(Exchanges.ref(hold.eventId(), ResourceIds.partId(orderId, hold.eventId())));
     }
+    parseReservations(in, terms, fields);
     var currencies = new HashSet<String>();
     for (var gift : in.getGiftsList()) {
       var field = "items.gifts[" + terms.getGiftsCount() + "]";
@@ -66,15 +78,45 @@ record BasketRequest(
     if (in.hasDonation()) {
       terms.setDonationMinor(amount(in.getDonation(), "items.donation", currencies, fields));
     }
-    if (in.getHoldsCount() + in.getGiftsCount() == 0 && !in.hasDonation()) {
-      fields.add("items", "needs a hold, a gift or a donation", ViolationCode.REQUIRED);
+    if (terms.getPartsCount() + in.getGiftsCount() == 0 && !in.hasDonation()) {
+      fields.add(
+          "items", "needs a hold, a reservation, a gift or a donation", ViolationCode.REQUIRED);
     }
     parseExchange(in, terms, fields);
     in.getVoucherCodesList()
         .forEach(
             code -> fields.required("items.voucher_codes", code, VoucherLookup.MAX_CODE_LENGTH));
     return new BasketRequest(
-        orderId, terms, currencies.stream().findAny().orElse(""), in.getVoucherCodesList());
+        orderId,
+        terms,
+        currencies.stream().findAny().orElse(""),
+        in.getVoucherCodesList(),
+        in.getKeptExtras());
+  }
+
+  private static void parseReservations(
+      OrderItems in, OrderTerms.Builder terms, Violations fields) {
+    for (int i = 0; i < in.getReservationsCount(); i++) {
+      var field = "items.reservations[" + i + "]";
+      var name = ResourceNames.parseEventResource(in.getReservations(i), "bookings", field, fields);
+      if (in.getReservationsList().indexOf(in.getReservations(i)) < i) {
+        fields.add(field, "is a duplicate", ViolationCode.DUPLICATE);
+      }
+      terms
+          .addPartsBuilder()
+          .setReservation(true)
+          .setBooking(Exchanges.ref(name.eventId(), name.id()));
+    }
+    if (in.getKeptExtras() && in.getReservationsCount() == 0) {
+      fields.add("items.kept_extras", "needs the reservations with which they were kept");
+    }
+  }
+
+  List<BookingRef> reservations() {
+    return wanted.getPartsList().stream()
+        .filter(OrderPart::getReservation)
+        .map(OrderPart::getBooking)
+        .toList();
   }
 
   private static void parseExchange(OrderItems in, OrderTerms.Builder terms, Violations fields) {
@@ -101,13 +143,15 @@ record BasketRequest(
     var field = "expected_start_times";
     var others = new HashMap<>(starts);
     for (var part : wanted.getPartsBuilderList()) {
-      var start = others.remove(ResourceNames.event(part.getBooking().getEventId()));
+      var event = ResourceNames.event(part.getBooking().getEventId());
+      others.remove(event);
+      var start = starts.get(event);
       if (start != null) {
         part.setExpectedStartTimeMillis(BookingRpcHandler.parseExpectedStart(start, field, call));
       }
     }
     if (!others.isEmpty()) {
-      call.fields().add(field, "must name only the events of items.holds");
+      call.fields().add(field, "must name only the events of items.holds and items.reservations");
     }
   }
 
@@ -144,11 +188,14 @@ record BasketRequest(
       VoucherLookup vouchers,
       CallContext call) {
     ApiErrors.requireSupported(ClusterFeature.ORDERS.isOn(call.seats().all()));
+    if (wanted.hasKeeping() || !reservations().isEmpty()) {
+      ApiErrors.requireSupported(ClusterFeature.BILLS.isOn(call.seats().all()));
+    }
     var found = vouchers.find(codes, orderId, call);
     var ids = found.stream().map(each -> each.record().getVoucherId()).distinct().toList();
     byte[] digest =
         RequestIds.sha256(HexFormat.of().formatHex(request.toByteArray()), String.join(" ", ids));
     wanted.setRequestDigest(ByteString.copyFrom(digest, 0, SeatLimits.MAX_ORDER_DIGEST_BYTES));
-    return new Basket(orderId, userId, wanted.build(), currency, ids, expected, ttl);
+    return new Basket(orderId, userId, wanted.build(), currency, ids, expected, ttl, keptExtras);
   }
 }

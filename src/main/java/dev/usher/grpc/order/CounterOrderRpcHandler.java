@@ -9,6 +9,7 @@ import dev.usher.api.order.v1.ListOpenOrdersRequest;
 import dev.usher.api.order.v1.ListOpenOrdersResponse;
 import dev.usher.api.order.v1.Order;
 import dev.usher.api.order.v1.OrderItems;
+import dev.usher.api.order.v1.OrderServiceGrpc;
 import dev.usher.api.order.v1.PayOrderRequest;
 import dev.usher.api.order.v1.QuoteCounterOrderRequest;
 import dev.usher.api.order.v1.SellOrderRequest;
@@ -32,8 +33,10 @@ import dev.usher.grpc.counter.TillPayment;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
+import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.StoredOrder;
+import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.ExpectedAmount;
 import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.OrderPart;
@@ -45,13 +48,15 @@ import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The orders that staff sell. */
 public final class CounterOrderRpcHandler {
   /** How long a sale that was interrupted waits for its repeated request. */
-  private static final Duration TTL = SeatLimits.DEFAULT_HOLD_TTL;
+  static final Duration TTL = SeatLimits.DEFAULT_HOLD_TTL;
 
   private static final Paginator PAGES = new Paginator("ListOpenOrders", 100, 200);
 
@@ -69,6 +74,10 @@ public final class CounterOrderRpcHandler {
     rpcs.unary(CounterOrderServiceGrpc.getSellOrderMethod(), this::sell);
     rpcs.unary(CounterOrderServiceGrpc.getPayOrderMethod(), this::pay);
     rpcs.unary(CounterOrderServiceGrpc.getListOpenOrdersMethod(), this::listOpen);
+    var bills = new BillRpcHandler(reads, isUnproved);
+    rpcs.unary(OrderServiceGrpc.getGetBillMethod(), bills::get);
+    rpcs.unary(CounterOrderServiceGrpc.getReserveOrderMethod(), bills::reserve);
+    rpcs.unary(CounterOrderServiceGrpc.getUpdateBillMethod(), bills::update);
   }
 
   private static BasketRequest parse(OrderItems in, String id, CallContext call) {
@@ -81,16 +90,45 @@ public final class CounterOrderRpcHandler {
   }
 
   private Order quote(QuoteCounterOrderRequest in, CallContext call) {
+    var items = parse(in.getItems(), "quote", call);
     var basket =
-        parse(in.getItems(), "quote", call)
-            .resolve(
-                call.userId(),
-                Empty.getDefaultInstance(),
-                ExpectedAmount.getDefaultInstance(),
-                TTL,
-                reads.vouchers(),
-                call);
+        items.resolve(
+            firstReservation(items, call).map(BookingRecord::getUserId).orElse(call.userId()),
+            Empty.getDefaultInstance(),
+            ExpectedAmount.getDefaultInstance(),
+            TTL,
+            reads.vouchers(),
+            call);
     return reads.quote(basket, call);
+  }
+
+  /** The order is for its customer. The log refuses the reservations of others. */
+  private static Optional<BookingRecord> firstReservation(BasketRequest items, CallContext call) {
+    return items.reservations().stream()
+        .findFirst()
+        .map(
+            ref ->
+                call.read(
+                        ref.getEventId(),
+                        view -> view.booking(ref.getEventId(), ref.getBookingId()))
+                    .orElseThrow(() -> ApiErrors.notFound(Exchanges.name(ref))));
+  }
+
+  private String customerOf(BasketRequest items, CounterCustomer named, CallContext call) {
+    var reservation = firstReservation(items, call).orElse(null);
+    if (reservation == null) {
+      items.wanted().setNoCustomer(named.isNobody());
+      return named.resolve(isUnproved, call);
+    }
+    var userId = reservation.getUserId();
+    if (!named.isNobody() && !named.userId().equals(userId)) {
+      call.fields().add("customer", "must be left out, or be the user of the reservations");
+    }
+    items.wanted().setNoCustomer(reservation.getCounter().getNoCustomer());
+    ApiErrors.requireSupported(ClusterFeature.BILLS.isOn(call.seats().all()));
+    call.readDirectory(view -> view.user(userId))
+        .ifPresent(user -> Bills.passAddressOn(user, items, call));
+    return userId;
   }
 
   private Order sell(SellOrderRequest in, CallContext call) {
@@ -98,39 +136,50 @@ public final class CounterOrderRpcHandler {
     var id = ResourceIds.orderId(call.userId(), in.getRequestId());
     var items = parse(in.getItems(), id, call);
     var customer = CounterCustomer.parse(in.getCustomer(), id, call);
-    items.wanted().setNoCustomer(customer.isNobody());
     var expected = TillPayment.expected(in.getExpectedMoney(), "expected_money", call.fields());
     long payByMs =
         in.hasPayByTime() ? ReservationFields.deadlineMs(in.getPayByTime(), call.fields()) : 0;
-    if (in.hasTender() == in.hasPayByTime()) {
-      call.fields().add("tender", "give either tender or pay_by_time");
+    if (Stream.of(in.hasTender(), in.hasBankTransfer(), in.hasPayByTime())
+            .filter(has -> has)
+            .count()
+        != 1) {
+      call.fields().add("tender", "give one of tender, bank_transfer and pay_by_time");
+    }
+    if (in.hasPayByTime() && !items.reservations().isEmpty()) {
+      call.fields().add("pay_by_time", "is not for reservations; UpdateBill extends them");
     }
     var withoutCodes =
         in.toBuilder().setItems(in.getItems().toBuilder().clearVoucherCodes()).build();
     ApiErrors.requireSupported(ClusterFeature.ORDERS.isOn(call.seats().all()));
+    requireRole(in.hasBankTransfer(), call);
     if (in.hasTender()) {
       addTender(in.getTender(), payment, call);
+    } else if (in.hasBankTransfer()) {
+      addTransfer(in.getBankTransfer(), payment, call);
     } else {
       requireBeforeStart(payByMs, items.wanted().getPartsList(), call);
     }
-    var userId = customer.resolve(isUnproved, call);
+    var userId = customerOf(items, customer, call);
     var basket = items.resolve(userId, withoutCodes, expected, TTL, reads.vouchers(), call);
     var priced = reads.price(basket, call).toBuilder().setPayByMillis(payByMs).build();
     var order = await(OrderReads.saga(call).begin(id, priced));
-    if (in.hasTender()) {
+    if (!in.hasPayByTime()) {
       order = await(OrderReads.saga(call).payOrEnd(order, payment.build()));
     }
     return withGiftCodes(reads.outcome(order, call), call);
   }
 
+  private static List<SeatGroupView.Event> eventsByStart(List<OrderPart> parts, CallContext call) {
+    return call.readAll(
+        view ->
+            parts.stream()
+                .flatMap(part -> view.event(part.getBooking().getEventId()).stream())
+                .toList(),
+        Comparator.comparingLong(SeatGroupView.Event::startTimeMs));
+  }
+
   private static void requireBeforeStart(long payByMs, List<OrderPart> parts, CallContext call) {
-    var events =
-        call.readAll(
-            view ->
-                parts.stream()
-                    .flatMap(part -> view.event(part.getBooking().getEventId()).stream())
-                    .toList(),
-            Comparator.comparingLong(SeatGroupView.Event::startTimeMs));
+    var events = eventsByStart(parts, call);
     if (!events.isEmpty() && payByMs > events.getFirst().startTimeMs()) {
       call.fields()
           .add(
@@ -147,13 +196,38 @@ public final class CounterOrderRpcHandler {
     addMoney(in, payment, call);
     var open = OrderReads.find(in.getName(), call);
     requirePayable(open, expected);
-    var locked = await(OrderReads.saga(call).lockAll(open));
+    var locked = await(OrderReads.saga(call).lockAll(endIfOvertaken(open, call)));
     var paid = await(OrderReads.saga(call).pay(locked, payment.build()));
     var order = reads.finish(paid, call);
     if (order.hasRefusal()) {
       throw notReserved(order.getName(), "has ended unpaid");
     }
     return withGiftCodes(order, call);
+  }
+
+  /** Its deadline was before the start of its first event, but that may have moved since. */
+  private StoredOrder endIfOvertaken(StoredOrder order, CallContext call) {
+    long nowMs =
+        Math.max(reads.clock().millis(), call.read(BookingName.ORDERS, SeatGroupView::timeMs));
+    var begun =
+        eventsByStart(order.terms().getPartsList(), call).stream()
+            .filter(
+                event ->
+                    event.startTimeMs() <= nowMs
+                        && event.row().getMoveTimeMillis() >= order.record().getCreateTimeMillis())
+            .map(event -> ResourceNames.event(event.eventId()))
+            .findFirst();
+    return begun.isEmpty() || !order.isOpen()
+        ? order
+        : await(
+            OrderReads.saga(call)
+                .refuse(
+                    order.id(),
+                    BookingRefusals.of(
+                        ErrorReason.SALE_ENDED.name(),
+                        begun.get() + " was moved, and has begun.",
+                        "name",
+                        begun.get())));
   }
 
   /** The amount of an order never changes, so the log need not check it again. */
@@ -186,23 +260,32 @@ public final class CounterOrderRpcHandler {
     if (in.hasTender() == in.hasBankTransfer()) {
       call.fields().add("tender", "give either tender or bank_transfer");
     }
+    requireRole(in.hasBankTransfer(), call);
+    if (in.hasTender()) {
+      addTender(in.getTender(), payment, call);
+    } else {
+      addTransfer(in.getBankTransfer(), payment, call);
+    }
+  }
+
+  private static void requireRole(boolean isTransfer, CallContext call) {
     call.check();
-    var role = in.hasTender() ? Role.BOX_OFFICE : Role.FINANCE;
+    var role = isTransfer ? Role.FINANCE : Role.BOX_OFFICE;
     if (!call.has(role)) {
       throw ApiErrors.of(
           ErrorReason.ROLE_REQUIRED,
           "The box office takes money at a till, and finance records bank transfers.",
           Map.of("roles", role.name()));
     }
-    if (in.hasTender()) {
-      addTender(in.getTender(), payment, call);
-      return;
-    }
+  }
+
+  private static void addTransfer(
+      PayOrderRequest.BankTransfer transfer, PayOrderAtCounter.Builder payment, CallContext call) {
     var reference =
         call.fields()
             .optionalName(
                 "bank_transfer.reference",
-                in.getBankTransfer().getReference(),
+                transfer.getReference(),
                 TillPayment.MAX_REFERENCE_LENGTH);
     payment
         .addPaymentsBuilder()

@@ -3,6 +3,7 @@ package dev.usher.grpc.order;
 import static dev.usher.environment.Waiting.await;
 
 import dev.usher.api.booking.v1.BookingPdf;
+import dev.usher.api.order.v1.CounterOrderServiceGrpc;
 import dev.usher.api.order.v1.GetOrderPdfRequest;
 import dev.usher.api.order.v1.GetVoucherPdfRequest;
 import dev.usher.api.order.v1.OrderServiceGrpc;
@@ -44,6 +45,9 @@ public record OrderPdfRpcHandler(
   public void register(RpcRegistry rpcs) {
     rpcs.unary(OrderServiceGrpc.getGetOrderPdfMethod(), this::order);
     rpcs.unary(OrderServiceGrpc.getGetVoucherPdfMethod(), this::voucher);
+    rpcs.unary(
+        CounterOrderServiceGrpc.getGetBookingsPdfMethod(),
+        new BookingsPdfRpcHandler(papers, pdfs, vouchers)::get);
   }
 
   private BookingPdf order(GetOrderPdfRequest in, CallContext call) {

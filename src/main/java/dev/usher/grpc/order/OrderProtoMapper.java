@@ -3,6 +3,7 @@ package dev.usher.grpc.order;
 import com.google.protobuf.util.Timestamps;
 import com.google.type.Money;
 import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.catalog.v1.SeatingPlan;
 import dev.usher.api.order.v1.Order;
 import dev.usher.api.order.v1.Voucher;
 import dev.usher.auth.link.VoucherCodes;
@@ -19,8 +20,10 @@ import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.booking.VoucherStatus;
+import dev.usher.seats.plan.PlanHistory;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
+import dev.usher.seats.proto.EventRecord;
 import dev.usher.seats.proto.ExchangeRecord;
 import dev.usher.seats.proto.OrderTerms;
 import dev.usher.seats.proto.RefundRecord;
@@ -28,6 +31,7 @@ import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SubscriptionRecord;
 import dev.usher.ticket.BookingName;
 import dev.usher.ticket.BookingNumber;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.LongFunction;
@@ -90,7 +94,8 @@ public record OrderProtoMapper(
       message
           .addPartsBuilder()
           .setEvent(ResourceNames.event(eventId))
-          .setHold(ResourceNames.hold(eventId, part.getHoldId()))
+          .setHold(part.getReservation() ? "" : ResourceNames.hold(eventId, part.getHoldId()))
+          .setReservation(part.getReservation() ? Exchanges.name(part.getBooking()) : "")
           .setTicketCount(part.getSeatCount())
           .setFreeChangeCount(part.getSeriesId().isEmpty() ? part.getSharesCount() : 0)
           .setSeries(Subscriptions.name(part.getSeriesId()))
@@ -148,6 +153,24 @@ public record OrderProtoMapper(
       addGoods(message, record, buyer);
     }
     return message.build();
+  }
+
+  /** The names of the seats that a booking has. */
+  static List<SeatingPlan.Seat> seats(BookingRecord booking, EventRecord event, PlanHistory plan) {
+    return booking.getSeatIdsList().stream()
+        .flatMap(id -> plan.at(event, Long.MAX_VALUE, id).stream())
+        .map(
+            seat ->
+                SeatingPlan.Seat.newBuilder()
+                    .setSeatId(seat.getSeatId())
+                    .setSection(seat.getSection())
+                    .setRow(seat.getRow())
+                    .setNumber(seat.getNumber())
+                    .setRowLabel(seat.getRowLabel())
+                    .setSeatLabel(seat.getSeatLabel())
+                    .setStandingArea(seat.getNumber().isEmpty() ? seat.getSection() : "")
+                    .build())
+        .toList();
   }
 
   /** Its state, its user and its money. */

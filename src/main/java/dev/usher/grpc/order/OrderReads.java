@@ -20,7 +20,6 @@ import dev.usher.seats.booking.ReturnRight;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.booking.VoucherStatus;
 import dev.usher.seats.proto.BookingRecord;
-import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.OpenOrder;
 import dev.usher.seats.proto.OrderPart;
 import dev.usher.ticket.BookingName;
@@ -73,12 +72,7 @@ record OrderReads(VoucherLookup vouchers, InstantSource clock) {
   /** Linearizable. */
   <T> T read(CallContext call, Function<OrderProtoMapper, T> query) {
     var codes = vouchers.codes(call);
-    boolean isByLink =
-        call.caller()
-            .filter(
-                caller ->
-                    caller.sessionId().isEmpty() && !isStaff(call) && caller.apiKey().isEmpty())
-            .isPresent();
+    boolean isByLink = call.isByLink();
     return call.read(
         BookingName.ORDERS,
         view ->
@@ -120,7 +114,9 @@ record OrderReads(VoucherLookup vouchers, InstantSource clock) {
         return basket.refused(refusal.get());
       }
     }
-    return await(OrderQuote.of(basket, saga(call).log()));
+    return basket.wanted().getPartsList().stream().anyMatch(OrderPart::getReservation)
+        ? new BillQuote(Bills.ofUser(basket.userId(), call), basket).price(call)
+        : await(OrderQuote.of(basket, saga(call).log()));
   }
 
   Order quote(Basket basket, CallContext call) {
@@ -142,9 +138,9 @@ record OrderReads(VoucherLookup vouchers, InstantSource clock) {
     var eventId = part.getBooking().getEventId();
     var event = view.event(eventId).orElseThrow().row();
     long nowMs = Math.max(view.timeMs(), clock.millis());
-    var lines = view.hold(eventId, part.getHoldId()).map(HoldRecord::getLinesList);
+    var lines = view.orders().linesOf(part);
     return part.getNoReturn()
         ? ReturnRight.exchangeOnly(event, nowMs)
-        : ReturnRight.ofPurchase(event, ReturnRight.hasFees(lines.orElse(List.of())), nowMs);
+        : ReturnRight.ofPurchase(event, ReturnRight.hasFees(lines), nowMs);
   }
 }

@@ -10,6 +10,7 @@ import dev.usher.api.order.v1.CreateOrderRequest;
 import dev.usher.api.order.v1.GetOrderRequest;
 import dev.usher.api.order.v1.ListOrdersResponse;
 import dev.usher.api.order.v1.Order;
+import dev.usher.api.order.v1.OrderItems;
 import dev.usher.api.order.v1.OrderServiceGrpc;
 import dev.usher.api.order.v1.QuoteOrderRequest;
 import dev.usher.booking.BookingCoordinator;
@@ -32,8 +33,11 @@ import dev.usher.payment.HouseWays;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.StoredOrder;
+import dev.usher.seats.booking.TicketHolders;
+import dev.usher.seats.plan.PlanHistory;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.ExpectedAmount;
 import dev.usher.seats.proto.OrderPart;
@@ -107,6 +111,7 @@ public final class OrderRpcHandler {
 
   /** Leaves out those whose group does not answer. */
   private static void addStatuses(Order.Builder order, OrderTerms terms, CallContext call) {
+    record Fate(BookingStatus status, PlanHistory plan) {}
     var statuses =
         terms.getPartsList().stream()
             .map(OrderPart::getBooking)
@@ -117,26 +122,55 @@ public final class OrderRpcHandler {
                         .read(
                             view ->
                                 view.booking(ref.getEventId(), ref.getBookingId())
-                                    .map(view::status),
+                                    .map(view::status)
+                                    .flatMap(
+                                        status ->
+                                            view.planOfEvent(ref.getEventId())
+                                                .map(plan -> new Fate(status, plan.history()))),
                             call.timeout().dividedBy(4)))
             .toList();
     for (int i = 0; i < statuses.size(); i++) {
       var part = order.getPartsBuilder(i);
-      awaitOrElse(statuses.get(i), Optional.<BookingStatus>empty())
-          .ifPresent(
-              found ->
-                  part.setStatus(found.status())
-                      .setRemainingTicketCount(
-                          BookingStatus.hasTickets(found.booking())
-                              ? found.booking().getSeatIdsCount()
-                              : 0));
+      var fate = awaitOrElse(statuses.get(i), Optional.<Fate>empty()).orElse(null);
+      if (fate == null) {
+        continue;
+      }
+      var booking = fate.status().booking();
+      part.setStatus(fate.status().status());
+      if (BookingStatus.hasTickets(booking)) {
+        part.setRemainingTicketCount(booking.getSeatIdsCount())
+            .addAllSeats(OrderProtoMapper.seats(booking, fate.status().event(), fate.plan()));
+      }
     }
+  }
+
+  /** The link of a bill must reach nothing else that its user has. */
+  private static BasketRequest parse(OrderItems in, String bill, String id, CallContext call) {
+    var items = BasketRequest.parse(in, id, call.fields());
+    if (in.getReservationsCount() > 0
+        && (in.getHoldsCount() > 0 || items.wanted().hasOldTickets())) {
+      call.fields().add("items.reservations", "are paid without holds and old tickets");
+    }
+    if (bill.isEmpty()) {
+      return items;
+    }
+    if (in.getReservationsCount() == 0 || in.getGiftsCount() > 0) {
+      call.fields()
+          .add("items", "must have reservations of the bill, and no gifts but the kept ones");
+    }
+    var anchor = Exchanges.refOf(Bills.anchor(bill, "bill", call));
+    for (var reservation : items.reservations()) {
+      if (!Bills.goTogether(call.user().orElseThrow(), reservation, anchor)) {
+        throw ApiErrors.notFound(Exchanges.name(reservation));
+      }
+    }
+    return items;
   }
 
   private Order quote(QuoteOrderRequest in, CallContext call) {
     var way = PaymentChoice.parseWay(in.getWayToPay(), call);
     var basket =
-        BasketRequest.parse(in.getItems(), "quote", call.fields())
+        parse(in.getItems(), in.getBill(), "quote", call)
             .resolve(
                 call.userId(),
                 Empty.getDefaultInstance(),
@@ -156,11 +190,17 @@ public final class OrderRpcHandler {
   }
 
   private Order create(CreateOrderRequest in, CallContext call) {
+    var requestId =
+        call.fields().required("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH);
     var id =
-        ResourceIds.orderId(
-            call.userId(),
-            call.fields().required("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH));
-    var items = BasketRequest.parse(in.getItems(), id, call.fields());
+        in.getBill().isEmpty()
+            ? ResourceIds.orderId(call.userId(), requestId)
+            : ResourceIds.billPaymentId(call.userId(), in.getBill(), requestId);
+    if (call.isByLink() && (!in.getPaymentMethod().isEmpty() || in.getSavePaymentMethod())) {
+      call.fields()
+          .add("payment_method", "needs a login; a link pays with a new card or another way");
+    }
+    var items = parse(in.getItems(), in.getBill(), id, call);
     items.expectStarts(in.getExpectedStartTimesMap(), call);
     var expected = ExpectedAmount.newBuilder();
     if (in.hasExpectedMoney()) {
@@ -184,8 +224,36 @@ public final class OrderRpcHandler {
             .build();
     var basket =
         items.resolve(call.userId(), withoutCodes, expected.build(), TTL, reads.vouchers(), call);
+    if (!items.reservations().isEmpty()) {
+      Bills.passAddressOn(call.user().orElseThrow(), items, call);
+    }
     var result = buyers.order(how, payment.order(), call, () -> place(basket, payment, call));
-    return answer(id, result, call);
+    var order = answer(id, result, call);
+    return call.isByLink() ? ApiErrors.readBack(() -> forLink(order, items, call)) : order;
+  }
+
+  /**
+   * A repeated request must not get the links and codes that have replaced those of its first
+   * answer.
+   */
+  private Order forLink(Order order, BasketRequest items, CallContext call) {
+    var stored = await(OrderReads.saga(call).read(items.orderId())).orElseThrow();
+    var buyer = call.readDirectory(view -> view.user(call.userId()));
+    var first = items.reservations().getFirst();
+    boolean isUnchanged =
+        TicketHolders.endedLinks(stored.record(), call.userId()) == 0
+            && buyer
+                .filter(
+                    user ->
+                        user.addressOf(BookingName.ORDERS, stored.id())
+                            .getEmail()
+                            .equals(
+                                user.addressOf(first.getEventId(), first.getBookingId())
+                                    .getEmail()))
+                .isPresent();
+    return isUnchanged
+        ? reads.read(call, mapper -> mapper.readBy(buyer.orElseThrow()).order(stored))
+        : order.toBuilder().clearLink().clearParts().clearGifts().build();
   }
 
   /** The request with which the saga pays the open order. */

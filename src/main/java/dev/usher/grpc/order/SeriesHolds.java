@@ -27,11 +27,11 @@ import dev.usher.seats.SeatOffers;
 import dev.usher.seats.SeatOutcome;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.proto.BestSeats;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CreateHold;
-import dev.usher.seats.proto.ExpectedAmount;
 import dev.usher.seats.proto.OrderPart;
 import dev.usher.seats.proto.OrderTerms;
 import dev.usher.seats.proto.SeatCommand;
@@ -44,6 +44,7 @@ import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -137,10 +138,27 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
         .getMapBuilder()
         .setSeatingPlan(ResourceNames.seatingPlan(halls.getFirst().planId()))
         .setBooked(ByteString.copyFrom(taken.toByteArray()));
+    if (call.user().isPresent()) {
+      reservationIn(offer.series(), halls, call).ifPresent(answer::setReservation);
+    }
     if (in.getBestCount() > 0) {
       answer.addAllBestSeatIds(best(in, halls.getFirst(), open));
     }
     return answer.build();
+  }
+
+  /** A subscription is reserved as a whole, so the first date that is not cancelled shows it. */
+  private Optional<String> reservationIn(SeriesRecord series, List<Hall> halls, CallContext call) {
+    return halls.stream()
+        .map(Hall::event)
+        .filter(event -> !event.row().hasCancellation())
+        .limit(1)
+        .flatMap(event -> ownBookings(event.eventId(), call))
+        .filter(
+            booking ->
+                Reservations.isOpen(booking) && booking.getSeriesId().equals(series.getSeriesId()))
+        .map(booking -> Exchanges.name(Exchanges.refOf(booking)))
+        .findFirst();
   }
 
   private static List<String> best(GetSeriesSeatsRequest in, Hall hall, Set<String> open) {
@@ -328,16 +346,7 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
         OrderTerms.newBuilder()
             .addAllParts(holds.stream().map(SeriesHolds::partOf).toList())
             .setStaffUserId(atCounter ? call.userId() : "");
-    return reads.quote(
-        new Basket(
-            "quote",
-            call.userId(),
-            wanted.build(),
-            "",
-            List.of(),
-            ExpectedAmount.getDefaultInstance(),
-            Duration.ZERO),
-        call);
+    return reads.quote(Basket.ofHolds("quote", call.userId(), wanted.build(), Duration.ZERO), call);
   }
 
   /** What cannot be given back now expires. */
@@ -345,6 +354,10 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
     if (heldSeats > 0) {
       buyers.seatsRefused(heldSeats, call);
     }
+    giveBack(holds, call);
+  }
+
+  static void giveBack(List<CreateHold> holds, CallContext call) {
     for (var hold : holds) {
       var command = SeatCommand.newBuilder();
       command

@@ -44,8 +44,7 @@ public final class SeriesRpcHandler {
     rpcs.expensive(SeriesServiceGrpc.getGetSeriesSeatsMethod(), holds::seats);
     rpcs.unary(SeriesServiceGrpc.getHoldSeriesMethod(), holds::hold);
     rpcs.unary(
-        SeriesServiceGrpc.getRenewSeriesMethod(),
-        (in, call) -> scans.run(() -> Subscribers.renew(in, call)));
+        SeriesServiceGrpc.getRenewSeriesMethod(), (in, call) -> SeriesRenewal.run(in, scans, call));
     rpcs.unary(
         SeriesServiceGrpc.getListSubscribersMethod(),
         (in, call) -> scans.run(() -> Subscribers.list(in, call)));

@@ -1,61 +1,65 @@
 package dev.usher.grpc.order;
 
-import com.google.common.collect.Lists;
 import dev.usher.api.order.v1.ListSubscribersRequest;
 import dev.usher.api.order.v1.ListSubscribersResponse;
-import dev.usher.api.order.v1.RenewSeriesRequest;
-import dev.usher.api.order.v1.RenewSeriesResponse;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.Paginator;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.ledger.ScanPool;
-import dev.usher.seats.SeatGroupView;
-import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.Subscriptions;
-import dev.usher.seats.proto.BlockSeats;
 import dev.usher.seats.proto.BookingRecord;
-import dev.usher.seats.proto.SeatCommand;
-import dev.usher.seats.proto.SeatSelection;
 import dev.usher.seats.proto.SeriesRecord;
-import dev.usher.seats.proto.SetSeries;
-import dev.usher.ticket.BookingName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
-/** Finds the subscribers of a series in its events' bookings, and keeps their seats. */
+/** Finds the subscribers of a series in its events' bookings. */
 final class Subscribers {
   private static final int BOOKINGS_PER_READ = 500;
   private static final int PAGE_SIZE = 5_000;
 
   private Subscribers() {}
 
-  /** By user. Of each booking only what says who has which seats. */
-  private static TreeMap<String, List<BookingRecord>> bookings(
-      SeriesRecord series, CallContext call) {
+  /** By user. Of each booking only what says who has which seats and kinds, and until when. */
+  static TreeMap<String, List<BookingRecord>> bookings(
+      SeriesRecord series, Predicate<BookingRecord> isWanted, CallContext call) {
     var byUser = new TreeMap<String, List<BookingRecord>>();
     for (var eventId : series.getEventIdsList()) {
       for (var page = page(eventId, "", call);
           !page.isEmpty();
           page = page(eventId, page.getLast().getBookingId(), call)) {
         for (var booking : page) {
-          if (booking.getSeriesId().equals(series.getSeriesId())
-              && BookingStatus.hasTickets(booking)) {
-            var seats =
-                BookingRecord.newBuilder()
-                    .setEventId(eventId)
-                    .setBookingId(booking.getBookingId())
-                    .setState(booking.getState())
-                    .addAllSeatIds(booking.getSeatIdsList());
-            byUser.computeIfAbsent(booking.getUserId(), id -> new ArrayList<>()).add(seats.build());
+          if (booking.getSeriesId().equals(series.getSeriesId()) && isWanted.test(booking)) {
+            byUser
+                .computeIfAbsent(booking.getUserId(), id -> new ArrayList<>())
+                .add(brief(booking));
           }
         }
       }
     }
     return byUser;
+  }
+
+  private static BookingRecord brief(BookingRecord booking) {
+    var brief =
+        BookingRecord.newBuilder()
+            .setEventId(booking.getEventId())
+            .setBookingId(booking.getBookingId())
+            .setUserId(booking.getUserId())
+            .setState(booking.getState())
+            .addAllSeatIds(booking.getSeatIdsList());
+    booking.getLinesList().stream()
+        .filter(line -> !line.getReturned() && !line.getKindId().isEmpty())
+        .forEach(
+            line ->
+                brief.addLinesBuilder().setSeatId(line.getSeatId()).setKindId(line.getKindId()));
+    return (Reservations.isOpen(booking) ? brief.setCounter(booking.getCounter()) : brief).build();
   }
 
   private static List<BookingRecord> page(String eventId, String afterId, CallContext call) {
@@ -70,7 +74,13 @@ final class Subscribers {
   static ListSubscribersResponse list(ListSubscribersRequest in, CallContext call) {
     var pages = new Paginator("ListSubscribers " + in.getName(), PAGE_SIZE, PAGE_SIZE);
     var window = pages.window(in.getPageSize(), in.getPageToken(), call.fields());
-    var all = bookings(SeriesRpcHandler.find(in.getName(), "name", call), call);
+    var all =
+        bookings(
+            SeriesRpcHandler.find(in.getName(), "name", call), BookingStatus::hasTickets, call);
+    var renewals =
+        Optional.of(in.getRenewingSeries())
+            .filter(name -> !name.isEmpty())
+            .map(name -> Renewals.read(SeriesRpcHandler.find(name, "renewing_series", call), call));
     var page =
         pages.pageOfNext(
             List.copyOf(all.tailMap(window.after(), false).entrySet()), window, Map.Entry::getKey);
@@ -87,6 +97,17 @@ final class Subscribers {
               .setUser(ResourceNames.user(own.getKey()))
               .addAllSeatIds(Subscriptions.seatsOf(own.getValue()))
               .setBooking(Exchanges.name(Exchanges.refOf(first)));
+      renewals
+          .map(next -> next.of(own.getKey(), subscriber.getSeatIdsList()))
+          .ifPresent(
+              found -> {
+                subscriber.setRenewal(found.status());
+                found.bookings().stream()
+                    .findFirst()
+                    .ifPresent(
+                        booking ->
+                            subscriber.setRenewalBooking(Exchanges.name(Exchanges.refOf(booking))));
+              });
       users
           .next()
           .ifPresent(
@@ -98,55 +119,5 @@ final class Subscribers {
                           user.addressOf(first.getEventId(), first.getBookingId()).getEmail()));
     }
     return answer.build();
-  }
-
-  static RenewSeriesResponse renew(RenewSeriesRequest in, CallContext call) {
-    long endMs = SeriesMapper.millis(in.getRenewEndTime(), "renew_end_time", call.fields());
-    var series = SeriesRpcHandler.find(in.getName(), "name", call);
-    var old = SeriesRpcHandler.find(in.getRenewedSeries(), "renewed_series", call);
-    if (!series.getSameSeat() || !old.getSameSeat() || series.equals(old)) {
-      call.fields().add("renewed_series", "must be another series, and both must have same_seat");
-    }
-    if (endMs <= call.read(BookingName.ORDERS, SeatGroupView::timeMs)) {
-      call.fields().add("renew_end_time", "must be in the future");
-    }
-    var label = Subscriptions.renewalBlock(series.getSeriesId());
-    var theirs =
-        bookings(old, call).values().stream()
-            .flatMap(own -> Subscriptions.seatsOf(own).stream())
-            .distinct()
-            .sorted()
-            .toList();
-    var dates =
-        series.getEventIdsList().stream()
-            .map(id -> SeriesHolds.Hall.read(id, call))
-            .filter(hall -> !hall.event().row().hasCancellation())
-            .toList();
-    var open =
-        SeriesHolds.Hall.inAll(
-            dates,
-            seat ->
-                seat.block().isEmpty()
-                    ? seat.state() == SeatGroupView.SeatState.FREE
-                    : seat.block().equals(label) || seat.block().equals(series.getBlock()));
-    var kept = theirs.stream().filter(open::contains).toList();
-    for (var date : dates) {
-      for (var seatIds : Lists.partition(kept, SeatLimits.MAX_SEATS_PER_BOOKING)) {
-        var block =
-            BlockSeats.newBuilder()
-                .setEventId(date.event().eventId())
-                .setLabel(label)
-                .setReleaseTimeMillis(endMs)
-                .setSelection(SeatSelection.newBuilder().addAllSeatIds(seatIds));
-        call.propose("", SeatCommand.newBuilder().setBlockSeats(block).build());
-      }
-    }
-    var renewing =
-        series.toBuilder().setRenewedSeriesId(old.getSeriesId()).setRenewEndTimeMillis(endMs);
-    SeriesRpcHandler.propose("", SetSeries.newBuilder().setSeries(renewing), call);
-    return RenewSeriesResponse.newBuilder()
-        .setKeptCount(kept.size())
-        .addAllTakenSeatIds(theirs.stream().filter(id -> !open.contains(id)).toList())
-        .build();
   }
 }

@@ -2,6 +2,7 @@ package dev.usher.grpc.report;
 
 import static dev.usher.grpc.report.BookingSearch.MAX_RESULTS;
 
+import com.google.common.base.Suppliers;
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.report.v1.FoundBooking.Match;
 import dev.usher.api.report.v1.FoundOrder;
@@ -18,18 +19,25 @@ import dev.usher.seats.booking.StoredOrder;
 import dev.usher.ticket.BookingName;
 import dev.usher.ticket.BookingNumber;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The orders of one {@link BookingSearch}, in the order in which they are found. */
 public final class OrderSearch {
   private final ReportSources sources;
   private final CallContext call;
+  private final Supplier<List<StoredOrder>> ended;
   private final Map<StoredOrder, Match> hits = new LinkedHashMap<>();
 
   OrderSearch(ReportSources sources, CallContext call) {
     this.sources = sources;
     this.call = call;
+    this.ended =
+        Suppliers.memoize(
+            () ->
+                ReportSources.read(group(), view -> view.orders().endedAtCounter(), call).toList());
   }
 
   boolean isEmpty() {
@@ -47,7 +55,8 @@ public final class OrderSearch {
     var sold =
         ReportSources.readAgain(group(), view -> view.soldBookings(BookingName.ORDERS), call);
     Stream.concat(
-            open.stream().map(StoredOrder::id), sold.map(SeatGroupView.SoldBooking::bookingId))
+            Stream.concat(open.stream(), ended.get().stream()).map(StoredOrder::id),
+            sold.map(SeatGroupView.SoldBooking::bookingId))
         .filter(id -> BookingNumber.of(BookingName.ORDERS, id).equals(number))
         .findFirst()
         .ifPresent(this::addById);
@@ -57,15 +66,18 @@ public final class OrderSearch {
   void addOf(User user, NameQuery query) {
     var newest =
         UserBookingsQuery.newest(user.userId(), MAX_RESULTS + 1).atEvent(BookingName.ORDERS);
-    ReportSources.readAgain(
+    var own =
+        ReportSources.readAgain(
             group(),
             view ->
                 Stream.concat(
                         view.orders().openOf(user.userId()).stream(),
                         view.bookingsOf(newest).stream().map(StoredOrder::ofSold))
                     .toList(),
-            call)
-        .stream()
+            call);
+    Stream.concat(
+            own.stream(),
+            ended.get().stream().filter(order -> order.record().getUserId().equals(user.userId())))
         .filter(
             order ->
                 query.fit(

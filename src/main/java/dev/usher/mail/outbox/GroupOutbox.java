@@ -195,7 +195,11 @@ final class GroupOutbox {
   private boolean sendNotice(MailNotice notice) {
     if (!readAhead.covers(notice)) {
       boolean withWishes = ClusterFeature.MAIL_TO_ALL_CONCERNED.isOn(group);
-      readAhead = await(group.readStale(view -> NoticePage.read(view, notice, withWishes)));
+      readAhead =
+          await(
+              group.readStale(
+                  view ->
+                      NoticePage.read(view, notice, withWishes, ClusterFeature.BILLS.isOn(group))));
     }
     var left = List.copyOf(readAhead.jobs().tailMap(notice.getAfterBookingId(), false).entrySet());
     var outcomes =

@@ -7,19 +7,25 @@ import dev.usher.auth.link.WaitlistTokens;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.AccountDirectoryView.User;
+import dev.usher.document.BillPapers;
 import dev.usher.document.BookingPapers;
 import dev.usher.document.PapersReader;
 import dev.usher.document.pdf.PdfPrinter;
 import dev.usher.document.receipt.ReceiptParties;
 import dev.usher.environment.Environment;
+import dev.usher.mail.letter.Letter;
 import dev.usher.mail.transport.Mail;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.Replica;
+import dev.usher.seats.CustomerBill;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.booking.Orders;
+import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.outbox.MailRules;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.HoldLock;
 import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.MailJob;
 import dev.usher.seats.proto.WishRecord;
@@ -82,6 +88,12 @@ public record JobMailer(
     if (Orders.isOrder(job.getEventId())) {
       return view.orders().find(job.getBookingId()).map(order -> order.record().getUserId());
     }
+    if (job.getForOrder()) {
+      return view.orders().waitingAt(job.getEventId()).stream()
+          .filter(lock -> lock.getOrderId().equals(job.getBookingId()))
+          .map(HoldLock::getUserId)
+          .findFirst();
+    }
     return job.getKind() == MailJob.Kind.KIND_OFFER
         ? view.hold(job.getEventId(), job.getBookingId()).map(HoldRecord::getUserId)
         : view.booking(job.getEventId(), job.getBookingId())
@@ -124,6 +136,14 @@ public record JobMailer(
       return Optional::empty;
     }
     var to = current.get();
+    var bill =
+        job.getKind() == MailJob.Kind.KIND_RESERVATION
+            ? billLetter(seats, stored.get().booking(), to)
+            : Optional.<Letter>empty();
+    if (bill.isPresent()) {
+      return () ->
+          bill.map(letter -> letter.to(addressOf(to, job), id(job, stored.get().series())));
+    }
     var notice = await(group.readStale(view -> view.mail().notice(job.getRevision())));
     var booking = complete(stored.get(), to);
     var letters = letters(group, booking, to, orders.refunds(booking.booking(), to));
@@ -132,6 +152,29 @@ public record JobMailer(
         letters
             .write(job, notice, other)
             .map(letter -> letter.to(addressOf(to, job), id(job, stored.get().series())));
+  }
+
+  /** Empty unless the reservation is open, and its customer has more to pay than that. */
+  private Optional<Letter> billLetter(SeatGroups seats, BookingRecord reservation, User to) {
+    if (!Reservations.isOpen(reservation) || !ClusterFeature.BILLS.isOn(seats.all())) {
+      return Optional.empty();
+    }
+    var address = to.addressOf(reservation.getEventId(), reservation.getBookingId());
+    var bill =
+        await(
+            CustomerBill.read(
+                seats,
+                to.userId(),
+                each -> to.hasSameAddress(each.getEventId(), each.getBookingId(), address),
+                TIMEOUT));
+    if (bill.items().size() < 2 && bill.extras().isEmpty()) {
+      return Optional.empty();
+    }
+    var settings = await(directory.replica().readStale(AccountDirectoryView::house));
+    var said =
+        BillPapers.of(
+            bill, reservation, papers, settings, await(papers.letterhead(settings)), to.language());
+    return Optional.of(BillLetter.write(said, signer().billLink(to, reservation)));
   }
 
   BookingLetters letters(

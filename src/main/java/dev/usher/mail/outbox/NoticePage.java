@@ -17,8 +17,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The next readers of a notice. A walk visits the event's bookings by id, and then its wishes by
- * number; its positions are strings that sort in this order.
+ * The next readers of a notice. A walk visits the event's bookings by id, its open orders, and then
+ * its wishes by number; its positions are strings that sort in this order.
  *
  * @param after the position at which the page was read
  * @param last empty if the page reaches the walk's end
@@ -30,7 +30,9 @@ record NoticePage(long revision, String after, String last, NavigableMap<String,
   /** Each read scans the event's archive, so a walk reads ahead. */
   private static final int SIZE = 500;
 
-  /** Sorts behind the id of every booking. */
+  /** These two sort behind the id of every booking. */
+  private static final String ORDERS = "}";
+
   private static final String WISHES = "~";
 
   boolean covers(MailNotice notice) {
@@ -43,9 +45,10 @@ record NoticePage(long revision, String after, String last, NavigableMap<String,
   /**
    * A query.
    *
-   * @param withWishes whether all nodes know their jobs
+   * @param withWishes whether all nodes know their jobs; likewise {@code withOrders}
    */
-  static NoticePage read(SeatGroupView view, MailNotice notice, boolean withWishes) {
+  static NoticePage read(
+      SeatGroupView view, MailNotice notice, boolean withWishes, boolean withOrders) {
     var job = notice.getJob();
     if (notice.getAfterBookingId().startsWith(WISHES)) {
       return ofWishes(view, notice);
@@ -55,7 +58,18 @@ record NoticePage(long revision, String after, String last, NavigableMap<String,
             && job.getKind() != MailJob.Kind.KIND_MESSAGE
             && job.getKind() != MailJob.Kind.KIND_RENAMED
             && !view.waitlist().ofEvent(job.getEventId(), 0, 1).isEmpty();
-    return ofBookings(view, notice, goesOn ? wishPosition(0) : "");
+    var end = goesOn ? wishPosition(0) : "";
+    var page = ofBookings(view, notice, end);
+    // A cancellation has ended the orders before its walk begins, and they have their own mail.
+    if (withOrders && page.last().equals(end) && job.getKind() != MailJob.Kind.KIND_RENAMED) {
+      for (var lock : view.orders().waitingAt(job.getEventId())) {
+        page.jobs()
+            .put(
+                ORDERS + lock.getOrderId(),
+                job.toBuilder().setBookingId(lock.getOrderId()).setForOrder(true).build());
+      }
+    }
+    return page;
   }
 
   private static NoticePage ofBookings(SeatGroupView view, MailNotice notice, String end) {

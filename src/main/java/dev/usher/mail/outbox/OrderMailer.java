@@ -52,6 +52,7 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
 
   static boolean writes(MailJob job) {
     return Orders.isOrder(job.getEventId())
+        || job.getForOrder()
         || job.getKind() == MailJob.Kind.KIND_CREDIT
         || job.getKind() == MailJob.Kind.KIND_OWED;
   }
@@ -64,7 +65,10 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
     var sinceMs =
         switch (job.getKind()) {
           case KIND_REFUND, KIND_CANCELLED -> refundUnderWaySinceMs();
-          case KIND_RESERVATION -> lockUnderWaySinceMs();
+          case KIND_RESERVATION ->
+              Orders.isOrder(job.getEventId())
+                  ? lockUnderWaySinceMs()
+                  : keepingUnderWaySinceMs(nowMs);
           default -> OptionalLong.empty();
         };
     var patience = job.getKind() == MailJob.Kind.KIND_CANCELLED ? PATIENCE_OF_NOTICES : PATIENCE;
@@ -75,6 +79,29 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
     return readOwn(view -> view.booking(job.getEventId(), job.getBookingId()))
         .map(booking -> mailer.await(seats.refundsOf(booking, TIMEOUT)).underWaySinceMs())
         .orElse(OptionalLong.empty());
+  }
+
+  /** The same until all holds of a kept order have become reservations. */
+  private OptionalLong keepingUnderWaySinceMs(long nowMs) {
+    var kept =
+        readOwn(view -> view.booking(job.getEventId(), job.getBookingId()))
+            .filter(
+                booking ->
+                    booking.getCounter().hasKeeping()
+                        && nowMs < booking.getCreateTimeMillis() + PATIENCE.toMillis())
+            .orElse(null);
+    if (kept == null) {
+      return OptionalLong.empty();
+    }
+    var id = kept.getCounter().getKeeping().getId();
+    var locked =
+        seats.readEach(
+            (number, view) ->
+                view.orders().locks().stream().anyMatch(lock -> lock.getOrderId().equals(id)),
+            TIMEOUT);
+    return mailer.await(locked).contains(true)
+        ? OptionalLong.of(kept.getCreateTimeMillis())
+        : OptionalLong.empty();
   }
 
   private OptionalLong lockUnderWaySinceMs() {
@@ -96,6 +123,10 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
 
   /** As {@link JobMailer#prepare}. */
   Supplier<Optional<Letter>> prepare(User to) {
+    if (job.getForOrder()) {
+      var notice = noticeForOrder(to);
+      return () -> notice;
+    }
     if (job.getKind() != MailJob.Kind.KIND_TICKETS
         && job.getKind() != MailJob.Kind.KIND_RESERVATION) {
       return aboutRefund(to);
@@ -138,6 +169,23 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
         mailer.letters(seats.groupOf(sole.booking().getEventId()), sole, current.get(), refunds);
     return () ->
         Optional.of(new OrderLetter(papers, refunds, printer, booking.sold()).besides(goods));
+  }
+
+  /** Empty if an order that was open has been paid or has ended since the notice. */
+  private Optional<Letter> noticeForOrder(User to) {
+    var order =
+        read(BookingName.ORDERS, view -> view.orders().find(job.getBookingId()))
+            .filter(found -> found.isOpen() || job.getKind() == MailJob.Kind.KIND_CANCELLED)
+            .orElse(null);
+    if (order == null) {
+      return Optional.empty();
+    }
+    var papers =
+        mailer.await(
+            OrderPapers.read(order, settings(), to.language(), mailer.papers(), seats, TIMEOUT));
+    var link = mailer.signer().bookingLink(to, order.record()).pathAndFragment();
+    return new OpenOrderLetters(papers, link)
+        .write(job, readOwn(view -> view.mail().notice(job.getRevision())));
   }
 
   /**

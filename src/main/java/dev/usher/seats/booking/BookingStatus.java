@@ -117,7 +117,7 @@ public record BookingStatus(
     boolean isPaid = booking.getState() == State.STATE_CONFIRMED;
     boolean isOpen = isPaid && !isArchived && !event.hasCancellation();
     boolean admits = isPaid && BookingMoney.ticketBlock(booking).isEmpty();
-    Predicate<String> unlocked = id -> !Exchanges.isLocked(booking, id);
+    Predicate<String> unlocked = id -> !booking.hasLock() && !Exchanges.isLocked(booking, id);
     var unused = unlocked.and(id -> ScannedTickets.redemption(booking, id).isEmpty());
     var own = unused.and(this::isHeld);
     return switch (action) {
@@ -143,7 +143,7 @@ public record BookingStatus(
       case ACTION_TAKE_CREDIT -> isBuyer() && !BookingMoney.creditable(booking).isEmpty();
       case ACTION_CREDIT -> !isUnpaid(booking) && hasRoomForRefund(booking) && hasValue(unlocked);
       case ACTION_PAY ->
-          status() == Status.STATUS_RESERVED
+          (status() == Status.STATUS_RESERVED && !booking.hasLock())
               || (Invoices.open(booking) > 0 && !event.hasCancellation());
       case ACTION_BANK_TRANSFER ->
           Invoices.takes(booking, Invoices.open(booking)) || CounterMoney.payoutDue(booking) > 0;

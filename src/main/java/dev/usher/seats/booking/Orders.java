@@ -46,6 +46,11 @@ public final class Orders {
     return !booking.getOrderId().isEmpty();
   }
 
+  /** Another order may have paid a reservation whose lock a restore has lost. */
+  public static boolean isPartOf(BookingRecordOrBuilder booking, String orderId) {
+    return booking.getOrderId().equals(orderId);
+  }
+
   public static BookingRef ref(String orderId) {
     return Exchanges.ref(BookingName.ORDERS, orderId);
   }

@@ -68,10 +68,36 @@ public final class Reservations {
     }
   }
 
-  /** Empty for a reservation that is still open. */
+  /** Empty unless an order is paying the reservation. */
+  public static Optional<Refusal> checkUnlocked(BookingRecord booking) {
+    if (!booking.hasLock()) {
+      return Optional.empty();
+    }
+    var order = Orders.name(booking.getLock().getOrderId());
+    var message =
+        "%s is being paid by %s; take no money, or cancel that first."
+            .formatted(nameOf(booking), order);
+    return Optional.of(
+        refusal(ErrorReason.HOLD_PAYING, message, booking).toBuilder()
+            .addDetails(RefusalDetail.newBuilder().setKey("order").setValue(order))
+            .build());
+  }
+
+  /** Empty while its deadline is ahead. It stays open a little longer when many lapse at once. */
+  public static Optional<Refusal> checkInTime(BookingRecord booking, long timeMs) {
+    return timeMs < booking.getCounter().getPayByMillis()
+        ? Optional.empty()
+        : Optional.of(
+            refusal(
+                ErrorReason.NOT_RESERVED,
+                nameOf(booking) + " has lapsed; sell the seats anew.",
+                booking));
+  }
+
+  /** Empty for a reservation that is still open, and that no order has locked. */
   public static Optional<Refusal> checkOpen(BookingRecord booking) {
     if (isOpen(booking)) {
-      return Optional.empty();
+      return checkUnlocked(booking);
     }
     String state;
     if (booking.getCounter().hasSuccessor()) {
@@ -96,7 +122,10 @@ public final class Reservations {
    * @param revision that it must still have; 0 for any
    */
   public static Optional<Refusal> checkOpen(BookingRecord booking, long revision) {
-    return isOpen(booking) && revision != 0 && revision != booking.getRevision()
+    return isOpen(booking)
+            && !booking.hasLock()
+            && revision != 0
+            && revision != booking.getRevision()
         ? Optional.of(
             refusal(ErrorReason.ETAG_MISMATCH, ContentEtag.mismatch("The reservation"), booking))
         : checkOpen(booking);

@@ -64,6 +64,11 @@ public final class Subscriptions {
         .toList();
   }
 
+  /** Those that share the subscription's prices. A reserved date has its share already. */
+  public static List<OrderPart> heldParts(OrderTerms terms, String seriesId) {
+    return parts(terms, seriesId).stream().filter(part -> !part.getReservation()).toList();
+  }
+
   /**
    * Splits a price in proportion to the listed prices, or evenly if all are 0 (G27). Each share is
    * rounded down. What is left goes to the largest remainders, the earlier date first.
@@ -131,6 +136,10 @@ public final class Subscriptions {
         .setMessage("A subscription of " + name(seriesId) + " " + problem + ".")
         .addDetails(RefusalDetail.newBuilder().setKey("name").setValue(name(seriesId)))
         .build();
+  }
+
+  public static Refusal notAloneReserved(String seriesId) {
+    return incomplete(seriesId, "is paid by one order with all its reserved dates");
   }
 
   public static Refusal notAlone(HoldRecord hold) {

@@ -31,7 +31,7 @@ import java.util.Optional;
 /** Changes events, and records each change in the ledger. */
 public final class EventUpdateHandler {
   public interface MoveObserver {
-    void moved(long index, long timeMs, String eventId);
+    void moved(long index, long timeMs, String eventId, long previousStartMs);
   }
 
   private final EventTable events;
@@ -187,7 +187,7 @@ public final class EventUpdateHandler {
                     .addAllFields(fields)
                     .setPreviousStartTimeMillis(hasMoved ? previousStartMs : 0)));
     if (hasMoved) {
-      observers.forEach(observer -> observer.moved(index, timeMs, event.id()));
+      observers.forEach(observer -> observer.moved(index, timeMs, event.id(), previousStartMs));
     }
   }
 }

@@ -220,6 +220,11 @@ public final class BookingTable {
         .toList();
   }
 
+  /** A user's reservations, and bookings with a pending settlement that were never archived. */
+  public Stream<BookingRecord> unsettledOf(String userId) {
+    return keysOf(userId).map(this::row).filter(row -> !row.isSettled()).map(Row::booking);
+  }
+
   /** The bookings of which a user was sent tickets, by event and id. */
   public List<BookingRecord> sentTo(String userId) {
     var keys = new TreeSet<>(BY_EVENT);
@@ -326,6 +331,11 @@ public final class BookingTable {
 
     return Stream.concat(inHeap(BookingName.ORDERS).map(Row::sold), archive.orders())
         .map(Sold::booking);
+  }
+
+  /** The orders that have ended unpaid, and are not purged yet. */
+  public Stream<BookingRecord> refusedOrders() {
+    return inHeap(BookingName.ORDERS).filter(row -> row.soldRevision() == 0).map(Row::booking);
   }
 
   private Stream<Row> inHeap(String eventId) {

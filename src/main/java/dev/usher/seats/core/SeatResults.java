@@ -5,6 +5,7 @@ import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.Done;
+import dev.usher.seats.proto.EventRecord;
 import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.Refusal;
@@ -205,6 +206,25 @@ public final class SeatResults {
         "This seat group is full: it has " + limit + " " + things + ".",
         "limit",
         Integer.toString(limit));
+  }
+
+  /**
+   * @param expectedMs the start that the buyer was shown; 0 for any
+   */
+  public static Optional<Refusal> eventMoved(EventRecord event, long expectedMs) {
+    if (expectedMs == 0 || expectedMs == event.getStartTimeMillis()) {
+      return Optional.empty();
+    }
+    var name = SeatResourceName.event(event.getEventId());
+    var start = Instant.ofEpochMilli(event.getStartTimeMillis()).toString();
+    return Optional.of(
+        refusal(
+            ErrorReason.EVENT_MOVED,
+            name + " now starts at " + start + "; ask the buyer again.",
+            "name",
+            name,
+            "startTime",
+            start));
   }
 
   public static Refusal holdLocked(HoldRecord hold) {

@@ -75,7 +75,7 @@ final class CounterHandler implements CounterView {
     this.shifts = new ShiftTotalsTable(core.tables());
     this.checks = new MoneyChecks(shifts);
     this.invoices = new InvoiceHandler(books, items);
-    this.reservations = new ReservationHandler(events, books, seats, mail);
+    this.reservations = new ReservationHandler(core, seats, items, mail);
     books.afterChange(items::update);
   }
 
@@ -188,6 +188,9 @@ final class CounterHandler implements CounterView {
             .setTotalMinor(TicketLines.left(lines))
             .setCurrency(hold.getCurrency())
             .setCounter(CounterTerms.newBuilder().setNoCustomer(command.getNoCustomer()));
+    if (command.hasKeeping()) {
+      booking.getCounterBuilder().setKeeping(command.getKeeping());
+    }
     if (command.getFreeReason().isEmpty()) {
       Reservations.setCode(booking, hold.getPromo());
     }
@@ -196,7 +199,7 @@ final class CounterHandler implements CounterView {
 
   private Optional<Refusal> check(long timeMs, BookingRecord.Builder booking, SellTickets command) {
     if (command.hasPayByMillis()) {
-      return checkReservation(timeMs, booking.getEventId(), command.getPayByMillis());
+      return reservations.checkNew(timeMs, booking.getEventId(), command.getPayByMillis());
     }
     if (command.getPaymentsCount() > 0 && !items.hasRoomForPayout()) {
       return Optional.of(SeatResults.groupFull("payouts due", CounterItems.MAX_PAYOUTS_DUE));
@@ -214,13 +217,6 @@ final class CounterHandler implements CounterView {
                     : invoices.check(
                         command.getInvoiceDays(),
                         command.getPaymentsCount() > 0 || booking.getCounter().hasOrigin()));
-  }
-
-  private Optional<Refusal> checkReservation(long timeMs, String eventId, long payByMs) {
-    if (!items.hasRoomForReservation()) {
-      return Optional.of(SeatResults.groupFull("reservations", CounterItems.MAX_RESERVATIONS));
-    }
-    return reservations.checkDeadline(timeMs, eventId, payByMs);
   }
 
   private SeatResult confirm(
@@ -315,18 +311,6 @@ final class CounterHandler implements CounterView {
     }
   }
 
-  /** Moves the default deadlines of an event's reservations after its start has moved. */
-  void followStart(long index, long timeMs, String eventId) {
-    long payByMs = CounterItems.defaultDeadlineMs(startMs(eventId), timeMs);
-    for (var booking : reservations(new Page(eventId, "", CounterItems.MAX_RESERVATIONS))) {
-      if (booking.getCounter().getFollowsStart()) {
-        var moved = booking.toBuilder();
-        moved.getCounterBuilder().setPayByMillis(payByMs);
-        books.put(index, timeMs, moved);
-      }
-    }
-  }
-
   OptionalLong nextDeadlineMs() {
     return items.nextDeadlineMs();
   }
@@ -339,6 +323,11 @@ final class CounterHandler implements CounterView {
   @Override
   public List<BookingRecord> reservations(Page page) {
     return items.reservations(page).stream().map(this::booking).toList();
+  }
+
+  @Override
+  public List<BookingRecord> reservationsOf(String userId) {
+    return bookings.unsettledOf(userId).filter(Reservations::isOpen).toList();
   }
 
   @Override
@@ -368,10 +357,6 @@ final class CounterHandler implements CounterView {
 
   private BookingRecord booking(CounterItem item) {
     return bookings.get(new ResourceKey(item.getEventId(), item.getBookingId()));
-  }
-
-  private long startMs(String eventId) {
-    return events.get(eventId).row().getStartTimeMillis();
   }
 
   static String nameOf(BookingRecord booking) {

@@ -11,11 +11,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /** Lists the bookings that wait for the counter: reservations, invoices and payouts. */
 public final class CounterItems {
-  /** In a group. */
-  public static final int MAX_RESERVATIONS = 20_000;
+  /** In a group. Locked holds that become reservations may exceed it. */
+  public static final int MAX_RESERVATIONS = 100_000;
+
+  /** The same before cluster version 7. */
+  public static final int EARLIER_MAX_RESERVATIONS = 20_000;
 
   /**
    * In a group. A return is never refused for it, so there may be more; then no more is sold for
@@ -35,14 +39,20 @@ public final class CounterItems {
   private static final Duration DEADLINE_BEFORE_START = Duration.ofMinutes(30);
   private static final Duration MIN_DEFAULT_LIFE = Duration.ofMinutes(15);
 
+  private static final long NEVER = Long.MAX_VALUE;
+
   private final RowTable<String, CounterItem> reservations;
+  private final RowTable<String, CounterItem>.Sums<String> locksByEvent;
+  private final RowTable<String, CounterItem>.Index<Boolean> byLock;
   private final RowTable<String, CounterItem>.Deadlines deadlines;
   private final RowTable<String, CounterItem> payouts;
   private final RowTable<String, CounterItem> invoices;
 
   public CounterItems(Tables tables) {
     reservations = declare(tables, "reservations", MAX_RESERVATIONS);
-    deadlines = reservations.deadlines(CounterItem::getPayByMillis);
+    deadlines = reservations.deadlines(item -> item.getLocked() ? NEVER : item.getPayByMillis());
+    byLock = reservations.index(CounterItem::getLocked);
+    locksByEvent = reservations.sums(CounterItem::getEventId, item -> item.getLocked() ? 1 : 0);
     payouts = declare(tables, "payouts_due", MAX_PAYOUTS_DUE);
     invoices = declare(tables, "open_invoices", MAX_OPEN_INVOICES);
   }
@@ -87,14 +97,26 @@ public final class CounterItems {
       invoices.remove(key);
     }
     if (booking.getState() == BookingRecord.State.STATE_RESERVED) {
-      reservations.put(item.setPayByMillis(booking.getCounter().getPayByMillis()).build());
+      reservations.put(
+          item.setPayByMillis(booking.getCounter().getPayByMillis())
+              .setLocked(booking.hasLock())
+              .build());
     } else {
       reservations.remove(key);
     }
   }
 
-  public boolean hasRoomForReservation() {
-    return reservations.size() < MAX_RESERVATIONS;
+  int reservationCount() {
+    return reservations.size();
+  }
+
+  /** The reservations that orders have locked. */
+  Stream<CounterItem> locked() {
+    return byLock.find(true);
+  }
+
+  boolean hasLocks(String eventId) {
+    return locksByEvent.of(eventId) > 0;
   }
 
   public boolean hasRoomForInvoice() {
@@ -111,7 +133,8 @@ public final class CounterItems {
   }
 
   public OptionalLong nextDeadlineMs() {
-    return deadlines.nextMs();
+    var next = deadlines.nextMs();
+    return next.orElse(NEVER) == NEVER ? OptionalLong.empty() : next;
   }
 
   public List<CounterItem> reservations(CounterView.Page page) {

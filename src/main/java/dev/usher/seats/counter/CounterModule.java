@@ -12,7 +12,7 @@ import dev.usher.seats.proto.SeatCommand.CommandCase;
 import dev.usher.seats.sale.BookingRejections;
 
 /** Sales, reservations, invoices and payouts at the counter. */
-public record CounterModule(CounterView counter, TillMoney till) {
+public record CounterModule(CounterView counter, TillMoney till, ReservationHandler reservations) {
   public static CounterModule declare(
       SeatCore core,
       EntryHandlers on,
@@ -56,7 +56,7 @@ public record CounterModule(CounterView counter, TillMoney till) {
     on.command(
         CommandCase.REPLACE_RESERVATION, SeatCommand::getReplaceReservation, reservations::replace);
     on.step(Stage.LAPSE_RESERVATIONS, counter::lapse, timeMs -> counter.nextDeadlineMs());
-    updates.afterMove(counter::followStart);
-    return new CounterModule(counter, counter.till());
+    updates.afterMove(reservations::followStart);
+    return new CounterModule(counter, counter.till(), reservations);
   }
 }

@@ -1,10 +1,15 @@
 package dev.usher.seats.counter;
 
 import dev.usher.error.ErrorReason;
+import dev.usher.replica.ClusterFeature;
+import dev.usher.seats.CounterView;
 import dev.usher.seats.booking.Reservations;
+import dev.usher.seats.core.BookingTable;
 import dev.usher.seats.core.Bookkeeper;
 import dev.usher.seats.core.EventTable;
+import dev.usher.seats.core.GroupVersion;
 import dev.usher.seats.core.SeatCommandChecks;
+import dev.usher.seats.core.SeatCore;
 import dev.usher.seats.core.SeatResourceName.ResourceKey;
 import dev.usher.seats.core.SeatResults;
 import dev.usher.seats.ledger.TicketLines;
@@ -12,8 +17,11 @@ import dev.usher.seats.outbox.MailRules;
 import dev.usher.seats.outbox.MailTables;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.ChangeReservation;
+import dev.usher.seats.proto.CounterItem;
 import dev.usher.seats.proto.CreateHold;
+import dev.usher.seats.proto.HoldLock;
 import dev.usher.seats.proto.HoldRecord;
+import dev.usher.seats.proto.Keeping;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.ReplaceReservation;
 import dev.usher.seats.proto.SeatResult;
@@ -23,14 +31,42 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Makes and changes reservations. They are not in the ledger, so it queues their mail itself. */
-record ReservationHandler(
-    EventTable events, Bookkeeper books, CounterSeats seats, MailTables mail) {
+public final class ReservationHandler {
+  private final EventTable events;
+  private final BookingTable bookings;
+  private final Bookkeeper books;
+  private final GroupVersion version;
+  private final CounterSeats seats;
+  private final CounterItems items;
+  private final MailTables mail;
+
+  ReservationHandler(SeatCore core, CounterSeats seats, CounterItems items, MailTables mail) {
+    this.events = core.events();
+    this.bookings = core.bookings();
+    this.books = core.books();
+    this.version = core.version();
+    this.seats = seats;
+    this.items = items;
+    this.mail = mail;
+  }
+
   /**
    * @param payByMs 0 for the default
    */
-  Optional<Refusal> checkDeadline(long timeMs, String eventId, long payByMs) {
+  public Optional<Refusal> checkNew(long timeMs, String eventId, long payByMs) {
+    int limit =
+        version.has(ClusterFeature.BILLS)
+            ? CounterItems.MAX_RESERVATIONS
+            : CounterItems.EARLIER_MAX_RESERVATIONS;
+    return items.reservationCount() < limit
+        ? checkDeadline(timeMs, eventId, payByMs)
+        : Optional.of(SeatResults.groupFull("reservations", limit));
+  }
+
+  private Optional<Refusal> checkDeadline(long timeMs, String eventId, long payByMs) {
     long latestMs = startMs(eventId) + CounterItems.MAX_DEADLINE_AFTER_START.toMillis();
     return payByMs == 0 || (payByMs > timeMs && payByMs <= latestMs)
         ? Optional.empty()
@@ -46,6 +82,60 @@ record ReservationHandler(
   BookingRecord reserve(long index, long timeMs, BookingRecord.Builder booking, long payByMs) {
     setDeadline(timeMs, booking.setState(BookingRecord.State.STATE_RESERVED), payByMs);
     return confirm(timeMs, books.put(index, timeMs, booking));
+  }
+
+  /** The same for a hold that an order has locked. Its event may have moved since. */
+  public BookingRecord keep(
+      long index, long timeMs, BookingRecord.Builder booking, Keeping keeping) {
+    booking
+        .setState(BookingRecord.State.STATE_RESERVED)
+        .getCounterBuilder()
+        .setPayByMillis(keeping.getPayByMillis())
+        .setKeeping(keeping.toBuilder().clearPayByMillis().clearWithoutMail());
+    if (checkDeadline(timeMs, booking.getEventId(), keeping.getPayByMillis()).isPresent()) {
+      capDeadline(timeMs, booking);
+    }
+    var stored = books.put(index, timeMs, booking);
+    return keeping.getWithoutMail() ? stored : confirm(timeMs, stored);
+  }
+
+  /**
+   * Moves the default deadlines of an event's reservations, and the others that it has overtaken.
+   */
+  void followStart(long index, long timeMs, String eventId, long previousStartMs) {
+    long startMs = startMs(eventId);
+    boolean caps = startMs < previousStartMs && version.has(ClusterFeature.BILLS);
+    for (var item :
+        items.reservations(new CounterView.Page(eventId, "", CounterItems.MAX_RESERVATIONS))) {
+      var moved = booking(item).toBuilder();
+      if (moved.getCounter().getFollowsStart()) {
+        setDeadline(timeMs, moved, 0);
+        books.put(index, timeMs, moved);
+      } else if (caps && item.getPayByMillis() > startMs) {
+        capDeadline(timeMs, moved);
+        books.put(index, timeMs, moved);
+      }
+    }
+  }
+
+  private void capDeadline(long timeMs, BookingRecord.Builder booking) {
+    long defaultMs = CounterItems.defaultDeadlineMs(startMs(booking.getEventId()), timeMs);
+    booking
+        .getCounterBuilder()
+        .setPayByMillis(Math.min(defaultMs, booking.getCounter().getPayByMillis()));
+  }
+
+  /** The locks that orders have on reservations. */
+  public Stream<HoldLock> locks() {
+    return items.locked().map(item -> booking(item).getLock());
+  }
+
+  public boolean hasLocks(String eventId) {
+    return items.hasLocks(eventId);
+  }
+
+  private BookingRecord booking(CounterItem item) {
+    return bookings.get(new ResourceKey(item.getEventId(), item.getBookingId()));
   }
 
   private void setDeadline(long timeMs, BookingRecord.Builder booking, long payByMs) {

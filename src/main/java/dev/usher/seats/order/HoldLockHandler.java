@@ -2,12 +2,15 @@ package dev.usher.seats.order;
 
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
+import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.core.BookingTable;
+import dev.usher.seats.core.Bookkeeper;
 import dev.usher.seats.core.SeatCommandChecks;
 import dev.usher.seats.core.SeatCore;
 import dev.usher.seats.core.SeatResourceName.ResourceKey;
 import dev.usher.seats.core.SeatResults;
+import dev.usher.seats.counter.ReservationHandler;
 import dev.usher.seats.hold.HoldHandler;
 import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.proto.BookingRecord;
@@ -30,11 +33,16 @@ import java.util.Optional;
  *
  * <pre>
  *   held → locked → booked    the order is paid
+ *          locked → reserved  it is kept
  *          locked → held      it has ended
  * </pre>
  */
 record HoldLockHandler(
-    SeatCore core, HoldHandler holds, SaleModule sale, EventCancellationHandler cancellations) {
+    SeatCore core,
+    HoldHandler holds,
+    SaleModule sale,
+    ReservationHandler reservations,
+    EventCancellationHandler cancellations) {
 
   SeatResult lock(long index, long timeMs, HoldLock lock) {
     var part = lock.getPart();
@@ -95,6 +103,12 @@ record HoldLockHandler(
     }
     return sale.unfinished()
         .checkNotPaying(key, hold.getUserId())
+        .or(
+            () ->
+                lock.hasKeeping()
+                    ? reservations.checkNew(
+                        timeMs, key.eventId(), lock.getKeeping().getPayByMillis())
+                    : Optional.empty())
         .map(SeatResults::refused)
         .orElseGet(() -> SeatResults.done(hold));
   }
@@ -103,7 +117,11 @@ record HoldLockHandler(
     var ref = command.getPart().getBooking();
     var hold = findLocked(orderId, command.getPart());
     if (!command.getPaid()) {
-      hold.ifPresent(locked -> release(index, timeMs, locked));
+      if (hold.isPresent() && command.getKept()) {
+        keep(index, timeMs, hold.get());
+      } else {
+        hold.ifPresent(locked -> release(index, timeMs, locked));
+      }
       return SeatResults.done();
     }
     if (hold.isPresent()) {
@@ -130,11 +148,42 @@ record HoldLockHandler(
     cancellations.afterRelease(index, timeMs, hold.getEventId());
   }
 
-  /**
-   * Replaces the rejected booking that a cancellation of the part's id may have left since the
-   * lock.
-   */
   private BookingRecord book(long index, long timeMs, HoldRecord hold) {
+    var draft = takeSeats(index, timeMs, hold);
+    holds.codes().countSale(hold.getEventId(), hold.getPromo(), hold.getSeatIdsCount());
+    return cancellations.afterLock(
+        index, timeMs, sell(core.books(), index, timeMs, draft, hold.getLock()));
+  }
+
+  private void keep(long index, long timeMs, HoldRecord hold) {
+    var draft = takeSeats(index, timeMs, hold);
+    Reservations.setCode(draft, hold.getPromo());
+    cancellations.afterLock(
+        index, timeMs, reservations.keep(index, timeMs, draft, hold.getLock().getKeeping()));
+  }
+
+  /** Makes a booking a part of the paid order that had locked its seats. */
+  static BookingRecord sell(
+      Bookkeeper books, long index, long timeMs, BookingRecord.Builder draft, HoldLock lock) {
+    long minor = lock.getPart().getAmountMinor();
+    var byOrder =
+        MoneyMovement.newBuilder()
+            .setMethod(MoneyMovement.Method.METHOD_ORDER)
+            .setAmountMinor(minor)
+            .build();
+    return books.sell(
+        index,
+        timeMs,
+        draft.setOrderId(lock.getOrderId()),
+        minor == 0 ? List.of() : List.of(byOrder),
+        OrderHandler.by(lock.getStaffUserId()));
+  }
+
+  /**
+   * Ends the hold. The draft replaces the rejected booking that a cancellation of the part's id may
+   * have left since the lock.
+   */
+  private BookingRecord.Builder takeSeats(long index, long timeMs, HoldRecord hold) {
     var lock = hold.getLock();
     long minor = lock.getPart().getAmountMinor();
     var draft =
@@ -142,7 +191,6 @@ record HoldLockHandler(
                 index,
                 timeMs,
                 commitOf(lock).setTotalMinor(minor).setCurrency(hold.getCurrency()).build())
-            .setOrderId(lock.getOrderId())
             .setNoReturn(lock.getPart().getNoReturn())
             .setHoldId(hold.getHoldId())
             .addAllSeatIds(hold.getSeatIdsList())
@@ -168,21 +216,7 @@ record HoldLockHandler(
         .seats()
         .bookHeld(hold.getSeatIdsList(), hold.getHoldId(), draft.getBookingId(), index);
     holds.table().remove(keyOf(lock.getPart()));
-    holds.codes().countSale(hold.getEventId(), hold.getPromo(), hold.getSeatIdsCount());
-    var byOrder =
-        MoneyMovement.newBuilder()
-            .setMethod(MoneyMovement.Method.METHOD_ORDER)
-            .setAmountMinor(minor)
-            .build();
-    var booking =
-        core.books()
-            .sell(
-                index,
-                timeMs,
-                draft,
-                minor == 0 ? List.of() : List.of(byOrder),
-                OrderHandler.by(lock.getStaffUserId()));
-    return cancellations.afterLock(index, timeMs, booking);
+    return draft;
   }
 
   private Optional<HoldRecord> findLocked(String orderId, OrderPart part) {
@@ -203,7 +237,7 @@ record HoldLockHandler(
         .setSeriesId(part.getSeriesId());
   }
 
-  private static ResourceKey keyOf(OrderPart part) {
+  static ResourceKey keyOf(OrderPart part) {
     return new ResourceKey(part.getBooking().getEventId(), part.getHoldId());
   }
 }

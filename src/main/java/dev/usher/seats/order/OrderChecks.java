@@ -3,6 +3,7 @@ package dev.usher.seats.order;
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.CounterMoney;
+import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.core.SeatCommandChecks;
@@ -49,6 +50,7 @@ final class OrderChecks {
             && !terms.getDelivered()
             && buysSomething(terms)
             && isPrepaid(terms)
+            && (terms.hasKeeping() ? canBeKept(terms) : !terms.getKept())
             && terms.getSubscriptionsList().stream().allMatch(each -> addsUp(each, terms))
         ? Optional.empty()
         : SeatCommandChecks.malformed("terms", "no valid order");
@@ -56,13 +58,30 @@ final class OrderChecks {
 
   private static boolean buysSomething(OrderTerms terms) {
     return areDistinct(
-            terms.getPartsList(), part -> part.getBooking().getEventId(), Orders.MAX_PARTS)
+            terms.getPartsList(),
+            part ->
+                part.getReservation()
+                    ? Exchanges.name(part.getBooking())
+                    : part.getBooking().getEventId(),
+            Orders.MAX_PARTS)
         && areDistinct(terms.getGiftsList(), GiftRecord::getVoucherId, Orders.MAX_GIFTS)
         && terms.getPartsList().stream().allMatch(part -> isAmount(part.getAmountMinor(), 0))
         && terms.getGiftsList().stream()
             .allMatch(gift -> isAmount(gift.getAmountMinor(), 1) && !gift.getReturned())
         && isAmount(terms.getDonationMinor(), 0)
         && (terms.getPartsCount() > 0 || Orders.totalMinor(terms) > 0);
+  }
+
+  private static boolean canBeKept(OrderTerms terms) {
+    var keeping = terms.getKeeping();
+    return !terms.getKept()
+        && !terms.getStaffUserId().isEmpty()
+        && terms.getPrepaidCount() == 0
+        && terms.getPartsList().stream().noneMatch(OrderPart::getReservation)
+        && keeping.getPayByMillis() > 0
+        && keeping.getGiftsMinorCount() <= Orders.MAX_GIFTS
+        && keeping.getGiftsMinorList().stream().allMatch(minor -> isAmount(minor, 1))
+        && isAmount(keeping.getDonationMinor(), 0);
   }
 
   private static boolean isPrepaid(OrderTerms terms) {
@@ -82,7 +101,7 @@ final class OrderChecks {
   }
 
   private static boolean addsUp(SubscriptionRecord subscription, OrderTerms terms) {
-    return Subscriptions.parts(terms, subscription.getSeriesId()).stream()
+    return Subscriptions.heldParts(terms, subscription.getSeriesId()).stream()
             .mapToLong(OrderPart::getAmountMinor)
             .sum()
         == subscription.getPricesMinorList().stream().mapToLong(Long::longValue).sum();

@@ -1,6 +1,7 @@
 package dev.usher.seats.order;
 
 import dev.usher.error.ErrorReason;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.StoredOrder;
@@ -9,6 +10,7 @@ import dev.usher.seats.core.BookingTable;
 import dev.usher.seats.core.Bookkeeper;
 import dev.usher.seats.core.HandBacks;
 import dev.usher.seats.core.SeatCommandChecks;
+import dev.usher.seats.core.SeatCore;
 import dev.usher.seats.core.SeatResults;
 import dev.usher.seats.counter.TillMoney;
 import dev.usher.seats.outbox.MailRules;
@@ -41,16 +43,19 @@ import java.util.Optional;
  * <pre>
  *   open → COMMITTED → CONFIRMED → delivered
  *     │        └─────→ RELEASED     the capture has failed
- *     └──────────────→ REJECTED     refused, cancelled, fenced or late
+ *     └──────────────→ REJECTED     refused, cancelled, fenced or late; or kept as reservations
  * </pre>
  */
 record OrderHandler(
     OrderTable orders,
     VoucherTable vouchers,
     SaleModule sale,
-    Bookkeeper books,
+    SeatCore core,
     TillMoney till,
     MailTables mail) {
+  private Bookkeeper books() {
+    return core.books();
+  }
 
   SeatResult open(long index, long timeMs, String id, OpenOrder command) {
     var terms = command.getTerms();
@@ -126,8 +131,50 @@ record OrderHandler(
         .find(id)
         .flatMap(StoredOrder::attempt)
         .ifPresent(
-            open -> sale.rejections().end(index, timeMs, open, AttemptHandler.bounded(refusal)));
+            open -> {
+              var ended =
+                  sale.rejections().end(index, timeMs, open, AttemptHandler.bounded(refusal));
+              if (refusal.getReason().equals(ErrorReason.EVENT_CANCELLED.name())
+                  && wasPromised(open)
+                  && core.version().has(ClusterFeature.BILLS)) {
+                mail.queueAll(timeMs, List.of(MailRules.cancelledOrder(ended)));
+              }
+            });
     return current(id);
+  }
+
+  /**
+   * Whether its customer was asked to pay it later. A sale at the till waits only as long as a
+   * hold.
+   */
+  private static boolean wasPromised(PaymentAttempt open) {
+    var terms = open.getTerms();
+    return !terms.getStaffUserId().isEmpty()
+        && !terms.getNoCustomer()
+        && terms.getPartsCount() > 0
+        && open.getExpireTimeMillis()
+            != open.getCreateTimeMillis() + SeatLimits.DEFAULT_HOLD_TTL.toMillis();
+  }
+
+  SeatResult keep(long index, long timeMs, String id) {
+    var open =
+        orders
+            .find(id)
+            .flatMap(StoredOrder::attempt)
+            .filter(found -> found.getTerms().hasKeeping())
+            .orElse(null);
+    if (open == null) {
+      return current(id);
+    }
+    sale.attempts()
+        .put(open.toBuilder().setTerms(open.getTerms().toBuilder().setKept(true)).build());
+    var name = Orders.name(id);
+    return refuse(
+        index,
+        timeMs,
+        id,
+        SeatResults.refusal(
+            ErrorReason.NOT_RESERVED, name + " has become reservations; pay those.", "name", name));
   }
 
   SeatResult pay(long index, long timeMs, String id, PayOrderAtCounter command) {
@@ -166,7 +213,7 @@ record OrderHandler(
         .setRequestId(command.getRequestId());
     var money = till.take(due.getTotalMinor(), command.getPaymentsList(), command.getShift());
     return SeatResults.done(
-        new OrderCommit(sale.attempts(), sale.rejections(), books)
+        new OrderCommit(sale.attempts(), sale.rejections(), books())
             .sell(index, timeMs, draft, money, by(command.getStaffUserId())));
   }
 
@@ -189,7 +236,7 @@ record OrderHandler(
       }
     }
     records.add(Bookkeeper.record(LedgerRecord.Type.TYPE_DELIVERY));
-    return SeatResults.done(books.put(index, timeMs, order, delivered, records));
+    return SeatResults.done(books().put(index, timeMs, order, delivered, records));
   }
 
   SeatResult returnGift(long index, long timeMs, String id, ReturnGift command) {
@@ -232,7 +279,7 @@ record OrderHandler(
             .mergeFrom(by(command.getStaffUserId()).build());
     Bookkeeper.addMoney(
         record, MoneyMovement.Method.METHOD_VOUCHER, gift.getAmountMinor(), gift.getVoucherId());
-    return SeatResults.done(books.put(index, timeMs, order, changed, List.of(record)));
+    return SeatResults.done(books().put(index, timeMs, order, changed, List.of(record)));
   }
 
   /**

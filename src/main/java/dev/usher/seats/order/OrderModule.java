@@ -5,7 +5,7 @@ import dev.usher.seats.core.EntryHandlers;
 import dev.usher.seats.core.SeatCommandChecks;
 import dev.usher.seats.core.SeatCore;
 import dev.usher.seats.core.SeatResults;
-import dev.usher.seats.counter.TillMoney;
+import dev.usher.seats.counter.CounterModule;
 import dev.usher.seats.hold.HoldHandler;
 import dev.usher.seats.outbox.MailTables;
 import dev.usher.seats.proto.OrderCommand;
@@ -23,12 +23,14 @@ public record OrderModule(OrderView view) {
       HoldHandler holds,
       SaleModule sale,
       EventCancellationHandler cancellations,
-      TillMoney till,
+      CounterModule counter,
       MailTables mail) {
     var table = new OrderTable(core, sale);
-    var vouchers = new VoucherTable(core, table, till);
-    var locks = new HoldLockHandler(core, holds, sale, cancellations);
-    var orders = new OrderHandler(table, vouchers, sale, core.books(), till, mail);
+    var vouchers = new VoucherTable(core, table, counter.till());
+    var locks = new HoldLockHandler(core, holds, sale, counter.reservations(), cancellations);
+    var reserved = new ReservationLockHandler(core, cancellations);
+    var orders = new OrderHandler(table, vouchers, sale, core, counter.till(), mail);
+    cancellations.waitFor(counter.reservations()::hasLocks);
     on.command(
         CommandCase.ORDER,
         SeatCommand::getOrder,
@@ -37,7 +39,7 @@ public record OrderModule(OrderView view) {
                 (index, timeMs, command) ->
                     SeatCommandChecks.ids("order_id", command.getOrderId())
                         .map(SeatResults::refused)
-                        .orElseGet(() -> apply(index, timeMs, command, orders, locks))));
+                        .orElseGet(() -> apply(index, timeMs, command, orders, locks, reserved))));
     on.command(
         CommandCase.ISSUE_VOUCHERS,
         SeatCommand::getIssueVouchers,
@@ -47,18 +49,30 @@ public record OrderModule(OrderView view) {
         CommandCase.PASS_ON, SeatCommand::getPassOn, new PassOnHandler(core.books(), mail)::apply);
     var series = new SeriesTable(core.tables());
     on.command(CommandCase.SET_SERIES, SeatCommand::getSetSeries, series::set);
-    return new OrderModule(new OrderReader(table, vouchers, locks, series));
+    return new OrderModule(new OrderReader(table, vouchers, locks, reserved, series));
   }
 
   private static SeatResult apply(
-      long index, long timeMs, OrderCommand command, OrderHandler orders, HoldLockHandler locks) {
+      long index,
+      long timeMs,
+      OrderCommand command,
+      OrderHandler orders,
+      HoldLockHandler locks,
+      ReservationLockHandler reserved) {
     var id = command.getOrderId();
     return switch (command.getCommandCase()) {
       case OPEN -> orders.open(index, timeMs, id, command.getOpen());
       case REFUSE -> orders.refuse(index, timeMs, id, command.getRefuse());
-      case LOCK -> locks.lock(index, timeMs, command.getLock());
+      case LOCK ->
+          command.getLock().getPart().getReservation()
+              ? reserved.lock(index, timeMs, command.getLock())
+              : locks.lock(index, timeMs, command.getLock());
+      case KEEP -> orders.keep(index, timeMs, id);
       case PAY -> orders.pay(index, timeMs, id, command.getPay());
-      case END_LOCK -> locks.end(index, timeMs, id, command.getEndLock());
+      case END_LOCK ->
+          command.getEndLock().getPart().getReservation()
+              ? reserved.end(index, timeMs, id, command.getEndLock())
+              : locks.end(index, timeMs, id, command.getEndLock());
       case RECORD_DELIVERY -> orders.recordDelivery(index, timeMs, id, command.getRecordDelivery());
       case RETURN_GIFT -> orders.returnGift(index, timeMs, id, command.getReturnGift());
       case COMMAND_NOT_SET -> SeatResults.refused(SeatResults.malformed("order", "missing"));

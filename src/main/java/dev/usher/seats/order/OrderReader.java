@@ -1,15 +1,18 @@
 package dev.usher.seats.order;
 
 import dev.usher.seats.OrderView;
+import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.booking.VoucherStatus;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.HoldLock;
 import dev.usher.seats.proto.HoldRecord;
+import dev.usher.seats.proto.OrderPart;
 import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.SeriesRecord;
+import dev.usher.seats.proto.TicketLine;
 import dev.usher.ticket.BookingName;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -19,7 +22,11 @@ import java.util.stream.Stream;
 
 /** Answers the queries about orders and vouchers. */
 record OrderReader(
-    OrderTable orders, VoucherTable vouchers, HoldLockHandler holds, SeriesTable series)
+    OrderTable orders,
+    VoucherTable vouchers,
+    HoldLockHandler holds,
+    ReservationLockHandler reserved,
+    SeriesTable series)
     implements OrderView {
   @Override
   public Optional<StoredOrder> find(String orderId) {
@@ -53,12 +60,52 @@ record OrderReader(
 
   @Override
   public List<HoldLock> locks() {
-    return holds.holds().table().locked().map(HoldRecord::getLock).toList();
+    return Stream.concat(
+            holds.holds().table().locked().map(HoldRecord::getLock), holds.reservations().locks())
+        .toList();
+  }
+
+  @Override
+  public List<HoldLock> waitingAt(String eventId) {
+    return holds
+        .holds()
+        .table()
+        .locked()
+        .filter(hold -> hold.getAtCounter() && hold.getEventId().equals(eventId))
+        .map(HoldRecord::getLock)
+        .filter(lock -> !lock.hasKeeping())
+        .toList();
+  }
+
+  @Override
+  public Stream<StoredOrder> endedAtCounter() {
+    return holds
+        .core()
+        .bookings()
+        .refusedOrders()
+        .filter(
+            order -> !order.getOrder().getStaffUserId().isEmpty() && !order.getOrder().hasKeeping())
+        .map(StoredOrder::ofSold);
+  }
+
+  @Override
+  public List<TicketLine> linesOf(OrderPart part) {
+    var lines =
+        part.getReservation()
+            ? holds
+                .core()
+                .bookings()
+                .find(ReservationLockHandler.keyOf(part))
+                .map(Reservations::lines)
+            : holds.holds().table().find(HoldLockHandler.keyOf(part)).map(HoldRecord::getLinesList);
+    return lines.orElse(List.of());
   }
 
   @Override
   public SeatResult previewLock(HoldLock lock, long revision, long nowMs) {
-    return holds.preview(revision, nowMs, lock);
+    return lock.getPart().getReservation()
+        ? reserved.preview(nowMs, lock)
+        : holds.preview(revision, nowMs, lock);
   }
 
   @Override

@@ -162,6 +162,11 @@ public final class MailRules {
         .build();
   }
 
+  /** For an open order that the cancellation of one of its events has ended. */
+  public static MailJob cancelledOrder(BookingRecord order) {
+    return confirmation(order).toBuilder().setKind(Kind.KIND_CANCELLED).setForOrder(true).build();
+  }
+
   public static MailJob tickets(BookingRecord booking) {
     return confirmation(booking).toBuilder().setKind(Kind.KIND_TICKETS).build();
   }

@@ -5,6 +5,7 @@ import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.CounterMoney;
+import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.ReturnRight;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.core.BookingTable;
@@ -225,6 +226,7 @@ public final class CreditHandler {
               command.getSeatIdsCount() == 0 ? booking.getSeatIdsList() : command.getSeatIdsList();
           var refusal =
               checkSeats(booking, command.getSeatIdsList())
+                  .or(() -> Reservations.checkUnlocked(booking))
                   .or(() -> checkNotReturned(booking, seatIds))
                   .or(() -> SeatResults.ticketLocked(booking, seatIds))
                   .or(() -> command.hasStaff() ? Optional.empty() : checkNotSent(booking, seatIds))

@@ -31,6 +31,7 @@ import dev.usher.seats.table.Tables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Cancels events (G15). One entry ends the sale, the holds and the unfinished payments. Each later
@@ -40,9 +41,9 @@ import java.util.Optional;
  * misses none that moves in between: a booking that leaves the heap is appended to the archive, and
  * one that returns to the heap stays in its block. A second visit finds nothing left to credit.
  *
- * <p>It passes over a booking with tickets that an exchange has locked, since they may have paid
- * for new ones. That booking is credited when its locks end, and the cancellation is complete only
- * then.
+ * <p>It passes over a reservation that an order has locked, and over a booking with tickets that an
+ * exchange has locked, since they may have paid for new ones. Such a booking is credited when its
+ * locks end, and the cancellation is complete only then.
  */
 public final class EventCancellationHandler {
   /** Limits the work for one log entry. */
@@ -59,6 +60,7 @@ public final class EventCancellationHandler {
   private final BookingTable bookings;
   private final Bookkeeper books;
   private final CreditHandler credits;
+  private Predicate<String> hasLockedReservations = eventId -> false;
 
   EventCancellationHandler(
       Tables tables,
@@ -131,6 +133,13 @@ public final class EventCancellationHandler {
         .build();
   }
 
+  /**
+   * @param hasLocks tests the id of an event for reservations that orders have locked
+   */
+  public void waitFor(Predicate<String> hasLocks) {
+    hasLockedReservations = hasLocks;
+  }
+
   public ExchangeLocks locks() {
     return locks;
   }
@@ -143,7 +152,8 @@ public final class EventCancellationHandler {
   public boolean isCrediting(String eventId) {
     return walks.find(eventId).isPresent()
         || locks.hasAny(eventId)
-        || unfinished.hasLockedHolds(eventId);
+        || unfinished.hasLockedHolds(eventId)
+        || hasLockedReservations.test(eventId);
   }
 
   /** Takes one step of the first walk, if there is one. */
@@ -190,7 +200,7 @@ public final class EventCancellationHandler {
     var cancellation = row.getCancellationBuilder();
     for (var key : keys) {
       var booking = bookings.get(key);
-      if (!Exchanges.hasLock(booking)) {
+      if (!Exchanges.hasLock(booking) && !booking.hasLock()) {
         add(
             cancellation.getSumsBuilder(),
             booking,

@@ -30,7 +30,6 @@ import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.PromoTerms;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatResult;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -166,21 +165,9 @@ public final class CommitBookingHandler {
   }
 
   private static Decision checkStart(Accepted accepted, CommitBooking command) {
-    long startMs = accepted.event().row().getStartTimeMillis();
-    long expectedMs = command.getExpectedStartTimeMillis();
-    if (expectedMs == 0 || expectedMs == startMs) {
-      return accepted;
-    }
-    var name = SeatResourceName.event(command.getEventId());
-    var start = Instant.ofEpochMilli(startMs).toString();
-    return new Rejected(
-        SeatResults.refusal(
-            ErrorReason.EVENT_MOVED,
-            name + " now starts at " + start + "; ask the buyer again.",
-            "name",
-            name,
-            "startTime",
-            start));
+    return SeatResults.eventMoved(accepted.event().row(), command.getExpectedStartTimeMillis())
+        .<Decision>map(Rejected::new)
+        .orElse(accepted);
   }
 
   private Decision decideSale(long index, long timeMs, CommitBooking command) {
@@ -229,6 +216,11 @@ public final class CommitBookingHandler {
     return event
         .checkNotCancelled()
         .or(() -> Reservations.checkOpen(reservation))
+        .or(
+            () ->
+                Optional.of(reservation.getSeriesId())
+                    .filter(id -> !id.isEmpty())
+                    .map(Subscriptions::notAloneReserved))
         .<Decision>map(Rejected::new)
         .orElseGet(() -> new Accepted(event, reservation.getSeatIdsList(), false, price));
   }

@@ -18,6 +18,7 @@ final class MailSums {
   private final Set<Long> payByTimesMs = new TreeSet<>();
   private final List<Long> credits = new ArrayList<>();
   private long paidTotal;
+  private long billTotal;
   private boolean areCreditsKnown = true;
 
   MailSums(ModelBooking booking) {
@@ -26,6 +27,12 @@ final class MailSums {
 
   void reserved(long payByMs) {
     reservedTotals.add(booking.total());
+    payByTimesMs.add(payByMs);
+  }
+
+  /** Other reservations of the bill may be paid or have ended by the time of its mail. */
+  void billed(long total, long payByMs) {
+    billTotal = Math.max(billTotal, total);
     payByTimesMs.add(payByMs);
   }
 
@@ -56,6 +63,15 @@ final class MailSums {
       return;
     }
     if (mail.kind().equals("reservation")) {
+      if (booking.isKept()) {
+        long asked = Math.max(text.sum(Figure.TO_PAY), text.sum(Figure.TOTAL));
+        Expect.that(
+            asked >= booking.total() && asked <= billTotal,
+            "%s asks for %d of a bill of %d",
+            mail.id(),
+            asked,
+            billTotal);
+      }
       // Nobody was told of one that a refused move has left.
       if (!reservedTotals.isEmpty()) {
         mail.expectOneOf(Figure.TO_PAY, reservedTotals);

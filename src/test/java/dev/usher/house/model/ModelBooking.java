@@ -62,6 +62,7 @@ public final class ModelBooking extends ModelPayer {
   private boolean isTaken;
 
   private boolean isPart;
+  private boolean isKept;
 
   boolean isPaid;
   long payByMs = Long.MAX_VALUE;
@@ -227,6 +228,40 @@ public final class ModelBooking extends ModelPayer {
     mail.sums.reserved(untilMs);
     mail.expectIf(
         "reservation", () -> isReserved() && !seated(purchase.clock.getAsLong()).isEmpty());
+  }
+
+  /** It was reserved together with others, and one of them has the mail about all. */
+  public void kept(long untilMs) {
+    isKept = true;
+    payByMs = untilMs;
+  }
+
+  public boolean isKept() {
+    return isKept;
+  }
+
+  /**
+   * @param total of all that its customer is asked to pay
+   */
+  public void billed(long total, long untilMs) {
+    mail.sums.billed(total, untilMs);
+    mail.expectIf(
+        "reservation", () -> isReserved() && !seated(purchase.clock.getAsLong()).isEmpty());
+  }
+
+  /** The same if the mail may be that of another reservation. */
+  public void mayBeBilled(long total, long untilMs) {
+    mail.sums.billed(total, untilMs);
+    mail.allow("reservation", mail.buyer());
+  }
+
+  /** An order sells a reservation as it is. */
+  void checkUnchanged(List<ModelPurchase.Told> told) {
+    Expect.equal(
+        told.stream().map(each -> each.seat() + " " + each.kind() + " " + each.price()).toList(),
+        terms(),
+        "G24: the tickets of the paid %s",
+        name);
   }
 
   /** Old tickets pass their prices to new ones of their category and kind. The rest are a sale. */

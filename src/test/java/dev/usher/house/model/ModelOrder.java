@@ -18,9 +18,13 @@ public final class ModelOrder extends ModelPayer {
   /** What its buyer has chosen. */
   public static final class Choice {
     public final List<ModelPurchase> purchases = new ArrayList<>();
+    public final List<ModelBooking> reservations = new ArrayList<>();
     public final List<Long> gifts = new ArrayList<>();
     public final List<String> vouchers = new ArrayList<>();
     public long donation;
+
+    /** A guest of the counter pays it online. */
+    public boolean isByLink;
 
     /** Of one seat at all dates; 0 unless it is a subscription. */
     public long seriesPrice;
@@ -113,7 +117,7 @@ public final class ModelOrder extends ModelPayer {
   }
 
   public long charge() {
-    return user.isEmpty() ? 0 : money;
+    return user.isEmpty() && !choice.isByLink ? 0 : money;
   }
 
   public long donation() {
@@ -178,6 +182,12 @@ public final class ModelOrder extends ModelPayer {
             old.checkInReturnPeriod(purchase.begunMs);
             parts.getLast().isExchangeOnly = old.isExchangeOnly;
           });
+    }
+    for (var reservation : choice.reservations) {
+      Expect.that(!reservation.isPaid, "G24: %s has paid %s a second time", name, reservation.name);
+      reservation.checkUnchanged(bill.parts().getOrDefault(reservation.name, List.of()));
+      parts.add(reservation);
+      reservation.paidBy(this);
     }
     for (int i = 0; i < choice.gifts.size(); i++) {
       gifts.put(bill.gifts().get(i), choice.gifts.get(i));

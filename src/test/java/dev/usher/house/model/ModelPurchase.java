@@ -64,6 +64,11 @@ public final class ModelPurchase {
     this.firstTariff = channel == Channel.OFFER ? 0 : show.tariffInForce();
   }
 
+  /** For a date of a subscription that is reserved before any order has it. */
+  public void getsAShare() {
+    isShare = true;
+  }
+
   public ModelShow show() {
     return show;
   }

@@ -102,6 +102,7 @@ final class Call {
         "holds",
         "exchange",
         "reservation",
+        "reservations",
         "voucher");
   }
 

@@ -9,6 +9,8 @@ import dev.usher.api.booking.v1.GetBookingRequest;
 import dev.usher.api.booking.v1.GetHoldRequest;
 import dev.usher.api.booking.v1.Hold;
 import dev.usher.api.booking.v1.Refund;
+import dev.usher.api.counter.v1.ListReservationsRequest;
+import dev.usher.api.counter.v1.ListReservationsResponse;
 import dev.usher.api.ledger.v1.LedgerSummary;
 import dev.usher.api.ledger.v1.SummarizeLedgerRequest;
 import dev.usher.api.order.v1.CounterOrder;
@@ -82,6 +84,14 @@ final class OrderBook {
     var name = "orders/" + ResourceIds.orderId(idOf(buyer.user), requestId);
     var order = house.model.add(new ModelOrder(name, buyer.user, buyer.email, cart.choice(), way));
     recent.put(order, List.copyOf(cart.items().getHoldsList()));
+    return order;
+  }
+
+  /** The same for the link of a bill. */
+  ModelOrder placeByLink(String name, String address, Cart cart, String way) {
+    cart.choice().isByLink = true;
+    var order = house.model.add(new ModelOrder(name, "", address, cart.choice(), way));
+    recent.put(order, List.of());
     return order;
   }
 
@@ -202,6 +212,15 @@ final class OrderBook {
       if (order.isPaid() || recent.containsKey(order)) {
         read(order).ifPresent(told -> enterRefunds(order, told.getRefundsList()));
       }
+    }
+    ListReservationsResponse unpaid =
+        finance.call(ListReservationsRequest.newBuilder().setParent("events/-").setPageSize(1000));
+    for (var each : unpaid.getBookingsList()) {
+      Expect.equal(
+          each.getBooking().getCounter().getPayingOrder(),
+          "",
+          "G24: the lock of %s at rest",
+          each.getBooking().getName());
     }
     ListOpenOrdersResponse open = finance.call(ListOpenOrdersRequest.newBuilder());
     var reserved = spent(open.getOrdersList().stream().map(CounterOrder::getOrder));

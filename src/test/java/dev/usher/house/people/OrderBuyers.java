@@ -177,7 +177,7 @@ record OrderBuyers(SimulatedHouse house, Patrons patrons, OrderBook book) {
     return order;
   }
 
-  private static boolean isUnfinished(Order order) {
+  static boolean isUnfinished(Order order) {
     return order.getState() == Booking.State.STATE_AUTHORIZING
         || order.getState() == Booking.State.STATE_PAYMENT_UNKNOWN;
   }

@@ -48,8 +48,13 @@ record OrderClerks(
   private static final Duration VOUCHER_LIFE = Duration.ofDays(2);
 
   void sell() {
-    var cart = new Cart();
     var address = house.chance(70) ? patrons.newAddress() : "";
+    sell(fill(address), address);
+  }
+
+  /** Holds a seat for some of the shows. */
+  Cart fill(String address) {
+    var cart = new Cart();
     for (var show : house.someOf(house.model.shows())) {
       var purchase = house.model.begin(show, Channel.COUNTER, "", address);
       var request = HoldSeatsRequest.newBuilder().setParent(show.name());
@@ -57,7 +62,7 @@ record OrderClerks(
       clerk.<Hold>attempt(request).ifPresent(hold -> cart.add(purchase, hold.getName()));
     }
     cart.addExtras(house);
-    sell(cart, address);
+    return cart;
   }
 
   /** One that is to be paid later lapses in the evening, or in the night. */

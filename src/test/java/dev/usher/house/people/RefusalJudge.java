@@ -348,6 +348,11 @@ final class RefusalJudge {
                 .others(call, "CloseShift")
                 .anyMatch(close -> call.texts("shift", "name").contains(close.text("name"))));
     allow("PRICE_CHANGED", ANY, call -> call.has("cash_part"));
+    // Recovery ends the lock a moment after its order, and each evening sees that it has.
+    allow(
+        "HOLD_PAYING",
+        "PayBooking CancelBooking",
+        call -> known.booking(call).anyMatch(ModelBooking::isKept));
     allow(
         "NOT_RESERVED|ETAG_MISMATCH",
         ANY,

@@ -73,6 +73,7 @@ public final class Season {
   /** A new action of the product gets its line here, and its rule in the model. */
   private List<Errand> errands() {
     var orders = new TelephoneOrders(house, clerks, boxOffice);
+    var bills = new BillPayers(house, orderClerks, subscribers);
     return List.of(
         new Errand(shoppers::browse, 1, 1, 1),
         new Errand(shoppers::shopAsGuest, 19, 9, 4),
@@ -90,7 +91,8 @@ public final class Season {
         new Errand(() -> patrons.withAccount(subscribers::chooseDates), 2, 2, 1),
         new Errand(subscribers::subscribeAtTheCounter, 2, 1, 0),
         new Errand(subscribers::renew, 0, 4, 1),
-        new Errand(orderClerks::sell, 4, 3, 2),
+        new Errand(orderClerks::sell, 3, 2, 2),
+        new Errand(bills::keepAndSettle, 6, 4, 2),
         new Errand(orderClerks::issueVoucher, 2, 1, 1),
         new Errand(orderClerks::importVoucher, 1, 1, 0),
         new Errand(orderClerks::replaceCode, 1, 1, 1),

@@ -94,7 +94,11 @@ record SeriesBuyers(
 
   void subscribeAtTheCounter() {
     var address = patrons.newAddress();
-    counter.sell(hold(counter.clerk(), "", address, FIRST, anySeats(counter.clerk())), address);
+    counter.sell(holdAtTheCounter(address), address);
+  }
+
+  Cart holdAtTheCounter(String address) {
+    return hold(counter.clerk(), "", address, FIRST, anySeats(counter.clerk()));
   }
 
   /** They are free at the first date. */

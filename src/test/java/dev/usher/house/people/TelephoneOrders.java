@@ -27,7 +27,7 @@ record TelephoneOrders(SimulatedHouse house, Clerks clerks, ApiCaller clerk) {
 
   private void withReservation(Consumer<ModelBooking> errand) {
     house.withBooking(
-        booking -> booking.isReserved() && !booking.ticketsLeft().isEmpty(),
+        booking -> booking.isReserved() && !booking.isKept() && !booking.ticketsLeft().isEmpty(),
         (booking, taken) -> errand.accept(booking));
   }
 

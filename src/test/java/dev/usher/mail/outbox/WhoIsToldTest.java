@@ -11,31 +11,46 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Empty;
 import com.google.protobuf.Message;
+import com.google.protobuf.util.Timestamps;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.BookingCalendar;
 import dev.usher.api.booking.v1.BookingPdf;
 import dev.usher.api.booking.v1.CancelBookingRequest;
 import dev.usher.api.booking.v1.GetBookingCalendarRequest;
 import dev.usher.api.booking.v1.GetBookingPdfRequest;
+import dev.usher.api.booking.v1.Hold;
 import dev.usher.api.booking.v1.ReissueTicketRequest;
 import dev.usher.api.booking.v1.TransferTicketRequest;
+import dev.usher.api.counter.v1.HoldSeatsRequest;
 import dev.usher.api.exchange.v1.ExchangeTicketsRequest;
 import dev.usher.api.exchange.v1.MoveTicketRequest;
 import dev.usher.api.mail.v1.MessageHoldersRequest;
 import dev.usher.api.mail.v1.MessageHoldersResponse;
 import dev.usher.api.mail.v1.UnreachableBooking;
+import dev.usher.api.order.v1.Order;
+import dev.usher.api.order.v1.PayOrderRequest;
+import dev.usher.api.order.v1.SellOrderRequest;
+import dev.usher.api.report.v1.FoundOrder;
+import dev.usher.api.report.v1.SearchBookingsRequest;
+import dev.usher.api.report.v1.SearchBookingsResponse;
 import dev.usher.auth.Role;
+import dev.usher.booking.recovery.OrderRecovery;
 import dev.usher.document.TestPdfs;
+import dev.usher.grpc.testing.GrpcTestClient;
+import dev.usher.grpc.testing.TestAccounts;
 import dev.usher.mail.TestInbox;
 import dev.usher.mail.transport.Mail;
 import dev.usher.seats.proto.CorrectPlan;
+import dev.usher.seats.proto.EventRecord;
 import dev.usher.seats.proto.SeatCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -48,12 +63,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Runs the table "Who is told" of {@code docs/reference/mails.md}. Alice holds F-3 and F-4, and Bob
- * has sent F-5 to a friend. F-6 is reserved, F-9 is offered, and somebody waits for a pair.
+ * has sent F-5 to a friend. F-6 is reserved, an open order has F-7, F-9 is offered, and somebody
+ * waits for a pair.
  */
 class WhoIsToldTest {
   /** By column. */
   private static final List<String> PEOPLE =
-      List.of("alice", "bob", "friend", "reserver", "waiter", "offered");
+      List.of("alice", "bob", "friend", "reserver", "waiter", "offered", "orderer");
 
   @AutoClose private final OutboxFixture box = new OutboxFixture();
   private final TestInbox inbox = new TestInbox();
@@ -62,16 +78,21 @@ class WhoIsToldTest {
   /** The newest SEQUENCE, by reader and UID. */
   private final Map<String, Long> calendars = new HashMap<>();
 
+  private String order = "";
+
   @BeforeEach
   void fillTheHall() {
+    // An order is due within 90 days.
+    setTime(OutboxFixture.START_MS - Duration.ofDays(60).toMillis());
     drain(sender);
     PEOPLE
-        .subList(3, 6)
+        .subList(3, 7)
         .forEach(id -> box.edge.accounts.create(id, id, id + "@example.org", Role.CUSTOMER));
     box.sell(OutboxFixture.order(ALICE, 3).addSeatIds("F-4").setTotalMinor(6700));
     box.sell(BOB, 5);
     send(BOB, 5);
     reserve("reserver", 6, 0);
+    order("orderer", 7);
     propose(
         c ->
             c.getBlockSeatsBuilder()
@@ -109,6 +130,12 @@ class WhoIsToldTest {
       case "the event is cancelled" -> {
         propose(c -> c.getCancelEventBuilder().setEventId(EVENT).setReason("Storm"));
         IntStream.range(0, 3).forEach(i -> box.group.setTime(box.group.time()));
+        var recovery = new OrderRecovery(box.edge.seats);
+        recovery
+            .find(Set.of())
+            .toCompletableFuture()
+            .join()
+            .forEach(item -> recovery.complete(item).toCompletableFuture().join());
       }
       case "all seats get [other names](../guides/seating-plans.md#correct-a-plan)" -> rename(600);
       case "staff write to all" -> message();
@@ -195,12 +222,63 @@ class WhoIsToldTest {
   }
 
   @Test
+  void anEarlierStartCapsTheDeadlinesThatItOvertakesAndEndsAnOpenOrder() {
+    long startMs = OutboxFixture.START_MS - Duration.ofDays(3).toMillis();
+    reserve("gone", 20, OutboxFixture.START_MS);
+    reserve("gone", 22, startMs);
+    readMail();
+
+    box.update("start_time", EventRecord.newBuilder().setStartTimeMillis(startMs));
+    drain(sender);
+
+    assertThat(Stream.of(20, 22))
+        .map(seat -> Timestamps.toMillis(box.booking(seat).getCounter().getPayByTime()))
+        .containsExactly(startMs - Duration.ofMinutes(30).toMillis(), startMs);
+    assertThat(inbox.take("orderer@example.org").text())
+        .contains("Please pay €32.00 by Tuesday, 2 March 2027, 19:30");
+
+    setTime(startMs);
+    var transfer =
+        PayOrderRequest.newBuilder()
+            .setName(order)
+            .setRequestId("r")
+            .setBankTransfer(PayOrderRequest.BankTransfer.getDefaultInstance());
+    assertThat(
+            box.edge
+                .client
+                .callExpectingError(
+                    "usher.order.v1.CounterOrderService/PayOrder",
+                    transfer.build(),
+                    GrpcTestClient.bearer(TestAccounts.FINANCE))
+                .reason())
+        .isEqualTo("NOT_RESERVED");
+  }
+
+  @Test
+  void anOrderThatACancellationHasEndedIsToldNotToPayAndCanBeFound() {
+    readMail();
+    change("the event is cancelled");
+    drain(sender);
+
+    assertThat(inbox.take("orderer@example.org").text())
+        .contains("has ended, so please do not pay it", "Storm");
+    var found =
+        box.call(
+            "report.v1.ReportService/SearchBookings",
+            SearchBookingsRequest.newBuilder().setQuery("orderer"),
+            SearchBookingsResponse.getDefaultInstance(),
+            BOX_OFFICE);
+    assertThat(found.getOrdersList()).map(FoundOrder::getName).containsExactly(order);
+  }
+
+  @Test
   void staffSeeWhoCannotBeReachedAndWhichDeadlinesStay() {
     reserve("gone", 20, OutboxFixture.START_MS);
 
     var counts = message();
 
-    assertThat(counts.getRecipientCount()).isEqualTo(4);
+    assertThat(counts.getRecipientCount()).isEqualTo(5);
+    assertThat(counts.getOpenOrdersList()).map(UnreachableBooking::getName).containsExactly(order);
     assertThat(counts.getUnreachableBookingsList())
         .map(UnreachableBooking::getName)
         .containsExactly(name(20));
@@ -275,6 +353,32 @@ class WhoIsToldTest {
                 .setEventId(EVENT)
                 .setUserId(BOX_OFFICE)
                 .addSeatIds("F-" + seat));
+  }
+
+  private void setTime(long timeMs) {
+    Stream.of(box.edge.system, box.edge.first, box.edge.second).forEach(log -> log.setTime(timeMs));
+    box.edge.accounts.logInAgain();
+  }
+
+  private void order(String userId, int seat) {
+    var hold = HoldSeatsRequest.newBuilder().setParent("events/hamlet");
+    hold.getChoiceBuilder().addSeats(seat(seat));
+    var held =
+        box.call(
+            "counter.v1.CounterService/HoldSeats", hold, Hold.getDefaultInstance(), BOX_OFFICE);
+    var sale =
+        SellOrderRequest.newBuilder()
+            .setRequestId("r")
+            .setPayByTime(Timestamps.fromMillis(OutboxFixture.START_MS));
+    sale.getItemsBuilder().addHolds(held.getName());
+    sale.getCustomerBuilder().setUser("users/" + userId);
+    order =
+        box.call(
+                "order.v1.CounterOrderService/SellOrder",
+                sale,
+                Order.getDefaultInstance(),
+                BOX_OFFICE)
+            .getName();
   }
 
   private void join(String userId, int count) {

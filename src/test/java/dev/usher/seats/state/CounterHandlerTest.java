@@ -183,12 +183,13 @@ class CounterHandlerTest {
   void aGroupTakesOnlySoManyReservationsAndLapsesFewInOneEntry() {
     var plan = SeatGroupStateFixture.plan().toBuilder();
     var seat = plan.getSeats(0);
-    IntStream.range(plan.getSeatsCount(), CounterItems.MAX_RESERVATIONS)
+    IntStream.range(plan.getSeatsCount(), CounterItems.EARLIER_MAX_RESERVATIONS)
         .forEach(i -> plan.addSeats(seat.toBuilder().setSeatId("s" + i).setRow("r" + i)));
     var full =
-        SeatGroupStateFixture.withEvent(
-            SeatCommand.newBuilder()
-                .setCreateEvent(SeatGroupStateFixture.eventOf(EVENT).setPlan(plan)));
+        new SeatGroupStateFixture(ClusterVersion.V6)
+            .with(
+                SeatCommand.newBuilder()
+                    .setCreateEvent(SeatGroupStateFixture.eventOf(EVENT).setPlan(plan)));
     plan.getSeatsList()
         .forEach(each -> full.done(reserve(each.getSeatId(), START_MS + 1, each.getSeatId())));
     var another = reserve("b1", 0, "a-1");

@@ -6,8 +6,10 @@ import static dev.usher.ticket.BookingName.ORDERS;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.PaymentStandings;
+import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.booking.VoucherStatus;
 import dev.usher.seats.core.BookingTable;
@@ -104,6 +106,28 @@ record RandomOrders(SeatGroupView view, Random random, RandomChoices choose) {
                               .setAmountMinor(
                                   Math.min(spent.getBalanceMinor(), hold.getTotalMinor())));
             });
+    if (!terms.getStaffUserId().isEmpty() && choose.oneIn(2)) {
+      terms
+          .clearPrepaid()
+          .getKeepingBuilder()
+          .setId(id)
+          .setPayByMillis(view.timeMs() + 60_000L * (1 + random.nextInt(90)));
+    } else if (choose.oneIn(2)) {
+      choose
+          .anyOf(bookings().filter(Reservations::isOpen))
+          .ifPresent(
+              reservation -> {
+                open.setUserId(reservation.getUserId());
+                terms
+                    .clearPrepaid()
+                    .clearParts()
+                    .addPartsBuilder()
+                    .setReservation(true)
+                    .setBooking(Exchanges.refOf(reservation))
+                    .setAmountMinor(CounterMoney.paymentDue(reservation))
+                    .setSeatCount(reservation.getSeatIdsCount());
+              });
+    }
     if (terms.getPartsCount() == 0 || choose.oneIn(3)) {
       terms.addGiftsBuilder().setVoucherId("v-" + id).setAmountMinor(2000);
     }
@@ -120,17 +144,22 @@ record RandomOrders(SeatGroupView view, Random random, RandomChoices choose) {
       return step(order.id(), command -> command.getRefuseBuilder().setReason("PAYMENT_DECLINED"));
     }
     if (terms.getPartsCount() > 0 && !hasLock(order.id())) {
+      var lock =
+          HoldLock.newBuilder()
+              .setOrderId(order.id())
+              .setPart(terms.getParts(0))
+              .setUserId(order.record().getUserId())
+              .setCurrency(currency())
+              .setStaffUserId(terms.getStaffUserId());
       return step(
           order.id(),
           command ->
               command
                   .setEventId(EVENT)
-                  .getLockBuilder()
-                  .setOrderId(order.id())
-                  .setPart(terms.getParts(0))
-                  .setUserId(order.record().getUserId())
-                  .setCurrency(currency())
-                  .setStaffUserId(terms.getStaffUserId()));
+                  .setLock(terms.hasKeeping() ? lock.setKeeping(terms.getKeeping()) : lock));
+    }
+    if (terms.hasKeeping()) {
+      return step(order.id(), OrderCommand.Builder::getKeepBuilder);
     }
     if (!terms.getStaffUserId().isEmpty()) {
       var cash =
@@ -164,7 +193,8 @@ record RandomOrders(SeatGroupView view, Random random, RandomChoices choose) {
                             .setEventId(EVENT)
                             .getEndLockBuilder()
                             .setPart(lock.getPart())
-                            .setPaid(order.isPaid())))
+                            .setPaid(order.isPaid())
+                            .setKept(order.terms().getKept())))
         .stream();
   }
 

@@ -1,0 +1,173 @@
+package dev.usher.grpc.order;
+
+import dev.usher.api.order.v1.Bill;
+import dev.usher.api.order.v1.GetBillRequest;
+import dev.usher.api.order.v1.ReserveOrderRequest;
+import dev.usher.api.order.v1.UpdateBillRequest;
+import dev.usher.auth.Role;
+import dev.usher.auth.link.LinkSigner;
+import dev.usher.booking.ResourceIds;
+import dev.usher.directory.AccountDirectoryView.User;
+import dev.usher.error.ErrorReason;
+import dev.usher.error.ViolationCode;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.MoneyCodec;
+import dev.usher.grpc.RequestIds;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.booking.BookingProtoMapper;
+import dev.usher.grpc.counter.CounterCustomer;
+import dev.usher.grpc.counter.ReservationFields;
+import dev.usher.grpc.counter.TillPayment;
+import dev.usher.replica.ClusterFeature;
+import dev.usher.seats.CustomerBill.Item;
+import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Orders;
+import dev.usher.seats.booking.Reservations;
+import dev.usher.ticket.BookingName;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Shows, makes and extends what a customer has yet to pay. */
+record BillRpcHandler(OrderReads reads, Predicate<User> isUnproved) {
+  Bill get(GetBillRequest in, CallContext call) {
+    return show(in.getName(), Bills.find(in.getName(), call), call);
+  }
+
+  Bill reserve(ReserveOrderRequest in, CallContext call) {
+    var fields = call.fields();
+    var id =
+        ResourceIds.orderId(
+            call.userId(),
+            fields.required("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH));
+    var items = BasketRequest.parse(in.getItems(), id, fields);
+    var customer = CounterCustomer.parse(in.getCustomer(), id, call);
+    var expected = TillPayment.expected(in.getExpectedTotal(), "expected_total", fields);
+    if (in.getItems().getHoldsCount() == 0) {
+      fields.add(
+          "items.holds",
+          "is required: gifts and a donation are kept only with seats",
+          ViolationCode.REQUIRED);
+    }
+    if (!items.codes().isEmpty()
+        || !items.reservations().isEmpty()
+        || items.wanted().hasOldTickets()) {
+      fields.add(
+          "items", "must have only holds, gifts and a donation; vouchers are named at the payment");
+    }
+    if (customer.isNobody()) {
+      fields.add("customer", "is required", ViolationCode.REQUIRED);
+    }
+    if (!in.hasPayByTime()) {
+      fields.add("pay_by_time", "is required", ViolationCode.REQUIRED);
+    }
+    items
+        .wanted()
+        .setStaffUserId(call.userId())
+        .getKeepingBuilder()
+        .setPayByMillis(ReservationFields.deadlineMs(in.getPayByTime(), fields))
+        .setWithoutMail(in.getWithoutMail());
+    ApiErrors.requireSupported(ClusterFeature.BILLS.isOn(call.seats().all()));
+
+    var userId = customer.resolve(isUnproved, call);
+    Bills.keep(
+        items.resolve(userId, in, expected, CounterOrderRpcHandler.TTL, reads.vouchers(), call),
+        call);
+    var name = ResourceNames.user(userId) + BookingName.BILL;
+    return ApiErrors.readBack(() -> show(name, Bills.find(name, call), call));
+  }
+
+  Bill update(UpdateBillRequest in, CallContext call) {
+    call.fields().required("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH);
+    long payByMs =
+        in.hasPayByTime() ? ReservationFields.deadlineMs(in.getPayByTime(), call.fields()) : 0;
+    ApiErrors.requireSupported(ClusterFeature.BILLS.isOn(call.seats().all()));
+    var chosen =
+        Bills.find(in.getName(), call).bill().items().stream()
+            .filter(
+                item ->
+                    in.getReservationsCount() == 0
+                        || in.getReservationsList()
+                            .contains(Exchanges.name(Exchanges.refOf(item.booking()))))
+            .toList();
+    if (chosen.isEmpty() || chosen.size() < Set.copyOf(in.getReservationsList()).size()) {
+      throw ApiErrors.of(
+          ErrorReason.NOT_RESERVED,
+          in.getName() + " has no such open reservation; read it again.",
+          Map.of("name", in.getName()));
+    }
+    for (var item : chosen) {
+      var locked = Reservations.checkUnlocked(item.booking());
+      if (locked.isPresent()) {
+        throw ApiErrors.refusal(locked.get());
+      }
+    }
+    if (in.hasPayByTime()) {
+      // The first has the earliest start, so a deadline that it takes suits all.
+      chosen.forEach(item -> Bills.setDeadline(item.booking(), payByMs, false, call));
+    }
+    Bills.mail(chosen.getFirst().booking(), call);
+    return ApiErrors.readBack(() -> show(in.getName(), Bills.find(in.getName(), call), call));
+  }
+
+  private Bill show(String name, Bills.Found found, CallContext call) {
+    var bill = found.bill();
+    var signer = reads.vouchers().codes(call).signer();
+    var owner = found.user().filter(user -> user.userId().equals(call.userId()));
+    var message = Bill.newBuilder().setName(name);
+    for (var item : bill.items()) {
+      message
+          .addReservationsBuilder()
+          .setBooking(BookingProtoMapper.booking(item.booking()).orElseThrow())
+          .addAllSeats(OrderProtoMapper.seats(item.booking(), item.event(), item.seats()))
+          .setSeriesDisplayName(bill.seriesName(item.booking().getSeriesId()))
+          .setKeeping(item.keeping().getId())
+          .setOrderLink(owner.map(user -> linkOfPayment(item, user, signer)).orElse(""));
+    }
+    for (var extras : bill.extras()) {
+      var keeping = extras.keeping();
+      var shown =
+          message
+              .addExtrasBuilder()
+              .setKeeping(keeping.getId())
+              .setDonation(MoneyCodec.toProto(keeping.getDonationMinor(), extras.currency()));
+      keeping
+          .getGiftsMinorList()
+          .forEach(minor -> shown.addGifts(MoneyCodec.toProto(minor, extras.currency())));
+    }
+    var user = found.user().orElse(null);
+    if (user == null) {
+      return message.build();
+    }
+    if (!bill.items().isEmpty() && (owner.isPresent() || call.has(Role.BOX_OFFICE))) {
+      message.setLink(signer.billLink(user, bill.items().getFirst().booking()).pathAndFragment());
+    }
+    if (OrderReads.isStaff(call)) {
+      message
+          .setDisplayName(user.displayName())
+          .setEmail(user.email())
+          .setPostalAddress(postalAddress(user, call));
+    }
+    return message.setUser(ResourceNames.user(user.userId())).build();
+  }
+
+  static String postalAddress(User user, CallContext call) {
+    return call.readDirectory(view -> view.customerOf(user.userId()))
+        .orElse(user)
+        .account()
+        .getProfile()
+        .getPostalAddress();
+  }
+
+  /**
+   * Lets a second tab finish or cancel the payment. It is the order's first link, which a reissue
+   * ends.
+   */
+  private static String linkOfPayment(Item item, User owner, LinkSigner signer) {
+    var lock = item.booking().getLock();
+    return item.booking().hasLock() && lock.getStaffUserId().isEmpty()
+        ? signer.bookingLink(owner, Orders.ref(lock.getOrderId()), 0).pathAndFragment()
+        : "";
+  }
+}

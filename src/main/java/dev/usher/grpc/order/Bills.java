@@ -1,0 +1,173 @@
+package dev.usher.grpc.order;
+
+import static dev.usher.environment.Waiting.await;
+
+import dev.usher.booking.order.Basket;
+import dev.usher.booking.order.OrderQuote;
+import dev.usher.directory.AccountDirectoryView.User;
+import dev.usher.directory.proto.DirectoryCommand;
+import dev.usher.error.ErrorReason;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.RequestIds;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.booking.BookingRpcHandler;
+import dev.usher.raft.Bytes;
+import dev.usher.seats.CustomerBill;
+import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRef;
+import dev.usher.seats.proto.ChangeReservation;
+import dev.usher.seats.proto.GiftRecord;
+import dev.usher.seats.proto.OrderPart;
+import dev.usher.seats.proto.SeatCommand;
+import dev.usher.ticket.BookingName;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds a customer's bill, and makes and extends its reservations. */
+final class Bills {
+  /**
+   * @param user absent for a customer who is unknown or erased
+   */
+  record Found(CustomerBill bill, Optional<User> user) {}
+
+  private Bills() {}
+
+  static CustomerBill ofUser(String userId, CallContext call) {
+    return await(CustomerBill.read(call.seats(), userId, any -> true, call.timeout()));
+  }
+
+  /** Fails with NOT_FOUND unless the bill is the caller's, or the caller is staff. */
+  static Found find(String name, CallContext call) {
+    var userId = ResourceNames.match(withoutSuffix(name), "users").map(List::getFirst).orElse(null);
+    if (userId == null) {
+      return ofAnchor(anchor(name, "name", call), call);
+    }
+    var user =
+        call.readDirectory(view -> view.user(userId))
+            .filter(found -> OrderReads.isStaff(call) || userId.equals(call.userId()))
+            .orElseThrow(() -> ApiErrors.notFound(name));
+    return new Found(ofUser(userId, call), Optional.of(user));
+  }
+
+  static Found ofAnchor(BookingRecord anchor, CallContext call) {
+    var user = call.readDirectory(view -> view.user(anchor.getUserId()));
+    var bill =
+        CustomerBill.read(
+            call.seats(),
+            anchor.getUserId(),
+            each ->
+                user.stream()
+                    .allMatch(
+                        found -> goTogether(found, Exchanges.refOf(each), Exchanges.refOf(anchor))),
+            call.timeout());
+    return new Found(await(bill), user);
+  }
+
+  /** The booking after which a bill is named. */
+  static BookingRecord anchor(String name, String field, CallContext call) {
+    var ids = ResourceNames.match(withoutSuffix(name), "events", "bookings").orElse(List.of());
+    if (ids.isEmpty()) {
+      call.fields()
+          .add(field, "must be the name of a bill, such as events/{event}/bookings/{booking}/bill");
+    }
+    call.check();
+    return call.read(ids.getFirst(), view -> view.booking(ids.getFirst(), ids.getLast()))
+        .filter(booking -> OrderReads.isStaff(call) || booking.getUserId().equals(call.userId()))
+        .orElseThrow(() -> ApiErrors.notFound(name));
+  }
+
+  private static String withoutSuffix(String name) {
+    return name.endsWith(BookingName.BILL)
+        ? name.substring(0, name.length() - BookingName.BILL.length())
+        : "";
+  }
+
+  /** Whether one link opens both. */
+  static boolean goTogether(User user, BookingRef one, BookingRef other) {
+    return user.hasSameAddress(
+        one.getEventId(),
+        one.getBookingId(),
+        user.addressOf(other.getEventId(), other.getBookingId()));
+  }
+
+  /**
+   * The one mail of an order has the tickets of all its parts, so it gets the address of its
+   * reservations.
+   */
+  static void passAddressOn(User user, BasketRequest items, CallContext call) {
+    var addresses =
+        items.wanted().getPartsList().stream()
+            .map(OrderPart::getBooking)
+            .map(part -> user.addressOf(part.getEventId(), part.getBookingId()).getEmail())
+            .distinct()
+            .toList();
+    var ofOrder = user.addressOf(BookingName.ORDERS, items.orderId());
+    if ((addresses.size() == 1 && addresses.getFirst().equals(ofOrder.getEmail()))
+        || await(OrderReads.saga(call).read(items.orderId())).isPresent()) {
+      return;
+    }
+    if (addresses.size() > 1) {
+      throw ApiErrors.invalidField(
+          ErrorReason.FIELD_INVALID,
+          "items.reservations",
+          "are mailed to different addresses; pay them separately");
+    }
+    var command = DirectoryCommand.newBuilder();
+    command
+        .getSetBookingAddressBuilder()
+        .setUserId(user.userId())
+        .setBooking(ofOrder.getBooking())
+        .setEmail(addresses.getFirst());
+    call.propose("", Bytes.EMPTY, command.build());
+  }
+
+  /**
+   * Makes the reservations of a basket that has a {@link Keeping}, or throws why it makes none.
+   * Once it has returned, recovery makes those that could not be made in time.
+   */
+  static void keep(Basket basket, CallContext call) {
+    var saga = OrderReads.saga(call);
+    var priced = await(OrderQuote.of(basket, saga.log())).toBuilder();
+    if (!priced.hasRefusal()) {
+      var terms = priced.getTermsBuilder();
+      terms
+          .getKeepingBuilder()
+          .setId(basket.orderId())
+          .setDonationMinor(terms.getDonationMinor())
+          .addAllGiftsMinor(terms.getGiftsList().stream().map(GiftRecord::getAmountMinor).toList());
+      terms.clearGifts().clearDonationMinor();
+    }
+    var locked = await(saga.begin(basket.orderId(), priced.build()));
+    var order = await(saga.keep(locked));
+    await(saga.finish(order));
+    if (!order.terms().getKept() && order.refusal().isPresent()) {
+      throw ApiErrors.refusal(BookingRpcHandler.markedFinal(order.refusal().get()));
+    }
+  }
+
+  /** Can be repeated under the call's request id. */
+  static void setDeadline(
+      BookingRecord reservation, long payByMs, boolean withMail, CallContext call) {
+    change(
+        reservation,
+        withMail ? "BillDeadlineAndMail" : "BillDeadline",
+        ChangeReservation.newBuilder().setPayByMillis(payByMs).setConfirm(withMail),
+        call);
+  }
+
+  /** Mails the whole bill of this reservation. */
+  static void mail(BookingRecord reservation, CallContext call) {
+    change(reservation, "BillMail", ChangeReservation.newBuilder().setConfirm(true), call);
+  }
+
+  private static void change(
+      BookingRecord reservation, String step, ChangeReservation.Builder change, CallContext call) {
+    change.setEventId(reservation.getEventId()).setBookingId(reservation.getBookingId());
+    call.propose(
+        RequestIds.idempotencyKey(
+            call.userId(), step, reservation.getBookingId() + "/" + call.requestId()),
+        SeatCommand.newBuilder().setChangeReservation(change).build());
+  }
+}

@@ -1,0 +1,132 @@
+package dev.usher.grpc.order;
+
+import static dev.usher.environment.Waiting.await;
+
+import dev.usher.api.booking.v1.BookingPdf;
+import dev.usher.api.booking.v1.GetBookingPdfRequest.Content;
+import dev.usher.api.order.v1.GetBookingsPdfRequest;
+import dev.usher.auth.Role;
+import dev.usher.directory.AccountDirectoryView;
+import dev.usher.document.BillPapers;
+import dev.usher.document.BookingPapers;
+import dev.usher.document.PapersReader;
+import dev.usher.document.pdf.PdfPrinter;
+import dev.usher.document.pdf.PdfPrinter.Paper;
+import dev.usher.error.ErrorReason;
+import dev.usher.error.ViolationCode;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.booking.PdfRpcHandler;
+import dev.usher.ticket.BookingName;
+import java.util.ArrayList;
+import java.util.Map;
+
+/**
+ * Prints several bookings in one file: the tickets of an order, a customer's invoices, or bills as
+ * letters.
+ */
+record BookingsPdfRpcHandler(PapersReader papers, PdfRpcHandler pdfs, VoucherLookup vouchers) {
+  private static final int MAX_BOOKINGS = 200;
+  private static final int MAX_TICKETS = 500;
+
+  BookingPdf get(GetBookingsPdfRequest in, CallContext call) {
+    var paper = PdfRpcHandler.parsePaper(in.getPaper(), call);
+    call.fields().limited("language", in.getLanguage(), PdfRpcHandler.MAX_LANGUAGE_LENGTH);
+    if (in.getBookingsCount() == 0 || in.getBookingsCount() > MAX_BOOKINGS) {
+      call.fields()
+          .add(
+              "bookings",
+              "must be 1 to " + MAX_BOOKINGS,
+              ViolationCode.OUT_OF_RANGE,
+              1,
+              MAX_BOOKINGS);
+    }
+    if (in.getContent() == Content.UNRECOGNIZED) {
+      call.fields().add("content", "is not a known content");
+    }
+    call.check();
+    in.getBookingsList()
+        .forEach(
+            name -> ResourceNames.parseEventResource(name, "bookings", "bookings", call.fields()));
+    call.check();
+    return in.getContent() == Content.CONTENT_RESERVATION
+        ? letters(in, paper, call)
+        : bookings(in, paper, call);
+  }
+
+  private BookingPdf bookings(GetBookingsPdfRequest in, Paper paper, CallContext call) {
+    boolean withTickets = in.getContent() != Content.CONTENT_RECEIPTS;
+    var all =
+        in.getBookingsList().stream()
+            .distinct()
+            .map(name -> pdfs.read(name, in.getLanguage(), call))
+            .filter(each -> withTickets ? !each.tickets().isEmpty() : !each.receipts().isEmpty())
+            .toList();
+    int tickets = withTickets ? all.stream().mapToInt(each -> each.tickets().size()).sum() : 0;
+    if (tickets > MAX_TICKETS) {
+      call.fields()
+          .add(
+              "bookings",
+              "must have at most " + MAX_TICKETS + " tickets",
+              ViolationCode.OUT_OF_RANGE,
+              1,
+              MAX_TICKETS);
+    }
+    call.check();
+    if (all.isEmpty()) {
+      throw ApiErrors.of(
+          withTickets ? ErrorReason.TICKET_CANCELLED : ErrorReason.RESOURCE_NOT_FOUND,
+          "None of these bookings has a " + (withTickets ? "valid ticket." : "receipt."),
+          Map.of("name", in.getBookings(0)));
+    }
+    var file =
+        pdfs.file(
+            PdfPrinter.fileName(all.getFirst(), withTickets),
+            printer -> printer.printAll(all, withTickets, paper));
+    return file.toBuilder().setTicketCount(tickets).build();
+  }
+
+  private BookingPdf letters(GetBookingsPdfRequest in, Paper paper, CallContext call) {
+    if (!call.has(Role.BOX_OFFICE)) {
+      throw ApiErrors.of(
+          ErrorReason.ROLE_REQUIRED,
+          "Only the box office prints the link of a bill.",
+          Map.of("roles", Role.BOX_OFFICE.name()));
+    }
+    var settings = call.readDirectory(AccountDirectoryView::house);
+    var house = await(papers.letterhead(settings));
+    var signer = vouchers.codes(call).signer();
+    var letters = new ArrayList<PdfPrinter.AddressedBill>();
+    for (var name : in.getBookingsList()) {
+      var anchor = Bills.anchor(name + BookingName.BILL, "bookings", call);
+      var found = Bills.ofAnchor(anchor, call);
+      var user = found.user();
+      if (!found.bill().items().isEmpty()) {
+        var language =
+            in.getLanguage().isEmpty()
+                ? user.map(AccountDirectoryView.User::language).orElse("")
+                : in.getLanguage();
+        letters.add(
+            new PdfPrinter.AddressedBill(
+                BillPapers.of(found.bill(), anchor, papers, settings, house, language),
+                user.map(
+                        each ->
+                            BookingPapers.join(
+                                "\n", each.displayName(), BillRpcHandler.postalAddress(each, call)))
+                    .orElse(""),
+                user.map(each -> signer.billLink(each, anchor).pathAndFragment()).orElse("")));
+      }
+    }
+    if (letters.isEmpty()) {
+      throw ApiErrors.of(
+          ErrorReason.NOT_RESERVED,
+          "These customers have no open reservation.",
+          Map.of("name", in.getBookings(0)));
+    }
+    var first = letters.getFirst().papers();
+    return pdfs.file(
+        first.words().say("file.reservation", first.parts().getFirst().number()) + ".pdf",
+        printer -> printer.printBills(letters, paper));
+  }
+}

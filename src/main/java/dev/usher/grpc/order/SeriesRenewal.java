@@ -1,0 +1,308 @@
+package dev.usher.grpc.order;
+
+import static dev.usher.environment.Waiting.await;
+import static dev.usher.environment.Waiting.awaitAll;
+
+import com.google.common.collect.Lists;
+import dev.usher.api.order.v1.RenewSeriesRequest;
+import dev.usher.api.order.v1.RenewSeriesResponse;
+import dev.usher.auth.Role;
+import dev.usher.booking.ResourceIds;
+import dev.usher.booking.order.Basket;
+import dev.usher.error.ErrorReason;
+import dev.usher.error.ViolationCode;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.Paginator;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.ledger.ScanPool;
+import dev.usher.replica.ClusterFeature;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.SeatLimits;
+import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Reservations;
+import dev.usher.seats.booking.Subscriptions;
+import dev.usher.seats.proto.BlockSeats;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.CreateHold;
+import dev.usher.seats.proto.Keeping;
+import dev.usher.seats.proto.OrderTerms;
+import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.proto.SeatSelection;
+import dev.usher.seats.proto.SeriesMark;
+import dev.usher.seats.proto.SeriesRecord;
+import dev.usher.seats.proto.SetSeries;
+import dev.usher.seats.proto.TicketLine;
+import dev.usher.ticket.BookingName;
+import com.google.rpc.Code;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * One call of RenewSeries: blocks the seats of an earlier series' subscribers, and reserves them
+ * for some of these. Each subscriber gets all dates or none, and one who has got them is passed
+ * over, so any call can be repeated.
+ */
+record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
+  private static final int SUBSCRIBERS_PER_CALL = 50;
+
+  /** Few, so that the logs have room for other sales. */
+  private static final int AT_ONCE = 10;
+
+  /**
+   * @param bookings of the earlier series
+   */
+  private record Candidate(
+      String userId, List<BookingRecord> bookings, Renewals.Progress progress) {}
+
+  /**
+   * @param problem empty unless its reservations were refused
+   */
+  private record Outcome(boolean isReserved, String problem) {}
+
+  static RenewSeriesResponse run(RenewSeriesRequest in, ScanPool scans, CallContext call) {
+    long endMs = SeriesMapper.millis(in.getRenewEndTime(), "renew_end_time", call.fields());
+    var pages =
+        new Paginator(
+            "RenewSeries " + in.getName() + " " + in.getRenewedSeries(),
+            SUBSCRIBERS_PER_CALL,
+            SUBSCRIBERS_PER_CALL);
+    var window = pages.window(0, in.getPageToken(), call.fields());
+    call.checkWithRequestId();
+    var series = SeriesRpcHandler.find(in.getName(), "name", call);
+    var old = SeriesRpcHandler.find(in.getRenewedSeries(), "renewed_series", call);
+    var renewal = new SeriesRenewal(series, endMs, call);
+    renewal.check(old, in.getReserve());
+
+    var subscribers = scans.run(() -> Subscribers.bookings(old, BookingStatus::hasTickets, call));
+    var answer = RenewSeriesResponse.newBuilder();
+    if (in.getPageToken().isEmpty()) {
+      scans.run(() -> renewal.block(old, subscribers.values(), answer));
+    }
+    if (!in.getReserve()) {
+      return answer.build();
+    }
+    var page =
+        pages.pageOfNext(
+            List.copyOf(subscribers.tailMap(window.after(), false).entrySet()),
+            window,
+            Map.Entry::getKey);
+    var renewals = scans.run(() -> Renewals.read(series, call));
+    var candidates =
+        page.items().stream()
+            .map(
+                own ->
+                    new Candidate(
+                        own.getKey(),
+                        own.getValue(),
+                        renewals.of(own.getKey(), Subscriptions.seatsOf(own.getValue()))))
+            .toList();
+    var outcomes = new ArrayList<Outcome>();
+    for (var some : Lists.partition(candidates, AT_ONCE)) {
+      ScanPool.requireWanted(call);
+      outcomes.addAll(
+          awaitAll(some.stream().map(each -> call.start(() -> renewal.serve(each))).toList()));
+    }
+    return answer
+        .setNextPageToken(page.nextToken())
+        .setReservedCount((int) outcomes.stream().filter(Outcome::isReserved).count())
+        .addAllProblems(
+            outcomes.stream()
+                .map(Outcome::problem)
+                .filter(text -> !text.isEmpty())
+                .distinct()
+                .toList())
+        .build();
+  }
+
+  private void check(SeriesRecord old, boolean reserves) {
+    if (!series.getSameSeat() || !old.getSameSeat() || series.equals(old)) {
+      call.fields().add("renewed_series", "must be another series, and both must have same_seat");
+    }
+    if (endMs <= call.read(BookingName.ORDERS, SeatGroupView::timeMs)) {
+      call.fields().add("renew_end_time", "must be in the future");
+    }
+    if (!reserves) {
+      return;
+    }
+    if (!call.has(Role.BOX_OFFICE)) {
+      throw ApiErrors.of(
+          ErrorReason.ROLE_REQUIRED,
+          "Only the box office reserves seats.",
+          Map.of("roles", Role.BOX_OFFICE.name()));
+    }
+    ApiErrors.requireSupported(ClusterFeature.BILLS.isOn(call.seats().all()));
+    var events =
+        call.readAll(
+            view ->
+                series.getEventIdsList().stream()
+                    .flatMap(id -> view.event(id).stream())
+                    .filter(event -> event.published() && !event.row().hasCancellation())
+                    .toList(),
+            Comparator.comparingLong(SeatGroupView.Event::startTimeMs));
+    if (events.size() != Subscriptions.dateCount(series)
+        || events.size() != series.getEventIdsCount()) {
+      call.fields()
+          .add(
+              "reserve",
+              "needs a series whose subscribers take all dates, each of them published and not"
+                  + " cancelled");
+    } else if (endMs > events.getFirst().startTimeMs()) {
+      call.fields()
+          .add(
+              "renew_end_time",
+              "is after the start of " + ResourceNames.event(events.getFirst().eventId()),
+              ViolationCode.ORDER_DUE_OUT_OF_RANGE);
+    }
+    call.check();
+  }
+
+  private RenewSeriesResponse.Builder block(
+      SeriesRecord old,
+      Collection<List<BookingRecord>> subscribers,
+      RenewSeriesResponse.Builder answer) {
+    var theirs =
+        subscribers.stream()
+            .flatMap(own -> Subscriptions.seatsOf(own).stream())
+            .distinct()
+            .sorted()
+            .toList();
+    var dates = Renewals.dates(series, call);
+    var open = SeriesHolds.Hall.inAll(dates, seat -> Renewals.isOpenTo(series, seat));
+    var kept = theirs.stream().filter(open::contains).toList();
+    for (var date : dates) {
+      for (var seatIds : Lists.partition(kept, SeatLimits.MAX_SEATS_PER_BOOKING)) {
+        var block =
+            BlockSeats.newBuilder()
+                .setEventId(date.event().eventId())
+                .setLabel(Subscriptions.renewalBlock(series.getSeriesId()))
+                .setReleaseTimeMillis(endMs)
+                .setSelection(SeatSelection.newBuilder().addAllSeatIds(seatIds));
+        call.propose("", SeatCommand.newBuilder().setBlockSeats(block).build());
+      }
+    }
+    var renewing =
+        series.toBuilder().setRenewedSeriesId(old.getSeriesId()).setRenewEndTimeMillis(endMs);
+    SeriesRpcHandler.propose("", SetSeries.newBuilder().setSeries(renewing), call);
+    return answer
+        .setKeptCount(kept.size())
+        .addAllTakenSeatIds(theirs.stream().filter(id -> !open.contains(id)).toList());
+  }
+
+  /**
+   * A refusal concerns only this subscriber. Any other error ends the call, which is then repeated.
+   */
+  private Outcome serve(Candidate subscriber) {
+    try {
+      return switch (subscriber.progress().status()) {
+        case RENEWAL_NOT_INVITED -> reserve(subscriber);
+        case RENEWAL_OPEN -> extend(subscriber.progress().bookings());
+        case RENEWAL_RENEWED,
+            RENEWAL_ENDED,
+            RENEWAL_SEAT_TAKEN,
+            RENEWAL_UNSPECIFIED,
+            UNRECOGNIZED ->
+            new Outcome(false, "");
+      };
+    } catch (ApiErrors.CallException error) {
+      if (!isRefusal(error)) {
+        throw error;
+      }
+      return new Outcome(
+          false, Objects.requireNonNullElse(error.getMessage(), error.reason().name()));
+    }
+  }
+
+  private static boolean isRefusal(ApiErrors.CallException error) {
+    return Set.of(Code.FAILED_PRECONDITION, Code.ABORTED, Code.NOT_FOUND, Code.INVALID_ARGUMENT)
+        .contains(error.reason().code());
+  }
+
+  /** The mail comes with the last deadline, so that a repeated call loses none. */
+  private Outcome extend(List<BookingRecord> bookings) {
+    var early =
+        bookings.stream()
+            .filter(
+                each ->
+                    Reservations.isOpen(each)
+                        && each.getCounter().getKeeping().getRenewal()
+                        && each.getCounter().getPayByMillis() < endMs)
+            .toList();
+    for (var each : early) {
+      Bills.setDeadline(each, endMs, each.equals(early.getLast()), call);
+    }
+    return new Outcome(false, "");
+  }
+
+  /** A subscriber who is erased cannot be asked, so those seats stay blocked. */
+  private Outcome reserve(Candidate subscriber) {
+    if (call.readDirectory(view -> view.user(subscriber.userId())).isEmpty()) {
+      return new Outcome(false, "");
+    }
+    var id =
+        ResourceIds.renewalId(
+            call.userId(), series.getSeriesId(), subscriber.userId(), call.requestId());
+    var seatIds = Subscriptions.seatsOf(subscriber.bookings());
+    var kindIds = seatIds.stream().map(seatId -> kindOf(seatId, subscriber.bookings())).toList();
+    var terms =
+        OrderTerms.newBuilder()
+            .setStaffUserId(call.userId())
+            .setKeeping(Keeping.newBuilder().setRenewal(true).setPayByMillis(endMs));
+    var holds = new ArrayList<CreateHold>();
+    for (var eventId : series.getEventIdsList()) {
+      var holdId = ResourceIds.holdId(call.userId(), id + "/" + eventId);
+      terms
+          .addPartsBuilder()
+          .setHoldId(holdId)
+          .setBooking(Exchanges.ref(eventId, ResourceIds.partId(id, eventId)));
+      holds.add(
+          CreateHold.newBuilder()
+              .setEventId(eventId)
+              .setHoldId(holdId)
+              .setUserId(call.userId())
+              .addAllSeatIds(seatIds)
+              .addAllKindIds(kindIds)
+              .setSeries(SeriesMark.newBuilder().setSeriesId(series.getSeriesId()))
+              .build());
+    }
+    try {
+      // An interrupted call may have locked the holds, which are then refused.
+      if (await(OrderReads.saga(call).read(id)).isEmpty()) {
+        call.proposeAll(
+            holds.stream()
+                .map(hold -> SeatCommand.newBuilder().setHoldAtCounter(hold).build())
+                .toList());
+      }
+      Bills.keep(
+          Basket.ofHolds(id, subscriber.userId(), terms.build(), CounterOrderRpcHandler.TTL), call);
+      return new Outcome(true, "");
+    } catch (ApiErrors.CallException error) {
+      if (isRefusal(error)) {
+        SeriesHolds.giveBack(holds, call);
+      }
+      throw error;
+    }
+  }
+
+  /** The kind that the seat had, unless the new series has no price for it. */
+  private String kindOf(String seatId, List<BookingRecord> bookings) {
+    var eventId = series.getEventIds(0);
+    return bookings.stream()
+        .flatMap(booking -> booking.getLinesList().stream())
+        .filter(line -> line.getSeatId().equals(seatId))
+        .map(TicketLine::getKindId)
+        .findFirst()
+        .filter(
+            kindId ->
+                call.readStale(eventId, view -> view.seat(eventId, seatId))
+                    .flatMap(seat -> Subscriptions.priceOf(series, seat.category(), kindId))
+                    .isPresent())
+        .orElse("");
+  }
+}

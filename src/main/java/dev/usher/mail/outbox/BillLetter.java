@@ -1,0 +1,29 @@
+package dev.usher.mail.outbox;
+
+import dev.usher.auth.link.BookingLink;
+import dev.usher.document.BillPapers;
+import dev.usher.mail.letter.Letter;
+
+/** Writes the one mail about several reservations, which for a renewal is the invitation. */
+final class BillLetter {
+  private BillLetter() {}
+
+  static Letter write(BillPapers papers, BookingLink link) {
+    var words = papers.words();
+    var letter =
+        new Letter(papers.house(), words, papers.title())
+            .heading(papers.title())
+            .paragraph(papers.introduction())
+            .paragraph(papers.request())
+            .button(words.say("reservation.button"), link.pathAndFragment());
+    for (var entry : papers.entries()) {
+      letter.subheading(entry.title()).paragraph(String.join("\n", entry.lines()));
+    }
+    return letter
+        .facts(
+            papers.sums().stream().map(sum -> new Letter.Fact(sum.label(), sum.amount())).toList())
+        .paragraph(papers.transfer())
+        .note(words.say("bill.note"))
+        .note(words.say("bill.private"));
+  }
+}

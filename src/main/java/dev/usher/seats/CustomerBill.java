@@ -1,0 +1,116 @@
+package dev.usher.seats;
+
+import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.booking.StoredOrder;
+import dev.usher.seats.plan.PlanHistory;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.EventRecord;
+import dev.usher.seats.proto.Keeping;
+import dev.usher.seats.proto.SeriesRecord;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A customer's open reservations in all groups, and what was kept with them. It is read, and never
+ * stored.
+ *
+ * @param items by the start of their events
+ * @param extras those with gifts or a donation that no order has bought or is buying
+ * @param seriesNames by id
+ */
+public record CustomerBill(List<Item> items, List<Extras> extras, Map<String, String> seriesNames) {
+  public static final int MAX_ITEMS = 200;
+
+  /** Of a user's orders, only the newest are asked which extras they have bought. */
+  private static final int ORDERS_READ = 100;
+
+  private static final Comparator<Item> BY_START =
+      Comparator.<Item>comparingLong(item -> item.event().getStartTimeMillis())
+          .thenComparing(Item::booking, UserBookingsQuery.Order.OLDEST_FIRST);
+
+  /** A reservation. */
+  public record Item(BookingRecord booking, EventRecord event, PlanHistory seats) {
+    public Keeping keeping() {
+      return booking.getCounter().getKeeping();
+    }
+
+    /** Whether both are dates of one subscription. */
+    public boolean isSubscribedWith(Item other) {
+      return !booking.getSeriesId().isEmpty()
+          && booking.getSeriesId().equals(other.booking().getSeriesId())
+          && keeping().getId().equals(other.keeping().getId());
+    }
+  }
+
+  public record Extras(Keeping keeping, String currency) {}
+
+  private record OfGroup(
+      List<Item> items, List<String> boughtKeepings, List<SeriesRecord> series) {}
+
+  /** Linearizable in each group. */
+  public static CompletionStage<CustomerBill> read(
+      SeatGroups seats, String userId, Predicate<BookingRecord> isWanted, Duration timeout) {
+    return seats
+        .readEach((number, view) -> read(view, userId), timeout)
+        .thenApply(groups -> join(groups, isWanted));
+  }
+
+  private static OfGroup read(SeatGroupView view, String userId) {
+    var items = new ArrayList<Item>();
+    for (var booking : view.counter().reservationsOf(userId)) {
+      var event = view.status(booking).event();
+      if (!event.hasCancellation()) {
+        items.add(
+            new Item(
+                booking, event, view.planOfEvent(booking.getEventId()).orElseThrow().history()));
+      }
+    }
+    var orders =
+        Stream.concat(
+            view.orders().openOf(userId).stream().map(StoredOrder::record),
+            view.bookingsOf(UserBookingsQuery.newestOrders(userId, ORDERS_READ)).stream()
+                .filter(BookingStatus::hasTickets));
+    return new OfGroup(
+        items,
+        orders.flatMap(order -> order.getOrder().getKeepingIdsList().stream()).toList(),
+        view.orders().allSeries());
+  }
+
+  private static CustomerBill join(List<OfGroup> groups, Predicate<BookingRecord> isWanted) {
+    var items =
+        groups.stream()
+            .flatMap(group -> group.items().stream())
+            .filter(item -> isWanted.test(item.booking()))
+            .sorted(BY_START)
+            .limit(MAX_ITEMS)
+            .toList();
+    var ofOrders = groups.getFirst();
+    var extras =
+        items.stream()
+            .map(item -> new Extras(item.keeping(), item.booking().getCurrency()))
+            .distinct()
+            .filter(
+                each ->
+                    each.keeping().getGiftsMinorCount() > 0
+                        || each.keeping().getDonationMinor() > 0)
+            .filter(each -> !ofOrders.boughtKeepings().contains(each.keeping().getId()))
+            .toList();
+    return new CustomerBill(
+        items,
+        extras,
+        ofOrders.series().stream()
+            .collect(Collectors.toMap(SeriesRecord::getSeriesId, SeriesRecord::getDisplayName)));
+  }
+
+  /** Its id if the series is deleted. */
+  public String seriesName(String seriesId) {
+    return seriesNames.getOrDefault(seriesId, seriesId);
+  }
+}

@@ -1,0 +1,99 @@
+package dev.usher.seats.order;
+
+import dev.usher.seats.booking.CounterMoney;
+import dev.usher.seats.booking.Reservations;
+import dev.usher.seats.core.BookingTable;
+import dev.usher.seats.core.Bookkeeper;
+import dev.usher.seats.core.SeatCommandChecks;
+import dev.usher.seats.core.SeatCore;
+import dev.usher.seats.core.SeatResourceName.ResourceKey;
+import dev.usher.seats.core.SeatResults;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.EndHoldLock;
+import dev.usher.seats.proto.HoldLock;
+import dev.usher.seats.proto.OrderPart;
+import dev.usher.seats.proto.SeatResult;
+import dev.usher.seats.refund.EventCancellationHandler;
+import java.util.Optional;
+
+/**
+ * Locks reservations for the orders that pay them (G24). A locked reservation does not change or
+ * lapse, and nothing else pays or cancels it, so the end of its lock needs no check.
+ *
+ * <pre>
+ *   reserved → locked → confirmed   the order is paid
+ *              locked → reserved    it has ended
+ * </pre>
+ */
+record ReservationLockHandler(SeatCore core, EventCancellationHandler cancellations) {
+  SeatResult lock(long index, long timeMs, HoldLock lock) {
+    var part = lock.getPart();
+    var own = findLocked(lock.getOrderId(), part);
+    if (own.isPresent()) {
+      return SeatResults.done(own.get());
+    }
+    var checked = preview(timeMs, lock);
+    if (checked.hasRefusal()) {
+      return checked;
+    }
+    var reservation = checked.getDone().getBooking();
+    long dueMinor = CounterMoney.paymentDue(reservation);
+    if (dueMinor != part.getAmountMinor()
+        || reservation.getSeatIdsCount() != part.getSeatCount()
+        || !reservation.getCurrency().equals(lock.getCurrency())) {
+      return SeatResults.refused(SeatResults.priceChanged(dueMinor, reservation.getCurrency()));
+    }
+    return SeatResults.done(core.books().put(index, timeMs, reservation.toBuilder().setLock(lock)));
+  }
+
+  /** The counter has promised these seats and prices, so no rule of the online sale applies. */
+  SeatResult preview(long timeMs, HoldLock lock) {
+    var key = keyOf(lock.getPart());
+    return core.books()
+        .withBooking(
+            key,
+            booking -> {
+              if (!booking.getUserId().equals(lock.getUserId()) || !BookingTable.isSold(booking)) {
+                return Bookkeeper.notFound(key);
+              }
+              var event = core.events().get(key.eventId());
+              return SeatCommandChecks.ids("order_id", lock.getOrderId())
+                  .or(event::checkNotCancelled)
+                  .or(() -> Reservations.checkOpen(booking))
+                  .or(() -> Reservations.checkInTime(booking, timeMs))
+                  .or(
+                      () ->
+                          SeatResults.eventMoved(
+                              event.row(), lock.getPart().getExpectedStartTimeMillis()))
+                  .map(SeatResults::refused)
+                  .orElseGet(() -> SeatResults.done(booking));
+            });
+  }
+
+  /** Without the lock it changes nothing, and answers with the booking if there is one. */
+  SeatResult end(long index, long timeMs, String orderId, EndHoldLock command) {
+    var locked = findLocked(orderId, command.getPart()).orElse(null);
+    if (locked == null) {
+      return core.bookings()
+          .find(keyOf(command.getPart()))
+          .map(SeatResults::done)
+          .orElseGet(SeatResults::done);
+    }
+    var unlocked = locked.toBuilder().clearLock();
+    var after =
+        command.getPaid()
+            ? HoldLockHandler.sell(core.books(), index, timeMs, unlocked, locked.getLock())
+            : core.books().put(index, timeMs, unlocked);
+    return SeatResults.done(cancellations.afterLock(index, timeMs, after));
+  }
+
+  private Optional<BookingRecord> findLocked(String orderId, OrderPart part) {
+    return core.bookings()
+        .find(keyOf(part))
+        .filter(booking -> booking.hasLock() && booking.getLock().getOrderId().equals(orderId));
+  }
+
+  static ResourceKey keyOf(OrderPart part) {
+    return new ResourceKey(part.getBooking().getEventId(), part.getBooking().getBookingId());
+  }
+}

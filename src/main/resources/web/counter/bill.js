@@ -1,0 +1,69 @@
+/** A customer's bill and open invoices, for the pages of staff. */
+import { exactMoney } from '../office/amounts.js';
+import { allPages } from '../office/catalog.js';
+import { o } from '../office/order-words.js';
+import { html } from '../shared/preact.js';
+import { describeSeats, isFree, sum } from '../shared/words.js';
+import { api } from '../staff/api.js';
+import { houseZone, when } from '../staff/words.js';
+import { COUNTER } from './till.js';
+import { t } from './words.js';
+
+/** @import { BookingJson } from '@api/booking/v1/booking_service_pb.js' */
+/** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
+/** @import { Bill_ReservationJson, BillJson } from '@api/order/v1/order_service_pb.js' */
+
+/** @typedef {Bill_ReservationJson & { name: string, event: EventJson }} Line */
+/** @typedef {BillJson & { lines: Line[] }} Bill */
+
+/** @type {(name: string) => Promise<Bill>} */
+export async function loadBill(name) {
+  const bill = await api('order.OrderService', 'GetBill', { name });
+  const lines = (bill.reservations ?? []).map(async (each) => {
+    const name = each.booking?.name ?? '';
+    return {
+      ...each,
+      name,
+      event: await api('catalog.CatalogService', 'GetEvent', { name: name.split('/bookings/')[0] }),
+    };
+  });
+  return { ...bill, lines: await Promise.all(lines) };
+}
+
+/** @param {Line[]} lines */
+export const totalOf = (lines) => sum(lines.map(({ booking }) => booking?.counter?.paymentDue ?? {}));
+
+/** The gifts and donations that were kept with these, as items of a basket. @type {(bill: Bill | undefined, lines: Line[]) => import('./till.js').Item[]} */
+export const extrasOf = (bill, lines) =>
+  (bill?.extras ?? [])
+    .filter(({ keeping }) => lines.some((line) => line.keeping === keeping))
+    .flatMap(({ gifts = [], donation }) => [
+      ...gifts.map((gift) => ({ gift })),
+      ...(isFree(donation) ? [] : [{ donation }]),
+    ]);
+
+/** @param {import('./till.js').Item} item */
+export const extraText = ({ gift, donation }) => `${gift ? o.gift : o.donation} ${exactMoney(gift ?? donation)}`;
+
+/** @param {{ line: Line }} props */
+export const LineText = ({ line: { event, booking: { counter = {} } = {}, seats = [], seriesDisplayName } }) => html`
+  <span class="bill-line">
+    <span><b>${seats.length} × <bdi>${event.displayName}</bdi></b> · ${exactMoney(counter.paymentDue)}</span>
+    <small>${[when(event.startTime, event.timeZone), describeSeats(seats).join('; '), seriesDisplayName].filter(Boolean).join(' · ')}</small>
+    <small>${counter.payingOrder ? t.beingPaid : `${t.payBy} ${when(counter.payByTime, houseZone())}`}</small>
+  </span>`;
+
+/** The same customer's other open invoices, the earliest due first. @type {(booking: BookingJson) => Promise<BookingJson[]>} */
+export async function otherInvoices({ name, user, total }) {
+  const pages = await allPages((pageToken) =>
+    api(COUNTER, 'ListOpenInvoices', { parent: 'events/-', pageSize: 1000, pageToken }),
+  );
+  const order = (/** @type {BookingJson} */ { counter, receipts }) =>
+    `${counter?.invoiceDueTime} ${receipts?.[0]?.number}`;
+  return pages
+    .flatMap(({ bookings = [] }) => bookings.flatMap(({ booking }) => booking ?? []))
+    .filter(
+      (each) => user && each.user === user && each.name !== name && each.total?.currencyCode === total?.currencyCode,
+    )
+    .sort((a, b) => order(a).localeCompare(order(b)));
+}
