@@ -68,7 +68,12 @@ export function Subscribers({ series, renewed }) {
     { title: w.email, isMinor: true, cell: ({ email }) => email },
     { title: t.seats, cell: ({ seatIds }) => series.sameSeat && seatNames(seatIds) },
     ...(renewed
-      ? [{ title: t.renewal, cell: (/** @type {SubscriberJson} */ { renewal = 'RENEWAL_UNSPECIFIED' }) => Reflect.get(t.stages, renewal) }]
+      ? [
+          {
+            title: t.renewal,
+            cell: (/** @type {SubscriberJson} */ { renewal = 'RENEWAL_UNSPECIFIED' }) => Reflect.get(t.stages, renewal),
+          },
+        ]
       : []),
   ];
   const countOf = (stage = '') => all?.filter(({ renewal }) => renewal === stage).length ?? 0;

@@ -294,7 +294,7 @@ class CounterIT {
     page.locator("[name=newEvent]").selectOption("events/second-call");
     counter.button("Move to this date").click();
     page.getByText("030 987654").waitFor();
-    assertThat(TestPdfs.text(counter.print())).contains("Reservation", "Irma", "Orpheus");
+    assertThat(TestPdfs.text(counter.print())).contains("Your reservation", "Irma", "Orpheus");
     var link = page.locator("[name=paymentLink]").inputValue();
 
     var phone =

@@ -59,12 +59,13 @@ class LargeRenewalIT {
           "%d subscribers in %d s; %d other sales: p50 %d ms, longest %d ms%n",
           reserved, took.toSeconds(), times.size(), times.get(times.size() / 2), times.getLast());
       assertThat(reserved).isEqualTo(SUBSCRIBERS);
-      int mails = Poll.until(
-              Duration.ofMinutes(5),
-              () ->
-                  Optional.of(fixture.mail().messages().size())
-                      .filter(count -> count >= SUBSCRIBERS))
-          .orElseThrow();
+      int mails =
+          Poll.until(
+                  Duration.ofMinutes(5),
+                  () ->
+                      Optional.of(fixture.mail().messages().size())
+                          .filter(count -> count >= SUBSCRIBERS))
+              .orElseThrow();
       System.out.printf(
           "%d mails after %d s%n", mails, Duration.between(start, Instant.now()).toSeconds());
     }

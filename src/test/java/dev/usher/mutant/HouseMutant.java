@@ -112,8 +112,8 @@ enum HouseMutant {
   // Orders: one for each of G24 to G28.
   AN_UNPAID_ORDER_GETS_ITS_SEATS(
       "booking/order/OrderSaga",
-      ".setPaid(order.isPaid() &&",
-      ".setPaid(",
+      ".setPaid(isOwn && order.isPaid())",
+      ".setPaid(isOwn)",
       "booking.OrderCrashMatrixTest#row32WithoutACallAPaidOrderIsDeliveredAndAnyOtherBuysNothing"),
   AN_ORDER_DOES_NOT_CHARGE_ITS_DONATION(
       "seats/booking/Orders",
@@ -238,8 +238,8 @@ enum HouseMutant {
       access("TransferTicket")),
   A_LINK_OPENS_ALL_BOOKINGS_OF_ITS_BUYER(
       "auth/link/LinkSigner",
-      "version, eventId, bookingId));",
-      "version, eventId));",
+      "\"BOOKING\", user.userId(), version, eventId, bookingId",
+      "\"BOOKING\", user.userId(), version, eventId",
       access("GetBooking ")),
   A_FRIENDS_MAIL_GOES_TO_THE_BUYER(
       "mail/outbox/JobMailer",

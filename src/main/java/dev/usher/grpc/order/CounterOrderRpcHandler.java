@@ -11,6 +11,7 @@ import dev.usher.api.order.v1.Order;
 import dev.usher.api.order.v1.OrderItems;
 import dev.usher.api.order.v1.OrderServiceGrpc;
 import dev.usher.api.order.v1.PayOrderRequest;
+import dev.usher.api.order.v1.PayOrderRequest.BankTransfer;
 import dev.usher.api.order.v1.QuoteCounterOrderRequest;
 import dev.usher.api.order.v1.SellOrderRequest;
 import dev.usher.auth.Role;
@@ -38,7 +39,6 @@ import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.ExpectedAmount;
-import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.OrderPart;
 import dev.usher.seats.proto.PayOrderAtCounter;
 import dev.usher.ticket.BookingName;
@@ -52,6 +52,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The orders that staff sell. */
 public final class CounterOrderRpcHandler {
@@ -151,12 +152,14 @@ public final class CounterOrderRpcHandler {
     var withoutCodes =
         in.toBuilder().setItems(in.getItems().toBuilder().clearVoucherCodes()).build();
     ApiErrors.requireSupported(ClusterFeature.ORDERS.isOn(call.seats().all()));
-    requireRole(in.hasBankTransfer(), call);
-    if (in.hasTender()) {
-      addTender(in.getTender(), payment, call);
-    } else if (in.hasBankTransfer()) {
-      addTransfer(in.getBankTransfer(), payment, call);
+    if (!in.hasPayByTime()) {
+      addMoney(
+          in.hasTender() ? in.getTender() : null,
+          in.hasBankTransfer() ? in.getBankTransfer() : null,
+          payment,
+          call);
     } else {
+      TillOrTransfer.requireRole(Role.BOX_OFFICE, call);
       requireBeforeStart(payByMs, items.wanted().getPartsList(), call);
     }
     var userId = customerOf(items, customer, call);
@@ -193,7 +196,11 @@ public final class CounterOrderRpcHandler {
   private Order pay(PayOrderRequest in, CallContext call) {
     var payment = newPayment(in.getRequestId(), call);
     var expected = TillPayment.expected(in.getExpectedMoney(), "expected_money", call.fields());
-    addMoney(in, payment, call);
+    addMoney(
+        in.hasTender() ? in.getTender() : null,
+        in.hasBankTransfer() ? in.getBankTransfer() : null,
+        payment,
+        call);
     var open = OrderReads.find(in.getName(), call);
     requirePayable(open, expected);
     var locked = await(OrderReads.saga(call).lockAll(endIfOvertaken(open, call)));
@@ -256,47 +263,15 @@ public final class CounterOrderRpcHandler {
   }
 
   private static void addMoney(
-      PayOrderRequest in, PayOrderAtCounter.Builder payment, CallContext call) {
-    if (in.hasTender() == in.hasBankTransfer()) {
-      call.fields().add("tender", "give either tender or bank_transfer");
+      @Nullable Tender tender,
+      @Nullable BankTransfer transfer,
+      PayOrderAtCounter.Builder payment,
+      CallContext call) {
+    var money = TillOrTransfer.parse(tender, transfer, call);
+    payment.addAllPayments(money.payments());
+    if (tender != null) {
+      payment.setShift(money.shift());
     }
-    requireRole(in.hasBankTransfer(), call);
-    if (in.hasTender()) {
-      addTender(in.getTender(), payment, call);
-    } else {
-      addTransfer(in.getBankTransfer(), payment, call);
-    }
-  }
-
-  private static void requireRole(boolean isTransfer, CallContext call) {
-    call.check();
-    var role = isTransfer ? Role.FINANCE : Role.BOX_OFFICE;
-    if (!call.has(role)) {
-      throw ApiErrors.of(
-          ErrorReason.ROLE_REQUIRED,
-          "The box office takes money at a till, and finance records bank transfers.",
-          Map.of("roles", role.name()));
-    }
-  }
-
-  private static void addTransfer(
-      PayOrderRequest.BankTransfer transfer, PayOrderAtCounter.Builder payment, CallContext call) {
-    var reference =
-        call.fields()
-            .optionalName(
-                "bank_transfer.reference",
-                transfer.getReference(),
-                TillPayment.MAX_REFERENCE_LENGTH);
-    payment
-        .addPaymentsBuilder()
-        .setMethod(MoneyMovement.Method.METHOD_BANK_TRANSFER)
-        .setReference(reference);
-  }
-
-  private static void addTender(
-      Tender tender, PayOrderAtCounter.Builder payment, CallContext call) {
-    var till = TillPayment.parse(tender, call.fields());
-    payment.addAllPayments(till.payments()).setShift(till.findShift(call));
   }
 
   /** The seller hands them to the customer. */

@@ -4,6 +4,7 @@ import static dev.usher.environment.Waiting.await;
 import static dev.usher.environment.Waiting.awaitAll;
 
 import com.google.common.collect.Lists;
+import com.google.rpc.Code;
 import dev.usher.api.order.v1.RenewSeriesRequest;
 import dev.usher.api.order.v1.RenewSeriesResponse;
 import dev.usher.auth.Role;
@@ -35,7 +36,6 @@ import dev.usher.seats.proto.SeriesRecord;
 import dev.usher.seats.proto.SetSeries;
 import dev.usher.seats.proto.TicketLine;
 import dev.usher.ticket.BookingName;
-import com.google.rpc.Code;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -27,14 +27,7 @@ record TillOrTransfer(List<MoneyMovement> payments, ShiftRef shift) {
     if ((tender == null) == (transfer == null)) {
       call.fields().add("tender", "give either tender or bank_transfer");
     }
-    call.check();
-    var role = tender != null ? Role.BOX_OFFICE : Role.FINANCE;
-    if (!call.has(role)) {
-      throw ApiErrors.of(
-          ErrorReason.ROLE_REQUIRED,
-          "The box office takes money at a till, and finance records bank transfers.",
-          Map.of("roles", role.name()));
-    }
+    requireRole(tender != null ? Role.BOX_OFFICE : Role.FINANCE, call);
     if (tender != null) {
       var till = TillPayment.parse(tender, call.fields());
       return new TillOrTransfer(till.payments(), till.findShift(call));
@@ -50,5 +43,15 @@ record TillOrTransfer(List<MoneyMovement> payments, ShiftRef shift) {
             .setMethod(MoneyMovement.Method.METHOD_BANK_TRANSFER)
             .setReference(reference);
     return new TillOrTransfer(List.of(money.build()), ShiftRef.getDefaultInstance());
+  }
+
+  static void requireRole(Role role, CallContext call) {
+    call.check();
+    if (!call.has(role)) {
+      throw ApiErrors.of(
+          ErrorReason.ROLE_REQUIRED,
+          "The box office takes money at a till, and finance records bank transfers.",
+          Map.of("roles", role.name()));
+    }
   }
 }

@@ -1,13 +1,12 @@
 package dev.usher.grpc.order;
 
-import dev.usher.api.booking.v1.Hold;
-
 import static dev.usher.grpc.testing.BooksFixture.eur;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.BookingPdf;
+import dev.usher.api.booking.v1.Hold;
 import dev.usher.api.catalog.v1.Event;
 import dev.usher.api.counter.v1.ListReservationsResponse;
 import dev.usher.api.order.v1.Bill;
@@ -407,10 +406,17 @@ class BillServiceTest {
         .containsExactly(
             Subscriber.Renewal.RENEWAL_NOT_INVITED, Subscriber.Renewal.RENEWAL_SEAT_TAKEN);
 
-    var rival = scene.call(Hold.class, "clerk", "HoldSeats", "parent: '%s' choice { seats: '%1$s/seats/A-8' }".formatted(date));
-assertThat(scene.call(RenewSeriesResponse.class, "clerk", "RenewSeries", renew).getProblemsList()).hasSize(1);
-scene.things.call("clerk", "ReleaseSeats", "name: '" + rival.getName() + "'");
-assertThat(
+    var rival =
+        scene.call(
+            Hold.class,
+            "clerk",
+            "HoldSeats",
+            "parent: '%s' choice { seats: '%1$s/seats/A-8' }".formatted(date));
+    assertThat(
+            scene.call(RenewSeriesResponse.class, "clerk", "RenewSeries", renew).getProblemsList())
+        .hasSize(1);
+    scene.things.call("clerk", "ReleaseSeats", "name: '" + rival.getName() + "'");
+    assertThat(
             scene.call(RenewSeriesResponse.class, "clerk", "RenewSeries", renew).getReservedCount())
         .isEqualTo(1);
     assertThat(

@@ -34,6 +34,7 @@ class AuditRuleTest {
             "ListUsers",
             "GetBooking",
             "GetBookingPdf",
+            "GetBill",
             "GetOrder",
             "GetOrderPdf",
             "GetVoucherPdf",

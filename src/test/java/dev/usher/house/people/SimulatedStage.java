@@ -6,6 +6,7 @@ import com.google.protobuf.util.Timestamps;
 import dev.usher.api.order.v1.GetOrderRequest;
 import dev.usher.api.order.v1.Order;
 import dev.usher.house.model.Expect;
+import dev.usher.house.story.CustomerStory;
 import dev.usher.house.story.OrderStory;
 import dev.usher.house.story.Stage;
 import dev.usher.house.story.Stage.Client;
@@ -44,7 +45,18 @@ public final class SimulatedStage implements Stage {
   }
 
   public static void playOrderStory() {
-    play(1, Optional.empty(), (stage, cluster) -> new OrderStory(stage).play());
+    play(
+        1,
+        Optional.empty(),
+        (stage, cluster) -> {
+          new OrderStory(stage).play();
+          new CustomerStory(stage, ((SimulatedStage) stage)::byLink).play();
+        });
+  }
+
+  private Client byLink(String link) {
+    return new Person(
+        new ApiCaller(house, "tab" + house.nextNumber()).withLink(link), OptionalInt.empty());
   }
 
   public static void play(long seed, Optional<SimulatedTarget> target, Script script) {

@@ -88,7 +88,7 @@ public final class OrderStory {
 
   public OrderStory(Stage stage) {
     this.stage = stage;
-    this.shop = new StoryShop(stage);
+    this.shop = new StoryShop(stage, "story");
     this.organizer = shop.account(Role.ROLE_ORGANIZER);
     this.clerk = shop.account(Role.ROLE_BOX_OFFICE);
     this.finance = shop.account(Role.ROLE_FINANCE);
@@ -187,18 +187,9 @@ public final class OrderStory {
             .addVoucherCodes(giftCodes.get(0));
     int node = (stage.leaderOfOrders() + 1) % 3;
     var open = shop.goToTheBank(ann.at(node), order(items, "81.50", "paypal"));
-    killBeforeTheAnswer(node, "capture", "/captured/count", () -> shop.approve(open));
+    shop.killBeforeTheAnswer(node, "capture", "/captured/count", () -> shop.approve(open));
     stage.recover();
     basket = shop.confirmed(ann, open);
-  }
-
-  /** The provider does what the cause leads to, and is silent about it. */
-  private void killBeforeTheAnswer(int node, String operation, String count, Runnable cause) {
-    long before = stage.providerSummary().at(count).asLong();
-    stage.postToProvider("/usher/faults", "name=timeout-after&millis=10000&on=" + operation);
-    cause.run();
-    stage.await("the " + operation, () -> stage.providerSummary().at(count).asLong() > before);
-    stage.kill(node);
   }
 
   private void twoOrdersRaceForAVoucher() {
@@ -264,7 +255,7 @@ public final class OrderStory {
 
   private void toscaIsCancelledAndTheOrdersLoseTheirLeader() {
     shop.await(clerk, lapsing, Order::hasRefusal);
-    killBeforeTheAnswer(
+    shop.killBeforeTheAnswer(
         stage.leaderOfOrders(),
         "refund",
         "/refunded/count",

@@ -85,7 +85,7 @@ class RestoreSimulationTest {
           stage = newStage;
           cluster = newCluster;
           clock = new SimulatedProcess(cluster.loop(), "clock");
-          shop = new StoryShop(stage);
+          shop = new StoryShop(stage, "story");
           organizer = shop.account(Role.ROLE_ORGANIZER);
           finance = shop.account(Role.ROLE_FINANCE);
           clerk = shop.account(Role.ROLE_BOX_OFFICE);

@@ -49,16 +49,18 @@ final class StoryShop {
   private static final String PASSWORD = "a long and unusual password";
 
   private final Stage stage;
+  private final String mailbox;
   private int lastSeat;
   private int accounts;
 
-  StoryShop(Stage stage) {
+  StoryShop(Stage stage, String mailbox) {
     this.stage = stage;
+    this.mailbox = mailbox;
   }
 
   Client account(Role role) {
     var request = CreateUserRequest.newBuilder().setPassword(PASSWORD);
-    request.getUserBuilder().setEmail("story" + ++accounts + "@example.org").addRoles(role);
+    request.getUserBuilder().setEmail(mailbox + ++accounts + "@example.org").addRoles(role);
     stage.operator().call(request);
     return stage.logIn(request.getUser().getEmail(), PASSWORD);
   }
@@ -95,16 +97,17 @@ final class StoryShop {
   }
 
   private void publish(Client organizer, String name, String price, int days) {
+    var terms = Event.newBuilder().setStartTime(in(Duration.ofDays(days)));
+    publish(organizer, name, price, terms.setFee(eur("1.50")).setFeeVatPercent("19"));
+  }
+
+  static void publish(Client organizer, String name, String price, Event.Builder event) {
     var id = name.substring("events/".length());
-    var event =
-        Event.newBuilder()
-            .setDisplayName(id)
-            .setVenue("venues/opera")
-            .setStartTime(in(Duration.ofDays(days)))
-            .addPrices(CategoryPrice.newBuilder().setCategory("stalls").setPrice(eur(price)))
-            .setFee(eur("1.50"))
-            .setVatPercent("7")
-            .setFeeVatPercent("19");
+    event
+        .setDisplayName(id)
+        .setVenue("venues/opera")
+        .addPrices(CategoryPrice.newBuilder().setCategory("stalls").setPrice(eur(price)))
+        .setVatPercent("7");
     organizer.call(CreateEventRequest.newBuilder().setEventId(id).setEvent(event));
     organizer.call(PublishEventRequest.newBuilder().setName(name));
   }
@@ -169,6 +172,15 @@ final class StoryShop {
     var read = GetOrderRequest.newBuilder().setName(order.getName());
     stage.await("a change of " + order.getName(), () -> condition.test(reader.call(read)));
     return reader.call(read);
+  }
+
+  /** The provider does what the cause leads to, and is silent about it. */
+  void killBeforeTheAnswer(int node, String operation, String count, Runnable cause) {
+    long before = stage.providerSummary().at(count).asLong();
+    stage.postToProvider("/usher/faults", "name=timeout-after&millis=10000&on=" + operation);
+    cause.run();
+    stage.await("the " + operation, () -> stage.providerSummary().at(count).asLong() > before);
+    stage.kill(node);
   }
 
   Timestamp in(Duration time) {
