@@ -2,6 +2,7 @@ package dev.usher.cli.customer;
 
 import static dev.usher.cli.customer.CustomerColumns.EMAIL;
 
+import java.util.HashMap;
 import dev.usher.api.customer.v1.CustomerDetails;
 import dev.usher.text.Characters;
 import dev.usher.text.EmailAddresses;
@@ -24,12 +25,14 @@ import java.util.Map;
  * @param invalid for each cell with an {@code @} that is not one address: its line and text
  * @param linesWithout the numbers of the lines below the headings that have no such cell
  * @param columns which were read; empty for a plain list
+ * @param warnings what a script was not asked
  */
 record AddressList(
     List<CustomerDetails> customers,
     List<String> invalid,
     List<Integer> linesWithout,
-    String columns) {
+    String columns,
+    List<String> warnings) {
   /** Such as "Run by: clerk@example.org". */
   private static final int MAX_TITLES_WITH_ADDRESS = 3;
 
@@ -37,8 +40,32 @@ record AddressList(
    * @throws InvalidTextException for a fault of the file as a whole
    * @throws Questions.OpenException unless the answers make it clear
    */
-  static AddressList read(byte[] file, Map<String, String> answers) {
-    var questions = new Questions(answers);
+  static AddressList read(byte[] file, Map<String, String> answers, boolean isAttended) {
+    try {
+      return read(file, new Questions(answers, isAttended));
+    } catch (Questions.OpenException e) {
+      // Earlier releases read only the addresses, so a doubt about a name stops no script.
+      var more = new HashMap<>(answers);
+      for (var question : e.questions()) {
+        if (question.getCode().equals("ENCODING")) {
+          more.put(question.getKey(), question.getChoices(0).getValue());
+          CustomerColumns.NAMES.forEach(name -> more.put(TableHeader.columnKey(name), "none"));
+        } else if (CustomerColumns.DETAILS.stream()
+            .map(TableHeader::columnKey)
+            .anyMatch(question.getKey()::equals)) {
+          more.putIfAbsent(question.getKey(), "none");
+        }
+      }
+      if (isAttended || more.equals(answers)) {
+        throw e;
+      }
+      var list = read(file, more, false);
+      e.questions().forEach(each -> list.warnings().add("Not read: " + Questions.describe(each)));
+      return list;
+    }
+  }
+
+  private static AddressList read(byte[] file, Questions questions) {
     var sheets =
         TableFiles.sheets(
             file,
@@ -52,6 +79,7 @@ record AddressList(
     var indexes = addressColumns(table, questions);
     var list = of(table, indexes, new CustomerColumns(table, questions));
     questions.requireAnswers();
+    list.warnings().addAll(questions.warnings());
     return list;
   }
 
@@ -158,7 +186,8 @@ record AddressList(
         List.copyOf(customers.values()),
         invalid,
         linesWithout,
-        isTable ? table.describeColumns() : "");
+        isTable ? table.describeColumns() : "",
+ new ArrayList<>());
   }
 
   /** The first name and language that are given. Disabled or unconfirmed if either line says so. */

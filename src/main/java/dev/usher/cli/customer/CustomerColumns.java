@@ -69,6 +69,9 @@ final class CustomerColumns {
   static final List<TableColumn> ALL =
       List.of(EMAIL, NAME, FIRST_NAME, LAST_NAME, LANGUAGE, ACTIVE, BLOCKED, CONFIRMED, STATUS);
 
+  static final List<TableColumn> NAMES = List.of(NAME, FIRST_NAME, LAST_NAME);
+  static final List<TableColumn> DETAILS = List.of(NAME, FIRST_NAME, LAST_NAME, LANGUAGE);
+
   private static final String ENABLED = "enabled";
   private static final String DISABLED = "disabled";
   private static final String UNCONFIRMED = "unconfirmed";
@@ -83,6 +86,9 @@ final class CustomerColumns {
       new WordList(
           "inactive, disabled, blocked, banned, barred, suspended, inaktiv, gesperrt, deaktiviert,"
               + " bloqué");
+
+  private static final WordList GONE_WORDS =
+      new WordList("removed, deleted, erased, deceased, gelöscht, entfernt, verstorben");
 
   /** What an account does not store. */
   private static final WordList IRRELEVANT =
@@ -111,7 +117,16 @@ final class CustomerColumns {
         table.lines().stream().filter(line -> table.text(line, EMAIL).contains("@")).toList();
     table.unused().stream()
         .filter(index -> couldMatter(index, lines))
-        .forEach(index -> table.askForUse(index, ALL));
+        .forEach(index -> table.askForUse(index, ALL, marksAccounts(index, lines)));
+  }
+
+  private boolean marksAccounts(int index, List<TableLine> lines) {
+    return stopsScripts(table.heading(index))
+        || lines.stream().map(line -> line.text(index)).distinct().limit(SAMPLE_VALUES).anyMatch(CustomerColumns::stopsScripts);
+  }
+
+  private static boolean stopsScripts(String text) {
+    return DISABLED_WORDS.isIn(WordList.plain(text)) || GONE_WORDS.isIn(WordList.plain(text));
   }
 
   /** Judges by the values, since the heading may be in any language. */
@@ -129,7 +144,7 @@ final class CustomerColumns {
     boolean knowsName =
         filled.stream()
             .flatMap(each -> table.header().meaning(each).stream())
-            .anyMatch(List.of(NAME, FIRST_NAME, LAST_NAME)::contains);
+            .anyMatch(NAMES::contains);
     boolean mayBeState =
         values.stream().allMatch(text -> YesNo.isYes(text) || YesNo.isNo(text))
             || values.stream().anyMatch(text -> DISABLED_WORDS.is(WordList.plain(text)));
@@ -181,7 +196,8 @@ final class CustomerColumns {
             DISABLED,
             UNCONFIRMED,
             Questions.SKIP);
-    return questions.ask(table.at(line, index, question)).orElse(ENABLED);
+    var assumed = column.equals(BLOCKED) || stopsScripts(text) ? "" : ENABLED;
+    return questions.ask(table.at(line, index, question), assumed).orElse(ENABLED);
   }
 
   /** Beside "Vorname", "Name" is the last name; beside "Apellido", "Nombre" is the first. */
@@ -207,7 +223,7 @@ final class CustomerColumns {
             "unusable-names",
             "The name is garbled or too long. Correct it, or import the account without one.",
             "none");
-    questions.ask(table.at(line, -1, question));
+    questions.ask(table.at(line, -1, question), "none");
     return "";
   }
 
@@ -236,7 +252,9 @@ final class CustomerColumns {
               "en",
               "de",
               "none");
-      questions.leaveOpen(table.at(line, LANGUAGE, question.setTakesText(true)));
+      if (!questions.assumes(table.at(line, LANGUAGE, question.setTakesText(true)), "none")) {
+        questions.leaveOpen(question);
+      }
     }
     return answer.orElse("");
   }

@@ -129,7 +129,7 @@ record VenueImport(CreateVenue venue, List<String> findings, List<ImportQuestion
    */
   VenueImport repeating(SeatGroupView.Venue stored, Plan plan, PlanOptions options) {
     if (!stored.details().getTimeZone().isEmpty()
-        || options.toBuilder().clearFileName().build().getSerializedSize() > 0
+        || options.toBuilder().clearFileName().clearAttended().build().getSerializedSize() > 0
         || !Version4Plans.isOfTheSameFile(plan, venue.getPlan())) {
       return this;
     }

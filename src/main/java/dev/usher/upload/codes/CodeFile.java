@@ -75,7 +75,7 @@ public final class CodeFile {
     var indexes = codeColumns();
     table.unused().stream()
         .filter(index -> !indexes.contains(index) && varies(index))
-        .forEach(index -> table.askForUse(index, List.of(LIMIT, STATUS)));
+        .forEach(index -> table.askForUse(index, List.of(LIMIT, STATUS), true));
     questions.requireAnswers();
     for (var line : table.lines()) {
       var filled = indexes.stream().filter(index -> !line.text(index).isEmpty()).toList();

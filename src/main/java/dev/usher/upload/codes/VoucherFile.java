@@ -160,7 +160,7 @@ public final class VoucherFile {
       table.askForColumn(
           BALANCE, Stream.concat(Stream.of(index), unknown.stream()).toList(), false);
     } else {
-      unknown.forEach(each -> table.askForUse(each, COLUMNS));
+      unknown.forEach(each -> table.askForUse(each, COLUMNS, true));
     }
   }
 

@@ -71,7 +71,7 @@ public final class PlanImport {
   public static Result read(byte[] file, PlanOptions options) {
     try {
       requireSmall(options);
-      return read(file, options, new PlanReport(new Questions(answers(options))));
+      return read(file, options, new PlanReport(new Questions(answers(options), options.getAttended())));
     } catch (Questions.OpenException e) {
       return new Unclear(e.questions());
     } catch (InvalidTextException e) {
@@ -103,6 +103,7 @@ public final class PlanImport {
       if (!report.hasFaults()) {
         var plan = complete(draft, options, report);
         check(plan, report);
+        report.questions.warnings().forEach(report::found);
         if (!report.hasFaults()) {
           return new Imported(draft.name, plan, report.repairs(), report.findings());
         }

@@ -122,7 +122,7 @@ final class SeatListLayout {
         var answer =
             report
                 .questions
-                .ask(question.setSubject(section + " " + doubles.getFirst()))
+                .ask(question.setSubject(section + " " + doubles.getFirst()), LISTED)
                 .orElse(LISTED);
         if (!answer.equals(LISTED)) {
           rows.sort(

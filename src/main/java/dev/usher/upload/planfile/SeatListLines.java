@@ -246,7 +246,7 @@ final class SeatListLines {
                 "no")
             .setSubject(example);
     titles.forEach(line -> table.at(line, -1, question));
-    if (report.questions.require(question).equals("no")) {
+    if (report.questions.assumes(question, "no") || report.questions.require(question).equals("no")) {
       return false;
     }
     empty.remove(SECTION);

@@ -5,6 +5,7 @@ import static dev.usher.upload.planfile.SeatListColumns.COMPANION;
 import static dev.usher.upload.planfile.SeatListColumns.STATUS;
 import static dev.usher.upload.planfile.SeatListColumns.WHEELCHAIR;
 
+import dev.usher.text.Names;
 import dev.usher.seats.proto.SeatAccess;
 import dev.usher.text.Characters;
 import dev.usher.upload.planfile.AccessWords.Meaning;
@@ -77,7 +78,7 @@ final class SeatRemarks {
             .forEach(
                 (text, with) -> {
                   var kind = kind(column, index, text, with.size() == lines.size());
-                  byText.put(text, kind == Kind.UNKNOWN ? ask(index, text, with) : kind);
+                  byText.put(text, kind == Kind.UNKNOWN ? ask(column, index, text, with) : kind);
                 });
         kinds.put(index, byText);
       }
@@ -88,6 +89,11 @@ final class SeatRemarks {
   static boolean mayBeNoSeat(String text) {
     var plain = text.length() < 3 ? "" : WordList.plain(text);
     return !plain.isEmpty() && (REMOVED.isIn(plain) || UNSOLD.isIn(plain) || OBSTACLE.is(plain));
+  }
+
+  /** "Aisle" is more often a seat beside it. */
+  static boolean stopsScripts(String text) {
+    return mayBeNoSeat(text) && !text.matches("(?i)aisle|gang");
   }
 
   /** Empty if the line is left out. */
@@ -123,16 +129,15 @@ final class SeatRemarks {
     if (doubt == 0 && YesNo.isYes(text)) {
       return column.equals(COMPANION) ? Kind.COMPANION : Kind.WHEELCHAIR;
     }
-    var meaning = AccessWords.of(PlanReport.cut(text, PlanDraft.MAX_NAME_LENGTH));
-    if (meaning != Meaning.NOTHING && meaning != Meaning.DENIED) {
-      var marked = meaning == Meaning.COMPANION ? Kind.COMPANION : Kind.WHEELCHAIR;
+    var marked = kindOf(text);
+    if (marked != Kind.ORDINARY) {
       return isAccessOverruled || AccessWords.saysNothingElse(text) ? marked : Kind.UNKNOWN;
     } else if (doubt == SeatListColumns.NOTES) {
       return REMOVED.isIn(plain) || UNSOLD.isIn(plain) ? Kind.UNKNOWN : Kind.ORDINARY;
     }
     boolean isOrdinary =
         text.matches("[-–—]*")
-            || meaning == Meaning.DENIED
+            || AccessWords.of(PlanReport.cut(text, PlanDraft.MAX_NAME_LENGTH)) == Meaning.DENIED
             || YesNo.isNo(text)
             || isUsual(plain)
             || (column.equals(ACCESS) && (isInEveryLine || UnusedColumns.ENTRANCE.isIn(plain)));
@@ -146,7 +151,7 @@ final class SeatRemarks {
             || StageFinder.isStage(plain));
   }
 
-  private Kind ask(int index, String text, List<TableLine> lines) {
+  private Kind ask(TableColumn column, int index, String text, List<TableLine> lines) {
     var question =
         Questions.of(
             "SEAT_KIND",
@@ -159,10 +164,17 @@ final class SeatRemarks {
             "companion",
             Questions.SKIP);
     lines.forEach(line -> table.at(line, index, question));
-    return report
-        .questions
-        .ask(question)
-        .map(answer -> Kind.valueOf(answer.toUpperCase(Locale.ROOT)))
-        .orElse(Kind.SKIP);
+    boolean isNote = column.equals(STATUS) || table.header().doubtAt(index) == SeatListColumns.NOTES;
+    var assumed = isNote ? Kind.ORDINARY : kindOf(text);
+    var answer = report.questions.ask(question, stopsScripts(text) ? "" : Names.key(assumed.name()));
+    return Kind.valueOf(answer.orElse(Questions.SKIP).toUpperCase(Locale.ROOT));
+  }
+
+  private static Kind kindOf(String text) {
+    return switch (AccessWords.of(PlanReport.cut(text, PlanDraft.MAX_NAME_LENGTH))) {
+      case NOTHING, DENIED -> Kind.ORDINARY;
+      case ACCESSIBLE, WHEELCHAIR -> Kind.WHEELCHAIR;
+      case COMPANION -> Kind.COMPANION;
+    };
   }
 }

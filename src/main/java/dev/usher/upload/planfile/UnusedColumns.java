@@ -50,7 +50,8 @@ final class UnusedColumns {
     if (isLevel(index, values)) {
       table.assign(LEVEL, index);
     } else if (couldMatter(index, values)) {
-      table.askForUse(index, SeatListColumns.ALL);
+      boolean marksSeats = values.stream().anyMatch(SeatRemarks::stopsScripts);
+      table.askForUse(index, SeatListColumns.ALL, marksSeats || SeatRemarks.stopsScripts(table.heading(index)));
     }
   }
 

@@ -114,8 +114,8 @@ public final class ImportTable {
     }
     header.columns().forEach(this::findColumn);
     questions.requireAnswers();
-    askAboutLines("HIDDEN_LINES", "hidden", "hidden", TableLine::isHidden);
-    askAboutLines("STRUCK_OUT_LINES", "struck-out", "struck out", this::isStruckOut);
+    askAboutLines("HIDDEN_LINES", "hidden", TAKE, TableLine::isHidden);
+    askAboutLines("STRUCK_OUT_LINES", "struck-out", "", this::isStruckOut);
   }
 
   /** For a first line without known words: headings have no digits where the lines below have. */
@@ -186,12 +186,11 @@ public final class ImportTable {
         : indexes.values().stream().anyMatch(index -> line.cell(index).isStruckOut());
   }
 
-  private void askAboutLines(String code, String key, String adjective, Predicate<TableLine> test) {
-    var question =
-        Questions.of(
-            code, key, "Take the lines that are " + adjective + ", or skip them?", TAKE, SKIP);
+  private void askAboutLines(String code, String key, String assumed, Predicate<TableLine> test) {
+    var text = "Take the lines that are " + key.replace('-', ' ') + ", or skip them?";
+    var question = Questions.of(code, key, text, TAKE, SKIP);
     lines.stream().filter(test).forEach(line -> at(line, -1, question));
-    if (question.getLinesCount() > 0 && questions.ask(question).orElse(SKIP).equals(SKIP)) {
+    if (question.getLinesCount() > 0 && !questions.ask(question, assumed).equals(Optional.of(TAKE))) {
       lines.removeIf(test);
     }
   }
@@ -219,7 +218,7 @@ public final class ImportTable {
   /**
    * Asks which of these fields an unused column has. The answer takes effect in the next reading.
    */
-  public void askForUse(int index, List<TableColumn> fields) {
+  public void askForUse(int index, List<TableColumn> fields, boolean stopsScripts) {
     var question =
         Questions.of(
             "COLUMN_USE",
@@ -230,7 +229,9 @@ public final class ImportTable {
                 .map(TableColumn::key)
                 .toArray(String[]::new));
     question.addChoices(Questions.choice(TableHeader.NONE, "")).setSubject(examples(index));
-    questions.leaveOpen(in(index, question));
+    if (!questions.assumes(in(index, question), stopsScripts ? "" : TableHeader.NONE)) {
+      questions.leaveOpen(question);
+    }
   }
 
   /** Asks what a date such as 01/02/2030 means, and gives it one meaning. */

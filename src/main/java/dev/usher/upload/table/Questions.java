@@ -49,11 +49,19 @@ public final class Questions {
 
   private final Map<String, String> answers = new TreeMap<>();
   private final Map<String, ImportQuestion.Builder> open = new LinkedHashMap<>();
+  private final Map<String, String> assumed = new LinkedHashMap<>();
+  private final boolean assumesNothing;
+
+  public Questions(Map<String, String> given) {
+    this(given, true);
+  }
 
   /**
-   * @throws InvalidTextException if they exceed the limits
+   * @param assumesNothing false for a script, whose earlier release did not ask; see {@link #assumes}
+   * @throws InvalidTextException if the answers exceed the limits
    */
-  public Questions(Map<String, String> given) {
+  public Questions(Map<String, String> given, boolean assumesNothing) {
+    this.assumesNothing = assumesNothing;
     given.forEach(
         (key, value) -> {
           if (given.size() > MAX_ANSWERS || key.length() + value.length() > MAX_ANSWER_LENGTH) {
@@ -115,6 +123,24 @@ public final class Questions {
       leaveOpen(question);
     }
     return answer;
+  }
+
+  public Optional<String> ask(ImportQuestion.Builder question, String assumption) {
+    return assumes(question, assumption) ? Optional.of(assumption) : ask(question);
+  }
+
+  /** Whether a script goes on with this answer, and is warned. An empty one stops it. */
+  public boolean assumes(ImportQuestion.Builder question, String answer) {
+    var key = question.getKey();
+    boolean assumes = !assumesNothing && !answer.isEmpty() && given(key).isEmpty();
+    if (assumes && assumed.size() < MAX_OPEN && !assumed.containsKey(key)) {
+      assumed.put(key, "Assumed %s=%s: %s".formatted(key, answer, placed(question.build())));
+    }
+    return assumes;
+  }
+
+  public List<String> warnings() {
+    return List.copyOf(assumed.values());
   }
 
   /** As {@link #ask}, where reading cannot go on without the answer. */

@@ -150,7 +150,7 @@ final class TicketColumns {
       if (table.header().meaning(index).isEmpty()
           && !HARMLESS.isIn(heading)
           && !TicketStates.isMark(heading)) {
-        table.askForUse(index, columns);
+        table.askForUse(index, columns, true);
       }
     }
   }

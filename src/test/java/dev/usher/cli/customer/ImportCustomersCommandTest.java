@@ -6,6 +6,8 @@ import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.Charset;
+import org.junit.jupiter.params.provider.CsvSource;
 import dev.usher.api.customer.v1.CustomerDetails;
 import dev.usher.cli.TestCli;
 import dev.usher.cli.command.ExitCode;
@@ -60,7 +62,7 @@ class ImportCustomersCommandTest {
       })
   void listsAndTablesAreReadAsPeopleSaveThem(String text) {
     for (var charset : List.of(UTF_8, UTF_16, ISO_8859_1)) {
-      var list = AddressList.read(text.getBytes(charset), Map.of());
+      var list = AddressList.read(text.getBytes(charset), Map.of(), true);
 
       assertThat(list.customers())
           .map(CustomerDetails::getEmail)
@@ -111,7 +113,7 @@ class ImportCustomersCommandTest {
   }
 
   private static List<String> read(byte[] file, String... answers) {
-    return AddressList.read(file, TestAnswers.of(answers)).customers().stream()
+    return AddressList.read(file, TestAnswers.of(answers), true).customers().stream()
         .map(
             each ->
                 String.join("/", each.getEmail(), each.getDisplayName(), each.getLanguage())
@@ -156,6 +158,43 @@ D4,C@example.org,Cy,Yes,Yes,,No
     assertThat(askedBy(() -> read(foreign))).containsExactly("column.email=B|C");
     assertThat(read(foreign, "column.email=B", "use.a=name")).containsExactly("a@example.org/Ann/");
     assertThat(askedBy(() -> read(lines))).containsExactly("column.email=B|C");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Pupil, yes, no, Assumed use.c=none",
+    "Status, Silver, Bronze, Assumed status.silver=enabled",
+    "Language, Elvish, en, Assumed language.elvish=none",
+    "Name, Idun, Olaf, column.name"
+  })
+  void aScriptIsWarnedOfWhatAPersonIsAsked(String heading, String one, String other, String warning)
+      throws IOException {
+    var file = "Email,Name,%s\nida@example.org,Ida,%s\nole@example.org,Ole,%s".formatted(heading, one, other);
+
+    var script = run(file, "--dry-run");
+
+    assertThat(askedBy(() -> read(file))).isNotEmpty();
+    assertThat(script.out()).isEqualTo("ida@example.org\nole@example.org\n");
+    assertThat(script.err()).contains(warning);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Group, blocked, regular", "Status, Deleted, active", "Deceased, yes, no"})
+  void aWordForAnEndedAccountStopsAScript(String heading, String one, String other) throws IOException {
+    var file = "Email,Name,%s\nida@example.org,Ida,%s\nole@example.org,Ole,%s".formatted(heading, one, other);
+
+    assertThat(run(file, "--dry-run").code()).isEqualTo(ExitCode.USAGE);
+  }
+
+  @Test
+  void aScriptGetsNoNamesFromAFileInAnUnknownEncoding() {
+    var file = "Email,Name\nl@example.org,Michał Wałęsa".getBytes(Charset.forName("windows-1250"));
+
+    var list = AddressList.read(file, Map.of(), false);
+
+    assertThat(list.customers())
+        .containsExactly(CustomerDetails.newBuilder().setEmail("l@example.org").build());
+    assertThat(list.warnings()).anyMatch(warning -> warning.contains("Answer encoding with"));
   }
 
   @Test

@@ -16,7 +16,7 @@ final class PlanFiles {
   private PlanFiles() {}
 
   static PlanOptions.Builder options() {
-    return PlanOptions.newBuilder();
+    return PlanOptions.newBuilder().setAttended(true);
   }
 
   static Imported imported(String file) {

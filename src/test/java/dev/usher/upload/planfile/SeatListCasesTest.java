@@ -3,6 +3,8 @@ package dev.usher.upload.planfile;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import dev.usher.seats.proto.PlanSeat;
 import dev.usher.upload.table.TestAnswers;
 import java.io.IOException;
@@ -35,6 +37,29 @@ class SeatListCasesTest {
 
     assertThat(hall(PlanFiles.imported("Section,Row,Seat\nStalls,A,3-1\nCircle,A,1", options)))
         .isEqualTo("Circle A: 1 | Stalls A: 3 2 1");
+  }
+
+  private static String rowWith(String heading, String first, String others) {
+    return "Section,Row,Seat,Category,%s\nPit,K,1,Plain,%s\nPit,K,2,Plain,%3$s\nPit,K,3,Plain,%3$s"
+        .formatted(heading, first, others);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Aisle, yes, no", "Side view, poor, good", "Position, Aisle, Middle", "Status, Gold, Plain", "Type, Sofa, Seat"})
+  void aScriptIsNotAskedAboutUnknownColumnsAndValues(String heading, String first, String others) {
+    var imported =
+        PlanFiles.imported(rowWith(heading, first, others), PlanFiles.options().clearAttended());
+
+    assertThat(hall(imported)).isEqualTo("Pit K: 1 2 3");
+    assertThat(imported.findings()).anyMatch(finding -> finding.contains("'" + heading + "'"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Blocked, yes, no", "Condition, Removed, Fine", "Status, Blocked, Free", "Type, Pillar, Seat"})
+  void aWordForAMissingSeatStopsAScript(String heading, String first, String others) {
+    var file = rowWith(heading, first, others).getBytes(UTF_8);
+
+    assertThat(PlanFiles.questions(file, PlanFiles.options().clearAttended())).hasSize(1);
   }
 
   private static void check(List<String> lines) {
