@@ -6,6 +6,7 @@ import { useLoaded } from '../shared/store.js';
 import { api } from '../staff/api.js';
 import { Problem } from '../staff/notice.js';
 import { FileButton, readTable, UPLOAD } from './files.js';
+import { unusedText } from './import-sums.js';
 import { QuestionFields } from './questions.js';
 
 /** @import { PromoCodeJson } from '@api/booking/v1/booking_service_pb.js' */
@@ -18,7 +19,9 @@ const t = ownWords({
     file: 'File',
     found: (n = 0) => (n === 1 ? '1 code' : `${n} codes`),
     existing: (n = 0) => `Already there, and left unchanged: ${n}.`,
-    ownLimits: 'Each has the limit of tickets that the file gives it.',
+    ownTerms: (limits = 0, ends = 0) =>
+      `With a limit from the file: ${limits}. With an end from the file: ${ends}. The others have only what you enter below.`,
+    ended: (n = 0) => `Left out, since their end has passed: ${n}.`,
   },
   de: {
     choose: 'Viele Codes aus einer Datei',
@@ -26,7 +29,9 @@ const t = ownWords({
     file: 'Datei',
     found: (n = 0) => (n === 1 ? '1 Code' : `${n} Codes`),
     existing: (n = 0) => `Schon vorhanden und unverändert: ${n}.`,
-    ownLimits: 'Für jeden gilt die Kartenzahl aus der Datei.',
+    ownTerms: (limits = 0, ends = 0) =>
+      `Mit Höchstzahl aus der Datei: ${limits}. Mit Ende aus der Datei: ${ends}. Für die übrigen gilt nur, was Sie unten eintragen.`,
+    ended: (n = 0) => `Ausgelassen, da schon abgelaufen: ${n}.`,
   },
 });
 
@@ -48,11 +53,11 @@ export function useCodeFile(event) {
     api(
       'booking.BookingService',
       'ImportPromoCodes',
-      { parent: date.name, file: content, answers, promoCode, validateOnly: !promoCode },
+      { parent: date.name, file: content, answers, promoCode, attended: true, validateOnly: !promoCode },
       UPLOAD,
     );
   const loaded = useLoaded(async () => ({ input, read: name ? await send(event) : {} }), [input]);
-  const { codes = [], questions } = loaded.value?.input === input ? loaded.value.read : {};
+  const { codes = [], questions, unusedColumns, endedCount } = loaded.value?.input === input ? loaded.value.read : {};
   const names = codes.map(({ code }) => code);
   const shown = names.length > SHOWN_CODES + 1 ? [...names.slice(0, SHOWN_CODES), '…', names.at(-1)] : names;
   const existing = codes.filter(({ existed }) => existed).length;
@@ -60,6 +65,8 @@ export function useCodeFile(event) {
     <div class="cluster"><${FileButton} label=${name ? t.other : t.choose} onFile=${choose.run} /><bdi>${name}</bdi></div>
     <${QuestionFields} key=${content} open=${questions} value=${answers} onChange=${(/** @type {object} */ next) => setInput({ ...input, answers: next })} />
     <${Problem} error=${choose.error ?? loaded.error} labels=${{ file: t.file }} />
-    ${codes.length > 0 && html`<p role="status"><strong>${t.found(codes.length)}:</strong> ${shown.join(', ')}. ${existing > 0 && t.existing(existing)} ${Boolean(codes[0].ticketLimit) && t.ownLimits}</p>`}`;
+    ${codes.length > 0 && html`<p role="status"><strong>${t.found(codes.length)}:</strong> ${shown.join(', ')}. ${existing > 0 && t.existing(existing)} ${t.ownTerms(codes.filter((each) => each.ticketLimit).length, codes.filter((each) => each.endTime).length)}</p>`}
+    ${endedCount && html`<p>${t.ended(endedCount)}</p>`}
+    ${unusedColumns && html`<p class="hint">${unusedText(unusedColumns)}</p>`}`;
   return { field, send, isChosen: Boolean(name), isUnclear: Boolean(name) && codes.length === 0 };
 }

@@ -12,12 +12,14 @@ import { useUnsaved } from '../staff/unsaved.js';
 import { s } from '../staff/words.js';
 import { FileButton, readTable, UPLOAD } from './files.js';
 import { countOf, ImportResults } from './import-results.js';
+import { ExpectedFields, expectedLabels, Sums } from './import-sums.js';
 import { t } from './import-words.js';
 import { q } from './question-words.js';
 import { QuestionFields } from './questions.js';
 import { t as seriesWords } from './series-words.js';
 
 /** @import { EventTicketsJson, ImportTicketsRequestJson, ReadSoldTicketsResponseJson } from '@api/imports/v1/import_service_pb.js' */
+/** @import { ExpectedSumsJson } from '@api/table/v1/question_pb.js' */
 /** @import { Result } from './import-results.js' */
 /** @import { Answers } from './questions.js' */
 
@@ -52,23 +54,25 @@ async function sendEach(events, options, show, signal) {
  * Reads the file once all open questions have an answer, and tries its events.
  *
  * @param {string} file in base64
+ * @param {ExpectedSumsJson} expected
  * @param {string} [series]
  */
-function useDryRun(file, series) {
+function useDryRun(file, expected, series) {
   const [answers, setAnswers] = useState(/** @type {Answers} */ ({}));
   const [state, setState] = useState(
     /** @type {{ read?: ReadSoldTicketsResponseJson, results?: Result[], error?: Error, isBusy?: boolean }} */ ({}),
   );
   useEffect(() => {
-    if (state.read?.questions?.some(({ key = '' }) => !(key in answers))) return undefined;
+    const isOpen = state.read?.questions?.some(({ key = '' }) => !(key in answers));
+    if (isOpen && !state.read?.sums) return undefined;
     const end = new AbortController();
     /** @param {typeof state} change */
     const show = (change) => end.signal.aborted || setState((before) => ({ ...before, ...change }));
     const run = async () => {
       setState({ isBusy: true });
-      const read = await api(IMPORTS, 'ReadSoldTickets', { file, answers, series }, { ...UPLOAD, signal: end.signal });
+      const read = await api(IMPORTS, 'ReadSoldTickets', { file, answers, series, expected, attended: true }, { ...UPLOAD, signal: end.signal });
       show({ read });
-      if (!read.questions)
+      if (!read.questions && read.sums?.verdict !== 'VERDICT_DIFFER')
         await sendEach(read.events ?? [], { validateOnly: true }, (results) => show({ results }), end.signal);
     };
     run().then(
@@ -76,7 +80,7 @@ function useDryRun(file, series) {
       (error) => show({ error, isBusy: false }),
     );
     return () => end.abort();
-  }, [answers]);
+  }, [answers, expected]);
   return { ...state, answers, setAnswers };
 }
 
@@ -84,21 +88,25 @@ function useDryRun(file, series) {
 export function ImportPage({ id }) {
   const series = id && `series/${id}`;
   const [file, setFile] = useState({ name: '', content: '', turn: 0 });
-  const choose = useAction(async (/** @type {File} */ chosen) =>
-    setFile({ ...(await readTable(chosen, MAX_SENT_BYTES)), turn: file.turn + 1 }),
-  );
+  const [expected, setExpected] = useState(/** @type {ExpectedSumsJson | undefined} */ (undefined));
+  const choose = useAction(async (/** @type {File} */ chosen) => {
+    const table = await readTable(chosen, MAX_SENT_BYTES);
+    setExpected(undefined);
+    setFile({ ...table, turn: file.turn + 1 });
+  });
   return html`
     <${PageHeader} title=${series ? seriesWords.import : t.title} text=${t.text} back=${series ? { href: `/office/${series}`, text: s.back } : { href: '/office', text: s.events }} />
     <${Card} title=${t.file} text=${series ? seriesWords.importHint : t.fileHint}>
       <div class="cluster"><${FileButton} label=${t.choose} onFile=${choose.run} /><bdi>${file.name}</bdi></div>
       <${Problem} error=${choose.error} />
+      ${file.name && html`<${ExpectedFields} things=${series ? 'seats' : 'tickets'} value=${expected} onChange=${setExpected} />`}
     <//>
-    ${file.name && html`<${DryRun} key=${file.turn} file=${file.content} series=${series} />`}`;
+    ${expected && html`<${DryRun} key=${file.turn} file=${file.content} expected=${expected} series=${series} />`}`;
 }
 
-/** @param {{ file: string, series?: string }} props */
-function DryRun({ file, series }) {
-  const { read, results, error, isBusy, answers, setAnswers } = useDryRun(file, series);
+/** @param {{ file: string, expected: ExpectedSumsJson, series?: string }} props */
+function DryRun({ file, expected, series }) {
+  const { read, results, error, isBusy, answers, setAnswers } = useDryRun(file, expected, series);
   const events = read?.events ?? [];
   const columns = Object.entries(read?.columns ?? {}).map(
     ([field, heading]) => `${Reflect.get(q.fields, field) ?? field}: ${heading}`,
@@ -106,10 +114,11 @@ function DryRun({ file, series }) {
   return html`
     <${Card} title=${t.understood}>
       <${QuestionFields} open=${read?.questions} value=${answers} onChange=${setAnswers} />
+      <${Sums} things=${series ? 'seats' : 'tickets'} sums=${read?.sums} isBusy=${isBusy} value=${answers} onChange=${setAnswers} />
       ${columns.length > 0 && html`<p class="hint">${columns.join(' · ')}</p>`}
       ${read?.skippedCount && html`<p class="hint">${t.skipped(number(read.skippedCount))}</p>`}
       ${isBusy && html`<progress aria-label=${t.checking} max=${events.length || 1} value=${results?.length}></progress>`}
-      <${Problem} error=${error} labels=${{ file: t.file }} retry=${() => setAnswers({ ...answers })} />
+      <${Problem} error=${error} labels=${{ file: t.file, ...expectedLabels() }} retry=${() => setAnswers({ ...answers })} />
     <//>
     ${results && !isBusy && !error && html`<${Import} events=${events} tried=${results} />`}`;
 }

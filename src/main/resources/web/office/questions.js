@@ -3,7 +3,7 @@
  *
  *   html`<${QuestionFields} key=${file.name} open=${response?.questions} value=${answers} onChange=${setAnswers} />`
  */
-import { html, useRef } from '../shared/preact.js';
+import { html, useRef, useState } from '../shared/preact.js';
 import { SelectField, TextField } from '../staff/fields.js';
 import { q } from './question-words.js';
 
@@ -64,8 +64,22 @@ function Question({ question, value, onChange }) {
   const field = { label: words?.(about) ?? text, hint: placeOf(question), name: key, required: true, value, onChange };
   if (choices.length === 0) return html`<${TextField} ...${field} />`;
   const options = choices.map(({ value: choice, example }) => {
-    const name = (code === 'COLUMN_USE' && wordFor(q.fields, choice)) || wordFor(q.choices, choice) || choice;
+    const name = (code === 'COLUMN_USE' && wordFor(q.fields, choice)) || wordFor(wordFor(q.choicesOf, code) ?? {}, choice) || wordFor(q.choices, choice) || choice;
     return [choice, example ? `${name} – ${example}` : name];
   });
-  return html`<${SelectField} ...${field} options=${value ? options : [['', q.choose], ...options]} />`;
+  if (value && !options.some(([choice]) => choice === value)) options.push([value, value]);
+  return html`
+    <${SelectField} ...${field} options=${value ? options : [['', q.choose], ...options]} />
+    ${code === 'NO_PRICE' && html`<${OwnAmount} onChange=${onChange} />`}`;
+}
+
+/** @param {{ onChange: (answer: string) => void }} props called when the field is left, or on Enter */
+function OwnAmount({ onChange }) {
+  const [text, setText] = useState('');
+  const give = () => {
+    if (text.trim()) onChange(text.trim());
+    setText('');
+  };
+  return html`<${TextField} label=${q.ownAmount} inputmode="decimal" value=${text} onChange=${setText} onBlur=${give}
+    onKeyDown=${(/** @type {KeyboardEvent} */ event) => event.key === 'Enter' && give()} />`;
 }

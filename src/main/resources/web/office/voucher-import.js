@@ -10,12 +10,14 @@ import { Facts } from '../staff/layout.js';
 import { Problem } from '../staff/notice.js';
 import { exactMoney } from './amounts.js';
 import { FileButton, readTable, UPLOAD } from './files.js';
+import { ExpectedFields, expectedLabels, Sums } from './import-sums.js';
 import { q } from './question-words.js';
 import { QuestionFields } from './questions.js';
 import { useCurrency, VOUCHERS } from './voucher-parts.js';
 import { v } from './voucher-words.js';
 
 /** @import { ImportVouchersResponseJson } from '@api/order/v1/voucher_service_pb.js' */
+/** @import { ExpectedSumsJson } from '@api/table/v1/question_pb.js' */
 
 const COUNTS = /** @type {const} */ (['newCount', 'expiredCount', 'knownCount', 'skippedCount']);
 
@@ -24,22 +26,30 @@ export function VoucherImport({ onDone, onClose }) {
   const [input, setInput] = useState({ name: '', content: '', answers: {} });
   const { name, content, answers } = input;
   const currency = useCurrency();
-  const choose = useAction(async (/** @type {File} */ file) => setInput({ ...(await readTable(file)), answers: {} }));
+  const [expected, setExpected] = useState(/** @type {ExpectedSumsJson | undefined} */ (undefined));
+  const choose = useAction(async (/** @type {File} */ file) => {
+    const table = await readTable(file);
+    setExpected(undefined);
+    setInput({ ...table, answers: {} });
+  });
+  const setAnswers = (/** @type {object} */ next) => setInput({ ...input, answers: next });
   /** @param {boolean} validateOnly */
   const send = (validateOnly) =>
-    api(VOUCHERS, 'ImportVouchers', { file: content, answers, currencyCode: currency.code, validateOnly }, UPLOAD);
+    api(VOUCHERS, 'ImportVouchers', { file: content, answers, currencyCode: currency.code, expected, attended: true, validateOnly }, UPLOAD);
   const { value: report, error } = useLoaded(
-    async () => (name && currency.code ? send(true) : undefined),
-    [input, currency.code],
+    async () => (expected && currency.code ? send(true) : undefined),
+    [input, expected, currency.code],
   );
   return html`
     <${Confirm} isWide title=${v.import} label=${v.import} text=${v.importText} onClose=${onClose} labels=${v}
       action=${() => send(false).then(() => onDone(v.imported))} disabled=${!report?.newCount || Boolean(report.faultyCount)}>
       <div class="cluster"><${FileButton} label=${v.choose} onFile=${choose.run} /><bdi>${name}</bdi></div>
       ${currency.field}
-      <${QuestionFields} key=${content} open=${report?.questions} value=${answers} onChange=${(/** @type {object} */ next) => setInput({ ...input, answers: next })} />
-      <${Problem} error=${choose.error ?? error} labels=${v} />
-      ${report?.total ? html`<${Preview} ...${report} />` : name && !report && !error && html`<${Waiting} lines=${2} />`}
+      ${name && html`<${ExpectedFields} things="vouchers" value=${expected} onChange=${setExpected} />`}
+      <${QuestionFields} key=${content} open=${report?.questions} value=${answers} onChange=${setAnswers} />
+      ${expected && html`<${Sums} things="vouchers" sums=${report?.sums} isBusy=${!report && !error} value=${answers} onChange=${setAnswers} />`}
+      <${Problem} error=${choose.error ?? error} labels=${{ ...v, ...expectedLabels() }} />
+      ${report?.total ? html`<${Preview} ...${report} />` : expected && !report && !error && html`<${Waiting} lines=${2} />`}
     <//>`;
 }
 

@@ -8,6 +8,7 @@ import dev.usher.upload.picture.PictureUse;
 import dev.usher.upload.planfile.PlanImport;
 import dev.usher.upload.proto.UploadJob;
 import dev.usher.upload.proto.UploadResult;
+import dev.usher.upload.table.Questions;
 import dev.usher.upload.tickets.TicketFile;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -54,52 +55,26 @@ final class ReaderMain {
 
   static UploadResult read(UploadJob job) {
     try {
-      if (job.hasPlan()) {
-        return toProto(PlanImport.read(job.getFile().toByteArray(), job.getPlan()));
-      }
-      if (job.hasTickets()) {
-        return UploadResult.newBuilder()
-            .setTickets(TicketFile.read(job.getFile().toByteArray(), job.getTickets()))
-            .build();
-      }
-      if (job.hasVouchers()) {
-        return UploadResult.newBuilder()
-            .setVouchers(VoucherFile.read(job.getFile().toByteArray(), job.getVouchers()))
-            .build();
-      }
-      if (job.hasCodes()) {
-        return UploadResult.newBuilder()
-            .setCodes(CodeFile.read(job.getFile().toByteArray(), job.getCodes().getAnswersMap()))
-            .build();
-      }
-      var picture =
-          PictureConverter.convert(job.getFile(), PictureUse.valueOf(job.getPictureUse()));
-      return UploadResult.newBuilder().setPicture(picture).build();
+      return switch (job.getKindCase()) {
+        case PLAN -> PlanImport.read(job.getFile().toByteArray(), job.getPlan());
+        case TICKETS -> TicketFile.read(job);
+        case VOUCHERS -> VoucherFile.read(job);
+        case CODES -> UploadResult.newBuilder().setCodes(CodeFile.read(job)).build();
+        case PICTURE_USE, KIND_NOT_SET -> {
+          var use = PictureUse.valueOf(job.getPictureUse());
+          yield UploadResult.newBuilder()
+              .setPicture(PictureConverter.convert(job.getFile(), use))
+              .build();
+        }
+      };
+    } catch (Questions.OpenException e) {
+      return UploadResult.newBuilder().addAllQuestions(e.questions()).build();
     } catch (InvalidTextException e) {
       return refusal(String.valueOf(e.getMessage()));
     } catch (RuntimeException | StackOverflowError e) {
       var frames = Arrays.stream(e.getStackTrace()).limit(5).toList();
       return unreadable(e.getClass().getName() + " at " + frames);
     }
-  }
-
-  private static UploadResult toProto(PlanImport.Result plan) {
-    var result = UploadResult.newBuilder();
-    switch (plan) {
-      case PlanImport.Imported imported ->
-          result
-              .setPlanName(imported.name())
-              .setPlan(imported.plan())
-              .addAllRepairs(imported.repairs())
-              .addAllFindings(imported.findings());
-      case PlanImport.Unclear unclear -> result.addAllQuestions(unclear.questions());
-      case PlanImport.Faulty faulty -> {
-        for (var fault : faulty.faults()) {
-          result.addFaultsBuilder().setPath(fault.path()).setProblem(fault.problem());
-        }
-      }
-    }
-    return result.build();
   }
 
   static UploadResult unreadable(String exception) {

@@ -44,8 +44,8 @@ final class ReaderProcesses {
   /** Each holds a file of up to 8 MiB. */
   static final int MAX_WAITING = 16;
 
-  /** 50,000 sold tickets of 300 bytes. */
-  private static final int MAX_RESULT_BYTES = 15 << 20;
+  /** 50,000 sold tickets of 300 bytes, and their other columns. */
+  private static final int MAX_RESULT_BYTES = 24 << 20;
 
   /** The dates of a run get the same picture, and a plan is previewed before it is stored. */
   private static final int MAX_REMEMBERED = 2;

@@ -1,21 +1,12 @@
 package dev.usher.upload;
 
 import com.google.protobuf.ByteString;
-import dev.usher.api.booking.v1.ImportPromoCodesResponse;
 import dev.usher.api.catalog.v1.PlanOptions;
-import dev.usher.api.imports.v1.ReadSoldTicketsResponse;
 import dev.usher.text.InvalidTextException;
-import dev.usher.upload.codes.CodeFile;
-import dev.usher.upload.codes.VoucherFile;
 import dev.usher.upload.picture.PictureUse;
 import dev.usher.upload.planfile.PlanImport;
-import dev.usher.upload.proto.OldVouchers;
-import dev.usher.upload.proto.TicketsJob;
 import dev.usher.upload.proto.UploadJob;
 import dev.usher.upload.proto.UploadResult;
-import dev.usher.upload.proto.VouchersJob;
-import dev.usher.upload.tickets.TicketFile;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -51,26 +42,8 @@ public final class Uploads {
   }
 
   /** See {@link PlanImport#read}. */
-  public CompletionStage<PlanImport.Result> plan(ByteString file, PlanOptions options) {
-    return reader
-        .apply(UploadJob.newBuilder().setFile(file).setPlan(options).build())
-        .thenApply(Uploads::toPlan);
-  }
-
-  private static PlanImport.Result toPlan(UploadResult result) {
-    if (result.getQuestionsCount() > 0) {
-      return new PlanImport.Unclear(result.getQuestionsList());
-    }
-    return result.getFaultsCount() == 0
-        ? new PlanImport.Imported(
-            result.getPlanName(),
-            result.getPlan(),
-            result.getRepairsList(),
-            result.getFindingsList())
-        : new PlanImport.Faulty(
-            result.getFaultsList().stream()
-                .map(fault -> new PlanImport.Fault(fault.getPath(), fault.getProblem()))
-                .toList());
+  public CompletionStage<UploadResult> plan(ByteString file, PlanOptions options) {
+    return reader.apply(UploadJob.newBuilder().setFile(file).setPlan(options).build());
   }
 
   /**
@@ -83,26 +56,9 @@ public final class Uploads {
         .thenApply(result -> withoutFault(result).getPicture());
   }
 
-  /** See {@link TicketFile#read}. */
-  public CompletionStage<ReadSoldTicketsResponse> tickets(ByteString file, TicketsJob job) {
-    return reader
-        .apply(UploadJob.newBuilder().setFile(file).setTickets(job).build())
-        .thenApply(result -> withoutFault(result).getTickets());
-  }
-
-  /** See {@link CodeFile#read}. */
-  public CompletionStage<ImportPromoCodesResponse> codes(
-      ByteString file, Map<String, String> answers) {
-    var job = UploadJob.newBuilder().setFile(file);
-    job.getCodesBuilder().putAllAnswers(answers);
-    return reader.apply(job.build()).thenApply(result -> withoutFault(result).getCodes());
-  }
-
-  /** See {@link VoucherFile#read}. */
-  public CompletionStage<OldVouchers> vouchers(ByteString file, VouchersJob job) {
-    return reader
-        .apply(UploadJob.newBuilder().setFile(file).setVouchers(job).build())
-        .thenApply(result -> withoutFault(result).getVouchers());
+  /** Reads codes, tickets or vouchers. Fails with {@link InvalidTextException} as above. */
+  public CompletionStage<UploadResult> table(UploadJob job) {
+    return reader.apply(job).thenApply(Uploads::withoutFault);
   }
 
   private static UploadResult withoutFault(UploadResult result) {

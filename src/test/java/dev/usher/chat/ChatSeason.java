@@ -40,8 +40,7 @@ final class ChatSeason {
               .readTree(Path.of("src/main/resources/demo/programme/programme.json").toFile());
       for (var venue : data.path("venues")) {
         var file = Files.readAllBytes(Path.of("conf/venues", venue.path("plan").asText()));
-        var plan =
-            ((PlanImport.Imported) PlanImport.read(file, PlanOptions.getDefaultInstance())).plan();
+        var plan = PlanImport.read(file, PlanOptions.getDefaultInstance()).getPlan();
         for (var production : data.path("productions")) {
           if (production.path("venue").equals(venue.path("id"))) {
             addDates(fixture, production, event(production, venue.path("venue"), plan));

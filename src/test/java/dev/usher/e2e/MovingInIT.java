@@ -20,9 +20,10 @@ class MovingInIT {
         Files.writeString(
             files.resolve("sold.csv"),
             """
-            event,seat,name,price,barcode
-            moving,stalls-a-1,Ada,12.00,40170725
-            moving,stalls-a-2,Ada,12.00,YZ170726
+            event,seat,name,price,barcode,rebate,use
+            moving,stalls-a-1,Ada,12.00,40170725,2.00,live
+            moving,stalls-a-2,Ada,12.00,YZ170726,0.00,live
+            moving,stalls-a-3,Eli,12.00,YZ170727,0.00,trial
             """);
     var film = files.resolve("camera.y4m");
     BrowserGate.film(film, new Code128Writer().encode("40170725", BarcodeFormat.CODE_128, 90, 90));
@@ -32,6 +33,13 @@ class MovingInIT {
       var office = BrowserOffice.logIn(page, layout.operatorEmail(), layout.operatorPassword());
       page.navigate(fixture.site() + "/office/import");
       page.locator("input[type=file]").setInputFiles(sold);
+      page.getByLabel("Valid tickets").fill("2");
+      page.getByLabel("Paid for them").fill("22,00");
+      office.button("Compare the file").click();
+      page.getByText("The file does not agree with the report").waitFor();
+      office.assertAccessible();
+      page.getByLabel("Less").selectOption("F");
+      page.getByLabel("trial").uncheck();
       office.button("Import 2 tickets").click();
       page.locator(".badge").getByText("Imported").waitFor();
       office.assertAccessible();

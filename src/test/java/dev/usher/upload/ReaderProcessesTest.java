@@ -45,12 +45,11 @@ class ReaderProcessesTest {
     var bomb = TestUploads.repetitiveWorkbook(30_000);
     var list = ByteString.copyFromUtf8("Section,Row,Seat\nParkett,Ä,1\nParkett,Ä,2\n");
 
-    assertThat(uploads.plan(bomb, NO_OPTIONS).toCompletableFuture().join())
-        .isInstanceOf(PlanImport.Faulty.class)
-        .asString()
+    assertThat(
+            uploads.plan(bomb, NO_OPTIONS).toCompletableFuture().join().getFaults(0).getProblem())
         .contains("needs more than 48 MiB of memory");
     assertThat(uploads.plan(list, NO_OPTIONS).toCompletableFuture().join())
-        .isInstanceOf(PlanImport.Imported.class)
+        .matches(result -> result.getPlan().getSeatsCount() == 2)
         .isEqualTo(PlanImport.read(list.toByteArray(), NO_OPTIONS));
   }
 

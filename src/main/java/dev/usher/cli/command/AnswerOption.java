@@ -1,6 +1,7 @@
 package dev.usher.cli.command;
 
 import dev.usher.api.table.v1.ImportQuestion;
+import dev.usher.cli.term.Terminal;
 import dev.usher.text.Characters;
 import dev.usher.text.InvalidTextException;
 import dev.usher.text.TextFiles;
@@ -54,26 +55,61 @@ public final class AnswerOption {
     }
   }
 
+  public void add(String key, String value) {
+    answers.add(key + "=" + value);
+  }
+
+  /** As options of a shell, for repeating the command. */
+  public List<String> options() {
+    return toMap().entrySet().stream().map(each -> option(each.getKey(), each.getValue())).toList();
+  }
+
+  /** Adds the answers that a person types. Without one it ends the command with the questions. */
+  public void ask(Terminal terminal, Object file, List<ImportQuestion> questions) {
+    if (!terminal.inputInteractive()) {
+      throw asking(file, questions);
+    }
+    for (var question : questions) {
+      var choices = question.getChoicesList();
+      terminal.err().println("\n" + Questions.placed(question));
+      for (int i = 0; i < choices.size(); i++) {
+        var choice = choices.get(i);
+        // A number would be taken for an amount.
+        var number = question.getTakesText() ? "" : "[" + (i + 1) + "] ";
+        terminal
+            .err()
+            .println(
+                ("  " + number + choice.getValue() + "  " + choice.getExample()).stripTrailing());
+      }
+      var typed = terminal.ask("Answer: ").orElseThrow(() -> asking(file, questions));
+      int number =
+          typed.matches("\\d{1,4}") && !question.getTakesText() ? Integer.parseInt(typed) : 0;
+      add(
+          question.getKey(),
+          number > 0 && number <= choices.size() ? choices.get(number - 1).getValue() : typed);
+    }
+  }
+
   /** Ends the command with the questions, each with the options that answer it. */
   public static CliException asking(Object file, List<ImportQuestion> questions) {
     var text = new StringBuilder(file + " is not clear, so nothing was imported.\n");
     for (var question : questions) {
       text.append('\n').append(Characters.printable(Questions.placed(question))).append('\n');
       for (var choice : question.getChoicesList()) {
-        var option = option(question, choice.getValue());
+        var option = option(question.getKey(), choice.getValue());
         var line = "  %-32s  %s".formatted(option, choice.getExample());
         text.append(Characters.printable(line).stripTrailing()).append('\n');
       }
       if (question.getTakesText()) {
-        text.append("  ").append(Characters.printable(option(question, "…"))).append('\n');
+        text.append("  ").append(Characters.printable(option(question.getKey(), "…"))).append('\n');
       }
     }
     return CliException.usage(text + "\n→ Repeat the command with an answer to each question.");
   }
 
   /** Quoted for a shell where that is needed. */
-  private static String option(ImportQuestion question, String value) {
-    var pair = question.getKey() + "=" + value;
+  public static String option(String key, String value) {
+    var pair = key + "=" + value;
     boolean isPlain = pair.matches("[\\p{L}\\p{N}_.,:/=@%+…-]+");
     return "--answer " + (isPlain ? pair : "'" + pair.replace("'", "'\\''") + "'");
   }

@@ -6,7 +6,7 @@ import dev.usher.text.InvalidTextException;
 import dev.usher.upload.Uploads;
 import dev.usher.upload.picture.PictureFormat;
 import dev.usher.upload.picture.PictureUse;
-import dev.usher.upload.planfile.PlanImport;
+import dev.usher.upload.proto.UploadResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -20,7 +20,7 @@ public final class UploadFiles {
 
   private UploadFiles() {}
 
-  public static PlanImport.Result plan(byte[] content, PlanOptions options) {
+  public static UploadResult plan(byte[] content, PlanOptions options) {
     return await(Uploads.inChildProcesses().plan(ByteString.copyFrom(content), options));
   }
 

@@ -15,7 +15,6 @@ import dev.usher.api.order.v1.Voucher;
 import dev.usher.api.order.v1.VoucherServiceGrpc;
 import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.UsherClient;
-import dev.usher.cli.command.AnswerOption;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.BookingNameParameter;
 import dev.usher.cli.command.CliException;
@@ -24,6 +23,7 @@ import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.command.RequestIdOption;
 import dev.usher.cli.imports.ImportText;
 import dev.usher.cli.imports.ImportTicketsCommand;
+import dev.usher.cli.imports.ProofOptions;
 import dev.usher.cli.term.Amounts;
 import dev.usher.cli.term.Table;
 import dev.usher.cli.term.Times;
@@ -266,27 +266,38 @@ public final class VoucherCommands {
     @Option(names = "--dry-run", description = "Only check the file.")
     boolean dryRun;
 
-    @Mixin final AnswerOption answers = new AnswerOption();
+    @Mixin final ProofOptions proof = new ProofOptions();
 
     @Override
     protected int run(UsherClient client) {
       var request =
           ImportVouchersRequest.newBuilder()
               .setFile(
-                  answers.read(
+                  proof.answers.read(
                       file,
                       TableFiles.MAX_FILE_BYTES,
                       (content, given) -> ImportTicketsCommand.packed(content)))
-              .putAllAnswers(answers.toMap())
               .setCurrencyCode(
                   currency.orElseGet(
                       () -> ShiftCommands.currencyOfEvents(client, "give --currency, such as EUR")))
-              .setValidateOnly(dryRun);
+              .setAttended(cli.terminal().inputInteractive())
+              // An older node would import the file without comparing it.
+              .setValidateOnly(true);
+      var method = VoucherServiceGrpc.getImportVouchersMethod();
+      var checked =
+          proof.settle(
+              cli.terminal(),
+              file,
+              "vouchers",
+              answers -> {
+                proof.expected().ifPresent(request::setExpected);
+                var read = client.forUploads().call(method, request.putAllAnswers(answers).build());
+                return new ProofOptions.Reading<>(read, read.getQuestionsList(), read.getSums());
+              });
       var report =
-          client.forUploads().call(VoucherServiceGrpc.getImportVouchersMethod(), request.build());
-      if (report.getQuestionsCount() > 0) {
-        throw AnswerOption.asking(file, report.getQuestionsList());
-      }
+          dryRun
+              ? checked
+              : client.forUploads().call(method, request.setValidateOnly(false).build());
       print(report, () -> summary(report));
       return report.getFaultyCount() == 0 ? ExitCode.OK : ExitCode.REFUSED;
     }

@@ -2,7 +2,6 @@ package dev.usher.cli.customer;
 
 import static dev.usher.cli.customer.CustomerColumns.EMAIL;
 
-import java.util.HashMap;
 import dev.usher.api.customer.v1.CustomerDetails;
 import dev.usher.text.Characters;
 import dev.usher.text.EmailAddresses;
@@ -14,6 +13,7 @@ import dev.usher.upload.table.TableHeader;
 import dev.usher.upload.table.TableLine;
 import dev.usher.upload.table.TableSheet;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -187,7 +187,7 @@ record AddressList(
         invalid,
         linesWithout,
         isTable ? table.describeColumns() : "",
- new ArrayList<>());
+        new ArrayList<>());
   }
 
   /** The first name and language that are given. Disabled or unconfirmed if either line says so. */

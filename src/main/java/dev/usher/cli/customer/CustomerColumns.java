@@ -122,7 +122,11 @@ final class CustomerColumns {
 
   private boolean marksAccounts(int index, List<TableLine> lines) {
     return stopsScripts(table.heading(index))
-        || lines.stream().map(line -> line.text(index)).distinct().limit(SAMPLE_VALUES).anyMatch(CustomerColumns::stopsScripts);
+        || lines.stream()
+            .map(line -> line.text(index))
+            .distinct()
+            .limit(SAMPLE_VALUES)
+            .anyMatch(CustomerColumns::stopsScripts);
   }
 
   private static boolean stopsScripts(String text) {

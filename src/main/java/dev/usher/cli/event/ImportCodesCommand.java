@@ -1,6 +1,7 @@
 package dev.usher.cli.event;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.util.Timestamps;
 import dev.usher.api.booking.v1.BookingServiceGrpc;
 import dev.usher.api.booking.v1.ImportPromoCodesRequest;
 import dev.usher.api.booking.v1.ImportPromoCodesResponse;
@@ -8,9 +9,11 @@ import dev.usher.api.booking.v1.PromoCode;
 import dev.usher.api.catalog.v1.Event;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.AnswerOption;
+import dev.usher.cli.imports.ImportText;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Table;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -24,8 +27,8 @@ import picocli.CommandLine.Parameters;
     description = {
       "",
       "Reads a plain list, or a table as CSV or xlsx with the column Code. A column Limit comes"
-          + " before --limit. Codes that the event has stay as they are. Requires the role"
-          + " organizer."
+          + " before --limit, and a column Valid until ends a code. Codes that the event has stay"
+          + " as they are. Requires the role organizer."
     },
     footer = {"", "Example:", "  usher code import hamlet sponsor.xlsx --percent 100 --limit 2"})
 final class ImportCodesCommand extends PromoCodeCommands.TermsCommand {
@@ -49,11 +52,12 @@ final class ImportCodesCommand extends PromoCodeCommands.TermsCommand {
             (content, given) ->
                 ImportPromoCodesRequest.newBuilder()
                     .setFile(ByteString.copyFrom(content))
-                    .putAllAnswers(given));
+                    .setAttended(cli.terminal().inputInteractive()));
     var events = events(client);
     // A date without room must not leave the codes at a part of the run.
     var checked =
         events.stream().map(each -> send(client, request.setValidateOnly(true), each)).toList();
+    notes(checked.getFirst()).forEach(cli.terminal().err()::println);
     if (dryRun) {
       return print(
           checked,
@@ -82,21 +86,40 @@ final class ImportCodesCommand extends PromoCodeCommands.TermsCommand {
       UsherClient client, ImportPromoCodesRequest.Builder request, Event to) {
     request
         .setParent(to.getName())
+        .putAllAnswers(answers.toMap())
         .setPromoCode(apply(PromoCode.newBuilder(), to).setBlock(label(client, to)));
     var response =
         client.forUploads().call(BookingServiceGrpc.getImportPromoCodesMethod(), request.build());
     if (response.getQuestionsCount() > 0) {
-      throw AnswerOption.asking(file, response.getQuestionsList());
+      answers.ask(cli.terminal(), file, response.getQuestionsList());
+      return send(client, request, to);
     }
     return response;
   }
 
+  /** What the codes may lose. */
+  private static List<String> notes(ImportPromoCodesResponse response) {
+    var notes = new ArrayList<String>();
+    ImportText.unused(response.getUnusedColumnsList()).ifPresent(notes::add);
+    var codes = response.getCodesList();
+    long unlimited = codes.stream().filter(code -> code.getTicketLimit() == 0).count();
+    long endless = codes.stream().filter(code -> !code.hasEndTime()).count();
+    if (unlimited + endless > 0) {
+      notes.add("Codes without a limit: %s. Without an end: %s.".formatted(unlimited, endless));
+    }
+    if (response.getEndedCount() > 0) {
+      notes.add("Left out, since their end has passed: " + response.getEndedCount() + ".");
+    }
+    return notes;
+  }
+
   private static String listing(ImportPromoCodesResponse response) {
-    var table = Table.of("CODE", "LIMIT");
+    var table = Table.of("CODE", "LIMIT", "END");
     for (var code : response.getCodesList()) {
       table.row(
           code.getCode(),
-          code.getTicketLimit() == 0 ? "none" : Integer.toString(code.getTicketLimit()));
+          code.getTicketLimit() == 0 ? "none" : Integer.toString(code.getTicketLimit()),
+          code.hasEndTime() ? Timestamps.toString(code.getEndTime()) : "none");
     }
     return table.render().stripTrailing() + "\n";
   }

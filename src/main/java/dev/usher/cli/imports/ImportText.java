@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
@@ -48,6 +49,14 @@ public final class ImportText {
     return headings.entrySet().stream()
         .map(each -> each.getKey() + " = " + Characters.quote(each.getValue()))
         .collect(Collectors.joining(", ", "Columns: ", "\n"));
+  }
+
+  public static Optional<String> unused(List<String> columns) {
+    return Optional.of(
+            columns.stream()
+                .map(Characters::quote)
+                .collect(Collectors.joining(", ", "Columns that are not used: ", ".")))
+        .filter(any -> !columns.isEmpty());
   }
 
   public static String problem(LineProblem problem) {

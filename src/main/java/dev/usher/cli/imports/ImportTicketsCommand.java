@@ -6,9 +6,9 @@ import dev.usher.api.imports.v1.ImportServiceGrpc;
 import dev.usher.api.imports.v1.ImportTicketsRequest;
 import dev.usher.api.imports.v1.ImportTicketsResponse;
 import dev.usher.api.imports.v1.ReadSoldTicketsRequest;
+import dev.usher.api.imports.v1.ReadSoldTicketsResponse;
 import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.UsherClient;
-import dev.usher.cli.command.AnswerOption;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.term.ProgressDisplay;
@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.zip.GZIPOutputStream;
@@ -43,7 +44,7 @@ import picocli.CommandLine.Parameters;
     footer = {
       "",
       "Examples:",
-      "  usher ticket import sold.csv --dry-run",
+      "  usher ticket import sold.csv --expect-count 412 --expect-sum 14380.50 --dry-run",
       "  usher ticket import sold.xlsx --answer status.pending=skip"
     })
 public final class ImportTicketsCommand extends ApiCommand {
@@ -77,7 +78,7 @@ public final class ImportTicketsCommand extends ApiCommand {
           "Import an event without the lines that cannot be taken. Their seats stay on sale.")
   boolean skipFaulty;
 
-  @Mixin final AnswerOption answers = new AnswerOption();
+  @Mixin final ProofOptions proof = new ProofOptions();
 
   public ImportTicketsCommand() {
     timeoutSeconds = 60;
@@ -85,17 +86,11 @@ public final class ImportTicketsCommand extends ApiCommand {
 
   @Override
   protected int run(UsherClient client) {
-    var request =
-        ReadSoldTicketsRequest.newBuilder()
-            .setFile(
-                answers.read(file, TableFiles.MAX_FILE_BYTES, (content, given) -> packed(content)))
-            .putAllAnswers(answers.toMap());
-    series.ifPresent(id -> request.setSeries(ShortNames.expand("series", id)));
+    var content =
+        proof.answers.read(file, TableFiles.MAX_FILE_BYTES, (bytes, given) -> packed(bytes));
+    var things = series.isPresent() ? "seats" : "tickets";
     var read =
-        client.forUploads().call(ImportServiceGrpc.getReadSoldTicketsMethod(), request.build());
-    if (read.getQuestionsCount() > 0) {
-      throw AnswerOption.asking(file, read.getQuestionsList());
-    }
+        proof.settle(cli.terminal(), file, things, answers -> read(client, content, answers));
     var results = new ArrayList<ImportTicketsResponse>();
     var display = new ProgressDisplay(cli.terminal(), cli.terminal().err());
     display.begin(dryRun ? "Checking" : "Importing");
@@ -118,6 +113,17 @@ public final class ImportTicketsCommand extends ApiCommand {
         results.size() == read.getEventsCount()
             && (skipFaulty || results.stream().allMatch(each -> each.getFaultyCount() == 0));
     return isWhole ? ExitCode.OK : ExitCode.REFUSED;
+  }
+
+  private ProofOptions.Reading<ReadSoldTicketsResponse> read(
+      UsherClient client, ByteString content, Map<String, String> answers) {
+    var request = ReadSoldTicketsRequest.newBuilder().setFile(content).putAllAnswers(answers);
+    request.setAttended(cli.terminal().inputInteractive());
+    proof.expected().ifPresent(request::setExpected);
+    series.ifPresent(id -> request.setSeries(ShortNames.expand("series", id)));
+    var read =
+        client.forUploads().call(ImportServiceGrpc.getReadSoldTicketsMethod(), request.build());
+    return new ProofOptions.Reading<>(read, read.getQuestionsList(), read.getSums());
   }
 
   private Optional<ImportTicketsResponse> send(

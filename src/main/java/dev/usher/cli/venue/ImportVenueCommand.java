@@ -168,34 +168,31 @@ public final class ImportVenueCommand extends ApiCommand {
   }
 
   private int preview(byte[] content, PlanOptions options, Venue.Builder venue) {
-    return switch (UploadFiles.plan(content, options)) {
-      case PlanImport.Imported imported -> {
-        var venueId = venueId().orElse("ID");
-        venue
-            .setName("venues/" + venueId)
-            .setDisplayName(name.orElse(PlanImport.displayName(imported, options, venueId)))
-            .setSeatCount(imported.plan().getSeatsCount())
-            .addAllCategories(imported.plan().getCategoriesList())
-            .addAllRepairs(imported.repairs())
-            .addAllFindings(imported.findings());
-        yield print(
-            venue.build(),
-            () ->
-                text("Would import", venue.build())
-                    + "\n"
-                    + PlanSketch.of(imported.plan())
-                    + "\n→ Nothing is stored. Repeat the command without --dry-run"
-                    + (venueId().isEmpty() ? ", and with --id." : "."));
-      }
-      case PlanImport.Unclear unclear ->
-          throw AnswerOption.asking(file.orElseThrow(), unclear.questions());
-      case PlanImport.Faulty faulty -> {
-        var faults = faulty.faults().stream().map(PlanImport.Fault::toString).toList();
-        throw CliException.usage(
-            file.map(path -> path + ":" + (faults.size() > 1 ? "\n  " : " ")).orElse("")
-                + String.join("\n  ", faults));
-      }
-    };
+    var read = UploadFiles.plan(content, options);
+    if (read.getQuestionsCount() > 0) {
+      throw AnswerOption.asking(file.orElseThrow(), read.getQuestionsList());
+    } else if (read.getFaultsCount() > 0) {
+      var faults = read.getFaultsList().stream().map(PlanImport::describe).toList();
+      throw CliException.usage(
+          file.map(path -> path + ":" + (faults.size() > 1 ? "\n  " : " ")).orElse("")
+              + String.join("\n  ", faults));
+    }
+    var venueId = venueId().orElse("ID");
+    venue
+        .setName("venues/" + venueId)
+        .setDisplayName(name.orElse(PlanImport.displayName(read, options, venueId)))
+        .setSeatCount(read.getPlan().getSeatsCount())
+        .addAllCategories(read.getPlan().getCategoriesList())
+        .addAllRepairs(read.getRepairsList())
+        .addAllFindings(read.getFindingsList());
+    return print(
+        venue.build(),
+        () ->
+            text("Would import", venue.build())
+                + "\n"
+                + PlanSketch.of(read.getPlan())
+                + "\n→ Nothing is stored. Repeat the command without --dry-run"
+                + (venueId().isEmpty() ? ", and with --id." : "."));
   }
 
   private static byte[] read(Path file) {

@@ -22,7 +22,7 @@ public final class CatalogGrpcService {
     var cancellations = new CancelEventRpcHandler(clock);
     rpcs.unary(
         BookingServiceGrpc.getImportPromoCodesMethod(),
-        new CodeImportRpcHandler(uploads)::importCodes);
+        new CodeImportRpcHandler(uploads, clock)::importCodes);
     rpcs.unary(CatalogServiceGrpc.getCreateVenueMethod(), venues::create);
     rpcs.unary(CatalogServiceGrpc.getGetVenueMethod(), venues::get);
     rpcs.expensive(CatalogServiceGrpc.getGetVenuePlanMethod(), venues::plan);

@@ -1,6 +1,7 @@
 package dev.usher.grpc.catalog;
 
 import com.google.common.collect.Lists;
+import com.google.protobuf.util.Timestamps;
 import dev.usher.api.booking.v1.ImportPromoCodesRequest;
 import dev.usher.api.booking.v1.ImportPromoCodesResponse;
 import dev.usher.grpc.ApiErrors;
@@ -12,24 +13,37 @@ import dev.usher.seats.promo.PromoCodeTable;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SetPromoCode;
 import dev.usher.text.PromoCodeKeys;
+import dev.usher.upload.proto.UploadJob;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Gives an event the promo codes of a file. A repeated call adds those that are missing. */
-record CodeImportRpcHandler(UploadCalls uploads) {
+record CodeImportRpcHandler(UploadCalls uploads, Clock clock) {
   private static final int PROPOSALS_AT_ONCE = 50;
 
   ImportPromoCodesResponse importCodes(ImportPromoCodesRequest in, CallContext call) {
     var eventId = ResourceNames.parse(in.getParent(), "events", "parent", call.fields());
     var terms = PromoCodeRpcHandler.parseTerms(eventId, in.getPromoCode(), call).build();
     call.check();
-    var file = uploads.codes(in.getFile(), in.getAnswersMap());
+    var event =
+        call.read(eventId, view -> view.event(eventId))
+            .orElseThrow(() -> ApiErrors.notFound(in.getParent()));
+    var job = UploadJob.newBuilder().setFile(in.getFile()).putAllAnswers(in.getAnswersMap());
+    job.getCodesBuilder().setTimeZone(event.zone(clock.getZone()).getId());
+    var read = uploads.table(job.setAttended(in.getAttended()));
     var keys =
         call.read(eventId, view -> keys(view, eventId))
             .orElseThrow(() -> ApiErrors.notFound(in.getParent()));
-    return add(file.toBuilder(), keys, terms, in.getValidateOnly(), call);
+    var file = read.getCodes().toBuilder().clearCodes().addAllQuestions(read.getQuestionsList());
+    read.getCodes().getCodesList().stream()
+        .filter(
+            code -> !code.hasEndTime() || Timestamps.toMillis(code.getEndTime()) > clock.millis())
+        .forEach(file::addCodes);
+    file.setEndedCount(read.getCodes().getCodesCount() - file.getCodesCount());
+    return add(file, keys, terms, in.getValidateOnly(), call);
   }
 
   private static Optional<Set<String>> keys(SeatGroupView view, String eventId) {
@@ -54,10 +68,15 @@ record CodeImportRpcHandler(UploadCalls uploads) {
       if (code.getTicketLimit() == 0) {
         code.setTicketLimit(terms.getCode().getTicketLimit());
       }
+      long endMs = terms.getCode().getEndTimeMillis();
+      if (endMs != 0 && (!code.hasEndTime() || endMs < Timestamps.toMillis(code.getEndTime()))) {
+        code.setEndTime(Timestamps.fromMillis(endMs));
+      }
       if (!code.getExisted()) {
         var set = terms.toBuilder();
         set.getCodeBuilder()
             .setTicketLimit(code.getTicketLimit())
+            .setEndTimeMillis(Timestamps.toMillis(code.getEndTime()))
             .getTermsBuilder()
             .setKey(key)
             .setSpelling(code.getCode());

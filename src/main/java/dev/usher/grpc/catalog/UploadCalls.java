@@ -3,9 +3,7 @@ package dev.usher.grpc.catalog;
 import static dev.usher.environment.Waiting.await;
 
 import com.google.protobuf.ByteString;
-import dev.usher.api.booking.v1.ImportPromoCodesResponse;
 import dev.usher.api.catalog.v1.PlanOptions;
-import dev.usher.api.imports.v1.ReadSoldTicketsResponse;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.Violations;
@@ -14,13 +12,10 @@ import dev.usher.text.InvalidTextException;
 import dev.usher.upload.Uploads;
 import dev.usher.upload.picture.PictureFormat;
 import dev.usher.upload.picture.PictureUse;
-import dev.usher.upload.planfile.PlanImport;
-import dev.usher.upload.proto.OldVouchers;
-import dev.usher.upload.proto.TicketsJob;
-import dev.usher.upload.proto.VouchersJob;
+import dev.usher.upload.proto.UploadJob;
+import dev.usher.upload.proto.UploadResult;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
-import java.util.Map;
 import java.util.function.Supplier;
 
 /**
@@ -28,7 +23,7 @@ import java.util.function.Supplier;
  * at another node. A reader that is unavailable is OVERLOADED.
  */
 public record UploadCalls(Uploads uploads) {
-  PlanImport.Result plan(ByteString file, PlanOptions options) {
+  UploadResult plan(ByteString file, PlanOptions options) {
     return result("seating_plan", () -> await(uploads.plan(file, options)));
   }
 
@@ -39,16 +34,8 @@ public record UploadCalls(Uploads uploads) {
         : result(field, () -> withId(await(uploads.picture(file, use))));
   }
 
-  public ReadSoldTicketsResponse tickets(ByteString file, TicketsJob job) {
-    return result("file", () -> await(uploads.tickets(file, job)));
-  }
-
-  ImportPromoCodesResponse codes(ByteString file, Map<String, String> answers) {
-    return result("file", () -> await(uploads.codes(file, answers)));
-  }
-
-  public OldVouchers vouchers(ByteString file, VouchersJob job) {
-    return result("file", () -> await(uploads.vouchers(file, job)));
+  public UploadResult table(UploadJob.Builder job) {
+    return result("file", () -> await(uploads.table(job.build())));
   }
 
   /** Finds the faults that need no reader. */

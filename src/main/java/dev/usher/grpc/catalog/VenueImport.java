@@ -13,6 +13,7 @@ import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.VisitorInfo;
 import dev.usher.upgrade.Version4Plans;
 import dev.usher.upload.planfile.PlanImport;
+import dev.usher.upload.proto.UploadResult;
 import dev.usher.upload.table.Questions;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,35 +52,21 @@ record VenueImport(CreateVenue venue, List<String> findings, List<ImportQuestion
   }
 
   private static VenueImport withPlan(
-      CreateVenue.Builder venue,
-      PlanImport.Result plan,
-      CreateVenueRequest in,
-      Violations violations) {
-    return switch (plan) {
-      case PlanImport.Imported imported -> {
-        venue.setPlan(imported.plan()).addAllRepairs(imported.repairs());
-        venue.setBestSeatId(in.getVenue().getBestSeatId());
-        VenueMapper.checkBestSeat(venue.getBestSeatId(), imported.plan(), violations);
-        if (venue.getDisplayName().isEmpty()) {
-          venue.setDisplayName(
-              PlanImport.displayName(imported, in.getPlanOptions(), in.getVenueId()));
-        }
-        yield new VenueImport(venue.build(), imported.findings());
+      CreateVenue.Builder venue, UploadResult plan, CreateVenueRequest in, Violations violations) {
+    if (!in.getValidateOnly() || !in.getReturnQuestions()) {
+      plan.getQuestionsList()
+          .forEach(each -> violations.add("plan_options.answers", Questions.describe(each)));
+    }
+    plan.getFaultsList().forEach(fault -> violations.add(path(fault), fault.getProblem()));
+    if (plan.hasPlan()) {
+      venue.setPlan(plan.getPlan()).addAllRepairs(plan.getRepairsList());
+      venue.setBestSeatId(in.getVenue().getBestSeatId());
+      VenueMapper.checkBestSeat(venue.getBestSeatId(), plan.getPlan(), violations);
+      if (venue.getDisplayName().isEmpty()) {
+        venue.setDisplayName(PlanImport.displayName(plan, in.getPlanOptions(), in.getVenueId()));
       }
-      case PlanImport.Unclear unclear -> {
-        if (!in.getValidateOnly() || !in.getReturnQuestions()) {
-          unclear
-              .questions()
-              .forEach(
-                  question -> violations.add("plan_options.answers", Questions.describe(question)));
-        }
-        yield new VenueImport(venue.build(), List.of(), unclear.questions());
-      }
-      case PlanImport.Faulty faulty -> {
-        faulty.faults().forEach(fault -> violations.add(path(fault), fault.problem()));
-        yield new VenueImport(venue.build(), List.of());
-      }
-    };
+    }
+    return new VenueImport(venue.build(), plan.getFindingsList(), plan.getQuestionsList());
   }
 
   private static CreateVenue.Builder details(CreateVenueRequest in, Violations violations) {
@@ -110,8 +97,8 @@ record VenueImport(CreateVenue venue, List<String> findings, List<ImportQuestion
     return violations.lines("venue." + field, text, SeatLimits.MAX_TEXT_LENGTH);
   }
 
-  private static String path(PlanImport.Fault fault) {
-    return fault.path().isEmpty() ? "seating_plan" : "seating_plan." + fault.path();
+  private static String path(UploadResult.Fault fault) {
+    return fault.getPath().isEmpty() ? "seating_plan" : "seating_plan." + fault.getPath();
   }
 
   private VenueImport forOldNodes() {

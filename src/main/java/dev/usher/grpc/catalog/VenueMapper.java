@@ -108,6 +108,8 @@ final class VenueMapper {
               .setY(seat.getY())
               .setRowLabel(seat.getRowLabel())
               .setSeatLabel(seat.getSeatLabel())
+              // A plan with a name is the one that every buyer loads.
+              .setOldId(name.isEmpty() ? seat.getOldId() : "")
               .setAccessValue(seat.getAccessValue()));
     }
     try {

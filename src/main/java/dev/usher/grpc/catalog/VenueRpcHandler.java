@@ -21,6 +21,7 @@ import dev.usher.grpc.Paginator;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.plan.PlanCorrections;
 import dev.usher.seats.proto.CopyVenueDetails;
 import dev.usher.seats.proto.DeleteVenue;
 import dev.usher.seats.proto.Plan;
@@ -90,6 +91,9 @@ final class VenueRpcHandler {
     var venue =
         (hasAliases ? imported.venue() : Version4Plans.withoutAliases(imported.venue()))
             .toBuilder();
+    if (!ClusterFeature.OLD_SEAT_IDS.isOn(call.seats().all())) {
+      venue.setPlan(PlanCorrections.withoutOldIds(venue.getPlan()));
+    }
     if (venue.getTimeZone().isEmpty() && canChange(call)) {
       venue.setDefaultTimeZone(defaultZone);
     }

@@ -69,12 +69,17 @@ final class EventImport {
   }
 
   ImportTicketsResponse run() {
-    var reader = new SoldLineReader(dates, problems::add);
-    var lines =
-        in.getTicketsList().stream()
-            .filter(each -> !each.getCancelled())
-            .flatMap(each -> reader.read(each).stream())
-            .toList();
+    var seats = new OldSeats(dates.first().plan().definition());
+    var reader = new SoldLineReader(dates, seats, problems::add);
+    var refunded = RefundedSales.among(in.getTicketsList());
+    var lines = new ArrayList<SoldLine>();
+    for (var each : in.getTicketsList()) {
+      if (refunded.sales().contains(each)) {
+        problems.add(LineFault.SOLD_AND_REFUNDED.at(each, each.getPlace()));
+      } else if (!refunded.refunds().contains(each)) {
+        reader.read(each).ifPresent(lines::add);
+      }
+    }
     var fresh = new LinkedHashMap<String, List<SoldLine>>();
     for (var date : dates.booked()) {
       var eventId = date.event().eventId();
@@ -82,7 +87,7 @@ final class EventImport {
       fresh.put(eventId, keepNew(eventId, bookings, preview(eventId, command(eventId, bookings))));
     }
     fresh.values().forEach(some -> some.removeIf(line -> refused.contains(line.source())));
-    checkCancelled(dates.booked().getLast().event().eventId(), lines);
+    checkCancelled(dates.booked().getLast().event().eventId(), refunded.refunds());
     response.setFaultyCount((int) problems.stream().filter(each -> !each.getWarning()).count());
     response.setImported(
         !in.getValidateOnly() && (response.getFaultyCount() == 0 || in.getSkipFaulty()));
@@ -184,13 +189,12 @@ final class EventImport {
     return fresh;
   }
 
-  private void checkCancelled(String eventId, List<SoldLine> valid) {
-    var cancelled = in.getTicketsList().stream().filter(SoldTicket::getCancelled).toList();
+  private void checkCancelled(String eventId, Set<SoldTicket> refunds) {
+    var cancelled = in.getTicketsList().stream().filter(refunds::contains).toList();
     response.setCancelledCount(cancelled.size());
     var byKey = new HashMap<String, SoldTicket>();
     cancelled.forEach(
         each -> OldCode.digest(each.getBarcode()).ifPresent(key -> byKey.put(key, each)));
-    valid.forEach(line -> byKey.remove(line.ticket().getKey()));
     byKey
         .keySet()
         .retainAll(call.read(eventId, view -> stillValid(eventId, view.imports(), byKey.keySet())));

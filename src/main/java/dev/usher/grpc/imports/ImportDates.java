@@ -55,8 +55,11 @@ record ImportDates(SeriesRecord series, List<OneDate> all, List<OneDate> booked)
   }
 
   static ImportDates ofEvent(String eventId, CallContext call) {
-    var one = List.of(find(eventId, call));
-    return new ImportDates(SeriesRecord.getDefaultInstance(), one, one);
+    return of(find(eventId, call));
+  }
+
+  static ImportDates of(OneDate event) {
+    return new ImportDates(SeriesRecord.getDefaultInstance(), List.of(event), List.of(event));
   }
 
   static ImportDates ofSeries(String name, String field, CallContext call) {
@@ -90,9 +93,18 @@ record ImportDates(SeriesRecord series, List<OneDate> all, List<OneDate> booked)
     return booked.getFirst();
   }
 
-  Optional<Long> seriesPrice(OldTicketOrBuilder ticket) {
+  private Optional<Long> seriesPrice(OldTicketOrBuilder ticket) {
     return Subscriptions.priceOf(series, first().category(ticket), ticket.getKind())
         .map(SeriesPriceRecord::getPriceMinor);
+  }
+
+  /** What Usher would take for it. */
+  Optional<Long> listedPrice(OldTicketOrBuilder ticket) {
+    return isSeries() ? seriesPrice(ticket) : Optional.of(first().listedMinor(ticket));
+  }
+
+  String currency() {
+    return first().event().currency();
   }
 
   /** The line with a date's share of its price. */

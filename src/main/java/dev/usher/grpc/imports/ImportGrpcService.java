@@ -19,9 +19,12 @@ import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.proto.PlanStandingArea;
 import dev.usher.upload.proto.KnownEvent;
-import dev.usher.upload.proto.TicketsJob;
+import dev.usher.upload.proto.UploadJob;
 import java.time.ZoneId;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 
 /** Reads and imports sold tickets, on threads that no sale needs. */
@@ -33,45 +36,66 @@ public record ImportGrpcService(
   /** At all dates together. */
   private static final int MAX_SERIES_TICKETS = 100_000;
 
+  /** Of all plans. A line with a further one may raise a question about its section. */
+  private static final int MAX_OLD_SEATS = 200_000;
+
   public void register(RpcRegistry rpcs) {
     rpcs.unary(ImportServiceGrpc.getImportTicketsMethod(), this::importTickets);
     rpcs.unary(ImportServiceGrpc.getReadSoldTicketsMethod(), this::read);
   }
 
   private ReadSoldTicketsResponse read(ReadSoldTicketsRequest in, CallContext call) {
-    var byStart =
-        Comparator.<KnownEvent>comparingLong(event -> event.getLabel().getStartTime().getSeconds())
-            .thenComparing(KnownEvent::getEventId);
-    boolean isOfSeries = !in.getSeries().isEmpty();
-    var events =
-        isOfSeries
-            ? pool.run(() -> List.of(asEvent(in.getSeries(), call)))
-            : call.readAll(this::openEvents, byStart);
-    var job =
-        TicketsJob.newBuilder()
-            .addAllEvents(events)
-            .setOfSubscribers(isOfSeries)
-            .putAllAnswers(in.getAnswersMap())
-            .build();
-    return uploads.tickets(in.getFile(), job);
+    var targets = new LinkedHashMap<String, ImportDates>();
+    var job = UploadJob.newBuilder().setFile(in.getFile()).putAllAnswers(in.getAnswersMap());
+    var tickets = job.getTicketsBuilder().setOfSubscribers(!in.getSeries().isEmpty());
+    for (var dates : targets(in, call)) {
+      var known = known(dates.first().event(), dates.first().plan());
+      if (dates.isSeries()) {
+        known.setEventId(dates.series().getSeriesId());
+        known
+            .getLabelBuilder()
+            .setName(in.getSeries())
+            .setDisplayName(dates.series().getDisplayName());
+      }
+      tickets.addEvents(known);
+      targets.put(known.getLabel().getName(), dates);
+    }
+    tickets.addAllOldSeatHashes(pool.run(() -> oldSeatHashes(targets.values())));
+    job.setAttended(in.getAttended() || in.hasExpected());
+    var file = uploads.table(job.setHasFigures(ImportTally.hasFigures(in.getExpected())));
+    return file.getQuestionsCount() > 0
+        ? ReadSoldTicketsResponse.newBuilder().addAllQuestions(file.getQuestionsList()).build()
+        : pool.run(() -> new SoldFile(in, file, targets, call).prove());
   }
 
-  private KnownEvent asEvent(String series, CallContext call) {
-    var dates = ImportDates.ofSeries(series, "series", call);
-    var known = known(dates.first().event(), dates.first().plan()).toBuilder();
-    known.getLabelBuilder().setName(series).setDisplayName(dates.series().getDisplayName());
-    return known.build();
+  /** The series, or all events that take tickets, by their start. */
+  private List<ImportDates> targets(ReadSoldTicketsRequest in, CallContext call) {
+    if (!in.getSeries().isEmpty()) {
+      return pool.run(() -> List.of(ImportDates.ofSeries(in.getSeries(), "series", call)));
+    }
+    return call.readAll(
+        view ->
+            view.events().stream()
+                .filter(event -> ImportDates.takesTickets(event, view))
+                .map(event -> ImportDates.of(ImportDates.OneDate.of(event, view)))
+                .toList(),
+        Comparator.<ImportDates>comparingLong(dates -> dates.first().event().startTimeMs())
+            .thenComparing(dates -> dates.first().event().eventId()));
   }
 
-  private List<KnownEvent> openEvents(SeatGroupView view) {
-
-    return view.events().stream()
-        .filter(event -> ImportDates.takesTickets(event, view))
-        .map(event -> known(event, view.planOfEvent(event.eventId()).orElseThrow()))
+  private static List<Integer> oldSeatHashes(Collection<ImportDates> targets) {
+    var planIds = new HashSet<String>();
+    return targets.stream()
+        .map(dates -> dates.first().plan())
+        .filter(plan -> planIds.add(plan.id()))
+        .flatMap(plan -> plan.definition().getSeatsList().stream())
+        .map(seat -> seat.getOldId().hashCode())
+        .distinct()
+        .limit(MAX_OLD_SEATS)
         .toList();
   }
 
-  private KnownEvent known(SeatGroupView.Event event, SeatPlan plan) {
+  private KnownEvent.Builder known(SeatGroupView.Event event, SeatPlan plan) {
     var areas =
         plan.definition().getStandingAreasList().stream()
             .map(PlanStandingArea::getDisplayName)
@@ -88,11 +112,10 @@ public record ImportGrpcService(
                 known.addSections(section);
               }
             });
-    return known.build();
+    return known;
   }
 
   private ImportTicketsResponse importTickets(ImportTicketsRequest in, CallContext call) {
-
     if (in.getTicketsCount() > MAX_TICKETS) {
       call.fields()
           .add("tickets", "has more than " + MAX_TICKETS, ViolationCode.TOO_MANY, MAX_TICKETS);

@@ -7,7 +7,8 @@ import dev.usher.ticket.OldCode;
 /** What can be wrong with the line of a sold ticket. The names are the codes of the API. */
 enum LineFault {
   SEAT_UNKNOWN("the plan has no such seat; write it as the plan does, or correct the plan"),
-  SEAT_AMBIGUOUS("several seats have this name; add the section"),
+  SEAT_AMBIGUOUS("several seats have this name; add the section, the block or the seat's id"),
+  SEAT_RENAMED("the seat's id belongs to a seat with another name; the ticket gets that one"),
   SEAT_TAKEN("the seat is sold, reserved or held in Usher; give one of the two buyers another"),
   SEAT_TWICE("another line has the same seat"),
   AREA_FULL("the standing area has no free place left"),
@@ -19,7 +20,10 @@ enum LineFault {
       "a barcode has Latin letters or digits, and at most " + OldCode.MAX_LENGTH + " characters"),
   BARCODE_ROUNDED("a spreadsheet has rounded the barcode; use the export as it came"),
   BARCODE_TWICE("another line has the same barcode, and a barcode admits once"),
-  QUANTITY("the quantity is not 1; export one line for each ticket"),
+  SOLD_AND_REFUNDED(
+      "another line cancels or refunds this ticket; leave this line out, or remove the other if the"
+          + " ticket is valid"),
+  QUANTITY("the quantity is not that of the line's seats; export one line for each ticket"),
   TEXT_INVALID("the text is too long, or has a broken character"),
   CHANGED(
       "the ticket was imported with another seat or price; return it in Usher, then import it"
@@ -43,7 +47,7 @@ enum LineFault {
         .setCode(name())
         .setDescription(description)
         .setValue(beginning(value, MAX_VALUE_LENGTH))
-        .setWarning(this == EMAIL_INVALID || this == CANCELLED_SINCE)
+        .setWarning(this == EMAIL_INVALID || this == CANCELLED_SINCE || this == SEAT_RENAMED)
         .build();
   }
 

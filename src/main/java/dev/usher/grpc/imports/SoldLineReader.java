@@ -1,31 +1,25 @@
 package dev.usher.grpc.imports;
 
-import dev.usher.api.booking.v1.Seat;
 import dev.usher.api.imports.v1.LineProblem;
 import dev.usher.api.imports.v1.SoldTicket;
 import dev.usher.directory.proto.CreateRecipient;
-import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.Violations;
 import dev.usher.grpc.account.BuyerRpcHandler;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
-import dev.usher.seats.plan.StandingAreas;
 import dev.usher.seats.price.TicketPrice;
 import dev.usher.seats.proto.OldTicket;
-import dev.usher.seats.proto.PlanSeat;
-import dev.usher.text.AmountReader;
 import dev.usher.text.Characters;
 import dev.usher.text.EmailAddresses;
 import dev.usher.text.InvalidTextException;
 import dev.usher.text.Names;
-import dev.usher.text.SeatWords;
 import dev.usher.ticket.OldCode;
 import java.util.HashMap;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -55,25 +49,15 @@ final class SoldLineReader {
   private final ImportDates dates;
   private final SeatGroupView.Event event;
   private final Consumer<LineProblem> problems;
-  private final SeatWords seats;
-  private final Map<String, String> areaIds = new HashMap<>();
+  private final OldSeats seats;
   private final Map<String, String> kinds = new HashMap<>();
   private final Map<String, Integer> withoutBarcode = new HashMap<>();
 
-  SoldLineReader(ImportDates dates, Consumer<LineProblem> problems) {
-    var plan = dates.first().plan().definition();
+  SoldLineReader(ImportDates dates, OldSeats seats, Consumer<LineProblem> problems) {
     this.dates = dates;
     this.event = dates.first().event();
     this.problems = problems;
-    this.seats =
-        new SeatWords(
-            plan.getSeatsList().stream()
-                .limit(StandingAreas.numberedSeats(plan))
-                .map(SoldLineReader::named)
-                .toList());
-    plan.getStandingAreasList()
-        .forEach(area -> areaIds.put(Names.key(area.getDisplayName()), area.getAreaId()));
-    plan.getStandingAreasList().forEach(area -> areaIds.put(area.getAreaId(), area.getAreaId()));
+    this.seats = seats;
     kinds.put(TicketPrice.FULL, "");
     for (var kind : event.priceList().getKindsList()) {
       kinds.put(Names.key(kind.getDisplayName()), kind.getKindId());
@@ -81,15 +65,13 @@ final class SoldLineReader {
     }
   }
 
-  private static Seat named(PlanSeat seat) {
-    return Seat.newBuilder()
-        .setName(seat.getSeatId())
-        .setSection(seat.getSection())
-        .setRow(seat.getRow())
-        .setNumber(seat.getNumber())
-        .setRowLabel(seat.getRowLabel())
-        .setSeatLabel(seat.getSeatLabel())
-        .build();
+  /** The price of the event or series for the line's place and kind, if it has one. */
+  OptionalLong listedMinor(SoldTicket in) {
+    try {
+      return dates.listedPrice(ticket(in)).map(OptionalLong::of).orElse(OptionalLong.empty());
+    } catch (FaultException e) {
+      return OptionalLong.empty();
+    }
   }
 
   /** Empty after it has reported the line's first fault. */
@@ -98,12 +80,7 @@ final class SoldLineReader {
       if (!Set.of("", "1").contains(text(in.getQuantity()))) {
         throw new FaultException(LineFault.QUANTITY, in.getQuantity());
       }
-      var kind = text(in.getKind());
-      var ticket =
-          place(text(in.getPlace()))
-              .setKind(
-                  kinds.getOrDefault(
-                      Names.key(kind), LineFault.beginning(kind, SeatLimits.MAX_LABEL_LENGTH)));
+      var ticket = ticket(in);
       ticket.setPriceMinor(price(in, ticket));
       var order = text(in.getOrder());
       var buyer = buyer(in);
@@ -130,37 +107,43 @@ final class SoldLineReader {
     throw new FaultException(LineFault.TEXT_INVALID, cell);
   }
 
-  private OldTicket.Builder place(String text) throws FaultException {
-    var areaId = areaIds.get(Names.key(text));
-    if (areaId != null) {
-      return OldTicket.newBuilder().setPlaceId(areaId).setStanding(true);
+  private OldTicket.Builder ticket(SoldTicket in) throws FaultException {
+    var kind = text(in.getKind());
+    var label = LineFault.beginning(kind, SeatLimits.MAX_LABEL_LENGTH);
+    return place(in).setKind(kinds.getOrDefault(Names.key(kind), label));
+  }
+
+  private OldTicket.Builder place(SoldTicket in) throws FaultException {
+    var text = text(in.getPlace());
+    var byOldId = seats.withOldId(in.getOldSeatId());
+    var area = seats.area(text);
+    if (area.isPresent() && byOldId.isEmpty()) {
+      return OldTicket.newBuilder().setPlaceId(area.get()).setStanding(true);
     }
-    var found = seats.withId(text).map(List::of).orElseGet(() -> seats.find(text));
-    if (found.size() != 1) {
+    var found = seats.named(text);
+    if (byOldId.isEmpty() && found.size() != 1) {
       throw new FaultException(
           found.isEmpty() ? LineFault.SEAT_UNKNOWN : LineFault.SEAT_AMBIGUOUS, text);
     }
-    return OldTicket.newBuilder().setPlaceId(found.getFirst().getName());
+    var seatId = byOldId.orElseGet(found::getFirst);
+    if (!found.isEmpty() && !found.contains(seatId)) {
+      problems.accept(LineFault.SEAT_RENAMED.at(in, text + " → " + seatId));
+    }
+    return OldTicket.newBuilder().setPlaceId(seatId);
   }
 
   private long price(SoldTicket in, OldTicket.Builder ticket) throws FaultException {
     var text = in.getPrice();
     if (text.isEmpty() && dates.isSeries()) {
       return dates
-          .seriesPrice(ticket)
+          .listedPrice(ticket)
           .orElseThrow(
               () ->
                   new FaultException(
                       LineFault.PRICE_MISSING, (in.getPlace() + " " + in.getKind()).strip()));
     }
-    try {
-      return MoneyCodec.parse(AmountReader.read(text, event.currency()), "price", new Violations())
-          .map(MoneyCodec.Amount::minor)
-          .filter(minor -> minor <= SeatLimits.MAX_PRICE_MINOR)
-          .orElseThrow(() -> new FaultException(LineFault.PRICE_INVALID, text));
-    } catch (InvalidTextException e) {
-      throw new FaultException(LineFault.PRICE_INVALID, text);
-    }
+    return ImportTally.minor(text, event.currency())
+        .orElseThrow(() -> new FaultException(LineFault.PRICE_INVALID, text));
   }
 
   private static String digest(String barcode) throws FaultException {

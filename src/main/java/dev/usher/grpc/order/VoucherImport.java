@@ -1,11 +1,14 @@
 package dev.usher.grpc.order;
 
 import com.google.common.collect.Lists;
+import dev.usher.api.imports.v1.LineProblem;
 import dev.usher.api.order.v1.ImportVouchersRequest;
 import dev.usher.api.order.v1.ImportVouchersResponse;
+import dev.usher.api.table.v1.ImportSums;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.catalog.UploadCalls;
+import dev.usher.grpc.imports.ImportTally;
 import dev.usher.grpc.ledger.ScanPool;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.VoucherStatus;
@@ -13,40 +16,101 @@ import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.VoucherRecord;
 import dev.usher.text.AmountReader;
 import dev.usher.text.InvalidTextException;
+import dev.usher.text.PromoCodeKeys;
 import dev.usher.ticket.BookingName;
-import dev.usher.upload.codes.VoucherFile;
+import dev.usher.upload.codes.VoucherFile.Fault;
 import dev.usher.upload.proto.OldVouchers;
-import dev.usher.upload.proto.VouchersJob;
+import dev.usher.upload.proto.UploadJob;
+import dev.usher.upload.proto.UploadResult;
+import dev.usher.upload.table.Questions;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.OptionalLong;
 
 /** Checks a whole file of vouchers, and then makes the new ones, some in each log entry. */
 record VoucherImport(VoucherLookup vouchers, UploadCalls uploads, ScanPool pool, Clock clock) {
 
+  private static final int MAX_PROBLEMS = 200;
+
+  private record Balance(OldVouchers.Line line, long minor) {}
+
   ImportVouchersResponse run(ImportVouchersRequest in, CallContext call) {
-    var job = VouchersJob.newBuilder().putAllAnswers(in.getAnswersMap());
+    var job = UploadJob.newBuilder().setFile(in.getFile()).putAllAnswers(in.getAnswersMap());
     try {
-      job.setCurrency(AmountReader.currency(in.getCurrencyCode()));
+      job.getVouchersBuilder().setCurrency(AmountReader.currency(in.getCurrencyCode()));
     } catch (InvalidTextException e) {
       call.fields().add("currency_code", e);
     }
     var zone = call.readDirectory(view -> view.house().zone(clock.getZone()));
-    var file = uploads.vouchers(in.getFile(), job.setTimeZone(zone.getId()).build());
-    return file.getReport().getQuestionsCount() > 0
-        ? file.getReport()
-        : pool.run(() -> add(file, job.getCurrency(), in.getValidateOnly(), call));
+    job.getVouchersBuilder().setTimeZone(zone.getId());
+    job.setAttended(in.getAttended() || in.hasExpected());
+    var file = uploads.table(job.setHasFigures(ImportTally.hasFigures(in.getExpected())));
+    return file.getQuestionsCount() > 0
+        ? ImportVouchersResponse.newBuilder().addAllQuestions(file.getQuestionsList()).build()
+        : pool.run(() -> prove(in, file, job.getVouchers().getCurrency(), call));
+  }
+
+  /** Reports only the first fault of a line. One without a balance needs no valid code. */
+  private ImportVouchersResponse prove(
+      ImportVouchersRequest in, UploadResult file, String currency, CallContext call) {
+    var questions = new Questions(in.getAnswersMap());
+    var tally = new ImportTally(file.getSurvey(), questions, "balance", currency);
+    var report =
+        ImportVouchersResponse.newBuilder().putAllColumns(file.getVouchers().getColumnsMap());
+    report.setSkippedCount(file.getVouchers().getTotalCount());
+    var keys = new HashSet<String>();
+    var balances = new ArrayList<Balance>();
+    for (var line : file.getVouchers().getLinesList()) {
+      var text = tally.reduced(line.getNumber(), line.getBalance(), currency);
+      var minor = line.getSkipped() ? OptionalLong.of(0) : ImportTally.minor(text, currency);
+      var key = PromoCodeKeys.loose(PromoCodeKeys.of(line.getCode()));
+      if (line.getSkipped()) {
+        tally.addCancelled();
+      } else {
+        tally.add(line.getNumber(), minor.orElse(1) > 0 ? 1 : 0, minor);
+      }
+      if (!tally.leftOutBy(line.getNumber()).isEmpty()) {
+        report.setSkippedCount(report.getSkippedCount() + 1);
+      } else if (minor.isEmpty()) {
+        report(Fault.BALANCE_INVALID.at(line.getNumber(), text), report);
+      } else if (!key.isEmpty() && !keys.add(key)) {
+        report(Fault.CODE_TWICE.at(line.getNumber(), line.getCode()), report);
+      } else if (minor.getAsLong() > 0 && line.hasProblem()) {
+        report(line.getProblem(), report);
+      } else {
+        balances.add(new Balance(line, minor.getAsLong()));
+      }
+    }
+    var sums = tally.compare(in.getExpected(), call.fields());
+    return questions.open().isEmpty() && sums.getVerdict() != ImportSums.Verdict.VERDICT_DIFFER
+        ? add(balances, report.setSums(sums), currency, in.getValidateOnly(), call)
+        : ImportVouchersResponse.newBuilder()
+            .setSums(sums)
+            .addAllQuestions(questions.open())
+            .build();
+  }
+
+  private static void report(LineProblem problem, ImportVouchersResponse.Builder report) {
+    report.setFaultyCount(report.getFaultyCount() + (problem.getWarning() ? 0 : 1));
+    if (report.getProblemsCount() < MAX_PROBLEMS) {
+      report.addProblems(problem);
+    }
   }
 
   private ImportVouchersResponse add(
-      OldVouchers file, String currency, boolean validateOnly, CallContext call) {
-    var report = file.getReport().toBuilder();
+      List<Balance> balances,
+      ImportVouchersResponse.Builder report,
+      String currency,
+      boolean validateOnly,
+      CallContext call) {
     int room =
         Math.max(
             0,
             SeatLimits.MAX_VOUCHERS
                 - call.read(BookingName.ORDERS, view -> view.orders().voucherCount()));
-    var added = findNew(file.getLinesList(), currency, report, call);
+    var added = findNew(balances, currency, report, call);
     if (added.size() > room) {
       call.fields()
           .add(
@@ -76,7 +140,7 @@ record VoucherImport(VoucherLookup vouchers, UploadCalls uploads, ScanPool pool,
 
   /** After a linearizable read. A code that Usher has made is known too. */
   private List<VoucherRecord> findNew(
-      List<OldVouchers.Line> lines,
+      List<Balance> lines,
       String currency,
       ImportVouchersResponse.Builder report,
       CallContext call) {
@@ -88,11 +152,14 @@ record VoucherImport(VoucherLookup vouchers, UploadCalls uploads, ScanPool pool,
           call.readStale(
               BookingName.ORDERS,
               view ->
-                  some.stream().map(line -> codes.find(line.getCode(), view.orders())).toList());
+                  some.stream()
+                      .map(each -> codes.find(each.line().getCode(), view.orders()))
+                      .toList());
       for (int i = 0; i < some.size(); i++) {
-        var line = some.get(i);
+        var line = some.get(i).line();
+        long minor = some.get(i).minor();
         var known = found.get(i).map(VoucherStatus::record).orElse(null);
-        if (known == null && line.getBalanceMinor() == 0) {
+        if (known == null && minor == 0) {
           report.setSkippedCount(report.getSkippedCount() + 1);
         } else if (known == null) {
           added.add(
@@ -100,14 +167,13 @@ record VoucherImport(VoucherLookup vouchers, UploadCalls uploads, ScanPool pool,
                   .setVoucherId(codes.idOfImported(line.getCode()))
                   .setOrigin(VoucherRecord.Origin.ORIGIN_IMPORTED)
                   .setCurrency(currency)
-                  .setInitialMinor(line.getBalanceMinor())
+                  .setInitialMinor(minor)
                   .setExpireTimeMillis(line.getExpireTimeMillis())
                   .build());
         } else {
           report.setKnownCount(report.getKnownCount() + 1);
-          if (known.getInitialMinor() != line.getBalanceMinor()
-              || !known.getCurrency().equals(currency)) {
-            VoucherFile.Fault.BALANCE_CHANGED.addTo(report, line.getNumber(), line.getCode());
+          if (known.getInitialMinor() != minor || !known.getCurrency().equals(currency)) {
+            report(Fault.BALANCE_CHANGED.at(line.getNumber(), line.getCode()), report);
           }
         }
       }

@@ -6,6 +6,7 @@ import dev.usher.seats.SeatLimits;
 import dev.usher.seats.core.SeatCommandChecks;
 import dev.usher.seats.core.SeatResourceName;
 import dev.usher.seats.core.SeatResults;
+import dev.usher.seats.plan.PlanCorrections;
 import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.proto.CreateVenue;
 import dev.usher.seats.proto.Plan;
@@ -65,7 +66,8 @@ public final class VenueTable {
   }
 
   private static CreateVenue withoutDefaults(CreateVenue venue) {
-    return Version4Plans.withoutAliases(venue).toBuilder().clearDefaultTimeZone().build();
+    var bare = Version4Plans.withoutAliases(venue).toBuilder().clearDefaultTimeZone();
+    return bare.setPlan(PlanCorrections.withoutOldIds(bare.getPlan())).build();
   }
 
   /** An update that changes nothing leaves the revision as it is. */

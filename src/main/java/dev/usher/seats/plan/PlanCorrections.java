@@ -28,6 +28,12 @@ public final class PlanCorrections {
     return plan.getSeatsList().subList(0, StandingAreas.numberedSeats(plan));
   }
 
+  public static Plan withoutOldIds(Plan plan) {
+    var bare = plan.toBuilder();
+    bare.getSeatsBuilderList().forEach(PlanSeat.Builder::clearOldId);
+    return bare.build();
+  }
+
   /** The numbered seats in their order; a copy. */
   public static Map<String, PlanSeat> byId(Plan plan) {
     var seats = new LinkedHashMap<String, PlanSeat>();

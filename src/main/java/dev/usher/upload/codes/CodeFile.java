@@ -1,9 +1,11 @@
 package dev.usher.upload.codes;
 
+import static dev.usher.upload.codes.VoucherFile.EXPIRY;
 import static dev.usher.upload.table.Questions.SKIP;
 import static dev.usher.upload.table.Questions.TAKE;
 import static dev.usher.upload.table.TableColumn.optional;
 
+import com.google.protobuf.util.Timestamps;
 import dev.usher.api.booking.v1.ImportPromoCodesResponse;
 import dev.usher.api.booking.v1.ImportPromoCodesResponse.Code;
 import dev.usher.seats.promo.PromoCodeRules;
@@ -12,14 +14,18 @@ import dev.usher.text.Characters;
 import dev.usher.text.InvalidTextException;
 import dev.usher.text.Names;
 import dev.usher.text.PromoCodeKeys;
+import dev.usher.upload.proto.UploadJob;
 import dev.usher.upload.table.ImportTable;
 import dev.usher.upload.table.Questions;
 import dev.usher.upload.table.TableColumn;
 import dev.usher.upload.table.TableLine;
 import dev.usher.upload.table.TableSheet;
+import dev.usher.upload.table.WordList;
+import java.time.ZoneId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 
 /** The promo codes in a table or a plain list, each once, with their own limits if it has any. */
@@ -31,13 +37,18 @@ public final class CodeFile {
               + " code, aktionscode, gutscheincode, rabattcode, código, codice",
           "voucher, coupon, gutschein");
   private static final TableColumn LIMIT =
-      optional("limit", "limit, ticket limit, tickets, max uses, maximum usages, karten");
+      optional(
+          "limit",
+          "limit, ticket limit, tickets, max uses, maximum usages, karten",
+          "max allowed uses, maximum uses, max usages, usage limit, max redemptions, maximum"
+              + " redemptions, redemption limit, max einlösungen, maximale einlösungen, maximale"
+              + " nutzungen");
 
   /** Each of its values is a question, so it can also pick the lines with one discount. */
   private static final TableColumn STATUS =
       optional("status", "status, redeemed, used, eingelöst").repeatable();
 
-  private static final List<TableColumn> COLUMNS = List.of(CODE, LIMIT, STATUS);
+  private static final List<TableColumn> COLUMNS = List.of(CODE, LIMIT, EXPIRY, STATUS);
 
   /** What a spreadsheet has made of a code that it took for a number or a formula. */
   private static final Pattern SPOILT =
@@ -47,39 +58,38 @@ public final class CodeFile {
 
   private final ImportTable table;
   private final Questions questions;
+  private final UploadJob job;
   private final Map<String, Code> byKey = new LinkedHashMap<>();
 
-  private CodeFile(ImportTable table, Questions questions) {
-    this.table = table;
-    this.questions = questions;
+  private CodeFile(UploadJob job) {
+    this.job = job;
+    questions = new Questions(job.getAnswersMap());
+    table = ImportTable.read(job.getFile().toByteArray(), COLUMNS, questions);
   }
 
-  /**
-   * Either questions or codes.
-   *
-   * @throws InvalidTextException at the first fault
-   */
-  public static ImportPromoCodesResponse read(byte[] file, Map<String, String> answers) {
-    var questions = new Questions(answers);
-    var response = ImportPromoCodesResponse.newBuilder();
-    try {
-      return response
-          .addAllCodes(new CodeFile(ImportTable.read(file, COLUMNS, questions), questions).codes())
-          .build();
-    } catch (Questions.OpenException e) {
-      return response.addAllQuestions(e.questions()).build();
-    }
+  /** Throws as {@link ImportTable#read} does, also at the first faulty line. */
+  public static ImportPromoCodesResponse read(UploadJob job) {
+    var file = new CodeFile(job);
+    var response = ImportPromoCodesResponse.newBuilder().addAllCodes(file.codes());
+    return response
+        .addAllUnusedColumns(file.table.has(CODE) ? file.table.unread() : List.of())
+        .build();
   }
 
   private List<Code> codes() {
     var indexes = codeColumns();
     table.unused().stream()
         .filter(index -> !indexes.contains(index) && varies(index))
-        .forEach(index -> table.askForUse(index, List.of(LIMIT, STATUS), true));
+        .forEach(index -> table.askForUse(index, List.of(LIMIT, EXPIRY, STATUS), true));
     questions.requireAnswers();
+    if (job.getAttended() && table.has(CODE)) {
+      table.askIfMissing(LIMIT, "[1-9]\\d{0,5}");
+      table.askIfMissing(EXPIRY, ImportTable.DAY);
+      questions.requireAnswers();
+    }
     for (var line : table.lines()) {
       var filled = indexes.stream().filter(index -> !line.text(index).isEmpty()).toList();
-      if (!filled.isEmpty() && isTaken(table, questions, line, STATUS)) {
+      if (!filled.isEmpty() && isTaken(table, questions, line, STATUS, (index, cell) -> true)) {
         filled.forEach(index -> spellings(line, index).forEach(spelling -> add(line, spelling)));
       }
     }
@@ -118,19 +128,20 @@ public final class CodeFile {
   }
 
   static boolean isTaken(
-      ImportTable table, Questions questions, TableLine line, TableColumn status) {
+      ImportTable table,
+      Questions questions,
+      TableLine line,
+      TableColumn status,
+      BiPredicate<Integer, String> isInDoubt) {
     boolean isTaken = true;
     for (int index : table.indexes(status)) {
       var text = line.text(index).replaceFirst("^\\d{1,4}[-./]\\d{1,2}[-./]\\d.*", "date");
-      var what = text.isEmpty() ? "an empty cell" : Characters.quote(line.text(index));
-      var question =
-          Questions.of(
-              "CODE_STATUS",
-              table.valueKey(index, text),
-              "Take the codes with " + what + "?",
-              TAKE,
-              SKIP);
-      isTaken &= questions.ask(table.at(line, index, question)).orElse(SKIP).equals(TAKE);
+      var key = table.valueKey(index, text);
+      var words = "Take the codes with %s?";
+      var question = Questions.about(line.text(index), "CODE_STATUS", key, words, TAKE, SKIP);
+      if (isInDoubt.test(index, line.text(index)) || questions.given(key).isPresent()) {
+        isTaken &= questions.ask(table.at(line, index, question)).orElse(SKIP).equals(TAKE);
+      }
     }
     return isTaken;
   }
@@ -157,14 +168,9 @@ public final class CodeFile {
     if (parts.size() == 1) {
       return isLabel(line, index, text) ? List.of() : parts;
     }
-    var question =
-        Questions.of(
-            "CODE_SPACES",
-            "words." + parts.size(),
-            "Is a cell such as " + Characters.quote(text) + " one code?",
-            TAKE,
-            "split",
-            SKIP);
+    var words = "Is a cell such as %s one code?";
+    var key = "words." + parts.size();
+    var question = Questions.about(text, "CODE_SPACES", key, words, TAKE, "split", SKIP);
     var answer = questions.ask(table.at(line, index, question)).orElse(SKIP);
     return answer.equals(SKIP) ? List.of() : answer.equals(TAKE) ? List.of(text) : parts;
   }
@@ -175,13 +181,8 @@ public final class CodeFile {
     if (!text.matches(word) || table.lines().getFirst().text(index).matches(word)) {
       return false;
     }
-    var question =
-        Questions.of(
-            "CODE_WORD",
-            Questions.key("word", text),
-            "Is " + Characters.quote(text) + " a code?",
-            TAKE,
-            SKIP);
+    var key = Questions.key("word", text);
+    var question = Questions.about(text, "CODE_WORD", key, "Is %s a code?", TAKE, SKIP);
     return questions.ask(table.at(line, index, question)).orElse(SKIP).equals(SKIP);
   }
 
@@ -204,10 +205,14 @@ public final class CodeFile {
                   PromoCodeKeys.MIN_LENGTH,
                   PromoCodeRules.MAX_SPELLING_LENGTH));
     }
-    var code = Code.newBuilder().setCode(spelling).setTicketLimit(limit(line)).build();
-    if (byKey.computeIfAbsent(key, first -> code).getTicketLimit() != code.getTicketLimit()) {
+    var code = withEnd(line).setCode(spelling).setTicketLimit(limit(line));
+    if (!byKey.computeIfAbsent(key, first -> code.build()).toBuilder()
+        .setCode(spelling)
+        .build()
+        .equals(code.build())) {
       throw fault(
-          line, Characters.quote(spelling) + " is listed above with another limit; remove one");
+          line,
+          Characters.quote(spelling) + " is listed above with another limit or end; remove one");
     }
     if (byKey.size() > PromoCodeTable.MAX_CODES_PER_EVENT) {
       throw new InvalidTextException(
@@ -217,9 +222,26 @@ public final class CodeFile {
     }
   }
 
+  private Code.Builder withEnd(TableLine line) {
+    try {
+      long endMs = VoucherFile.endMs(table, line, ZoneId.of(job.getCodes().getTimeZone()), false);
+      return endMs == 0
+          ? Code.newBuilder()
+          : Code.newBuilder().setEndTime(Timestamps.fromMillis(endMs));
+    } catch (InvalidTextException e) {
+      throw fault(line, "the end is no clear date; write it like 2030-12-31, or nothing for never");
+    }
+  }
+
   /** An empty cell beside limits, or a 0, could mean none as well as any number. */
   private int limit(TableLine line) {
     var text = table.text(line, LIMIT);
+    if (VoucherFile.NEVER.is(WordList.plain(text))
+        || (text.matches("0?")
+            && table.values(table.index(LIMIT)).allMatch("0"::equals)
+            && table.header().doubt(LIMIT) > 0)) {
+      return 0;
+    }
     var digits = text.replaceFirst("[.,]00?$", "");
     if (table.has(LIMIT) && !digits.matches("0*[1-9]\\d{0,5}")) {
       throw fault(line, "the limit must be a whole number from 1, not " + Characters.quote(text));

@@ -3,27 +3,23 @@ package dev.usher.upload.codes;
 import static dev.usher.upload.table.TableColumn.optional;
 import static dev.usher.upload.table.TableColumn.required;
 
-import dev.usher.api.order.v1.ImportVouchersResponse;
-import dev.usher.seats.SeatLimits;
+import dev.usher.api.imports.v1.LineProblem;
 import dev.usher.text.AmountReader;
 import dev.usher.text.InvalidTextException;
-import dev.usher.text.MoneyDecimals;
 import dev.usher.text.PromoCodeKeys;
 import dev.usher.text.TimeReader;
 import dev.usher.upload.proto.OldVouchers;
-import dev.usher.upload.proto.VouchersJob;
+import dev.usher.upload.proto.UploadJob;
+import dev.usher.upload.proto.UploadResult;
 import dev.usher.upload.table.ImportTable;
 import dev.usher.upload.table.Questions;
 import dev.usher.upload.table.TableColumn;
-import dev.usher.upload.table.TableHeader;
 import dev.usher.upload.table.TableLine;
+import dev.usher.upload.table.TableSheet;
 import dev.usher.upload.table.WordList;
+import dev.usher.upload.table.YesNo;
 import java.time.ZoneId;
-import java.util.HashSet;
 import java.util.List;
-import java.util.OptionalLong;
-import java.util.Set;
-import java.util.stream.Stream;
 
 /** The codes and balances in another system's table of vouchers. */
 public final class VoucherFile {
@@ -31,7 +27,6 @@ public final class VoucherFile {
   private static final int MIN_CODE_LENGTH = 8;
 
   private static final int MAX_CODE_LENGTH = 64;
-  private static final int MAX_PROBLEMS = 200;
 
   /** The names are the codes of the API. */
   public enum Fault {
@@ -53,32 +48,26 @@ public final class VoucherFile {
       this.description = description;
     }
 
-    public void addTo(ImportVouchersResponse.Builder report, int line, String value) {
-      boolean isWarning = this == BALANCE_CHANGED;
-      report.setFaultyCount(report.getFaultyCount() + (isWarning ? 0 : 1));
-      if (report.getProblemsCount() < MAX_PROBLEMS) {
-        report
-            .addProblemsBuilder()
-            .setLine(line)
-            .setCode(name())
-            .setDescription(description)
-            .setValue(Questions.shown(value))
-            .setWarning(isWarning);
-      }
+    public LineProblem at(int line, String value) {
+      var problem = LineProblem.newBuilder().setLine(line).setCode(name());
+      problem.setDescription(description).setValue(Questions.shown(value));
+      return problem.setWarning(this == BALANCE_CHANGED).build();
     }
   }
 
-  private static final String LEFT =
-      "balance, current balance, remaining balance, remaining, remaining value, remaining amount,"
-          + " current value, guthaben, restguthaben, restwert, restbetrag, aktueller wert, saldo";
   private static final TableColumn CODE =
       required(
           "code",
           "code, voucher code, gift card code, gutscheincode, gutschein code, wertgutscheincode",
           "voucher, gift card, barcode, gutschein");
   private static final TableColumn BALANCE =
-      required("balance", LEFT, "value, amount, wert, betrag");
-  private static final TableColumn EXPIRY =
+      required(
+          "balance",
+          "balance, current balance, remaining balance, remaining, remaining value, remaining"
+              + " amount, current value, guthaben, restguthaben, restwert, restbetrag, aktueller"
+              + " wert, saldo",
+          "value, amount, wert, betrag");
+  static final TableColumn EXPIRY =
       optional(
           "expiry",
           "expiry, expiry date, expires, expires on, expiration, expiration date, valid until,"
@@ -91,145 +80,103 @@ public final class VoucherFile {
           .repeatable();
   private static final List<TableColumn> COLUMNS = List.of(CODE, BALANCE, EXPIRY, CURRENCY, STATUS);
 
-  private static final WordList HARMLESS =
-      new WordList(
-          "*name, *mail, customer, buyer, recipient, created, creation, issued, sold, initial,"
-              + " original, kunde, käufer, empfänger, erstell*, ausgestellt, verkauft");
-  private static final WordList TOTAL =
-      new WordList("total, totals, grand total, sum, summe, gesamt*");
-  private static final WordList NEVER =
+  static final WordList NEVER =
       new WordList("never, none, unlimited, nie, unbegrenzt, unbefristet");
 
   private final ImportTable table;
   private final Questions questions;
-  private final VouchersJob job;
-  private final OldVouchers.Builder result = OldVouchers.newBuilder();
-  private final ImportVouchersResponse.Builder report = result.getReportBuilder();
-  private final Set<String> keys = new HashSet<>();
+  private final UploadJob job;
 
-  private VoucherFile(byte[] file, VouchersJob job) {
+  /** The column of a status that has amounts instead; -1 for none. */
+  private final int spent;
+
+  private VoucherFile(UploadJob job) {
     this.job = job;
-    this.questions = new Questions(job.getAnswersMap());
-    this.table = ImportTable.read(file, COLUMNS, questions);
+    questions = new Questions(job.getAnswersMap());
+    table = ImportTable.read(job.getFile().toByteArray(), COLUMNS, questions);
+    spent = table.indexes(STATUS).stream().filter(this::hasAmounts).findFirst().orElse(-1);
   }
 
-  /**
-   * @throws InvalidTextException if the file cannot be read
-   */
-  public static OldVouchers read(byte[] file, VouchersJob job) {
-    try {
-      return new VoucherFile(file, job).read();
-    } catch (Questions.OpenException e) {
-      return OldVouchers.newBuilder()
-          .setReport(ImportVouchersResponse.newBuilder().addAllQuestions(e.questions()))
-          .build();
+  private boolean hasAmounts(int index) {
+    return table.heading(index).matches("(?iu)(redeemed|used|eingelöst).*")
+        && table.isMostly(index, ImportTable.AMOUNT)
+        && table.values(index).anyMatch(text -> text.length() > 1);
+  }
+
+  /** Throws as {@link ImportTable#read} does. */
+  public static UploadResult read(UploadJob job) {
+    var file = new VoucherFile(job);
+    var table = file.table;
+    if (job.getAttended()) {
+      table.askIfMissing(EXPIRY, ImportTable.DAY);
     }
-  }
-
-  private OldVouchers read() {
-    askAboutColumns();
-    questions.requireAnswers();
+    file.questions.requireAnswers();
     if (table.lines().isEmpty()) {
       throw new InvalidTextException("has no lines below its headings");
     }
-    for (var line : table.lines()) {
-      if (isTotal(line)) {
-        report.setSkippedCount(report.getSkippedCount() + 1);
-      } else {
-        add(line);
-      }
-    }
-    questions.requireAnswers();
-    report.putAllColumns(table.headings());
-    return result.build();
+    var result = UploadResult.newBuilder();
+    int count = table.lines().size();
+    table.removeTotals(CODE);
+    var vouchers = result.getVouchersBuilder().setTotalCount(count - table.lines().size());
+    table.lines().forEach(line -> vouchers.addLines(file.voucher(line)));
+    file.questions.requireAnswers();
+    vouchers.putAllColumns(table.headings());
+    var survey = table.survey(BALANCE, List.of(CODE));
+    return result
+        .setSurvey(survey.setSpent(file.spent < 0 ? "" : TableSheet.columnName(file.spent)))
+        .build();
   }
 
-  /** A column "Value" may have what was sold, and another what is left. */
-  private void askAboutColumns() {
-    var unknown =
-        table.unused().stream()
-            .filter(
-                index ->
-                    table.header().meaning(index).isEmpty()
-                        && !HARMLESS.isIn(WordList.plain(table.heading(index))))
-            .toList();
-    int index = table.index(BALANCE);
-    if (!unknown.isEmpty()
-        && !new WordList(LEFT).isIn(WordList.plain(table.heading(index)))
-        && questions.given(TableHeader.columnKey(BALANCE)).isEmpty()) {
-      table.askForColumn(
-          BALANCE, Stream.concat(Stream.of(index), unknown.stream()).toList(), false);
-    } else {
-      unknown.forEach(each -> table.askForUse(each, COLUMNS, true));
-    }
+  /** The old system's figures show whether an unknown status ends a voucher. */
+  private boolean isInDoubt(int index, String cell) {
+    var words = WordList.plain(table.heading(index) + " " + cell);
+    return index != spent
+        && (!job.getHasFigures() || (YesNo.isSet(cell) && YesNo.ENDED.isIn(words)));
   }
 
-  private boolean isTotal(TableLine line) {
-    var code = table.text(line, CODE);
-    return TOTAL.is(WordList.plain(code.isEmpty() ? line.filled().getFirst() : code));
-  }
-
-  /** Reports only the first fault of a line. One without a balance needs no valid code. */
-  private void add(TableLine line) {
+  private OldVouchers.Line.Builder voucher(TableLine line) {
     var code = CodeFile.textOf(table.cell(line, CODE));
-    var balance =
-        CodeFile.isTaken(table, questions, line, STATUS) ? balanceMinor(line) : OptionalLong.of(0);
-    if (balance.isEmpty()) {
-      Fault.BALANCE_INVALID.addTo(
-          report,
-          line.number(),
-          (table.text(line, BALANCE) + " " + table.text(line, CURRENCY)).strip());
-      return;
+    var voucher = OldVouchers.Line.newBuilder().setNumber(line.number()).setCode(code);
+    if (!CodeFile.isTaken(table, questions, line, STATUS, this::isInDoubt)) {
+      return voucher.setSkipped(true);
     }
-    var key = PromoCodeKeys.loose(PromoCodeKeys.of(code));
-    var voucher =
-        OldVouchers.Line.newBuilder()
-            .setNumber(line.number())
-            .setCode(code)
-            .setBalanceMinor(balance.getAsLong());
-    if (!key.isEmpty() && !keys.add(key)) {
-      Fault.CODE_TWICE.addTo(report, line.number(), code);
-    } else if (balance.getAsLong() == 0) {
-      result.addLines(voucher);
-    } else if (CodeFile.isSpoilt(table.cell(line, CODE))
+    voucher.setBalance(balance(line));
+    if (CodeFile.isSpoilt(table.cell(line, CODE))
         || code.matches("\\d{1,3}([.,'’]\\d{3})+([.,]00?)?|\\d+[.,]00?|.*\uFFFD.*")) {
-      Fault.CODE_SPOILT.addTo(report, line.number(), code);
-    } else if (key.length() < MIN_CODE_LENGTH || code.length() > MAX_CODE_LENGTH) {
-      Fault.CODE_LENGTH.addTo(report, line.number(), code);
-    } else {
-      try {
-        result.addLines(voucher.setExpireTimeMillis(expiryMs(line)));
-      } catch (InvalidTextException e) {
-        Fault.EXPIRY_INVALID.addTo(report, line.number(), table.text(line, EXPIRY));
-      }
+      return voucher.setProblem(Fault.CODE_SPOILT.at(line.number(), code));
+    } else if (PromoCodeKeys.loose(PromoCodeKeys.of(code)).length() < MIN_CODE_LENGTH
+        || code.length() > MAX_CODE_LENGTH) {
+      return voucher.setProblem(Fault.CODE_LENGTH.at(line.number(), code));
     }
-  }
-
-  private OptionalLong balanceMinor(TableLine line) {
     try {
-      // Fails if the column names another currency.
-      AmountReader.read("1 " + table.text(line, CURRENCY), job.getCurrency());
-      var amount = AmountReader.read(table.text(line, BALANCE), job.getCurrency());
-      long minor =
-          MoneyDecimals.of(amount)
-              .movePointRight(MoneyDecimals.digits(job.getCurrency()))
-              .longValueExact();
-      return minor > SeatLimits.MAX_PRICE_MINOR ? OptionalLong.empty() : OptionalLong.of(minor);
+      var zone = ZoneId.of(job.getVouchers().getTimeZone());
+      return voucher.setExpireTimeMillis(endMs(table, line, zone, true));
     } catch (InvalidTextException e) {
-      return OptionalLong.empty();
+      return voucher.setProblem(Fault.EXPIRY_INVALID.at(line.number(), table.text(line, EXPIRY)));
     }
   }
 
-  /** The last second of the day, also if the cell has a time. */
-  private long expiryMs(TableLine line) {
+  /** With the currency if that is another, so that it is no clear amount. */
+  private String balance(TableLine line) {
+    try {
+      AmountReader.read("1 " + table.text(line, CURRENCY), job.getVouchers().getCurrency());
+      return table.text(line, BALANCE);
+    } catch (InvalidTextException e) {
+      return table.text(line, BALANCE) + " " + table.text(line, CURRENCY);
+    }
+  }
+
+  /** The cell's time or the last second of its day; 0 for never. */
+  static long endMs(ImportTable table, TableLine line, ZoneId zone, boolean takesWholeDay) {
     var text = table.text(line, EXPIRY);
     if (text.matches("\\p{Pd}*|.*\\b9999\\b.*") || NEVER.is(WordList.plain(text))) {
       return 0;
     }
-    var zone = ZoneId.of(job.getTimeZone());
     var when = table.withDayFirst(line, EXPIRY, text);
-    var day =
-        when.contains(":") ? TimeReader.read(when, zone).toLocalDate() : TimeReader.date(when);
-    return day.plusDays(1).atStartOfDay(zone).minusSeconds(1).toInstant().toEpochMilli();
+    var time =
+        when.contains(":") ? TimeReader.read(when, zone) : TimeReader.date(when).atStartOfDay(zone);
+    boolean isDay = takesWholeDay || time.toLocalTime().toSecondOfDay() == 0;
+    var end = isDay ? time.toLocalDate().plusDays(1).atStartOfDay(zone).minusSeconds(1) : time;
+    return end.toInstant().toEpochMilli();
   }
 }

@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
  * {@code 1-11 odd}, {@code 1-4 & 7-10}. An instance knows the cells of a column, because {@code
  * 1-3} is one name where {@code 1-1} and {@code 1-2} stand beside it.
  */
-final class NameRanges {
+public final class NameRanges {
   private static final String TO = " ?(?:[-‐‑–—−~…]|\\.\\.\\.?|to|through|thru|bis|à) ?";
   private static final Pattern NUMBERS =
       Pattern.compile(
@@ -92,7 +92,7 @@ final class NameRanges {
   }
 
   /** Empty unless the whole cell is understood. Stops soon after the limit of seats. */
-  static Optional<List<String>> read(String cell, int step) {
+  public static Optional<List<String>> read(String cell, int step) {
     var names = new ArrayList<String>();
     var items = List.of(AND.split(cell, -1));
     // In "1-5, 9-13 odd" the word may be meant for both.

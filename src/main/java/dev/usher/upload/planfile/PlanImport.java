@@ -1,21 +1,25 @@
 package dev.usher.upload.planfile;
 
 import dev.usher.api.catalog.v1.PlanOptions;
-import dev.usher.api.table.v1.ImportQuestion;
 import dev.usher.seats.SeatLimits;
+import dev.usher.seats.plan.PlanCorrections;
 import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.PlanSeat;
 import dev.usher.text.Characters;
 import dev.usher.text.InvalidTextException;
 import dev.usher.text.Names;
 import dev.usher.upgrade.Version4Plans;
+import dev.usher.upload.proto.UploadResult;
 import dev.usher.upload.table.FileText;
 import dev.usher.upload.table.Questions;
+import dev.usher.upload.table.TableFiles;
+import dev.usher.upload.table.XlsxReader;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Makes a seating plan of a file and options. The same input always gives the same plan. */
@@ -36,47 +40,48 @@ public final class PlanImport {
   private static final int MAX_OPTION_LENGTH = 250;
   private static final int MAX_SECTIONS_LISTED = 30;
 
+  static final String MAKE_A_LIST =
+      "list the seats in a spreadsheet with the columns Section, Row, Seat and Category, and import"
+          + " that as xlsx or CSV";
+
+  private static final Pattern JSON = Pattern.compile("\\{|\\[\\s*+[\\[\\]{\"]|/[/*]");
+
   private PlanImport() {}
 
-  public sealed interface Result {}
-
   /**
-   * @param name of the plan; empty if the file has none
-   * @param repairs changes that were necessary, one sentence each
-   * @param findings what the plan has, and what was guessed
-   */
-  public record Imported(String name, Plan plan, List<String> repairs, List<String> findings)
-      implements Result {}
-
-  /** The file could be meant in several ways. */
-  public record Unclear(List<ImportQuestion> questions) implements Result {}
-
-  /** The file has faults that cannot be repaired. */
-  public record Faulty(List<Fault> faults) implements Result {}
-
-  /**
-   * @param path in a JSON file, for example {@code zones[0].rows[3].seats[2].category}; else empty,
-   *     and the problem names line and column
-   */
-  public record Fault(String path, String problem) {
-    @Override
-    public String toString() {
-      return path.isEmpty() ? problem : path + ": " + problem;
-    }
-  }
-
-  /**
+   * Has questions, or faults that cannot be repaired, or else the plan.
+   *
    * @param file may be compressed with gzip; empty for a hall with only standing areas
    */
-  public static Result read(byte[] file, PlanOptions options) {
+  public static UploadResult read(byte[] file, PlanOptions options) {
+    var report = new PlanReport();
     try {
       requireSmall(options);
-      return read(file, options, new PlanReport(new Questions(answers(options), options.getAttended())));
+      report = new PlanReport(new Questions(answers(options), options.getAttended()));
+      var draft =
+          file.length == 0 && options.getStandingCount() > 0
+              ? new PlanDraft()
+              : readDraft(file, options, report);
+      // Questions come first, since their answers may do away with faults.
+      report.questions.requireAnswers();
+      if (!report.hasFaults()) {
+        var plan = complete(draft, options, report);
+        check(plan, report);
+        if (!report.hasFaults()) {
+          return report.result().setPlanName(draft.name).setPlan(plan).build();
+        }
+      }
     } catch (Questions.OpenException e) {
-      return new Unclear(e.questions());
+      return UploadResult.newBuilder().addAllQuestions(e.questions()).build();
     } catch (InvalidTextException e) {
-      return new Faulty(List.of(new Fault("", String.valueOf(e.getMessage()))));
+      report.fault("", String.valueOf(e.getMessage()));
     }
+    return UploadResult.newBuilder().addAllFaults(report.faults()).build();
+  }
+
+  /** With its path in a JSON file, such as {@code zones[0].rows[3]}. */
+  public static String describe(UploadResult.Fault fault) {
+    return (fault.getPath().isEmpty() ? "" : fault.getPath() + ": ") + fault.getProblem();
   }
 
   /** With the options that are answers under another name. */
@@ -92,33 +97,37 @@ public final class PlanImport {
     return answers;
   }
 
-  /** Questions come first, since their answers may do away with faults. */
-  private static Result read(byte[] file, PlanOptions options, PlanReport report) {
-    try {
-      var draft =
-          file.length == 0 && options.getStandingCount() > 0
-              ? new PlanDraft()
-              : PlanFormats.read(file, options, report);
-      report.questions.requireAnswers();
-      if (!report.hasFaults()) {
-        var plan = complete(draft, options, report);
-        check(plan, report);
-        report.questions.warnings().forEach(report::found);
-        if (!report.hasFaults()) {
-          return new Imported(draft.name, plan, report.repairs(), report.findings());
-        }
-      }
-    } catch (InvalidTextException e) {
-      report.fault("", String.valueOf(e.getMessage()));
+  /** Tells the format of a file by its content, and hands it to the reader for that format. */
+  private static PlanDraft readDraft(byte[] packed, PlanOptions options, PlanReport report) {
+    var file = TableFiles.unpacked(packed, MAX_FILE_BYTES);
+    if (TableFiles.isWorkbook(file, MAKE_A_LIST)) {
+      return new SeatListReader(options, report).read(XlsxReader.read(file));
     }
-    return new Faulty(report.faults());
+    var text = FileText.of(file, report.questions);
+    if (text.isGuessed()) {
+      report.found(
+          "Encoding: not UTF-8, so read as Windows-1252. If names look wrong, set --encoding.");
+    }
+    if (JSON.matcher(bare(text.start())).lookingAt()) {
+      if (options.getSheetsCount() > 0 || options.getColumnsCount() > 0) {
+        throw new InvalidTextException("is JSON, which has no sheets or columns to choose");
+      }
+      return new PretixReader(report).read(bare(text.whole()));
+    }
+    var sheet =
+        TableFiles.csv(text, line -> SeatListColumns.known(line, report.questions), MAKE_A_LIST);
+    return new SeatListReader(options, report).read(List.of(sheet));
+  }
+
+  private static String bare(String text) {
+    return Characters.trim(TableFiles.FENCE.matcher(text).replaceAll(""));
   }
 
   /** The venue's name if none is given: the plan's, else the file's, else the id. */
-  public static String displayName(Imported imported, PlanOptions options, String venueId) {
+  public static String displayName(UploadResult imported, PlanOptions options, String venueId) {
     var stem = options.getFileName().replaceFirst("(\\.[A-Za-z]{3,4})?(\\.gz)?$", "");
     var cleaned = new PlanReport().name(stem, PlanDraft.MAX_NAME_LENGTH, unusable -> {});
-    return Stream.of(imported.name(), cleaned)
+    return Stream.of(imported.getPlanName(), cleaned)
         .filter(name -> !name.isEmpty())
         .findFirst()
         .orElse(venueId);
@@ -166,6 +175,10 @@ public final class PlanImport {
       report.found("Also drawn: " + PlanReport.count(draft.shapes.size(), "shape") + ".");
     }
     var drawn = whole.toBuilder().addAllShapes(draft.shapes).build();
+    if (drawn.getSerializedSize() > SeatLimits.MAX_PLAN_BYTES) {
+      report.found("The seats' ids of the file are not kept: the plan would be too large.");
+      drawn = PlanCorrections.withoutOldIds(drawn);
+    }
     return drawn.getSerializedSize() > SeatLimits.MAX_PLAN_BYTES
         ? Version4Plans.withoutAliases(drawn)
         : drawn;

@@ -4,7 +4,8 @@ import dev.usher.seats.SeatLimits;
 import dev.usher.text.Characters;
 import dev.usher.text.InvalidTextException;
 import dev.usher.text.Names;
-import dev.usher.upload.planfile.PlanImport.Fault;
+import dev.usher.upload.proto.UploadResult;
+import dev.usher.upload.proto.UploadResult.Fault;
 import dev.usher.upload.table.Questions;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -54,7 +55,8 @@ final class PlanReport {
 
   private void add(int line, String path, String problem) {
     if (++faultCount <= PlanImport.MAX_FAULTS) {
-      faults.add(Map.entry(line, new Fault(path, Characters.printable(problem))));
+      var fault = Fault.newBuilder().setPath(path).setProblem(Characters.printable(problem));
+      faults.add(Map.entry(line, fault.build()));
     }
   }
 
@@ -105,20 +107,18 @@ final class PlanReport {
         new ArrayList<>(
             faults.stream().sorted(Map.Entry.comparingByKey()).map(Map.Entry::getValue).toList());
     if (faultCount > faults.size()) {
-      all.add(new Fault("", "and " + (faultCount - faults.size()) + " more faults"));
+      int more = faultCount - faults.size();
+      all.add(Fault.newBuilder().setProblem("and " + more + " more faults").build());
     }
     return all;
   }
 
-  List<String> repairs() {
+  UploadResult.Builder result() {
     var all = new ArrayList<String>();
     counted.forEach((repair, n) -> all.add(count(n, repair.thing()) + " " + repair.rest()));
     all.addAll(repairs);
-    return limited(all);
-  }
-
-  List<String> findings() {
-    return limited(findings);
+    findings.addAll(questions.warnings());
+    return UploadResult.newBuilder().addAllRepairs(limited(all)).addAllFindings(limited(findings));
   }
 
   private static List<String> limited(List<String> sentences) {

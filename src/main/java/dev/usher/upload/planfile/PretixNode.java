@@ -2,6 +2,7 @@ package dev.usher.upload.planfile;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.usher.seats.proto.PlanPoint;
+import dev.usher.text.Names;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -83,20 +84,8 @@ record PretixNode(JsonNode json, String path, PlanReport report) {
   }
 
   private void mustBe(String expected) {
-    fault(
-        json.isMissingNode()
-            ? "missing"
-            : "must be "
-                + expected
-                + ", not "
-                + switch (json.getNodeType()) {
-                  case MISSING, NULL -> "null";
-                  case STRING -> "a string";
-                  case NUMBER -> "a number";
-                  case BOOLEAN -> "a boolean";
-                  case ARRAY -> "an array";
-                  case OBJECT, POJO -> "an object";
-                  case BINARY -> "bytes";
-                });
+    var type = Names.key(json.getNodeType().name());
+    var found = json.isNull() ? type : (json.isContainerNode() ? "an " : "a ") + type;
+    fault(json.isMissingNode() ? "missing" : "must be " + expected + ", not " + found);
   }
 }

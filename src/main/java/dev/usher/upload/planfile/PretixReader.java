@@ -114,12 +114,12 @@ final class PretixReader {
       return;
     }
     if (root.has("subChart") || root.has("venueType") || root.path("categories").has("list")) {
-      throw TableFiles.other("a chart of seats.io", PlanFormats.MAKE_A_LIST);
+      throw TableFiles.other("a chart of seats.io", PlanImport.MAKE_A_LIST);
     }
     throw new InvalidTextException(
         "is JSON, but not a pretix plan, which is an object with \"zones\"; export it from"
             + " pretix's editor, or "
-            + PlanFormats.MAKE_A_LIST);
+            + PlanImport.MAKE_A_LIST);
   }
 
   private void readZone(PretixNode zone, int position) {
@@ -206,6 +206,7 @@ final class PretixReader {
     var at = seat.at("position").offsetFrom(row);
     return PlanSeat.newBuilder()
         .setNumber(number)
+        .setOldId(guid)
         .setCategory(category(seat.at("category").name(PlanDraft.MAX_NAME_LENGTH)))
         .setX(at.getX())
         .setY(at.getY());

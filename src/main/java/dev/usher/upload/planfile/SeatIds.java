@@ -44,6 +44,9 @@ final class SeatIds {
     seats.stream()
         .filter(seat -> ids.taken.containsKey(seat.getAliasId()))
         .forEach(PlanSeat.Builder::clearAliasId);
+    PlanDraft.grouped(seats, PlanSeat.Builder::getOldId).entrySet().stream()
+        .filter(id -> id.getValue().size() > 1 || id.getKey().length() > PlanDraft.MAX_NAME_LENGTH)
+        .forEach(id -> id.getValue().forEach(PlanSeat.Builder::clearOldId));
   }
 
   /**

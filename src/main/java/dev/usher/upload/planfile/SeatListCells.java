@@ -87,13 +87,8 @@ record SeatListCells(ImportTable table, boolean isOneOfSeveral, PlanReport repor
       return false;
     }
     var text = String.join(", ", line.filled());
-    var question =
-        Questions.of("TOTAL", "total", "Is " + Characters.quote(text) + " a total?", "yes", "no");
-    return report
-        .questions
-        .ask(table.at(line, -1, question.setSubject(text)))
-        .orElse("yes")
-        .equals("yes");
+    var question = Questions.about(text, "TOTAL", "total", "Is %s a total?", "yes", "no");
+    return report.questions.ask(table.at(line, -1, question)).orElse("yes").equals("yes");
   }
 
   String place(TableLine line, TableColumn column) {

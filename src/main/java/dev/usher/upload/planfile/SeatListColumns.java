@@ -14,11 +14,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /** The fields of a list of seats, and their usual headings. */
-final class SeatListColumns {
-  static final String ROW_WORDS =
+public final class SeatListColumns {
+  public static final String ROW_WORDS =
       "row, rows, reihe, sitzreihe, rangée, fila, fileira, rij, rad, række, rekke, rivi, rząd,"
           + " řada, sor, rând, sıra, σειρά, ряд";
-  static final String SEAT_WORDS =
+  public static final String SEAT_WORDS =
       "seat, sitz, platz, sitzplatz, siège, asiento, butaca, posto, assento, stoel, zitplaats,"
           + " plats, plads, plass, sæde, sete, paikka, miejsce, sedadlo, místo, szék, loc,"
           + " koltuk, θέση, место, місце";

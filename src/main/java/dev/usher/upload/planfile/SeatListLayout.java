@@ -110,15 +110,11 @@ final class SeatListLayout {
               .filter(row -> row.matches("[A-Z]{2,3}") && listed.contains(row.substring(0, 1)))
               .toList();
       if (!doubles.isEmpty() && rows.indexOf(doubles.getFirst()) < rows.size() - doubles.size()) {
-        var question =
-            Questions.of(
-                "ROW_ORDER",
-                Questions.key("double-rows", section),
-                "Where in %s are the rows such as %s?"
-                    .formatted(Characters.quote(section), doubles.getFirst()),
-                "front",
-                "back",
-                LISTED);
+        var text =
+            "Where in %s are the rows such as %s?"
+                .formatted(Characters.quote(section), doubles.getFirst());
+        var key = Questions.key("double-rows", section);
+        var question = Questions.of("ROW_ORDER", key, text, "front", "back", LISTED);
         var answer =
             report
                 .questions
@@ -187,16 +183,9 @@ final class SeatListLayout {
    */
   private boolean keepsOrder(List<PlanSeat.Builder> row, int parityChanges) {
     if (report.questions.given("seat-order").isPresent()) {
-      return report
-          .questions
-          .require(
-              Questions.of(
-                  "SEAT_ORDER",
-                  "seat-order",
-                  "In which order are the seats of a row?",
-                  LISTED,
-                  "numbers"))
-          .equals(LISTED);
+      var text = "In which order are the seats of a row?";
+      var question = Questions.of("SEAT_ORDER", "seat-order", text, LISTED, "numbers");
+      return report.questions.require(question).equals(LISTED);
     }
     var steps =
         IntStream.range(1, row.size())

@@ -40,12 +40,8 @@ final class SeatListLines {
   private static final String DEFAULT_SECTION = "Hall";
   private static final int MAX_SEATS_LENGTH = 1000;
 
-  private static final WordList TOTAL =
-      new WordList(
-          """
-          total, totals, subtotal, sum, count, *summe, gesamt*, insgesamt, ergebnis, anzahl, \
-          totale, totaal, totalt, somme, suma, summa, razem, celkem, итого, всего\
-          """);
+  private static final WordList OLD_ID =
+      new WordList("id, guid, seat id, seatid, seat guid, platz id, sitzplatz id");
 
   private static final Pattern UNSPLIT =
       Pattern.compile("(?=.*\\d)[^;,\\t|]*+(?:[;,\\t|](?! )[^;,\\t|]*+){2,20}");
@@ -56,6 +52,7 @@ final class SeatListLines {
   private final PlanReport report;
   private final List<TableLine> lines;
   private final SeatListNumbers numbers;
+  private final int oldIds;
 
   /** The last value of each column, and the columns that leave repeated values out. */
   private final Map<TableColumn, String> above = new HashMap<>();
@@ -73,6 +70,8 @@ final class SeatListLines {
     this.draft = draft;
     this.report = report;
     lines = table.lines();
+    var others = table.filledColumns().stream().filter(index -> index != table.index(SEAT));
+    oldIds = others.filter(i -> OLD_ID.is(WordList.plain(table.heading(i)))).findFirst().orElse(-1);
     numbers =
         new SeatListNumbers(
             lines.stream().flatMap(line -> Stream.of(raw(line, X), raw(line, Y))).toList());
@@ -183,18 +182,10 @@ final class SeatListLines {
             .takeWhile(index -> table.hasHeadings() && table.heading(index).matches("\\d*"))
             .toList();
     boolean mayBeDrawn = unheaded.size() > 1 && table.unused().containsAll(unheaded);
-    var question =
-        Questions.of(
-            "DRAWN_ROWS",
-            "drawn",
-            "The cells to the right have no heading. Is each of them a seat?",
-            "yes",
-            "no");
-    if (mayBeDrawn
-        && report
-            .questions
-            .require(table.at(table.header().line(), first, question))
-            .equals("yes")) {
+    var text = "The cells to the right have no heading. Is each of them a seat?";
+    var question = Questions.of("DRAWN_ROWS", "drawn", text, "yes", "no");
+    table.at(table.header().line(), first, question);
+    if (mayBeDrawn && report.questions.require(question).equals("yes")) {
       drawn.add(first);
       drawn.addAll(unheaded);
     }
@@ -236,17 +227,11 @@ final class SeatListLines {
       return false;
     }
     var example = titles.getFirst().filled().getFirst();
-    var question =
-        Questions.of(
-                "SECTION_TITLES",
-                "titles",
-                "Does a line such as %s name the section of the seats below?"
-                    .formatted(Characters.quote(example)),
-                "yes",
-                "no")
-            .setSubject(example);
+    var text = "Does a line such as %s name the section of the seats below?";
+    var question = Questions.about(example, "SECTION_TITLES", "titles", text, "yes", "no");
     titles.forEach(line -> table.at(line, -1, question));
-    if (report.questions.assumes(question, "no") || report.questions.require(question).equals("no")) {
+    if (report.questions.assumes(question, "no")
+        || report.questions.require(question).equals("no")) {
       return false;
     }
     empty.remove(SECTION);
@@ -273,7 +258,8 @@ final class SeatListLines {
     var seat = raw(line, cells.seatColumn());
     boolean isComplete = !row.isEmpty() && !seat.isEmpty();
     return (isComplete ? List.of(row, seat) : line.filled())
-        .stream().anyMatch(cell -> cell.length() > 2 && TOTAL.isIn(WordList.plain(cell)));
+        .stream()
+            .anyMatch(cell -> cell.length() > 2 && ImportTable.TOTAL.isIn(WordList.plain(cell)));
   }
 
   private boolean mayBeTotal(TableLine line) {
@@ -334,7 +320,7 @@ final class SeatListLines {
                 .filter(cell -> !cell.isEmpty())
                 .collect(Collectors.joining(", "));
     var seat = PlanSeat.newBuilder().setSection(section(line)).setAccess(access);
-    seat.setRow(filled(line, ROW, SeatLimits.MAX_LABEL_LENGTH));
+    seat.setOldId(line.text(oldIds)).setRow(filled(line, ROW, SeatLimits.MAX_LABEL_LENGTH));
     seat.setCategory(filled(line, CATEGORY, PlanDraft.MAX_NAME_LENGTH));
     var spelled = empty.contains(ROW) ? SpelledSeat.of(text).orElse(null) : null;
     if (spelled != null) {

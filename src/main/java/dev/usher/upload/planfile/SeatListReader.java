@@ -59,7 +59,7 @@ final class SeatListReader {
     draft.hasPositions = listed.stream().anyMatch(Listed::hasPosition);
     var places = new HashMap<PlanSeat, String>();
     for (var each : listed) {
-      var seat = each.seat().build().toBuilder().clearCategory().clearAccess().build();
+      var seat = each.seat().build().toBuilder().clearCategory().clearAccess().clearOldId().build();
       var first = places.putIfAbsent(seat, each.place());
       if (draft.hasPositions && !each.hasPosition()) {
         report.fault(

@@ -5,9 +5,8 @@ import static dev.usher.upload.planfile.SeatListColumns.COMPANION;
 import static dev.usher.upload.planfile.SeatListColumns.STATUS;
 import static dev.usher.upload.planfile.SeatListColumns.WHEELCHAIR;
 
-import dev.usher.text.Names;
 import dev.usher.seats.proto.SeatAccess;
-import dev.usher.text.Characters;
+import dev.usher.text.Names;
 import dev.usher.upload.planfile.AccessWords.Meaning;
 import dev.usher.upload.table.ImportTable;
 import dev.usher.upload.table.Questions;
@@ -152,21 +151,15 @@ final class SeatRemarks {
   }
 
   private Kind ask(TableColumn column, int index, String text, List<TableLine> lines) {
-    var question =
-        Questions.of(
-            "SEAT_KIND",
-            table.valueKey(index, text),
-            "What is a seat with "
-                + (text.isEmpty() ? "an empty cell" : Characters.quote(text))
-                + "?",
-            "ordinary",
-            "wheelchair",
-            "companion",
-            Questions.SKIP);
+    var key = table.valueKey(index, text);
+    var choices = new String[] {"ordinary", "wheelchair", "companion", Questions.SKIP};
+    var question = Questions.about(text, "SEAT_KIND", key, "What is a seat with %s?", choices);
     lines.forEach(line -> table.at(line, index, question));
-    boolean isNote = column.equals(STATUS) || table.header().doubtAt(index) == SeatListColumns.NOTES;
+    boolean isNote =
+        column.equals(STATUS) || table.header().doubtAt(index) == SeatListColumns.NOTES;
     var assumed = isNote ? Kind.ORDINARY : kindOf(text);
-    var answer = report.questions.ask(question, stopsScripts(text) ? "" : Names.key(assumed.name()));
+    var answer =
+        report.questions.ask(question, stopsScripts(text) ? "" : Names.key(assumed.name()));
     return Kind.valueOf(answer.orElse(Questions.SKIP).toUpperCase(Locale.ROOT));
   }
 

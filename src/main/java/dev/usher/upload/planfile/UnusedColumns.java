@@ -51,7 +51,8 @@ final class UnusedColumns {
       table.assign(LEVEL, index);
     } else if (couldMatter(index, values)) {
       boolean marksSeats = values.stream().anyMatch(SeatRemarks::stopsScripts);
-      table.askForUse(index, SeatListColumns.ALL, marksSeats || SeatRemarks.stopsScripts(table.heading(index)));
+      table.askForUse(
+          index, SeatListColumns.ALL, marksSeats || SeatRemarks.stopsScripts(table.heading(index)));
     }
   }
 

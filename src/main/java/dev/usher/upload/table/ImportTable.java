@@ -7,16 +7,21 @@ import dev.usher.api.table.v1.ImportQuestion;
 import dev.usher.text.Characters;
 import dev.usher.text.InvalidTextException;
 import dev.usher.text.Names;
+import dev.usher.upload.proto.TableSurvey;
 import dev.usher.upload.table.TableLine.Cell;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The lines below a sheet's header, and the column of each field. It asks for the sheet, the
@@ -25,6 +30,19 @@ import java.util.stream.IntStream;
 public final class ImportTable {
   public static final String SHEET_KEY = "sheet";
 
+  public static final WordList TOTAL =
+      new WordList(
+          """
+          total, totals, grand total, subtotal, sum, count, *summe, gesamt*, insgesamt, ergebnis, \
+          anzahl, totale, totaal, totalt, somme, suma, summa, razem, celkem, итого, всего\
+          """);
+
+  public static final String AMOUNT =
+      "\\D{0,5}\\d{1,7}([.,'’\\h]\\d{3}){0,3}([.,]\\d\\d?)?\\D{0,5}";
+  public static final String DAY = ".{0,15}\\d[-./ ]+(\\d\\d?|\\p{L}{3,9})[-./ ]+\\d.*";
+  public static final int FEW_VALUES = 20;
+
+  private static final int SAMPLE_VALUES = 200;
   private static final Pattern TWO_MEANINGS =
       Pattern.compile("(?<![\\d/-])(0?[1-9]|1[0-2])[/-](0?[1-9]|1[0-2])[/-](\\d{4}|\\d{2})\\b");
 
@@ -41,12 +59,13 @@ public final class ImportTable {
     var sheets =
         TableFiles.sheets(
             file, line -> new TableHeader(line, columns, questions).known(), questions);
-    var sheet =
-        choose(
-            sheets,
-            each ->
-                TableHeader.find(each, columns, questions, TableHeader::hasRequired).isPresent(),
-            questions);
+    BiPredicate<TableSheet, Predicate<TableColumn>> has =
+        (sheet, wanted) ->
+            TableHeader.find(sheet, columns, questions, top -> top.hasAll(wanted)).isPresent();
+    var full = sheets.stream().filter(sheet -> has.test(sheet, TableColumn::isUsual)).toList();
+    Predicate<TableSheet> fits =
+        full.isEmpty() ? sheet -> has.test(sheet, TableColumn::isRequired) : full::contains;
+    var sheet = choose(sheets, fits, questions);
     return new ImportTable(sheet, likelyHeader(sheet, columns, questions), questions);
   }
 
@@ -97,7 +116,6 @@ public final class ImportTable {
   /** Throws if a question about the header or a column is open. */
   public ImportTable(TableSheet sheet, TableHeader header, Questions questions) {
     this.sheet = sheet;
-
     this.questions = questions;
     var top = header.line();
     sheet.lines().stream().filter(line -> line.number() >= top.number()).forEach(lines::add);
@@ -122,24 +140,13 @@ public final class ImportTable {
   private boolean startsWithHeadings() {
     var top = lines.getFirst();
     var below = lines.subList(1, Math.min(lines.size(), TableHeader.MAX_TITLE_LINES));
-    var kinds =
-        IntStream.range(0, top.width())
-            .filter(i -> !top.text(i).isEmpty())
-            .filter(
-                i ->
-                    below.stream().filter(line -> isValue(line.text(i))).count() * 2 > below.size())
-            .mapToObj(i -> isValue(top.text(i)))
-            .distinct()
-            .toList();
+    IntPredicate hasValues =
+        i -> below.stream().filter(line -> isValue(line.text(i))).count() * 2 > below.size();
+    var telling = IntStream.range(0, top.width()).filter(i -> !top.text(i).isEmpty());
+    var kinds = telling.filter(hasValues).mapToObj(i -> isValue(top.text(i))).distinct().toList();
+    var first = String.join(", ", top.filled());
     var question =
-        Questions.of(
-                "HEADINGS",
-                "headings",
-                "Is %s a line of headings?"
-                    .formatted(Characters.quote(String.join(", ", top.filled()))),
-                "yes",
-                "no")
-            .setSubject(String.join(", ", top.filled()));
+        Questions.about(first, "HEADINGS", "headings", "Is %s a line of headings?", "yes", "no");
     if (questions.given(question.getKey()).isEmpty()) {
       if (!hasAddress(top)
           && below.stream().anyMatch(ImportTable::hasAddress)
@@ -190,7 +197,8 @@ public final class ImportTable {
     var text = "Take the lines that are " + key.replace('-', ' ') + ", or skip them?";
     var question = Questions.of(code, key, text, TAKE, SKIP);
     lines.stream().filter(test).forEach(line -> at(line, -1, question));
-    if (question.getLinesCount() > 0 && !questions.ask(question, assumed).equals(Optional.of(TAKE))) {
+    if (question.getLinesCount() > 0
+        && !questions.ask(question, assumed).equals(Optional.of(TAKE))) {
       lines.removeIf(test);
     }
   }
@@ -200,11 +208,8 @@ public final class ImportTable {
     if (lines.isEmpty()) {
       throw new InvalidTextException("has no lines below its headings");
     }
-    var question =
-        Questions.of(
-            "COLUMN",
-            TableHeader.columnKey(column),
-            "Which column has the field '" + column.key() + "'?");
+    var text = "Which column has the field %s?";
+    var question = Questions.about(column.key(), "COLUMN", TableHeader.columnKey(column), text);
     for (int index : among) {
       var title = heading(index).isEmpty() ? "" : heading(index) + ": ";
       question.addChoices(Questions.choice(TableSheet.columnName(index), title + examples(index)));
@@ -212,23 +217,84 @@ public final class ImportTable {
     if (mayBeNone) {
       question.addChoices(Questions.choice(TableHeader.NONE, ""));
     }
-    questions.leaveOpen(question.setSubject(column.key()).setSheet(sheet.name()));
+    questions.leaveOpen(question.setSheet(sheet.name()));
+  }
+
+  /** Asks for a field without a column, if most values of an unknown column have its form. */
+  public void askIfMissing(TableColumn column, String form) {
+    if (!has(column) && questions.given(TableHeader.columnKey(column)).isEmpty()) {
+      var fitting =
+          unused().stream().filter(i -> header.meaning(i).isEmpty() && isMostly(i, form)).toList();
+      if (!fitting.isEmpty()) {
+        askForColumn(column, fitting, true);
+      }
+    }
+  }
+
+  /** Unless an answer or a value confirms the field's column, takes an unused one with a value. */
+  public void findByValues(TableColumn column, Predicate<String> isValue) {
+    if (questions.given(TableHeader.columnKey(column)).isEmpty()
+        && values(index(column)).noneMatch(isValue)) {
+      var found = unused().stream().filter(index -> values(index).anyMatch(isValue)).findFirst();
+      found.ifPresent(index -> assign(column, index));
+    }
+  }
+
+  public boolean isMostly(int index, String form) {
+    var isOfForm = Pattern.compile(form).asMatchPredicate();
+    return values(index).filter(isOfForm).count() * 2 > values(index).count();
+  }
+
+  /** Those that are called a total, and a last line with only numbers, unless they have a key. */
+  public void removeTotals(TableColumn... keys) {
+    lines.removeIf(line -> isTotal(line, keys));
+  }
+
+  private boolean isTotal(TableLine line, TableColumn... keys) {
+    var texts = Stream.of(keys).map(key -> text(line, key)).filter(text -> !text.isEmpty());
+    var first = line.filled().getFirst();
+    if (TOTAL.is(WordList.plain(first.replaceFirst("[:(].*", "")))) {
+      return texts.allMatch(text -> text.equals(first) || text.matches("\\d{1,5}"));
+    }
+    return line.equals(lines.getLast())
+        && texts.findAny().isEmpty()
+        && line.filled().size() < lines.getFirst().filled().size()
+        && line.filled().stream().allMatch(text -> text.matches(AMOUNT));
+  }
+
+  /** The columns of amounts or of few values, except those of the fields that name a line. */
+  public TableSurvey.Builder survey(TableColumn amount, List<TableColumn> naming) {
+    var survey = TableSurvey.newBuilder().addAllUnusedColumns(unread());
+    survey.setAmount(has(amount) ? TableSheet.columnName(index(amount)) : "");
+    lines.forEach(line -> survey.addLines(line.number()));
+    var open = unused();
+    for (int index : filledColumns()) {
+      var field = indexes.keySet().stream().filter(each -> index(each) == index).findFirst();
+      if (field.filter(naming::contains).isEmpty()) {
+        var column = survey.addColumnsBuilder().setLetter(TableSheet.columnName(index));
+        column.setHeading(Questions.shown(heading(index))).setOpen(open.contains(index));
+        column.setField(field.or(() -> header.meaning(index)).map(TableColumn::key).orElse(""));
+        boolean keepsAll = values(index).count() <= FEW_VALUES || isMostly(index, AMOUNT);
+        var positions = new LinkedHashMap<String, Integer>();
+        for (var line : lines) {
+          var text = keepsAll || line.text(index).isEmpty() ? line.text(index) : "*";
+          column.addCells(positions.computeIfAbsent(text, first -> positions.size()));
+        }
+        positions.keySet().forEach(text -> column.addValues(Questions.shown(text)));
+      }
+    }
+    return survey.setAmountInDoubt(header.doubt(amount) > 0);
   }
 
   /**
    * Asks which of these fields an unused column has. The answer takes effect in the next reading.
    */
   public void askForUse(int index, List<TableColumn> fields, boolean stopsScripts) {
-    var question =
-        Questions.of(
-            "COLUMN_USE",
-            TableHeader.useKey(index),
-            "Which field is this, with " + Characters.quote(examples(index)) + "?",
-            fields.stream()
-                .filter(field -> field.isRepeatable() || !has(field))
-                .map(TableColumn::key)
-                .toArray(String[]::new));
-    question.addChoices(Questions.choice(TableHeader.NONE, "")).setSubject(examples(index));
+    var text = "Which field is this, with %s?";
+    var question = Questions.about(examples(index), "COLUMN_USE", TableHeader.useKey(index), text);
+    var free = fields.stream().filter(field -> field.isRepeatable() || !has(field));
+    free.forEach(field -> question.addChoices(Questions.choice(field.key(), "")));
+    question.addChoices(Questions.choice(TableHeader.NONE, ""));
     if (!questions.assumes(in(index, question), stopsScripts ? "" : TableHeader.NONE)) {
       questions.leaveOpen(question);
     }
@@ -240,24 +306,20 @@ public final class ImportTable {
     if (!parts.find()) {
       return when;
     }
-    var question =
-        Questions.of(
-            "DATE_ORDER",
-            "dates",
-            "What comes first in " + Characters.quote(when) + "?",
-            "day",
-            "month");
+    var text = "What comes first in %s?";
+    var question = Questions.about(when, "DATE_ORDER", "dates", text, "day", "month");
     var first = questions.require(at(line, column, question));
     return parts.replaceFirst(first.equals("day") ? "$1.$2.$3" : "$2.$1.$3");
   }
 
   private String examples(int index) {
-    return lines.stream()
-        .map(line -> line.text(index))
-        .filter(text -> !text.isEmpty())
-        .distinct()
-        .limit(3)
-        .collect(Collectors.joining(", "));
+    return values(index).limit(3).collect(Collectors.joining(", "));
+  }
+
+  /** The first different ones of a column. */
+  public Stream<String> values(int index) {
+    var texts = lines.stream().map(line -> line.text(index)).filter(text -> !text.isEmpty());
+    return texts.distinct().limit(SAMPLE_VALUES);
   }
 
   /** Gives a question the place of a cell, and its text as the subject. */
@@ -354,10 +416,20 @@ public final class ImportTable {
   public Map<String, String> headings() {
     var byKey = new LinkedHashMap<String, String>();
     for (var column : header.columns().stream().filter(this::has).toList()) {
-      var heading = heading(index(column));
-      byKey.put(column.key(), heading.isEmpty() ? TableSheet.columnName(index(column)) : heading);
+      byKey.put(column.key(), name(index(column)));
     }
     return byKey;
+  }
+
+  private String name(int index) {
+    return heading(index).isEmpty()
+        ? TableSheet.columnName(index)
+        : Questions.shown(heading(index));
+  }
+
+  /** The names of the columns with values that no field reads. */
+  public List<String> unread() {
+    return filledColumns().stream().filter(index -> !isUsed(index)).map(this::name).toList();
   }
 
   public List<Integer> filledColumns() {
@@ -370,15 +442,11 @@ public final class ImportTable {
 
   /** The columns with values that no field reads, and that no answer has set aside. */
   public List<Integer> unused() {
+    Predicate<TableColumn> isAnswered =
+        column -> questions.given(TableHeader.columnKey(column)).isPresent();
     return filledColumns().stream()
         .filter(index -> !isUsed(index) && !TableHeader.isIgnored(index, questions))
-        .filter(
-            index ->
-                header
-                    .meaning(index)
-                    .map(TableHeader::columnKey)
-                    .flatMap(questions::given)
-                    .isEmpty())
+        .filter(index -> header.meaning(index).filter(isAnswered).isEmpty())
         .toList();
   }
 
@@ -391,26 +459,19 @@ public final class ImportTable {
 
   /** For example {@code row = 'Reihe', seat = C; not used: 'Door'}. */
   public String describeColumns() {
-    var used =
-        header.columns().stream()
-            .filter(this::has)
-            .map(
-                column ->
-                    column.key()
-                        + " = "
-                        + indexes(column).stream()
-                            .map(this::title)
-                            .collect(Collectors.joining(" and ")));
+    var used = new ArrayList<String>();
+    for (var column : header.columns().stream().filter(this::has).toList()) {
+      var titles = indexes(column).stream().map(this::title).toList();
+      used.add(column.key() + " = " + String.join(" and ", titles));
+    }
     var others = filledColumns().stream().filter(index -> !isUsed(index)).toList();
     var named = others.stream().limit(8).map(this::title).toList();
-    return used.collect(Collectors.joining(", "))
+    return String.join(", ", used)
         + (others.isEmpty() ? "" : "; not used: " + String.join(", ", named))
         + (others.size() > named.size() ? " and " + (others.size() - named.size()) + " more" : "");
   }
 
   private String title(int index) {
-    return heading(index).isEmpty()
-        ? TableSheet.columnName(index)
-        : Characters.quote(heading(index));
+    return heading(index).isEmpty() ? name(index) : Characters.quote(heading(index));
   }
 }

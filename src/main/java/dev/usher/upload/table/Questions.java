@@ -57,7 +57,8 @@ public final class Questions {
   }
 
   /**
-   * @param assumesNothing false for a script, whose earlier release did not ask; see {@link #assumes}
+   * @param assumesNothing false for a script, whose earlier release did not ask; see {@link
+   *     #assumes}
    * @throws InvalidTextException if the answers exceed the limits
    */
   public Questions(Map<String, String> given, boolean assumesNothing) {
@@ -80,6 +81,13 @@ public final class Questions {
       question.addChoices(choice(value, ""));
     }
     return question;
+  }
+
+  /** The same about a text of the file, which stands for the {@code %s} in the words. */
+  public static ImportQuestion.Builder about(
+      String subject, String code, String key, String words, String... choices) {
+    var text = words.formatted(subject.isEmpty() ? "an empty cell" : Characters.quote(subject));
+    return of(code, key, text, choices).setSubject(subject);
   }
 
   public static Choice choice(String value, String example) {

@@ -8,6 +8,7 @@ import java.util.function.Predicate;
 public final class TableColumn {
   private enum Count {
     ONE,
+    USUALLY_ONE,
     AT_MOST_ONE,
     ANY
   }
@@ -52,9 +53,9 @@ public final class TableColumn {
     return new TableColumn(key, Count.ANY, headings, otherHeadings);
   }
 
-  /** Another field, which may be missing. */
-  public TableColumn asOptional() {
-    return new TableColumn(key, Count.AT_MOST_ONE, headings, otherHeadings);
+  /** May be missing, but a sheet that has it is preferred. */
+  public TableColumn usual() {
+    return new TableColumn(key, Count.USUALLY_ONE, headings, otherHeadings);
   }
 
   public String key() {
@@ -63,6 +64,10 @@ public final class TableColumn {
 
   boolean isRequired() {
     return count == Count.ONE;
+  }
+
+  boolean isUsual() {
+    return isRequired() || count == Count.USUALLY_ONE;
   }
 
   boolean isRepeatable() {

@@ -61,7 +61,7 @@ public final class TableFiles {
     var file = unpacked(packed, MAX_FILE_BYTES);
     var advice = "export the list as xlsx or CSV";
     return isWorkbook(file, advice)
-        ? workbook(file)
+        ? XlsxReader.read(file)
         : List.of(csv(FileText.of(file, questions), headings, advice));
   }
 
@@ -109,10 +109,6 @@ public final class TableFiles {
       throw other("a ZIP archive", "unpack it first");
     }
     return true;
-  }
-
-  public static List<TableSheet> workbook(byte[] file) {
-    return XlsxReader.read(file);
   }
 
   public static TableSheet csv(FileText text, ToIntFunction<TableLine> headings, String advice) {

@@ -261,7 +261,7 @@ public final class TableHeader {
     return indexes.getOrDefault(column, List.of());
   }
 
-  boolean hasRequired() {
-    return known() > 0 && columns.stream().filter(TableColumn::isRequired).allMatch(this::has);
+  boolean hasAll(Predicate<TableColumn> wanted) {
+    return known() > 0 && columns.stream().filter(wanted).allMatch(this::has);
   }
 }

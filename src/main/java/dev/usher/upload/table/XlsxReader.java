@@ -32,7 +32,7 @@ import org.apache.commons.compress.archivers.zip.ZipFile;
  * Streams the visible sheets of an Excel workbook. Formulas give the values that were saved. Names
  * are compared without their namespaces, in which the Strict format differs from the usual one.
  */
-final class XlsxReader {
+public final class XlsxReader {
   /** All parts that are read. 50,000 lines of 80 texts have about 250 MiB. */
   private static final int MAX_UNPACKED_BYTES = 384 << 20;
 
@@ -79,7 +79,7 @@ final class XlsxReader {
     }
   }
 
-  static List<TableSheet> read(byte[] file) {
+  public static List<TableSheet> read(byte[] file) {
     try (var zip = ZipFile.builder().setByteArray(file).get()) {
       return new XlsxReader(zip).sheets();
     } catch (InvalidTextException e) {

@@ -1,7 +1,11 @@
 package dev.usher.upload.tickets;
 
+import static dev.usher.upload.table.Questions.SKIP;
+import static dev.usher.upload.tickets.TicketColumns.DATE;
+import static dev.usher.upload.tickets.TicketColumns.EVENT;
+import static java.util.stream.Collectors.toSet;
+
 import dev.usher.api.table.v1.ImportQuestion;
-import dev.usher.text.Characters;
 import dev.usher.text.InvalidTextException;
 import dev.usher.text.TimeReader;
 import dev.usher.upload.proto.KnownEvent;
@@ -13,9 +17,13 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Finds the event of a line: first the show by its name, then the date among those of the show. */
 final class EventMatcher {
@@ -23,41 +31,79 @@ final class EventMatcher {
   private final Questions questions;
   private final List<KnownEvent> events;
   private final Map<List<String>, Optional<KnownEvent>> decided = new HashMap<>();
+  private final Map<String, List<KnownEvent>> byName = new HashMap<>();
 
-  EventMatcher(ImportTable table, Questions questions, List<KnownEvent> events) {
+  /** What to do if several dates fit no event: ask about each, skip their lines, or ignore all. */
+  private String otherDates = "ask";
+
+  EventMatcher(
+      ImportTable table, Questions questions, List<KnownEvent> events, boolean isAttended) {
     this.table = table;
     this.questions = questions;
     this.events = events;
+    var names = new HashSet<String>();
+    events.forEach(each -> names.add(WordList.plain(each.getEventId())));
+    events.forEach(each -> names.add(WordList.plain(nameOf(each))));
+    var keys = table.values(table.index(EVENT)).map(name -> Questions.key("show", name));
+    if (keys.allMatch(key -> questions.given(key).isEmpty())) {
+      table.findByValues(EVENT, name -> names.contains(WordList.plain(name)));
+    }
+    if (isAttended && !table.has(DATE)) {
+      var days = events.stream().map(each -> dayOf(startOf(each).toString())).collect(toSet());
+      table.findByValues(DATE, text -> days.contains(dayOf(text)));
+    }
+    var seen = new HashSet<List<String>>();
+    var strays =
+        table.lines().stream()
+            .filter(line -> seen.add(label(line)) && isStray(line))
+            .limit(2)
+            .toList();
+    if (strays.size() > 1) {
+      var text =
+          "Several dates fit no event. Ignore the column, skip their lines, or ask about each?";
+      var question = Questions.of("OTHER_DATES", "other-dates", text, "ignore", SKIP, "ask");
+      otherDates = questions.require(table.at(strays.getFirst(), DATE, question));
+    }
   }
 
   /** Empty if it is skipped, or a question is open. That names only its first line. */
   Optional<KnownEvent> of(TableLine line) {
-    var name = table.text(line, TicketColumns.EVENT);
-    var when =
-        TicketFile.joined(
-            table.text(line, TicketColumns.DATE), table.text(line, TicketColumns.TIME));
-    return decided.computeIfAbsent(List.of(name, when), first -> find(line, name, when));
+    return decided.computeIfAbsent(label(line), label -> find(line, label.get(0), label.get(1)));
+  }
+
+  private List<String> label(TableLine line) {
+    var when = TicketFile.joined(table.text(line, DATE), table.text(line, TicketColumns.TIME));
+    return List.of(table.text(line, EVENT), otherDates.equals("ignore") ? "" : when);
+  }
+
+  private boolean isStray(TableLine line) {
+    var label = label(line);
+    var dates = label.get(1).isEmpty() ? List.<KnownEvent>of() : datesOfShow(line, label.get(0));
+    return !dates.isEmpty()
+        && questions.given(Questions.key("event", String.join(" ", label))).isEmpty()
+        && startingAt(dates, line, label.get(1)).isEmpty();
+  }
+
+  private List<KnownEvent> startingAt(List<KnownEvent> dates, TableLine line, String when) {
+    var date = table.withDayFirst(line, DATE, when);
+    return dates.stream().filter(event -> when.isEmpty() || startsAt(event, date)).toList();
   }
 
   private Optional<KnownEvent> find(TableLine line, String name, String when) {
-    var dates = name.isEmpty() ? events : datesOfShow(line, name);
-    if (dates.isEmpty()) {
+    var dates = datesOfShow(line, name);
+    if (dates.isEmpty() || (otherDates.equals(SKIP) && isStray(line))) {
       return Optional.empty();
     }
     var label = TicketFile.joined(name, when);
     var key = label.isEmpty() ? "event" : Questions.key("event", label);
-    var date = table.withDayFirst(line, TicketColumns.DATE, when);
-    var fitting = dates.stream().filter(event -> when.isEmpty() || startsAt(event, date)).toList();
+    var fitting = startingAt(dates, line, when);
     if (fitting.size() == 1 && !label.isEmpty() && questions.given(key).isEmpty()) {
       return Optional.of(fitting.getFirst());
     }
-    var text =
-        label.isEmpty()
-            ? "Which event are the lines for that name none?"
-            : "Which event is " + Characters.quote(label) + "?";
     var question =
-        Questions.of(label.isEmpty() ? "TICKET_NO_EVENT" : "TICKET_EVENT", key, text)
-            .setSubject(label);
+        label.isEmpty()
+            ? Questions.of("TICKET_NO_EVENT", key, "Which event are the lines for that name none?")
+            : Questions.about(label, "TICKET_EVENT", key, "Which event is %s?");
     for (var event : dates) {
       var start = startOf(event).toLocalDateTime().toString().replace('T', ' ');
       question.addChoices(Questions.choice(event.getEventId(), start + " " + nameOf(event)));
@@ -67,30 +113,55 @@ final class EventMatcher {
   }
 
   private List<KnownEvent> datesOfShow(TableLine line, String name) {
+    return name.isEmpty() ? events : byName.computeIfAbsent(name, first -> findShow(line, name));
+  }
+
+  /** With the answer {@code *}, the name is that of a season, and the date alone decides. */
+  private List<KnownEvent> findShow(TableLine line, String name) {
     var key = Questions.key("show", name);
-    var plain = WordList.plain(name);
-    var found =
-        events.stream()
-            .filter(
-                event ->
-                    List.of(event.getEventId(), event.getLabel().getName()).contains(name)
-                        || WordList.plain(nameOf(event)).equals(plain))
-            .toList();
-    if (!found.isEmpty() && questions.given(key).isEmpty()) {
-      return found;
+    Predicate<KnownEvent> isNamed =
+        event ->
+            List.of(event.getEventId(), event.getLabel().getName()).contains(name)
+                || WordList.plain(nameOf(event)).equals(WordList.plain(name));
+    if (events.stream().anyMatch(isNamed) && questions.given(key).isEmpty()) {
+      return events.stream().filter(isNamed).toList();
     }
     var shows = events.stream().map(EventMatcher::nameOf).distinct().toArray(String[]::new);
-    var answer =
-        ask(
-            line,
-            Questions.of("TICKET_SHOW", key, "Which show is " + Characters.quote(name) + "?", shows)
-                .setSubject(name));
-    return events.stream().filter(event -> nameOf(event).equals(answer)).toList();
+    var question = Questions.about(name, "TICKET_SHOW", key, "Which show is %s?", shows);
+    if (table.has(DATE)) {
+      question.addChoices(Questions.choice("*", ""));
+    }
+    var answer = ask(line, question);
+    return events.stream().filter(event -> List.of("*", nameOf(event)).contains(answer)).toList();
+  }
+
+  /** For subscribers: the only series, unless a column names it and the line has another. */
+  static Function<TableLine, Optional<KnownEvent>> ofSeries(
+      ImportTable table, Questions questions, KnownEvent series) {
+    var names = List.of(WordList.plain(nameOf(series)), WordList.plain(series.getEventId()));
+    table.findByValues(EVENT, name -> names.contains(WordList.plain(name)));
+    return line -> {
+      var name = table.text(line, EVENT);
+      var text = "Take the lines of other series, such as %s?";
+      var question =
+          Questions.about(name, "OTHER_SERIES", "other-series", text, Questions.TAKE, SKIP);
+      boolean isTaken =
+          !table.has(EVENT)
+              || names.contains(WordList.plain(name))
+              || !questions.ask(table.at(line, EVENT, question)).orElse(SKIP).equals(SKIP);
+      return Optional.of(series).filter(any -> isTaken);
+    };
   }
 
   private String ask(TableLine line, ImportQuestion.Builder question) {
-    question.addChoices(Questions.choice(Questions.SKIP, ""));
+    question.addChoices(Questions.choice(SKIP, ""));
     return questions.ask(table.at(line, -1, question)).orElse("");
+  }
+
+  /** The first three numbers, in whichever order a date has them. */
+  private static List<String> dayOf(String text) {
+    var numbers = Stream.of(text.replaceFirst("^\\D+", "").split("\\D+")).limit(3);
+    return numbers.map(number -> number.replaceFirst("^(20(?=..$))?0?", "")).sorted().toList();
   }
 
   /** False if the text has two meanings, or none. */

@@ -1,12 +1,11 @@
 package dev.usher.upload.tickets;
 
 import static dev.usher.upload.table.TableColumn.optional;
-import static dev.usher.upload.table.TableColumn.required;
 
-import dev.usher.upload.table.ImportTable;
+import dev.usher.upload.planfile.SeatListColumns;
 import dev.usher.upload.table.TableColumn;
-import dev.usher.upload.table.WordList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The usual headings in English and German, with those of pretix and Eventbrite. */
 final class TicketColumns {
@@ -21,7 +20,7 @@ final class TicketColumns {
       optional(
           "date",
           "event date, event start, event start date, start date, performance date, date attending,"
-              + " startdatum, veranstaltungsdatum",
+              + " startdatum, anfangsdatum, veranstaltungsdatum",
           "date, datum, termin");
   static final TableColumn TIME =
       optional(
@@ -34,20 +33,27 @@ final class TicketColumns {
           "section, area, zone, seat zone, seating location 1, bereich, block, sitzplatz zone,"
               + " sitzplatz bereich");
   static final TableColumn ROW =
-      optional("row", "row, seat row, seating location 2, reihe, sitzreihe, sitzplatz reihe");
+      optional(
+          "row",
+          "row, seat row, seating location 2, reihe, sitzreihe, sitzplatz reihe",
+          SeatListColumns.ROW_WORDS);
   static final TableColumn SEAT =
       optional(
           "seat",
           "seat number, seating location 3, sitznummer, sitzplatz nummer",
           "seat, place, platz, sitz, sitzplatz",
-          "seat id, sitzplatz id");
+          "seats, seat numbers, plätze, sitzplätze, " + SeatListColumns.SEAT_WORDS);
+  static final TableColumn SEAT_ID =
+      optional("seat-id", "seat id, seat guid, sitzplatz id, platz id");
 
   /** Not "total" or "amount", which may be those of the whole order. */
   static final TableColumn PRICE =
-      required(
-          "price",
-          "price paid, total paid, bezahlter preis",
-          "price, ticket price, paid, preis, kartenpreis, ticketpreis, bezahlt");
+      optional(
+              "price",
+              "price paid, bezahlter preis",
+              "total paid",
+              "price, ticket price, paid, preis, kartenpreis, ticketpreis, bezahlt")
+          .usual();
 
   static final TableColumn CURRENCY = optional("currency", "currency, währung");
   static final TableColumn QUANTITY =
@@ -68,7 +74,7 @@ final class TicketColumns {
   static final TableColumn EMAIL =
       optional(
           "email",
-          "buyer email, customer email",
+          "buyer email, customer email, customer email address",
           "email, e mail, mail, email address, e mail address, e mail adresse",
           "attendee email");
   static final TableColumn NAME =
@@ -92,66 +98,15 @@ final class TicketColumns {
   static final TableColumn LANGUAGE =
       optional("language", "language, locale, order locale, sprache, sprache der bestellung");
 
-  static final List<TableColumn> ALL =
-      List.of(
-          EVENT,
-          DATE,
-          TIME,
-          SECTION,
-          ROW,
-          SEAT,
-          PRICE,
-          CURRENCY,
-          QUANTITY,
-          BARCODE,
-          STATUS,
-          KIND,
-          ORDER,
-          EMAIL,
-          NAME,
-          FIRST_NAME,
-          LAST_NAME,
-          ATTENDEE,
-          LANGUAGE);
-
-  private static final TableColumn SUBSCRIPTION_PRICE = PRICE.asOptional();
-
-  static final List<TableColumn> OF_SUBSCRIBERS =
-      ALL.stream()
-          .filter(column -> !List.of(EVENT, DATE, TIME).contains(column))
-          .map(column -> column.equals(PRICE) ? SUBSCRIPTION_PRICE : column)
-          .toList();
-
-  /** A file with all of these has nothing more to say about who may sit where. */
-  private static final List<TableColumn> DECISIVE = List.of(EVENT, SEAT, BARCODE, STATUS, EMAIL);
-
-  private static final WordList HARMLESS =
-      new WordList(
-          """
-          order date, order time, order type, bestelldatum, phone, telefon*, street, straße, zip, plz,
-          postcode, city, town, ort, country, county, purchaser state, company, firma, timezone,
-          event location, venue, tier, category, kategorie, tax, vat, mwst, fees, processing, guest,
-          attendee #\
-          """);
+  /** Their values are those of one ticket or buyer, so nobody sorts the lines by them. */
+  static final List<TableColumn> NAMING =
+      List.of(ROW, SEAT, SEAT_ID, BARCODE, ORDER, EMAIL, NAME, FIRST_NAME, LAST_NAME, ATTENDEE);
 
   private TicketColumns() {}
 
-  static TableColumn priceIn(ImportTable table) {
-    return table.has(PRICE) ? PRICE : SUBSCRIPTION_PRICE;
-  }
-
-  /** Asks about columns that may have a field which is missing. */
-  static void askAboutUnknown(ImportTable table, List<TableColumn> columns) {
-    if (DECISIVE.stream().allMatch(table::has)) {
-      return;
-    }
-    for (int index : table.unused()) {
-      var heading = WordList.plain(table.heading(index));
-      if (table.header().meaning(index).isEmpty()
-          && !HARMLESS.isIn(heading)
-          && !TicketStates.isMark(heading)) {
-        table.askForUse(index, columns, true);
-      }
-    }
+  static List<TableColumn> of(boolean subscribers) {
+    var when = subscribers ? List.<TableColumn>of() : List.of(EVENT, DATE, TIME);
+    var terms = List.of(SECTION, PRICE, CURRENCY, QUANTITY, STATUS, KIND, LANGUAGE);
+    return Stream.of(when, NAMING, terms).flatMap(List::stream).toList();
   }
 }

@@ -1,14 +1,19 @@
 package dev.usher.upload.tickets;
 
+import static dev.usher.upload.tickets.TicketColumns.STATUS;
+
 import dev.usher.text.Characters;
 import dev.usher.upload.table.ImportTable;
 import dev.usher.upload.table.Questions;
+import dev.usher.upload.table.TableColumn;
 import dev.usher.upload.table.TableLine;
 import dev.usher.upload.table.WordList;
 import dev.usher.upload.table.YesNo;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
-/** Tells which lines are tickets that still admit. */
+/** Tells which lines are tickets that still admit. Each column that speaks of it must agree. */
 final class TicketStates {
   private static final WordList VALID =
       new WordList(
@@ -19,74 +24,62 @@ final class TicketStates {
           "canceled, cancelled, canceled paid fee, refunded, expired, not attending, void, deleted,"
               + " storniert, erstattet, abgelaufen");
 
-  /** In the heading of a column that marks some tickets as ended or used. */
-  private static final WordList MARK =
-      new WordList(
-          "cancel*, refund*, return*, void*, blocked, scanned, redeemed, checked in, check in,"
-              + " storn*, erstatt*, gesperrt, blockiert, eingecheckt");
-
-  private static final WordList PAID = new WordList("paid, bezahlt");
+  /** A report may count these, although they are not paid. */
+  private static final WordList OPEN =
+      new WordList("pending, unpaid, reserved, offen, ausstehend, unbezahlt, reserviert");
 
   private final ImportTable table;
   private final Questions questions;
-  private final List<Integer> marks;
-  private final List<Integer> paid;
+  private final boolean hasFigures;
+  private final List<Predicate<TableLine>> tests = new ArrayList<>();
 
-  TicketStates(ImportTable table, Questions questions) {
+  TicketStates(ImportTable table, Questions questions, boolean hasFigures) {
     this.table = table;
     this.questions = questions;
-    marks =
-        table.unused().stream()
-            .filter(index -> isMark(WordList.plain(table.heading(index))))
-            .toList();
-    paid =
-        table.filledColumns().stream()
-            .filter(
-                index ->
-                    index != table.index(TicketColumns.priceIn(table))
-                        && PAID.is(WordList.plain(table.heading(index))))
-            .toList();
-  }
-
-  static boolean isMark(String plainHeading) {
-    return MARK.isIn(plainHeading);
+    this.hasFigures = hasFigures;
+    table.indexes(STATUS).forEach(index -> tests.add(line -> hasValidStatus(line, index)));
+    var unused = table.unused();
+    for (int index : table.filledColumns()) {
+      var heading = WordList.plain(table.heading(index));
+      // One answer for the whole column, whose cells may be times or amounts.
+      Predicate<TableLine> isTaken = line -> ask("marked", table.heading(index), line, index);
+      Predicate<TableLine> isUnmarked = line -> !YesNo.isSet(line.text(index));
+      boolean isMark = YesNo.ENDED.isIn(heading);
+      if (heading.matches("paid|bezahlt") && index != table.index(TicketColumns.PRICE)) {
+        tests.add(line -> !YesNo.isNo(line.text(index)) || isTaken.test(line));
+      } else if (unused.contains(index) && (isMark || heading.contains("status"))) {
+        table.assign(TableColumn.optional(STATUS.key()), index);
+        tests.add(isMark ? isUnmarked.or(isTaken) : line -> hasValidStatus(line, index));
+      }
+    }
   }
 
   boolean isValid(TableLine line) {
-    return hasValidStatus(line)
-        && marks.stream()
-            .allMatch(
-                index -> line.text(index).isEmpty() || isNo(line, index) || isTaken(line, index))
-        && paid.stream().allMatch(index -> !isNo(line, index) || isTaken(line, index));
+    return tests.stream().allMatch(test -> test.test(line));
   }
 
-  private static boolean isNo(TableLine line, int index) {
-    return YesNo.isNo(line.text(index)) || line.text(index).matches("0[.,]0+");
-  }
-
-  private boolean hasValidStatus(TableLine line) {
-    var text = table.text(line, TicketColumns.STATUS);
+  /** The old system's figures show whether an unknown word ends a ticket. */
+  private boolean hasValidStatus(TableLine line, int index) {
+    var text = line.text(index);
     var plain = WordList.plain(text);
-    if (!table.has(TicketColumns.STATUS) || VALID.is(plain)) {
-      return true;
+    boolean isFirst = index == table.index(STATUS);
+    if (CANCELLED.is(plain)) {
+      return !isFirst && !hasFigures && ask("status", text, line, index);
     }
-    return !CANCELLED.is(plain)
-        && ask(Questions.key("status", text), line, table.index(TicketColumns.STATUS));
+    boolean isAnswered = questions.given(Questions.key("status", text)).isPresent();
+    boolean isInDoubt = OPEN.is(plain) || (isFirst && (isAnswered || !hasFigures));
+    return VALID.is(plain) || !isInDoubt || ask("status", text, line, index);
   }
 
-  /** One answer for the whole column, whose cells may be times or amounts. */
-  private boolean isTaken(TableLine line, int index) {
-    return ask(Questions.key("marked", table.heading(index)), line, index);
-  }
-
-  private boolean ask(String key, TableLine line, int index) {
-    var text =
-        "Take tickets such as those with %s as paid and unused, or skip them?"
-            .formatted(Characters.quote(line.text(index)));
+  private boolean ask(String prefix, String name, TableLine line, int index) {
+    int first = table.index(STATUS);
+    var text = "Take tickets such as those with %s as paid and unused, or skip them?";
+    text = text.formatted(Characters.quote(line.text(index)));
+    if (first >= 0 && first != index) {
+      text += " The column %s calls them valid.".formatted(Characters.quote(table.heading(first)));
+    }
+    var key = Questions.key(prefix, name);
     var question = Questions.of("TICKET_STATE", key, text, Questions.TAKE, Questions.SKIP);
-    return questions
-        .ask(table.at(line, index, question))
-        .filter(Questions.TAKE::equals)
-        .isPresent();
+    return questions.ask(table.at(line, index, question)).orElse("").equals(Questions.TAKE);
   }
 }

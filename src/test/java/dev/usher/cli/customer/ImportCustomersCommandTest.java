@@ -6,8 +6,6 @@ import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.charset.Charset;
-import org.junit.jupiter.params.provider.CsvSource;
 import dev.usher.api.customer.v1.CustomerDetails;
 import dev.usher.cli.TestCli;
 import dev.usher.cli.command.ExitCode;
@@ -16,6 +14,7 @@ import dev.usher.grpc.testing.TestAccounts;
 import dev.usher.upload.table.TestAnswers;
 import dev.usher.upload.table.TestWorkbooks;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,6 +26,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ImportCustomersCommandTest {
@@ -169,7 +169,9 @@ D4,C@example.org,Cy,Yes,Yes,,No
   })
   void aScriptIsWarnedOfWhatAPersonIsAsked(String heading, String one, String other, String warning)
       throws IOException {
-    var file = "Email,Name,%s\nida@example.org,Ida,%s\nole@example.org,Ole,%s".formatted(heading, one, other);
+    var file =
+        "Email,Name,%s\nida@example.org,Ida,%s\nole@example.org,Ole,%s"
+            .formatted(heading, one, other);
 
     var script = run(file, "--dry-run");
 
@@ -180,8 +182,11 @@ D4,C@example.org,Cy,Yes,Yes,,No
 
   @ParameterizedTest
   @CsvSource({"Group, blocked, regular", "Status, Deleted, active", "Deceased, yes, no"})
-  void aWordForAnEndedAccountStopsAScript(String heading, String one, String other) throws IOException {
-    var file = "Email,Name,%s\nida@example.org,Ida,%s\nole@example.org,Ole,%s".formatted(heading, one, other);
+  void aWordForAnEndedAccountStopsAScript(String heading, String one, String other)
+      throws IOException {
+    var file =
+        "Email,Name,%s\nida@example.org,Ida,%s\nole@example.org,Ole,%s"
+            .formatted(heading, one, other);
 
     assertThat(run(file, "--dry-run").code()).isEqualTo(ExitCode.USAGE);
   }

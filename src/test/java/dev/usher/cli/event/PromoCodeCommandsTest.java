@@ -135,6 +135,24 @@ class PromoCodeCommandsTest {
   }
 
   @Test
+  void aCodeEndsAsItsFileOrItsTermsSayAndIsNeverWithoutAnEndInSilence() throws IOException {
+    var file = home.resolve("codes.csv");
+    var line = "code|import|lear|" + file + "|--percent|10";
+    Files.writeString(
+        file, "Code,Valid until\nEARLY1,2089-01-31\nLATE1,2095-01-31\nPAST1,2020-01-31");
+
+    assertThat(run(line + "|--until|2090-06-30T12:00").err())
+        .contains("since their end has passed: 1.");
+    assertThat(ok("code|list|lear"))
+        .containsPattern("EARLY1.*2089")
+        .containsPattern("LATE1.*2090")
+        .doesNotContain("PAST1");
+    Files.writeString(file, "Code,Fin\nOPEN1,2089-01-31");
+    assertThat(run(line).err())
+        .contains("not used: 'Fin'", "without a limit: 1. Without an end: 1.");
+  }
+
+  @Test
   void theCodesOfAFileAreCreatedOnceAndFoundHoweverTheyAreTyped() throws IOException {
     var file = Files.writeString(home.resolve("codes.csv"), "Code;Kpl\nFRÜHLING;1\nC3D4;2");
     var asked = "code|import|lear|" + file + "|--percent|10";

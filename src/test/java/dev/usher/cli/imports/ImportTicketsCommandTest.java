@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.cli.TestCli;
 import dev.usher.cli.command.ExitCode;
+import dev.usher.cli.term.TestTerminal;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.TestAccounts;
 import dev.usher.seats.state.SeatGroupStateFixture;
@@ -68,6 +69,36 @@ class ImportTicketsCommandTest {
     assertThat(asked.err()).contains("--answer event=one");
     assertThat(run("Seat,Price\nA1,5", "--answer", "event=one").out())
         .contains("Imported tickets: 1");
+  }
+
+  @Test
+  void aScriptWithOtherFiguresGetsTheTableAndOneWithoutIsToldTheUnusedColumns() throws IOException {
+    var file = "Event,Seat,Price,Rebate,Use\none,A1,9.00,2.00,live\none,A2,9.00,0.00,trial";
+
+    var differing = run(file, "--expect-count", "1", "--expect-sum", "7");
+    var unchecked = run(file, "--dry-run");
+
+    assertThat(differing.code()).isEqualTo(ExitCode.USAGE);
+    assertThat(differing.err())
+        .contains(
+            "In the file: tickets 2, 18.00 EUR", "--answer less=D", "--answer lines.e.trial=skip");
+    assertThat(unchecked.out()).contains("New tickets: 2, paid elsewhere: 18.00 EUR");
+    assertThat(unchecked.err()).contains("Columns that are not used: 'Rebate', 'Use'.");
+  }
+
+  @Test
+  void aPersonIsAskedForTheFiguresAndThenForTheChanges() throws IOException {
+    run("Event,Seat,Price,Rebate,Use\nuno,A1,9.00,2.00,live\nuno,A2,9.00,0.00,trial");
+    var terminal = TestTerminal.typed("1\n7,00\n1\n2 4\n");
+
+    int code =
+        new TestCli(home)
+            .withEnvironment("USHER_NODES", "127.0.0.1:" + edge.server.address().getPort())
+            .run(terminal, "ticket", "import", "" + home.resolve("sold.csv"));
+
+    assertThat(code).as(terminal.err()).isZero();
+    assertThat(terminal.out()).contains("Imported tickets: 1, paid elsewhere: 7.00 EUR");
+    assertThat(terminal.err()).contains("--answer less=D --answer lines.e.trial=skip");
   }
 
   @Test

@@ -14,6 +14,8 @@ import dev.usher.api.order.v1.Order;
 import dev.usher.api.order.v1.Voucher;
 import dev.usher.api.order.v1.VoucherHistory;
 import dev.usher.api.table.v1.ImportQuestion;
+import dev.usher.api.table.v1.ImportSums;
+import dev.usher.upload.table.TestAnswers;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
@@ -216,6 +218,45 @@ class VoucherServiceTest {
     assertThat(
             importFile(file, "answers { key: '%s' value: '%s' }".formatted(key, answer)).getTotal())
         .isEqualTo(eur(minor));
+  }
+
+  @Test
+  void whatIsSpentIsTakenOffOnceTheFiguresSaySo() {
+    var file =
+        "Code,Amount,Used,Shop\nOLD-CODE-1,40,0.00,Foyer\nOLD-CODE-2,60,47.50,Web\n7,25,25.00,Web";
+    var figures = "expected { count: 2 sum: '52,50' } ";
+    var less = "answers { key: 'less' value: 'C' }";
+
+    assertThat(TestAnswers.offered(importFile(file, "").getQuestionsList()))
+        .containsExactly("less=C|none");
+    var differing = importFile(file, figures).getSums();
+    assertThat(differing.getVerdict()).isEqualTo(ImportSums.Verdict.VERDICT_DIFFER);
+    assertThat(differing.getAmountsList())
+        .map(ImportSums.AmountColumn::getSum)
+        .containsExactly(eur(12500), eur(7250));
+    assertThat(list("").getVouchersList()).isEmpty();
+
+    assertThat(importFile(file, figures + less).getSums().getUnusedColumnsList())
+        .containsExactly("Shop");
+    assertThat(list("").getVouchersList())
+        .map(Voucher::getBalance)
+        .containsExactly(eur(1250), eur(4000));
+  }
+
+  @Test
+  void theFiguresDecideAboutAnUnknownStatusButNotAboutABlockedVoucher() {
+    var file =
+        "Code,Balance,Status\n"
+            + "OLD-CODE-1,40,voimassa\n"
+            + "OLD-CODE-2,60,mitätöity\n"
+            + "OLD-CODE-3,5,blocked";
+    var request = "expected { sum: '40' } answers { key: 'lines.c.mitätöity' value: 'skip' } ";
+
+    assertThat(TestAnswers.offered(importFile(file, request).getQuestionsList()))
+        .containsExactly("status.blocked=take|skip");
+    assertThat(importFile(file, request + "answers { key: 'status.blocked' value: 'skip' }"))
+        .returns(eur(4000), ImportVouchersResponse::getTotal)
+        .returns(2, ImportVouchersResponse::getSkippedCount);
   }
 
   @Test

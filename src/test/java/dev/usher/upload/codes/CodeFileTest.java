@@ -1,9 +1,13 @@
 package dev.usher.upload.codes;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.util.Timestamps;
+import dev.usher.upload.proto.CodesJob;
+import dev.usher.upload.proto.UploadJob;
+import dev.usher.upload.table.Questions;
 import dev.usher.upload.table.TestAnswers;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -15,12 +19,51 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CodeFileTest {
   /** The questions, or else the codes with their limits. */
   private static List<String> read(String file, String... answers) {
-    var read = CodeFile.read(file.getBytes(UTF_8), TestAnswers.of(answers));
-    return read.getQuestionsCount() > 0
-        ? TestAnswers.offered(read.getQuestionsList())
-        : read.getCodesList().stream()
-            .map(code -> code.getCode() + "/" + code.getTicketLimit())
-            .toList();
+    return read(job(file, answers));
+  }
+
+  private static UploadJob.Builder job(String file, String... answers) {
+    return UploadJob.newBuilder()
+        .setFile(ByteString.copyFromUtf8(file))
+        .putAllAnswers(TestAnswers.of(answers))
+        .setCodes(CodesJob.newBuilder().setTimeZone("Europe/Berlin"));
+  }
+
+  private static List<String> read(UploadJob.Builder job) {
+    try {
+      return CodeFile.read(job.build()).getCodesList().stream()
+          .map(
+              code ->
+                  code.getCode()
+                      + "/"
+                      + code.getTicketLimit()
+                      + (code.hasEndTime() ? " " + Timestamps.toString(code.getEndTime()) : ""))
+          .toList();
+    } catch (Questions.OpenException e) {
+      return TestAnswers.offered(e.questions());
+    }
+  }
+
+  @Test
+  void aLimitAndAnEndThatAllCodesShareAreTaken() {
+    assertThat(
+            read("Coupon code,Usage limit,Expires\nFREE1,1,2031-06-30\nFREE2,1,2031-06-30 18:00"))
+        .containsExactly("FREE1/1 2031-06-30T21:59:59Z", "FREE2/1 2031-06-30T16:00:00Z");
+    assertThat(read("Code,Usage limit,Expires\nFREE1,0,never")).containsExactly("FREE1/0");
+    assertThatThrownBy(() -> read("Code,Expires\nFREE1,soon"))
+        .hasMessageStartingWith("line 2: the end");
+  }
+
+  @Test
+  void underUnknownHeadingsAPersonIsAskedAboutThemAndAScriptIsTold() {
+    var file = "Code;Kertaa;Päättyy\nFREE1;1;30.6.2031\nFREE2;1;30.6.2031";
+
+    assertThat(read(job(file).setAttended(true)))
+        .containsExactly("column.limit=B|none", "column.expiry=C|none");
+    assertThat(read(job(file, "column.limit=B", "column.expiry=C").setAttended(true)))
+        .containsExactly("FREE1/1 2031-06-30T21:59:59Z", "FREE2/1 2031-06-30T21:59:59Z");
+    assertThat(CodeFile.read(job(file).build()).getUnusedColumnsList())
+        .containsExactly("Kertaa", "Päättyy");
   }
 
   @ParameterizedTest
@@ -38,7 +81,7 @@ class CodeFileTest {
   void aColumnThatMayChangeTheTermsIsAQuestion() {
     var file = "Code;Kpl;Redeemed\nA1B2;2;0\nC3D4;4;1";
 
-    assertThat(read(file)).containsExactly("use.b=limit|status|none");
+    assertThat(read(file)).containsExactly("use.b=limit|expiry|status|none");
     assertThat(read(file, "use.b=limit"))
         .containsExactly("redeemed.0=take|skip", "redeemed.1=take|skip");
     assertThat(read(file, "use.b=limit", "redeemed.0=take", "redeemed.1=skip"))

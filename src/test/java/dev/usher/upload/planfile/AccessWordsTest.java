@@ -7,7 +7,7 @@ import static dev.usher.upload.planfile.PlanFiles.questions;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.upload.planfile.PlanImport.Imported;
+import dev.usher.upload.proto.UploadResult;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -97,7 +97,8 @@ class AccessWordsTest {
     var plan = imported("Section,Row,Seat\nStalls (wheelchair accessible),A,1-30");
 
     assertThat(marks(plan)).isEqualTo("-".repeat(30));
-    assertThat(plan.findings()).anyMatch(line -> line.contains("not taken as wheelchair places"));
+    assertThat(plan.getFindingsList())
+        .anyMatch(line -> line.contains("not taken as wheelchair places"));
   }
 
   @Test
@@ -157,7 +158,7 @@ class AccessWordsTest {
     var plan = imported(LIST, options);
 
     assertThat(marks(plan)).isEqualTo("WWC-W-");
-    assertThat(plan.findings())
+    assertThat(plan.getFindingsList())
         .anyMatch(line -> line.startsWith("Wheelchair places: 3 (Stalls/A/1,2, Stalls/B/1)"));
     assertThat(PlanFiles.faults(LIST.getBytes(UTF_8), options().addWheelchair("Box/A")))
         .contains("'Box/A' names no seat", "'Stalls'");
@@ -167,8 +168,8 @@ class AccessWordsTest {
     return marks(imported("Section;Row;Seat\n" + section + ";A;1"));
   }
 
-  private static String marks(Imported imported) {
-    return imported.plan().getSeatsList().stream()
+  private static String marks(UploadResult imported) {
+    return imported.getPlan().getSeatsList().stream()
         .map(seat -> String.valueOf("-WC".charAt(seat.getAccessValue())))
         .collect(Collectors.joining());
   }

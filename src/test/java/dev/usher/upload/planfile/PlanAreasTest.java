@@ -30,7 +30,7 @@ class PlanAreasTest {
     "Leinwand, 0, 100, 50, 100"
   })
   void theFocusIsOnTheEdgeThatFacesTheSeats(String text, int x, int y, int focusX, int focusY) {
-    var plan = imported(hall(rectangle(text, x, y))).plan();
+    var plan = imported(hall(rectangle(text, x, y))).getPlan();
 
     assertThat(plan.getStage().getFocus()).isEqualTo(point(focusX, focusY));
     assertThat(plan.getStage().getOutlineList()).hasSize(4).contains(point(x, y));
@@ -40,7 +40,7 @@ class PlanAreasTest {
   @ParameterizedTest
   @ValueSource(strings = {"Stage door", "Backstage", "Bühneneingang", "Bar"})
   void otherAreasAreOnlyDrawn(String text) {
-    var plan = imported(hall(rectangle(text, 0, 100))).plan();
+    var plan = imported(hall(rectangle(text, 0, 100))).getPlan();
 
     assertThat(plan.hasStage()).isFalse();
     assertThat(plan.getShapes(0).getText()).isEqualTo(text);
@@ -52,7 +52,7 @@ class PlanAreasTest {
         "{\"shape\": \"text\", \"position\": {\"x\": 50, \"y\": 120}, \"text\": {\"text\":"
             + " \"Stage\"}}";
 
-    var plan = imported(hall(rectangle("", 0, 100), text)).plan();
+    var plan = imported(hall(rectangle("", 0, 100), text)).getPlan();
 
     assertThat(PlanBox.of(plan.getStage().getOutlineList()))
         .isEqualTo(new PlanBox(0, 100, 100, 140));
@@ -63,8 +63,8 @@ class PlanAreasTest {
   void withoutAnAreaTheStageIsWhereTheFirstRowsAre() {
     var plan = imported("Row,Seat,X,Y\nC,1,0,0\nB,1,0,30\nA,1,0,60");
 
-    assertThat(plan.plan().getStage().getFocus().getY()).isGreaterThan(60);
-    assertThat(plan.findings())
+    assertThat(plan.getPlan().getStage().getFocus().getY()).isGreaterThan(60);
+    assertThat(plan.getFindingsList())
         .anyMatch(line -> line.startsWith("Stage: below the seats; a guess"));
   }
 
@@ -72,11 +72,11 @@ class PlanAreasTest {
   void theOptionOverrulesTheFile() {
     var file = hall(rectangle("Stage", 0, -100), rectangle("Piano", 0, 100));
 
-    assertThat(imported(file, options().setStage("Left")).plan().getStage().getFocus().getX())
+    assertThat(imported(file, options().setStage("Left")).getPlan().getStage().getFocus().getX())
         .isNegative();
-    assertThat(imported(file, options().setStage("7,-9.5")).plan().getStage().getFocus())
+    assertThat(imported(file, options().setStage("7,-9.5")).getPlan().getStage().getFocus())
         .isEqualTo(point(7, -9.5));
-    assertThat(imported(file, options().setStage("piano")).plan().getStage().getLabel())
+    assertThat(imported(file, options().setStage("piano")).getPlan().getStage().getLabel())
         .isEqualTo("Piano");
     assertThat(PlanFiles.faults(file.getBytes(UTF_8), options().setStage("north")))
         .contains("must be top");
@@ -98,7 +98,7 @@ class PlanAreasTest {
                 {"shape": "circle"}\
                 """));
 
-    var shapes = plan.plan().getShapesList();
+    var shapes = plan.getPlan().getShapesList();
     assertThat(shapes).hasSize(5);
     assertThat(shapes.get(0).getOutline(1).getY()).isCloseTo(230, within(1e-9));
     assertThat(shapes.get(0).getFillColor()).isEqualTo("#eeeeee");
@@ -107,7 +107,8 @@ class PlanAreasTest {
     assertThat(shapes.get(2).getEllipse().getRadiusY()).isEqualTo(4);
     assertThat(shapes.get(3).getOutline(1)).isEqualTo(point(14, 200));
     assertThat(shapes.get(4).getTextPosition()).isEqualTo(point(4, 304));
-    assertThat(plan.repairs()).containsExactly("1 area with a faulty position or size: not drawn.");
+    assertThat(plan.getRepairsList())
+        .containsExactly("1 area with a faulty position or size: not drawn.");
   }
 
   @Test
@@ -116,8 +117,11 @@ class PlanAreasTest {
 
     var plan = imported(hall(areas.toArray(String[]::new)));
 
-    assertThat(plan.plan().getShapesCount()).isEqualTo(SeatLimits.MAX_SHAPES_PER_PLAN);
-    assertThat(plan.repairs()).singleElement().asString().startsWith("2 areas above the limit");
+    assertThat(plan.getPlan().getShapesCount()).isEqualTo(SeatLimits.MAX_SHAPES_PER_PLAN);
+    assertThat(plan.getRepairsList())
+        .singleElement()
+        .asString()
+        .startsWith("2 areas above the limit");
   }
 
   @ParameterizedTest
@@ -130,7 +134,7 @@ class PlanAreasTest {
         "Standing 2 (40) | Standing 2 | 40"
       })
   void anAreaWithACapacityIsSold(String text, String name, int capacity) {
-    var plan = imported(hall(rectangle(text, 0, 100))).plan();
+    var plan = imported(hall(rectangle(text, 0, 100))).getPlan();
 
     assertThat(plan.getStandingAreasList())
         .extracting(
@@ -141,7 +145,7 @@ class PlanAreasTest {
     assertThat(plan.getShapesList()).isEmpty();
     assertThat(
             imported(hall(rectangle(text, 0, 100)), options().setNoStanding(true))
-                .plan()
+                .getPlan()
                 .getSeatsCount())
         .isEqualTo(2);
   }
@@ -149,10 +153,10 @@ class PlanAreasTest {
   @Test
   void anAreaWithoutACapacityGetsOneFromTheOption() {
     var file = hall(rectangle("Standing 2", 0, 100));
-    assertThat(imported(file).findings())
+    assertThat(imported(file).getFindingsList())
         .anyMatch(line -> line.contains("--standing 'Standing 2=COUNT'"));
 
-    var area = imported(file, standing("standing 2", 30, "a")).plan().getStandingAreas(0);
+    var area = imported(file, standing("standing 2", 30, "a")).getPlan().getStandingAreas(0);
 
     assertThat(List.of(area.getCapacity(), area.getOutlineCount())).containsExactly(30, 4);
     assertThat(area.getCategory()).isEqualTo("A");
@@ -160,7 +164,7 @@ class PlanAreasTest {
 
   @Test
   void aHallWithOnlyAStandingAreaNeedsNoFile() {
-    var plan = imported("", standing("Floor", 250, "")).plan();
+    var plan = imported("", standing("Floor", 250, "")).getPlan();
 
     assertThat(plan.getSeatsCount()).isEqualTo(250);
     assertThat(plan.getCategoriesList()).containsExactly("Floor");

@@ -5,8 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.api.catalog.v1.PlanOptions;
 import dev.usher.seats.core.SeatCommandChecks;
-import dev.usher.upload.planfile.PlanImport.Faulty;
-import dev.usher.upload.planfile.PlanImport.Imported;
+import dev.usher.upload.proto.UploadResult;
 import dev.usher.upload.table.TestAnswers;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -19,19 +18,20 @@ final class PlanFiles {
     return PlanOptions.newBuilder().setAttended(true);
   }
 
-  static Imported imported(String file) {
+  static UploadResult imported(String file) {
     return imported(file, options());
   }
 
-  static Imported imported(String file, PlanOptions.Builder options) {
+  static UploadResult imported(String file, PlanOptions.Builder options) {
     return imported(file.getBytes(UTF_8), options);
   }
 
-  static Imported imported(byte[] file, PlanOptions.Builder options) {
+  static UploadResult imported(byte[] file, PlanOptions.Builder options) {
     var result = PlanImport.read(file, options.build());
-    assertThat(result).isInstanceOf(Imported.class);
-    assertThat(SeatCommandChecks.plan(((Imported) result).plan())).isEmpty();
-    return (Imported) result;
+    assertThat(result.getFaultsList()).isEmpty();
+    assertThat(result.getQuestionsList()).isEmpty();
+    assertThat(SeatCommandChecks.plan(result.getPlan())).isEmpty();
+    return result;
   }
 
   static PlanOptions.Builder answers(String... pairs) {
@@ -45,8 +45,8 @@ final class PlanFiles {
   /** Each as {@code hidden=take|skip}. */
   static List<String> questions(byte[] file, PlanOptions.Builder options) {
     var result = PlanImport.read(file, options.build());
-    assertThat(result).isInstanceOf(PlanImport.Unclear.class);
-    return TestAnswers.offered(((PlanImport.Unclear) result).questions());
+    assertThat(result.getQuestionsList()).isNotEmpty();
+    return TestAnswers.offered(result.getQuestionsList());
   }
 
   static String faults(String file) {
@@ -56,14 +56,15 @@ final class PlanFiles {
   /** A line each. */
   static String faults(byte[] file, PlanOptions.Builder options) {
     var result = PlanImport.read(file, options.build());
-    assertThat(result).isInstanceOf(Faulty.class);
-    return ((Faulty) result)
-        .faults().stream().map(Object::toString).collect(Collectors.joining("\n"));
+    assertThat(result.getFaultsList()).isNotEmpty();
+    return result.getFaultsList().stream()
+        .map(PlanImport::describe)
+        .collect(Collectors.joining("\n"));
   }
 
   /** As {@code SECTION/ROW/NUMBER}. */
-  static List<String> names(Imported imported) {
-    return imported.plan().getSeatsList().stream()
+  static List<String> names(UploadResult imported) {
+    return imported.getPlan().getSeatsList().stream()
         .map(seat -> seat.getSection() + "/" + seat.getRow() + "/" + seat.getNumber())
         .toList();
   }

@@ -7,9 +7,8 @@ import static org.assertj.core.api.Assertions.tuple;
 import dev.usher.api.catalog.v1.PlanOptions;
 import dev.usher.seats.core.SeatCommandChecks;
 import dev.usher.seats.proto.PlanSeat;
-import dev.usher.upload.planfile.PlanImport.Fault;
-import dev.usher.upload.planfile.PlanImport.Faulty;
-import dev.usher.upload.planfile.PlanImport.Imported;
+import dev.usher.upload.proto.UploadResult;
+import dev.usher.upload.proto.UploadResult.Fault;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
@@ -26,11 +25,11 @@ class PretixImportTest {
   void seatsAreNamedByZoneRowAndNumberAndNothingIsRepaired() {
     var plan = imported(file(zone("Ground floor", row("A", seat("1", "Stalls"), SEAT2))));
 
-    assertThat(plan.name()).isEqualTo("Hall");
-    assertThat(plan.repairs()).isEmpty();
-    assertThat(plan.plan().getCategoriesList()).containsExactly("Stalls", "Loge");
+    assertThat(plan.getPlanName()).isEqualTo("Hall");
+    assertThat(plan.getRepairsList()).isEmpty();
+    assertThat(plan.getPlan().getCategoriesList()).containsExactly("Stalls", "Loge");
     assertThat(ids(plan)).containsExactly("ground-floor-a-1", "ground-floor-a-2");
-    var seat = plan.plan().getSeats(0);
+    var seat = plan.getPlan().getSeats(0);
     assertThat(seat.getSection()).isEqualTo("Ground floor");
     assertThat(seat.getRow()).isEqualTo("A");
     assertThat(seat.getNumber()).isEqualTo("1");
@@ -51,7 +50,7 @@ class PretixImportTest {
     var zone =
         "{\"name\": \"Z\", \"position\": {\"x\": 100, \"y\": -200}, \"rows\": [" + row + "]}";
 
-    var imported = imported(file(zone)).plan().getSeats(0);
+    var imported = imported(file(zone)).getPlan().getSeats(0);
 
     assertThat(imported.getX()).isEqualTo(110.75);
     assertThat(imported.getY()).isEqualTo(-177.0);
@@ -89,7 +88,7 @@ class PretixImportTest {
 
     assertThat(ids(plan)).containsExactly("z-a-7", "z-a-7-2nd", "z-a-3");
     assertThat(names(plan)).containsExactly("Z/A/7", "Z/A/7", "Z/A/3");
-    assertThat(plan.repairs())
+    assertThat(plan.getRepairsList())
         .contains("1 seat without a number: numbered by position.")
         .anyMatch(repair -> repair.startsWith("1 seat with a duplicate seat_guid"))
         .anyMatch(repair -> repair.startsWith("1 seat with the number of another"));
@@ -111,7 +110,7 @@ class PretixImportTest {
     var plan = imported(file(zone("", row("", SEAT), row("B"))));
 
     assertThat(ids(plan)).containsExactly("zone-1-row-1-1");
-    assertThat(plan.repairs())
+    assertThat(plan.getRepairsList())
         .containsExactlyInAnyOrder(
             "A zone without a name: named Zone 1.",
             "1 row without a name: named by position.",
@@ -129,10 +128,10 @@ class PretixImportTest {
             """);
 
     assertThat(names(plan)).containsExactly("Z/7/1", "Z/7/2");
-    assertThat(plan.plan().getSeatsList())
+    assertThat(plan.getPlan().getSeatsList())
         .extracting(PlanSeat::getCategory, PlanSeat::getX)
         .containsExactly(tuple("Standard", 2.5), tuple("Royal", 25.0));
-    assertThat(plan.repairs()).contains("1 seat without a category: put into 'Standard'.");
+    assertThat(plan.getRepairsList()).contains("1 seat without a category: put into 'Standard'.");
     var named = PlanOptions.newBuilder().setFileName("Théâtre.json").build();
     assertThat(PlanImport.displayName(plan, named, "id")).isEqualTo("Théâtre");
   }
@@ -140,7 +139,8 @@ class PretixImportTest {
   @Test
   void labelsSayWhatTicketsPrint() {
     var labels = "{\"row_label\": \"Table %s\", \"seat_label\": \"Chair %s\", ";
-    var seat = imported(file(zone("Z", labels + row("7", SEAT).substring(1)))).plan().getSeats(0);
+    var seat =
+        imported(file(zone("Z", labels + row("7", SEAT).substring(1)))).getPlan().getSeats(0);
 
     assertThat(seat.getRowLabel()).isEqualTo("Table 7");
     assertThat(seat.getSeatLabel()).isEqualTo("Chair 1");
@@ -151,7 +151,8 @@ class PretixImportTest {
     var plan = imported(file(zone("Cafe\\u0301\\u001b[31m", row("B\\nC", SEAT))));
 
     assertThat(names(plan)).containsExactly("Café/B C/1");
-    assertThat(plan.repairs()).anyMatch(repair -> repair.startsWith("2 names with a line break"));
+    assertThat(plan.getRepairsList())
+        .anyMatch(repair -> repair.startsWith("2 names with a line break"));
   }
 
   @Test
@@ -161,7 +162,7 @@ class PretixImportTest {
     var plan = PlanFiles.imported(file, PlanOptions.newBuilder());
 
     assertThat(names(plan)).containsExactly("Étoile/A/1");
-    assertThat(plan.findings().getFirst()).contains("Windows-1252", "--encoding");
+    assertThat(plan.getFindingsList().getFirst()).contains("Windows-1252", "--encoding");
   }
 
   @Test
@@ -189,7 +190,7 @@ class PretixImportTest {
 
   @Test
   void whatIsImportedIsAcceptedByTheLog() {
-    var plan = imported(file(zone("Z", row("A", SEAT, SEAT), row("", SEAT2)))).plan();
+    var plan = imported(file(zone("Z", row("A", SEAT, SEAT), row("", SEAT2)))).getPlan();
 
     assertThat(SeatCommandChecks.plan(plan)).isEmpty();
   }
@@ -209,7 +210,7 @@ class PretixImportTest {
             """);
 
     assertThat(faults)
-        .extracting(Fault::toString)
+        .extracting(PlanImport::describe)
         .containsExactly(
             "categories[1].name: must be a string, not an array",
             "zones[0].position.y: must be a number, not a string",
@@ -232,11 +233,11 @@ class PretixImportTest {
 
   @Test
   void brokenJsonIsRefusedWithLineAndColumn() {
-    assertThat(faults("{\n  \"name\": \"Hall\",\n  oops\n}").getFirst().problem())
+    assertThat(faults("{\n  \"name\": \"Hall\",\n  oops\n}").getFirst().getProblem())
         .startsWith("invalid JSON at line 3, column ");
-    assertThat(faults("").getFirst().problem()).isNotBlank();
-    assertThat(faults("{} {}").getFirst().problem()).startsWith("invalid JSON");
-    assertThat(faults("[]").getFirst().problem()).contains("not a pretix plan");
+    assertThat(faults("").getFirst().getProblem()).isNotBlank();
+    assertThat(faults("{} {}").getFirst().getProblem()).startsWith("invalid JSON");
+    assertThat(faults("[]").getFirst().getProblem()).contains("not a pretix plan");
   }
 
   @Test
@@ -246,7 +247,7 @@ class PretixImportTest {
     var faults = faults(file(zone("Z", row("A", seats))));
 
     assertThat(faults).hasSize(101);
-    assertThat(faults.getLast().toString()).isEqualTo("and 150 more faults");
+    assertThat(faults.getLast().getProblem()).isEqualTo("and 150 more faults");
   }
 
   @Test
@@ -254,7 +255,7 @@ class PretixImportTest {
     var result =
         PlanImport.read(new byte[PlanImport.MAX_FILE_BYTES + 1], PlanOptions.getDefaultInstance());
 
-    assertThat(((Faulty) result).faults().getFirst().problem()).contains("larger than 32 MiB");
+    assertThat(result.getFaultsList().getFirst().getProblem()).contains("larger than 32 MiB");
   }
 
   @Test
@@ -270,14 +271,13 @@ class PretixImportTest {
             .toArray(String[]::new);
 
     assertThat(faults(file(zone("Z", rows))))
-        .containsExactly(new Fault("zones", "20100 seats, the maximum is 20000"));
+        .containsExactly(fault("zones", "20100 seats, the maximum is 20000"));
   }
 
   @Test
   void namesThatAreTooLongAreRefused() {
     assertThat(faults(file(zone("Z", row("r".repeat(61), SEAT)))))
-        .containsExactly(
-            new Fault("zones[0].rows[0].row_number", "at most 60 characters are allowed"));
+        .containsExactly(fault("zones[0].rows[0].row_number", "at most 60 characters are allowed"));
   }
 
   private static final String SEAT2 = seat("2", "Loge");
@@ -308,23 +308,28 @@ class PretixImportTest {
         .formatted(String.join(",", zones));
   }
 
-  private static List<String> ids(Imported imported) {
-    return imported.plan().getSeatsList().stream()
+  private static Fault fault(String path, String problem) {
+    return Fault.newBuilder().setPath(path).setProblem(problem).build();
+  }
+
+  private static List<String> ids(UploadResult imported) {
+    return imported.getPlan().getSeatsList().stream()
         .map(PlanSeat::getSeatId)
         .collect(Collectors.toList());
   }
 
-  private static Imported imported(String json) {
+  private static UploadResult imported(String json) {
     var result =
         PlanImport.read(json.getBytes(StandardCharsets.UTF_8), PlanOptions.getDefaultInstance());
-    assertThat(result).isInstanceOf(Imported.class);
-    return (Imported) result;
+    assertThat(result.getFaultsList()).isEmpty();
+    assertThat(result.getQuestionsList()).isEmpty();
+    return result;
   }
 
   private static List<Fault> faults(String json) {
     var result =
         PlanImport.read(json.getBytes(StandardCharsets.UTF_8), PlanOptions.getDefaultInstance());
-    assertThat(result).isInstanceOf(Faulty.class);
-    return ((Faulty) result).faults();
+    assertThat(result.getFaultsList()).isNotEmpty();
+    return result.getFaultsList();
   }
 }

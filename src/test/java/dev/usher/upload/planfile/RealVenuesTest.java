@@ -8,7 +8,7 @@ import dev.usher.api.catalog.v1.PlanOptions;
 import dev.usher.seats.core.SeatCommandChecks;
 import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.PlanSeat;
-import dev.usher.upload.planfile.PlanImport.Imported;
+import dev.usher.upload.proto.UploadResult;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,58 +23,59 @@ class RealVenuesTest {
   void thePlayhouseIsImportedWithoutARepair() throws IOException {
     var playhouse = read(Files.readAllBytes(Path.of("conf", "venues", "playhouse.json")));
 
-    assertThat(playhouse.name()).isEqualTo("Playhouse");
-    assertThat(playhouse.repairs()).isEmpty();
-    assertThat(playhouse.plan().getSeatsCount()).isEqualTo(159);
-    assertThat(playhouse.plan().getCategoriesList())
+    assertThat(playhouse.getPlanName()).isEqualTo("Playhouse");
+    assertThat(playhouse.getRepairsList()).isEmpty();
+    assertThat(playhouse.getPlan().getSeatsCount()).isEqualTo(159);
+    assertThat(playhouse.getPlan().getCategoriesList())
         .containsExactly("Premium", "Standard", "Economy");
-    assertThat(playhouse.plan().getSeats(0).getSeatId()).isEqualTo("stalls-a-1");
-    assertValid(playhouse.plan());
+    assertThat(playhouse.getPlan().getSeats(0).getSeatId()).isEqualTo("stalls-a-1");
+    assertValid(playhouse.getPlan());
   }
 
   @Test
   void allSeatsOfTheHallAreImportedEachWithAnIdOfItsOwn() {
     var hall = hall();
 
-    assertThat(hall.plan().getSeatsCount()).isEqualTo(720);
-    assertThat(hall.plan().getCategoriesCount()).isEqualTo(3);
+    assertThat(hall.getPlan().getSeatsCount()).isEqualTo(720);
+    assertThat(hall.getPlan().getCategoriesCount()).isEqualTo(3);
     assertThat(
-            hall.plan().getSeatsList().stream()
+            hall.getPlan().getSeatsList().stream()
                 .map(seat -> seat.getSection() + "/" + seat.getRow())
                 .collect(Collectors.toSet()))
         .hasSize(72);
-    assertThat(hall.plan().getSeatsList())
+    assertThat(hall.getPlan().getSeatsList())
         .extracting(PlanSeat::getSeatId)
         .contains(
             "ground-floor-block-1-a-1", "ground-floor-block-3-a-1", "first-floor-block-2-l-7");
-    assertValid(hall.plan());
+    assertValid(hall.getPlan());
   }
 
   @Test
   void copiedBlocksBecomeSectionsAndRowsKeepTheirNames() {
     var hall = hall();
 
-    assertThat(hall.plan().getSeatsList())
+    assertThat(hall.getPlan().getSeatsList())
         .allMatch(seat -> seat.getRow().matches("[A-L]"))
         .allMatch(
             seat -> seat.getSection().endsWith(", Block " + (1 + (int) (seat.getX() - 100) / 300)));
-    assertThat(hall.repairs()).hasSize(3);
-    assertThat(hall.repairs().getFirst()).startsWith("480 seats with a duplicate seat_guid");
-    assertThat(hall.repairs().get(1)).contains("'Ground floor'", "Block 1 to Block 3", "--rename");
+    assertThat(hall.getRepairsList()).hasSize(3);
+    assertThat(hall.getRepairsList().getFirst()).startsWith("480 seats with a duplicate seat_guid");
+    assertThat(hall.getRepairsList().get(1))
+        .contains("'Ground floor'", "Block 1 to Block 3", "--rename");
   }
 
   @Test
   void blocksCanBeRenamedButNotIntoOne() {
     var options = PlanOptions.newBuilder().putSectionNames("ground floor, block 1", "West");
 
-    assertThat(PlanFiles.imported(hallFile(), options).plan().getSeats(0).getSeatId())
+    assertThat(PlanFiles.imported(hallFile(), options).getPlan().getSeats(0).getSeatId())
         .isEqualTo("west-a-1");
     assertThat(
             PlanFiles.faults(hallFile(), options.putSectionNames("Ground floor, Block 2", "West")))
         .contains("the same section, row and number");
   }
 
-  private static Imported hall() {
+  private static UploadResult hall() {
     return read(hallFile());
   }
 
@@ -82,10 +83,10 @@ class RealVenuesTest {
   void positionsInTheHallAreAbsoluteAndNoTwoSeatsOfAFloorAreInOnePlace() {
     var hall = hall();
 
-    assertThat(hall.plan().getSeats(1).getX()).isEqualTo(100.375 + 25);
-    assertThat(hall.plan().getSeats(1).getY()).isEqualTo(50.125);
+    assertThat(hall.getPlan().getSeats(1).getX()).isEqualTo(100.375 + 25);
+    assertThat(hall.getPlan().getSeats(1).getY()).isEqualTo(50.125);
     assertThat(
-            hall.plan().getSeatsList().stream()
+            hall.getPlan().getSeatsList().stream()
                 .map(seat -> seat.getSection() + "@" + seat.getX() + "," + seat.getY())
                 .distinct()
                 .count())
@@ -138,9 +139,10 @@ class RealVenuesTest {
     return node;
   }
 
-  private static Imported read(byte[] file) {
+  private static UploadResult read(byte[] file) {
     var result = PlanImport.read(file, PlanOptions.getDefaultInstance());
-    assertThat(result).isInstanceOf(Imported.class);
-    return (Imported) result;
+    assertThat(result.getFaultsList()).isEmpty();
+    assertThat(result.getQuestionsList()).isEmpty();
+    return result;
   }
 }

@@ -3,9 +3,8 @@ package dev.usher.upload.planfile;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import dev.usher.seats.proto.PlanSeat;
+import dev.usher.upload.proto.UploadResult;
 import dev.usher.upload.table.TestAnswers;
 import java.io.IOException;
 import java.util.Comparator;
@@ -15,6 +14,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Imports the lists of {@code seat-lists.txt}. Below a list, each {@code ?} has the answers to one
@@ -45,17 +46,29 @@ class SeatListCasesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"Aisle, yes, no", "Side view, poor, good", "Position, Aisle, Middle", "Status, Gold, Plain", "Type, Sofa, Seat"})
+  @CsvSource({
+    "Aisle, yes, no",
+    "Side view, poor, good",
+    "Position, Aisle, Middle",
+    "Status, Gold, Plain",
+    "Type, Sofa, Seat"
+  })
   void aScriptIsNotAskedAboutUnknownColumnsAndValues(String heading, String first, String others) {
     var imported =
         PlanFiles.imported(rowWith(heading, first, others), PlanFiles.options().clearAttended());
 
     assertThat(hall(imported)).isEqualTo("Pit K: 1 2 3");
-    assertThat(imported.findings()).anyMatch(finding -> finding.contains("'" + heading + "'"));
+    assertThat(imported.getFindingsList())
+        .anyMatch(finding -> finding.contains("'" + heading + "'"));
   }
 
   @ParameterizedTest
-  @CsvSource({"Blocked, yes, no", "Condition, Removed, Fine", "Status, Blocked, Free", "Type, Pillar, Seat"})
+  @CsvSource({
+    "Blocked, yes, no",
+    "Condition, Removed, Fine",
+    "Status, Blocked, Free",
+    "Type, Pillar, Seat"
+  })
   void aWordForAMissingSeatStopsAScript(String heading, String first, String others) {
     var file = rowWith(heading, first, others).getBytes(UTF_8);
 
@@ -84,9 +97,9 @@ class SeatListCasesTest {
     }
   }
 
-  private static String hall(PlanImport.Imported imported) {
+  private static String hall(UploadResult imported) {
     var seats =
-        imported.plan().getSeatsList().stream()
+        imported.getPlan().getSeatsList().stream()
             .sorted(Comparator.comparingDouble(PlanSeat::getY).thenComparingDouble(PlanSeat::getX))
             .toList();
     var text = new StringBuilder();

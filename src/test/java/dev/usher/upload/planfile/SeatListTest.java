@@ -48,7 +48,7 @@ class SeatListTest {
         "Bereich,Reihe,Von,Bis,Kategorie\nCafé,A,1,2,Top\nCafé,B,1,1,Low"
       })
   void aListIsTheSameHoweverItIsSaved(String file) {
-    assertThat(imported(file).plan()).isEqualTo(imported(LIST).plan());
+    assertThat(imported(file).getPlan()).isEqualTo(imported(LIST).getPlan());
   }
 
   @ParameterizedTest
@@ -57,8 +57,8 @@ class SeatListTest {
     var plan = imported(LIST.getBytes(Charset.forName(encoding)), options());
 
     assertThat(names(plan)).containsExactly("Café/A/1", "Café/A/2", "Café/B/1");
-    assertThat(plan.plan().getCategoriesList()).containsExactly("Top", "Low");
-    assertThat(plan.repairs()).isEmpty();
+    assertThat(plan.getPlan().getCategoriesList()).containsExactly("Top", "Low");
+    assertThat(plan.getRepairsList()).isEmpty();
   }
 
   @Test
@@ -85,14 +85,14 @@ class SeatListTest {
         "1,250 | 2 | 1.25 | 2"
       })
   void positionsMayHaveDecimalCommas(String x, String y, double expectedX, double expectedY) {
-    var seat = imported("Row;Seat;X (m);Y (m)\nA;1;" + x + ";" + y).plan().getSeats(0);
+    var seat = imported("Row;Seat;X (m);Y (m)\nA;1;" + x + ";" + y).getPlan().getSeats(0);
 
     assertThat(List.of(seat.getX(), seat.getY())).containsExactly(expectedX, expectedY);
   }
 
   @Test
   void seatsWithoutPositionsAreLaidOutByRowAndNumber() {
-    var seats = imported("Row,Seat\nB,1\nA,10\nA,7\nA,6\nA,11\nA,2\nA,1").plan().getSeatsList();
+    var seats = imported("Row,Seat\nB,1\nA,10\nA,7\nA,6\nA,11\nA,2\nA,1").getPlan().getSeatsList();
 
     assertThat(seats)
         .extracting(PlanSeat::getX, PlanSeat::getY)
@@ -101,12 +101,12 @@ class SeatListTest {
 
   @Test
   void oddAndEvenSidesStayAndLeftIsBesideRight() {
-    var row = imported("Row,Seat\nA,3\nA,1\nA,2\nA,4").plan().getSeatsList();
+    var row = imported("Row,Seat\nA,3\nA,1\nA,2\nA,4").getPlan().getSeatsList();
     var sides = imported("Section,Side,Row,Seat\nStalls,right,A,1\nStalls,left,A,1");
 
     assertThat(row).extracting(PlanSeat::getX).containsExactly(-37.5, -12.5, 12.5, 37.5);
     assertThat(names(sides)).containsExactly("Stalls, right/A/1", "Stalls, left/A/1");
-    assertThat(sides.plan().getSeatsList())
+    assertThat(sides.getPlan().getSeatsList())
         .extracting(PlanSeat::getX, PlanSeat::getY)
         .containsExactly(tuple(37.5, 0.0), tuple(-37.5, 0.0));
   }
@@ -119,7 +119,7 @@ class SeatListTest {
 
   @Test
   void aLineWithACapacityIsAStandingAreaAndTablesAreNoRows() {
-    var plan = imported("Bereich;Tisch;Platz;Stehplätze\nSaal;7;1;\nGraben;;;1.200").plan();
+    var plan = imported("Bereich;Tisch;Platz;Stehplätze\nSaal;7;1;\nGraben;;;1.200").getPlan();
 
     assertThat(plan.getSeats(0).getRowLabel()).isEqualTo("Tisch 7");
     assertThat(plan.getStandingAreas(0).getDisplayName()).isEqualTo("Graben");
@@ -156,7 +156,7 @@ class SeatListTest {
 
   @Test
   void theLimitsOfSeatsLinesAndStoredBytesHold() {
-    assertThat(imported("Row,Seat\nA,1-20000").plan().getSeatsCount()).isEqualTo(20_000);
+    assertThat(imported("Row,Seat\nA,1-20000").getPlan().getSeatsCount()).isEqualTo(20_000);
     assertThat(faults("Row,Seat\nA,1-20000\nB,1")).contains("line 3", "maximum of 20000 seats");
     assertThat(faults("Row,Seat\n" + "A,1\n".repeat(50_100))).contains("more than 50000 lines");
     assertThat(faults("Row,Seat" + "\n".repeat(1_100_001))).contains("more than 1100000 lines");

@@ -98,7 +98,7 @@ class SeatWorkbookTest {
     var list = "Row,Seat,Category\nA,1,Top\nB,1\nC,1,Low";
     var merged = "<mergeCells><mergeCell ref='C2:C3'/></mergeCells>";
 
-    assertThat(imported(workbook(rows(list) + merged), options()).plan().getSeatsList())
+    assertThat(imported(workbook(rows(list) + merged), options()).getPlan().getSeatsList())
         .extracting(PlanSeat::getCategory)
         .containsExactly("Top", "Top", "Low");
     assertThat(faults(workbook(rows(list + "\nD,1") + merged), options()))

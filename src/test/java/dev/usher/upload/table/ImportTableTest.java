@@ -126,7 +126,7 @@ class ImportTableTest {
           <c><f>A2</f><v/></c> | #N/A | ERROR
           """)
   void aWorkbooksCellHasItsType(String xml, String text, Type type) {
-    var cell = TableFiles.workbook(workbook(row(xml))).getFirst().lines().getFirst().cell(0);
+    var cell = XlsxReader.read(workbook(row(xml))).getFirst().lines().getFirst().cell(0);
 
     assertThat(cell).isEqualTo(new TableLine.Cell(text, type, false, false));
   }

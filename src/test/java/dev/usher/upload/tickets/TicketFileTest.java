@@ -8,12 +8,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.imports.v1.ReadSoldTicketsResponse;
 import dev.usher.api.ledger.v1.RecordedEvent;
 import dev.usher.api.table.v1.ImportQuestion;
 import dev.usher.upload.proto.KnownEvent;
-import dev.usher.upload.proto.TicketsJob;
+import dev.usher.upload.proto.UploadJob;
+import dev.usher.upload.table.Questions;
 import dev.usher.upload.table.TestAnswers;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -52,12 +54,13 @@ class TicketFileTest {
   }
 
   private static ReadSoldTicketsResponse response(byte[] file, String... answers) {
-    return TicketFile.read(
-        file,
-        TicketsJob.newBuilder()
-            .addAllEvents(EVENTS)
-            .putAllAnswers(TestAnswers.of(answers))
-            .build());
+    var job = UploadJob.newBuilder().setFile(ByteString.copyFrom(file)).setAttended(true);
+    job.putAllAnswers(TestAnswers.of(answers)).getTicketsBuilder().addAllEvents(EVENTS);
+    try {
+      return TicketFile.read(job.build()).getTickets();
+    } catch (Questions.OpenException e) {
+      return ReadSoldTicketsResponse.newBuilder().addAllQuestions(e.questions()).build();
+    }
   }
 
   private static List<String> read(String file, String... answers) {
@@ -101,7 +104,7 @@ class TicketFileTest {
         .containsExactly(
             "lear-1 [4, Yard, 8.00, q7r8s9, T3T3T, di@example.org, Di Roe, en, Yard]",
             "lear-2 [2, Stalls B 7, 24.50, k2v8w3, K7M3Q, ann@example.org, Ann Lee, de-informal,"
-                + " Reduced]",
+                + " Reduced, 4f1c]",
             "lear-2 [3, m4n5p6, true]");
   }
 
@@ -143,7 +146,7 @@ class TicketFileTest {
           King Lear ; 2030-03-04 ; event.king_lear_2030-03-04=lear-1|lear-2|lear-3|skip
           King Lear ; 03/04/2030 19:30 ; dates=day|month
           Brass Night ; 2030-05-02 ; event.brass_night_2030-05-02=gig|skip
-          Lear ; 3.4.2030 ; show.lear=King Lear|Brass Night|skip
+          Lear ; 3.4.2030 ; show.lear=King Lear|Brass Night|*|skip
           """)
   void anEventIsTakenOnlyIfNameAndDateLeaveOne(String name, String date, String expected) {
     assertThat(read("Event;Date;Seat;Price\n" + name + ";" + date + ";A1;5"))
@@ -160,14 +163,64 @@ class TicketFileTest {
   }
 
   @Test
-  void anUnknownColumnIsAQuestionWhileItCouldDecide() {
-    var file = "Event,Seat,Price,Tila,Viivakoodi\nlear-1,A1,5,peruttu,77";
+  void onlyAMissingFieldIsAQuestionAndAnswersAboutColumnsStillCount() {
+    var file = "Event,Seat,Price,Tila,Viivakoodi,Myyty\nlear-1,A1,5,peruttu,770011,2029-12-01";
 
-    assertThat(read(file))
-        .map(question -> question.substring(0, 5))
-        .containsExactly("use.d", "use.e");
-    assertThat(read(file, "use.d=status", "use.e=barcode"))
+    assertThat(read(file)).containsExactly("column.barcode=E|none");
+    assertThat(read(file, "use.d=status", "use.e=barcode", "use.f=none"))
         .containsExactly("status.peruttu=take|skip");
+  }
+
+  @Test
+  void theColumnThatNamesTheShowsIsFoundByItsValues() {
+    var file =
+        """
+        Event slug,Date,Start date,Price,Seat
+        spring,King Lear,2030-04-03 19:30,5,A1
+        spring,Brass Night,2030-05-01 21:00,6,
+        """;
+
+    assertThat(read(file)).containsExactly("lear-3 [2, A1, 5]", "gig [3, Floor, 6]");
+    assertThat(read(file.replaceAll("King Lear|Brass Night", "Evening"), "show.spring=*"))
+        .isEqualTo(read(file));
+  }
+
+  @Test
+  void theColumnWithTheShowsDatesIsFoundByItsValues() {
+    var file = "Show;Gekauft;VA-Tag;Seat;Price\nKing Lear;1.2.2029;03.04.2030;A1;5";
+
+    assertThat(read(file)).containsExactly("lear-3 [2, A1, 5]");
+  }
+
+  @Test
+  void datesThatFitNoEventAreOneQuestion() {
+    var file =
+        """
+        Show,Date,Price
+        Brass Night,2029-10-01 09:00,5
+        Brass Night,2029-10-02 12:30,6
+        Brass Night,2030-05-01 21:00,7
+        """;
+
+    assertThat(read(file)).containsExactly("other-dates=ignore|skip|ask");
+    assertThat(read(file, "other-dates=ignore")).hasSize(3);
+    assertThat(read(file, "other-dates=skip")).containsExactly("gig [4, Floor, 7]");
+    assertThat(read(file, "other-dates=ask"))
+        .hasSize(2)
+        .allMatch(asked -> asked.startsWith("event."));
+    assertThat(
+            read(
+                file,
+                "event.brass_night_2029-10-01_09:00=gig",
+                "event.brass_night_2029-10-02_12:30=skip"))
+        .containsExactly("gig [2, Floor, 5]", "gig [4, Floor, 7]");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Total,,11", "Summe: 2 Karten,2,11", ",,11", "Totaal,,"})
+  void aTotalIsNoTicket(String total) {
+    assertThat(read("Event,Seat,Price\nlear-1,A1,5\nlear-1,A2,6\n" + total))
+        .containsExactly("lear-1 [2, A1, 5]", "lear-1 [3, A2, 6]");
   }
 
   @Test

@@ -1,0 +1,343 @@
+package dev.usher.grpc.imports;
+
+import com.google.type.Money;
+import dev.usher.api.table.v1.ExpectedSums;
+import dev.usher.api.table.v1.ImportQuestion;
+import dev.usher.api.table.v1.ImportSums;
+import dev.usher.grpc.MoneyCodec;
+import dev.usher.grpc.Violations;
+import dev.usher.seats.SeatLimits;
+import dev.usher.text.AmountReader;
+import dev.usher.text.Characters;
+import dev.usher.text.InvalidTextException;
+import dev.usher.text.MoneyDecimals;
+import dev.usher.text.Names;
+import dev.usher.upload.proto.TableSurvey;
+import dev.usher.upload.table.ImportTable;
+import dev.usher.upload.table.Questions;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Adds up the lines of a file of tickets or vouchers, and compares them with the old system's
+ * figures. It applies the answers that correct a difference: {@code less=LETTER} and {@code
+ * lines.LETTER.VALUE=skip}. Lines are named by their numbers in the file. For one thread.
+ */
+public final class ImportTally {
+  private static final String LESS = "less";
+  private static final String NONE = "none";
+  private static final int MAX_LINES_NAMED = 10;
+
+  /** Other fields have numbers too, but no money. */
+  private static final Set<String> MONEY_FIELDS = Set.of("", "price", "balance", "status");
+
+  private record Entry(int position, int count, long minor) {}
+
+  /** A column of the file, with what is known of each of its values. */
+  private final class Column {
+    final TableSurvey.Column source;
+    final List<OptionalLong> amounts;
+    final List<String> keys;
+    final List<Boolean> leftOut;
+
+    Column(TableSurvey.Column source) {
+      this.source = source;
+      var values = source.getValuesList();
+      boolean mayBeMoney = MONEY_FIELDS.contains(source.getField());
+      amounts =
+          values.stream().map(text -> mayBeMoney ? magnitude(text) : OptionalLong.empty()).toList();
+      var prefix = "lines." + Names.key(source.getLetter());
+      keys = values.stream().map(text -> Questions.key(prefix, text)).toList();
+      leftOut =
+          keys.stream()
+              .map(key -> questions.given(key).orElse("").equalsIgnoreCase(Questions.SKIP))
+              .toList();
+    }
+
+    boolean isOfAmounts() {
+      var values = source.getValuesList();
+      int empty = values.contains("") ? 1 : 0;
+      long clear = amounts.stream().filter(OptionalLong::isPresent).count() - empty;
+      return clear * 2 > values.size() - empty;
+    }
+
+    long minor(Entry entry) {
+      return amounts.get(source.getCells(entry.position())).orElse(0);
+    }
+
+    boolean leavesOut(int position) {
+      return leftOut.get(source.getCells(position));
+    }
+
+    String title() {
+      return source.getHeading().isEmpty()
+          ? source.getLetter()
+          : Characters.quote(source.getHeading());
+    }
+  }
+
+  private final TableSurvey survey;
+  private final Questions questions;
+  private final String field;
+  private final String currency;
+  private final List<Column> columns;
+  private final List<Column> filters;
+  private final Optional<Column> less;
+  private final List<Entry> entries = new ArrayList<>();
+  private final TreeSet<Integer> unsummed = new TreeSet<>();
+  private int cancelledCount;
+
+  /**
+   * @param field {@code price} or {@code balance}
+   */
+  public ImportTally(TableSurvey survey, Questions questions, String field, String currency) {
+    this.survey = survey;
+    this.questions = questions;
+    this.field = field;
+    this.currency = currency;
+    columns = survey.getColumnsList().stream().map(Column::new).toList();
+    filters = columns.stream().filter(column -> column.leftOut.contains(true)).toList();
+    var answer = questions.given(LESS).orElse(NONE);
+    less = withLetter(answer).or(() -> withHeading(answer)).filter(Column::isOfAmounts);
+    if (less.isEmpty() && !answer.equalsIgnoreCase(NONE)) {
+      var others = columns.stream().filter(Column::isOfAmounts).toList();
+      questions.leaveOpen(whichToTakeOff("Which column is taken off the " + field + "?", others));
+    }
+  }
+
+  private Optional<Column> withLetter(String letter) {
+    return columns.stream()
+        .filter(each -> each.source.getLetter().equalsIgnoreCase(letter))
+        .findFirst();
+  }
+
+  private Optional<Column> withHeading(String text) {
+    return Names.matching(text, columns, each -> each.source.getHeading()).stream().findFirst();
+  }
+
+  /** Empty unless the text is an amount of 0 or more in the currency. */
+  public static OptionalLong minor(String text, String currency) {
+    try {
+      return MoneyCodec.parse(AmountReader.read(text, currency), "amount", new Violations())
+          .filter(amount -> amount.minor() <= SeatLimits.MAX_PRICE_MINOR)
+          .map(amount -> OptionalLong.of(amount.minor()))
+          .orElse(OptionalLong.empty());
+    } catch (InvalidTextException e) {
+      return OptionalLong.empty();
+    }
+  }
+
+  static String text(long minor, String currency) {
+    return MoneyDecimals.of(MoneyCodec.toProto(minor, currency))
+        .setScale(MoneyDecimals.digits(currency))
+        .toPlainString();
+  }
+
+  /** Some systems write a discount with a minus. An empty cell is 0. */
+  private OptionalLong magnitude(String text) {
+    var bare = text.replaceFirst("^(\\D*?)[-−]", "$1").replaceFirst("^\\((.*)\\)$", "$1");
+    return bare.isEmpty() ? OptionalLong.of(0) : minor(bare, currency);
+  }
+
+  private int position(int line) {
+    return Collections.binarySearch(survey.getLinesList(), line);
+  }
+
+  /** The fields of the columns that leave a line out; an unknown column has an empty one. */
+  public List<String> leftOutBy(int line) {
+    int position = position(line);
+    return filters.stream()
+        .filter(column -> column.leavesOut(position))
+        .map(column -> column.source.getField())
+        .toList();
+  }
+
+  /** A line's amount less the second column. Where that fails, it is no clear amount. */
+  public String reduced(int line, String amount, String ownCurrency) {
+    var whole = less.isEmpty() ? OptionalLong.empty() : minor(amount, ownCurrency);
+    if (whole.isEmpty()) {
+      return amount;
+    }
+    var column = less.orElseThrow();
+    int cell = column.source.getCells(position(line));
+    long rest = whole.getAsLong() - column.amounts.get(cell).orElse(Long.MAX_VALUE);
+    return rest < 0 ? amount + " − " + column.source.getValues(cell) : text(rest, ownCurrency);
+  }
+
+  /** Also for a line that is left out, so that its value can be shown with its sum. */
+  public void add(int line, int count, OptionalLong minor) {
+    entries.add(new Entry(position(line), count, minor.orElse(0)));
+    if (minor.isEmpty() && leftOutBy(line).isEmpty()) {
+      addUnsummed(line);
+    }
+  }
+
+  void addUnsummed(int line) {
+    unsummed.add(line);
+  }
+
+  public void addCancelled() {
+    cancelledCount++;
+  }
+
+  public static boolean hasFigures(ExpectedSums expected) {
+    return expected.hasCount() || !expected.getSum().isBlank();
+  }
+
+  /**
+   * Call it after the last line. Without figures, it leaves a question open where two columns
+   * contradict each other.
+   */
+  public ImportSums compare(ExpectedSums expected, Violations violations) {
+    var taken = takenExceptBy(Optional.empty());
+    long minor = taken.stream().mapToLong(Entry::minor).sum();
+    var sums =
+        ImportSums.newBuilder()
+            .setCount(taken.stream().mapToInt(Entry::count).sum())
+            .setSum(money(minor))
+            .setAmountKey("column." + field)
+            .setAmountColumn(survey.getAmount())
+            .setLessColumn(less.map(column -> column.source.getLetter()).orElse(""))
+            .setCancelledCount(cancelledCount)
+            .addAllUnsummedLines(unsummed.stream().limit(MAX_LINES_NAMED).toList())
+            .addAllUnusedColumns(unusedColumns());
+    columns.forEach(column -> describe(column, taken, sums));
+    if (expected.getSum().isBlank()) {
+      askAboutRivals(taken);
+    }
+    if (hasFigures(expected)) {
+      // A report may list the vouchers that are spent.
+      long withSpent = taken.stream().mapToLong(entry -> Math.max(1, entry.count())).sum();
+      boolean hasCount =
+          !expected.hasCount()
+              || expected.getCount() == sums.getCount()
+              || expected.getCount() == withSpent;
+      boolean hasSum = hasSum(expected.getSum(), sums.getSum(), violations);
+      sums.setVerdict(
+          hasCount && hasSum
+              ? ImportSums.Verdict.VERDICT_AGREE
+              : ImportSums.Verdict.VERDICT_DIFFER);
+    }
+    violations.check();
+    return sums.build();
+  }
+
+  private boolean hasSum(String expected, Money sum, Violations violations) {
+    try {
+      return expected.isBlank() || AmountReader.read(expected, currency).equals(sum);
+    } catch (InvalidTextException e) {
+      violations.add("expected.sum", e);
+      return false;
+    }
+  }
+
+  private List<Entry> takenExceptBy(Optional<Column> ignored) {
+    var others = filters.stream().filter(each -> !ignored.equals(Optional.of(each))).toList();
+    return entries.stream()
+        .filter(entry -> others.stream().noneMatch(each -> each.leavesOut(entry.position())))
+        .toList();
+  }
+
+  private List<String> unusedColumns() {
+    var names = new ArrayList<>(survey.getUnusedColumnsList());
+    Stream.concat(filters.stream(), less.stream())
+        .map(column -> column.source)
+        .forEach(
+            used ->
+                names.remove(used.getHeading().isEmpty() ? used.getLetter() : used.getHeading()));
+    return names;
+  }
+
+  private void describe(Column column, List<Entry> taken, ImportSums.Builder sums) {
+    var source = column.source;
+    long minor = taken.stream().mapToLong(column::minor).sum();
+    if (column.isOfAmounts() && (minor > 0 || source.getLetter().equals(survey.getAmount()))) {
+      sums.addAmountsBuilder()
+          .setColumn(source.getLetter())
+          .setHeading(source.getHeading())
+          .setSum(money(minor));
+    }
+    boolean isMoney =
+        column.isOfAmounts()
+            && (source.getLetter().equals(survey.getAmount())
+                || source.getValuesList().stream().anyMatch(text -> !text.matches("\\d*")));
+    if (source.getValuesCount() > ImportTable.FEW_VALUES + 1
+        || (isMoney && !filters.contains(column))) {
+      return;
+    }
+    var byKey = new LinkedHashMap<String, List<Entry>>();
+    for (var entry : takenExceptBy(Optional.of(column))) {
+      var key = column.keys.get(source.getCells(entry.position()));
+      byKey.computeIfAbsent(key, first -> new ArrayList<>()).add(entry);
+    }
+    if (byKey.size() > 1 || filters.contains(column)) {
+      var group =
+          sums.addGroupsBuilder().setColumn(source.getLetter()).setHeading(source.getHeading());
+      byKey.forEach(
+          (key, lines) ->
+              group
+                  .addValuesBuilder()
+                  .setText(source.getValues(column.keys.indexOf(key)))
+                  .setKey(key)
+                  .setLeftOut(column.leavesOut(lines.getFirst().position()))
+                  .setCount(lines.stream().mapToInt(Entry::count).sum())
+                  .setSum(money(lines.stream().mapToLong(Entry::minor).sum())));
+    }
+  }
+
+  /** "Total paid" may be that of the order, and "Value" what a voucher had when it was sold. */
+  private void askAboutRivals(List<Entry> taken) {
+    var own = withLetter(survey.getAmount()).orElse(null);
+    if (own == null || !survey.getAmountInDoubt() || questions.given(LESS).isPresent()) {
+      return;
+    }
+    for (var other : columns) {
+      if (!other.isOfAmounts() || taken.stream().allMatch(entry -> other.minor(entry) == 0)) {
+        continue;
+      }
+      var both =
+          "The columns %s and %s contradict each other.".formatted(own.title(), other.title());
+      if (other.source.getLetter().equals(survey.getSpent())) {
+        questions.leaveOpen(
+            whichToTakeOff(both + " Is the second taken off the first?", List.of(other)));
+        return;
+      } else if (isRival(own, other, taken)) {
+        var text = both + " Which has the " + field + "?";
+        var question = Questions.of("COLUMN", "column." + field, text).setSubject(field);
+        questions.leaveOpen(question.addChoices(choice(own)).addChoices(choice(other)));
+        return;
+      }
+    }
+  }
+
+  private boolean isRival(Column own, Column other, List<Entry> taken) {
+    boolean mayBeIt =
+        field.equals("price")
+            ? other.source.getField().equals(field)
+            : taken.stream().allMatch(entry -> other.minor(entry) <= own.minor(entry));
+    return other.source.getOpen()
+        && mayBeIt
+        && taken.stream().anyMatch(entry -> other.minor(entry) != own.minor(entry));
+  }
+
+  private static ImportQuestion.Builder whichToTakeOff(String text, List<Column> among) {
+    var question = Questions.of("LESS", LESS, text);
+    among.forEach(column -> question.addChoices(choice(column)));
+    return question.addChoices(Questions.choice(NONE, ""));
+  }
+
+  private static ImportQuestion.Choice choice(Column column) {
+    return Questions.choice(column.source.getLetter(), column.source.getHeading());
+  }
+
+  private Money money(long minor) {
+    return MoneyCodec.toProto(minor, currency);
+  }
+}

@@ -1,0 +1,62 @@
+package dev.usher.grpc.imports;
+
+import com.google.common.collect.Sets;
+import dev.usher.api.imports.v1.SoldTicket;
+import dev.usher.ticket.OldCode;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * Pairs the sales and refunds among the lines of one event. A cancelled or negative line ends every
+ * sale with its barcode; a negative one otherwise ends one sale of its seat to its buyer. Tickets
+ * are compared by identity.
+ *
+ * @param sales those that another line ends
+ * @param refunds the cancelled lines, and the negative ones that end a sale
+ */
+record RefundedSales(Set<SoldTicket> sales, Set<SoldTicket> refunds) {
+  private static final Pattern NEGATIVE = Pattern.compile("\\D*[-−(]\\D*\\d.*|.*\\d-");
+
+  static RefundedSales among(List<SoldTicket> tickets) {
+    var found = new RefundedSales(Sets.newIdentityHashSet(), Sets.newIdentityHashSet());
+    var byKey = new HashMap<List<String>, Deque<SoldTicket>>();
+    for (var ticket : tickets) {
+      if (!ticket.getCancelled() && !isNegative(ticket)) {
+        byKey.computeIfAbsent(seatAndBuyer(ticket), key -> new ArrayDeque<>()).add(ticket);
+        OldCode.digest(ticket.getBarcode())
+            .ifPresent(
+                code ->
+                    byKey.computeIfAbsent(List.of(code), key -> new ArrayDeque<>()).add(ticket));
+      }
+    }
+    for (var ticket : tickets) {
+      if (ticket.getCancelled() || isNegative(ticket)) {
+        var coded = byKey.get(List.of(OldCode.digest(ticket.getBarcode()).orElse("")));
+        var seated = byKey.getOrDefault(seatAndBuyer(ticket), new ArrayDeque<>());
+        if (coded != null) {
+          found.sales.addAll(coded);
+          coded.clear();
+        } else if (isNegative(ticket) && !seated.isEmpty()) {
+          found.sales.add(seated.removeFirst());
+        } else if (!ticket.getCancelled()) {
+          continue;
+        }
+        found.refunds.add(ticket);
+      }
+    }
+    return found;
+  }
+
+  private static boolean isNegative(SoldTicket ticket) {
+    return ticket.getQuantity().matches("[-−]\\d+")
+        || (ticket.getPrice().length() < 100 && NEGATIVE.matcher(ticket.getPrice()).matches());
+  }
+
+  private static List<String> seatAndBuyer(SoldTicket ticket) {
+    return List.of(ticket.getPlace(), ticket.getEmail(), ticket.getDisplayName());
+  }
+}
