@@ -87,6 +87,7 @@ export const b = ownWords({
     returnsUsed: (/** @type {number} */ count) => `Already let in: ${count} of the chosen tickets`,
     types: {
       import: 'Imported',
+      import_taken_back: 'Import taken back',
       opening: 'Taken into the ledger',
       sale: 'Sold',
       return: 'Returned',
@@ -260,6 +261,7 @@ export const b = ownWords({
     returnsUsed: (count) => `Schon eingelassen: ${count} der gewählten Karten`,
     types: {
       import: 'Importiert',
+      import_taken_back: 'Import zurückgenommen',
       opening: 'Ins Journal übernommen',
       sale: 'Verkauft',
       return: 'Zurückgegeben',

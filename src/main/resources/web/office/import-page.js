@@ -14,6 +14,7 @@ import { FileButton, readTable, UPLOAD } from './files.js';
 import { countOf, ImportResults } from './import-results.js';
 import { ExpectedFields, expectedLabels, Sums } from './import-sums.js';
 import { t } from './import-words.js';
+import { PastImports } from './past-imports.js';
 import { q } from './question-words.js';
 import { QuestionFields } from './questions.js';
 import { t as seriesWords } from './series-words.js';
@@ -70,7 +71,12 @@ function useDryRun(file, expected, series) {
     const show = (change) => end.signal.aborted || setState((before) => ({ ...before, ...change }));
     const run = async () => {
       setState({ isBusy: true });
-      const read = await api(IMPORTS, 'ReadSoldTickets', { file, answers, series, expected, attended: true }, { ...UPLOAD, signal: end.signal });
+      const read = await api(
+        IMPORTS,
+        'ReadSoldTickets',
+        { file, answers, series, expected, attended: true },
+        { ...UPLOAD, signal: end.signal },
+      );
       show({ read });
       if (!read.questions && read.sums?.verdict !== 'VERDICT_DIFFER')
         await sendEach(read.events ?? [], { validateOnly: true }, (results) => show({ results }), end.signal);
@@ -89,6 +95,7 @@ export function ImportPage({ id }) {
   const series = id && `series/${id}`;
   const [file, setFile] = useState({ name: '', content: '', turn: 0 });
   const [expected, setExpected] = useState(/** @type {ExpectedSumsJson | undefined} */ (undefined));
+  const [imports, setImports] = useState(0);
   const choose = useAction(async (/** @type {File} */ chosen) => {
     const table = await readTable(chosen, MAX_SENT_BYTES);
     setExpected(undefined);
@@ -101,11 +108,12 @@ export function ImportPage({ id }) {
       <${Problem} error=${choose.error} />
       ${file.name && html`<${ExpectedFields} things=${series ? 'seats' : 'tickets'} value=${expected} onChange=${setExpected} />`}
     <//>
-    ${expected && html`<${DryRun} key=${file.turn} file=${file.content} expected=${expected} series=${series} />`}`;
+    ${expected && html`<${DryRun} key=${file.turn} file=${file.content} expected=${expected} series=${series} onImported=${() => setImports(imports + 1)} />`}
+    <${PastImports} kind="tickets" turn=${imports} onTakenBack=${() => setFile({ ...file, turn: file.turn + 1 })} />`;
 }
 
-/** @param {{ file: string, expected: ExpectedSumsJson, series?: string }} props */
-function DryRun({ file, expected, series }) {
+/** @param {{ file: string, expected: ExpectedSumsJson, series?: string, onImported: () => void }} props */
+function DryRun({ file, expected, series, onImported }) {
   const { read, results, error, isBusy, answers, setAnswers } = useDryRun(file, expected, series);
   const events = read?.events ?? [];
   const columns = Object.entries(read?.columns ?? {}).map(
@@ -120,15 +128,15 @@ function DryRun({ file, expected, series }) {
       ${isBusy && html`<progress aria-label=${t.checking} max=${events.length || 1} value=${results?.length}></progress>`}
       <${Problem} error=${error} labels=${{ file: t.file, ...expectedLabels() }} retry=${() => setAnswers({ ...answers })} />
     <//>
-    ${results && !isBusy && !error && html`<${Import} events=${events} tried=${results} />`}`;
+    ${results && !isBusy && !error && html`<${Import} events=${events} tried=${results} importName=${read?.importName} onImported=${onImported} />`}`;
 }
 
-/** @param {{ events: EventTicketsJson[], tried: Result[] }} props */
-function Import({ events, tried }) {
+/** @param {{ events: EventTicketsJson[], tried: Result[], importName?: string, onImported: () => void }} props */
+function Import({ events, tried, importName, onImported }) {
   const [sendMail, setSendMail] = useState(false);
   const [skipFaulty, setSkipFaulty] = useState(false);
   const [done, setDone] = useState(/** @type {Result[]} */ ([]));
-  const start = useAction(() => sendEach(events, { sendMail, skipFaulty }, setDone));
+  const start = useAction(() => sendEach(events, { sendMail, skipFaulty, importName }, setDone).finally(onImported));
   useUnsaved(Boolean(start.isBusy));
   const results = [...done, ...tried.slice(done.length)];
   const left = tried.filter((_, i) => !done[i]?.imported);

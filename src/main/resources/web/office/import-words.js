@@ -46,7 +46,8 @@ export const t = ownWords({
       SEAT_UNKNOWN: 'The plan has no such seat.',
       SEAT_AMBIGUOUS: 'Several seats have this name. Add the section, the block or the seat’s ID.',
       SEAT_RENAMED: 'The seat’s ID belongs to a seat with another name. The ticket gets that one.',
-      SOLD_AND_REFUNDED: 'Another line cancels or refunds this ticket. Leave this line out, or remove the other if the ticket is valid.',
+      SOLD_AND_REFUNDED:
+        'Another line cancels or refunds this ticket. Leave this line out, or remove the other if the ticket is valid.',
       SEAT_TAKEN: 'The seat is already sold, reserved or held here.',
       SEAT_TWICE: 'Another line has the same seat.',
       AREA_FULL: 'The standing area has no free place left.',
@@ -108,7 +109,8 @@ export const t = ownWords({
       SEAT_UNKNOWN: 'Diesen Platz gibt es im Saalplan nicht.',
       SEAT_AMBIGUOUS: 'Mehrere Plätze heißen so. Ergänzen Sie Bereich, Block oder Platz-ID.',
       SEAT_RENAMED: 'Die Platz-ID gehört zu einem Platz mit anderem Namen. Die Karte bekommt diesen.',
-      SOLD_AND_REFUNDED: 'Eine andere Zeile storniert oder erstattet diese Karte. Lassen Sie diese Zeile aus, oder entfernen Sie die andere, wenn die Karte gilt.',
+      SOLD_AND_REFUNDED:
+        'Eine andere Zeile storniert oder erstattet diese Karte. Lassen Sie diese Zeile aus, oder entfernen Sie die andere, wenn die Karte gilt.',
       SEAT_TAKEN: 'Der Platz ist hier schon verkauft oder reserviert.',
       SEAT_TWICE: 'Eine andere Zeile hat denselben Platz.',
       AREA_FULL: 'Im Stehbereich ist kein Platz mehr frei.',

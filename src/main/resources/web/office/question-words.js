@@ -15,7 +15,11 @@ export const q = ownWords({
     choicesOf: {
       NO_PRICE: { listed: 'The event’s price for its seat', 0: 'Nothing' },
       PRICE_OF: { line: 'All seats of the line', seat: 'Each seat' },
-      OTHER_DATES: { ignore: 'Another date, such as that of the purchase', skip: 'Past or other events: leave their lines out', ask: 'Ask about each' },
+      OTHER_DATES: {
+        ignore: 'Another date, such as that of the purchase',
+        skip: 'Past or other events: leave their lines out',
+        ask: 'Ask about each',
+      },
       TICKET_SHOW: { '*': 'Several: go by the date' },
       TICKET_SECTION: { '*': 'Several: go by row and seat' },
     },
@@ -128,7 +132,11 @@ export const q = ownWords({
     choicesOf: {
       NO_PRICE: { listed: 'Den Preis der Veranstaltung für ihren Platz', 0: 'Nichts' },
       PRICE_OF: { line: 'Für alle Plätze der Zeile', seat: 'Für jeden Platz' },
-      OTHER_DATES: { ignore: 'Ein anderes Datum, etwa das des Kaufs', skip: 'Vergangene oder andere Termine: Zeilen auslassen', ask: 'Einzeln fragen' },
+      OTHER_DATES: {
+        ignore: 'Ein anderes Datum, etwa das des Kaufs',
+        skip: 'Vergangene oder andere Termine: Zeilen auslassen',
+        ask: 'Einzeln fragen',
+      },
       TICKET_SHOW: { '*': 'Mehrere: nach dem Datum gehen' },
       TICKET_SECTION: { '*': 'Mehrere: nach Reihe und Platz gehen' },
     },

@@ -64,7 +64,11 @@ function Question({ question, value, onChange }) {
   const field = { label: words?.(about) ?? text, hint: placeOf(question), name: key, required: true, value, onChange };
   if (choices.length === 0) return html`<${TextField} ...${field} />`;
   const options = choices.map(({ value: choice, example }) => {
-    const name = (code === 'COLUMN_USE' && wordFor(q.fields, choice)) || wordFor(wordFor(q.choicesOf, code) ?? {}, choice) || wordFor(q.choices, choice) || choice;
+    const name =
+      (code === 'COLUMN_USE' && wordFor(q.fields, choice)) ||
+      wordFor(wordFor(q.choicesOf, code) ?? {}, choice) ||
+      wordFor(q.choices, choice) ||
+      choice;
     return [choice, example ? `${name} – ${example}` : name];
   });
   if (value && !options.some(([choice]) => choice === value)) options.push([value, value]);

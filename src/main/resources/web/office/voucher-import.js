@@ -35,7 +35,12 @@ export function VoucherImport({ onDone, onClose }) {
   const setAnswers = (/** @type {object} */ next) => setInput({ ...input, answers: next });
   /** @param {boolean} validateOnly */
   const send = (validateOnly) =>
-    api(VOUCHERS, 'ImportVouchers', { file: content, answers, currencyCode: currency.code, expected, attended: true, validateOnly }, UPLOAD);
+    api(
+      VOUCHERS,
+      'ImportVouchers',
+      { file: content, answers, currencyCode: currency.code, expected, attended: true, validateOnly },
+      UPLOAD,
+    );
   const { value: report, error } = useLoaded(
     async () => (expected && currency.code ? send(true) : undefined),
     [input, expected, currency.code],

@@ -20,6 +20,7 @@ import { exactMoney } from './amounts.js';
 import { isOrder } from './booking-parts.js';
 import { b } from './booking-words.js';
 import { o } from './order-words.js';
+import { PastImports } from './past-imports.js';
 import { VoucherImport } from './voucher-import.js';
 import { findVoucher, useCurrency, VOUCHERS, VoucherCode } from './voucher-parts.js';
 import { TillPayoutDialog, TransferPayoutDialog } from './voucher-payout.js';
@@ -47,8 +48,10 @@ const untilOf = ({ expireTime }) => when(expireTime, houseZone()) || v.never;
 const originOf = ({ origin = '' }) => Reflect.get(v.origins, origin);
 
 /** @param {VoucherJson} voucher */
-const badgeOf = ({ blocked, expired }) =>
-  (blocked || expired) && html`<${Badge} tone=${blocked ? 'bad' : 'warn'}>${blocked ? v.blocked : v.expired}<//>`;
+const badgeOf = ({ blocked, expired, takenBack }) =>
+  takenBack
+    ? html`<${Badge}>${v.types.taken_back}<//>`
+    : (blocked || expired) && html`<${Badge} tone=${blocked ? 'bad' : 'warn'}>${blocked ? v.blocked : v.expired}<//>`;
 
 /** @param {VoucherJson} voucher */
 const isCredit = ({ origin, balance }) => origin === 'credit' && !isFree(balance);
@@ -106,6 +109,7 @@ export function VouchersPage() {
     </form>
     <${Problem} error=${vouchers.error ?? scan.error} texts=${o.problems} />
     ${!vouchers.error && html`<${Table} label=${v.vouchers} columns=${columns} ...${vouchers} href=${(/** @type {VoucherJson} */ { name }) => inArea(name)} empty=${v.none} />`}
+    ${hasRole('FINANCE') && html`<${PastImports} kind="vouchers" turn=${dialog.name === 'import'} onTakenBack=${vouchers.reload} />`}
     ${dialog.name && html`<${dialog.name === 'issue' ? IssueDialog : VoucherImport} ...${dialog.props} />`}`;
 }
 

@@ -54,6 +54,7 @@ export const v = ownWords({
       voided: 'Voided',
       paid_out: 'Paid out',
       code_replaced: 'Code replaced',
+      taken_back: 'Import taken back',
     },
     faults: {
       CODE_LENGTH: 'A code needs 8 to 64 characters. A shorter one could be guessed.',
@@ -117,6 +118,7 @@ export const v = ownWords({
       voided: 'Entwertet',
       paid_out: 'Ausgezahlt',
       code_replaced: 'Code ersetzt',
+      taken_back: 'Import zurückgenommen',
     },
     faults: {
       CODE_LENGTH: 'Ein Code braucht 8 bis 64 Zeichen. Ein kürzerer ließe sich erraten.',

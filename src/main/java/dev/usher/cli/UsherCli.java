@@ -1,5 +1,6 @@
 package dev.usher.cli;
 
+import dev.usher.cli.imports.ImportCommands;
 import dev.usher.cli.books.HouseCommands;
 import dev.usher.cli.books.LedgerCommand;
 import dev.usher.cli.books.ReceiptCommand;
@@ -274,6 +275,7 @@ public final class UsherCli {
             new TicketCommands.Redeem(),
             GateCommands.group(),
             TicketCommands.group(cli),
+            ImportCommands.group(),
             new PaymentCommands.ListPayments(),
             PaymentCommands.paymentGroup(),
             new CreditCommands.CreditTickets(),

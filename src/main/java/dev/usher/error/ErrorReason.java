@@ -68,6 +68,7 @@ public enum ErrorReason {
   VOUCHER_EXPIRED(Code.FAILED_PRECONDITION),
   /** The payment for the voucher is disputed, or has gone back; name. */
   VOUCHER_BLOCKED(Code.FAILED_PRECONDITION),
+  IMPORT_IN_USE(Code.FAILED_PRECONDITION),
   /** The holds, vouchers and amounts of an order are in different currencies. */
   ORDER_CURRENCY(Code.FAILED_PRECONDITION),
   /** The house's settings do not allow this gift or donation. */

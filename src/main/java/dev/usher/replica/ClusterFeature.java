@@ -92,6 +92,8 @@ public enum ClusterFeature {
   EXPECTED_STARTS(ClusterVersion.V7),
   /** Disputes and ended links are passed on between orders, their parts and exchanges. */
   PASSING_ON(ClusterVersion.V7),
+  /** Imported tickets and vouchers know their import, which can be taken back. */
+  NAMED_IMPORTS(ClusterVersion.V7),
   /** A seat keeps the id that it had in the file of its plan. */
   OLD_SEAT_IDS(ClusterVersion.V7),
   /** A voucher can get a new code. */

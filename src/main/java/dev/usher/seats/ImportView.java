@@ -1,5 +1,8 @@
 package dev.usher.seats;
 
+import dev.usher.seats.booking.ImportPart;
+import dev.usher.seats.proto.TakeBackImport;
+import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.ImportBookings;
 import dev.usher.seats.proto.SeatResult;
 import java.util.List;
@@ -17,4 +20,9 @@ public interface ImportView {
 
   /** At all events of the group: a season ticket has one barcode for many. */
   List<Found> find(String key);
+
+  /** Of all imports that have a name. */
+  List<ImportPart> parts();
+
+  Optional<Refusal> checkTakeBack(TakeBackImport command);
 }

@@ -1,5 +1,6 @@
 package dev.usher.seats;
 
+import dev.usher.seats.booking.ImportPart;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.booking.VoucherStatus;
 import dev.usher.seats.proto.BookingRecord;
@@ -65,6 +66,9 @@ public interface OrderView {
   Stream<VoucherStatus> vouchersOf(String ownerId);
 
   int voucherCount();
+
+  /** Of all imports of vouchers that have a name. */
+  List<ImportPart> importParts();
 
   Optional<Refusal> checkRoomForVoucher();
 

@@ -33,7 +33,8 @@ public record WebhookMessage(String id, String body) {
           .toList();
 
   private static final List<String> TYPES_OF_ORDERS =
-      List.of("order", "delivery", "voucher", "voucher_payout", "code_replaced");
+      List.of(
+          "order", "delivery", "voucher", "voucher_payout", "voucher_taken_back", "code_replaced");
 
   /** Whether an endpoint gets the record. */
   public static boolean isWanted(WebhookState endpoint, LedgerRecord record) {

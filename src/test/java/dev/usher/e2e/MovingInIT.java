@@ -2,6 +2,8 @@ package dev.usher.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Locator;
 import com.google.zxing.BarcodeFormat;
 import com.google.zxing.oned.Code128Writer;
 import java.io.IOException;
@@ -43,6 +45,15 @@ class MovingInIT {
       office.button("Import 2 tickets").click();
       page.locator(".badge").getByText("Imported").waitFor();
       office.assertAccessible();
+      // The shared node has the imports of other tests too.
+      var earlier = page.locator("tr", new Page.LocatorOptions().setHasText("1 date"));
+      earlier.filter(new Locator.FilterOptions().setHasText("Woyzeck")).getByText("Take back").click();
+      office.button("Take the import back").click();
+      page.getByText("The file does not agree with the report").waitFor();
+      page.getByLabel("Less").selectOption("F");
+      page.getByLabel("trial").uncheck();
+      office.button("Import 2 tickets").click();
+      page.locator(".badge").getByText("Imported").waitFor();
       var clerksPage = new BrowserCounter(browser, fixture.site(), clerk).page;
       clerksPage.navigate(fixture.site() + "/office/events/moving/gate");
       var gate = new BrowserGate(browser, new BrowserOffice(clerksPage).setUpDevice("Side door"));

@@ -68,7 +68,8 @@ public record VoucherCodes(LinkSigner signer) {
             () ->
                 vouchers
                     .voucher(idOfImported(typed))
-                    .filter(found -> orReplaced || found.record().getCodeVersion() == 0));
+                    .filter(found -> orReplaced || found.record().getCodeVersion() == 0))
+        .filter(found -> !found.record().getTakenBack());
   }
 
   private static IntStream versions(VoucherStatus voucher, boolean orReplaced) {

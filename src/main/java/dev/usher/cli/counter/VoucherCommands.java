@@ -298,7 +298,8 @@ public final class VoucherCommands {
           dryRun
               ? checked
               : client.forUploads().call(method, request.setValidateOnly(false).build());
-      print(report, () -> summary(report));
+      var undo = ImportText.takeBack(report.getImported() && report.getNewCount() > 0 ? report.getImportName() : "");
+      print(report, () -> summary(report) + "\n" + undo.orElse(""));
       return report.getFaultyCount() == 0 ? ExitCode.OK : ExitCode.REFUSED;
     }
 

@@ -37,6 +37,11 @@ public final class ImportText {
     if (read.getSkippedCount() > 0) {
       text.add("Lines with totals, or skipped by an answer: " + read.getSkippedCount() + ".");
     }
+    results.stream()
+        .filter(each -> each.getImported() && each.getNewCount() > 0)
+        .findFirst()
+        .flatMap(each -> takeBack(each.getImportName()))
+        .ifPresent(text::add);
     if (results.stream().anyMatch(each -> each.getFaultyCount() > 0 && !each.getImported())) {
       text.add(
           "→ Correct the faulty lines, or leave them out with --skip-faulty. Then repeat the"
@@ -57,6 +62,10 @@ public final class ImportText {
                 .map(Characters::quote)
                 .collect(Collectors.joining(", ", "Columns that are not used: ", ".")))
         .filter(any -> !columns.isEmpty());
+  }
+
+  public static Optional<String> takeBack(String importName) {
+    return Optional.of(importName).filter(name -> !name.isEmpty()).map(name -> "→ If it is wrong: usher import take-back " + ShortNames.id(name));
   }
 
   public static String problem(LineProblem problem) {

@@ -101,7 +101,7 @@ public final class ImportTicketsCommand extends ApiCommand {
         int width = BAR_WIDTH * done / total;
         display.update(
             "█".repeat(width) + "░".repeat(BAR_WIDTH - width) + " " + done + " of " + total);
-        send(client.forUploads(), event, display).ifPresent(results::add);
+        send(client.forUploads(), event, read.getImportName(), display).ifPresent(results::add);
         done += event.getTicketsCount();
       }
     } finally {
@@ -127,11 +127,12 @@ public final class ImportTicketsCommand extends ApiCommand {
   }
 
   private Optional<ImportTicketsResponse> send(
-      UsherClient client, EventTickets event, ProgressDisplay display) {
+      UsherClient client, EventTickets event, String importName, ProgressDisplay display) {
     var request =
         ImportTicketsRequest.newBuilder()
             .setParent(event.getEvent().getName())
             .addAllTickets(event.getTicketsList())
+            .setImportName(importName)
             .setValidateOnly(dryRun)
             .setSendMail(sendMail)
             .setSkipFaulty(skipFaulty);

@@ -1,4 +1,4 @@
-/** {@code usher ticket import}. */
+/** {@code usher ticket import} and {@code usher import}. */
 @NullMarked
 package dev.usher.cli.imports;
 

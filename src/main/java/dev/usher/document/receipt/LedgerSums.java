@@ -77,6 +77,7 @@ public final class LedgerSums {
       return switch (record.getType()) {
         case TYPE_ORDER -> growthMinor > 0 ? SOLD : SPENT;
         case TYPE_HAND_BACK -> SOLD;
+        case TYPE_VOUCHER_TAKEN_BACK -> IMPORTED;
         case TYPE_VOUCHER ->
             record.getMoney(0).getMethod() == Method.METHOD_ELSEWHERE ? IMPORTED : ISSUED;
         default -> REFUNDED;

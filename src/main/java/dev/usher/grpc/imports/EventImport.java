@@ -69,6 +69,7 @@ final class EventImport {
   }
 
   ImportTicketsResponse run() {
+    response.setImportName(PastImports.storable(importName(), call));
     var seats = new OldSeats(dates.first().plan().definition());
     var reader = new SoldLineReader(dates, seats, problems::add);
     var refunded = RefundedSales.among(in.getTicketsList());
@@ -97,6 +98,14 @@ final class EventImport {
     return summary(fresh.values(), lines.size() - refused.size());
   }
 
+  private String importName() {
+    if (!in.getImportName().isEmpty()) {
+      return in.getImportName();
+    }
+    var tickets = ImportTicketsRequest.newBuilder().addAllTickets(in.getTicketsList()).build();
+    return PastImports.ofTickets(in.getParent(), tickets.toByteString());
+  }
+
   private static List<List<SoldLine>> asBookings(List<SoldLine> lines) {
     return lines.stream()
         .collect(Collectors.groupingBy(SoldLine::booking, LinkedHashMap::new, Collectors.toList()))
@@ -111,6 +120,7 @@ final class EventImport {
         ImportBookings.newBuilder()
             .setEventId(eventId)
             .setStaffUserId(call.userId())
+            .setImportId(PastImports.idOf(response.getImportName()))
             .setSeriesId(dates.series().getSeriesId())
             .setMailsTickets(in.getSendMail());
     for (var lines : bookings) {

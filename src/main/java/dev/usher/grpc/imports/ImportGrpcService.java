@@ -42,6 +42,8 @@ public record ImportGrpcService(
   public void register(RpcRegistry rpcs) {
     rpcs.unary(ImportServiceGrpc.getImportTicketsMethod(), this::importTickets);
     rpcs.unary(ImportServiceGrpc.getReadSoldTicketsMethod(), this::read);
+    rpcs.unary(ImportServiceGrpc.getListImportsMethod(), PastImports::list);
+    rpcs.unary(ImportServiceGrpc.getTakeBackImportMethod(), PastImports::takeBack);
   }
 
   private ReadSoldTicketsResponse read(ReadSoldTicketsRequest in, CallContext call) {
@@ -119,6 +121,9 @@ public record ImportGrpcService(
     if (in.getTicketsCount() > MAX_TICKETS) {
       call.fields()
           .add("tickets", "has more than " + MAX_TICKETS, ViolationCode.TOO_MANY, MAX_TICKETS);
+    }
+    if (!in.getImportName().isEmpty()) {
+      PastImports.check(in.getImportName(), "t", "import_name", call);
     }
     if (in.getParent().startsWith("series/")) {
       return pool.run(() -> importSubscribers(in, call));

@@ -85,6 +85,7 @@ final class SoldFile {
         || response.getSums().getVerdict() == ImportSums.Verdict.VERDICT_DIFFER) {
       response.clearEvents();
     }
+    response.setImportName(PastImports.ofTickets(in.getSeries(), in.getFile()));
     return response.addAllQuestions(questions.open()).build();
   }
 

@@ -58,6 +58,7 @@ public record OrderProtoMapper(
             .setReserved(MoneyCodec.toProto(status.reservedMinor(), currency))
             .setExpired(status.isExpired(nowMs))
             .setBlocked(status.isBlocked())
+            .setTakenBack(record.getTakenBack())
             .setCreateTime(Timestamps.fromMillis(record.getCreateTimeMillis()));
     return record.getExpireTimeMillis() == 0
         ? message

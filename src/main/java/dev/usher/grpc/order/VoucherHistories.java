@@ -70,6 +70,9 @@ final class VoucherHistories {
     if (record.getType() == LedgerRecord.Type.TYPE_VOUCHER_PAYOUT) {
       return "paid_out";
     }
+    if (record.getType() == LedgerRecord.Type.TYPE_VOUCHER_TAKEN_BACK) {
+      return "taken_back";
+    }
     if (record.getOrderId().isEmpty()) {
       return record.getVoucherChangeMinor() == 0 ? "extended" : "voided";
     }

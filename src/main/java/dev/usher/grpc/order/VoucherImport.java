@@ -1,5 +1,9 @@
 package dev.usher.grpc.order;
 
+import dev.usher.grpc.RequestIds;
+import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import dev.usher.grpc.imports.PastImports;
 import com.google.common.collect.Lists;
 import dev.usher.api.imports.v1.LineProblem;
 import dev.usher.api.order.v1.ImportVouchersRequest;
@@ -60,6 +64,10 @@ record VoucherImport(VoucherLookup vouchers, UploadCalls uploads, ScanPool pool,
     var report =
         ImportVouchersResponse.newBuilder().putAllColumns(file.getVouchers().getColumnsMap());
     report.setSkippedCount(file.getVouchers().getTotalCount());
+    // The log must not get a plain hash of the codes.
+    var digest = RequestIds.sha256(in.getFile().toString(StandardCharsets.ISO_8859_1));
+    var keyed = vouchers.codes(call).idOfImported(HexFormat.of().formatHex(digest));
+    report.setImportName(PastImports.storable(PastImports.ofVouchers(keyed), call));
     var keys = new HashSet<String>();
     var balances = new ArrayList<Balance>();
     for (var line : file.getVouchers().getLinesList()) {
@@ -166,6 +174,7 @@ record VoucherImport(VoucherLookup vouchers, UploadCalls uploads, ScanPool pool,
               VoucherRecord.newBuilder()
                   .setVoucherId(codes.idOfImported(line.getCode()))
                   .setOrigin(VoucherRecord.Origin.ORIGIN_IMPORTED)
+                  .setImportId(PastImports.idOf(report.getImportName()))
                   .setCurrency(currency)
                   .setInitialMinor(minor)
                   .setExpireTimeMillis(line.getExpireTimeMillis())

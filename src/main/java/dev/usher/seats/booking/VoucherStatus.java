@@ -22,6 +22,7 @@ public record VoucherStatus(VoucherRecord record, long reservedMinor, boolean is
   public static boolean isAboutVoucher(LedgerRecord record) {
     return record.getType() == LedgerRecord.Type.TYPE_VOUCHER
         || record.getType() == LedgerRecord.Type.TYPE_VOUCHER_PAYOUT
+        || record.getType() == LedgerRecord.Type.TYPE_VOUCHER_TAKEN_BACK
         || record.getType() == LedgerRecord.Type.TYPE_CODE_REPLACED;
   }
 

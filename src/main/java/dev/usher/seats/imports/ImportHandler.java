@@ -1,5 +1,7 @@
 package dev.usher.seats.imports;
 
+import dev.usher.seats.booking.ImportPart;
+import dev.usher.seats.proto.TakeBackImport;
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.ImportView;
 import dev.usher.seats.ImportView.Found;
@@ -160,6 +162,7 @@ record ImportHandler(SeatCore core, ImportedTicketTable tickets) implements Impo
       }
     }
     return SeatCommandChecks.ids("staff_user_id", command.getStaffUserId())
+        .or(() -> SeatCommandChecks.text("import_id", command.getImportId()))
         .or(() -> SeatCommandChecks.text("series_id", command.getSeriesId()));
   }
 
@@ -185,10 +188,12 @@ record ImportHandler(SeatCore core, ImportedTicketTable tickets) implements Impo
             .setNoReturn(!command.getSeriesId().isEmpty())
             .setCounter(
                 CounterTerms.newBuilder().setImported(true).setNoCustomer(old.getNoCustomer()));
+    var row = ImportedTicket.newBuilder().setImportId(command.getImportId());
+    row.setRevision(command.getImportId().isEmpty() ? 0 : index);
     for (var ticket : old.getTicketsList()) {
       seating
           .seatOf(ticket)
-          .ifPresent(seatId -> add(booking, ticket, line(ticket, seatId, event.priceList())));
+          .ifPresent(seatId -> add(booking, row, ticket, line(ticket, seatId, event.priceList())));
     }
     long total = TicketLines.left(booking.getLinesList());
     var payment =
@@ -210,9 +215,9 @@ record ImportHandler(SeatCore core, ImportedTicketTable tickets) implements Impo
             cause);
   }
 
-  private void add(BookingRecord.Builder booking, OldTicket ticket, TicketLine line) {
+  private void add(BookingRecord.Builder booking, ImportedTicket.Builder row, OldTicket ticket, TicketLine line) {
     tickets.put(
-        ImportedTicket.newBuilder()
+        row
             .setEventId(booking.getEventId())
             .setBookingId(booking.getBookingId())
             .setLine(booking.getLinesCount())
@@ -246,6 +251,16 @@ record ImportHandler(SeatCore core, ImportedTicketTable tickets) implements Impo
   @Override
   public List<Found> find(String key) {
     return tickets.find(key).stream().map(this::found).toList();
+  }
+
+  @Override
+  public List<ImportPart> parts() {
+    return new TakeBackHandler(core, tickets).parts();
+  }
+
+  @Override
+  public Optional<Refusal> checkTakeBack(TakeBackImport command) {
+    return new TakeBackHandler(core, tickets).check(command);
   }
 
   private Found found(ImportedTicket row) {

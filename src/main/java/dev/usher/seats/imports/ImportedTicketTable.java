@@ -1,5 +1,6 @@
 package dev.usher.seats.imports;
 
+import java.util.Collection;
 import dev.usher.seats.proto.ImportedTicket;
 import dev.usher.seats.table.RowTable;
 import dev.usher.seats.table.Tables;
@@ -54,7 +55,19 @@ public final class ImportedTicketTable {
     rows.put(row);
   }
 
+  Collection<ImportedTicket> all() {
+    return rows.all();
+  }
+
+  Stream<ImportedTicket> ofEvent(String eventId) {
+    return byEvent.find(eventId);
+  }
+
+  void remove(ImportedTicket row) {
+    rows.remove(position(row));
+  }
+
   public void removeAll(String eventId) {
-    byEvent.find(eventId).toList().forEach(row -> rows.remove(position(row)));
+    ofEvent(eventId).toList().forEach(this::remove);
   }
 }

@@ -1,5 +1,6 @@
 package dev.usher.seats.order;
 
+import dev.usher.seats.booking.ImportPart;
 import dev.usher.seats.OrderView;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.StoredOrder;
@@ -121,6 +122,11 @@ record OrderReader(
   @Override
   public Stream<VoucherStatus> vouchersOf(String ownerId) {
     return vouchers.ofOwner(ownerId);
+  }
+
+  @Override
+  public List<ImportPart> importParts() {
+    return new ImportedVouchers(vouchers).parts();
   }
 
   @Override

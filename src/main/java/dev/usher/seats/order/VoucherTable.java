@@ -100,7 +100,11 @@ final class VoucherTable {
     return rows.size();
   }
 
-  private VoucherStatus status(VoucherRecord voucher) {
+  Stream<VoucherRecord> all() {
+    return rows.all().stream();
+  }
+
+  VoucherStatus status(VoucherRecord voucher) {
     long reserved =
         claimants(voucher)
             .flatMap(order -> Orders.byVoucher(order.terms()).stream())
@@ -257,7 +261,7 @@ final class VoucherTable {
   }
 
   private boolean isNew(VoucherRecord voucher) {
-    return rows.find(voucher.getVoucherId()).isEmpty();
+    return rows.find(voucher.getVoucherId()).map(VoucherRecord::getTakenBack).orElse(true);
   }
 
   private static boolean isDraft(VoucherRecord voucher) {
@@ -271,7 +275,7 @@ final class VoucherTable {
 
   SeatResult change(long index, long timeMs, ChangeVoucher command) {
     var status = find(command.getVoucherId()).orElse(null);
-    if (status == null) {
+    if (status == null || status.record().getTakenBack()) {
       return SeatResults.refused(SeatResults.notFound(VoucherStatus.name(command.getVoucherId())));
     }
     if (command.hasPayout()) {
@@ -340,6 +344,14 @@ final class VoucherTable {
     return SeatResults.done();
   }
 
+  /** Its row stays, since numbers have no gaps. */
+  void takeBack(long index, long timeMs, VoucherRecord voucher, String staffUserId) {
+    long minor = -voucher.getBalanceMinor();
+    var record = OrderHandler.by(staffUserId).setType(LedgerRecord.Type.TYPE_VOUCHER_TAKEN_BACK);
+    withMoney(record.setVoucherChangeMinor(minor), voucher, minor, Method.METHOD_ELSEWHERE);
+    put(index, timeMs, voucher.toBuilder().clearBalanceMinor().setTakenBack(true), record);
+  }
+
   private static void withMoney(
       LedgerRecord.Builder record, VoucherRecord voucher, long minor, Method from) {
     Bookkeeper.addMoney(record, from, minor, "");
@@ -354,7 +366,8 @@ final class VoucherTable {
       long minor,
       LedgerRecord.Builder record) {
     if (voucher.getNumber() == 0) {
-      voucher.setNumber(rows.size() + 1).setCreateTimeMillis(timeMs);
+      var takenBack = rows.find(voucher.getVoucherId()).map(VoucherRecord::getNumber);
+      voucher.setNumber(takenBack.orElse(rows.size() + 1)).setCreateTimeMillis(timeMs);
       record.setNewVoucher(true);
     }
     voucher.setBalanceMinor(voucher.getBalanceMinor() + minor);
@@ -367,7 +380,7 @@ final class VoucherTable {
 
   private void put(
       long index, long timeMs, VoucherRecord.Builder voucher, LedgerRecord.Builder record) {
-    rows.put(voucher.build());
+    rows.put(voucher.setChanged(!voucher.getImportId().isEmpty() && !record.getNewVoucher()).build());
     record.getEventBuilder().setEventId(BookingName.ORDERS).setCurrency(voucher.getCurrency());
     ledger.append(index, timeMs, record.setBookingId(voucher.getVoucherId()));
   }

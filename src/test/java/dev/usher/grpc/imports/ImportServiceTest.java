@@ -7,6 +7,9 @@ import static dev.usher.grpc.testing.TestAccounts.GATE;
 import static dev.usher.grpc.testing.TestAccounts.OPERATOR;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.api.imports.v1.TakeBackImportRequest;
+import dev.usher.api.imports.v1.PastImport;
+import dev.usher.grpc.testing.TestAccounts;
 import com.google.protobuf.Empty;
 import com.google.protobuf.Message;
 import dev.usher.api.booking.v1.Booking;
@@ -112,6 +115,7 @@ class ImportServiceTest {
         .isEqualTo(
             ImportTicketsResponse.newBuilder()
                 .setEvent(request.getParent())
+                .setImportName(dry.getImportName())
                 .setNewCount(3)
                 .setBookingCount(2)
                 .setPaid(eur(2950))
@@ -122,6 +126,7 @@ class ImportServiceTest {
         .isEqualTo(
             ImportTicketsResponse.newBuilder()
                 .setEvent(request.getParent())
+                .setImportName(dry.getImportName())
                 .setImported(true)
                 .setKnownCount(3)
                 .setPaid(eur(0))
@@ -215,6 +220,33 @@ class ImportServiceTest {
         .map(date -> scan(date, "season-1"))
         .containsExactly("", "TICKET_ALREADY_REDEEMED");
     assertThat(scan(eventId, "season-1")).isEqualTo("TICKET_OF_OTHER_EVENT");
+  }
+
+  @Test
+  void aScanAtOneEventKeepsTheImportAtAllAndAnUnusedOneFreesItsBarcodes() {
+    var takeBack = "usher.imports.v1.ImportService/TakeBackImport";
+    var other = eventId + "-b";
+    books.open(other);
+    var ticket = line("A 1", "10", "undone-1");
+    request.setImportName("imports/t0123456789ab");
+    var name = TakeBackImportRequest.newBuilder().setName(request.getImportName()).build();
+    Runnable importBoth = () -> List.of(eventId, other).forEach(id -> {
+      request.setParent("events/" + id);
+      assertThat(send().getNewCount()).isOne();
+    });
+    importBoth.run();
+
+    assertThat(books.edge.client.callExpectingError(takeBack, name, TestAccounts.FINANCE).reason()).isEqualTo("ROLE_REQUIRED");
+    assertThat(books.edge.client.call(takeBack, name, PastImport.getDefaultInstance(), OPERATOR))
+        .returns(2, PastImport::getCount)
+        .returns(List.of(eur(2000)), PastImport::getTotalsList);
+    assertThat(scan(eventId, "undone-1")).isEqualTo("CODE_UNREADABLE");
+
+    ticket.setPrice("7");
+    importBoth.run();
+    assertThat(scan(other, "undone-1")).isEmpty();
+    assertThat(books.edge.client.callExpectingError(takeBack, name, OPERATOR).reason()).isEqualTo("IMPORT_IN_USE");
+    assertThat(scan(eventId, "undone-1")).isEmpty();
   }
 
   @Test

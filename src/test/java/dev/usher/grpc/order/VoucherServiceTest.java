@@ -4,6 +4,7 @@ import static dev.usher.grpc.testing.BooksFixture.eur;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.usher.api.imports.v1.PastImport;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.TextFormat;
 import com.google.protobuf.util.Timestamps;
@@ -257,6 +258,25 @@ class VoucherServiceTest {
     assertThat(importFile(file, request + "answers { key: 'status.blocked' value: 'skip' }"))
         .returns(eur(4000), ImportVouchersResponse::getTotal)
         .returns(2, ImportVouchersResponse::getSkippedCount);
+  }
+
+  @Test
+  void aWrongImportIsTakenBackAndItsCodesComeAgainUntilOneIsSpent() {
+    var file = "code,balance\nOLD-CODE-1,200\nOLD-CODE-2,5";
+    var wrong = "name: '" + importFile(file, "").getImportName() + "'";
+
+    assertThat(scene.call(PastImport.class, "FINANCE", "TakeBackImport", wrong).getTotalsList()).containsExactly(eur(20500));
+    assertThat(scene.call(PastImport.class, "FINANCE", "TakeBackImport", wrong).getCount()).isZero();
+    assertThat(scene.refusal("anonymous", "CheckVoucher", "code: 'OLD-CODE-1'")).isEqualTo("VOUCHER_UNKNOWN");
+
+    var right = "name: '" + importFile(file.replace("200", "20"), "").getImportName() + "'";
+    assertThat(list("").getVouchersList())
+        .extracting(Voucher::getNumber, Voucher::getBalance, Voucher::getTakenBack)
+        .containsExactly(tuple(2, eur(500), false), tuple(1, eur(2000), false));
+    var sale = "items { holds: '$counterHold' voucher_codes: 'OLD-CODE-1' } $cash request_id: 'a'";
+    scene.call(Order.class, "clerk", "SellOrder", sale);
+    assertThat(scene.refusal("FINANCE", "TakeBackImport", right)).isEqualTo("IMPORT_IN_USE");
+    assertThat(scene.voucher("OLD-CODE-2").getBalance()).isEqualTo(eur(500));
   }
 
   @Test

@@ -467,6 +467,22 @@ class StatementTest {
   }
 
   @Test
+  void importsThatAreTakenBackLeaveNoBalance() {
+    var tickets = "parent: 'events/lear' tickets { place: 'A-5' price: '20' }";
+    var ofTickets = scene.field("OPERATOR", "ImportTickets import_name", tickets);
+    var vouchers = "file: 'code,balance\\nOLD-CODE-1,5' currency_code: 'EUR'";
+    var ofVouchers = scene.field("FINANCE", "ImportVouchers import_name", vouchers);
+    assertThat(closing(DECEMBER)).containsExactly("vouchers -5.00", "old_system 5.00");
+
+    scene.call("OPERATOR", "TakeBackImport", "name: '" + ofTickets + "'");
+    scene.call("FINANCE", "TakeBackImport", "name: '" + ofVouchers + "'");
+
+    assertThat(statement(DECEMBER).getCurrenciesList())
+        .flatMap(currency -> balances(currency, AccountBalance::getClosing))
+        .isEmpty();
+  }
+
+  @Test
   void theExportsHaveTheHousesNumbersAndLanguageAndKeepTextAsText() {
     keep("$sold", "SellTickets name", seats("lear", 1) + "$cash");
     scene.call("ORGANIZER", "UpdateHouse", "house { language_code: 'de' }");

@@ -213,6 +213,16 @@ public final class ModelBooking extends ModelPayer {
     handOut();
   }
 
+  /** With its import: nothing is owed, and nobody is told. */
+  public void takenBack() {
+    for (var ticket : tickets) {
+      Expect.that(ticket.admissions == 0, "%s of %s was used, and taken back", ticket, name);
+      ticket.credited = ticket.price;
+      ticket.isReturned = true;
+    }
+    paidBackOtherwise(total());
+  }
+
   public boolean isImported() {
     return purchase.channel == ModelPurchase.Channel.IMPORT;
   }

@@ -2,6 +2,10 @@ package dev.usher.house.people;
 
 import static dev.usher.house.people.SimulatedHouse.cents;
 
+import dev.usher.api.imports.v1.ListImportsRequest;
+import dev.usher.api.imports.v1.ListImportsResponse;
+import dev.usher.api.imports.v1.TakeBackImportRequest;
+import dev.usher.house.model.ModelBooking;
 import com.google.protobuf.ByteString;
 import dev.usher.api.imports.v1.ImportTicketsRequest;
 import dev.usher.api.imports.v1.ImportTicketsResponse;
@@ -19,6 +23,8 @@ import java.util.stream.Stream;
 
 /** The system that the house had before, whose exports the operator imports while Usher sells. */
 record OldSystem(SimulatedHouse house, Patrons patrons, ApiCaller operator, ApiCaller clerk) {
+  static final long QUICK_MS = 1000;
+
   void handOver() {
     var show = house.anyShow();
     var address = patrons.newAddress();
@@ -60,7 +66,9 @@ record OldSystem(SimulatedHouse house, Patrons patrons, ApiCaller operator, ApiC
         ImportTicketsRequest.newBuilder()
             .setParent(show.name())
             .addAllTickets(read.getEvents(0).getTicketsList())
+            .setImportName(read.getImportName())
             .setSendMail(sendsMail);
+    long begunMs = house.loop.millis();
     var preview = Preview.<ImportTicketsResponse>of(operator, request);
     var answers =
         Stream.generate(() -> operator.<ImportTicketsResponse>attempt(request, "ETAG_MISMATCH"))
@@ -102,10 +110,28 @@ record OldSystem(SimulatedHouse house, Patrons patrons, ApiCaller operator, ApiC
     }
     var booking = house.model.sold(purchase, found.getBookings(0).getBooking().getName(), tickets);
     booking.paidElsewhere();
+    // A copy of a slow call could import the tickets again afterwards.
+    if (!sendsMail && house.loop.millis() - begunMs < QUICK_MS && house.chance(40)) {
+      takeBack(read.getImportName(), booking);
+      return;
+    }
     booking.tickets().forEach(ticket -> ticket.showsCode(order + ticket.seat()));
     if (sendsMail) {
       booking.mail().expect("tickets", address);
     }
     house.count(Reached.TICKETS_ARE_IMPORTED);
+  }
+
+  private void takeBack(String name, ModelBooking booking) {
+    try (var errand = booking.take()) {
+      ListImportsResponse listed = operator.call(ListImportsRequest.newBuilder());
+      Expect.that(listed.getImportsList().stream().anyMatch(each -> each.getName().equals(name)), "%s is not listed", name);
+      if (operator.attempt(TakeBackImportRequest.newBuilder().setName(name)).isPresent()) {
+        booking.takenBack();
+        house.count(Reached.IMPORT_IS_TAKEN_BACK);
+      } else {
+        Expect.that(!errand.wasAlone(), "the unused %s was not taken back", name);
+      }
+    }
   }
 }

@@ -3,6 +3,9 @@ package dev.usher.house.people;
 import static dev.usher.house.people.SimulatedHouse.cents;
 import static dev.usher.house.people.SimulatedHouse.euros;
 
+import dev.usher.api.imports.v1.ListImportsRequest;
+import dev.usher.api.imports.v1.ListImportsResponse;
+import dev.usher.api.imports.v1.TakeBackImportRequest;
 import com.google.protobuf.ByteString;
 import dev.usher.api.booking.v1.Hold;
 import dev.usher.api.counter.v1.Customer;
@@ -182,10 +185,26 @@ record OrderClerks(
     house.model.vouchers().paidOut(credit.getName(), amount);
   }
 
+  /** Nobody learns its code. A copy of a slow call could import it again afterwards. */
+  private void importAndTakeBack(String code) {
+    long begunMs = house.loop.millis();
+    var file = ByteString.copyFromUtf8("code,balance\n" + code + ",5");
+    ImportVouchersResponse wrong = finance.call(ImportVouchersRequest.newBuilder().setCurrencyCode("EUR").setFile(file));
+    var voucher = finance.<ListVouchersResponse>call(ListVouchersRequest.newBuilder().setQuery(code)).getVouchers(0);
+    house.model.vouchers().changedByStaff(voucher.getName(), 500);
+    if (house.loop.millis() - begunMs < OldSystem.QUICK_MS) {
+      ListImportsResponse listed = finance.call(ListImportsRequest.newBuilder());
+      Expect.that(listed.getImportsList().stream().anyMatch(each -> each.getName().equals(wrong.getImportName())), "the import of %s is not listed", code);
+      finance.call(TakeBackImportRequest.newBuilder().setName(wrong.getImportName()));
+      house.model.vouchers().changedByStaff(voucher.getName(), -500);
+    }
+  }
+
   /** Its old code and its new one spend the same balance. */
   void importVoucher() {
     var code = "OLD-CODE-" + house.nextNumber();
     long amount = house.upTo(90);
+    importAndTakeBack("WRONG-CODE-" + house.nextNumber());
     var preview =
         Preview.<ImportVouchersResponse>of(
             finance,

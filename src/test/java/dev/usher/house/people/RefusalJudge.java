@@ -217,6 +217,8 @@ final class RefusalJudge {
         "BOOKING_FENCED",
         "ExchangeTickets",
         call -> house.faults.largestClockError().compareTo(ExchangeRecovery.MAX_LOCK_AGE) >= 0);
+    // The errand knows whether somebody else was at work.
+    allow("IMPORT_IN_USE", "TakeBackImport", call -> true);
     allow("VOUCHER_BLOCKED", "PayOrder", call -> true);
     allow(
         "TOTAL_BELOW_MINIMUM",

@@ -3,6 +3,10 @@ package dev.usher.seats.state;
 import static dev.usher.seats.state.SeatGroupStateFixture.EVENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.seats.proto.TakeBackImport;
+import dev.usher.seats.booking.BookingMoney;
+import dev.usher.document.receipt.LedgerSums;
+import java.time.Duration;
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.ImportView;
 import dev.usher.seats.SeatGroupView;
@@ -107,6 +111,72 @@ class ImportHandlerTest {
 
     assertThat(group.view().imports().find("k1"))
         .containsExactly(new ImportView.Found(EVENT, "b2", "a-3", false));
+  }
+
+  private static SeatCommand.Builder named(String importId, OldBooking... bookings) {
+    var command = importing(bookings);
+    command.getImportBookingsBuilder().setImportId(importId);
+    return command;
+  }
+
+  private SeatCommand.Builder takingBack(String importId) {
+    var command = TakeBackImport.newBuilder().setImportId(importId).setEventId(EVENT);
+    return SeatCommand.newBuilder().setTakeBackTickets(command.setStaffUserId("olga").setUntilMillis(group.timeMs()));
+  }
+
+  @Test
+  void anImportThatIsTakenBackOwesNothingAndLeavesTheOtherImports() {
+    group.done(named("t1", booking("b1", ticket("k1", "a-1", 900), ticket("k2", "a-2", 0))));
+    group.done(named("t2", booking("b2", ticket("k3", "a-3", 700))));
+    group.restart();
+
+    group.done(takingBack("t1"));
+    group.done(takingBack("t1"));
+
+    assertThat(List.of("a-1", "a-2", "a-3"))
+        .map(group::state)
+        .containsExactly(SeatGroupView.SeatState.FREE, SeatGroupView.SeatState.FREE, SeatGroupView.SeatState.BOOKED);
+    assertThat(group.view().imports().find("k1")).isEmpty();
+    assertThat(BookingMoney.owed(group.booking("b1"))).isZero();
+    assertThat(BookingMoney.kept(group.booking("b1"))).isZero();
+    var sums = new LedgerSums();
+    ledger().forEach(sums::add);
+    assertThat(List.of(sums.importedCount(), sums.importedMinor(), sums.returnedCount())).containsExactly(1L, 700L, 0L);
+    assertThat(ledger()).hasSize(3).allMatch(record -> MailRules.job(record).isEmpty() && !record.hasReceipt());
+  }
+
+  @Test
+  void oneChangedBookingKeepsAllOfItsImport() {
+    group.done(named("t1", booking("b1", ticket("k1", "a-1", 900)), booking("b2", ticket("k2", "a-2", 900))));
+    var decidedBefore = takingBack("t1");
+    group.done(SeatGroupStateFixture.cancel("b2", "ub2"));
+
+    assertThat(group.refused(ErrorReason.IMPORT_IN_USE, decidedBefore).getMessage()).endsWith(" was returned.");
+    assertThat(group.state("a-1")).isEqualTo(SeatGroupView.SeatState.BOOKED);
+  }
+
+  @Test
+  void aLateRepetitionSparesTheNextImportOfTheSameFile() {
+    group.done(named("t1", booking("b1", ticket("k1", "a-1", 900))));
+    var first = takingBack("t1");
+    group.done(first);
+    group.advanceTime(Duration.ofSeconds(1));
+    group.done(named("t1", booking("b2", ticket("k1", "a-1", 450))));
+
+    group.done(first);
+
+    assertThat(group.view().imports().find("k1")).containsExactly(new ImportView.Found(EVENT, "b2", "a-1", false));
+  }
+
+  @Test
+  void aPlanThatWasStoredWithoutItsOldIdsCanBeImportedAgain() {
+    var venue = TestCatalog.venue("annex");
+    group.done(venue);
+    venue.getCreateVenueBuilder().getPlanBuilder().getSeatsBuilder(0).setOldId("4711");
+
+    group.done(venue);
+
+    assertThat(group.view().plan("annex").orElseThrow().getSeats(0).getOldId()).isEmpty();
   }
 
   @Test

@@ -4,6 +4,9 @@ import static dev.usher.seats.state.RandomChoices.USERS;
 import static dev.usher.seats.state.SeatGroupStateFixture.EVENT;
 import static dev.usher.seats.state.SeatGroupStateFixture.STALLS_PRICE;
 
+import dev.usher.seats.booking.ImportPart;
+import dev.usher.seats.proto.TakeBackImport;
+import dev.usher.replica.ClusterFeature;
 import com.google.common.collect.Lists;
 import dev.usher.booking.exchange.TestExchanges;
 import dev.usher.seats.SeatGroupView;
@@ -203,6 +206,8 @@ final class RandomCommands {
       case PASS_ON -> orders.passOn();
       case RESEND_REFUNDS -> orders.resend();
       case CLEAR_REFUND -> orders.clearRefund();
+      case TAKE_BACK_TICKETS -> always(SeatCommand.newBuilder().setTakeBackTickets(takeBack(view.imports().parts())));
+      case TAKE_BACK_VOUCHERS -> always(SeatCommand.newBuilder().setTakeBackVouchers(takeBack(view.orders().importParts())));
       case IMPORT_BOOKINGS -> choose.freeSeats().map(this::importBookings);
       case RECORD_ATTEMPT ->
           order()
@@ -435,9 +440,18 @@ final class RandomCommands {
         choose.oneIn(3) ? 0 : minutesFromNow(30));
   }
 
+  private TakeBackImport.Builder takeBack(List<ImportPart> parts) {
+    return TakeBackImport.newBuilder()
+        .setImportId(parts.isEmpty() ? "none" : choose.any(parts).importId())
+        .setEventId(EVENT)
+        .setStaffUserId("olga")
+        .setUntilMillis(view.timeMs());
+  }
+
   /** Few barcodes, so that some are known or have changed. */
   private SeatCommand.Builder importBookings(String[] seats) {
     var command = ImportHandlerTest.importing();
+    command.getImportBookingsBuilder().setImportId(choose.oneIn(3) ? "" : "t" + random.nextInt(9));
     for (var some : Lists.partition(List.of(seats), 2)) {
       var booking =
           command

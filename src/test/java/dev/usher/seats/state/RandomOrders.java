@@ -3,6 +3,7 @@ package dev.usher.seats.state;
 import static dev.usher.seats.state.SeatGroupStateFixture.EVENT;
 import static dev.usher.ticket.BookingName.ORDERS;
 
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingStatus;
@@ -340,6 +341,10 @@ record RandomOrders(SeatGroupView view, Random random, RandomChoices choose) {
             choose.oneIn(2)
                 ? VoucherRecord.Origin.ORIGIN_ISSUED
                 : VoucherRecord.Origin.ORIGIN_IMPORTED);
+    var voucher = command.getIssueVouchersBuilder().getVouchersBuilder(0);
+    if (voucher.getOrigin() == VoucherRecord.Origin.ORIGIN_IMPORTED && !choose.oneIn(3)) {
+      voucher.setImportId("v" + random.nextInt(2));
+    }
     return command;
   }
 

@@ -1,0 +1,75 @@
+package dev.usher.cli.imports;
+
+import dev.usher.api.imports.v1.ImportServiceGrpc;
+import dev.usher.api.imports.v1.ListImportsRequest;
+import dev.usher.api.imports.v1.PastImport;
+import dev.usher.api.imports.v1.TakeBackImportRequest;
+import dev.usher.cli.client.UsherClient;
+import dev.usher.cli.command.ApiCommand;
+import dev.usher.cli.command.CommandGroup;
+import dev.usher.cli.term.Amounts;
+import dev.usher.cli.term.ShortNames;
+import dev.usher.cli.term.Table;
+import dev.usher.cli.term.Times;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code usher import}. */
+public final class ImportCommands {
+  private ImportCommands() {}
+
+  public static CommandGroup group() {
+    return CommandGroup.of("import", "List the imports of tickets and vouchers, or take one back.", new ListPast(), new TakeBack());
+  }
+
+  private static String totals(PastImport past) {
+    return past.getTotalsList().stream().map(Amounts::text).collect(Collectors.joining(" and "));
+  }
+
+  @Command(
+      name = "list",
+      header = "List the imports that are not taken back.",
+      description = {"", "An operator sees those of tickets, and finance those of vouchers."})
+  static final class ListPast extends ApiCommand {
+    @Override
+    protected int run(UsherClient client) {
+      var imports = client.call(ImportServiceGrpc.getListImportsMethod(), ListImportsRequest.getDefaultInstance()).getImportsList();
+      var table = Table.of("IMPORT", "TIME", "KIND", "COUNT", "SUM", "SHOWS");
+      for (var each : imports) {
+        table.row(ShortNames.id(each.getName()), Times.text(each.getCreateTime()), each.getKind(), each.getCount(), totals(each), String.join(", ", each.getShowsList()));
+      }
+      return print(imports, () -> imports.isEmpty() ? "No imports." : table.render());
+    }
+  }
+
+  @Command(
+      name = "take-back",
+      header = "Undo an import of tickets, subscribers or vouchers.",
+      description = {
+        "",
+        "Its seats are free again, and its barcodes and codes unknown. Nothing is owed, and no buyer"
+            + " is told. Refused once one of them has been used or changed. Requires the role"
+            + " operator for tickets, and finance for vouchers."
+      })
+  static final class TakeBack extends ApiCommand {
+    @Parameters(paramLabel = "IMPORT", description = "As the import or usher import list names it.")
+    String id = "";
+
+    TakeBack() {
+      timeoutSeconds = 60;
+    }
+
+    @Override
+    protected int run(UsherClient client) {
+      var request = TakeBackImportRequest.newBuilder().setName(ShortNames.expand("imports", id));
+      var past = client.forUploads().call(ImportServiceGrpc.getTakeBackImportMethod(), request.build());
+      return print(
+          past,
+          () ->
+              past.getCount() == 0
+                  ? "Nothing is left of this import, or there is none with this id."
+                  : "Taken back: %s %s, %s.".formatted(past.getKind(), past.getCount(), totals(past)));
+    }
+  }
+}

@@ -1,0 +1,145 @@
+/** The imports that are not taken back, each with the button that does it. */
+import { ownWords } from '../shared/own-words.js';
+import { html, useState } from '../shared/preact.js';
+import { useLoaded } from '../shared/store.js';
+import { number } from '../shared/words.js';
+import { api } from '../staff/api.js';
+import { Confirm } from '../staff/dialog.js';
+import { Card } from '../staff/layout.js';
+import { notify, Problem } from '../staff/notice.js';
+import { Table } from '../staff/table.js';
+import { houseZone, when } from '../staff/words.js';
+import { exactMoney } from './amounts.js';
+import { UPLOAD } from './files.js';
+
+/** @import { PastImportJson } from '@api/imports/v1/import_service_pb.js' */
+/** @import { Column } from '../staff/table.js' */
+
+/** @typedef {'tickets' | 'vouchers'} Kind */
+
+const IMPORTS = 'imports.ImportService';
+
+const t = ownWords({
+  en: {
+    title: 'Earlier imports',
+    text: 'A wrong import can be taken back as long as nothing of it has been used or changed.',
+    imported: 'Imported',
+    count: { tickets: 'Tickets', vouchers: 'Vouchers' },
+    events: (n = 0) => (n === 1 ? '1 date' : `${number(n)} dates`),
+    sum: 'Sum',
+    takeBack: 'Take back',
+    confirm: 'Take the import back',
+    effect: {
+      tickets:
+        'Its seats are free again, and its barcodes no longer admit. Nothing is owed, and no buyer is told. Pause the sale first if the seats must stay free for the corrected file.',
+      vouchers: 'Its codes no longer pay, until you import them again.',
+    },
+    done: 'The import is taken back.',
+    inUse: 'The import is in use',
+    thing: { tickets: 'Booking', vouchers: 'Voucher' },
+    uses: {
+      scanned: 'scanned',
+      exchanged: 'exchanged',
+      returned: 'returned',
+      sent_on: 'sent on',
+      spent: 'spent',
+      voided: 'voided',
+      changed: 'changed',
+    },
+    more: (n = 0) => `and ${number(n)} more`,
+    oneByOne: 'Correct what is wrong one by one.',
+  },
+  de: {
+    title: 'Frühere Importe',
+    text: 'Ein falscher Import lässt sich zurücknehmen, solange nichts davon benutzt oder geändert wurde.',
+    imported: 'Importiert',
+    count: { tickets: 'Karten', vouchers: 'Gutscheine' },
+    events: (n = 0) => (n === 1 ? '1 Termin' : `${number(n)} Termine`),
+    sum: 'Summe',
+    takeBack: 'Zurücknehmen',
+    confirm: 'Import zurücknehmen',
+    effect: {
+      tickets:
+        'Seine Plätze sind wieder frei, und seine Barcodes gelten nicht mehr. Niemandem wird etwas geschuldet, und kein Käufer wird benachrichtigt. Pausieren Sie vorher den Verkauf, wenn die Plätze für die korrigierte Datei frei bleiben müssen.',
+      vouchers: 'Mit seinen Codes kann nicht mehr bezahlt werden, bis Sie sie erneut importieren.',
+    },
+    done: 'Der Import ist zurückgenommen.',
+    inUse: 'Der Import wird schon benutzt',
+    thing: { tickets: 'Buchung', vouchers: 'Gutschein' },
+    uses: {
+      scanned: 'gescannt',
+      exchanged: 'umgetauscht',
+      returned: 'zurückgegeben',
+      sent_on: 'weitergegeben',
+      spent: 'eingelöst',
+      voided: 'entwertet',
+      changed: 'geändert',
+    },
+    more: (n = 0) => `und ${number(n)} weitere`,
+    oneByOne: 'Korrigieren Sie, was falsch ist, einzeln.',
+  },
+});
+
+/** @param {PastImportJson} past */
+const totalOf = ({ totals = [] }) => totals.map((each) => exactMoney(each)).join(' + ');
+
+/**
+ * Nothing while there are none.
+ *
+ * @param {{ kind: Kind, turn: unknown, onTakenBack: () => void }} props it is read again when `turn` changes
+ */
+export function PastImports({ kind, turn, onTakenBack }) {
+  const { value, error, reload } = useLoaded(() => api(IMPORTS, 'ListImports', {}), [turn]);
+  const [chosen, setChosen] = useState(/** @type {PastImportJson | undefined} */ (undefined));
+  const rows = value?.imports?.filter((/** @type {PastImportJson} */ each) => each.kind === kind) ?? [];
+  /** @type {Column<PastImportJson>[]} */
+  const columns = [
+    {
+      title: t.imported,
+      cell: ({ createTime, shows, eventCount }) =>
+        html`${when(createTime, houseZone())}${shows && html`<small><bdi>${shows.join(', ')}</bdi> · ${t.events(eventCount)}</small>`}`,
+    },
+    { title: t.count[kind], kind: 'number', cell: ({ count = 0 }) => number(count) },
+    { title: t.sum, kind: 'number', isMinor: true, cell: totalOf },
+    {
+      title: t.takeBack,
+      kind: 'actions',
+      cell: (past) => html`<button class="quiet" onClick=${() => setChosen(past)}>${t.takeBack}</button>`,
+    },
+  ];
+  const done = () => {
+    notify(t.done);
+    reload();
+    onTakenBack();
+  };
+  return html`
+    <${Problem} error=${error} retry=${reload} />
+    ${rows.length > 0 && html`<${Card} title=${t.title} text=${t.text}><${Table} label=${t.title} rows=${rows} columns=${columns} /><//>`}
+    ${chosen && html`<${TakeBack} kind=${kind} past=${chosen} onDone=${done} onClose=${() => setChosen(undefined)} />`}`;
+}
+
+/** @param {{ kind: Kind, past: PastImportJson, onDone: () => void, onClose: () => void }} props */
+function TakeBack({ kind, past, onDone, onClose }) {
+  const [inUse, setInUse] = useState('');
+  const action = () =>
+    api(IMPORTS, 'TakeBackImport', { name: past.name }, UPLOAD).then(onDone, (error) => {
+      if (error.reason === 'IMPORT_IN_USE') setInUse(usesText(kind, error.metadata));
+      throw error;
+    });
+  const sums = [
+    [t.count[kind], number(past.count ?? 0)],
+    [t.sum, totalOf(past)],
+  ];
+  return html`<${Confirm} isDanger title=${t.confirm} label=${t.confirm} text=${t.effect[kind]} sums=${sums} action=${action}
+    onClose=${onClose} texts=${{ IMPORT_IN_USE: [t.inUse, inUse] }} />`;
+}
+
+/** @type {(kind: Kind, metadata: { uses: string, count: string }) => string} */
+function usesText(kind, { uses, count }) {
+  const named = uses
+    .split(',')
+    .map((pair) => pair.split('='))
+    .map(([id, use]) => `${t.thing[kind]} ${id}: ${Reflect.get(t.uses, use) ?? t.uses.changed}`);
+  const more = Number(count) - named.length;
+  return `${[...named, ...(more > 0 ? [t.more(more)] : [])].join('; ')}. ${t.oneByOne}`;
+}
