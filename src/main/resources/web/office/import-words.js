@@ -60,6 +60,7 @@ export const t = ownWords({
       TEXT_INVALID: 'The text is too long, or has a broken character.',
       CHANGED: 'The ticket was imported with another seat or price. Return it, then import it again.',
       CANCELLED_SINCE: 'Cancelled in the file, but imported earlier and still valid. Return the ticket.',
+      CONTACT_INVALID: 'The postal address or telephone number is too long or garbled, so both are left out.',
       EMAIL_INVALID: 'This is no email address, so the buyer gets no mail.',
     },
   },
@@ -125,6 +126,7 @@ export const t = ownWords({
       CHANGED:
         'Die Karte wurde mit anderem Platz oder Preis importiert. Nehmen Sie sie zurück und importieren Sie sie erneut.',
       CANCELLED_SINCE: 'In der Datei storniert, aber früher importiert und noch gültig. Nehmen Sie die Karte zurück.',
+      CONTACT_INVALID: 'Anschrift oder Telefonnummer ist zu lang oder fehlerhaft; beide werden ausgelassen.',
       EMAIL_INVALID: 'Das ist keine E-Mail-Adresse; es gehen keine E-Mails an diesen Käufer.',
     },
   },

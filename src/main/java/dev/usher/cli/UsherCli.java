@@ -1,6 +1,5 @@
 package dev.usher.cli;
 
-import dev.usher.cli.imports.ImportCommands;
 import dev.usher.cli.books.HouseCommands;
 import dev.usher.cli.books.LedgerCommand;
 import dev.usher.cli.books.ReceiptCommand;
@@ -23,6 +22,7 @@ import dev.usher.cli.counter.ShiftCommands;
 import dev.usher.cli.counter.VoucherCommands;
 import dev.usher.cli.event.CatalogCommands;
 import dev.usher.cli.gate.GateCommands;
+import dev.usher.cli.imports.ImportCommands;
 import dev.usher.cli.integration.ApiKeyCommands;
 import dev.usher.cli.integration.WebhookCommands;
 import dev.usher.cli.local.LocalCluster;

@@ -1,10 +1,10 @@
 package dev.usher.seats;
 
 import dev.usher.seats.booking.ImportPart;
-import dev.usher.seats.proto.TakeBackImport;
-import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.ImportBookings;
+import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatResult;
+import dev.usher.seats.proto.TakeBackImport;
 import java.util.List;
 import java.util.Optional;
 

@@ -2,10 +2,10 @@ package dev.usher.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.microsoft.playwright.Page;
-import com.microsoft.playwright.Locator;
 import com.google.zxing.BarcodeFormat;
 import com.google.zxing.oned.Code128Writer;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +47,10 @@ class MovingInIT {
       office.assertAccessible();
       // The shared node has the imports of other tests too.
       var earlier = page.locator("tr", new Page.LocatorOptions().setHasText("1 date"));
-      earlier.filter(new Locator.FilterOptions().setHasText("Woyzeck")).getByText("Take back").click();
+      earlier
+          .filter(new Locator.FilterOptions().setHasText("Woyzeck"))
+          .getByText("Take back")
+          .click();
       office.button("Take the import back").click();
       page.getByText("The file does not agree with the report").waitFor();
       page.getByLabel("Less").selectOption("F");

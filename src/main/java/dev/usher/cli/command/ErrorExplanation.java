@@ -123,7 +123,8 @@ public record ErrorExplanation(
           Map.entry(
               "VOUCHER_SPENT", "Pay without the voucher, or end the order that has reserved it"),
           Map.entry("VOUCHER_EXPIRED", "The box office can extend it"),
-          Map.entry("IMPORT_IN_USE", "Return its wrong tickets, or void its wrong vouchers, one by one"),
+          Map.entry(
+              "IMPORT_IN_USE", "Return its wrong tickets, or void its wrong vouchers, one by one"),
           Map.entry("VOUCHER_BLOCKED", "Pay without the voucher"),
           Map.entry("ORDER_CURRENCY", "Make one order for each currency"),
           Map.entry("NOT_SOLD_ONLINE", "Ask the box office"),

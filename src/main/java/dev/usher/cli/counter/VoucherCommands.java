@@ -298,7 +298,9 @@ public final class VoucherCommands {
           dryRun
               ? checked
               : client.forUploads().call(method, request.setValidateOnly(false).build());
-      var undo = ImportText.takeBack(report.getImported() && report.getNewCount() > 0 ? report.getImportName() : "");
+      var undo =
+          ImportText.takeBack(
+              report.getImported() && report.getNewCount() > 0 ? report.getImportName() : "");
       print(report, () -> summary(report) + "\n" + undo.orElse(""));
       return report.getFaultyCount() == 0 ? ExitCode.OK : ExitCode.REFUSED;
     }

@@ -20,7 +20,11 @@ public final class ImportCommands {
   private ImportCommands() {}
 
   public static CommandGroup group() {
-    return CommandGroup.of("import", "List the imports of tickets and vouchers, or take one back.", new ListPast(), new TakeBack());
+    return CommandGroup.of(
+        "import",
+        "List the imports of tickets and vouchers, or take one back.",
+        new ListPast(),
+        new TakeBack());
   }
 
   private static String totals(PastImport past) {
@@ -34,10 +38,20 @@ public final class ImportCommands {
   static final class ListPast extends ApiCommand {
     @Override
     protected int run(UsherClient client) {
-      var imports = client.call(ImportServiceGrpc.getListImportsMethod(), ListImportsRequest.getDefaultInstance()).getImportsList();
+      var imports =
+          client
+              .call(
+                  ImportServiceGrpc.getListImportsMethod(), ListImportsRequest.getDefaultInstance())
+              .getImportsList();
       var table = Table.of("IMPORT", "TIME", "KIND", "COUNT", "SUM", "SHOWS");
       for (var each : imports) {
-        table.row(ShortNames.id(each.getName()), Times.text(each.getCreateTime()), each.getKind(), each.getCount(), totals(each), String.join(", ", each.getShowsList()));
+        table.row(
+            ShortNames.id(each.getName()),
+            Times.text(each.getCreateTime()),
+            each.getKind(),
+            each.getCount(),
+            totals(each),
+            String.join(", ", each.getShowsList()));
       }
       return print(imports, () -> imports.isEmpty() ? "No imports." : table.render());
     }
@@ -48,8 +62,8 @@ public final class ImportCommands {
       header = "Undo an import of tickets, subscribers or vouchers.",
       description = {
         "",
-        "Its seats are free again, and its barcodes and codes unknown. Nothing is owed, and no buyer"
-            + " is told. Refused once one of them has been used or changed. Requires the role"
+        "Its seats are free again, and its barcodes and codes unknown. Nothing is owed, and no"
+            + " buyer is told. Refused once one of them has been used or changed. Requires the role"
             + " operator for tickets, and finance for vouchers."
       })
   static final class TakeBack extends ApiCommand {
@@ -63,13 +77,15 @@ public final class ImportCommands {
     @Override
     protected int run(UsherClient client) {
       var request = TakeBackImportRequest.newBuilder().setName(ShortNames.expand("imports", id));
-      var past = client.forUploads().call(ImportServiceGrpc.getTakeBackImportMethod(), request.build());
+      var past =
+          client.forUploads().call(ImportServiceGrpc.getTakeBackImportMethod(), request.build());
       return print(
           past,
           () ->
               past.getCount() == 0
                   ? "Nothing is left of this import, or there is none with this id."
-                  : "Taken back: %s %s, %s.".formatted(past.getKind(), past.getCount(), totals(past)));
+                  : "Taken back: %s %s, %s."
+                      .formatted(past.getKind(), past.getCount(), totals(past)));
     }
   }
 }

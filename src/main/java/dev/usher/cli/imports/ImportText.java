@@ -65,7 +65,9 @@ public final class ImportText {
   }
 
   public static Optional<String> takeBack(String importName) {
-    return Optional.of(importName).filter(name -> !name.isEmpty()).map(name -> "→ If it is wrong: usher import take-back " + ShortNames.id(name));
+    return Optional.of(importName)
+        .filter(name -> !name.isEmpty())
+        .map(name -> "→ If it is wrong: usher import take-back " + ShortNames.id(name));
   }
 
   public static String problem(LineProblem problem) {

@@ -12,14 +12,10 @@ import dev.usher.api.imports.v1.SoldTicket;
 import dev.usher.auth.link.LinkSigner;
 import dev.usher.auth.link.LinkSigners;
 import dev.usher.booking.ResourceIds;
-import dev.usher.directory.proto.CreateRecipient;
-import dev.usher.directory.proto.CreateRecipients;
-import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
-import dev.usher.raft.Bytes;
 import dev.usher.replica.Proposal;
 import dev.usher.seats.ImportView;
 import dev.usher.seats.SeatLimits;
@@ -32,7 +28,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,21 +41,20 @@ import java.util.stream.Collectors;
  * day. All dates of a series are checked before the first is booked. Blocks.
  */
 final class EventImport {
-  private static final int GUESTS_PER_ENTRY = 500;
-
   private final ImportDates dates;
   private final ImportTicketsRequest in;
   private final CallContext call;
   private final Supplier<LinkSigner> signer;
   private final List<LineProblem> problems = new ArrayList<>();
   private final Set<SoldTicket> refused = Sets.newIdentityHashSet();
-  private final Set<String> guestIds = new HashSet<>();
+  private final ImportedBuyers buyers;
   private final ImportTicketsResponse.Builder response = ImportTicketsResponse.newBuilder();
 
   EventImport(ImportDates dates, ImportTicketsRequest in, LinkSigners signers, CallContext call) {
     this.dates = dates;
     this.in = in;
     this.call = call;
+    this.buyers = new ImportedBuyers(call);
     this.signer =
         Suppliers.memoize(
             () ->
@@ -149,7 +143,8 @@ final class EventImport {
   private String userId(String bookingId, SoldLine first) {
     return dates.isSeries()
         ? ResourceIds.recipientId(
-            in.getParent(),
+            // A guest of an import that was taken back cannot become a customer.
+            in.getParent() + (buyers.becomesCustomer(first) ? "/customers" : ""),
             first.ticket().getKey(),
             signer
                 .get()
@@ -221,20 +216,11 @@ final class EventImport {
 
   private List<SoldLine> book(String eventId, List<List<SoldLine>> bookings) {
     var command = command(eventId, bookings);
-    var guests = new ArrayList<CreateRecipient>();
     for (int i = 0; i < bookings.size(); i++) {
-      var booking = command.getImportBookings().getBookings(i);
-      if (!booking.getNoCustomer() && guestIds.add(booking.getUserId())) {
-        guests.add(
-            bookings.get(i).getFirst().buyer().toBuilder().setUserId(booking.getUserId()).build());
-      }
+      buyers.add(
+          command.getImportBookings().getBookings(i).getUserId(), bookings.get(i).getFirst());
     }
-    for (var some : Lists.partition(guests, GUESTS_PER_ENTRY)) {
-      var create =
-          DirectoryCommand.newBuilder()
-              .setCreateRecipients(CreateRecipients.newBuilder().addAllRecipients(some));
-      call.propose("", Bytes.EMPTY, create.build());
-    }
+    buyers.store();
     return keepNew(eventId, bookings, call.propose("", command).getFatesList());
   }
 

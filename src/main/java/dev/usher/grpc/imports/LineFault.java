@@ -31,6 +31,8 @@ enum LineFault {
   CANCELLED_SINCE(
       "the ticket is cancelled in the file, but was imported earlier and still admits; return it in"
           + " Usher"),
+  CONTACT_INVALID(
+      "the postal address or telephone number is too long or garbled, so both are left out"),
   EMAIL_INVALID("this is no email address, so the buyer gets no mail");
 
   private static final int MAX_VALUE_LENGTH = 60;
@@ -47,7 +49,11 @@ enum LineFault {
         .setCode(name())
         .setDescription(description)
         .setValue(beginning(value, MAX_VALUE_LENGTH))
-        .setWarning(this == EMAIL_INVALID || this == CANCELLED_SINCE || this == SEAT_RENAMED)
+        .setWarning(
+            this == EMAIL_INVALID
+                || this == CONTACT_INVALID
+                || this == CANCELLED_SINCE
+                || this == SEAT_RENAMED)
         .build();
   }
 

@@ -1,23 +1,23 @@
 package dev.usher.grpc.imports;
 
-import dev.usher.auth.Role;
-import dev.usher.grpc.RequestIds;
-import dev.usher.ticket.BookingName;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.imports.v1.ListImportsRequest;
 import dev.usher.api.imports.v1.ListImportsResponse;
 import dev.usher.api.imports.v1.PastImport;
 import dev.usher.api.imports.v1.TakeBackImportRequest;
+import dev.usher.auth.Role;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
+import dev.usher.grpc.RequestIds;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.ImportPart;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.TakeBackImport;
+import dev.usher.ticket.BookingName;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.HexFormat;
@@ -82,7 +82,9 @@ public final class PastImports {
     var byId =
         findAll(call).stream()
             .filter(found -> call.has(roleFor(found.part().importId())))
-            .collect(Collectors.groupingBy(found -> found.part().importId(), LinkedHashMap::new, Collectors.toList()));
+            .collect(
+                Collectors.groupingBy(
+                    found -> found.part().importId(), LinkedHashMap::new, Collectors.toList()));
     var response = ListImportsResponse.newBuilder();
     byId.reversed().entrySet().stream()
         .limit(MAX_LISTED)
@@ -107,7 +109,8 @@ public final class PastImports {
     var commands = parts.stream().map(found -> command(found, call)).toList();
     for (var command : commands) {
       if (!command.getEventId().isEmpty()) {
-        var refusal = call.read(command.getEventId(), view -> view.imports().checkTakeBack(command));
+        var refusal =
+            call.read(command.getEventId(), view -> view.imports().checkTakeBack(command));
         if (refusal.isPresent()) {
           throw ApiErrors.refusal(refusal.get());
         }
@@ -140,7 +143,8 @@ public final class PastImports {
             Stream.concat(view.imports().parts().stream(), view.orders().importParts().stream())
                 .map(part -> new Found(part, showOf(part, view), view.timeMs()))
                 .toList(),
-        Comparator.<Found>comparingLong(found -> found.part().timeMs()).thenComparing(found -> found.part().eventId()));
+        Comparator.<Found>comparingLong(found -> found.part().timeMs())
+            .thenComparing(found -> found.part().eventId()));
   }
 
   private static String showOf(ImportPart part, SeatGroupView view) {
@@ -148,7 +152,10 @@ public final class PastImports {
   }
 
   private static PastImport toProto(String id, List<Found> parts) {
-    var message = PastImport.newBuilder().setName(PREFIX + id).setKind(id.startsWith("v") ? "vouchers" : "tickets");
+    var message =
+        PastImport.newBuilder()
+            .setName(PREFIX + id)
+            .setKind(id.startsWith("v") ? "vouchers" : "tickets");
     var totals = new TreeMap<String, Long>();
     for (var found : parts) {
       var part = found.part();

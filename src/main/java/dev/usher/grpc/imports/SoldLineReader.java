@@ -2,10 +2,13 @@ package dev.usher.grpc.imports;
 
 import dev.usher.api.imports.v1.LineProblem;
 import dev.usher.api.imports.v1.SoldTicket;
-import dev.usher.directory.proto.CreateRecipient;
+import dev.usher.directory.AccountDirectoryLimits;
+import dev.usher.directory.proto.SaveCustomer;
+import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.Violations;
 import dev.usher.grpc.account.BuyerRpcHandler;
+import dev.usher.grpc.ledger.ReceiptBuyers;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.price.TicketPrice;
@@ -162,9 +165,9 @@ final class SoldLineReader {
   }
 
   /** A wrong address keeps nobody from the seat that they have paid for. */
-  private CreateRecipient buyer(SoldTicket in) throws FaultException {
+  private SaveCustomer buyer(SoldTicket in) throws FaultException {
     var buyer =
-        CreateRecipient.newBuilder()
+        SaveCustomer.newBuilder()
             .setDisplayName(text(in.getDisplayName()))
             .setLanguage(BuyerRpcHandler.language(in.getLanguage(), new Violations()));
     try {
@@ -173,6 +176,25 @@ final class SoldLineReader {
     } catch (InvalidTextException e) {
       problems.accept(LineFault.EMAIL_INVALID.at(in, in.getEmail()));
     }
+    if (dates.isSeries()) {
+      addProfile(in, buyer);
+    }
     return buyer.build();
+  }
+
+  private void addProfile(SoldTicket in, SaveCustomer.Builder buyer) {
+    var fields = new Violations();
+    var address = ReceiptBuyers.address("address", in.getPostalAddress(), fields);
+    var telephone =
+        fields.optionalName(
+            "telephone", in.getTelephone(), AccountDirectoryLimits.MAX_TELEPHONE_LENGTH);
+    try {
+      fields.check();
+      buyer.setPostalAddress(address).setTelephone(telephone);
+    } catch (ApiErrors.CallException e) {
+      problems.accept(
+          LineFault.CONTACT_INVALID.at(
+              in, (in.getPostalAddress() + " " + in.getTelephone()).strip()));
+    }
   }
 }

@@ -1,9 +1,5 @@
 package dev.usher.grpc.order;
 
-import dev.usher.grpc.RequestIds;
-import java.nio.charset.StandardCharsets;
-import java.util.HexFormat;
-import dev.usher.grpc.imports.PastImports;
 import com.google.common.collect.Lists;
 import dev.usher.api.imports.v1.LineProblem;
 import dev.usher.api.order.v1.ImportVouchersRequest;
@@ -11,8 +7,10 @@ import dev.usher.api.order.v1.ImportVouchersResponse;
 import dev.usher.api.table.v1.ImportSums;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
+import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.catalog.UploadCalls;
 import dev.usher.grpc.imports.ImportTally;
+import dev.usher.grpc.imports.PastImports;
 import dev.usher.grpc.ledger.ScanPool;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.VoucherStatus;
@@ -27,9 +25,11 @@ import dev.usher.upload.proto.OldVouchers;
 import dev.usher.upload.proto.UploadJob;
 import dev.usher.upload.proto.UploadResult;
 import dev.usher.upload.table.Questions;
+import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.OptionalLong;
 

@@ -15,7 +15,8 @@ import java.util.stream.Collectors;
  * @param eventId empty for vouchers
  * @param minor their prices or first balances
  */
-public record ImportPart(String importId, String eventId, long timeMs, int count, long minor, String currency) {
+public record ImportPart(
+    String importId, String eventId, long timeMs, int count, long minor, String currency) {
   private static final int MAX_USES_NAMED = 10;
 
   /**
@@ -36,14 +37,26 @@ public record ImportPart(String importId, String eventId, long timeMs, int count
         first.stream()
             .map(each -> thing + " " + each.number() + " was " + each.use().replace('_', ' '))
             .collect(Collectors.joining(", "));
-    var more = uses.size() > first.size() ? ", and " + (uses.size() - first.size()) + " more have changed" : "";
+    var more =
+        uses.size() > first.size()
+            ? ", and " + (uses.size() - first.size()) + " more have changed"
+            : "";
     var refusal =
         Refusal.newBuilder()
             .setReason(ErrorReason.IMPORT_IN_USE.name())
             .setMessage("The import cannot be taken back: " + named + more + ".");
     var pairs = first.stream().map(each -> each.number() + "=" + each.use()).toList();
-    new TreeMap<>(Map.of("name", first.getFirst().name(), "count", Integer.toString(uses.size()), "uses", String.join(",", pairs)))
-        .forEach((key, value) -> refusal.addDetails(RefusalDetail.newBuilder().setKey(key).setValue(value)));
+    new TreeMap<>(
+            Map.of(
+                "name",
+                first.getFirst().name(),
+                "count",
+                Integer.toString(uses.size()),
+                "uses",
+                String.join(",", pairs)))
+        .forEach(
+            (key, value) ->
+                refusal.addDetails(RefusalDetail.newBuilder().setKey(key).setValue(value)));
     return Optional.of(refusal.build());
   }
 }

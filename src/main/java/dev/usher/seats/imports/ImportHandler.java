@@ -1,12 +1,11 @@
 package dev.usher.seats.imports;
 
-import dev.usher.seats.booking.ImportPart;
-import dev.usher.seats.proto.TakeBackImport;
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.ImportView;
 import dev.usher.seats.ImportView.Found;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.CounterMoney;
+import dev.usher.seats.booking.ImportPart;
 import dev.usher.seats.core.SeatCommandChecks;
 import dev.usher.seats.core.SeatCore;
 import dev.usher.seats.core.SeatResourceName;
@@ -28,6 +27,7 @@ import dev.usher.seats.proto.OldTicket.Fate;
 import dev.usher.seats.proto.PriceList;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatResult;
+import dev.usher.seats.proto.TakeBackImport;
 import dev.usher.seats.proto.TicketLine;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -215,10 +215,13 @@ record ImportHandler(SeatCore core, ImportedTicketTable tickets) implements Impo
             cause);
   }
 
-  private void add(BookingRecord.Builder booking, ImportedTicket.Builder row, OldTicket ticket, TicketLine line) {
+  private void add(
+      BookingRecord.Builder booking,
+      ImportedTicket.Builder row,
+      OldTicket ticket,
+      TicketLine line) {
     tickets.put(
-        row
-            .setEventId(booking.getEventId())
+        row.setEventId(booking.getEventId())
             .setBookingId(booking.getBookingId())
             .setLine(booking.getLinesCount())
             .setKey(ticket.getKey())

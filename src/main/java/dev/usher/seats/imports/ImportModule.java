@@ -15,7 +15,10 @@ public record ImportModule(ImportView view, ImportedTicketTable tickets) {
         CommandCase.IMPORT_BOOKINGS,
         SeatCommand::getImportBookings,
         core.books().needsLedger(imports::apply));
-    on.command(CommandCase.TAKE_BACK_TICKETS, SeatCommand::getTakeBackTickets, new TakeBackHandler(core, tickets)::apply);
+    on.command(
+        CommandCase.TAKE_BACK_TICKETS,
+        SeatCommand::getTakeBackTickets,
+        new TakeBackHandler(core, tickets)::apply);
     return new ImportModule(imports, tickets);
   }
 }

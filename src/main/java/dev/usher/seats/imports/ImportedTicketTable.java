@@ -1,9 +1,9 @@
 package dev.usher.seats.imports;
 
-import java.util.Collection;
 import dev.usher.seats.proto.ImportedTicket;
 import dev.usher.seats.table.RowTable;
 import dev.usher.seats.table.Tables;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,7 +1,5 @@
 package dev.usher.seats.imports;
 
-import dev.usher.seats.core.SeatResourceName.ResourceKey;
-import dev.usher.ticket.BookingNumber;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.ImportPart;
@@ -12,6 +10,7 @@ import dev.usher.seats.core.RefundRules;
 import dev.usher.seats.core.SeatCommandChecks;
 import dev.usher.seats.core.SeatCore;
 import dev.usher.seats.core.SeatResourceName;
+import dev.usher.seats.core.SeatResourceName.ResourceKey;
 import dev.usher.seats.core.SeatResults;
 import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.proto.BookingRecord;
@@ -23,6 +22,7 @@ import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.StaffAction;
 import dev.usher.seats.proto.TakeBackImport;
 import dev.usher.seats.proto.TicketLine;
+import dev.usher.ticket.BookingNumber;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,7 +41,8 @@ record TakeBackHandler(SeatCore core, ImportedTicketTable tickets) {
   SeatResult apply(long index, long timeMs, TakeBackImport command) {
     var all = find(command);
     var refusal =
-        SeatCommandChecks.ids("import_id", command.getImportId(), "staff_user_id", command.getStaffUserId())
+        SeatCommandChecks.ids(
+                "import_id", command.getImportId(), "staff_user_id", command.getStaffUserId())
             .or(() -> check(all));
     if (refusal.isPresent()) {
       return SeatResults.refused(refusal.get());
@@ -62,7 +63,8 @@ record TakeBackHandler(SeatCore core, ImportedTicketTable tickets) {
     return tickets
         .ofEvent(command.getEventId())
         .filter(row -> row.getImportId().equals(command.getImportId()))
-        .collect(Collectors.groupingBy(ImportedTicket::getBookingId, TreeMap::new, Collectors.toList()))
+        .collect(
+            Collectors.groupingBy(ImportedTicket::getBookingId, TreeMap::new, Collectors.toList()))
         .values()
         .stream()
         .map(rows -> new Imported(booking(rows.getFirst()), rows))
@@ -102,15 +104,24 @@ record TakeBackHandler(SeatCore core, ImportedTicketTable tickets) {
 
   private void cancel(long index, long timeMs, BookingRecord booking, StaffAction staff) {
     var event = core.events().get(booking.getEventId());
-    var record = Bookkeeper.byStaff(Bookkeeper.record(LedgerRecord.Type.TYPE_IMPORT_TAKEN_BACK), staff);
-    var after = booking.toBuilder().setState(BookingRecord.State.STATE_CANCELLED).addStaffActions(staff).clearLines();
+    var record =
+        Bookkeeper.byStaff(Bookkeeper.record(LedgerRecord.Type.TYPE_IMPORT_TAKEN_BACK), staff);
+    var after =
+        booking.toBuilder()
+            .setState(BookingRecord.State.STATE_CANCELLED)
+            .addStaffActions(staff)
+            .clearLines();
     for (var line : booking.getLinesList()) {
       var returned = TicketLines.returned(line, false);
       after.addLines(returned.toBuilder().clearOldCodeDigest());
-      record.addLines(TicketLines.change(line, returned, event.categoryOf(line.getSeatId(), booking.getPriceList())));
+      record.addLines(
+          TicketLines.change(
+              line, returned, event.categoryOf(line.getSeatId(), booking.getPriceList())));
     }
     RefundRules.balance(after, timeMs, 0);
-    after.getRefundsBuilderList().forEach(refund -> RefundRules.make(after, refund.setMethod(Method.METHOD_ELSEWHERE)));
+    after
+        .getRefundsBuilderList()
+        .forEach(refund -> RefundRules.make(after, refund.setMethod(Method.METHOD_ELSEWHERE)));
     Bookkeeper.addMoney(record, Method.METHOD_ELSEWHERE, -BookingMoney.value(booking), "");
     event.seats().free(booking.getSeatIdsList(), booking.getBookingId(), index);
     core.books().put(index, timeMs, booking, after, List.of(record));
@@ -121,7 +132,9 @@ record TakeBackHandler(SeatCore core, ImportedTicketTable tickets) {
     var byPart = new LinkedHashMap<List<String>, List<ImportedTicket>>();
     for (var row : tickets.all()) {
       if (!row.getImportId().isEmpty()) {
-        byPart.computeIfAbsent(List.of(row.getImportId(), row.getEventId()), key -> new ArrayList<>()).add(row);
+        byPart
+            .computeIfAbsent(List.of(row.getImportId(), row.getEventId()), key -> new ArrayList<>())
+            .add(row);
       }
     }
     return byPart.values().stream().map(this::part).toList();

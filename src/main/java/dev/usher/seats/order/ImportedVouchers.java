@@ -21,7 +21,11 @@ record ImportedVouchers(VoucherTable vouchers) {
 
   List<ImportPart> parts() {
     return all()
-        .collect(Collectors.groupingBy(each -> List.of(each.getImportId(), each.getCurrency()), LinkedHashMap::new, Collectors.toList()))
+        .collect(
+            Collectors.groupingBy(
+                each -> List.of(each.getImportId(), each.getCurrency()),
+                LinkedHashMap::new,
+                Collectors.toList()))
         .values()
         .stream()
         .map(ImportedVouchers::part)
@@ -31,7 +35,13 @@ record ImportedVouchers(VoucherTable vouchers) {
   private static ImportPart part(List<VoucherRecord> some) {
     var first = some.getFirst();
     long minor = some.stream().mapToLong(VoucherRecord::getInitialMinor).sum();
-    return new ImportPart(first.getImportId(), "", first.getCreateTimeMillis(), some.size(), minor, first.getCurrency());
+    return new ImportPart(
+        first.getImportId(),
+        "",
+        first.getCreateTimeMillis(),
+        some.size(),
+        minor,
+        first.getCurrency());
   }
 
   SeatResult takeBack(long index, long timeMs, TakeBackImport command) {
@@ -48,18 +58,21 @@ record ImportedVouchers(VoucherTable vouchers) {
             .map(ImportedVouchers::useOf)
             .toList();
     var refusal =
-        SeatCommandChecks.ids("import_id", command.getImportId(), "staff_user_id", command.getStaffUserId())
+        SeatCommandChecks.ids(
+                "import_id", command.getImportId(), "staff_user_id", command.getStaffUserId())
             .or(() -> ImportPart.inUse("voucher", uses));
     if (refusal.isPresent()) {
       return SeatResults.refused(refusal.get());
     }
-    found.forEach(each -> vouchers.takeBack(index, timeMs, each.record(), command.getStaffUserId()));
+    found.forEach(
+        each -> vouchers.takeBack(index, timeMs, each.record(), command.getStaffUserId()));
     return SeatResults.done();
   }
 
   private static ImportPart.Use useOf(VoucherStatus status) {
     var voucher = status.record();
     var use = voucher.getVoided() ? "voided" : status.isUnused() ? "changed" : "spent";
-    return new ImportPart.Use(VoucherStatus.name(voucher.getVoucherId()), Integer.toString(voucher.getNumber()), use);
+    return new ImportPart.Use(
+        VoucherStatus.name(voucher.getVoucherId()), Integer.toString(voucher.getNumber()), use);
   }
 }

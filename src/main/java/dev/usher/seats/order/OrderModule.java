@@ -44,7 +44,10 @@ public record OrderModule(OrderView view) {
         CommandCase.ISSUE_VOUCHERS,
         SeatCommand::getIssueVouchers,
         core.books().needsLedger(vouchers::issue));
-    on.command(CommandCase.TAKE_BACK_VOUCHERS, SeatCommand::getTakeBackVouchers, new ImportedVouchers(vouchers)::takeBack);
+    on.command(
+        CommandCase.TAKE_BACK_VOUCHERS,
+        SeatCommand::getTakeBackVouchers,
+        new ImportedVouchers(vouchers)::takeBack);
     on.command(CommandCase.CHANGE_VOUCHER, SeatCommand::getChangeVoucher, vouchers::change);
     on.command(
         CommandCase.PASS_ON, SeatCommand::getPassOn, new PassOnHandler(core.books(), mail)::apply);

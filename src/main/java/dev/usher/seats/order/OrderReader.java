@@ -1,7 +1,7 @@
 package dev.usher.seats.order;
 
-import dev.usher.seats.booking.ImportPart;
 import dev.usher.seats.OrderView;
+import dev.usher.seats.booking.ImportPart;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.booking.VoucherStatus;

@@ -380,7 +380,8 @@ final class VoucherTable {
 
   private void put(
       long index, long timeMs, VoucherRecord.Builder voucher, LedgerRecord.Builder record) {
-    rows.put(voucher.setChanged(!voucher.getImportId().isEmpty() && !record.getNewVoucher()).build());
+    rows.put(
+        voucher.setChanged(!voucher.getImportId().isEmpty() && !record.getNewVoucher()).build());
     record.getEventBuilder().setEventId(BookingName.ORDERS).setCurrency(voucher.getCurrency());
     ledger.append(index, timeMs, record.setBookingId(voucher.getVoucherId()));
   }

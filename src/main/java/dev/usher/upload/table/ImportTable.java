@@ -269,7 +269,8 @@ public final class ImportTable {
     lines.forEach(line -> survey.addLines(line.number()));
     var open = unused();
     for (int index : filledColumns()) {
-      var field = indexes.keySet().stream().filter(each -> index(each) == index).findFirst();
+      var field =
+          indexes.keySet().stream().filter(each -> indexes(each).contains(index)).findFirst();
       if (field.filter(naming::contains).isEmpty()) {
         var column = survey.addColumnsBuilder().setLetter(TableSheet.columnName(index));
         column.setHeading(Questions.shown(heading(index))).setOpen(open.contains(index));

@@ -98,6 +98,25 @@ final class TicketColumns {
   static final TableColumn LANGUAGE =
       optional("language", "language, locale, order locale, sprache, sprache der bestellung");
 
+  /** These three only for subscribers. The columns of each make one line of text. */
+  static final TableColumn STREET =
+      optional(
+              "street",
+              "street, street address, address, address 1, address 2, address line 1, address line"
+                  + " 2, postal address, house number, straße, strasse, hausnummer, hausnr,"
+                  + " adresse, anschrift")
+          .repeatable();
+
+  static final TableColumn TOWN =
+      optional(
+              "town",
+              "postcode, post code, postal code, zip, zip code, city, town, country, plz,"
+                  + " postleitzahl, ort, wohnort, stadt, land")
+          .repeatable();
+  static final TableColumn TELEPHONE =
+      optional("telephone", "telephone, phone, tel, mobile, cell phone, telefon*, mobil*, handy")
+          .repeatable();
+
   /** Their values are those of one ticket or buyer, so nobody sorts the lines by them. */
   static final List<TableColumn> NAMING =
       List.of(ROW, SEAT, SEAT_ID, BARCODE, ORDER, EMAIL, NAME, FIRST_NAME, LAST_NAME, ATTENDEE);
@@ -105,8 +124,8 @@ final class TicketColumns {
   private TicketColumns() {}
 
   static List<TableColumn> of(boolean subscribers) {
-    var when = subscribers ? List.<TableColumn>of() : List.of(EVENT, DATE, TIME);
+    var own = subscribers ? List.of(STREET, TOWN, TELEPHONE) : List.of(EVENT, DATE, TIME);
     var terms = List.of(SECTION, PRICE, CURRENCY, QUANTITY, STATUS, KIND, LANGUAGE);
-    return Stream.of(when, NAMING, terms).flatMap(List::stream).toList();
+    return Stream.of(own, NAMING, terms).flatMap(List::stream).toList();
   }
 }

@@ -225,6 +225,8 @@ public final class TicketFile {
   private SoldTicket.Builder ticket(TableLine line) {
     var price = text(line, TicketColumns.PRICE);
     boolean isBareNumber = !price.isEmpty() && Character.isDigit(price.charAt(price.length() - 1));
+    var street = String.join(" ", texts(line, TicketColumns.STREET).toList());
+    var address = street + "\n" + String.join(" ", texts(line, TicketColumns.TOWN).toList());
     return bare(line)
         .setPrice(isBareNumber ? joined(price, text(line, TicketColumns.CURRENCY)) : price)
         .setOldSeatId(text(line, TicketColumns.SEAT_ID))
@@ -233,7 +235,14 @@ public final class TicketFile {
         .setOrder(text(line, TicketColumns.ORDER))
         .setLanguage(text(line, TicketColumns.LANGUAGE))
         .setEmail(email(line))
-        .setDisplayName(name(line));
+        .setDisplayName(name(line))
+        .setPostalAddress(address.strip())
+        .setTelephone(texts(line, TicketColumns.TELEPHONE).findFirst().orElse(""));
+  }
+
+  private Stream<String> texts(TableLine line, TableColumn column) {
+    var cells = table.indexes(column).stream().map(line::text);
+    return cells.filter(text -> !text.isEmpty() && !text.contains("@"));
   }
 
   /** A column "Buyer" may have either names or addresses. */

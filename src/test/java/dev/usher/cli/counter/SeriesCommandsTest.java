@@ -7,6 +7,8 @@ import static dev.usher.grpc.testing.TestAccounts.OPERATOR;
 import static dev.usher.grpc.testing.TestAccounts.ORGANIZER;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.api.customer.v1.SearchCustomersRequest;
+import dev.usher.api.customer.v1.SearchCustomersResponse;
 import dev.usher.cli.TestCli;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.grpc.testing.BooksFixture;
@@ -93,6 +95,32 @@ class SeriesCommandsTest {
     books.book(TestAccounts.BOB, "tosca", 3);
     assertThat(out(ORGANIZER, "series renew old new --until 2099-01-01"))
         .contains("kept: 2", "every date: A-3");
+  }
+
+  @Test
+  void subscribersBecomeCustomersWhomACorrectedFileUpdates() throws IOException {
+    var list =
+        """
+        Name;Straße;Hausnr.;PLZ;Ort;Telefon;Reihe;Plätze
+        Udo Kern;Am Deich;4;26316;Varel;04451 77;A;1-2
+        Udo Kern;Ahornweg;9;26345;Bockhorn;;A;3
+        """;
+    var wrong = out(OPERATOR, importing(list.replace("Deich", "Teich")));
+    out(OPERATOR, "import take-back " + wrong.replaceAll("(?s).*take-back (\\w+).*", "$1"));
+
+    assertThat(out(OPERATOR, importing(list))).containsPattern("old +3 +90.00 EUR");
+
+    var search = SearchCustomersRequest.newBuilder().setQuery("Udo Kern").build();
+    var found =
+        books.edge.client.call(
+            "usher.customer.v1.CustomerService/SearchCustomers",
+            search,
+            SearchCustomersResponse.getDefaultInstance(),
+            BOX_OFFICE);
+    assertThat(found.getCustomersList())
+        .map(each -> each.getPostalAddress() + "/" + each.getTelephone())
+        .containsExactlyInAnyOrder(
+            "Am Deich 4\n26316 Varel/04451 77", "Ahornweg 9\n26345 Bockhorn/");
   }
 
   @Test

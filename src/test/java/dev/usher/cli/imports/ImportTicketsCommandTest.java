@@ -106,12 +106,15 @@ class ImportTicketsCommandTest {
     edge.draft("two");
     var file = "Event,Seat,Price,Barcode\none,A1,50,71\ntwo,A1,50,72";
     var id = run(file).out().replaceAll("(?s).*usher import take-back (\\w+).*", "$1");
-    assertThat(as(TestAccounts.OPERATOR, "import", "list").out()).containsPattern(id + ".*tickets +2 +100.00 EUR");
+    assertThat(as(TestAccounts.OPERATOR, "import", "list").out())
+        .containsPattern(id + ".*tickets +2 +100.00 EUR");
 
-    assertThat(as(TestAccounts.OPERATOR, "import", "take-back", id).out()).startsWith("Taken back: tickets 2, 100.00 EUR.");
+    assertThat(as(TestAccounts.OPERATOR, "import", "take-back", id).out())
+        .startsWith("Taken back: tickets 2, 100.00 EUR.");
 
     assertThat(as(TestAccounts.OPERATOR, "import", "list").out()).startsWith("No imports.");
-    assertThat(run(file.replace("50", "5")).out()).contains("Imported tickets: 2, paid elsewhere: 10.00 EUR");
+    assertThat(run(file.replace("50", "5")).out())
+        .contains("Imported tickets: 2, paid elsewhere: 10.00 EUR");
   }
 
   @Test

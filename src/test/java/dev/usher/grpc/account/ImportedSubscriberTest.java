@@ -36,7 +36,7 @@ class ImportedSubscriberTest {
     }
     var email = shop.newEmail();
     var list = ImportTicketsRequest.newBuilder().setParent("series/old");
-    list.addTicketsBuilder().setPlace("b-2").setEmail(email);
+    list.addTicketsBuilder().setPlace("b-2").setEmail(email).setTelephone("0228 4711");
     call(ImportService.name + "/ImportTickets", list, TestAccounts.OPERATOR);
     var renewal =
         RenewSeriesRequest.newBuilder()

@@ -7,9 +7,6 @@ import static dev.usher.grpc.testing.TestAccounts.GATE;
 import static dev.usher.grpc.testing.TestAccounts.OPERATOR;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.api.imports.v1.TakeBackImportRequest;
-import dev.usher.api.imports.v1.PastImport;
-import dev.usher.grpc.testing.TestAccounts;
 import com.google.protobuf.Empty;
 import com.google.protobuf.Message;
 import dev.usher.api.booking.v1.Booking;
@@ -22,11 +19,14 @@ import dev.usher.api.gate.v1.ScanResult;
 import dev.usher.api.gate.v1.ScanTicketRequest;
 import dev.usher.api.imports.v1.ImportTicketsRequest;
 import dev.usher.api.imports.v1.ImportTicketsResponse;
+import dev.usher.api.imports.v1.PastImport;
 import dev.usher.api.imports.v1.SoldTicket;
+import dev.usher.api.imports.v1.TakeBackImportRequest;
 import dev.usher.api.report.v1.FoundBooking;
 import dev.usher.api.report.v1.SearchBookingsRequest;
 import dev.usher.api.report.v1.SearchBookingsResponse;
 import dev.usher.grpc.testing.BooksFixture;
+import dev.usher.grpc.testing.TestAccounts;
 import dev.usher.seats.plan.StandingAreas;
 import dev.usher.seats.proto.CreateEvent;
 import dev.usher.seats.proto.Plan;
@@ -230,13 +230,18 @@ class ImportServiceTest {
     var ticket = line("A 1", "10", "undone-1");
     request.setImportName("imports/t0123456789ab");
     var name = TakeBackImportRequest.newBuilder().setName(request.getImportName()).build();
-    Runnable importBoth = () -> List.of(eventId, other).forEach(id -> {
-      request.setParent("events/" + id);
-      assertThat(send().getNewCount()).isOne();
-    });
+    Runnable importBoth =
+        () ->
+            List.of(eventId, other)
+                .forEach(
+                    id -> {
+                      request.setParent("events/" + id);
+                      assertThat(send().getNewCount()).isOne();
+                    });
     importBoth.run();
 
-    assertThat(books.edge.client.callExpectingError(takeBack, name, TestAccounts.FINANCE).reason()).isEqualTo("ROLE_REQUIRED");
+    assertThat(books.edge.client.callExpectingError(takeBack, name, TestAccounts.FINANCE).reason())
+        .isEqualTo("ROLE_REQUIRED");
     assertThat(books.edge.client.call(takeBack, name, PastImport.getDefaultInstance(), OPERATOR))
         .returns(2, PastImport::getCount)
         .returns(List.of(eur(2000)), PastImport::getTotalsList);
@@ -245,7 +250,8 @@ class ImportServiceTest {
     ticket.setPrice("7");
     importBoth.run();
     assertThat(scan(other, "undone-1")).isEmpty();
-    assertThat(books.edge.client.callExpectingError(takeBack, name, OPERATOR).reason()).isEqualTo("IMPORT_IN_USE");
+    assertThat(books.edge.client.callExpectingError(takeBack, name, OPERATOR).reason())
+        .isEqualTo("IMPORT_IN_USE");
     assertThat(scan(eventId, "undone-1")).isEmpty();
   }
 

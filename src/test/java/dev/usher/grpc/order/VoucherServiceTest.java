@@ -4,11 +4,11 @@ import static dev.usher.grpc.testing.BooksFixture.eur;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.usher.api.imports.v1.PastImport;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.TextFormat;
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.imports.v1.LineProblem;
+import dev.usher.api.imports.v1.PastImport;
 import dev.usher.api.order.v1.ImportVouchersResponse;
 import dev.usher.api.order.v1.ListVouchersResponse;
 import dev.usher.api.order.v1.Order;
@@ -265,9 +265,12 @@ class VoucherServiceTest {
     var file = "code,balance\nOLD-CODE-1,200\nOLD-CODE-2,5";
     var wrong = "name: '" + importFile(file, "").getImportName() + "'";
 
-    assertThat(scene.call(PastImport.class, "FINANCE", "TakeBackImport", wrong).getTotalsList()).containsExactly(eur(20500));
-    assertThat(scene.call(PastImport.class, "FINANCE", "TakeBackImport", wrong).getCount()).isZero();
-    assertThat(scene.refusal("anonymous", "CheckVoucher", "code: 'OLD-CODE-1'")).isEqualTo("VOUCHER_UNKNOWN");
+    assertThat(scene.call(PastImport.class, "FINANCE", "TakeBackImport", wrong).getTotalsList())
+        .containsExactly(eur(20500));
+    assertThat(scene.call(PastImport.class, "FINANCE", "TakeBackImport", wrong).getCount())
+        .isZero();
+    assertThat(scene.refusal("anonymous", "CheckVoucher", "code: 'OLD-CODE-1'"))
+        .isEqualTo("VOUCHER_UNKNOWN");
 
     var right = "name: '" + importFile(file.replace("200", "20"), "").getImportName() + "'";
     assertThat(list("").getVouchersList())

@@ -2,18 +2,18 @@ package dev.usher.house.people;
 
 import static dev.usher.house.people.SimulatedHouse.cents;
 
-import dev.usher.api.imports.v1.ListImportsRequest;
-import dev.usher.api.imports.v1.ListImportsResponse;
-import dev.usher.api.imports.v1.TakeBackImportRequest;
-import dev.usher.house.model.ModelBooking;
 import com.google.protobuf.ByteString;
 import dev.usher.api.imports.v1.ImportTicketsRequest;
 import dev.usher.api.imports.v1.ImportTicketsResponse;
+import dev.usher.api.imports.v1.ListImportsRequest;
+import dev.usher.api.imports.v1.ListImportsResponse;
 import dev.usher.api.imports.v1.ReadSoldTicketsRequest;
 import dev.usher.api.imports.v1.ReadSoldTicketsResponse;
+import dev.usher.api.imports.v1.TakeBackImportRequest;
 import dev.usher.api.report.v1.SearchBookingsRequest;
 import dev.usher.api.report.v1.SearchBookingsResponse;
 import dev.usher.house.model.Expect;
+import dev.usher.house.model.ModelBooking;
 import dev.usher.house.model.ModelPurchase;
 import dev.usher.house.model.ModelPurchase.Channel;
 import java.util.List;
@@ -125,7 +125,10 @@ record OldSystem(SimulatedHouse house, Patrons patrons, ApiCaller operator, ApiC
   private void takeBack(String name, ModelBooking booking) {
     try (var errand = booking.take()) {
       ListImportsResponse listed = operator.call(ListImportsRequest.newBuilder());
-      Expect.that(listed.getImportsList().stream().anyMatch(each -> each.getName().equals(name)), "%s is not listed", name);
+      Expect.that(
+          listed.getImportsList().stream().anyMatch(each -> each.getName().equals(name)),
+          "%s is not listed",
+          name);
       if (operator.attempt(TakeBackImportRequest.newBuilder().setName(name)).isPresent()) {
         booking.takenBack();
         house.count(Reached.IMPORT_IS_TAKEN_BACK);

@@ -3,15 +3,15 @@ package dev.usher.house.people;
 import static dev.usher.house.people.SimulatedHouse.cents;
 import static dev.usher.house.people.SimulatedHouse.euros;
 
-import dev.usher.api.imports.v1.ListImportsRequest;
-import dev.usher.api.imports.v1.ListImportsResponse;
-import dev.usher.api.imports.v1.TakeBackImportRequest;
 import com.google.protobuf.ByteString;
 import dev.usher.api.booking.v1.Hold;
 import dev.usher.api.counter.v1.Customer;
 import dev.usher.api.counter.v1.HoldSeatsRequest;
 import dev.usher.api.counter.v1.ListPayoutsDueRequest;
 import dev.usher.api.counter.v1.ListPayoutsDueResponse;
+import dev.usher.api.imports.v1.ListImportsRequest;
+import dev.usher.api.imports.v1.ListImportsResponse;
+import dev.usher.api.imports.v1.TakeBackImportRequest;
 import dev.usher.api.order.v1.CancelOrderRequest;
 import dev.usher.api.order.v1.CheckVoucherRequest;
 import dev.usher.api.order.v1.ExtendVoucherRequest;
@@ -189,12 +189,20 @@ record OrderClerks(
   private void importAndTakeBack(String code) {
     long begunMs = house.loop.millis();
     var file = ByteString.copyFromUtf8("code,balance\n" + code + ",5");
-    ImportVouchersResponse wrong = finance.call(ImportVouchersRequest.newBuilder().setCurrencyCode("EUR").setFile(file));
-    var voucher = finance.<ListVouchersResponse>call(ListVouchersRequest.newBuilder().setQuery(code)).getVouchers(0);
+    ImportVouchersResponse wrong =
+        finance.call(ImportVouchersRequest.newBuilder().setCurrencyCode("EUR").setFile(file));
+    var voucher =
+        finance
+            .<ListVouchersResponse>call(ListVouchersRequest.newBuilder().setQuery(code))
+            .getVouchers(0);
     house.model.vouchers().changedByStaff(voucher.getName(), 500);
     if (house.loop.millis() - begunMs < OldSystem.QUICK_MS) {
       ListImportsResponse listed = finance.call(ListImportsRequest.newBuilder());
-      Expect.that(listed.getImportsList().stream().anyMatch(each -> each.getName().equals(wrong.getImportName())), "the import of %s is not listed", code);
+      Expect.that(
+          listed.getImportsList().stream()
+              .anyMatch(each -> each.getName().equals(wrong.getImportName())),
+          "the import of %s is not listed",
+          code);
       finance.call(TakeBackImportRequest.newBuilder().setName(wrong.getImportName()));
       house.model.vouchers().changedByStaff(voucher.getName(), -500);
     }

@@ -3,13 +3,11 @@ package dev.usher.seats.state;
 import static dev.usher.seats.state.SeatGroupStateFixture.EVENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.seats.proto.TakeBackImport;
-import dev.usher.seats.booking.BookingMoney;
 import dev.usher.document.receipt.LedgerSums;
-import java.time.Duration;
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.ImportView;
 import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.outbox.MailRules;
 import dev.usher.seats.plan.StandingAreas;
@@ -22,6 +20,8 @@ import dev.usher.seats.proto.OldTicket;
 import dev.usher.seats.proto.OldTicket.Fate;
 import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.proto.TakeBackImport;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -121,7 +121,8 @@ class ImportHandlerTest {
 
   private SeatCommand.Builder takingBack(String importId) {
     var command = TakeBackImport.newBuilder().setImportId(importId).setEventId(EVENT);
-    return SeatCommand.newBuilder().setTakeBackTickets(command.setStaffUserId("olga").setUntilMillis(group.timeMs()));
+    return SeatCommand.newBuilder()
+        .setTakeBackTickets(command.setStaffUserId("olga").setUntilMillis(group.timeMs()));
   }
 
   @Test
@@ -135,23 +136,34 @@ class ImportHandlerTest {
 
     assertThat(List.of("a-1", "a-2", "a-3"))
         .map(group::state)
-        .containsExactly(SeatGroupView.SeatState.FREE, SeatGroupView.SeatState.FREE, SeatGroupView.SeatState.BOOKED);
+        .containsExactly(
+            SeatGroupView.SeatState.FREE,
+            SeatGroupView.SeatState.FREE,
+            SeatGroupView.SeatState.BOOKED);
     assertThat(group.view().imports().find("k1")).isEmpty();
     assertThat(BookingMoney.owed(group.booking("b1"))).isZero();
     assertThat(BookingMoney.kept(group.booking("b1"))).isZero();
     var sums = new LedgerSums();
     ledger().forEach(sums::add);
-    assertThat(List.of(sums.importedCount(), sums.importedMinor(), sums.returnedCount())).containsExactly(1L, 700L, 0L);
-    assertThat(ledger()).hasSize(3).allMatch(record -> MailRules.job(record).isEmpty() && !record.hasReceipt());
+    assertThat(List.of(sums.importedCount(), sums.importedMinor(), sums.returnedCount()))
+        .containsExactly(1L, 700L, 0L);
+    assertThat(ledger())
+        .hasSize(3)
+        .allMatch(record -> MailRules.job(record).isEmpty() && !record.hasReceipt());
   }
 
   @Test
   void oneChangedBookingKeepsAllOfItsImport() {
-    group.done(named("t1", booking("b1", ticket("k1", "a-1", 900)), booking("b2", ticket("k2", "a-2", 900))));
+    group.done(
+        named(
+            "t1",
+            booking("b1", ticket("k1", "a-1", 900)),
+            booking("b2", ticket("k2", "a-2", 900))));
     var decidedBefore = takingBack("t1");
     group.done(SeatGroupStateFixture.cancel("b2", "ub2"));
 
-    assertThat(group.refused(ErrorReason.IMPORT_IN_USE, decidedBefore).getMessage()).endsWith(" was returned.");
+    assertThat(group.refused(ErrorReason.IMPORT_IN_USE, decidedBefore).getMessage())
+        .endsWith(" was returned.");
     assertThat(group.state("a-1")).isEqualTo(SeatGroupView.SeatState.BOOKED);
   }
 
@@ -165,7 +177,8 @@ class ImportHandlerTest {
 
     group.done(first);
 
-    assertThat(group.view().imports().find("k1")).containsExactly(new ImportView.Found(EVENT, "b2", "a-1", false));
+    assertThat(group.view().imports().find("k1"))
+        .containsExactly(new ImportView.Found(EVENT, "b2", "a-1", false));
   }
 
   @Test

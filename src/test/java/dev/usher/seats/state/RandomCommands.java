@@ -4,9 +4,6 @@ import static dev.usher.seats.state.RandomChoices.USERS;
 import static dev.usher.seats.state.SeatGroupStateFixture.EVENT;
 import static dev.usher.seats.state.SeatGroupStateFixture.STALLS_PRICE;
 
-import dev.usher.seats.booking.ImportPart;
-import dev.usher.seats.proto.TakeBackImport;
-import dev.usher.replica.ClusterFeature;
 import com.google.common.collect.Lists;
 import dev.usher.booking.exchange.TestExchanges;
 import dev.usher.seats.SeatGroupView;
@@ -16,6 +13,7 @@ import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Corrections;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.ImportPart;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.TicketHolders;
@@ -41,6 +39,7 @@ import dev.usher.seats.proto.ReversalRecord;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatCommand.CommandCase;
 import dev.usher.seats.proto.SeriesRecord;
+import dev.usher.seats.proto.TakeBackImport;
 import dev.usher.seats.proto.VenueDetails;
 import dev.usher.seats.proto.WebhookCursor;
 import java.time.Duration;
@@ -206,8 +205,11 @@ final class RandomCommands {
       case PASS_ON -> orders.passOn();
       case RESEND_REFUNDS -> orders.resend();
       case CLEAR_REFUND -> orders.clearRefund();
-      case TAKE_BACK_TICKETS -> always(SeatCommand.newBuilder().setTakeBackTickets(takeBack(view.imports().parts())));
-      case TAKE_BACK_VOUCHERS -> always(SeatCommand.newBuilder().setTakeBackVouchers(takeBack(view.orders().importParts())));
+      case TAKE_BACK_TICKETS ->
+          always(SeatCommand.newBuilder().setTakeBackTickets(takeBack(view.imports().parts())));
+      case TAKE_BACK_VOUCHERS ->
+          always(
+              SeatCommand.newBuilder().setTakeBackVouchers(takeBack(view.orders().importParts())));
       case IMPORT_BOOKINGS -> choose.freeSeats().map(this::importBookings);
       case RECORD_ATTEMPT ->
           order()
