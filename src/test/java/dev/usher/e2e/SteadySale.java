@@ -174,6 +174,7 @@ final class SteadySale implements AutoCloseable {
         .isTrue();
     assertThat(
             operator
+                .withAttemptTimeout(limit)
                 .call(
                     PaymentServiceGrpc.getReconcilePaymentsMethod(),
                     ReconcilePaymentsRequest.getDefaultInstance())
