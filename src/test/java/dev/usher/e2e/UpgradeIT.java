@@ -292,7 +292,7 @@ class UpgradeIT {
     }
 
     private Booking book() {
-      return buyer.client().call(BookingServiceGrpc.getCreateBookingMethod(), request);
+      return buyer.bookUntilDecided(request);
     }
 
     void complete() throws IOException, InterruptedException {

@@ -156,7 +156,7 @@ public record Buyer(String email, UsherClient client, String paymentMethod) {
    * @throws CallFailedException if the booking is rejected or no node answers
    * @throws IllegalStateException if the payment's outcome is still unknown after a minute
    */
-  private Booking bookUntilDecided(CreateBookingRequest request) {
+  public Booking bookUntilDecided(CreateBookingRequest request) {
     return Poll.until(
             PAYMENT_TIMEOUT,
             () ->
