@@ -81,7 +81,10 @@ class LargeRenewalIT {
         password);
     var session =
         operator.call("CreateSession", "email: 'staff@example.org' password: '%s'", password);
-    return new TextClient(fixture.sale().anonymous().withToken(session.required("token").asText()));
+    var client = fixture.sale().anonymous().withToken(session.required("token").asText());
+    // As the office's page waits.
+    var patience = Duration.ofMinutes(1);
+    return new TextClient(client.withDeadline(patience).withAttemptTimeout(patience));
   }
 
   private static void prepare(TextClient staff) {

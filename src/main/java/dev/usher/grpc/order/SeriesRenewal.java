@@ -177,6 +177,7 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
     var open = SeriesHolds.Hall.inAll(dates, seat -> Renewals.isOpenTo(series, seat));
     var kept = theirs.stream().filter(open::contains).toList();
     for (var date : dates) {
+      var blocks = new ArrayList<SeatCommand>();
       for (var seatIds : Lists.partition(kept, SeatLimits.MAX_SEATS_PER_BOOKING)) {
         var block =
             BlockSeats.newBuilder()
@@ -184,8 +185,9 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
                 .setLabel(Subscriptions.renewalBlock(series.getSeriesId()))
                 .setReleaseTimeMillis(endMs)
                 .setSelection(SeatSelection.newBuilder().addAllSeatIds(seatIds));
-        call.propose("", SeatCommand.newBuilder().setBlockSeats(block).build());
+        blocks.add(SeatCommand.newBuilder().setBlockSeats(block).build());
       }
+      call.proposeAll(blocks);
     }
     var renewing =
         series.toBuilder().setRenewedSeriesId(old.getSeriesId()).setRenewEndTimeMillis(endMs);
