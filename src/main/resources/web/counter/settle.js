@@ -25,15 +25,17 @@ import { t } from './words.js';
 /** @type {(booking: BookingJson) => Due | undefined} */
 export function dueOf(booking) {
   const { paymentDue, payoutDue } = booking.counter ?? {};
-  if (can(booking, 'ACTION_PAY'))
-    return { title: booking.state === 'STATE_RESERVED' ? t.settle : t.takePayment, total: paymentDue, isPayment: true };
+  // The sum of a reservation's dialog has the rest of its bill too.
+  const payment =
+    booking.state === 'STATE_RESERVED' ? { title: t.settle } : { title: t.takePayment, total: paymentDue };
+  if (can(booking, 'ACTION_PAY')) return { ...payment, isPayment: true };
   return can(booking, 'ACTION_PAY_OUT') ? { title: t.payOut, total: payoutDue } : undefined;
 }
 
 /** @param {Due & { onClick: () => void }} props */
 export function SettleButton({ title, total, onClick }) {
   const { ref } = useFirstControl('button');
-  return html`<span ref=${ref}><button class="primary" name="settle" onClick=${onClick}>${title}: ${exactMoney(total)}</button></span>`;
+  return html`<span ref=${ref}><button class="primary" name="settle" onClick=${onClick}>${title}${total && `: ${exactMoney(total)}`}</button></span>`;
 }
 
 /** @param {DialogProps & { due?: Due }} props an order brings its own `due` */

@@ -23,6 +23,7 @@ const t = ownWords({
       'Nothing is left to pay here. If you have paid, your tickets have come by email. Otherwise please ask the box office.',
     payBy: (time = '') => `To pay by ${time}`,
     gift: 'Gift voucher',
+    giftTerms: 'You can withdraw from a gift voucher within 14 days. The instructions and a form come with it.',
     donation: 'Donation',
     underWay: 'A payment for these seats is under way',
     rest: 'What you leave out stays reserved until its deadline.',
@@ -33,6 +34,8 @@ const t = ownWords({
       'Hier ist nichts mehr zu zahlen. Wenn Sie bezahlt haben, sind Ihre Karten per E-Mail gekommen. Fragen Sie sonst bitte an der Theaterkasse.',
     payBy: (time = '') => `Zu zahlen bis ${time}`,
     gift: 'Geschenkgutschein',
+    giftTerms:
+      'Den Kauf eines Gutscheins können Sie binnen 14 Tagen widerrufen. Belehrung und Formular kommen mit ihm.',
     donation: 'Spende',
     underWay: 'Für diese Plätze läuft eine Zahlung',
     rest: 'Was Sie weglassen, bleibt bis zu seiner Frist reserviert.',
@@ -123,7 +126,8 @@ export function BillPayment({ booking, link, onChange }) {
         ${offered.length > 0 && html`<label class="check">${box('extras', keptExtras, isSent)} ${offered.map(({ label, amount }) => `${label} ${money(amount)}`).join(', ')}</label>`}
         ${chosen.length < groups.length && html`<p class="hint">${t.rest}</p>`}
       </section>`;
-  const form = lines.length > 0 ? { holds, events, more } : undefined;
+  const giftTerms = keptExtras && offered.some(({ label }) => label === t.gift) ? `\n${t.giftTerms}` : '';
+  const form = lines.length > 0 ? { holds, events, more, giftTerms } : undefined;
   return html`<${Lazy} module="bill-checkout.js" component="BillCheckout" props=${{ bill: { name, link }, refresh, form, list }} />`;
 }
 

@@ -57,12 +57,24 @@ function returnRules(events, parts) {
  * @param {EventJson[]} [props.events] theirs
  * @param {OrderItemsJson} [props.more] further items, which the buyer cannot change here
  * @param {Bill} [props.bill] `holds` then stand for its reservations, which `more` names
+ * @param {string} [props.giftTerms] follows the rules for returning tickets
  * @param {Wording} [props.wording]
  * @param {(method: Method) => void} [props.onBook] pays a single hold without an order, where that is enough
  * @param {boolean} [props.isBooking] that payment is under way
  * @param {unknown} [props.children] what is known about it
  */
-export function OrderForm({ placing, holds = [], events = [], more, bill, wording, onBook, isBooking, children }) {
+export function OrderForm({
+  placing,
+  holds = [],
+  events = [],
+  more,
+  bill,
+  giftTerms = '',
+  wording,
+  onBook,
+  isBooking,
+  children,
+}) {
   const kept = useExtras();
   const listed = sum([...holds.map(({ total = {} }) => total), ...(more?.gifts ?? [])]);
   const hasTickets = holds.length > 0;
@@ -110,7 +122,7 @@ export function OrderForm({ placing, holds = [], events = [], more, bill, wordin
     ${takesVouchers && html`<${Codes} vouchers=${vouchers} holds=${bill ? [] : holds} currency=${listed.currencyCode} tryCode=${tryCode} onChange=${placing.refresh} />`}`;
   const isPrepaid = quote?.spentVouchers || quote?.exchange;
   const words = {
-    returns: isPlain || quote ? returnRules(events, quote?.parts) : '',
+    returns: isPlain || quote ? returnRules(events, quote?.parts) + giftTerms : '',
     ...(isPrepaid && { due: t.leftToPay }),
     ...(isPrepaid &&
       isFree(due) && { button: quote.spentVouchers ? t.payByVoucher : t.exchangeNow, assurance: t.covered }),

@@ -31,6 +31,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A seat in the stalls costs 25.00 online, with a fee of 1.50. No booking stays in the heap. */
@@ -177,6 +178,30 @@ class CounterHandlerTest {
     assertThat(group.view().counter().reservations(ALL))
         .extracting(CounterHandlerTest::payByMs)
         .containsExactly(before + weekMs, START_MS + weekMs);
+  }
+
+  @Test
+  @Tag("release-long")
+  void aGroupTakesTheReservationsOfFiveFullArenas() {
+    var plan = SeatGroupStateFixture.plan().toBuilder();
+    var seat = plan.getSeats(0);
+    IntStream.range(plan.getSeatsCount(), CounterItems.MAX_RESERVATIONS / 5)
+        .forEach(i -> plan.addSeats(seat.toBuilder().setSeatId("s" + i).setRow("r" + i)));
+    var full = new SeatGroupStateFixture(ClusterVersion.V7);
+    for (int night = 1; night <= 5; night++) {
+      var eventId = "night-" + night;
+      full.with(
+          SeatCommand.newBuilder()
+              .setCreateEvent(SeatGroupStateFixture.eventOf(eventId).setPlan(plan)));
+      for (var each : plan.getSeatsList()) {
+        var command = reserve(eventId + each.getSeatId(), START_MS + 1, each.getSeatId());
+        command.getSellTicketsBuilder().getSeatsBuilder().setEventId(eventId);
+        full.done(command);
+      }
+    }
+
+    full.with(SeatGroupStateFixture.event(EVENT))
+        .refused(ErrorReason.GROUP_FULL, reserve("b1", 0, "a-1"));
   }
 
   @Test
