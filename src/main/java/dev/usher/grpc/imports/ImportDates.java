@@ -4,7 +4,7 @@ import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
-import dev.usher.grpc.order.SeriesRpcHandler;
+import dev.usher.grpc.catalog.VisibleSeries;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.Subscriptions;
@@ -63,7 +63,7 @@ record ImportDates(SeriesRecord series, List<OneDate> all, List<OneDate> booked)
   }
 
   static ImportDates ofSeries(String name, String field, CallContext call) {
-    var series = SeriesRpcHandler.find(name, field, call);
+    var series = VisibleSeries.find(name, field, call);
     if (!series.getSameSeat() || Subscriptions.dateCount(series) != series.getEventIdsCount()) {
       throw ApiErrors.invalidField(
           ErrorReason.FIELD_INVALID,

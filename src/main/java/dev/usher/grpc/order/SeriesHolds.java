@@ -20,6 +20,7 @@ import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.account.BookingAccess;
 import dev.usher.grpc.booking.BuyerRules;
 import dev.usher.grpc.booking.SeatRequests;
+import dev.usher.grpc.catalog.VisibleSeries;
 import dev.usher.seats.EventSeatList;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
@@ -71,7 +72,7 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
   }
 
   private Offer offer(String name, CallContext call) {
-    var series = SeriesRpcHandler.find(name, "name", call);
+    var series = VisibleSeries.find(name, "name", call);
     return new Offer(series, keptSeats(series, call));
   }
 

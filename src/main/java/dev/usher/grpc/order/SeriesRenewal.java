@@ -16,6 +16,7 @@ import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.Paginator;
 import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.catalog.VisibleSeries;
 import dev.usher.grpc.ledger.ScanPool;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
@@ -75,8 +76,8 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
             SUBSCRIBERS_PER_CALL);
     var window = pages.window(0, in.getPageToken(), call.fields());
     call.checkWithRequestId();
-    var series = SeriesRpcHandler.find(in.getName(), "name", call);
-    var old = SeriesRpcHandler.find(in.getRenewedSeries(), "renewed_series", call);
+    var series = VisibleSeries.find(in.getName(), "name", call);
+    var old = VisibleSeries.find(in.getRenewedSeries(), "renewed_series", call);
     var renewal = new SeriesRenewal(series, endMs, call);
     renewal.check(old, in.getReserve());
 

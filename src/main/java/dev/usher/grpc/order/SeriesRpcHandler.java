@@ -7,13 +7,13 @@ import dev.usher.api.order.v1.ListSeriesResponse;
 import dev.usher.api.order.v1.SaveSeriesRequest;
 import dev.usher.api.order.v1.Series;
 import dev.usher.api.order.v1.SeriesServiceGrpc;
-import dev.usher.auth.Role;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.Paginator;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.RpcRegistry;
 import dev.usher.grpc.booking.BuyerRules;
+import dev.usher.grpc.catalog.VisibleSeries;
 import dev.usher.grpc.ledger.ScanPool;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.proto.SeatCommand;
@@ -50,22 +50,6 @@ public final class SeriesRpcHandler {
         (in, call) -> scans.run(() -> Subscribers.list(in, call)));
   }
 
-  private static boolean seesAll(CallContext call) {
-    return call.canSeeDrafts() || call.has(Role.BOX_OFFICE);
-  }
-
-  private static boolean isVisible(SeriesRecord series, CallContext call) {
-    return (series.getPublished() || seesAll(call))
-        && series.getEventIdsList().stream().allMatch(call.eventsInScope());
-  }
-
-  public static SeriesRecord find(String name, String field, CallContext call) {
-    var id = ResourceNames.parse(name, "series", field, call.fields());
-    return call.read(BookingName.ORDERS, view -> view.orders().series(id))
-        .filter(series -> isVisible(series, call))
-        .orElseThrow(() -> ApiErrors.notFound(name));
-  }
-
   static void propose(String key, SetSeries.Builder command, CallContext call) {
     call.propose(
         call.seats().groupOf(BookingName.ORDERS),
@@ -88,12 +72,13 @@ public final class SeriesRpcHandler {
     series.setRenewedSeriesId(old.getRenewedSeriesId());
     series.setRenewEndTimeMillis(old.getRenewEndTimeMillis());
     propose(call.requestKey(), SetSeries.newBuilder().setSeries(series), call);
-    var saved = ApiErrors.readBack(() -> find(in.getSeries().getName(), "series.name", call));
+    var saved =
+        ApiErrors.readBack(() -> VisibleSeries.find(in.getSeries().getName(), "series.name", call));
     return SeriesMapper.toProto(saved, true);
   }
 
   private static Empty delete(DeleteSeriesRequest in, CallContext call) {
-    var series = find(in.getName(), "name", call);
+    var series = VisibleSeries.find(in.getName(), "name", call);
     propose("", SetSeries.newBuilder().setSeries(series).setDeletes(true), call);
     return Empty.getDefaultInstance();
   }
@@ -114,12 +99,12 @@ public final class SeriesRpcHandler {
     var window = pages.window(in.getPageSize(), in.getPageToken(), call.fields());
     Function<SeatGroupView, List<SeriesRecord>> query = view -> view.orders().allSeries();
     var all =
-        seesAll(call)
+        VisibleSeries.seesAll(call)
             ? call.read(BookingName.ORDERS, query)
             : call.readStale(BookingName.ORDERS, query);
     var page =
         pages.page(
-            all.stream().filter(series -> isVisible(series, call)).toList(),
+            all.stream().filter(series -> VisibleSeries.isVisible(series, call)).toList(),
             window,
             series -> series.getSeriesId().compareTo(window.after()) > 0,
             SeriesRecord::getSeriesId);
@@ -127,7 +112,8 @@ public final class SeriesRpcHandler {
     return ListSeriesResponse.newBuilder()
         .addAllSeries(
             page.items().stream()
-                .map(series -> SeriesMapper.withSavings(series, seesAll(call), events))
+                .map(
+                    series -> SeriesMapper.withSavings(series, VisibleSeries.seesAll(call), events))
                 .toList())
         .setNextPageToken(page.nextToken())
         .build();

@@ -5,6 +5,7 @@ import dev.usher.api.order.v1.ListSubscribersResponse;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.Paginator;
 import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.catalog.VisibleSeries;
 import dev.usher.grpc.ledger.ScanPool;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Exchanges;
@@ -75,12 +76,11 @@ final class Subscribers {
     var pages = new Paginator("ListSubscribers " + in.getName(), PAGE_SIZE, PAGE_SIZE);
     var window = pages.window(in.getPageSize(), in.getPageToken(), call.fields());
     var all =
-        bookings(
-            SeriesRpcHandler.find(in.getName(), "name", call), BookingStatus::hasTickets, call);
+        bookings(VisibleSeries.find(in.getName(), "name", call), BookingStatus::hasTickets, call);
     var renewals =
         Optional.of(in.getRenewingSeries())
             .filter(name -> !name.isEmpty())
-            .map(name -> Renewals.read(SeriesRpcHandler.find(name, "renewing_series", call), call));
+            .map(name -> Renewals.read(VisibleSeries.find(name, "renewing_series", call), call));
     var page =
         pages.pageOfNext(
             List.copyOf(all.tailMap(window.after(), false).entrySet()), window, Map.Entry::getKey);
