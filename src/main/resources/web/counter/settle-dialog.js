@@ -198,6 +198,7 @@ function Settling({ bill: name, about, way: firstWay, shift, loaded: bill, state
     <${Confirm} title=${t.settle} label=${Reflect.get(label, way) ?? t.takePayment} ...${{ action, onClose, texts }} labels=${{ items: o.items, reservations: t.reservations }}
       disabled=${isEmpty || !quote || needsShift || (isNow && way !== 'transfer' && paying.isWrong)}>
       ${eventsOf(items.filter(({ hold }) => hold)).map((event) => html`<${Performance} event=${event} isSale />`)}
+      ${items.map(({ subscription }) => subscription && html`<p><strong>${o.subscription(subscription.quote.parts?.[0].seriesDisplayName)}</strong></p>`)}
       <${Lines} lines=${bill.lines} picked=${picked} onChange=${setPicked} isSole=${Boolean(name) && bill.lines.length === 1} />
       ${extras.length > 0 && html`<${CheckField} label=${extras.map(extraText).join(', ')} ...${field('withExtras')} />`}
       ${name && inBasket.length > 0 && html`<p class="hint">${t.basketStays}</p>`}

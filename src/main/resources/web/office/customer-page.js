@@ -124,7 +124,7 @@ function Contact({ customer = {}, subscriptions, waitingFor, newsletterEmails })
   const lines = (text = '') => text && html`<bdi class="customer-lines">${text}</bdi>`;
   const subscribed = subscriptions?.map(({ series, displayName, dateCount = 0 }) => {
     const title = html`<bdi>${displayName || c.subscription}</bdi>`;
-    return html`<div>${displayName && hasRole('BOX_OFFICE') ? html`<a href="/office/${series}">${title}</a>` : title} · ${c.dates(dateCount)}</div>`;
+    return html`<p>${displayName && hasRole('BOX_OFFICE') ? html`<a href="/office/${series}">${title}</a>` : title} · ${c.dates(dateCount)}</p>`;
   });
   const rows = [
     [c.address, lines(customer.postalAddress)],
@@ -135,7 +135,7 @@ function Contact({ customer = {}, subscriptions, waitingFor, newsletterEmails })
     [
       c.waitingFor,
       waitingFor?.map(
-        (event) => html`<div><bdi>${event.displayName}</bdi> · ${when(event.startTime, event.timeZone)}</div>`,
+        (event) => html`<p><bdi>${event.displayName}</bdi> · ${when(event.startTime, event.timeZone)}</p>`,
       ),
     ],
     [c.newsletter, newsletterEmails?.join(', ')],
@@ -174,7 +174,7 @@ function Bookings({ title, rows }) {
 function Vouchers({ vouchers }) {
   /** @type {Column<VoucherJson>[]} */
   const columns = [
-    { title: b.number, cell: ({ number = 0 }) => c.voucher(number) },
+    { title: c.vouchers, cell: ({ number = 0 }) => c.voucher(number) },
     { title: b.booked, isMinor: true, cell: ({ createTime }) => when(createTime, houseZone()) },
     { title: c.value, kind: 'number', cell: ({ initial }) => exactMoney(initial) },
     { title: c.balance, kind: 'number', cell: ({ balance }) => exactMoney(balance) },

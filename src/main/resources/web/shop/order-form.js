@@ -44,7 +44,11 @@ function feesAndVat(holds) {
 
 /** @type {(events: EventJson[], parts?: Order_PartJson[]) => string} without `parts`, for single tickets */
 function returnRules(events, parts) {
-  const rules = events.map((event) => returnRule(event, parts?.find((part) => part.event === event.name)?.returnTerms));
+  // A bill can have a subscription's date and a single ticket for one event.
+  const rules = events.map((event) => {
+    const own = parts?.filter((part) => part.event === event.name) ?? [{}];
+    return [...new Set(own.map(({ returnTerms }) => returnRule(event, returnTerms)))].join(' ');
+  });
   return new Set(rules).size < 2
     ? rules[0]
     : events.map((event, i) => `\n${performanceName(event)}: ${rules[i]}`).join('');

@@ -11,6 +11,7 @@ import dev.usher.grpc.CallContext;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.ticket.BookingName;
 import java.util.ArrayList;
+import java.util.List;
 
 /** Adds to the part of an order what has become of its refunds. */
 public final class PartRefunds {
@@ -36,7 +37,15 @@ public final class PartRefunds {
   }
 
   static ListBookingsResponse add(ListBookingsResponse page, CallContext call) {
-    var bookings = new ArrayList<>(page.getBookingsList());
+    return page.toBuilder()
+        .clearBookings()
+        .addAllBookings(add(page.getBookingsList(), call))
+        .build();
+  }
+
+  /** In the same order. */
+  public static List<Booking> add(List<Booking> all, CallContext call) {
+    var bookings = new ArrayList<>(all);
     var parts = bookings.stream().filter(each -> each.getOrderRefundsCount() > 0).toList();
     for (var some : Lists.partition(parts, READS_AT_ONCE)) {
       var reads = some.stream().map(part -> call.start(() -> add(part, call))).toList();
@@ -44,7 +53,7 @@ public final class PartRefunds {
         bookings.set(bookings.indexOf(some.get(i)), awaitOrElse(reads.get(i), some.get(i)));
       }
     }
-    return page.toBuilder().clearBookings().addAllBookings(bookings).build();
+    return bookings;
   }
 
   /** Without the refunds that are newer than the answer. */

@@ -12,6 +12,7 @@ import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.booking.BookingProtoMapper;
+import dev.usher.grpc.booking.PartRefunds;
 import dev.usher.grpc.ledger.ScanPool;
 import dev.usher.grpc.order.OrderProtoMapper;
 import dev.usher.grpc.report.OrderSearch;
@@ -20,6 +21,7 @@ import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.StoredOrder;
@@ -74,6 +76,7 @@ record CustomerFiles(ReportSources sources) {
       file.addAllWaitingFor(call.readAllStale(view -> wishesOf(contact.userId(), view)));
     }
     var bought = addBookings(file, rows);
+    addRefundsOfOrders(file, call);
     orders.forEach(order -> file.addOrders(OrderSearch.summary(order)));
     addSums(file, bought, orders);
     addVouchers(file, contacts, orders, call);
@@ -132,6 +135,13 @@ record CustomerFiles(ReportSources sources) {
       }
     }
     return bought;
+  }
+
+  /** A part's refund looks pending until its order is read. */
+  private static void addRefundsOfOrders(CustomerFile.Builder file, CallContext call) {
+    var bookings = file.getBookingsList().stream().map(CustomerBooking::getBooking).toList();
+    var complete = PartRefunds.add(bookings, call).iterator();
+    file.getBookingsBuilderList().forEach(row -> row.setBooking(complete.next()));
   }
 
   /** The file is exported to the customer, so it has nothing of who has sent them tickets. */
@@ -220,7 +230,8 @@ record CustomerFiles(ReportSources sources) {
       CustomerFile.Builder file, List<BookingRecord> bookings, CallContext call) {
     var dates = new LinkedHashMap<String, Integer>();
     for (var booking : bookings) {
-      if (!booking.getSeriesId().isEmpty() && BookingStatus.hasTickets(booking)) {
+      if (!booking.getSeriesId().isEmpty()
+          && (BookingStatus.hasTickets(booking) || Exchanges.isExchanged(booking))) {
         dates.merge(booking.getSeriesId(), 1, Integer::sum);
       }
     }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Streams;
 import dev.usher.grpc.account.ShopFixture.Visitor;
 import dev.usher.grpc.testing.EdgeFixture;
+import dev.usher.tools.scenario.Poll;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.HashMap;
@@ -135,6 +136,30 @@ class CustomerFileTest {
     assertThat(texts(found.path("bookings"), "/booking/series")).containsOnly("series/classics");
     assertThat(found.at("/orders/0/donation/units").asInt()).isEqualTo(5);
     assertThat(found.at("/orders/0/seriesDisplayNames/0").asText()).isEqualTo("Classics");
+  }
+
+  @Test
+  void aRefundThatAnOrderHasMadeIsNotOwed() {
+    var buyer = shop.visitor().confirmed(email);
+    var holds = Stream.of(event, shop.event()).map(each -> buyer.hold(each, "a-1"));
+    var items = Map.of("holds", holds.toList());
+    var order =
+        buyer.ok(
+            "order/CreateOrder",
+            Map.of(
+                "items", items, "providerPaymentMethod", EdgeFixture.GOOD_CARD, "requestId", "o"));
+    var part = Map.of("name", order.at("/parts/0/booking"));
+    buyer.ok("booking/CancelBooking", part);
+    assertThat(
+            Poll.untilTrue(
+                EdgeFixture.TIMEOUT,
+                () -> !buyer.ok("booking/GetBooking", part).has("refundPending")))
+        .isTrue();
+
+    var file = file(order.get("user").asText());
+
+    assertThat(file.findValues("refundPending")).isEmpty();
+    assertThat(texts(file.path("bookings"), "/booking/refunded/units")).contains("25");
   }
 
   private static Map<String, ?> euros(int units) {
