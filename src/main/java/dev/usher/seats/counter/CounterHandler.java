@@ -304,10 +304,7 @@ final class CounterHandler implements CounterView {
       if (due == null) {
         return;
       }
-      events.get(due.getEventId()).seats().free(due.getSeatIdsList(), due.getBookingId(), index);
-      var lapsed = Reservations.ended(due);
-      lapsed.getCounterBuilder().setLapsed(true);
-      books.put(index, timeMs, lapsed);
+      reservations.lapse(index, timeMs, due);
     }
   }
 

@@ -125,6 +125,20 @@ public final class ReservationHandler {
         .setPayByMillis(Math.min(defaultMs, booking.getCounter().getPayByMillis()));
   }
 
+  /** A deadline may have passed while an order had the seats locked. */
+  public BookingRecord lapseIfOverdue(long index, long timeMs, BookingRecord booking) {
+    return Reservations.isOpen(booking) && booking.getCounter().getPayByMillis() <= timeMs
+        ? lapse(index, timeMs, booking)
+        : booking;
+  }
+
+  BookingRecord lapse(long index, long timeMs, BookingRecord due) {
+    events.get(due.getEventId()).seats().free(due.getSeatIdsList(), due.getBookingId(), index);
+    var lapsed = Reservations.ended(due);
+    lapsed.getCounterBuilder().setLapsed(true);
+    return books.put(index, timeMs, lapsed);
+  }
+
   /** The locks that orders have on reservations. */
   public Stream<HoldLock> locks() {
     return items.locked().map(item -> booking(item).getLock());

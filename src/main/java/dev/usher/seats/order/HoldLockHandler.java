@@ -158,8 +158,8 @@ record HoldLockHandler(
   private void keep(long index, long timeMs, HoldRecord hold) {
     var draft = takeSeats(index, timeMs, hold);
     Reservations.setCode(draft, hold.getPromo());
-    cancellations.afterLock(
-        index, timeMs, reservations.keep(index, timeMs, draft, hold.getLock().getKeeping()));
+    var kept = reservations.keep(index, timeMs, draft, hold.getLock().getKeeping());
+    reservations.lapseIfOverdue(index, timeMs, cancellations.afterLock(index, timeMs, kept));
   }
 
   /** Makes a booking a part of the paid order that had locked its seats. */

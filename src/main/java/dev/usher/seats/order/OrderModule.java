@@ -28,7 +28,7 @@ public record OrderModule(OrderView view) {
     var table = new OrderTable(core, sale);
     var vouchers = new VoucherTable(core, table, counter.till());
     var locks = new HoldLockHandler(core, holds, sale, counter.reservations(), cancellations);
-    var reserved = new ReservationLockHandler(core, cancellations);
+    var reserved = new ReservationLockHandler(core, counter.reservations(), cancellations);
     var orders = new OrderHandler(table, vouchers, sale, core, counter.till(), mail);
     cancellations.waitFor(counter.reservations()::hasLocks);
     on.command(

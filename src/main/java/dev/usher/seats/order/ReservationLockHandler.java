@@ -8,6 +8,7 @@ import dev.usher.seats.core.SeatCommandChecks;
 import dev.usher.seats.core.SeatCore;
 import dev.usher.seats.core.SeatResourceName.ResourceKey;
 import dev.usher.seats.core.SeatResults;
+import dev.usher.seats.counter.ReservationHandler;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.EndHoldLock;
 import dev.usher.seats.proto.HoldLock;
@@ -25,7 +26,8 @@ import java.util.Optional;
  *              locked → reserved    it has ended
  * </pre>
  */
-record ReservationLockHandler(SeatCore core, EventCancellationHandler cancellations) {
+record ReservationLockHandler(
+    SeatCore core, ReservationHandler reservations, EventCancellationHandler cancellations) {
   SeatResult lock(long index, long timeMs, HoldLock lock) {
     var part = lock.getPart();
     var own = findLocked(lock.getOrderId(), part);
@@ -84,7 +86,8 @@ record ReservationLockHandler(SeatCore core, EventCancellationHandler cancellati
         command.getPaid()
             ? HoldLockHandler.sell(core.books(), index, timeMs, unlocked, locked.getLock())
             : core.books().put(index, timeMs, unlocked);
-    return SeatResults.done(cancellations.afterLock(index, timeMs, after));
+    return SeatResults.done(
+        reservations.lapseIfOverdue(index, timeMs, cancellations.afterLock(index, timeMs, after)));
   }
 
   private Optional<BookingRecord> findLocked(String orderId, OrderPart part) {

@@ -153,6 +153,7 @@ class SeatGroupStateProperties {
                   attempts(group).stream().mapToLong(PaymentAttempt::getExpireTimeMillis),
                   bookings(group).stream()
                       .filter(booking -> booking.getState() == State.STATE_RESERVED)
+                      .filter(booking -> !booking.hasLock())
                       .mapToLong(booking -> booking.getCounter().getPayByMillis()),
                   group.view().blocks(EVENT).stream()
                       .mapToLong(SeatBlock::releaseMs)
