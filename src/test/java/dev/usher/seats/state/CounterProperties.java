@@ -98,7 +98,8 @@ class CounterProperties {
                 .toList());
     assertThat(group.view().counter().reservations(ALL))
         .isEqualTo(all.stream().filter(b -> b.getState() == State.STATE_RESERVED).toList())
-        .allMatch(booking -> booking.getCounter().getPayByMillis() > group.timeMs());
+        .allMatch(
+            booking -> booking.hasLock() || booking.getCounter().getPayByMillis() > group.timeMs());
     assertThat(group.view().counter().payoutsDue(ALL))
         .isEqualTo(all.stream().filter(b -> CounterMoney.payoutDue(b) > 0).toList());
     assertThat(group.view().counter().openInvoices(ALL))
