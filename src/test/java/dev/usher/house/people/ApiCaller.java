@@ -11,6 +11,7 @@ import dev.usher.api.booking.v1.WatchSeatsRequest;
 import dev.usher.api.counter.v1.ReserveTicketsRequest;
 import dev.usher.api.gate.v1.ScanResult;
 import dev.usher.api.order.v1.CreateOrderRequest;
+import dev.usher.api.order.v1.ReserveOrderRequest;
 import dev.usher.api.report.v1.ExportReportRequest;
 import dev.usher.environment.Backoff;
 import dev.usher.grpc.CallAuthorizer;
@@ -257,8 +258,13 @@ final class ApiCaller {
 
   /** An outage can outlast the time in a request. */
   private boolean hasLapsed(Message request) {
-    return request instanceof ReserveTicketsRequest reservation
-        && Timestamps.toMillis(reservation.getPayByTime()) <= house.loop.millis();
+    return switch (request) {
+      case ReserveTicketsRequest one ->
+          Timestamps.toMillis(one.getPayByTime()) <= house.loop.millis();
+      case ReserveOrderRequest several ->
+          house.circumstances.mayBePast(Timestamps.toMillis(several.getPayByTime()));
+      default -> false;
+    };
   }
 
   private CompletableFuture<Object> send(Call call, HouseNode node) {

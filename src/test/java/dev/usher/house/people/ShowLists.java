@@ -216,9 +216,17 @@ record ShowLists(SimulatedHouse house, ApiCaller clerk, ApiCaller organizer) {
             .filter(friend -> !friend.isEmpty())
             .distinct()
             .count();
+    for (var listed : readers.getOpenOrdersList()) {
+      Expect.that(
+          house.model.orders().stream()
+              .anyMatch(order -> order.isOpen() && order.name().equals(listed.getName())),
+          "%s is listed as open at %s",
+          listed.getName(),
+          show.name());
+    }
     Expect.equal(
         (long) readers.getRecipientCount() + readers.getUnreachableCount(),
-        bookings.size() + friends,
+        bookings.size() + friends + readers.getOpenOrdersCount(),
         "the number of holders of %s",
         show.name());
   }
