@@ -74,6 +74,12 @@ public sealed interface Input {
    */
   record ConditionReported(NodeId node, long term, NodeCondition condition) implements Input {}
 
+  /**
+   * This node's state machine has begun or ceased to lag: to have so many committed entries still
+   * to apply, as after a restart, that it could not answer as a leader.
+   */
+  record LagChanged(boolean isLagging) implements Input {}
+
   /** The leader of {@code term} has told its log time. Call it before the request that had it. */
   record LogTimeReported(long term, long timeMs) implements Input {}
 

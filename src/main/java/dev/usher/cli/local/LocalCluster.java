@@ -45,7 +45,7 @@ public final class LocalCluster implements AutoCloseable {
   private boolean closed;
 
   /**
-   * @param startTimeout limit for a process to become ready
+   * @param startTimeout limit for a process to become ready, or to report progress
    */
   public LocalCluster(ClusterLayout layout, ProcessLauncher launcher, Duration startTimeout) {
     this.layout = layout;
@@ -120,9 +120,8 @@ public final class LocalCluster implements AutoCloseable {
         started.add(spec);
         launch(spec);
       }
-      long end = System.nanoTime() + startTimeout.toNanos();
       for (ProcessSpec spec : processes) {
-        await(spec, processes, level, end, progress);
+        await(spec, processes, level, progress);
       }
       requireRunning(processes);
       complete = true;
@@ -153,13 +152,10 @@ public final class LocalCluster implements AutoCloseable {
    * @param all processes that start together; one may be unable to get ready without the others
    */
   private void await(
-      ProcessSpec spec,
-      List<ProcessSpec> all,
-      HealthLevel level,
-      long end,
-      Consumer<String> progress) {
+      ProcessSpec spec, List<ProcessSpec> all, HealthLevel level, Consumer<String> progress) {
     ProcessHandle process =
         running(spec).orElseThrow(() -> new LocalClusterException(exitedMessage(spec)));
+    var deadline = new StartDeadline(startTimeout);
     while (true) {
       Optional<String> reason = ProcessProbe.notReadyReason(spec, level);
       if (reason.isEmpty()) {
@@ -167,7 +163,7 @@ public final class LocalCluster implements AutoCloseable {
       }
       requireRunning(all);
       progress.accept(spec.name() + ": " + reason.get());
-      if (System.nanoTime() >= end) {
+      if (deadline.hasPassed(reason.get(), System.nanoTime())) {
         throw new LocalClusterException(
             "%s was not ready after %d s: %s. Last lines of %s:%n%s"
                 .formatted(

@@ -70,9 +70,11 @@ final class Follower extends RoleState {
     deadlineMs = state.timeoutClockMs() + electionTimeoutMs;
   }
 
-  /** A node whose disk is full leaves the election to others, unless none of them wins one. */
+  /**
+   * A node that lags or has a full disk leaves the election to others, unless none of them wins.
+   */
   private long headStartMs() {
-    return state.isDiskFull(state.self()) ? 2 * state.settings.electionTimeoutMaxMs() : 0;
+    return state.prefersOtherLeader() ? 2 * state.settings.electionTimeoutMaxMs() : 0;
   }
 
   @Override

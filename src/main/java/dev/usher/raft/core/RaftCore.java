@@ -102,7 +102,7 @@ public final class RaftCore {
         Optional.ofNullable(state.role().leader()),
         state.log.lastIndex(),
         state.commitIndex(),
-        state.mayCampaign() && !state.isDiskFull(settings.self()));
+        state.mayCampaign() && !state.prefersOtherLeader());
   }
 
   /** The configuration in effect on this node, committed or not. */
@@ -142,6 +142,7 @@ public final class RaftCore {
       case Input.TransferLeadership request -> state.role().transferLeadership(request);
       case Input.ChangeMembership request -> state.role().changeMembership(request);
       case Input.ConditionReported report -> state.reported(report);
+      case Input.LagChanged changed -> state.setLagging(changed.isLagging());
       case Input.LogTimeReported report -> {
         if (report.term() >= state.term()) {
           state.logClock.followLeader(report.timeMs());

@@ -58,6 +58,7 @@ final class RaftState {
   private final long recoveredCommitIndex;
 
   private long appliedIndex;
+  private boolean isLagging;
 
   private RoleState role;
 
@@ -288,6 +289,15 @@ final class RaftState {
   /** True if the node reported a full disk. Its next response reports when it has space again. */
   boolean isDiskFull(NodeId node) {
     return conditions.getOrDefault(node, NodeCondition.UNKNOWN).isDiskFull();
+  }
+
+  void setLagging(boolean next) {
+    isLagging = next;
+  }
+
+  /** True if this node could lead, but would keep callers waiting. */
+  boolean prefersOtherLeader() {
+    return isLagging || isDiskFull(self());
   }
 
   // ---- log ----

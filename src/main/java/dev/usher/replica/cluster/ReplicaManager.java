@@ -203,6 +203,18 @@ final class ReplicaManager {
     return settings.self();
   }
 
+  /** See {@link ReplicaNode#catchingUp}. */
+  SortedMap<GroupId, Long> catchingUp() {
+    SortedMap<GroupId, Long> applied = new TreeMap<>();
+    groups.forEach(
+        (id, group) -> {
+          if (!group.replica().hasCaughtUp()) {
+            applied.put(id, group.replica().appliedIndex());
+          }
+        });
+    return applied;
+  }
+
   /** The groups that this node leads. */
   Set<GroupId> ledGroups() {
     return groups.values().stream()

@@ -281,6 +281,14 @@ public final class ReplicaNode implements ClusterControl {
     return replicas.drainStatus();
   }
 
+  /**
+   * The applied index of each group that has yet to apply what was committed before the first call
+   * of this method. Does not block. Once it is empty, it stays so.
+   */
+  public SortedMap<GroupId, Long> catchingUp() {
+    return replicas.catchingUp();
+  }
+
   /** Memory that each group needs for the results of earlier requests. */
   public SortedMap<GroupId, Long> requestTableBytes() {
     return replicas.requestTableBytes();

@@ -20,10 +20,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@link Replica} of a group that this node hosts. On the leader a proposal takes one message to
@@ -67,6 +69,7 @@ public final class GroupReplica<V> implements Replica<V> {
   private final AtomicInteger proposals = new AtomicInteger();
   private final AtomicInteger reads = new AtomicInteger();
   private volatile KnownLeader knownLeader = KnownLeader.UNKNOWN;
+  private @Nullable CompletableFuture<Boolean> firstRead;
 
   GroupReplica(Dependencies dependencies) {
     this.dependencies = dependencies;
@@ -102,6 +105,21 @@ public final class GroupReplica<V> implements Replica<V> {
   @Override
   public Optional<NodeId> leader() {
     return knownLeader.leader();
+  }
+
+  /**
+   * Whether this node has applied all that was committed before the first call of this method,
+   * which starts a read to learn it. Does not block, and stays true.
+   */
+  public synchronized boolean hasCaughtUp() {
+    if (firstRead == null || firstRead.isCompletedExceptionally()) {
+      firstRead = startRead(view -> true, MAX_TIMEOUT).toCompletableFuture();
+    }
+    return firstRead.state() == Future.State.SUCCESS;
+  }
+
+  public long appliedIndex() {
+    return dependencies.progress().get().index();
   }
 
   @Override

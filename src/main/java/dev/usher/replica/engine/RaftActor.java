@@ -141,6 +141,9 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
   /** A leader without other members has nobody to send heartbeats to. */
   private static final long LONE_LEADER_TICK_MS = 50;
 
+  /** Committed entries that a node which has just started applies in about a second. */
+  private static final long MAX_APPLY_LAG = 1000;
+
   private final GroupId group;
   private final NodeContext node;
   private final KnownNodes knownNodes;
@@ -164,6 +167,8 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
 
   /** This node's condition as last reported to the core. */
   private NodeCondition reported = NodeCondition.UNKNOWN;
+
+  private boolean isLagging;
 
   private RaftActor(
       ActorContext<Command> context, Dependencies dependencies, RecoveredState recovered) {
@@ -294,8 +299,17 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
     }
   }
 
+  private void reportLag() {
+    boolean lags = core.status().commitIndex() - progress.get().index() > MAX_APPLY_LAG;
+    if (lags != isLagging) {
+      isLagging = lags;
+      step(new Input.LagChanged(lags));
+    }
+  }
+
   private void tick() {
     reportCondition();
+    reportLag();
     long nowMs = step(new Input.Tick()).monotonicMs();
     publishClusterVersion();
     historyGuard.identify().ifPresent(this::step);

@@ -102,6 +102,16 @@ class LocalClusterTest {
   }
 
   @Test
+  void aStartHasTimeWhileItMakesProgressButNotWhileItGoesBackAndForth() {
+    var deadline = new StartDeadline(Duration.ofNanos(90));
+    assertThat(deadline.hasPassed("no leader", 0)).isFalse();
+    assertThat(deadline.hasPassed("at entry 1024", 80)).isFalse();
+    assertThat(deadline.hasPassed("at entry 2048", 160)).isFalse();
+    assertThat(deadline.hasPassed("no leader", 249)).isFalse();
+    assertThat(deadline.hasPassed("at entry 2048", 250)).isTrue();
+  }
+
+  @Test
   void aSandboxThatHasOnlyBoundItsPortIsNotReady() throws IOException {
     try (var bound =
         new ServerSocket(layout.sandbox().clientPort(), 1, InetAddress.getLoopbackAddress())) {

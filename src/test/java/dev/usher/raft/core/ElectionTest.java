@@ -37,6 +37,35 @@ class ElectionTest {
         .isEqualTo(new RaftStatus(RaftStatus.Role.LEADER, 1, Optional.of(n(1)), 2, 2));
   }
 
+  @Test
+  void aNodeThatLagsLeavesTheElectionToTheOther() {
+    for (int i = 0; i < 4; i++) {
+      RaftTestCluster cluster = new RaftTestCluster(3);
+      TestNode first = cluster.awaitLeader();
+      cluster.run(100);
+      TestNode lagging = cluster.others(first).get(i % 2);
+      lagging.step(new Input.LagChanged(true));
+      cluster.crash(first);
+      if (i >= 2) {
+        cluster.others(first).forEach(node -> node.step(new Input.Disconnected(first.id)));
+      }
+      assertThat(cluster.awaitLeader()).isNotSameAs(lagging);
+      assertThat(lagging.status().shouldLead()).isFalse();
+
+      lagging.step(new Input.LagChanged(false));
+      assertThat(lagging.status().shouldLead()).isTrue();
+    }
+  }
+
+  @Test
+  void aLeaderIsElectedAlthoughAllNodesLag() {
+    RaftTestCluster cluster = new RaftTestCluster(3);
+    TestNode first = cluster.awaitLeader();
+    cluster.nodes.forEach(node -> node.step(new Input.LagChanged(true)));
+    cluster.crash(first);
+    assertThat(cluster.awaitLeader()).isNotSameAs(first);
+  }
+
   /** §5.2: the timeouts lie in the configured interval and differ from one another. */
   @Test
   void electionTimeoutsAreRandomWithinTheirBounds() {

@@ -2,8 +2,11 @@ package dev.usher.replica.cluster;
 
 import static dev.usher.replica.cluster.ReplicaTestCluster.ALL;
 import static dev.usher.replica.cluster.ReplicaTestCluster.GROUP;
+import static dev.usher.replica.cluster.ReplicaTestCluster.TIMEOUT;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import dev.usher.raft.Bytes;
 import dev.usher.raft.GroupId;
 import dev.usher.raft.NodeId;
 import dev.usher.raft.RaftSettings;
@@ -14,6 +17,9 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
@@ -55,6 +61,59 @@ class LeadershipClusterTest {
       cluster.start(restarted);
 
       awaitOneLeaderOnEachNode(cluster);
+    }
+  }
+
+  @Test
+  void aNodeThatReplaysItsLogHasNotCaughtUpAndShouldNotLead() {
+    var replayMayGoOn = new AtomicReference<>(CompletableFuture.completedFuture(true));
+    var group =
+        new GroupSpec<>(
+            GROUP.id(),
+            () -> {
+              var mayGoOn = replayMayGoOn.get();
+              return new ListStateMachine() {
+                @Override
+                public Bytes apply(long index, long timeMs, Bytes command) {
+                  mayGoOn.join();
+                  return super.apply(index, timeMs, command);
+                }
+              };
+            });
+    try (var cluster =
+        new ReplicaTestCluster(
+            KIT,
+            directory,
+            RaftSettings.SnapshotSettings.ON_REQUEST,
+            List.of(group),
+            ClusterVersion.NEWEST)) {
+      NodeId leader = cluster.awaitLeader();
+      IntStream.range(0, 1500)
+          .mapToObj(i -> ListStateMachine.proposal("key-" + i, "line"))
+          .map(proposal -> cluster.node(leader).replica(group).propose(proposal, TIMEOUT))
+          .toList()
+          .forEach(ReplicaTestCluster::get);
+      NodeId restarted = ReplicaTestCluster.without(leader)[0];
+      cluster.stop(restarted);
+      replayMayGoOn.set(new CompletableFuture<>());
+      cluster.start(restarted);
+      ReplicaManager node = cluster.node(restarted);
+
+      try {
+        cluster.await(
+            () -> {
+              assertThat(node.catchingUp()).containsOnlyKeys(GROUP.id());
+              var status = cluster.status(restarted);
+              return status.commitIndex() > 1500 && !status.shouldLead();
+            });
+      } finally {
+        replayMayGoOn.get().complete(true);
+      }
+
+      cluster.await(() -> node.catchingUp().isEmpty());
+      int applied = ReplicaTestCluster.get(node.replica(group).readStale(List::size));
+      assertThat(applied).isEqualTo(1500);
+      cluster.await(() -> cluster.status(restarted).shouldLead());
     }
   }
 
