@@ -282,8 +282,8 @@ public final class ReplicaNode implements ClusterControl {
   }
 
   /**
-   * The applied index of each group that has yet to apply what was committed before the first call
-   * of this method. Does not block. Once it is empty, it stays so.
+   * The applied index of each group that has not caught up since this node's start. The first call
+   * begins to find that out. Does not block.
    */
   public SortedMap<GroupId, Long> catchingUp() {
     return replicas.catchingUp();

@@ -69,7 +69,7 @@ public final class GroupReplica<V> implements Replica<V> {
   private final AtomicInteger proposals = new AtomicInteger();
   private final AtomicInteger reads = new AtomicInteger();
   private volatile KnownLeader knownLeader = KnownLeader.UNKNOWN;
-  private @Nullable CompletableFuture<Boolean> firstRead;
+  private @Nullable CompletableFuture<Boolean> caughtUp;
 
   GroupReplica(Dependencies dependencies) {
     this.dependencies = dependencies;
@@ -108,14 +108,25 @@ public final class GroupReplica<V> implements Replica<V> {
   }
 
   /**
-   * Whether this node has applied all that was committed before the first call of this method,
-   * which starts a read to learn it. Does not block, and stays true.
+   * Whether this node has applied what the group has committed. The first call starts the reads
+   * that find it out. Does not block, and stays true.
    */
   public synchronized boolean hasCaughtUp() {
-    if (firstRead == null || firstRead.isCompletedExceptionally()) {
-      firstRead = startRead(view -> true, MAX_TIMEOUT).toCompletableFuture();
+    if (caughtUp == null || caughtUp.isCompletedExceptionally()) {
+      caughtUp = catchUp().toCompletableFuture();
     }
-    return firstRead.state() == Future.State.SUCCESS;
+    return caughtUp.state() == Future.State.SUCCESS;
+  }
+
+  /** Reads again after a long replay, during which the group has gone on. */
+  private CompletionStage<Boolean> catchUp() {
+    long before = appliedIndex();
+    return startRead(view -> true, MAX_TIMEOUT)
+        .thenCompose(
+            read ->
+                appliedIndex() - before > RaftActor.MAX_APPLY_LAG
+                    ? catchUp()
+                    : CompletableFuture.completedStage(true));
   }
 
   public long appliedIndex() {

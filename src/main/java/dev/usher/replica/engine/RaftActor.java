@@ -141,8 +141,8 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
   /** A leader without other members has nobody to send heartbeats to. */
   private static final long LONE_LEADER_TICK_MS = 50;
 
-  /** Committed entries that a node which has just started applies in about a second. */
-  private static final long MAX_APPLY_LAG = 1000;
+  /** With more committed entries still to apply, a node lags: it would keep callers waiting. */
+  static final long MAX_APPLY_LAG = 1000;
 
   private final GroupId group;
   private final NodeContext node;

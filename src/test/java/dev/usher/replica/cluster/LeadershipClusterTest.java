@@ -11,13 +11,14 @@ import dev.usher.raft.GroupId;
 import dev.usher.raft.NodeId;
 import dev.usher.raft.RaftSettings;
 import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.Replica;
 import dev.usher.replica.engine.GroupSpec;
 import dev.usher.replica.statemachine.ListStateMachine;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -66,20 +67,8 @@ class LeadershipClusterTest {
 
   @Test
   void aNodeThatReplaysItsLogHasNotCaughtUpAndShouldNotLead() {
-    var replayMayGoOn = new AtomicReference<>(CompletableFuture.completedFuture(true));
-    var group =
-        new GroupSpec<>(
-            GROUP.id(),
-            () -> {
-              var mayGoOn = replayMayGoOn.get();
-              return new ListStateMachine() {
-                @Override
-                public Bytes apply(long index, long timeMs, Bytes command) {
-                  mayGoOn.join();
-                  return super.apply(index, timeMs, command);
-                }
-              };
-            });
+    var permitsOfNewNodes = new AtomicReference<>(new Semaphore(Integer.MAX_VALUE));
+    var group = new GroupSpec<>(GROUP.id(), () -> pacedBy(permitsOfNewNodes.get()));
     try (var cluster =
         new ReplicaTestCluster(
             KIT,
@@ -88,14 +77,11 @@ class LeadershipClusterTest {
             List.of(group),
             ClusterVersion.NEWEST)) {
       NodeId leader = cluster.awaitLeader();
-      IntStream.range(0, 1500)
-          .mapToObj(i -> ListStateMachine.proposal("key-" + i, "line"))
-          .map(proposal -> cluster.node(leader).replica(group).propose(proposal, TIMEOUT))
-          .toList()
-          .forEach(ReplicaTestCluster::get);
+      propose(cluster.node(leader).replica(group), "before", 1500);
       NodeId restarted = ReplicaTestCluster.without(leader)[0];
       cluster.stop(restarted);
-      replayMayGoOn.set(new CompletableFuture<>());
+      var permits = new Semaphore(0);
+      permitsOfNewNodes.set(permits);
       cluster.start(restarted);
       ReplicaManager node = cluster.node(restarted);
 
@@ -106,15 +92,37 @@ class LeadershipClusterTest {
               var status = cluster.status(restarted);
               return status.commitIndex() > 1500 && !status.shouldLead();
             });
+
+        propose(cluster.node(leader).replica(group), "during the replay", 1500);
+        permits.release(2000);
+        cluster.await(() -> permits.availablePermits() == 0 && permits.hasQueuedThreads());
+        assertThat(node.catchingUp()).containsOnlyKeys(GROUP.id());
       } finally {
-        replayMayGoOn.get().complete(true);
+        permits.release(Integer.MAX_VALUE / 2);
       }
 
-      cluster.await(() -> node.catchingUp().isEmpty());
+      cluster.await(() -> node.catchingUp().isEmpty() && cluster.status(restarted).shouldLead());
       int applied = ReplicaTestCluster.get(node.replica(group).readStale(List::size));
-      assertThat(applied).isEqualTo(1500);
-      cluster.await(() -> cluster.status(restarted).shouldLead());
+      assertThat(applied).isEqualTo(3000);
     }
+  }
+
+  /** Needs a permit for each command. */
+  private static ListStateMachine pacedBy(Semaphore permits) {
+    return new ListStateMachine() {
+      @Override
+      public Bytes apply(long index, long timeMs, Bytes command) {
+        permits.acquireUninterruptibly();
+        return super.apply(index, timeMs, command);
+      }
+    };
+  }
+
+  private static void propose(Replica<?> replica, String line, int times) {
+    IntStream.range(0, times)
+        .mapToObj(i -> replica.propose(ListStateMachine.proposal(line + i, line), TIMEOUT))
+        .toList()
+        .forEach(ReplicaTestCluster::get);
   }
 
   /** Makes the nodes check more often than they do by themselves. */
