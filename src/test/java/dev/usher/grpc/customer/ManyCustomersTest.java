@@ -1,5 +1,7 @@
 package dev.usher.grpc.customer;
 
+import static dev.usher.directory.AccountDirectoryLimits.MAX_CUSTOMERS;
+import static dev.usher.directory.AccountDirectoryLimits.MAX_RECEIPT_BUYERS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.Tool;
@@ -12,7 +14,7 @@ import java.lang.management.ManagementFactory;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Measures the scan of a search among 200,000 customers, in processor time. */
+/** Measures the processor time of a search among 200,000 customers, and the heap at the limits. */
 @Tool("usher.many-customers")
 class ManyCustomersTest {
   private static final List<String> FIRST =
@@ -22,27 +24,79 @@ class ManyCustomersTest {
           "Müller", "Smith", "O'Brien", "Schäfer", "Nguyễn", "Weiß", "Jones", "Meyer", "Kowalski");
 
   private final AccountDirectoryState state = new AccountDirectoryState();
+  private long index;
 
   @Test
   void aSearchReadsAllOfThem() {
     state.clusterVersion(ClusterVersion.NEWEST);
     for (int i = 1; i <= 200_000; i++) {
-      var command = DirectoryCommand.newBuilder();
-      command
-          .getSaveCustomerBuilder()
-          .setCreate(true)
-          .setUserId(ResourceIds.recipientId("clerk", "customers", "r" + i))
-          .setDisplayName(FIRST.get(i % FIRST.size()) + " " + LAST.get(i % LAST.size()))
-          .setEmail("buyer-" + i + "@example.org")
-          .setPostalAddress("Hauptstraße " + i % 199 + "\n" + (10_000 + i % 9_973) + " Köln")
-          .setTelephone("030/" + (1_000_000 + i));
-      state.advance(i, i);
-      state.apply(i, i, Bytes.wrap(command.build().toByteArray()));
+      assertThat(savesCustomer(i)).isTrue();
     }
     for (int round = 1; round <= 3; round++) {
       List.of("Mueller, Jurgen", "smith 10115", "+49 30 1123456", "buyer-77777@example.org")
           .forEach(this::measure);
     }
+  }
+
+  @Test
+  void customersAndBuyersOnReceiptsEndAtTheirLimits() {
+    state.clusterVersion(ClusterVersion.NEWEST);
+    for (int i = 1; i <= MAX_CUSTOMERS + 1; i++) {
+      assertThat(savesCustomer(i)).isEqualTo(i <= MAX_CUSTOMERS);
+    }
+    printHeap(MAX_CUSTOMERS + " customers");
+    for (int i = 1; i <= MAX_RECEIPT_BUYERS + 1; i++) {
+      assertThat(namesBuyer(i)).isEqualTo(i <= MAX_RECEIPT_BUYERS);
+    }
+    printHeap("and " + MAX_RECEIPT_BUYERS + " buyers on receipts");
+  }
+
+  private boolean savesCustomer(int i) {
+    var command = DirectoryCommand.newBuilder();
+    command
+        .getSaveCustomerBuilder()
+        .setCreate(true)
+        .setUserId(userId(i))
+        .setDisplayName(name(i))
+        .setEmail("buyer-" + i + "@example.org")
+        .setPostalAddress(address(i))
+        .setTelephone("030/" + (1_000_000 + i));
+    return isAccepted(command);
+  }
+
+  private boolean namesBuyer(int i) {
+    var command = DirectoryCommand.newBuilder();
+    command
+        .getSetReceiptBuyerBuilder()
+        .setEventId("show-" + i / 1_000)
+        .setBookingId("b%032x".formatted(i))
+        .setUserId(userId(1 + i % MAX_CUSTOMERS))
+        .setDisplayName(name(i))
+        .setPostalAddress(address(i));
+    return isAccepted(command);
+  }
+
+  private boolean isAccepted(DirectoryCommand.Builder command) {
+    state.advance(++index, index);
+    return !state.isRefusal(state.apply(index, index, Bytes.wrap(command.build().toByteArray())));
+  }
+
+  private static String userId(int i) {
+    return ResourceIds.recipientId("clerk", "customers", "r" + i);
+  }
+
+  private static String name(int i) {
+    return FIRST.get(i % FIRST.size()) + " " + LAST.get(i % LAST.size());
+  }
+
+  private static String address(int i) {
+    return "Hauptstraße " + i % 199 + "\n" + (10_000 + i % 9_973) + " Köln";
+  }
+
+  private static void printHeap(String what) {
+    var memory = ManagementFactory.getMemoryMXBean();
+    memory.gc();
+    System.out.printf("%s: heap %d MiB%n", what, memory.getHeapMemoryUsage().getUsed() >> 20);
   }
 
   private void measure(String typed) {
