@@ -264,7 +264,7 @@ public final class ApplicationActors implements AutoCloseable {
   }
 
   /** Puts off mail and the turns of waiting rooms while buyers wait. */
-  void giveWayTo(Admission lines) {
+  public void giveWayTo(Admission lines) {
     mail.giveWayTo(lines::isRush);
     lineWait = lines::paymentWait;
   }

@@ -4,6 +4,7 @@ import dev.usher.grpc.policy.MethodPolicy;
 import dev.usher.house.model.ModelShow;
 import dev.usher.house.people.HouseFaults;
 import dev.usher.house.people.Reached;
+import dev.usher.house.world.Excuse;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -25,8 +26,7 @@ final class HouseCoverage {
               ".*Health/.*",
               // They need a beacon or a picture, which change nothing that the model knows.
               ".*/(RecordRound|SetEventPicture|SetHouseLogo)",
-              // RestoreSimulationTest calls them.
-              ".*RestoreService/.*",
+
               // It drops mail.
               ".*/SkipMailBacklog"));
 
@@ -44,6 +44,7 @@ final class HouseCoverage {
     Stream.of(Reached.values()).forEach(effect -> expect(effect.toString()));
     Stream.of(ModelShow.Kind.values()).forEach(kind -> expect("change of a show: " + kind));
     HouseFaults.effects().forEach(fault -> expect("fault: " + fault));
+    expect("copy: has a booking before its capture");
   }
 
   private void expect(String effect) {
@@ -70,6 +71,10 @@ final class HouseCoverage {
     counts
         .tailMap("call:!")
         .forEach((effect, count) -> text.append("%,10d  %s%n".formatted(count, effect)));
+    text.append("%nexcused:%n".formatted());
+    for (var excuse : Excuse.values()) {
+      text.append("%,10d  %s%n".formatted(counts.getOrDefault(excuse.name(), 0L), excuse));
+    }
     return text.toString();
   }
 }

@@ -6,6 +6,7 @@ import dev.usher.house.people.Season;
 import dev.usher.house.world.EventLoop;
 import dev.usher.house.world.SimulatedCluster;
 import dev.usher.house.world.SimulatedProcess;
+import dev.usher.house.world.SimulatedTarget;
 import dev.usher.house.world.Story;
 import dev.usher.raft.LogEntry;
 import java.io.PrintWriter;
@@ -47,11 +48,11 @@ public record HouseRun(
     var people = new SimulatedProcess(loop, "people");
     var cluster = new AtomicReference<SimulatedCluster>();
     Optional<AssertionError> failure = Optional.empty();
-    try {
+    try (var target = SimulatedTarget.inTemporaryDirectory()) {
       loop.run(
           people,
           () -> {
-            cluster.set(new SimulatedCluster(loop));
+            cluster.set(new SimulatedCluster(loop, Optional.of(target)));
             new Season(
                     people, cluster.get(), new HouseFaults(people, cluster.get(), without, plenty))
                 .play();

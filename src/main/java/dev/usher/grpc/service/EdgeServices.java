@@ -20,6 +20,7 @@ import dev.usher.grpc.RpcRegistry;
 import dev.usher.grpc.WaitingCalls;
 import dev.usher.grpc.booking.SeatWatch;
 import dev.usher.grpc.catalog.PublicCatalog;
+import dev.usher.grpc.limit.CallLimiter;
 import dev.usher.grpc.limit.LimitSettings;
 import dev.usher.grpc.mail.MailGrpcService;
 import dev.usher.grpc.mail.MailPage;
@@ -162,9 +163,13 @@ public final class EdgeServices {
 
   private EdgeServices() {}
 
-  /** All methods, without a port: for callers in the same process. */
-  public static RpcRegistry registry(ActorSystem<?> system, EdgeDependencies deps) {
-    return new ServiceHandlers(system, deps).register(SeatWatch.WatchSettings.DEFAULT);
+  /** All methods without a port, and the limits that a port would apply before it calls them. */
+  public record UnboundServices(RpcRegistry rpcs, CallLimiter limits) {}
+
+  /** Starts the services for callers in the same process. */
+  public static UnboundServices unbound(ActorSystem<?> system, EdgeDependencies deps) {
+    var edge = new ServiceHandlers(system, deps);
+    return new UnboundServices(edge.register(SeatWatch.WatchSettings.DEFAULT), edge.limits);
   }
 
   /**

@@ -1,5 +1,7 @@
 package dev.usher.backup.copy;
 
+import dev.usher.backup.proto.CopyBatch;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
@@ -48,5 +50,10 @@ public record MemoryBucket(NavigableMap<String, byte[]> objects) implements Obje
   @Override
   public void delete(String name) {
     objects.remove(name);
+  }
+
+  /** Decrypts an object that holds entries. */
+  public CopyBatch batch(String name) throws IOException {
+    return CopyBatch.parseFrom(store().get(name));
   }
 }

@@ -26,12 +26,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.apache.pekko.grpc.javadsl.Metadata;
 import org.apache.pekko.grpc.javadsl.MetadataBuilder;
-import org.apache.pekko.stream.javadsl.Sink;
 
 /**
  * One person's client. It finds a request's method by the request's type, and calls the service of
@@ -42,7 +40,7 @@ final class ApiCaller {
   private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(11);
   private static final Duration MAX_PATIENCE = Duration.ofMinutes(20);
   private static final Backoff PAUSE = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(5));
-  private static final Duration MAX_STREAM = Duration.ofSeconds(5);
+
   private static final int DOUBLE_CLICK_PERCENT = 4;
   private static final int MAX_LINE_LENGTH = 420;
 
@@ -133,6 +131,7 @@ final class ApiCaller {
       } catch (CallRefused refused) {
         boolean repeats =
             refused.isTemporary()
+                || (refused.reason.equals("CLOSED_AFTER_RESTORE") && call.metAClosedCluster)
                 || (failures > 0 && refused.isAboutTheCall())
                 || hasLoggedInAgain(refused)
                 || (!(request instanceof CreateBookingRequest
@@ -243,6 +242,7 @@ final class ApiCaller {
     house.story.tell(
         name, () -> "<- " + methodOf(request).method().getName() + " " + describe(answer));
     if (answer instanceof CallRefused refused) {
+      house.limits.judge(call, refused);
       Expect.that(
           refused.code != Code.INTERNAL
               && (refused.code != Code.INVALID_ARGUMENT || hasLapsed(request)),
@@ -280,14 +280,17 @@ final class ApiCaller {
       return answer;
     }
     call.copies++;
+    house.limits.count(call);
     var metadata = metadata();
     var forget = node.process().whenCrashed(() -> reply.accept(hungUp));
     node.process()
         .receive(
             () -> {
               call.metAStaleNode |= !house.cluster.isCurrent(node);
+              call.metAClosedCluster |= house.cluster.hasAClosedNode();
               house.faults.beforeCall(node, policy);
-              invoke(node, policy, request, metadata)
+              node.port()
+                  .call(policy, request, metadata)
                   .whenCompleteAsync(
                       (result, failure) -> {
                         forget.run();
@@ -307,17 +310,6 @@ final class ApiCaller {
       metadata.addText(CallAuthorizer.LINK_HEADER, link);
     }
     return metadata.build();
-  }
-
-  /** A stream gives the list of what it sends in its first seconds. */
-  private static CompletionStage<?> invoke(
-      HouseNode node, MethodPolicy policy, Message request, Metadata metadata) {
-    return policy.method().isServerStreaming()
-        ? node.rpcs()
-            .open(policy.name(), request, metadata)
-            .takeWithin(MAX_STREAM)
-            .runWith(Sink.seq(), node.system())
-        : node.rpcs().call(policy.name(), request, metadata);
   }
 
   private CallRefused refusal(Throwable failure) {

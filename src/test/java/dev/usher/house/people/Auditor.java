@@ -18,14 +18,17 @@ import dev.usher.api.ledger.v1.ListLedgerRecordsRequest;
 import dev.usher.api.ledger.v1.ListLedgerRecordsResponse;
 import dev.usher.api.payment.v1.ReconcilePaymentsRequest;
 import dev.usher.api.payment.v1.ReconcilePaymentsResponse;
+import dev.usher.api.restore.v1.LostPayment;
 import dev.usher.house.model.Expect;
 import dev.usher.house.model.HouseModel;
 import dev.usher.house.model.HouseModel.AtProvider;
 import dev.usher.house.model.ModelPayer;
 import dev.usher.house.model.ModelShow;
 import dev.usher.house.model.ModelShow.Deadline;
+import dev.usher.house.world.Excuse;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -44,6 +47,12 @@ final class Auditor {
   private final ReportReaders reports;
   private final ShowLists lists;
 
+  /** The purchases that were paid while the copy failed, before all disks were lost. */
+  private final Set<String> mayBeLost = new HashSet<>();
+
+  private final Set<String> lostPayments = new HashSet<>();
+  private final Set<String> lostReceipts = new HashSet<>();
+
   Auditor(
       SimulatedHouse house,
       ApiCaller finance,
@@ -58,6 +67,24 @@ final class Auditor {
     this.lists = lists;
   }
 
+  void mayBeLost(String purchase) {
+    mayBeLost.add(purchase);
+  }
+
+  /**
+   * Leaves the payment out of all comparisons, if its purchase may be lost and it has money left.
+   */
+  boolean writeOff(LostPayment lost) {
+    return mayBeLost.contains(lost.getPurchase())
+        && cents(lost.getAmount()) > 0
+        && lostPayments.add(idOf(lost.getName()));
+  }
+
+  /** A buyer has a receipt with this number, which the log has lost. */
+  void neverAgain(String receiptNumber) {
+    lostReceipts.add(receiptNumber);
+  }
+
   ReconcilePaymentsResponse reconcile() {
     return finance.call(ReconcilePaymentsRequest.newBuilder());
   }
@@ -65,7 +92,8 @@ final class Auditor {
   /** Usher cannot prevent it, and reconcile is right to report it. */
   boolean isMistakeOfStaff(String booking, String difference) {
     return difference.startsWith("paid back twice")
-        && model.payer(booking).filter(ModelPayer::mayBePaidBackTwice).isPresent();
+        && model.payer(booking).filter(ModelPayer::mayBePaidBackTwice).isPresent()
+        && house.story.excuses(Excuse.PAID_BACK_TWICE);
   }
 
   /** Enters the bookings whose buyers went away. Returns all that have had seats. */
@@ -143,6 +171,14 @@ final class Auditor {
       var told = listed.get(booking.name());
       Expect.that(told != null, "%s is lost", booking.name());
       OrderBook.enterRefunds(booking, told.getRefundsList());
+      told.getReceiptsList()
+          .forEach(
+              receipt ->
+                  Expect.that(
+                      !lostReceipts.contains(receipt.getNumber()),
+                      "%s has the number of the lost receipt %s",
+                      booking.name(),
+                      receipt.getNumber()));
       Expect.that(
           booking.user().isEmpty() || booking.user().equals(told.getUser()),
           "%s belongs to %s, not to %s",
@@ -198,7 +234,7 @@ final class Auditor {
     var cards = new TreeMap<String, AtProvider>();
     for (var payment : provider.list("/v1/payment_intents")) {
       var booking = payment.path("metadata").path("booking").asText();
-      if (!booking.isEmpty()) {
+      if (!booking.isEmpty() && !lostPayments.contains(payment.path("id").asText())) {
         Expect.equal(
             payment.path("amount_capturable").asLong(),
             0L,
@@ -241,7 +277,7 @@ final class Auditor {
         : reversal.path("amount").asLong();
   }
 
-  private List<LedgerRecord> ledger() {
+  List<LedgerRecord> ledger() {
     var all = new ArrayList<LedgerRecord>();
     var request = ListLedgerRecordsRequest.newBuilder().setPageSize(500);
     do {

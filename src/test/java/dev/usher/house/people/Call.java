@@ -37,6 +37,9 @@ final class Call {
   /** A node that got it had not applied all that was committed. */
   boolean metAStaleNode;
 
+  /** A node got it before all nodes had opened after a restore. */
+  boolean metAClosedCluster;
+
   /** The last response or {@link CallRefused}. */
   Optional<Object> answer = Optional.empty();
 

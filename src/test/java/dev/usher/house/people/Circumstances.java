@@ -301,14 +301,16 @@ final class Circumstances {
 
   boolean mayHaveEnded(Call call, String hold) {
     return today(call, "CreateHold HoldSeats GetHold")
-            .flatMap(other -> other.answered(Hold.class))
-            .anyMatch(
-                told ->
-                    told.getName().equals(hold)
-                        && (told.getOffer()
-                            || mayBePast(Timestamps.toMillis(told.getExpireTime()))))
-        // A copy that is refused gives back the holds of the other.
-        || today(call, "HoldSeries")
+        .flatMap(other -> other.answered(Hold.class))
+        .anyMatch(
+            told ->
+                told.getName().equals(hold)
+                    && (told.getOffer() || mayBePast(Timestamps.toMillis(told.getExpireTime()))));
+  }
+
+  boolean followsARepeatedSeriesHold(Call call) {
+    return !call.holds().isEmpty()
+        && today(call, "HoldSeries")
             .anyMatch(other -> other.caller.equals(call.caller) && other.copies > 1);
   }
 

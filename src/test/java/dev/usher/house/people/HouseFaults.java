@@ -10,9 +10,11 @@ import dev.usher.house.world.SimulatedCluster;
 import dev.usher.house.world.SimulatedProcess;
 import dev.usher.house.world.SimulatedReceiver;
 import dev.usher.house.world.SimulatedRelay;
+import dev.usher.house.world.SimulatedTarget;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -38,7 +40,13 @@ public final class HouseFaults {
     CLOCK,
     PROVIDER,
     RELAY,
-    RECEIVER;
+    RECEIVER,
+    /** The target of the continuous copy fails. */
+    TARGET,
+    /** All disks are lost. The operator restores the copy, and opens the cluster. */
+    RESTORE,
+    /** A crowd comes for one show. */
+    CROWD;
 
     public String option() {
       return name().toLowerCase(Locale.ROOT);
@@ -83,8 +91,11 @@ public final class HouseFaults {
   private final EventLoop loop;
   private final SimulatedCluster cluster;
   private final List<Kind> kinds = new ArrayList<>();
+  private final Map<Kind, Integer> dailyPercents = new EnumMap<>(Kind.class);
   private final Duration longestPause;
+  private final Duration maxClockError;
   private boolean isOn;
+  private long latestReadingMs;
   private Duration largestClockError = Duration.ZERO;
 
   /** The next node that reaches one of these steps crashes there. */
@@ -96,11 +107,16 @@ public final class HouseFaults {
     this.loop = process.loop();
     this.cluster = cluster;
     for (var kind : Kind.values()) {
-      int share = loop.random().nextInt(4);
-      kinds.addAll(
-          Collections.nCopies(
-              without.contains(kind) ? 0 : plenty.contains(kind) ? 20 : share, kind));
+      int drawn = loop.random().nextInt(4);
+      int share = without.contains(kind) ? 0 : plenty.contains(kind) ? 20 : drawn;
+      if (kind == Kind.RESTORE || kind == Kind.CROWD) {
+        dailyPercents.put(kind, share * (kind == Kind.RESTORE ? 15 : 8));
+      } else {
+        kinds.addAll(Collections.nCopies(share, kind));
+      }
     }
+    this.maxClockError = loop.chance(50) ? Duration.ofMinutes(10) : Duration.ofDays(1);
+    cluster.whenANodeRestarts(this::replaySlowly);
     this.longestPause = loop.between(Duration.ofSeconds(3), Duration.ofSeconds(15));
   }
 
@@ -113,6 +129,8 @@ public final class HouseFaults {
                 "partition",
                 "election",
                 "lag",
+                "slow replay",
+                "a rush",
                 "wrong clock",
                 "start from a snapshot",
                 "the outcome of a commit is lost"),
@@ -124,9 +142,22 @@ public final class HouseFaults {
                 .flatMap(step -> Stream.of("crash before " + step, "crash after " + step)),
             PROVIDER_FAULTS.keySet().stream().map(name -> "provider " + name),
             Stream.of(SimulatedRelay.Trouble.values()).map(how -> "relay " + how),
+            Stream.of(SimulatedTarget.Trouble.values()).map(how -> "target " + how),
             Stream.of(SimulatedReceiver.Trouble.values()).map(how -> "receiver " + how))
         .flatMap(names -> names)
         .toList();
+  }
+
+  /** Decides whether a restore or a crowd comes today. The season plays those two. */
+  boolean comesToday(Kind kind) {
+    return loop.chance(dailyPercents.get(kind));
+  }
+
+  private void replaySlowly(HouseNode node) {
+    if (isOn && kinds.contains(Kind.LAG) && loop.chance(50)) {
+      var time = loop.between(Duration.ofSeconds(1), Duration.ofSeconds(10));
+      on(node, "slow replay", time, () -> node.lag(time));
+    }
   }
 
   /** Blocks for that time. What the faults have begun may last some seconds longer. */
@@ -153,6 +184,11 @@ public final class HouseFaults {
     return loop.story().effects().subMap("fault: provider ", "fault: provider!").values().stream()
         .mapToLong(count -> count)
         .sum();
+  }
+
+  /** Whether a clock has been ahead by so much that the right time has not passed its reading. */
+  boolean wasAClockAhead() {
+    return loop.millis() - Duration.ofMinutes(2).toMillis() < latestReadingMs;
   }
 
   /** Of any node, since the faults last began. */
@@ -202,17 +238,28 @@ public final class HouseFaults {
       case ELECTION -> on(node, "election", Duration.ZERO, cluster::deposeAnyLeader);
       case LAG -> on(node, "lag", time, () -> node.lag(time));
       case CLOCK -> {
-        var error = loop.between(Duration.ofMinutes(-10), Duration.ofMinutes(10));
+        var error = loop.between(maxClockError.negated(), maxClockError);
         cluster.nodes().forEach(each -> each.process().setClockError(Duration.ZERO));
         largestClockError = Collections.max(List.of(largestClockError, error.abs()));
+        if (error.isPositive()) {
+          latestReadingMs = Math.max(latestReadingMs, loop.millis() + error.toMillis());
+        }
         on(node, "wrong clock", error, () -> node.process().setClockError(error));
       }
+      case TARGET -> failTarget(loop.millis() + time.toMillis());
+      case RESTORE, CROWD -> throw new IllegalArgumentException("the season plays " + kind);
       case PROVIDER -> failProvider(time);
       case RELAY ->
           cluster.relay().fail(loop.anyOf(List.of(SimulatedRelay.Trouble.values())), time);
       case RECEIVER ->
           cluster.receiver().fail(loop.anyOf(List.of(SimulatedReceiver.Trouble.values())), time);
     }
+  }
+
+  void failTarget(long untilMs) {
+    var how = loop.anyOf(List.of(SimulatedTarget.Trouble.values()));
+    loop.story().tell("FAULT", "the copy's target: " + how);
+    cluster.target().orElseThrow().fail(how, untilMs);
   }
 
   private void crashAround(String step) {

@@ -86,9 +86,14 @@ final class Mailboxes {
         all.computeIfAbsent(id.group(2), any -> new ArrayList<>())
             .add(
                 new ModelMail.Delivered(
-                    mail.id(), id.group(1), mail.to(), new MailText(mail.text())));
+                    withoutSeries(mail.id()), id.group(1), mail.to(), new MailText(mail.text())));
       }
     }
     return all;
+  }
+
+  /** A mail that is repeated after a restore has the new series of receipts in its id. */
+  private static String withoutSeries(String id) {
+    return id.replaceFirst("\\.\\w*", "");
   }
 }

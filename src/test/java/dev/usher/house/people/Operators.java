@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.FieldMask;
+import com.google.protobuf.util.Timestamps;
 import dev.usher.api.apikey.v1.ApiKey;
 import dev.usher.api.apikey.v1.CreateApiKeyRequest;
 import dev.usher.api.apikey.v1.GetCurrentApiKeyRequest;
@@ -55,9 +56,11 @@ import dev.usher.house.world.SimulatedReceiver;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -71,6 +74,7 @@ final class Operators {
   private final SimulatedHouse house;
   private final ApiCaller operator;
   private final List<WebhookEndpoint> endpoints = new ArrayList<>();
+  private final Set<String> lostWebhookIds = new HashSet<>();
   private final List<String> secrets = new ArrayList<>(List.of(PASSWORD));
 
   Operators(SimulatedHouse house) {
@@ -284,8 +288,9 @@ final class Operators {
       var ids = new LinkedHashMap<String, String>();
       for (var message : house.cluster.receiver().received()) {
         if (message.uri().equals(endpoint.getUri())) {
-          var data = parse(message.body()).path("data");
-          var record = data.path("group").asText() + "/" + data.path("number").asLong();
+          var record = recordOf(message);
+          Expect.that(
+              !lostWebhookIds.contains(message.id()), "%s has the id of a lost webhook", record);
           Expect.equal(
               message.id(),
               ids.computeIfAbsent(record, any -> message.id()),
@@ -299,13 +304,40 @@ final class Operators {
                   record ->
                       endpoint.getTypesCount() == 0
                           || endpoint.getTypesList().contains(record.getType()))
-              .map(record -> idOf(record.getGroup()) + "/" + record.getNumber());
+              .map(Operators::recordOf);
       Expect.equal(
           byGroup(ids.keySet().stream()),
           byGroup(expected),
           "what %s has received",
           endpoint.getUri());
     }
+  }
+
+  /** The receiver forgets the records that a restore has lost. Their ids must not come again. */
+  void forgetWebhooksBeyond(List<LedgerRecord> restored, long lossMs) {
+    var kept =
+        restored.stream()
+            .filter(record -> Timestamps.toMillis(record.getCreateTime()) <= lossMs)
+            .map(Operators::recordOf)
+            .collect(Collectors.toSet());
+    var received = house.cluster.receiver().received();
+    var lost =
+        received.stream()
+            .filter(
+                message -> endpoints.stream().anyMatch(each -> each.getUri().equals(message.uri())))
+            .filter(message -> !kept.contains(recordOf(message)))
+            .toList();
+    lost.forEach(message -> lostWebhookIds.add(message.id()));
+    received.removeAll(lost);
+  }
+
+  private static String recordOf(LedgerRecord record) {
+    return idOf(record.getGroup()) + "/" + record.getNumber();
+  }
+
+  private static String recordOf(SimulatedReceiver.Received message) {
+    var data = parse(message.body()).path("data");
+    return data.path("group").asText() + "/" + data.path("number").asLong();
   }
 
   private static Map<String, List<String>> byGroup(Stream<String> records) {

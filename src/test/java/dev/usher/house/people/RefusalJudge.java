@@ -24,6 +24,7 @@ import dev.usher.house.model.ModelShow;
 import dev.usher.house.model.ModelShow.Deadline;
 import dev.usher.house.model.ModelShow.Kind;
 import dev.usher.house.model.ModelTicket;
+import dev.usher.house.world.Excuse;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -46,6 +47,9 @@ final class RefusalJudge {
   /** A call that takes longer may have met a fault. */
   private static final long UNDISTURBED_MS = 1_000;
 
+  /** The crowd of one day has left after this time. */
+  private static final long DAY_MS = 1_200_000;
+
   private static final int MAX_TRANSFERS = 5;
 
   private record Rule(String reasons, String methods, Predicate<Call> holds) {}
@@ -64,10 +68,16 @@ final class RefusalJudge {
     addTicketRules();
     addCounterRules();
     addAccessRules();
+    addExcuses();
   }
 
   private void allow(String reasons, String methods, Predicate<Call> holds) {
     rules.add(new Rule(reasons, methods, holds));
+  }
+
+  /** An excuse counts only where no other rule allows the refusal. */
+  private void excuse(Excuse excuse, String reasons, String methods, Predicate<Call> holds) {
+    allow(reasons, methods, call -> holds.test(call) && house.story.excuses(excuse));
   }
 
   private void addSaleRules() {
@@ -189,7 +199,10 @@ final class RefusalJudge {
         "HOLD_EXPIRED|SALE_ENDED|PAYMENT_CANCELLED|PAYMENT_TIMED_OUT",
         ANY,
         call -> call.holds().stream().anyMatch(hold -> known.mayHaveEnded(call, hold)));
-    allow("HOLD_EXPIRED", "HoldSeries", call -> call.copies > 1);
+    allow(
+        "HOLD_EXPIRED",
+        ANY,
+        call -> !call.holds().isEmpty() && house.loop.millis() - house.holdsEndedMs < DAY_MS);
     allow(
         "HOLD_PAYING",
         ANY,
@@ -206,17 +219,10 @@ final class RefusalJudge {
                     .today(call, "CancelBooking CancelOrder")
                     .anyMatch(other -> other.caller.equals(call.caller))
                 || known.hasRival(call, "PayReservation PayBooking"));
-    allow(
-        "PAYMENT_(TIMED_OUT|DECLINED|STATE)|BOOKING_FENCED|JOURNAL_CONFLICT|TOTP_CODE_INVALID",
-        ANY,
-        call -> call.copies > 1 || house.loop.millis() - call.begunMs > UNDISTURBED_MS);
+
     allow(
         "PAYMENT_.*", ANY, call -> house.faults.providerFailures() > call.earlierProviderFailures);
-    // A leader whose clock is ahead takes a new lock for an abandoned one.
-    allow(
-        "BOOKING_FENCED",
-        "ExchangeTickets",
-        call -> house.faults.largestClockError().compareTo(ExchangeRecovery.MAX_LOCK_AGE) >= 0);
+
     // The errand knows whether somebody else was at work.
     allow("IMPORT_IN_USE", "TakeBackImport", call -> true);
     allow("VOUCHER_BLOCKED", "PayOrder", call -> true);
@@ -397,14 +403,8 @@ final class RefusalJudge {
   }
 
   private void addAccessRules() {
+    // The LimitJudge has passed it.
     allow("RATE_LIMITED|.*_THROTTLED", ANY, call -> true);
-    allow(OUT_OF_STEP, ANY, call -> call.copies > 1 || call.metAStaleNode);
-    allow(
-        "SALE_.*|QUEUE_TURN_REQUIRED|SEATS_AVAILABLE|PROMO_CODE_.*",
-        WISHES + "CheckPromoCode SuggestSeats",
-        call -> call.metAStaleNode);
-    allow(
-        "TOTP_CODE_INVALID|LINK_INVALID", ANY, call -> !house.faults.largestClockError().isZero());
     allow("SESSION_.*", ANY, known::mayBeLoggedOut);
     allow(
         "CREDENTIALS_INVALID",
@@ -418,6 +418,38 @@ final class RefusalJudge {
         "LINK_INVALID|RESOURCE_NOT_FOUND|CREDENTIALS_INVALID|EMAIL_REQUIRED",
         ANY,
         known::isOfErased);
+  }
+
+  private void addExcuses() {
+    excuse(Excuse.REPEATED_CALL, OUT_OF_STEP, ANY, call -> call.copies > 1);
+    excuse(Excuse.STALE_NODE, OUT_OF_STEP, ANY, call -> call.metAStaleNode);
+    excuse(
+        Excuse.STALE_NODE,
+        "SALE_.*|QUEUE_TURN_REQUIRED|SEATS_AVAILABLE|PROMO_CODE_.*",
+        WISHES + "CheckPromoCode SuggestSeats",
+        call -> call.metAStaleNode);
+    excuse(
+        Excuse.SLOW_PAYMENT,
+        "PAYMENT_(TIMED_OUT|DECLINED|STATE)|BOOKING_FENCED|JOURNAL_CONFLICT|TOTP_CODE_INVALID",
+        ANY,
+        call -> call.copies > 1 || house.loop.millis() - call.begunMs > UNDISTURBED_MS);
+    excuse(
+        Excuse.WRONG_CLOCK,
+        "TOTP_CODE_INVALID|LINK_INVALID",
+        ANY,
+        call -> !house.faults.largestClockError().isZero());
+    // A leader whose clock is ahead takes a new lock for an abandoned one.
+    excuse(
+        Excuse.WRONG_CLOCK,
+        "BOOKING_FENCED",
+        "ExchangeTickets",
+        call -> house.faults.largestClockError().compareTo(ExchangeRecovery.MAX_LOCK_AGE) >= 0);
+    excuse(Excuse.REPEATED_SERIES_HOLD, "HOLD_EXPIRED", "HoldSeries", call -> call.copies > 1);
+    excuse(
+        Excuse.REPEATED_SERIES_HOLD,
+        "HOLD_EXPIRED|SALE_ENDED|PAYMENT_CANCELLED|PAYMENT_TIMED_OUT",
+        ANY,
+        known::followsARepeatedSeriesHold);
   }
 
   boolean allows(Call call, String reason) {

@@ -56,6 +56,7 @@ public final class Season {
   private Treasurers treasurers;
   private BankStatements statements;
   private Auditor auditor;
+  private Restores restores;
   private ReportReaders reports;
   private OrderBook orderBook;
   private OrderBuyers baskets;
@@ -197,6 +198,11 @@ public final class Season {
             .filter(customer -> !customer.isGuest && !customer.isErased)
             .toList());
     for (int day = 1; day < 3; day++) {
+      if (house.faults.comesToday(HouseFaults.Kind.RESTORE)) {
+        skipTo(BETWEEN_DAYS.multipliedBy(day).minusDays(1));
+        new LastSales(house, patrons, orderBook, restores, boxOffice).play();
+        evening();
+      }
       skipTo(BETWEEN_DAYS.multipliedBy(day));
       organizers.actBeforeTheCrowd();
       day(day, new Latecomers(house, patrons, owners).errands(BUSY_TIME));
@@ -233,6 +239,7 @@ public final class Season {
     reports = new ReportReaders(house, finance);
     auditor =
         new Auditor(house, finance, orderBook, reports, new ShowLists(house, boxOffice, organizer));
+    restores = new Restores(house, operators, auditor, finance);
     var gala = organizers.openSeason(BETWEEN_DAYS.minusDays(1));
     house.model.shows().forEach(show -> operators.keepSecret(gates.setUp(show)));
     till.changeShifts();
@@ -276,16 +283,24 @@ public final class Season {
             .toList();
     var all = new ArrayList<>(atOnce);
     for (int i = 0; i < ERRANDS_A_DAY; i++) {
-      var errand = house.loop.anyOf(choices);
-      var delay = house.loop.between(Duration.ZERO, BUSY_TIME);
-      all.add(
-          () -> {
-            house.sleep(delay);
-            errand.run();
-          });
+      all.add(atAnyTime(house.loop.anyOf(choices)));
+    }
+    if (house.faults.comesToday(HouseFaults.Kind.CROWD)) {
+      all.add(atAnyTime(new Crowd(house, patrons, shoppers)::come));
+    }
+    if (house.faults.comesToday(HouseFaults.Kind.RESTORE)) {
+      all.add(atAnyTime(restores::loseDisksInMidSale));
     }
     busy(all, BUSY_TIME);
     evening();
+  }
+
+  private Runnable atAnyTime(Runnable errand) {
+    var delay = house.loop.between(Duration.ZERO, BUSY_TIME);
+    return () -> {
+      house.sleep(delay);
+      errand.run();
+    };
   }
 
   private void busy(List<Runnable> errands, Duration time) {
@@ -335,8 +350,9 @@ public final class Season {
     if (!orderBook.catchUp()) {
       return Optional.of("orders are undecided");
     }
-    var refunds = house.cluster.provider().list("/v1/refunds");
     auditor.listBookings();
+    restores.settleLostPayments();
+    var refunds = house.cluster.provider().list("/v1/refunds");
     statements.recordTheRest();
     var settlements = treasurers.settle(isEarly);
     if (clerks.payOut()) {
@@ -347,6 +363,10 @@ public final class Season {
     }
     if (!operators.isAllSent()) {
       return Optional.of("mails or webhooks wait");
+    }
+    var copy = restores.unfinishedCopy();
+    if (copy.isPresent()) {
+      return copy;
     }
     var report = auditor.reconcile();
     // Reconcile does not report one that is pending, or has failed since finance looked.

@@ -138,7 +138,7 @@ final class Shoppers {
         });
   }
 
-  private ModelShow showForGuests() {
+  ModelShow showForGuests() {
     var show = house.anyShow();
     return ModelShow.limitsBuyers(show.name()) && house.chance(80) ? showForGuests() : show;
   }

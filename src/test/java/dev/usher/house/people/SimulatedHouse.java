@@ -51,11 +51,15 @@ final class SimulatedHouse {
   final HouseModel model;
   final Circumstances circumstances;
   final RefusalJudge judge;
+  final LimitJudge limits;
   final Mailboxes mailboxes;
   final ExceptionMapper errors;
 
   /** By their user's name, as in a booking. */
   final SequencedMap<String, Patron> customers = new LinkedHashMap<>();
+
+  /** The opening after a restore has ended holds on the seats of lost payments at this time. */
+  long holdsEndedMs;
 
   private int numbers;
   private boolean isBusy;
@@ -69,6 +73,7 @@ final class SimulatedHouse {
     this.model = new HouseModel(loop::millis);
     this.circumstances = new Circumstances(this);
     this.judge = new RefusalJudge(this);
+    this.limits = new LimitJudge(loop);
     this.mailboxes = new Mailboxes(cluster.relay(), process);
     this.errors =
         new ExceptionMapper(process.random(), new RequestMetrics(new CompositeMeterRegistry()));

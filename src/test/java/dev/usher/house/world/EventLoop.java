@@ -58,6 +58,7 @@ public final class EventLoop {
   private final AtomicReference<Throwable> failure = new AtomicReference<>();
   private SimulatedProcess running;
   private long nowNanos;
+  private long skippedToNanos;
   private long scheduled;
   private long fingerprint;
 
@@ -113,6 +114,11 @@ public final class EventLoop {
   /** Lets time pass as if all machines were suspended. Timers that are overdue then fire. */
   public void skip(Duration time) {
     nowNanos += time.toNanos();
+    skippedToNanos = nowNanos;
+  }
+
+  long skippedToNanos() {
+    return skippedToNanos;
   }
 
   /** The process whose task is running. */

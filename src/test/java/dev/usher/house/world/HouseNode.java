@@ -8,7 +8,6 @@ import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.environment.trace.CallTracer;
 import dev.usher.grpc.CallAudit;
-import dev.usher.grpc.RpcRegistry;
 import dev.usher.grpc.service.EdgeServices;
 import dev.usher.node.ActorPlacement;
 import dev.usher.node.ApplicationActors;
@@ -55,7 +54,7 @@ public final class HouseNode implements NodeGroups, ActorPlacement {
   private ActorSystem<Void> system;
   private Consumer<String> paymentListener;
   private PaymentWebhookHandler providerEvents;
-  private Optional<RpcRegistry> rpcs = Optional.empty();
+  private Optional<SimulatedPort> port = Optional.empty();
   private long cutOffUntilMs;
 
   HouseNode(SimulatedCluster cluster, NodeSettings settings) {
@@ -67,7 +66,8 @@ public final class HouseNode implements NodeGroups, ActorPlacement {
         cluster.seats().stream()
             .map(group -> group.join(id(), process, this::isConnected))
             .toList();
-    this.closure = new SalesClosure(cluster.marker(), seats(), process);
+    this.closure = new SalesClosure(cluster.marker(id()), seats(), process);
+    closure.whenOpen(() -> cluster.deleteMarker(id()));
     this.copy = cluster.target().map(this::copyTo);
     process.virtualThreads().execute(this::start);
   }
@@ -114,7 +114,8 @@ public final class HouseNode implements NodeGroups, ActorPlacement {
             new CallAudit(cluster.audit(), cluster.audit(), process),
             CallTracer.OFF);
     providerEvents = dependencies.payments().webhook();
-    rpcs = Optional.of(EdgeServices.registry(system, dependencies));
+    port = Optional.of(new SimulatedPort(system, dependencies, process));
+    application.giveWayTo(port().lines());
     cluster.loop().story().tell(process.name(), "serves");
     rebalance();
   }
@@ -127,17 +128,13 @@ public final class HouseNode implements NodeGroups, ActorPlacement {
     return process;
   }
 
-  public ActorSystem<?> system() {
-    return system;
-  }
-
   /** Whether a connection to its client port succeeds. */
   public boolean isListening() {
-    return process.isAlive() && rpcs.isPresent();
+    return process.isAlive() && port.isPresent();
   }
 
-  public RpcRegistry rpcs() {
-    return rpcs.orElseThrow();
+  public SimulatedPort port() {
+    return port.orElseThrow();
   }
 
   public PaymentWebhookHandler providerEvents() {
@@ -160,8 +157,10 @@ public final class HouseNode implements NodeGroups, ActorPlacement {
   }
 
   public void takeSnapshots() {
-    directory.takeSnapshot();
-    seats.forEach(group -> group.takeSnapshot());
+    if (process.isAlive()) {
+      directory.takeSnapshot();
+      seats.forEach(group -> group.takeSnapshot());
+    }
   }
 
   @Override

@@ -26,6 +26,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +35,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -70,7 +72,12 @@ public final class SimulatedCluster implements AutoCloseable {
   private final SortedMap<NodeId, HouseNode> nodes = new TreeMap<>();
   private final List<FileChannel> scratchFiles = new ArrayList<>();
   private final Optional<SimulatedTarget> target;
-  private Optional<RestoreMarker> marker = Optional.empty();
+  private final Optional<CaptureCheck> captures;
+
+  /** Each node deletes its marker when it opens. */
+  private final Map<NodeId, RestoreMarker> markers = new HashMap<>();
+
+  private Consumer<HouseNode> onRestart = node -> {};
   private int restores;
   private int crashes;
 
@@ -104,18 +111,67 @@ public final class SimulatedCluster implements AutoCloseable {
             this::nodes);
     this.relay = new SimulatedRelay(new SimulatedProcess(loop, "relay"));
     this.receiver = new SimulatedReceiver(new SimulatedProcess(loop, "receiver"));
+    this.captures = target.map(bucket -> new CaptureCheck(bucket, seats, loop));
     SimulatedSettings.NODES.forEach(this::start);
   }
 
   private void start(NodeSettings settings) {
     var node = new HouseNode(this, settings);
     nodes.put(node.id(), node);
+    onRestart.accept(node);
     node.process()
         .whenCrashed(
             () -> {
               crashes++;
               network.after(loop.between(MIN_RESTART, MAX_RESTART), () -> start(settings));
             });
+  }
+
+  public void whenANodeRestarts(Consumer<HouseNode> action) {
+    onRestart = action;
+  }
+
+  /** Returns the last committed index of each group, by its name. */
+  public Map<String, Long> lastIndexes() {
+    return groups().stream()
+        .collect(Collectors.toMap(SimulatedGroup::name, SimulatedGroup::lastIndex));
+  }
+
+  /** Whether the target was given a base and the entries up to these indexes. */
+  public boolean isCopied(Map<String, Long> indexes) {
+    return indexes.entrySet().stream()
+        .allMatch(last -> restorableIndex(last.getKey()) >= last.getValue());
+  }
+
+  private long restorableIndex(String group) {
+    return target.orElseThrow().restorableIndex(history().value(), group);
+  }
+
+  /** As {@link #restore}, from the copy. Fails unless that gives back all that it was given. */
+  public void restoreFromCopy() throws IOException {
+    var copy = target.orElseThrow();
+    var backup = copy.scratch.resolve("backup-" + restores);
+    copy.bucket.reader(copy.scratch).fetch(history().value(), Long.MAX_VALUE, backup);
+    for (var saved : SavedSnapshot.readAll(backup)) {
+      long given = restorableIndex(saved.group().value());
+      if (saved.meta().lastIndex() < given) {
+        throw new AssertionError(
+            "the copy of %s ends at entry %d, but was given %d"
+                .formatted(saved.group(), saved.meta().lastIndex(), given));
+      }
+    }
+    restore(backup);
+  }
+
+  /** Counts what the nodes have sent to the provider, the relay, the receiver and the target. */
+  public List<Long> writesOutside() {
+    return List.of(
+        provider.arrivals().stream()
+            .filter(request -> !request.endpoint().startsWith("GET"))
+            .count(),
+        (long) relay.accepted().size(),
+        (long) receiver.received().size(),
+        (long) target.orElseThrow().bucket.objects().size());
   }
 
   /** All nodes are lost with their disks. New ones start closed, from the backup. */
@@ -125,7 +181,8 @@ public final class SimulatedCluster implements AutoCloseable {
     for (int i = 0; i < saved.size(); i++) {
       groups().get(i).restore(saved.get(i));
     }
-    marker = Optional.of(RestoreMarker.of(saved, loop.millis()));
+    nodes.keySet().forEach(node -> markers.put(node, RestoreMarker.of(saved, loop.millis())));
+    captures.ifPresent(CaptureCheck::restart);
     restores++;
   }
 
@@ -133,11 +190,20 @@ public final class SimulatedCluster implements AutoCloseable {
     return new HistoryId(new UUID(0, restores).toString());
   }
 
-  Optional<RestoreMarker> marker() {
-    return marker;
+  Optional<RestoreMarker> marker(NodeId node) {
+    return Optional.ofNullable(markers.get(node));
   }
 
-  Optional<SimulatedTarget> target() {
+  void deleteMarker(NodeId node) {
+    markers.remove(node);
+  }
+
+  /** Whether any node has not opened since a restore. */
+  public boolean hasAClosedNode() {
+    return !markers.isEmpty();
+  }
+
+  public Optional<SimulatedTarget> target() {
     return target;
   }
 
@@ -147,9 +213,11 @@ public final class SimulatedCluster implements AutoCloseable {
   }
 
   Surroundings surroundingsOf(SimulatedProcess node) {
+    var transport =
+        provider.transportFrom(node, SimulatedSettings.NODES.getFirst().payment().requestTimeout());
     return new Surroundings(
         node,
-        provider.transportFrom(node, SimulatedSettings.NODES.getFirst().payment().requestTimeout()),
+        captures.map(check -> check.before(transport, node)).orElse(transport),
         Optional.of(relay.transportFrom(node)),
         receiver.transportFrom(node),
         TestPasswordHasher.cheap(node.random()),

@@ -98,6 +98,15 @@ public final class SimulatedGroup<V> {
     return Optional.ofNullable(leader).map(member -> member.node);
   }
 
+  String name() {
+    return id.value();
+  }
+
+  /** Returns the index of the last entry that any replica has applied. */
+  long lastIndex() {
+    return outcomes.size();
+  }
+
   Map.Entry<String, List<LogEntry>> log() {
     return Map.entry(id.value(), List.copyOf(log));
   }
@@ -204,7 +213,7 @@ public final class SimulatedGroup<V> {
       snapshots.put(node, pieces);
     }
 
-    /** Its stale reads fall behind for this time. */
+    /** For this time it applies only a few entries at once, so that its stale reads fall behind. */
     void lag(Duration time) {
       slowUntilMs = loop.millis() + time.toMillis();
     }
@@ -221,15 +230,23 @@ public final class SimulatedGroup<V> {
               isCatchingUp = false;
               knownLeader =
                   isConnected.getAsBoolean() ? SimulatedGroup.this.leader() : Optional.empty();
-              if (knownLeader.isPresent() && loop.millis() >= slowUntilMs) {
-                catchUp();
+              if (knownLeader.isPresent()) {
+                int behind = log.size() - (int) host.appliedIndex();
+                apply(
+                    loop.millis() >= slowUntilMs
+                        ? behind
+                        : loop.random().nextInt(1 + Math.ceilDiv(behind, 16)));
               }
             });
       }
     }
 
     private void catchUp() {
-      while (host.appliedIndex() < log.size()) {
+      apply(log.size() - (int) host.appliedIndex());
+    }
+
+    private void apply(int entries) {
+      for (int i = 0; i < entries; i++) {
         int position = (int) host.appliedIndex();
         var outcome = host.apply(log.get(position));
         if (host.stateMachine() instanceof SeatGroupState seats) {

@@ -52,14 +52,18 @@ final class SimulatedLogs extends TurboFilter {
       Supplier<String> text = () -> MessageFormatter.arrayFormat(format, arguments).getMessage();
       loop.story().log(loop.running().name(), () -> "logs " + level + " " + text.get());
       var thrown = cause == null ? NormalizedParameters.getThrowableCandidate(arguments) : cause;
-      boolean isExpected =
-          format.contains(QUARANTINE)
-              || (thrown != null && thrown.getClass().getName().equals(JOURNAL_FAILURE));
-      if (level.equals(Level.ERROR) && !isExpected) {
+      if (level.equals(Level.ERROR) && !isExcused(format, thrown, loop.story())) {
         loop.fail(
             new AssertionError(loop.running().name() + " logs an error: " + text.get(), thrown));
       }
     }
     return FilterReply.DENY;
+  }
+
+  private static boolean isExcused(String format, Throwable thrown, Story story) {
+    return (format.contains(QUARANTINE) && story.excuses(Excuse.QUARANTINED_MAIL))
+        || (thrown != null
+            && thrown.getClass().getName().equals(JOURNAL_FAILURE)
+            && story.excuses(Excuse.REFUSED_JOURNAL_WRITE));
   }
 }

@@ -56,6 +56,11 @@ public final class SimulatedProcess implements Environment, Executor {
     return loop.nanos() < resumesAtNanos;
   }
 
+  /** Whether it has run for at least this time without a pause or a skip of the clock. */
+  boolean hasRunFor(Duration time) {
+    return loop.nanos() - Math.max(resumesAtNanos, loop.skippedToNanos()) >= time.toNanos();
+  }
+
   long resumesAtNanos() {
     return resumesAtNanos;
   }

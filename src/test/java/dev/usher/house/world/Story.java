@@ -42,6 +42,12 @@ public final class Story {
     effects.merge(effect, 1L, Long::sum);
   }
 
+  /** Counts a use of the excuse. Returns true, so that it can end the condition that allows it. */
+  public boolean excuses(Excuse excuse) {
+    count(excuse.name());
+    return true;
+  }
+
   public SortedMap<String, Long> effects() {
     return effects;
   }
