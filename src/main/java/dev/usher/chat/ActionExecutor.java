@@ -101,7 +101,8 @@ public record ActionExecutor(
       DialogueAction action, ChatClient.Turn turn, long nowMs, Duration timeout) {
     return switch (action) {
       case DialogueAction.Respond respond -> CompletableFuture.completedFuture(() -> respond);
-      case DialogueAction.ReadSeats read -> then(readSeats(read.eventId(), timeout), read.then());
+      case DialogueAction.ReadSeats read ->
+          then(readSeats(read.eventId(), turn.userId(), timeout), read.then());
       case DialogueAction.ReadBookings read ->
           then(readBookings(turn.userId(), nowMs, timeout), read.then());
       case DialogueAction.ReadPurchases read ->
@@ -233,9 +234,16 @@ public record ActionExecutor(
         settings.getTelephone(), settings.getContactEmail(), settings.getBoxOfficeHours());
   }
 
-  private CompletionStage<EventSeats> readSeats(String eventId, Duration timeout) {
+  private CompletionStage<EventSeats> readSeats(String eventId, String userId, Duration timeout) {
     Function<SeatGroupView, EventSeats> read =
-        view -> new EventSeats(view.event(eventId).filter(Event::published), view.seats(eventId));
+        view ->
+            new EventSeats(
+                view.event(eventId).filter(Event::published),
+                view.seats(eventId),
+                view.holdsOf(userId).stream()
+                    .map(SeatGroupView.HoldStatus.Live::hold)
+                    .filter(hold -> hold.getEventId().equals(eventId))
+                    .toList());
     return seats.groupOf(eventId).read(read, timeout);
   }
 

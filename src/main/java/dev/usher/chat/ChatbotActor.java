@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * A conversation. Takes one turn at a time: reads the events on sale, parses the message, executes
  * the dialogue's actions, persists the new state, replies. The state is on a quorum before the
  * reply, so the conversation continues on another node after a crash. A turn without a reply may be
- * repeated; its holds and bookings have the same ids again.
+ * repeated; its hold and its booking have the same ids again, so neither is made twice.
  */
 public final class ChatbotActor
     extends EventSourcedBehavior<ChatbotActor.Command, ChatEvent, ChatState> {

@@ -15,10 +15,12 @@ import dev.usher.chat.dialogue.DialogueManager;
 import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
+import dev.usher.chat.model.Sha256;
 import dev.usher.chat.understanding.Entity;
 import dev.usher.chat.understanding.NluResult;
 import dev.usher.chat.understanding.PromoCodeMention;
 import dev.usher.error.ErrorReason;
+import dev.usher.sharding.ShardedEntities;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -123,11 +125,27 @@ final class PendingTurn {
             List.of(turn().paymentMethodId()),
             turn().confirmationToken(),
             lastReplyText,
+            holdId(),
             now.toEpochMilli());
     return dialogue.withOmissions(
         conversation,
         input,
         firstAction(dialogue, conversation, input, today, mention.isPresent()));
+  }
+
+  /**
+   * Derives the hold's id from the request alone, since a repeated message may find no stored
+   * conversation. A first message starts a conversation on each node that receives it, so the node
+   * in the conversation's id is left out.
+   */
+  private String holdId() {
+    String id = turn().conversationId();
+    String conversation = ShardedEntities.homeOf(id).isPresent() ? ShardedEntities.localId(id) : id;
+    String request =
+        turn().requestId().isEmpty()
+            ? before.startTimeMs() + " " + before.turnCount() + " " + turn().text()
+            : turn().requestId();
+    return "chat-" + Sha256.ofTexts(turn().userId(), conversation, request);
   }
 
   private DialogueAction firstAction(

@@ -26,6 +26,8 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ChatbotActorTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -47,9 +49,26 @@ class ChatbotActorTest {
 
   private ChatbotActor.ProcessTurn say(
       AuthActorMessages.Principal sender, String text, String requestId) {
+    return say(sender, "c1", text, requestId);
+  }
+
+  private ChatbotActor.ProcessTurn say(
+      AuthActorMessages.Principal sender, String conversation, String text, String requestId) {
     var turn =
         new ChatClient.Turn(
-            sender, "c1", text, "pm_visa", "", requestId, "", false, false, null, null, false, null,
+            sender,
+            conversation,
+            text,
+            "pm_visa",
+            "",
+            requestId,
+            "",
+            false,
+            false,
+            null,
+            null,
+            false,
+            null,
             null);
     return new ChatbotActor.ProcessTurn(turn, ChatFixture.TIMEOUT, user.ref());
   }
@@ -120,6 +139,55 @@ class ChatbotActorTest {
 
     assertThat(hear()).isEqualTo(first);
     assertThat(fixture.bookings.requestIds()).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"two tickets", "two cheap tickets", "seats A1 and A2"})
+  void aFirstMessageThatReachesTwoNodesMakesOneHold(String seats) {
+    var replies = new ArrayList<ChatClient.Reply>();
+    for (var node : List.of("node-1", "node-2")) {
+      String conversation = id.replace("node-1", node);
+      KIT.spawn(ChatbotActor.create(conversation, fixture.deps))
+          .tell(say(TestPrincipal.customer("anna"), conversation, seats + " for the Tempest", "1"));
+      replies.add(hear());
+      fixture.replica.advanceTime(Duration.ofSeconds(1));
+    }
+
+    assertThat(fixture.freeSeats("tempest")).isEqualTo(14);
+    assertThat(replies.getLast().confirmationToken())
+        .isNotEmpty()
+        .isEqualTo(replies.getFirst().confirmationToken());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"make it two on the aisle", "other seats please"})
+  void aRepeatedMessageThatReplacesAHoldMakesOneHold(String change) {
+    var chat = spawn();
+    // The second actor stands for the conversation as it was stored before the change.
+    var survivor = KIT.spawn(ChatbotActor.create(id + "-survivor", fixture.deps));
+    for (var each : List.of(chat, survivor)) {
+      each.tell(say("two tickets for the Tempest", "1"));
+      hear();
+    }
+    chat.tell(say(change, "2"));
+    var lost = hear();
+    survivor.tell(say(change, "2"));
+
+    assertThat(hear().confirmationToken()).isNotEmpty().isEqualTo(lost.confirmationToken());
+    assertThat(fixture.freeSeats("tempest")).isEqualTo(14);
+    survivor.tell(say("yes", "3"));
+    assertThat(hear().text()).startsWith("Done");
+  }
+
+  @Test
+  void twoConversationsMayUseTheSameRequestId() {
+    for (var conversation : List.of(id, id + "-other")) {
+      KIT.spawn(ChatbotActor.create(conversation, fixture.deps))
+          .tell(say(TestPrincipal.customer("anna"), conversation, "two for the Tempest", "1"));
+      hear();
+    }
+
+    assertThat(fixture.freeSeats("tempest")).isEqualTo(12);
   }
 
   @Test

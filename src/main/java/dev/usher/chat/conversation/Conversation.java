@@ -234,13 +234,6 @@ public record Conversation(
             confirmed.token());
   }
 
-  /** The same id when a turn is repeated after a crash, and a different id for different seats. */
-  public String holdId(String eventId, String seats) {
-    return "chat-"
-        + Sha256.ofTexts(
-            id, Long.toString(startTimeMs), Integer.toString(turnCount), eventId, seats);
-  }
-
   /** Whether a booking or cancellation was confirmed and its outcome is not known. */
   public boolean outcomePending() {
     var confirmation = confirmation();

@@ -154,8 +154,9 @@ public sealed interface DialogueAction {
    * An event with its seats.
    *
    * @param event empty when it is not on sale
+   * @param ownHolds the user's live holds for this event
    */
-  record EventSeats(Optional<Event> event, EventSeatList seats) {}
+  record EventSeats(Optional<Event> event, EventSeatList seats, List<HoldRecord> ownHolds) {}
 
   record OwnBooking(RefundTrail refunds, Optional<Event> event, CancellationTerms terms) {
     public BookingRecord booking() {
@@ -172,20 +173,12 @@ public sealed interface DialogueAction {
 
   /** The seats to hold. */
   sealed interface SeatRequest {
-    /** Equal for equal requests only. */
-    String key();
-
     int count();
 
     /** Seats by name. */
     record Named(List<String> seatIds) implements SeatRequest {
       public Named {
         seatIds = List.copyOf(seatIds);
-      }
-
-      @Override
-      public String key() {
-        return String.join(",", seatIds);
       }
 
       @Override
@@ -199,12 +192,7 @@ public sealed interface DialogueAction {
      *
      * @param section empty for any, like row and category
      */
-    record Best(int count, String section, String row, String category) implements SeatRequest {
-      @Override
-      public String key() {
-        return String.join("\n", Integer.toString(count), section, row, category);
-      }
-    }
+    record Best(int count, String section, String row, String category) implements SeatRequest {}
 
     /** The best seats of the event. */
     static Best best(int count) {

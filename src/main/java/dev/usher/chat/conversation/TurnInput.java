@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  *     ignored
  * @param confirmationToken identifies the action that a yes confirms; empty for the last read-back
  * @param lastReplyText the last reply, or empty
+ * @param holdId the id of any hold that this message makes, the same when the message is repeated
  */
 public record TurnInput(
     String text,
@@ -31,6 +32,7 @@ public record TurnInput(
     List<String> paymentMethodIds,
     String confirmationToken,
     String lastReplyText,
+    String holdId,
     long nowMs) {
   public TurnInput {
     paymentMethodIds = paymentMethodIds.stream().filter(id -> !id.isEmpty()).toList();
@@ -67,6 +69,7 @@ public record TurnInput(
         cardIds,
         confirmationToken,
         lastReplyText,
+        holdId,
         nowMs);
   }
 

@@ -58,6 +58,11 @@ record BookingFormHandler(
       return new SeatSearch(conversation, form, input, (prefix + " " + next).strip(), attempt);
     }
 
+    SeatSearch holding(String eventId) {
+      var hold = new Conversation.HeldSeats(eventId, input.holdId(), false);
+      return withConversation(conversation.withHold(hold));
+    }
+
     SeatSearch nextAttempt() {
       return new SeatSearch(conversation, form, input, prefix, attempt + 1);
     }
@@ -208,7 +213,9 @@ record BookingFormHandler(
             response ->
                 response.conversation().hold() == null || response.reply().id() == ReplyId.REFUSED
                     ? kept
-                    : new DialogueAction.Release(hold, () -> response));
+                    : hold.holdId().equals(input.holdId())
+                        ? response
+                        : new DialogueAction.Release(hold, () -> response));
   }
 
   private DialogueAction chooseSeats(SeatSearch search, EventSeats seats) {
@@ -216,6 +223,13 @@ record BookingFormHandler(
       return new Respond(search.conversation().withForm(null), formatter.reply(ReplyId.EVENT_GONE));
     }
     var event = seats.event().get();
+    // A repeated message reads back the hold that it made before, and chooses no seats again.
+    for (var made : seats.ownHolds()) {
+      if (made.getHoldId().equals(search.input().holdId())) {
+        return new DialogueAction.ReadCards(
+            cards -> requestConfirmation(search, event, seats.seats(), cards, made));
+      }
+    }
     var notice = saleNotice(search.conversation(), event, search.input());
     if (notice.isPresent()) {
       return new Respond(search.conversation().withForm(null), notice.get());
@@ -245,13 +259,8 @@ record BookingFormHandler(
 
   private DialogueAction hold(SeatSearch search, SeatProposal proposal) {
     String eventId = proposal.event().eventId();
-    String key = proposal.request().key() + String.join(",", proposal.kindIds()) + proposal.code();
-    String holdId = search.conversation().holdId(eventId, key);
-    var holding =
-        search.withConversation(
-            search.conversation().withHold(new Conversation.HeldSeats(eventId, holdId, false)));
     return new DialogueAction.Hold(
-        holdId,
+        search.input().holdId(),
         eventId,
         proposal.request(),
         proposal.kindIds(),
@@ -259,14 +268,18 @@ record BookingFormHandler(
         result ->
             switch (result) {
               case DialogueAction.HoldCreated created ->
-                  requestConfirmation(holding, proposal, created.hold());
+                  requestConfirmation(
+                      search, proposal.event(), proposal.plan(), proposal.cards(), created.hold());
               case DialogueAction.HoldFailed failed ->
-                  handleHoldFailed(failed.outcomeUnknown() ? holding : search, proposal, failed);
+                  handleHoldFailed(
+                      failed.outcomeUnknown() ? search.holding(eventId) : search, proposal, failed);
             });
   }
 
-  private Respond requestConfirmation(SeatSearch search, SeatProposal proposal, HoldRecord hold) {
-    boolean apart = proposal.request() instanceof SeatRequest.Best && !hold.getAdjacent();
+  private Respond requestConfirmation(
+      SeatSearch before, Event event, List<Seat> plan, List<SavedCard> cards, HoldRecord hold) {
+    var search = before.holding(event.eventId());
+    boolean apart = hold.hasBest() && !hold.getAdjacent();
     var told =
         search
             .withRemark(apart ? formatter.text(ReplyId.NOT_TOGETHER) : "")
@@ -280,16 +293,15 @@ record BookingFormHandler(
           search.conversation().withBookingSuggested(search.form()).withHoldAtCheckout(true),
           handOver.get().withPrefix(told.prefix()));
     }
-    told = told.withRemark(aboutKinds(hold, proposal.event(), search.form().slots()));
-    var card = search.input().chooseCard(search.form().slots(), proposal.cards());
+    told = told.withRemark(aboutKinds(hold, event, search.form().slots()));
+    var card = search.input().chooseCard(search.form().slots(), cards);
     // The checkout asks a guest for the address that even free tickets need.
     boolean guest = formatter.facts().caller() == TurnFacts.Caller.GUEST;
     if (guest || (hold.getTotalMinor() > 0 && !card.exists())) {
-      return requestCard(told, hold, proposal.cards());
+      return requestCard(told, hold, cards);
     }
-    var seats = SeatMatcher.withIds(proposal.plan(), hold.getSeatIdsList());
-    var confirmation =
-        OfBooking.of(proposal.event(), formatter.zoneOf(proposal.event()), seats, card, hold);
+    var seats = SeatMatcher.withIds(plan, hold.getSeatIdsList());
+    var confirmation = OfBooking.of(event, formatter.zoneOf(event), seats, card, hold);
     return new Respond(
         search.conversation().withConfirmation(search.form(), confirmation),
         confirmationPrompt.promptFor(confirmation).withPrefix(told.prefix()));
@@ -377,7 +389,10 @@ record BookingFormHandler(
               free,
               eventFree));
     }
-    if (reason == ErrorReason.SEAT_UNAVAILABLE && search.attempt() < MAX_ATTEMPTS) {
+    // The request id counts as reused if a copy of this message has just held other seats.
+    boolean overtaken =
+        reason == ErrorReason.SEAT_UNAVAILABLE || reason == ErrorReason.REQUEST_ID_REUSED;
+    if (overtaken && search.attempt() < MAX_ATTEMPTS) {
       return searchSeats(search.nextAttempt(), proposal.event().eventId());
     }
     return new Respond(

@@ -124,6 +124,7 @@ class ConsentTableTest {
               List.of(),
               "",
               "",
+              "hold",
               0);
       return dialogue.handle(conversation, input) instanceof DialogueAction.Respond respond
           && respond.conversation().isPaused()
