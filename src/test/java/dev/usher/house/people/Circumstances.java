@@ -265,10 +265,7 @@ final class Circumstances {
                 other ->
                     other.caller.equals(call.caller)
                         || booking(other).anyMatch(old -> users.contains(old.user())))
-            // A conversation that died with its node leaves its hold, and the next makes another.
-            .mapToInt(
-                other ->
-                    other.seatCount() * (other.is("SendMessage") ? Math.max(1, other.copies) : 1))
+            .mapToInt(Call::seatCount)
             .sum();
   }
 

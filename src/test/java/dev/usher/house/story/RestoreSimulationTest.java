@@ -15,7 +15,6 @@ import dev.usher.api.auth.v1.Role;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.CreateBookingRequest;
 import dev.usher.api.booking.v1.CreateHoldRequest;
-import dev.usher.api.booking.v1.GetBookingRequest;
 import dev.usher.api.booking.v1.Hold;
 import dev.usher.api.booking.v1.ListTicketKeysRequest;
 import dev.usher.api.booking.v1.RedeemTicketRequest;
@@ -50,14 +49,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** Three nodes with two seat groups lose all their disks, and are restored from the copy. */
+/**
+ * Three nodes with two seat groups lose all their disks, and are restored from an old backup. The
+ * seasons play losses at random instants.
+ */
 @Tag("slow")
 class RestoreSimulationTest {
   @TempDir private Path scratch;
@@ -76,10 +75,10 @@ class RestoreSimulationTest {
     void play() throws IOException;
   }
 
-  private void play(long seed, Script script) {
+  private void play(Script script) {
     target = new SimulatedTarget(scratch);
     SimulatedStage.play(
-        seed,
+        1,
         Optional.of(target),
         (newStage, newCluster) -> {
           stage = newStage;
@@ -135,12 +134,6 @@ class RestoreSimulationTest {
     return buyer.call(request);
   }
 
-  private List<Booking> parts(Client buyer, Order order) {
-    return order.getPartsList().stream()
-        .map(part -> buyer.<Booking>call(GetBookingRequest.newBuilder().setName(part.getBooking())))
-        .toList();
-  }
-
   private Order basket(Client buyer, String way) {
     return shop.buy(
         buyer, order(items(shop.hold(buyer, LEAR, 1), shop.hold(buyer, TOSCA, 1)), "80.00", way));
@@ -181,74 +174,9 @@ class RestoreSimulationTest {
     }
   }
 
-  private void buyOfEachKind(Client buyer, List<Booking> confirmed) {
-    confirmed.add(book(buyer, TOSCA));
-    confirmed.addAll(parts(buyer, basket(buyer, "card")));
-    var old = book(buyer, SWANS);
-    confirmed.addAll(
-        parts(
-            buyer,
-            shop.buy(
-                buyer,
-                order(
-                    items(shop.hold(buyer, TOSCA, 1)).setExchange(old.getName()),
-                    "18.50",
-                    "card"))));
-    confirmed.addAll(parts(buyer, basket(buyer, "ideal")));
-  }
-
-  /**
-   * With an even seed the copy ends some objects before the loss, as after an outage of the target.
-   */
-  @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
-  void afterALossInMidSaleEveryTicketAdmitsOrHasItsSeatBlocked(long seed) {
-    play(
-        seed,
-        () -> {
-          var loop = cluster.loop();
-          var confirmed = new ArrayList<Booking>();
-          var crowd = new SimulatedProcess(loop, "crowd");
-          for (var buyer :
-              Stream.generate(() -> shop.account(Role.ROLE_CUSTOMER)).limit(5).toList()) {
-            var unused = crowd.start(() -> buyOfEachKind(buyer, confirmed));
-          }
-          cluster.deposeAnyLeader();
-          int before = 1 + loop.random().nextInt(20);
-          stage.await("sales", () -> confirmed.size() >= before);
-          boolean isWhole = seed % 2 == 1;
-          var bucket = isWhole ? target.bucket : target.bucket.copy();
-          cluster.deposeAnyLeader();
-          clock.sleep(loop.between(Duration.ZERO, Duration.ofSeconds(4)));
-          crowd.crash();
-
-          restore(fetch(bucket));
-          loop.skip(Duration.ofMinutes(loop.chance(50) ? 0 : 30));
-          var report = open();
-          comeToRest();
-
-          var lostSeats =
-              report.getLostPaymentsList().stream()
-                  .flatMap(lost -> lost.getSeatsList().stream())
-                  .toList();
-          for (var booking : confirmed) {
-            var refusal = scan(booking);
-            if (!refusal.isEmpty()) {
-              assertThat(isWhole).as("%s is %s", booking.getName(), refusal).isFalse();
-              assertThat(refusal).isEqualTo("TICKET_NOT_RESTORED");
-              assertThat(lostSeats).contains(booking.getSeats(0));
-            }
-            assertThat(tryToHold(booking.getSeats(0))).isEqualTo("SEAT_UNAVAILABLE");
-          }
-          assertThat(differences())
-              .isSubsetOf(lostPayments().stream().map(LostPayment::getPurchase).toList());
-        });
-  }
-
   @Test
   void anOldBackupBlocksTheLostSeatsAndFinanceHelpsOrRefundsTheirBuyers() {
     play(
-        1,
         () -> {
           var refunded = book(ann, SWANS);
           var hold = shop.hold(ann, LEAR, 1);
@@ -323,7 +251,6 @@ class RestoreSimulationTest {
   @Test
   void aClosedClusterRefusesChangesAndWritesToNobody() {
     play(
-        1,
         () -> {
           var booking = book(ann, LEAR);
           book(ann, SWANS);
@@ -388,7 +315,6 @@ class RestoreSimulationTest {
   @Test
   void oneBackupRestoredTwiceRepeatsNoReceiptNumberAndOldHistoriesArePruned() {
     play(
-        1,
         () -> {
           var backup = backUp();
           var receipts = new ArrayList<String>();
@@ -410,7 +336,6 @@ class RestoreSimulationTest {
   @Test
   void itDoesNotOpenWhileTheOldClusterWritesToTheCopy() {
     play(
-        1,
         () -> {
           var backup = backUp();
           // What a node with this clock writes looks as if it came after the restore.

@@ -32,6 +32,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -85,7 +86,8 @@ class ContinuousCopyTest {
                               system,
                               queue,
                               files),
-                          node);
+                          node,
+                          Map.of());
                   copy.start();
                   pass(Duration.ZERO);
                   script.execute();

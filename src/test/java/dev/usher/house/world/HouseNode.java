@@ -30,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -77,10 +78,10 @@ public final class HouseNode implements NodeGroups, ActorPlacement {
     directory.copyTo(queue);
     seats.forEach(group -> group.copyTo(queue));
 
-    return target.copyOf(
+    var original =
         new ContinuousCopy.Original(
-            settings.clusterName(), id(), cluster::history, seats(), directory, queue, List.of()),
-        process);
+            settings.clusterName(), id(), cluster::history, seats(), directory, queue, List.of());
+    return target.copyOf(original, process, cluster.lastIndexes());
   }
 
   @Override
@@ -151,9 +152,13 @@ public final class HouseNode implements NodeGroups, ActorPlacement {
     cutOffUntilMs = cluster.loop().millis() + time.toMillis();
   }
 
+  /** Slows all its groups down, or some of them. */
   public void lag(Duration time) {
-    directory.lag(time);
-    seats.forEach(group -> group.lag(time));
+    var loop = cluster.loop();
+    int percent = loop.chance(50) ? 100 : 50;
+    Stream.<SimulatedGroup<?>.Member>concat(Stream.of(directory), seats.stream())
+        .filter(group -> loop.chance(percent))
+        .forEach(group -> group.lag(time));
   }
 
   public void takeSnapshots() {

@@ -77,6 +77,9 @@ public final class SimulatedCluster implements AutoCloseable {
   /** Each node deletes its marker when it opens. */
   private final Map<NodeId, RestoreMarker> markers = new HashMap<>();
 
+  /** The index of the last opening of each seat group. */
+  private final Map<String, Long> openings = new HashMap<>();
+
   private Consumer<HouseNode> onRestart = node -> {};
   private int restores;
   private int crashes;
@@ -111,6 +114,8 @@ public final class SimulatedCluster implements AutoCloseable {
             this::nodes);
     this.relay = new SimulatedRelay(new SimulatedProcess(loop, "relay"));
     this.receiver = new SimulatedReceiver(new SimulatedProcess(loop, "receiver"));
+    seats.forEach(
+        group -> group.watch(view -> openings.put(group.name(), view.restores().openedRevision())));
     this.captures = target.map(bucket -> new CaptureCheck(bucket, seats, loop));
     SimulatedSettings.NODES.forEach(this::start);
   }
@@ -194,8 +199,14 @@ public final class SimulatedCluster implements AutoCloseable {
     return Optional.ofNullable(markers.get(node));
   }
 
+  /** Fails if the node opens before every seat group has committed its opening. */
   void deleteMarker(NodeId node) {
-    markers.remove(node);
+    var marker = markers.remove(node);
+    for (var group : marker == null ? List.<SimulatedGroup<SeatGroupView>>of() : seats) {
+      if (openings.get(group.name()) <= marker.revisions().get(group.name())) {
+        loop.fail(new AssertionError(node + " opens before " + group.name()));
+      }
+    }
   }
 
   /** Whether any node has not opened since a restore. */

@@ -79,8 +79,13 @@ public final class SimulatedTarget implements AutoCloseable {
     troubleEndsMs = untilMs;
   }
 
-  public ContinuousCopy copyOf(ContinuousCopy.Original original, SimulatedProcess node) {
-    connections.put(node, new Connection(node));
+  /**
+   * @param replayed the last index of each group at the node's start. The node must copy no earlier
+   *     entry, since that may have an address which has been erased since.
+   */
+  ContinuousCopy copyOf(
+      ContinuousCopy.Original original, SimulatedProcess node, Map<String, Long> replayed) {
+    connections.put(node, new Connection(node, replayed));
     var store = new CopyStore(connections.get(node), MemoryBucket.KEY, node.random());
     return new ContinuousCopy(original, store, bucket.reader(scratch)::check, node);
   }
@@ -111,12 +116,14 @@ public final class SimulatedTarget implements AutoCloseable {
 
   private final class Connection implements ObjectStore {
     private final SimulatedProcess node;
+    private final Map<String, Long> replayed;
     private final Map<String, Long> sent = new HashMap<>();
     private long baseMs = Long.MAX_VALUE;
     private long troubledMs;
 
-    Connection(SimulatedProcess node) {
+    Connection(SimulatedProcess node, Map<String, Long> replayed) {
       this.node = node;
+      this.replayed = replayed;
     }
 
     private <T> T send(Request<T> request) throws IOException {
@@ -151,10 +158,13 @@ public final class SimulatedTarget implements AutoCloseable {
         withBase.add(generation);
       } else if (name.contains("/log/")) {
         var indexes = stored.computeIfAbsent(generation, first -> new HashMap<>());
-        bucket
-            .batch(name)
-            .getEntriesList()
-            .forEach(entry -> indexes.put(entry.getGroup(), entry.getIndex()));
+        for (var entry : bucket.batch(name).getEntriesList()) {
+          if (entry.getIndex() < replayed.getOrDefault(entry.getGroup(), 0L)) {
+            throw new AssertionError(
+                name + " has the replayed entry " + entry.getIndex() + " of " + entry.getGroup());
+          }
+          indexes.put(entry.getGroup(), entry.getIndex());
+        }
         sent.putAll(indexes);
       }
       return name;
