@@ -17,10 +17,10 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Order(Integer.MAX_VALUE)
 @Tag("slow")
 class HouseSimulationTest {
-  /** {@link OneSeasonTest} plays the first seed. */
+  /** {@link OneSeasonTest} plays the first seed, and CI the second through {@code bin/usher}. */
   @Test
   void everySeasonAddsUp() {
-    play(LongStream.rangeClosed(2, 30));
+    play(LongStream.rangeClosed(3, 30));
   }
 
   @Test

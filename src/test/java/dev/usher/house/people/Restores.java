@@ -70,8 +70,13 @@ record Restores(SimulatedHouse house, Operators operators, Auditor auditor, ApiC
         preview);
     Expect.equal(house.cluster.writesOutside(), writes, "what the closed cluster has sent");
     whileClosed.accept(preview);
-    house.holdsEndedMs = house.loop.millis();
-    open(OpenClusterRequest.newBuilder());
+    long endedBeforeMs = house.holdsEndedMs;
+ house.holdsEndedMs = house.loop.millis();
+    var report = open(OpenClusterRequest.newBuilder());
+    // A repeated call may find that an earlier one has ended holds.
+    if (preview.getLostPaymentCount() + report.getLostPaymentCount() == 0 && !report.getAlreadyOpen()) {
+      house.holdsEndedMs = endedBeforeMs;
+    }
     long endMs = house.loop.millis() + MAX_OPENING.toMillis();
     while (house.cluster.hasAClosedNode()) {
       Expect.that(house.loop.millis() < endMs, "a node stays closed after the opening");

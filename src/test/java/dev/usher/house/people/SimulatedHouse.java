@@ -58,7 +58,7 @@ final class SimulatedHouse {
   /** By their user's name, as in a booking. */
   final SequencedMap<String, Patron> customers = new LinkedHashMap<>();
 
-  /** The opening after a restore has ended holds on the seats of lost payments at this time. */
+  /** When an opening blocked the seats of lost payments and ended their holds; 0 once they are free. */
   long holdsEndedMs;
 
   private int numbers;
