@@ -33,7 +33,9 @@ public record ReleaseCli(Path jar, ClusterLayout layout) {
 
   Output attempt(String... args) {
     var command = new ArrayList<>(List.of(ReleaseCluster.JAVA.toString(), "-XX:+UseSerialGC"));
-    command.addAll(List.of("-XX:TieredStopAtLevel=1", "-jar", jar.toString()));
+    // A sample needs hundreds of commands, and an archive of the classes halves their start.
+    command.addAll(List.of("-XX:+AutoCreateSharedArchive", "-XX:SharedArchiveFile=cli.jsa"));
+    command.addAll(List.of("-Xlog:disable", "-XX:TieredStopAtLevel=1", "-jar", jar.toString()));
     command.addAll(List.of(args));
     Path err = layout.workDir().resolve("cli.err");
     var builder =

@@ -52,7 +52,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Applies the same logs in this code and in the jar of the last release, as a group does during an
+ * Applies the same logs in this code and in the jar of a release, as a group does during an
  * upgrade. Each entry must have the same result, digest and next deadline in both, and each must
  * restore the other's snapshot.
  */
@@ -70,6 +70,8 @@ class ReleaseReplayIT {
   private static final int ARCHIVED_AT = 185;
   private static final int ENTRIES_PER_SNAPSHOT = 67;
   private static final long START_MS = 1_767_225_600_000L;
+
+  @TempDir private static Path samples;
 
   @AutoClose private final URLClassLoader jar;
 
@@ -177,17 +179,23 @@ class ReleaseReplayIT {
         : payload;
   }
 
-  /** A release cannot read the samples of later ones. */
+  /** A release cannot read the samples that have a later cluster version than its own. */
   List<ReleaseSample> readableSamples() throws IOException {
-    return ReleaseSample.all().stream()
-        .filter(sample -> seats("").hasOrders() || !SampleOrders.areIn(sample.report()))
-        .toList();
+    var readable = new ArrayList<ReleaseSample>();
+    for (var sample : ReleaseSample.all()) {
+      var unpacked = sample.unpack(samples.resolve(sample.release()));
+      var stored = ReleaseSample.replay(unpacked, "seats-0", new SeatGroupState(), Long.MAX_VALUE);
+      if (stored.clusterVersion() <= seats("").release.newestVersion()) {
+        readable.add(sample);
+      }
+    }
+    return readable;
   }
 
   @ParameterizedTest
   @MethodSource("readableSamples")
-  void whatEachReleaseStored(ReleaseSample sample, @TempDir Path directory) throws IOException {
-    sample.unpack(directory);
+  void whatEachReleaseStored(ReleaseSample sample) throws IOException {
+    var directory = samples.resolve(sample.release());
     for (var both : List.of(directory("system"), seats("seats-0"))) {
       var stored = ReleaseSample.read(directory, both.name);
       both.host.restore(stored.snapshot().iterator());

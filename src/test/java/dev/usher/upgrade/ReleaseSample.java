@@ -41,7 +41,14 @@ public record ReleaseSample(String release) {
     }
   }
 
-  /** {@code data/node-1}, {@code data/sandbox}, {@code backup} and {@code usher.conf}. */
+  static List<ReleaseSample> withCopy() throws IOException {
+    return all().stream().filter(sample -> sample.report().has("copy")).toList();
+  }
+
+  /**
+   * The archive has {@code data/node-1}, {@code data/sandbox}, {@code backup} and {@code
+   * usher.conf}. From 3eb5a559 on, it also has {@code copy} and its {@code sheet.txt}.
+   */
   Path archive() {
     return DIRECTORY.resolve(release).resolve("stored.zip");
   }

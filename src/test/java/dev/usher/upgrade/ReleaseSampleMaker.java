@@ -3,10 +3,14 @@ package dev.usher.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.usher.backup.copy.CopyStore;
+import dev.usher.backup.copy.RecoverySheet;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.local.LocalCluster;
+import dev.usher.tools.scenario.Poll;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystems;
@@ -31,6 +35,9 @@ class ReleaseSampleMaker {
   /** Long enough ago for the bookings of an event to be archived. */
   private static final Duration LONG_AGO = Duration.ofDays(40);
 
+  private static final String STORED_FILES =
+      "usher.conf|backup.*|sheet.txt|copy/.*|data/node-1/(log|audit)/.*|data/sandbox/ledger.*";
+
   @TempDir Path directory;
 
   @Test
@@ -40,7 +47,10 @@ class ReleaseSampleMaker {
     var cluster = new ReleaseCluster(directory, 1);
     var cli = new ReleaseCli(jar, cluster.layout());
     ObjectNode report = SampleSale.JSON.createObjectNode();
-    boolean hasOrders = cli.run("--help").contains("\n  order ");
+    String commands = cli.run("--help");
+    boolean hasOrders = commands.contains("\n  order ");
+    // Customers and the continuous copy came with the same release.
+    boolean hasCopy = commands.contains("\n  backup ");
 
     cluster.configure(FREQUENT_SNAPSHOTS);
     try (LocalCluster running = cluster.start(javaWithClockBehind(), jar);
@@ -56,13 +66,21 @@ class ReleaseSampleMaker {
             .withArray("orders")
             .add(new SampleOrders(sale).sell("autumn", Duration.ofMinutes(7)));
       }
+      if (hasCopy) {
+        SampleCustomers.prepare(sale);
+        report.withArray("customers").add(new SampleCustomers(sale).serve("autumn"));
+      }
       unfinished.add(sale.leaveUnfinished());
       sale.settleBookings();
     }
-    // The same again, for the log after the last snapshots.
-    cluster.configure("");
+    // The same again, for the log after the last snapshots and for the copy after its base.
+    cluster.configure(hasCopy ? initCopy(cli) : "");
     try (LocalCluster running = cluster.start(ReleaseCluster.JAVA, jar);
         var sale = new SampleSale(running.layout())) {
+      if (hasCopy) {
+        awaitBase();
+        report.withArray("customers").add(new SampleCustomers(sale).serve("spring"));
+      }
       unfinished.add(sale.leaveUnfinished());
       sale.settleBookings();
       if (hasOrders) {
@@ -72,6 +90,12 @@ class ReleaseSampleMaker {
       report.set("pendingRefund", SampleSale.json(sale.leaveARefundPending()));
       metricNames(cluster).forEach(report.putArray("metrics")::add);
       saveBackup(cli);
+      if (hasCopy) {
+        report.set(
+            "copy",
+            SampleSale.JSON.readTree(
+                cli.run("backup", "check", "--sheet", "sheet.txt", "-o", "json")));
+      }
     }
     report.set(
         "backup", SampleSale.JSON.readTree(cli.run("snapshot", "inspect", "backup", "-o", "json")));
@@ -84,6 +108,30 @@ class ReleaseSampleMaker {
       Files.copy(contents.getPath("usher.conf"), directory.resolve("usher.conf"));
     }
     pack(sample.archive());
+  }
+
+  /** Writes the recovery sheet, and returns the settings of a node that copies to its target. */
+  private String initCopy(ReleaseCli cli) throws IOException {
+    Path target = Files.createDirectory(directory.resolve("copy"));
+    cli.run("backup", "init", target.toString(), "--sheet", "sheet.txt");
+    return "usher.backup { sheet-file = \"%s\", files = [\"%s\"] }"
+        .formatted(directory.resolve("sheet.txt"), directory.resolve("secrets/payment-key"));
+  }
+
+  private void awaitBase() throws IOException {
+    var store = new CopyStore(RecoverySheet.read(directory.resolve("sheet.txt")));
+    assertThat(Poll.untilTrue(ReleaseCluster.LIMIT, () -> hasBase(store)))
+        .as("the copy has its base")
+        .isTrue();
+  }
+
+  private boolean hasBase(CopyStore store) {
+    try {
+      return store.generations().stream()
+          .anyMatch(each -> Files.exists(directory.resolve("copy/" + each + "/head")));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** A script that runs Java with libfaketime. */
@@ -131,7 +179,7 @@ class ReleaseSampleMaker {
         Stream<Path> files = Files.walk(directory)) {
       for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
         String name = directory.relativize(file).toString();
-        if (name.matches("usher.conf|backup.*|data/node-1/(log|audit)/.*|data/sandbox/ledger.*")) {
+        if (name.matches(STORED_FILES)) {
           zip.putNextEntry(new ZipEntry(name));
           Files.copy(file, zip);
         }

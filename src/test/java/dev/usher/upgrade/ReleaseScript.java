@@ -26,8 +26,8 @@ import java.util.stream.Stream;
 /**
  * The command lines and calls in a release's {@code script.txt}, which are from its manual and
  * help. Each command gets {@code -o json}. After {@code $x = LINE}, {@code $x} is the {@code name}
- * in that line's answer; {@code $dir} is the cluster's directory, with copies of the CSV files
- * beside the script; {@code $soon} is the day in 30 days.
+ * or {@code importName} in that line's answer; {@code $dir} is the cluster's directory, with copies
+ * of the CSV and text files beside the script; {@code $soon} is the day in 30 days.
  */
 final class ReleaseScript {
   private static final Pattern WORD = Pattern.compile("'([^']*)'|(\\S+)");
@@ -53,7 +53,7 @@ final class ReleaseScript {
 
   /** By line: its exit code or HTTP status, then the path and type of each value in its JSON. */
   Map<String, String> play(ReleaseSample sample) throws IOException, InterruptedException {
-    try (var tables = Files.newDirectoryStream(sample.reportFile().getParent(), "*.csv")) {
+    try (var tables = Files.newDirectoryStream(sample.reportFile().getParent(), "*.{csv,txt}")) {
       for (Path table : tables) {
         Files.copy(table, cluster.directory().resolve(table.getFileName()));
       }
@@ -67,7 +67,7 @@ final class ReleaseScript {
         var json = SampleSale.JSON.readTree(text);
         addShape("", json, shape);
         if (line.startsWith("$")) {
-          variables.put(line.substring(0, line.indexOf(' ')), json.path("name").asText());
+          variables.put(line.substring(0, line.indexOf(' ')), nameIn(json).asText());
         }
       }
       System.out.println(line + " -> " + output.code() + " " + output.err());
@@ -76,6 +76,10 @@ final class ReleaseScript {
           .isNull();
     }
     return answers;
+  }
+
+  private static JsonNode nameIn(JsonNode answer) {
+    return answer.has("name") ? answer.get("name") : answer.findPath("importName");
   }
 
   private List<String> words(String line) {

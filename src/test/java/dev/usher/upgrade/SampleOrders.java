@@ -71,7 +71,7 @@ final class SampleOrders {
     return told;
   }
 
-  private String publish(String id) {
+  String publish(String id) {
     var draft =
         operator.make(
             "CreateEvent",
@@ -110,7 +110,7 @@ final class SampleOrders {
         Instant.now().plus(timeToPay).getEpochSecond());
   }
 
-  private void subscribe(ObjectNode told, String series, String lear, String tosca) {
+  void subscribe(ObjectNode told, String series, String lear, String tosca) {
     saveSeries(series, lear, tosca);
     var held = cy.call("HoldSeries", "name: '%s' choices { %s }", series, seat(lear, "b-1"));
     buy("holds: " + held.findValues("hold"));
@@ -118,7 +118,7 @@ final class SampleOrders {
     read(told, "ListSubscribers", "name: '" + series + "'", "/subscribers");
   }
 
-  private void saveSeries(String name, String first, String second) {
+  void saveSeries(String name, String first, String second) {
     operator.call(
         "SaveSeries",
         """
@@ -168,7 +168,7 @@ final class SampleOrders {
   /**
    * @param part a JSON pointer into the response
    */
-  private void read(ObjectNode told, String method, String request, String part) {
+  void read(ObjectNode told, String method, String request, String part) {
     told.withArray("reads")
         .addObject()
         .put("method", method)
@@ -185,12 +185,17 @@ final class SampleOrders {
    * @param told from {@link #sell}
    */
   void assertUnchanged(JsonNode told) {
+    assertSameAnswers(told);
+    assertThat(operator.call("ListUsers", "").findValues("email")).contains(told.get("customer"));
+  }
+
+  /** Repeats the calls that {@link #read} has recorded. */
+  void assertSameAnswers(JsonNode told) {
     for (var read : told.required("reads")) {
       var method = read.path("method").asText();
       var now = readerOf(method).call(method, read.path("request").asText());
       ReleaseSample.assertContains(now.at(read.path("part").asText()), read.path("answer"), method);
     }
-    assertThat(operator.call("ListUsers", "").findValues("email")).contains(told.get("customer"));
   }
 
   /** Spends the vouchers, pays what is open, scans the imported ticket and renews the series. */
@@ -246,7 +251,7 @@ final class SampleOrders {
         "RecordBankTransfer", "name: '%s' kind: KIND_RECEIVED amount %s", booking, euros(amount));
   }
 
-  private JsonNode buy(String items) {
+  JsonNode buy(String items) {
     var order =
         cy.make("CreateOrder", "items { %s } provider_payment_method: 'pm_card_visa'", items);
     return cy.await("GetOrder", order, "state", "STATE_CONFIRMED");
@@ -256,7 +261,7 @@ final class SampleOrders {
     return cy.make("CreateHold", "parent: '%s' hold { %s }", event, seat(event, seatId));
   }
 
-  private static String seat(String event, String id) {
+  static String seat(String event, String id) {
     return "seats: '%s/seats/stalls-%s'".formatted(event, id);
   }
 }

@@ -33,8 +33,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,7 +59,48 @@ class StoredReleasesTest {
   @ParameterizedTest
   @MethodSource(SAMPLES)
   void aNodeServesTheRestoredBackup(ReleaseSample sample) throws IOException {
-    var cluster = new ReleaseCluster(sample.unpack(directory), 1);
+    assertServesRestored(sample.unpack(directory).resolve("backup"), sample.report());
+  }
+
+  /** Half of what the sample has is only in the entries after the copy's base. */
+  @Tag("slow")
+  @ParameterizedTest
+  @MethodSource("dev.usher.upgrade.ReleaseSample#withCopy")
+  void aNodeServesWhatIsFetchedFromTheCopy(ReleaseSample sample) throws IOException {
+    Path sheet = sample.unpack(directory).resolve("sheet.txt");
+    Files.writeString(
+        sheet,
+        Files.readString(sheet)
+            .replaceFirst("(?m)^Target:.*", "Target: " + directory.resolve("copy")));
+    Path backup = directory.resolve("fetched");
+    Path files = directory.resolve("files");
+
+    var fetched =
+        new TestCli(directory)
+            .run(
+                "",
+                "backup",
+                "fetch",
+                backup.toString(),
+                "--sheet=" + sheet,
+                "--files=" + files,
+                "-o",
+                "json");
+
+    assertThat(fetched.code()).as(fetched.err()).isZero();
+    assertThat(Instant.parse(SampleSale.JSON.readTree(fetched.out()).required("time").asText()))
+        .isAfterOrEqualTo(sample.report().requiredAt("/copy/time").asText());
+    assertServesRestored(backup, sample.report());
+    try (var written = Files.walk(files)) {
+      assertThat(written.filter(Files::isRegularFile))
+          .singleElement(InstanceOfAssertFactories.PATH)
+          .hasFileName("payment-key")
+          .hasSameBinaryContentAs(directory.resolve("secrets/payment-key"));
+    }
+  }
+
+  private void assertServesRestored(Path backup, JsonNode reported) throws IOException {
+    var cluster = new ReleaseCluster(directory, 1);
     Files.move(directory.resolve("data/node-1"), directory.resolve("lost"));
 
     var restored =
@@ -66,13 +109,13 @@ class StoredReleasesTest {
                 "",
                 "snapshot",
                 "restore",
-                directory.resolve("backup").toString(),
+                backup.toString(),
                 "--config",
                 directory.resolve("conf/node-1.conf").toString(),
                 "--keep-cluster-name");
 
     assertThat(restored.code()).as(restored.err()).isZero();
-    assertServes(cluster, sample.report());
+    assertServes(cluster, reported);
   }
 
   /** Asserts only what holds on any later day: by then sessions, holds and sagas have ended. */
@@ -88,8 +131,10 @@ class StoredReleasesTest {
           var orders = new SampleOrders(sale);
           assertThat(reported.path("orders")).as("in the snapshot and in the log").hasSize(2);
           reported.path("orders").forEach(orders::assertUnchanged);
+          reported.path("customers").forEach(orders::assertSameAnswers);
           reported.path("orders").forEach(orders::assertUsable);
         }
+        reported.path("customers").forEach(told -> new SampleCustomers(sale).assertUsable(told));
 
         String card = reported.at("/unfinished/0/paymentMethod").asText();
         Buyer bo = sale.buyer(sale.logIn(SampleSale.BO), card);
