@@ -39,6 +39,8 @@ enum FaultKind {
   DUPLICATION("a message arrives twice"),
   STRAGGLER("a message takes twenty times its time"),
   DRIFT("a clock runs fast or slow"),
+  /** {@link LagFaults} decides when it strikes. */
+  LAG("a state machine lags"),
   INSTALL("a snapshot is installed"),
   /** Without it, a run uses only a model of the write-ahead log. */
   TORN("a crash in the middle of a write, real log");

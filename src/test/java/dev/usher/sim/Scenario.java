@@ -89,6 +89,14 @@ record Scenario(
     return isReal ? MIN_SEGMENT_BYTES << Math.floorMod(seed / REAL_LOG_EVERY, SEGMENT_SIZES) : 0;
   }
 
+  /**
+   * Whether the seed may draw lagging nodes. The specification has none, and no mutant needs them
+   * to be caught.
+   */
+  boolean allowsLag() {
+    return !asSpecified && mutant == Mutant.NONE && !without.contains(FaultKind.LAG);
+  }
+
   /** The command that repeats the run. */
   String command() {
     if (asSpecified) {

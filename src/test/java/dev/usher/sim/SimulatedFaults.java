@@ -67,7 +67,7 @@ final class SimulatedFaults {
       case WIPE -> disks.wipe(victim);
       case EMPTY_FOUNDERS -> disks.emptyFounders(victim);
       case DISCONNECT -> disconnect(victim);
-      case LOSS, DUPLICATION, STRAGGLER, DRIFT, INSTALL, TORN ->
+      case LOSS, DUPLICATION, STRAGGLER, DRIFT, LAG, INSTALL, TORN ->
           throw new IllegalStateException(kind + " is not injected at random times");
     };
   }

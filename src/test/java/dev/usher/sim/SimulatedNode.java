@@ -110,6 +110,7 @@ final class SimulatedNode {
   long seenCommit;
 
   boolean wasDiskFull;
+  boolean isLagging;
 
   /** When this node last proposed to advance log time. */
   private long timeAdvancedUs;
@@ -240,6 +241,7 @@ final class SimulatedNode {
     seenCommit = 0;
     stepDownRule = new SafetyChecker.StepDownRule(this);
     wasDiskFull = false;
+    isLagging = false;
     seenTerm = disk.state.term();
     engine = boot(timeUs);
   }

@@ -82,6 +82,7 @@ final class Simulation {
   private final EventQueue events = new EventQueue();
   private final SimulatedFaults.FaultCoverage coverage = new SimulatedFaults.FaultCoverage();
   private final SimulatedFaults faults;
+  private final LagFaults lag;
   private final SimulatedClients clients;
   private final SafetyChecker safety;
   private final SimulationObserver observer;
@@ -118,6 +119,7 @@ final class Simulation {
     }
     network = new SimulatedNetwork(parameters, random, coverage);
     faults = new SimulatedFaults(this, random, parameters.faultWeights(), coverage);
+    lag = new LagFaults(this, scenario, coverage);
     clients = new SimulatedClients(this, random, parameters.load());
     convergence = new Convergence(nodes, clients, faults.disks, parameters);
     safety = new SafetyChecker(nodes);
@@ -272,6 +274,7 @@ final class Simulation {
       node.wasDiskFull = node.disk.isFull;
       step(node, new Input.ConditionReported(node.id, 0, node.condition(nowUs)));
     }
+    lag.tick(node);
     step(node, new Input.Tick());
     if (parameters.hasHistory() && !node.hasHistory()) {
       identifyHistory(node);

@@ -34,7 +34,7 @@ class SimulationTest {
    */
   @Test
   void aFollowerHasTheTimeThatItsWindowAndDiskNeed() {
-    assertThat(run(60_005_416).committed()).isPositive();
+    assertThat(runWithoutLag(60_005_416).committed()).isPositive();
   }
 
   @Test
@@ -49,7 +49,7 @@ class SimulationTest {
 
   @Test
   void aLogStillOpensWhenTheMarkOfAnEarlierDamageIsDamaged() {
-    assertThat(run(100_025_408).committed()).isPositive();
+    assertThat(runWithoutLag(100_025_408).committed()).isPositive();
   }
 
   @ParameterizedTest
@@ -61,6 +61,11 @@ class SimulationTest {
   @Test
   void differentSeedsGiveDifferentTraces() {
     assertThat(run(1).trace()).isNotEqualTo(run(2).trace());
+  }
+
+  /** Lag would lead these seeds away from the rare case that each has found. */
+  private static Simulation.Result runWithoutLag(long seed) {
+    return Simulation.run(Scenario.of(seed).without(FaultKind.LAG));
   }
 
   private static Simulation.Result run(long seed) {
