@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class OrphanSearchScheduleTest {
@@ -23,7 +22,8 @@ class OrphanSearchScheduleTest {
 
   private int searchesIn(Duration time) {
     int searches = 0;
-    for (long turn = 0; turn < time.dividedBy(TURN); turn++) {
+    long turns = time.dividedBy(TURN);
+    for (long turn = 0; turn < turns; turn++) {
       if (isLeader ? schedule.isDueOnLeader(sagas) : schedule.isDueOnFollower()) {
         searches++;
         schedule.searched();
@@ -42,7 +42,6 @@ class OrphanSearchScheduleTest {
   }
 
   @Test
-  @Tag("slow")
   void anIdleMonthTakesLessThanATenthOfStripesAllowance() {
     assertThat(searchesIn(Duration.ofDays(30))).isBetween(30 * 24, 1_000);
   }

@@ -4,7 +4,6 @@ import static dev.usher.directory.AccountDirectoryLimits.MAX_CUSTOMERS;
 import static dev.usher.directory.AccountDirectoryLimits.MAX_RECEIPT_BUYERS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.Tool;
 import dev.usher.booking.ResourceIds;
 import dev.usher.directory.AccountDirectoryState;
 import dev.usher.directory.proto.DirectoryCommand;
@@ -12,10 +11,13 @@ import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterVersion;
 import java.lang.management.ManagementFactory;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Measures the processor time of a search among 200,000 customers, and the heap at the limits. */
-@Tool("usher.many-customers")
+@Tag("release-long")
+@Isolated("measures the heap")
 class ManyCustomersTest {
   private static final List<String> FIRST =
       List.of("Ann", "Jürgen", "Zoë", "Bob", "Françoise", "Li", "Maria");

@@ -13,6 +13,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.Iterator;
+import java.util.List;
 
 /** An HTTP/1.1 client of the client port. Header parameters are names and values in turn. */
 final class Browser implements AutoCloseable {
@@ -44,11 +45,11 @@ final class Browser implements AutoCloseable {
   }
 
   private HttpRequest post(String method, String json, String... headers) {
-    return request("/" + method, headers)
-        .header("content-type", "application/json")
-        .header("grpc-timeout", GrpcTestClient.PATIENT)
-        .POST(BodyPublishers.ofString(json))
-        .build();
+    var request = request("/" + method, headers).header("content-type", "application/json");
+    if (!List.of(headers).contains("connect-timeout-ms")) {
+      request.header("grpc-timeout", GrpcTestClient.PATIENT);
+    }
+    return request.POST(BodyPublishers.ofString(json)).build();
   }
 
   HttpResponse<byte[]> send(HttpRequest request) throws Exception {

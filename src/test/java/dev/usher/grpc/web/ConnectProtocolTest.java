@@ -18,7 +18,9 @@ import grpc.reflection.v1alpha.reflection.ServerReflectionRequest;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Base64;
+import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -249,7 +251,8 @@ class ConnectProtocolTest {
         """
         {"parent":"events/hamlet","hold":{"seats":["events/hamlet/seats/A-4"]},"requestId":"late"}
         """;
-    try (var waiting = new Browser(edge.bindWithSilentSeats(timeout -> {}))) {
+    var proposed = new CompletableFuture<Duration>();
+    try (var waiting = new Browser(edge.bindWithSilentSeats(proposed::complete))) {
       var response =
           waiting.call(
               BookingService.name + "/CreateHold",
@@ -262,6 +265,7 @@ class ConnectProtocolTest {
       assertThat(json(response).at("/details/0/debug/reason").asText())
           .isEqualTo("OUTCOME_UNKNOWN");
     }
+    assertThat(proposed).isCompletedWithValueMatching(limit -> limit.toMillis() <= 1000);
 
     assertThat(json(browser.call(LIST, HAMLET, "connect-timeout-ms", "soon")).get("message"))
         .asString()
