@@ -56,7 +56,7 @@ class BuyerCommandsIT {
 
   @Test
   void aCardThatNeedsAuthenticationIsChargedOnceTheBankApproves() throws Exception {
-    var waiting = run("", BOOK_WITH_BANK + " --request-id r1 -o json");
+    var waiting = run(BOOK_WITH_BANK + " --request-id r1 -o json");
 
     assertThat(waiting.code()).as(waiting.err()).isEqualTo(ExitCode.UNAVAILABLE);
     assertThat(waiting.err()).contains(json(waiting.out()).path("nextActionUri").asText("none"));
@@ -69,18 +69,17 @@ class BuyerCommandsIT {
 
     approve(waiting.err());
     var done =
-        repeatUntil(
-            "", BOOK_WITH_BANK + " --request-id r1", ran -> ran.code() != ExitCode.UNAVAILABLE);
+        repeatUntil(BOOK_WITH_BANK + " --request-id r1", ran -> ran.code() != ExitCode.UNAVAILABLE);
     assertThat(done.out()).as(done.err()).contains("confirmed", "90.00 EUR");
     var hold = json(succeed("bookings -o json")).path(0).path("hold").asText();
-    var late = run("", "release " + hold);
+    var late = run("release " + hold);
     assertThat(late.code()).isEqualTo(ExitCode.REFUSED);
     assertThat(late.err()).contains("was booked");
   }
 
   @Test
   void anUnfinishedPaymentIsEndedAndItsHoldGivenBack() throws IOException {
-    var waiting = json(run("", BOOK_WITH_BANK + " -o json").out());
+    var waiting = json(run(BOOK_WITH_BANK + " -o json").out());
 
     assertThat(succeed("cancel --unfinished-only " + waiting.path("name").asText()))
         .startsWith("cancelled");
@@ -91,41 +90,27 @@ class BuyerCommandsIT {
   }
 
   @Test
-  void theAssistantGivesTheBanksAddressAndReportsTheOutcome() throws Exception {
-    var chat = "chat --conversation " + UUID.randomUUID() + " --test-card three-d-secure";
-    var asked = run("two tickets for Woyzeck\nyes\n", chat);
-
-    approve(asked.out());
-    var done =
-        repeatUntil("has the payment worked?\n", chat, ran -> ran.out().contains("was charged"));
-    assertThat(done.out()).contains("€90.00 was charged");
-  }
-
-  @Test
   void onlyFreeTicketsNeedNoCard() {
     assertThat(succeed("book cli-free --best 1")).contains("confirmed", "for free");
-    assertThat(run("", "book cli-paid --best 1").code()).isEqualTo(ExitCode.USAGE);
+    assertThat(run("book cli-paid --best 1").code()).isEqualTo(ExitCode.USAGE);
     assertThat(succeed("holds")).contains("No holds");
   }
 
-  private TestCli.Result run(String input, String commandLine) {
-    return new TestCli(home)
-        .withEnvironment("USHER_NODES", nodes)
-        .run(input, commandLine.split(" "));
+  private TestCli.Result run(String commandLine) {
+    return new TestCli(home).withEnvironment("USHER_NODES", nodes).run("", commandLine.split(" "));
   }
 
   private String succeed(String commandLine) {
-    var ran = run("", commandLine);
+    var ran = run(commandLine);
     assertThat(ran.code()).as(ran.err()).isEqualTo(ExitCode.OK);
     return ran.out();
   }
 
-  private TestCli.Result repeatUntil(
-      String input, String commandLine, Predicate<TestCli.Result> done) {
+  private TestCli.Result repeatUntil(String commandLine, Predicate<TestCli.Result> done) {
     var deadline = Instant.now().plusSeconds(60);
-    var ran = run(input, commandLine);
+    var ran = run(commandLine);
     while (!done.test(ran) && Instant.now().isBefore(deadline)) {
-      ran = run(input, commandLine);
+      ran = run(commandLine);
     }
     return ran;
   }

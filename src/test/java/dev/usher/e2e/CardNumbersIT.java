@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Sends every test card number through the API, the assistant and the command line, also in invalid
  * fields, and then searches all files and responses for card numbers. {@code CardNumberLeakTest}
- * does the same in one JVM with all logging enabled.
+ * searches the sandbox and its client, with all logging enabled.
  */
 @OnOneNode
 @Tag("release-long")
@@ -66,20 +66,6 @@ class CardNumbersIT {
         for (Path file : files.filter(Files::isRegularFile).toList()) {
           assertThat(CardNumberScanner.findIn(file)).as(file.toString()).isEmpty();
         }
-      }
-    }
-  }
-
-  /** Checks the scanner itself, with a number across two blocks. */
-  @Test
-  void findsANumberInAFile() throws IOException {
-    for (String number : CardNumberScanner.ALL) {
-      for (String form : CardNumberScanner.forms(number)) {
-        var bytes = new byte[(1 << 20) + 100];
-        var text = form.getBytes(StandardCharsets.US_ASCII);
-        System.arraycopy(text, 0, bytes, (1 << 20) - 5, text.length);
-        Path file = Files.write(home.resolve("found"), bytes);
-        assertThat(CardNumberScanner.findIn(file)).as(form).contains(number);
       }
     }
   }

@@ -16,6 +16,9 @@ import dev.usher.api.booking.v1.Seat;
 import dev.usher.api.booking.v1.Ticket;
 import dev.usher.api.mail.v1.GetMailStatusRequest;
 import dev.usher.api.mail.v1.MailServiceGrpc;
+import dev.usher.api.payment.v1.CheckPaymentSetupRequest;
+import dev.usher.api.payment.v1.CheckPaymentSetupResponse.Finding;
+import dev.usher.api.payment.v1.PaymentServiceGrpc;
 import dev.usher.api.webhook.v1.DeleteWebhookEndpointRequest;
 import dev.usher.api.webhook.v1.WebhookServiceGrpc;
 import dev.usher.cli.client.CallFailedException;
@@ -84,6 +87,27 @@ class OutageSeasonIT {
   @BeforeEach
   void startWhatIsStopped() {
     fixture.startAll();
+  }
+
+  /** The sandbox sends an event to one node, so some of these checks get it from another. */
+  @Test
+  @Order(0)
+  void theSetUpCheckPassesOnEveryNode() {
+    var request = CheckPaymentSetupRequest.newBuilder().setAmount(fixture.sale().price()).build();
+    for (int node = 0; node < 3; node++) {
+      var report =
+          fixture
+              .sale()
+              .operator()
+              .startingAt(node)
+              .withAttemptTimeout(EndToEndFixture.TIMEOUT)
+              .call(PaymentServiceGrpc.getCheckPaymentSetupMethod(), request);
+
+      assertThat(report.getFindingsList())
+          .anyMatch(finding -> finding.getSubject().equals("webhook"))
+          .allMatch(finding -> finding.getStatus() == Finding.Status.STATUS_OK);
+    }
+    fixture.assertSeatsAndMoneyAgree();
   }
 
   @Test

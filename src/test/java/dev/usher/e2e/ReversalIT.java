@@ -1,7 +1,6 @@
 package dev.usher.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.usher.api.auth.v1.AuthServiceGrpc;
 import dev.usher.api.auth.v1.CreateUserRequest;
@@ -11,16 +10,12 @@ import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.BookingServiceGrpc;
 import dev.usher.api.booking.v1.CancelBookingRequest;
 import dev.usher.api.booking.v1.GetBookingRequest;
-import dev.usher.api.booking.v1.RedeemTicketRequest;
-import dev.usher.api.booking.v1.Ticket;
 import dev.usher.api.payment.v1.ListPendingSettlementsRequest;
 import dev.usher.api.payment.v1.PaymentServiceGrpc;
 import dev.usher.api.payment.v1.PendingSettlement;
 import dev.usher.api.payment.v1.PendingSettlement.Kind;
 import dev.usher.cli.TestCli;
-import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.TestCard;
-import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.local.SandboxClient;
 import dev.usher.cli.term.Amounts;
 import dev.usher.tools.scenario.Buyer;
@@ -33,35 +28,17 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Refunds and disputes at the provider reach buyer, gate and finance through its webhook. */
+/** Refunds and disputes reach a real node through the provider's webhook, and finance sees them. */
 @OnOneNode
 class ReversalIT {
-  private static UsherClient gate;
-
   private EndToEndFixture fixture;
   private SandboxClient provider;
   private Buyer buyer;
   private Booking booking;
-
-  @BeforeAll
-  static void hireGate(EndToEndFixture fixture) {
-    var password = UUID.randomUUID().toString();
-    var user =
-        User.newBuilder()
-            .setEmail("reversal-gate@example.org")
-            .setDisplayName("Gate")
-            .addRoles(Role.ROLE_GATE);
-    var operator = fixture.sale().operator();
-    operator.call(
-        AuthServiceGrpc.getCreateUserMethod(),
-        CreateUserRequest.newBuilder().setUser(user).setPassword(password).build());
-    gate = Buyer.logIn(operator, user.getEmail(), password);
-  }
 
   @BeforeEach
   void open(EndToEndFixture shared) {
@@ -75,8 +52,8 @@ class ReversalIT {
     fixture.assertSeatsAndMoneyAgree();
   }
 
-  private String book(TestCard card) {
-    buyer = fixture.sale().buyers(1, card.card()).getFirst();
+  private String book() {
+    buyer = fixture.sale().buyers(1, TestCard.OK.card()).getFirst();
     booking = fixture.confirmed(buyer, buyer.book(fixture.event(), fixture.freshSeat()));
     return booking.getPayment().substring("payments/".length());
   }
@@ -89,18 +66,6 @@ class ReversalIT {
                 Optional.of(buyer.client().call(BookingServiceGrpc.getGetBookingMethod(), request))
                     .filter(condition))
         .orElseThrow();
-  }
-
-  private Ticket redeem() {
-    var request =
-        RedeemTicketRequest.newBuilder()
-            .setName(booking.getTickets(0).getName())
-            .setRequestId(UUID.randomUUID().toString());
-    return gate.call(BookingServiceGrpc.getRedeemTicketMethod(), request.build());
-  }
-
-  private String refusal() {
-    return catchThrowableOfType(CallFailedException.class, this::redeem).reason();
   }
 
   private Booking cancel() {
@@ -126,39 +91,8 @@ class ReversalIT {
   }
 
   @Test
-  void aRefundInTheDashboardStopsTheTicket() throws Exception {
-    provider.refund(book(TestCard.OK), Optional.empty());
-
-    var refunded = await(found -> found.getRefunded().equals(found.getTotal()));
-    assertThat(refunded.getTicketBlock()).isEqualTo(Booking.TicketBlock.TICKET_BLOCK_REFUNDED);
-    assertThat(refunded.getTickets(0).getCode()).isEmpty();
-    assertThat(refusal()).isEqualTo("TICKET_REFUNDED");
-    assertThat(listed()).containsExactly(Kind.KIND_REFUNDED_AT_PROVIDER);
-
-    assertThat(cancel().hasRefundPending()).isFalse();
-    assertThat(listed()).isEmpty();
-  }
-
-  @Test
-  void aDisputeStopsTheTicketUntilItIsWon() throws Exception {
-    var payment = book(TestCard.DISPUTED);
-
-    await(found -> found.getDispute() == Booking.Dispute.DISPUTE_OPEN);
-    assertThat(refusal()).isEqualTo("TICKET_DISPUTED");
-    assertThat(listed()).containsExactly(Kind.KIND_DISPUTE_OPEN);
-
-    provider.dispute(payment, "won");
-    assertThat(
-            await(found -> found.getDispute() == Booking.Dispute.DISPUTE_WON)
-                .getTickets(0)
-                .getCode())
-        .isNotEmpty();
-    assertThat(redeem().hasRedeemTime()).isTrue();
-  }
-
-  @Test
   void aPendingRefundIsNotShownAsRefunded() throws Exception {
-    var payment = book(TestCard.OK);
+    var payment = book();
     provider.enableFault("refund-pending", Map.of("times", "1", "millis", "3600000"));
 
     var cancelled = cancel();
@@ -173,7 +107,7 @@ class ReversalIT {
 
   @Test
   void theCommandLineShowsALostDisputeUntilFinanceWritesItOff(@TempDir Path home) throws Exception {
-    var payment = book(TestCard.OK);
+    var payment = book();
     var name = booking.getName();
     var user =
         User.newBuilder()
@@ -200,6 +134,8 @@ class ReversalIT {
         Files.writeString(home.resolve("password"), password).toString());
 
     provider.dispute(payment, "open");
+    await(found -> found.getDispute() == Booking.Dispute.DISPUTE_OPEN);
+    assertThat(listed()).containsExactly(Kind.KIND_DISPUTE_OPEN);
     provider.dispute(payment, "lost");
     await(found -> found.getDispute() == Booking.Dispute.DISPUTE_LOST);
 

@@ -170,4 +170,17 @@ class CardNumberLeakTest {
                     .doesNotContain(SandboxFixture.SECRET.replace("-", ""))
                     .doesNotContain(WEBHOOK_SECRET.replace("-", "")));
   }
+
+  @Test
+  void theScannerFindsANumberAcrossTwoBlocksOfAFile() throws IOException {
+    for (String number : CardNumberScanner.ALL) {
+      for (String form : CardNumberScanner.forms(number)) {
+        var bytes = new byte[(1 << 20) + 100];
+        var text = form.getBytes(StandardCharsets.US_ASCII);
+        System.arraycopy(text, 0, bytes, (1 << 20) - 5, text.length);
+        Path file = Files.write(dir.resolve("found"), bytes);
+        assertThat(CardNumberScanner.findIn(file)).as(form).contains(number);
+      }
+    }
+  }
 }

@@ -1,4 +1,6 @@
-package dev.usher.e2e.season;
+package dev.usher.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.Message;
@@ -8,14 +10,15 @@ import dev.usher.api.order.v1.CancelOrderRequest;
 import dev.usher.api.order.v1.Order;
 import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.UsherClient;
-import dev.usher.e2e.EndToEndFixture;
-import dev.usher.e2e.ProviderAccount;
 import dev.usher.grpc.policy.MethodPolicy;
 import dev.usher.house.story.Stage;
 import dev.usher.house.story.Stage.Client;
+import dev.usher.tools.scenario.LeaderLookup;
+import dev.usher.tools.scenario.Poll;
 import io.grpc.MethodDescriptor;
 import java.net.URI;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
@@ -28,7 +31,7 @@ record ProcessStage(EndToEndFixture fixture) implements Stage {
     public <R> R call(Message.Builder request) {
       var id = request.getDescriptorForType().findFieldByName("request_id");
       if (id != null && request.getField(id).equals("")) {
-        request.setField(id, SeasonCalls.newId());
+        request.setField(id, UUID.randomUUID().toString());
       }
       var method = MethodPolicy.ofRequest(request.build(), false).method();
       var stubs =
@@ -70,7 +73,7 @@ record ProcessStage(EndToEndFixture fixture) implements Stage {
     Session session =
         new Person(fixture.sale().anonymous())
             .call(CreateSessionRequest.newBuilder().setEmail(email).setPassword(password));
-    return new Person(SeasonCalls.withToken(fixture, session.getToken()));
+    return new Person(fixture.sale().anonymous().withToken(session.getToken()));
   }
 
   @Override
@@ -104,7 +107,7 @@ record ProcessStage(EndToEndFixture fixture) implements Stage {
 
   @Override
   public void await(String what, BooleanSupplier condition) {
-    SeasonCalls.await(what, condition);
+    assertThat(Poll.untilTrue(EndToEndFixture.LONG_TIMEOUT, condition)).as(what).isTrue();
   }
 
   @Override
@@ -119,7 +122,10 @@ record ProcessStage(EndToEndFixture fixture) implements Stage {
 
   @Override
   public int leaderOfOrders() {
-    return fixture.indexOf(new SeasonOutages(fixture).leaderOf(SeasonOutages.SERIES_A).name());
+    var leader =
+        Poll.until(
+            EndToEndFixture.TIMEOUT, () -> LeaderLookup.find(fixture.status(), "groups/seats-0"));
+    return fixture.indexOf(leader.orElseThrow().id());
   }
 
   @Override
