@@ -3,6 +3,7 @@ package dev.usher.booking;
 import static dev.usher.booking.BookingTestData.EVENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.TestSeeds;
 import dev.usher.payment.PaymentProvider.CardUse;
 import dev.usher.payment.PaymentProvider.PaymentState;
 import dev.usher.seats.SeatOutcome;
@@ -10,7 +11,6 @@ import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.state.SeatGroupStateFixture;
 import java.time.Duration;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -25,8 +25,9 @@ import org.junit.jupiter.params.provider.EnumSource;
  * fails.
  */
 @Tag("slow")
+@Tag("more-cases")
 class EventCancellationRaceTest {
-  private static final int SEEDS = 80;
+  private static final int EXHAUSTIVE_SEEDS = 80;
   private static final int BEGIN_MS = 400;
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final Set<String> NOT_YET = Set.of("RESOURCE_NOT_FOUND", "TICKET_UNPAID");
@@ -51,15 +52,10 @@ class EventCancellationRaceTest {
   @ParameterizedTest
   @EnumSource
   void row25TheBuyerPaysNothingWhicheverIsFirst(TicketRedemptionRaceTest.Fault fault) {
-    var reached = EnumSet.noneOf(Reached.class);
-    for (int seed = 0; seed < SEEDS; seed++) {
-      reached.add(play(fault, seed));
-    }
-
-    assertThat(reached).containsExactly(Reached.values());
+    TestSeeds.playRaces(Reached.class, EXHAUSTIVE_SEEDS, seed -> play(fault, seed));
   }
 
-  private static Reached play(TicketRedemptionRaceTest.Fault fault, int seed) {
+  private static Reached play(TicketRedemptionRaceTest.Fault fault, long seed) {
     var system = new SimulatedBookingSystem(seed);
     system.run(
         () -> {

@@ -2,6 +2,7 @@ package dev.usher.booking;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.TestSeeds;
 import dev.usher.payment.PaymentProvider.CardUse;
 import dev.usher.payment.PaymentProvider.Payment;
 import dev.usher.payment.PaymentProvider.PaymentState;
@@ -13,9 +14,7 @@ import dev.usher.seats.proto.RefusalDetail;
 import dev.usher.seats.proto.SeatCommand;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -30,8 +29,9 @@ import org.junit.jupiter.params.provider.EnumSource;
  * repeat until all have a definite result. Meanwhile one part of the system fails.
  */
 @Tag("slow")
+@Tag("more-cases")
 class TicketRedemptionRaceTest {
-  private static final int SEEDS = 60;
+  private static final int EXHAUSTIVE_SEEDS = 60;
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
   /** Everything starts within this time; an undisturbed booking takes about half of it. */
@@ -54,12 +54,7 @@ class TicketRedemptionRaceTest {
   @ParameterizedTest
   @EnumSource
   void row22WhicheverIsFirstInTheLogWins(Fault fault) {
-    Map<Winner, Integer> wins = new EnumMap<>(Winner.class);
-    for (int seed = 0; seed < SEEDS; seed++) {
-      wins.merge(new Race(fault, seed).play(), 1, Integer::sum);
-    }
-
-    assertThat(wins).as("winners").containsOnlyKeys(Winner.values());
+    TestSeeds.playRaces(Winner.class, EXHAUSTIVE_SEEDS, seed -> new Race(fault, seed).play());
   }
 
   private static final class Race {

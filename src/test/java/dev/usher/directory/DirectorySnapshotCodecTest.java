@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.usher.CommandKinds;
+import dev.usher.PropertySeeds.DemandsCoverage;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.raft.Bytes;
 import java.time.Duration;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 /** A model restored from a snapshot behaves like the original. */
 class DirectorySnapshotCodecTest {
   @Property(tries = 100)
+  @DemandsCoverage
   void aRestoredDirectoryIsTheSameAndStaysTheSame(@ForAll long seed) {
     var directory = new AccountDirectoryStateFixture();
     var random = new Random(seed);

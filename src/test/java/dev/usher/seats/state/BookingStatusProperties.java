@@ -3,6 +3,7 @@ package dev.usher.seats.state;
 import static dev.usher.seats.state.SeatGroupStateFixture.EVENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.PropertySeeds.DemandsCoverage;
 import dev.usher.api.booking.v1.Booking.Action;
 import dev.usher.seats.SeatGroupView.SeatState;
 import dev.usher.seats.booking.BookingPayments;
@@ -64,6 +65,7 @@ class BookingStatusProperties {
   }
 
   @Property(tries = 60, edgeCases = EdgeCasesMode.NONE)
+  @DemandsCoverage
   void anActionIsAllowedExactlyIfItsHandlerAcceptsItForSomeTicket(
       @ForAll("logs") List<RandomLogEntry> log) {
     group = SeatGroupStateFixture.withEvent();

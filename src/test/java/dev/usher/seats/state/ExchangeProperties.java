@@ -3,6 +3,7 @@ package dev.usher.seats.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
+import dev.usher.PropertySeeds.DemandsCoverage;
 import dev.usher.booking.audit.ExchangeInvariantChecker;
 import dev.usher.booking.exchange.ExchangeOrder;
 import dev.usher.booking.exchange.ExchangeSaga;
@@ -94,6 +95,7 @@ class ExchangeProperties {
   }
 
   @Property(tries = 120, edgeCases = EdgeCasesMode.NONE)
+  @DemandsCoverage
   void valueIsNeitherMadeNorLost(@ForAll("steps") List<Step> steps) {
     var house = new House();
     for (var step : steps) {

@@ -3,6 +3,7 @@ package dev.usher.seats.state;
 import static dev.usher.seats.state.SeatGroupStateFixture.EVENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.PropertySeeds.DemandsCoverage;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.BookingStatus;
@@ -38,6 +39,7 @@ class PriceProperties {
   }
 
   @Property(tries = 250, edgeCases = EdgeCasesMode.NONE)
+  @DemandsCoverage
   void holdsAndBookingsKeepTheirPricesThroughEditsArchiveAndRestart(
       @ForAll("logs") List<RandomLogEntry> log) {
     var run = new Run();
@@ -56,6 +58,7 @@ class PriceProperties {
   }
 
   @Property(tries = 150, edgeCases = EdgeCasesMode.NONE)
+  @DemandsCoverage
   void aCodeCountsItsHoldsAndBookingsAndStaysWithinItsLimit(
       @ForAll("logsWithPromoCodes") List<RandomLogEntry> log) {
     var run = new Run();

@@ -4,6 +4,7 @@ import static dev.usher.seats.state.SeatGroupStateFixture.EVENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.CommandKinds;
+import dev.usher.PropertySeeds.DemandsCoverage;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.SeatGroupView;
@@ -53,6 +54,7 @@ class SeatGroupStateProperties {
 
   /** Without this, the other properties might see nothing but refusals. */
   @Property(tries = TRIES, edgeCases = EdgeCasesMode.NONE)
+  @DemandsCoverage
   void everyKindOfCommandTakesEffect(@ForAll("logs") List<RandomLogEntry> log) {
     var group = SeatGroupStateFixture.withEvent();
     for (var step : log) {

@@ -3,6 +3,7 @@ package dev.usher.seats.state;
 import static dev.usher.seats.state.SeatGroupStateFixture.EVENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.PropertySeeds.DemandsCoverage;
 import dev.usher.seats.SeatGroupView.HoldStatus;
 import dev.usher.seats.SeatGroupView.Seat;
 import dev.usher.seats.SeatGroupView.SeatState;
@@ -57,6 +58,7 @@ class WaitlistProperties {
   }
 
   @Property(tries = 60, edgeCases = EdgeCasesMode.NONE)
+  @DemandsCoverage
   void noWaitingWishFitsTheFreeSeatsAndNoOfferPassesOneThatFitted(
       @ForAll("steps") List<Step> steps, @ForAll boolean isWide) {
     var run = new Run(isWide ? 20 : 1);
