@@ -44,6 +44,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * One call of RenewSeries: blocks the seats of an earlier series' subscribers, and reserves them
@@ -195,26 +197,82 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
             .toList();
     var dates = Renewals.dates(series, call);
     var open = SeriesHolds.Hall.inAll(dates, seat -> Renewals.isOpenTo(series, seat));
-    var kept = theirs.stream().filter(open::contains).toList();
-    for (var date : dates) {
-      var blocks = new ArrayList<SeatCommand>();
-      for (var seatIds : Lists.partition(kept, SeatLimits.MAX_SEATS_PER_BOOKING)) {
-        var block =
-            BlockSeats.newBuilder()
-                .setEventId(date.event().eventId())
-                .setLabel(Subscriptions.renewalBlock(series.getSeriesId()))
-                .setReleaseTimeMillis(endMs)
-                .setSelection(SeatSelection.newBuilder().addAllSeatIds(seatIds));
-        blocks.add(SeatCommand.newBuilder().setBlockSeats(block).build());
-      }
-      call.proposeAll(blocks);
+    var kept = new TreeSet<>(theirs);
+    kept.retainAll(open);
+    for (int i = 0; i < dates.size(); i++) {
+      var eventId = dates.get(i).event().eventId();
+      var taken =
+          awaitAll(
+                  Lists.partition(List.copyOf(kept), SeatLimits.MAX_SEATS_PER_BOOKING).stream()
+                      .map(some -> call.start(() -> blockWhatIsFree(eventId, some)))
+                      .toList())
+              .stream()
+              .flatMap(List::stream)
+              .collect(Collectors.toSet());
+      kept.removeAll(taken);
+      dates.subList(0, i).forEach(earlier -> undoBlock(earlier, taken));
     }
-    var renewing =
+var renewing =
         series.toBuilder().setRenewedSeriesId(old.getSeriesId()).setRenewEndTimeMillis(endMs);
     SeriesRpcHandler.propose("", SetSeries.newBuilder().setSeries(renewing), call);
     return answer
         .setKeptCount(kept.size())
-        .addAllTakenSeatIds(theirs.stream().filter(id -> !open.contains(id)).toList());
+        .addAllTakenSeatIds(theirs.stream().filter(id -> !kept.contains(id)).toList());
+  }
+
+  /** Returns the seats that somebody has taken since they were read. */
+  private List<String> blockWhatIsFree(String eventId, List<String> seatIds) {
+    var block =
+        BlockSeats.newBuilder()
+            .setEventId(eventId)
+            .setLabel(Subscriptions.renewalBlock(series.getSeriesId()))
+            .setReleaseTimeMillis(endMs)
+            .setSelection(SeatSelection.newBuilder().addAllSeatIds(seatIds));
+    if (proposeUnlessTaken(SeatCommand.newBuilder().setBlockSeats(block))) {
+      return List.of();
+    }
+    // A command blocks all its seats or none, so halving finds the taken ones.
+    return seatIds.size() == 1
+        ? seatIds
+        : Lists.partition(seatIds, Math.ceilDiv(seatIds.size(), 2)).stream()
+            .flatMap(half -> blockWhatIsFree(eventId, half).stream())
+            .toList();
+  }
+
+  /**
+   * Puts seats back on sale, or into the series' own block.
+   *
+   * @param before the date as it was before this call blocked them
+   */
+  private void undoBlock(SeriesHolds.Hall before, Set<String> seatIds) {
+    var label = Subscriptions.renewalBlock(series.getSeriesId());
+    var eventId = before.event().eventId();
+    for (var seat : before.seats()) {
+      if (!seatIds.contains(seat.seatId()) || seat.block().equals(label)) {
+        continue;
+      }
+      var one = SeatSelection.newBuilder().addSeatIds(seat.seatId());
+      var command = SeatCommand.newBuilder();
+      if (seat.block().isEmpty()) {
+        command.getUnblockSeatsBuilder().setEventId(eventId).setSelection(one);
+      } else {
+        command.getBlockSeatsBuilder().setEventId(eventId).setLabel(seat.block()).setSelection(one);
+      }
+      proposeUnlessTaken(command);
+    }
+  }
+
+  /** Returns false if the command is refused because one of its seats is held or sold. */
+  private boolean proposeUnlessTaken(SeatCommand.Builder command) {
+    try {
+      call.propose("", command.build());
+      return true;
+    } catch (ApiErrors.CallException error) {
+      if (error.reason() != ErrorReason.SEAT_UNAVAILABLE) {
+        throw error;
+      }
+      return false;
+    }
   }
 
   /**

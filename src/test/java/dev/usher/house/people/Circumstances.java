@@ -368,7 +368,5 @@ final class Circumstances {
     return badCards.contains(call.text("provider_payment_method"));
   }
 
-  boolean hasAHallChanged(Call call) {
-    return halls.values().stream().anyMatch(hall -> hall.hasChangedSince(call.begunMs));
-  }
+  
 }

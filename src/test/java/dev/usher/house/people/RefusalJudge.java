@@ -122,9 +122,8 @@ final class RefusalJudge {
         "SEAT_UNAVAILABLE",
         "BlockSeats",
         call -> known.inHall(call, places -> Circumstances.freeFor(call, places) == 0));
-    // It blocks the seats that it has found free, and a buyer may come in between.
-    allow("SEAT_UNAVAILABLE", "RenewSeries", known::hasAHallChanged);
-    allow("SEATS_AVAILABLE", WISHES, known::wasAWishMet);
+    
+allow("SEATS_AVAILABLE", WISHES, known::wasAWishMet);
     allow(
         "WISH_EXISTS",
         WISHES,

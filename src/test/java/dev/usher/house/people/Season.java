@@ -236,7 +236,7 @@ public final class Season {
     var gala = organizers.openSeason(BETWEEN_DAYS.minusDays(1));
     house.model.shows().forEach(show -> operators.keepSecret(gates.setUp(show)));
     till.changeShifts();
-    subscribers.setUp(organizer);
+    SeriesBuyers.setUp(house, organizer);
     orderClerks.importVoucher();
     house.together(Collections.nCopies(FIRST_ACCOUNTS, patrons::signUp));
     house.together(

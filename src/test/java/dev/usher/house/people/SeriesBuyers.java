@@ -35,8 +35,8 @@ import java.util.stream.Collectors;
  */
 record SeriesBuyers(
     SimulatedHouse house, Patrons patrons, OrderBuyers online, OrderClerks counter) {
-  private static final String FIRST = "series/first";
-  private static final String NEXT = "series/next";
+  static final String FIRST = "series/first";
+  static final String NEXT = "series/next";
   private static final String CHOICE = "series/choice";
 
   /** Between the second and the third day. */
@@ -44,7 +44,7 @@ record SeriesBuyers(
 
   private static final long PRICE = 4_999;
 
-  void setUp(ApiCaller organizer) {
+  static void setUp(SimulatedHouse house, ApiCaller organizer) {
     for (var name : List.of(FIRST, NEXT, CHOICE, "series/mistake")) {
       var series =
           Series.newBuilder()
@@ -52,7 +52,7 @@ record SeriesBuyers(
               .setDisplayName(idOf(name))
               .setSameSeat(true)
               .setPublished(true)
-              .addAllEvents(showsOf(name).stream().map(ModelShow::name).toList())
+              .addAllEvents(showsOf(house, name).stream().map(ModelShow::name).toList())
               .addPrices(Series.Price.newBuilder().setCategory("Standard").setPrice(euros(PRICE)));
       if (name.equals(CHOICE)) {
         series
@@ -67,7 +67,7 @@ record SeriesBuyers(
     Expect.equal(listed.getSeriesCount(), 3, "the number of series");
   }
 
-  private List<ModelShow> showsOf(String series) {
+  static List<ModelShow> showsOf(SimulatedHouse house, String series) {
     var all = house.model.shows();
     return switch (series) {
       case FIRST -> all.subList(0, 2);
@@ -103,7 +103,7 @@ record SeriesBuyers(
 
   /** They are free at the first date. */
   private List<String> anySeats(ApiCaller caller) {
-    return house.freeSeats(caller, showsOf(FIRST).getFirst(), 8, false).stream()
+    return house.freeSeats(caller, showsOf(house, FIRST).getFirst(), 8, false).stream()
         .sorted(Comparator.comparing(seat -> !seat.getCategory().equals("Standard")))
         .limit(house.upTo(2))
         .map(seat -> idOf(seat.getName()))
@@ -116,7 +116,7 @@ record SeriesBuyers(
    */
   private Cart hold(
       ApiCaller caller, String user, String address, String series, List<String> seats) {
-    var shows = new ArrayList<>(showsOf(series));
+    var shows = new ArrayList<>(showsOf(house, series));
     while (shows.size() > 2) {
       shows.remove(house.loop.anyOf(shows));
     }

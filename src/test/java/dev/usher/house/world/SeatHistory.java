@@ -66,7 +66,5 @@ public final class SeatHistory {
     return entryTimesMs.stream().filter(timeMs -> timeMs >= fromMs && timeMs < untilMs).count();
   }
 
-  public boolean hasChangedSince(long timeMs) {
-    return states.getLast().sinceMs() >= timeMs;
-  }
+  
 }

@@ -111,10 +111,14 @@ class PriceProperties {
       var toPay = group.view().hold(EVENT, command.getCommitBooking().getHoldId());
       boolean isNew =
           group.view().booking(EVENT, command.getCommitBooking().getBookingId()).isEmpty();
+      var valid = sold.keySet().stream().filter(id -> !isCancelled(id)).toList();
       var result = group.propose(command.toBuilder());
       if (result.hasDone() && (command.hasChangeReservation() || command.hasCorrectKind())) {
         // Staff have asked for other tickets.
         sold.remove(result.getDone().getBooking().getBookingId());
+      }
+      if (result.hasDone() && command.hasTakeBackTickets()) {
+        valid.stream().filter(this::isCancelled).forEach(this::forgetBarcodes);
       }
       if (toPay.isPresent() && isNew && result.hasDone()) {
         assertThat(result.getDone().getBooking().getLinesList())
@@ -130,6 +134,17 @@ class PriceProperties {
           .view()
           .promoCodes(EVENT)
           .forEach(status -> checkUses(status.getCode(), status.getHeldCount()));
+    }
+
+    private boolean isCancelled(String bookingId) {
+      return group.view().booking(EVENT, bookingId).filter(BookingStatus::hasTickets).isEmpty();
+    }
+
+    /** The barcodes of a booking that was taken back with its import are unknown again. */
+    private void forgetBarcodes(String bookingId) {
+      sold.compute(
+          bookingId,
+          (id, lines) -> lines.stream().map(line -> line.toBuilder().clearOldCodeDigest().build()).toList());
     }
 
     private void checkHolds() {
@@ -241,7 +256,6 @@ class PriceProperties {
                           .clearSeatId()
                           .clearCreditedMinor()
                           .clearReturned()
-                          .clearOldCodeDigest()
                           .build())
               .toList();
       // Only a correction changes them.
