@@ -212,7 +212,7 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
       kept.removeAll(taken);
       dates.subList(0, i).forEach(earlier -> undoBlock(earlier, taken));
     }
-var renewing =
+    var renewing =
         series.toBuilder().setRenewedSeriesId(old.getSeriesId()).setRenewEndTimeMillis(endMs);
     SeriesRpcHandler.propose("", SetSeries.newBuilder().setSeries(renewing), call);
     return answer

@@ -7,6 +7,8 @@ import dev.usher.house.model.ModelShow.Deadline;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +53,15 @@ public final class HouseModel {
 
   private final SequencedMap<String, ModelOrder> orders = new LinkedHashMap<>();
   private final ModelVouchers vouchers;
+  private final SequencedMap<String, ModelCustomer> customers = new LinkedHashMap<>();
+  private final SequencedMap<String, ModelImport> imports = new LinkedHashMap<>();
+  private final Set<String> erasedUsers = new HashSet<>();
+
+  /** By email address, for those whose language staff have entered. */
+  private final Map<String, String> languages = new HashMap<>();
+
+  /** Whether a renewal is making reservations, which the model may not have yet. */
+  public boolean isRenewing;
 
   /** What staff have taken less what they have paid, by the method. */
   final Map<String, Long> takings = new TreeMap<>();
@@ -93,11 +104,83 @@ public final class HouseModel {
 
   public ModelOrder add(ModelOrder order) {
     orders.put(order.name, order);
+    if (isErased(order.customer())) {
+      order.mailMayBeMissing();
+    }
     return order;
   }
 
   public Collection<ModelOrder> orders() {
     return orders.values();
+  }
+
+  public void add(ModelCustomer customer) {
+    customers.put(customer.user, customer);
+    reads(customer.address, customer.profile.language());
+  }
+
+  public Collection<ModelCustomer> customers() {
+    return customers.values();
+  }
+
+  public Optional<ModelCustomer> customer(String user) {
+    return Optional.ofNullable(customers.get(user));
+  }
+
+  /** The customer first, then those that are merged into it. */
+  public List<ModelCustomer> withDoubles(ModelCustomer customer) {
+    return Stream.concat(
+            Stream.of(customer),
+            customers().stream().filter(each -> each.mergedInto.equals(Optional.of(customer))))
+        .toList();
+  }
+
+  /** All mail to the address must be in that language. */
+  public void reads(String address, String language) {
+    languages.put(address, language);
+  }
+
+  /** From the request for an erasure on, no mail to the user is demanded. */
+  public void erase(String user) {
+    erasedUsers.add(user);
+    bookingsOf(user).forEach(booking -> booking.mail.mayBeMissing());
+    ordersOf(user).forEach(ModelOrder::mailMayBeMissing);
+  }
+
+  public boolean isErased(String user) {
+    return erasedUsers.contains(user);
+  }
+
+  /** Staff have corrected the address. Bookings that have another one keep it. */
+  public void corrected(ModelCustomer customer, String address) {
+    bookingsOf(customer.user).stream()
+        .filter(booking -> booking.mail.buyer().equals(customer.address))
+        .forEach(booking -> booking.mail.readdress(address));
+    ordersOf(customer.user).forEach(ModelOrder::mailMayBeMissing);
+    customer.address = address;
+    reads(address, customer.profile.language());
+  }
+
+  public List<ModelOrder> ordersOf(String user) {
+    return orders().stream().filter(order -> order.customer().equals(user)).toList();
+  }
+
+  public void add(ModelImport file) {
+    imports.put(file.name(), file);
+  }
+
+  /** With those that were taken back. */
+  public Collection<ModelImport> imports() {
+    return imports.values();
+  }
+
+  /** The balance of the statement's account for the old system. */
+  public long oldSystem() {
+    return vouchers.imported()
+        + bookings().stream()
+            .filter(ModelBooking::isImported)
+            .mapToLong(each -> each.total() - each.worth() - each.paidBackElsewhere)
+            .sum();
   }
 
   public ModelVouchers vouchers() {
@@ -161,6 +244,9 @@ public final class HouseModel {
     purchase.checkNew(name, tickets);
     var booking = new ModelBooking(name, purchase, tickets, this::nextMoment);
     Expect.that(bookings.putIfAbsent(name, booking) == null, "%s was sold twice", name);
+    if (isErased(purchase.user)) {
+      booking.mail.mayBeMissing();
+    }
     return booking;
   }
 
@@ -168,7 +254,9 @@ public final class HouseModel {
   public ModelBooking found(String name, String user, String code, List<Told> tickets) {
     var purchase =
         open.stream()
-            .filter(each -> each.user.equals(user) && name.startsWith(each.show.name() + "/"))
+            .filter(
+                each -> each.channel == Channel.COUNTER ? user.isEmpty() : each.user.equals(user))
+            .filter(each -> name.startsWith(each.show.name() + "/"))
             .findFirst()
             .orElseThrow(
                 () ->
@@ -184,7 +272,7 @@ public final class HouseModel {
 
   public boolean hasOpenPurchase(String user) {
     return open.stream().anyMatch(each -> each.user.equals(user))
-        || orders().stream().anyMatch(order -> order.isOpen() && order.user.equals(user));
+        || orders().stream().anyMatch(order -> order.isOpen() && order.customer().equals(user));
   }
 
   /**
@@ -361,7 +449,7 @@ public final class HouseModel {
       var id = booking.name.substring(booking.name.lastIndexOf('/') + 1);
       var mailed = byBookingId.getOrDefault(id, List.of());
       left.remove(id);
-      booking.mail.check(mailed, isReachable);
+      booking.mail.check(mailed, isReachable, this);
       compareDebts(booking, mailed);
     }
     // A payment that was under way when its show was cancelled gets that notice too.
@@ -370,7 +458,7 @@ public final class HouseModel {
     Expect.that(left.isEmpty(), "mail went out about bookings that do not exist: %s", left);
   }
 
-  /** The vouchers and the failed refunds that the mails of a booking or an order announce. */
+  /** The language of the mails of a booking or an order, and their vouchers and failed refunds. */
   public void compareDebts(ModelPayer payer, List<ModelMail.Delivered> mailed) {
     var made = payer.newVouchers();
     // A mail has a voucher's balance at the time, which is 0 after its return.
@@ -378,6 +466,12 @@ public final class HouseModel {
         orders().stream()
             .allMatch(order -> Collections.disjoint(order.spent.keySet(), made.keySet()));
     for (var mail : mailed) {
+      Expect.that(
+          !languages.containsKey(mail.to())
+              || mail.text().isGerman() == languages.get(mail.to()).equals("de"),
+          "the mail %s is not in the language of %s",
+          mail.id(),
+          mail.to());
       var values = mail.text().amounts(Figure.VOUCHER).stream().filter(left -> left != 0).toList();
       Expect.that(
           !areUnspent || made.values().containsAll(values),
@@ -409,5 +503,9 @@ public final class HouseModel {
 
   public List<ModelBooking> bookingsOf(ModelShow show) {
     return bookings().stream().filter(booking -> booking.show.equals(show)).toList();
+  }
+
+  public List<ModelBooking> bookingsOf(String user) {
+    return bookings().stream().filter(booking -> booking.owner().equals(user)).toList();
   }
 }

@@ -4,6 +4,7 @@ import dev.usher.house.model.MailText.Figure;
 import dev.usher.house.model.ModelShow.Deadline;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -18,7 +19,7 @@ final class MailSums {
   private final Set<Long> payByTimesMs = new TreeSet<>();
   private final List<Long> credits = new ArrayList<>();
   private long paidTotal;
-  private long billTotal;
+
   private boolean areCreditsKnown = true;
 
   MailSums(ModelBooking booking) {
@@ -27,12 +28,6 @@ final class MailSums {
 
   void reserved(long payByMs) {
     reservedTotals.add(booking.total());
-    payByTimesMs.add(payByMs);
-  }
-
-  /** Other reservations of the bill may be paid or have ended by the time of its mail. */
-  void billed(long total, long payByMs) {
-    billTotal = Math.max(billTotal, total);
     payByTimesMs.add(payByMs);
   }
 
@@ -52,7 +47,7 @@ final class MailSums {
   /**
    * @param isBuyer whether an address is or was the buyer's
    */
-  void check(ModelMail.Delivered mail, Predicate<String> isBuyer) {
+  void check(ModelMail.Delivered mail, Predicate<String> isBuyer, HouseModel house) {
     var text = mail.text();
     checkTime(mail, "When: ", Deadline.START);
     checkTime(mail, "Doors open at ", Deadline.DOORS);
@@ -63,18 +58,10 @@ final class MailSums {
       return;
     }
     if (mail.kind().equals("reservation")) {
-      if (booking.isKept()) {
-        long asked = Math.max(text.sum(Figure.TO_PAY), text.sum(Figure.TOTAL));
-        Expect.that(
-            asked >= booking.total() && asked <= billTotal,
-            "%s asks for %d of a bill of %d",
-            mail.id(),
-            asked,
-            billTotal);
-      }
+
       // Nobody was told of one that a refused move has left.
       if (!reservedTotals.isEmpty()) {
-        mail.expectOneOf(Figure.TO_PAY, reservedTotals);
+        mail.expectOneOf(Figure.TO_PAY, bills(house));
         Expect.that(text.fitsTime(" by ", payByTimesMs), "%s has a wrong time to pay", mail.id());
       }
       return;
@@ -102,6 +89,40 @@ final class MailSums {
                 booking.isPaid ? booking.tickets.stream().mapToLong(ModelTicket::value).sum() : 0));
       }
     }
+  }
+
+  /**
+   * The sums that a reservation's mail may ask for. It has all that its customer had yet to pay.
+   * That is at least what was kept with the reservation and is still open.
+   */
+  private Set<Long> bills(HouseModel house) {
+    var together = booking.bill.map(bill -> bill.reservations).orElse(List.of());
+    var own =
+        house.bookings().stream()
+            .filter(each -> each.wasReserved() && each.hasCustomerOf(booking))
+            .toList();
+    Set<Long> sums = reservedTotals;
+    for (var other : own) {
+      if (!other.equals(booking)) {
+        var totals = new TreeSet<>(other.mail.sums.reservedTotals);
+        totals.add(other.total());
+        sums = plus(sums, totals, together.contains(other) && other.isOpen());
+      }
+    }
+    for (var bill : own.stream().flatMap(each -> each.bill.stream()).distinct().toList()) {
+      sums =
+          plus(
+              sums,
+              Set.of(bill.extras()),
+              booking.bill.equals(Optional.of(bill)) && bill.hasExtrasLeft() && booking.isOpen());
+    }
+    return sums;
+  }
+
+  private static Set<Long> plus(Set<Long> sums, Set<Long> amounts, boolean isCertain) {
+    var all = new TreeSet<Long>(isCertain ? Set.of() : sums);
+    sums.forEach(sum -> amounts.forEach(amount -> all.add(sum + amount)));
+    return all;
   }
 
   private void checkTime(ModelMail.Delivered mail, String words, Deadline deadline) {

@@ -39,6 +39,8 @@ public record MailText(String text) {
   }
 
   private static final Pattern AMOUNT = Pattern.compile("-?€[\\d,]+\\.\\d\\d|-?[\\d.]+,\\d\\d\\h€");
+  private static final Pattern GERMAN =
+      Pattern.compile("\\b(Sie|Ihre?[nmr]?|Buchung|Bestellung|und)\\b");
   private static final DateTimeFormatter DAY_AND_TIME =
       DateTimeFormatter.ofPattern("EEEE, d MMMM yyyy, HH:mm", Locale.ENGLISH);
   private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm");
@@ -51,6 +53,10 @@ public record MailText(String text) {
         .map(found -> Long.valueOf(found.group().replaceAll("[^-\\d]", "")))
         .sorted()
         .toList();
+  }
+
+  boolean isGerman() {
+    return GERMAN.matcher(text).find();
   }
 
   long sum(Figure figure) {

@@ -62,7 +62,13 @@ public final class ModelBooking extends ModelPayer {
   private boolean isTaken;
 
   private boolean isPart;
-  private boolean isKept;
+  private boolean isTakenBack;
+  private String listedUser = "";
+  Optional<ModelBill> bill = Optional.empty();
+  long paidBackElsewhere;
+
+  /** The number that staff have noted with the reservation. */
+  public String telephone = "";
 
   boolean isPaid;
   long payByMs = Long.MAX_VALUE;
@@ -84,7 +90,7 @@ public final class ModelBooking extends ModelPayer {
     this.soldAt = moments.getAsLong();
     this.tickets = told.stream().map(ticket -> new ModelTicket(ticket)).toList();
     this.mail = new ModelMail(this);
-    this.isExchangeOnly = purchase.isShare;
+    this.isExchangeOnly = purchase.isShare();
   }
 
   public ModelShow show() {
@@ -94,6 +100,35 @@ public final class ModelBooking extends ModelPayer {
   /** Empty if the customer is unknown. */
   public String user() {
     return purchase.user;
+  }
+
+  /** As {@link #user}, or the guest that Usher has made for it, once somebody has seen that. */
+  public String owner() {
+    return user().isEmpty() ? listedUser : user();
+  }
+
+  public void isListedFor(String user) {
+    listedUser = user;
+  }
+
+  boolean hasCustomerOf(ModelBooking other) {
+    return equals(other)
+        || (!user().isEmpty() && user().equals(other.user()))
+        || (!purchase.address.isEmpty() && purchase.address.equals(other.purchase.address));
+  }
+
+  /** The address that was given at the sale. */
+  public String firstAddress() {
+    return purchase.address;
+  }
+
+  /** Empty unless it is a date of a subscription. */
+  public String series() {
+    return purchase.series;
+  }
+
+  public Optional<ModelBill> bill() {
+    return bill;
   }
 
   public ModelMail mail() {
@@ -116,6 +151,16 @@ public final class ModelBooking extends ModelPayer {
 
   public boolean isReserved() {
     return !isPaid && payByMs != Long.MAX_VALUE;
+  }
+
+  /** Whether it is a reservation that can still be paid. */
+  public boolean isOpen() {
+    return isReserved() && !seated(purchase.clock.getAsLong()).isEmpty();
+  }
+
+  boolean wasReserved() {
+    return payByMs != Long.MAX_VALUE
+        || (!isPaid && purchase.channel == ModelPurchase.Channel.COUNTER);
   }
 
   public boolean isOnline() {
@@ -216,11 +261,28 @@ public final class ModelBooking extends ModelPayer {
   /** With its import: nothing is owed, and nobody is told. */
   public void takenBack() {
     for (var ticket : tickets) {
-      Expect.that(ticket.admissions == 0, "%s of %s was used, and taken back", ticket, name);
+      Expect.that(
+          !ticket.wasUsed && !ticket.isReturned && !ticket.isCredited(),
+          "%s of %s was used, and taken back",
+          ticket,
+          name);
       ticket.credited = ticket.price;
       ticket.isReturned = true;
+      ticket.code = "";
     }
-    paidBackOtherwise(total());
+    isTakenBack = true;
+    mail.mayBeMissing();
+    paidBackElsewhere(total());
+  }
+
+  public boolean isTakenBack() {
+    return isTakenBack;
+  }
+
+  /** The old system has paid it back. */
+  public void paidBackElsewhere(long amount) {
+    paidBackElsewhere += amount;
+    paidBackOtherwise(amount);
   }
 
   public boolean isImported() {
@@ -234,35 +296,38 @@ public final class ModelBooking extends ModelPayer {
   }
 
   public void reserved(long untilMs) {
+    kept(untilMs);
+    billed();
+  }
+
+  /** It is reserved until then, and another reservation of its bill may have the mail. */
+  public void kept(long untilMs) {
     payByMs = untilMs;
     mail.sums.reserved(untilMs);
-    mail.expectIf(
-        "reservation", () -> isReserved() && !seated(purchase.clock.getAsLong()).isEmpty());
   }
 
-  /** It was reserved together with others, and one of them has the mail about all. */
-  public void kept(long untilMs) {
-    isKept = true;
-    payByMs = untilMs;
+  /** It has the mail that asks its customer to pay. */
+  public void billed() {
+    mail.expectIf("reservation", this::isOpen);
   }
 
-  public boolean isKept() {
-    return isKept;
-  }
-
-  /**
-   * @param total of all that its customer is asked to pay
-   */
-  public void billed(long total, long untilMs) {
-    mail.sums.billed(total, untilMs);
-    mail.expectIf(
-        "reservation", () -> isReserved() && !seated(purchase.clock.getAsLong()).isEmpty());
-  }
-
-  /** The same if the mail may be that of another reservation. */
-  public void mayBeBilled(long total, long untilMs) {
-    mail.sums.billed(total, untilMs);
+  /** A change that has overlapped another may have given it this deadline and a mail. */
+  public void mayBeBilled(long untilMs) {
+    mail.sums.reserved(untilMs);
     mail.allow("reservation", mail.buyer());
+  }
+
+  /** Staff have corrected the address of a reservation, which is confirmed again. */
+  public void readdressedReservation(String address) {
+    mail.readdress(address);
+    billed();
+  }
+
+  /** This reservation has become one for another show. */
+  public void movedTo(ModelBooking next) {
+    next.bill = bill;
+    next.telephone = telephone;
+    endedUnpaid();
   }
 
   /** An order sells a reservation as it is. */
@@ -299,6 +364,7 @@ public final class ModelBooking extends ModelPayer {
   public void replacedBy(ModelBooking next) {
     Expect.equal(next.terms(), terms(), "what %s has taken from %s", next.name, name);
     next.purchase.promo = purchase.promo;
+    next.telephone = telephone;
     endedUnpaid();
   }
 
@@ -561,6 +627,8 @@ public final class ModelBooking extends ModelPayer {
         "%s of %s was admitted to a cancelled show",
         ticket,
         name);
+    Expect.that(!isAdmitted || !isTakenBack, "%s of %s was taken back, and admitted", ticket, name);
+    ticket.wasUsed |= isAdmitted;
     ticket.admissions += isAdmitted ? 1 : 0;
   }
 

@@ -101,6 +101,15 @@ public final class ModelMail {
     add(kind, to, () -> false);
   }
 
+  /** The last such mail that was allowed is due, as long as the condition holds. */
+  public void requireAllowed(String kind, BooleanSupplier isDue) {
+    expected.reversed().stream()
+        .filter(each -> each.kind().equals(kind))
+        .findFirst()
+        .ifPresent(
+            last -> expected.set(expected.lastIndexOf(last), new Expected(kind, last.to(), isDue)));
+  }
+
   /** It replaces such mails that still wait. */
   public void resendTickets() {
     expected.replaceAll(
@@ -153,8 +162,8 @@ public final class ModelMail {
   /**
    * @param isReachable whether an address takes mail
    */
-  void check(List<Delivered> mailed, Predicate<String> isReachable) {
-    mailed.forEach(mail -> sums.check(mail, buyers::contains));
+  void check(List<Delivered> mailed, Predicate<String> isReachable, HouseModel house) {
+    mailed.forEach(mail -> sums.check(mail, buyers::contains, house));
     var all = new ArrayList<>(expected);
     for (var reader : readers) {
       addNotices(all, "moved", Kind.MOVE, reader);

@@ -23,11 +23,20 @@ public final class ModelOrder extends ModelPayer {
     public final List<String> vouchers = new ArrayList<>();
     public long donation;
 
+    /** The user for whom staff or a link make the order; empty for a new guest. */
+    public String customer = "";
+
+    /** The bill whose gifts and donation it buys. */
+    public Optional<ModelBill> extrasOf = Optional.empty();
+
     /** A guest of the counter pays it online. */
     public boolean isByLink;
 
     /** Of one seat at all dates; 0 unless it is a subscription. */
     public long seriesPrice;
+
+    /** The kind of all tickets of a subscription. */
+    public String kind = "full";
 
     /** Otherwise a subscription has one seat at each date, all of one category. */
     public boolean hasSameSeats;
@@ -81,6 +90,7 @@ public final class ModelOrder extends ModelPayer {
   private boolean isOpen = true;
   private boolean isPaid;
   private boolean isPaidLate;
+  private boolean isMailCertain = true;
 
   public ModelOrder(String name, String user, String address, Choice choice, String way) {
     super(name);
@@ -92,6 +102,30 @@ public final class ModelOrder extends ModelPayer {
 
   public String user() {
     return user;
+  }
+
+  /** The user whose order it is, also at the counter; empty for a new guest there. */
+  public String customer() {
+    return user.isEmpty() ? choice.customer : user;
+  }
+
+  public List<String> vouchers() {
+    return choice.vouchers;
+  }
+
+  /** Whether it keeps seats of the show while it waits for its payment. */
+  public boolean waitsAt(ModelShow show) {
+    return isOpen && choice.purchases.stream().anyMatch(each -> each.show.equals(show));
+  }
+
+  /** What the counter still waits for. */
+  public long unpaid() {
+    return isOpen ? quotedMoney : 0;
+  }
+
+  /** Its customer is erased, or has another address. */
+  void mailMayBeMissing() {
+    isMailCertain = false;
   }
 
   public boolean isOpen() {
@@ -174,7 +208,7 @@ public final class ModelOrder extends ModelPayer {
                   () ->
                       new AssertionError(
                           "G24: " + name + " has no booking of " + purchase.show.name()));
-      purchase.isShare = choice.seriesPrice > 0;
+
       parts.add(house.sold(purchase, booking, bill.parts().get(booking)));
       parts.getLast().paidBy(this);
       choice.oldBooking.ifPresent(
@@ -193,6 +227,7 @@ public final class ModelOrder extends ModelPayer {
       gifts.put(bill.gifts().get(i), choice.gifts.get(i));
     }
     boughtGifts.putAll(gifts);
+    choice.extrasOf.ifPresent(kept -> kept.areExtrasBought = true);
     checkSums();
     if (choice.seriesPrice > 0) {
       parts.getFirst().tickets.forEach(ticket -> checkShares(ticket.seat));
@@ -226,8 +261,10 @@ public final class ModelOrder extends ModelPayer {
   /** A listed price may have changed meanwhile, so the exact share lies between two bounds. */
   private void checkShares(String seat) {
     long price = choice.seriesPrice;
-    long least = parts.stream().mapToLong(part -> part.purchase.fullPrices(seat).getMin()).sum();
-    long most = parts.stream().mapToLong(part -> part.purchase.fullPrices(seat).getMax()).sum();
+    long least =
+        parts.stream().mapToLong(part -> part.purchase.prices(choice.kind, seat).getMin()).sum();
+    long most =
+        parts.stream().mapToLong(part -> part.purchase.prices(choice.kind, seat).getMax()).sum();
     long sum = 0;
     for (var part : parts) {
       long share =
@@ -235,7 +272,7 @@ public final class ModelOrder extends ModelPayer {
               .filter(each -> !choice.hasSameSeats || each.seat.equals(seat))
               .mapToLong(each -> each.price)
               .sum();
-      var listed = part.purchase.fullPrices(seat);
+      var listed = part.purchase.prices(choice.kind, seat);
       Expect.that(
           share >= price * listed.getMin() / most
               && share <= Math.ceilDiv(price * listed.getMax(), least),
@@ -291,7 +328,8 @@ public final class ModelOrder extends ModelPayer {
             .filter(mail -> mail.to().equals(address))
             .map(ModelMail.Delivered::kind)
             .toList();
-    if (isReachable.test(address)
+    if (isMailCertain
+        && isReachable.test(address)
         && parts.stream().allMatch(part -> part.mail.buyer().equals(address))) {
       // A mail that was still waiting follows a correction too.
       int extra = Collections.frequency(kinds, "tickets") - (isPaid ? 1 : 0);

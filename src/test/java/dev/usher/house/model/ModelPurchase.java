@@ -44,8 +44,8 @@ public final class ModelPurchase {
   private boolean isBlockReleased;
   Optional<Promo> promo = Optional.empty();
 
-  /** It is a date of a subscription, whose order checks the prices. */
-  boolean isShare;
+  /** Empty unless it is a date of a subscription, whose prices are checked together. */
+  String series = "";
 
   ModelPurchase(
       ModelShow show,
@@ -64,9 +64,18 @@ public final class ModelPurchase {
     this.firstTariff = channel == Channel.OFFER ? 0 : show.tariffInForce();
   }
 
-  /** For a date of a subscription that is reserved before any order has it. */
-  public void getsAShare() {
-    isShare = true;
+  public ModelPurchase inSeries(String name) {
+    series = name;
+    return this;
+  }
+
+  boolean isShare() {
+    return !series.isEmpty();
+  }
+
+  /** The purchase of one subscriber in a renewal that began with this purchase. */
+  public ModelPurchase forSubscriber(String subscriber, String email) {
+    return new ModelPurchase(show, channel, subscriber, email, begunAt, clock).inSeries(series);
   }
 
   public ModelShow show() {
@@ -158,7 +167,7 @@ public final class ModelPurchase {
     Expect.that(
         channel == Channel.EXCHANGE
             || channel == Channel.LINK
-            || (isShare && tickets.stream().allMatch(ticket -> ticket.fee() == 0))
+            || (isShare() && tickets.stream().allMatch(ticket -> ticket.fee() == 0))
             || tariffs.stream()
                 .anyMatch(tariff -> tickets.stream().allMatch(ticket -> costs(ticket, tariff))),
         "%s was sold (%s, %s) as %s, which fits none of %s",
@@ -179,7 +188,7 @@ public final class ModelPurchase {
   private void checkOnline(String booking, List<Told> tickets) {
     Expect.that(tickets.size() <= ModelShow.SEATS_PER_BOOKING, "%s has too many seats", booking);
     Expect.that(
-        !isPresale || isShare || promo.filter(Promo::opensPresale).isPresent(),
+        !isPresale || isShare() || promo.filter(Promo::opensPresale).isPresent(),
         "%s was sold before the sale began",
         booking);
     for (var ticket : tickets) {
@@ -216,9 +225,9 @@ public final class ModelPurchase {
   }
 
   /** Those that were listed since it began. */
-  LongSummaryStatistics fullPrices(String seat) {
+  LongSummaryStatistics prices(String kind, String seat) {
     return show.tariffsFrom(firstTariff).stream()
-        .mapToLong(tariff -> tariff.prices().get("full/" + ModelShow.categoryOf(seat)))
+        .mapToLong(tariff -> tariff.prices().get(kind + "/" + ModelShow.categoryOf(seat)))
         .summaryStatistics();
   }
 

@@ -26,6 +26,9 @@ public final class ModelTicket {
   long heldSince;
   int admissions;
 
+  /** Whether it was ever admitted, sent on or given a new code. */
+  boolean wasUsed;
+
   /** As its holder has last seen it; empty until then. */
   String code = "";
 
@@ -98,6 +101,7 @@ public final class ModelTicket {
   }
 
   void issueAnew() {
+    wasUsed = true;
     if (!code.isEmpty()) {
       replacedCodes.add(code);
     }

@@ -13,6 +13,9 @@ public final class ModelVouchers {
   private final Map<String, Long> byStaff = new HashMap<>();
   private final Map<String, Long> payouts = new HashMap<>();
   private final Map<String, Long> endsMs = new HashMap<>();
+  private final Set<String> replaced = new HashSet<>();
+  private long issued;
+  private long voided;
   private final Set<String> used = new HashSet<>();
   private final LongSupplier clock;
 
@@ -45,11 +48,44 @@ public final class ModelVouchers {
     return ModelPayer.sum(byStaff.values());
   }
 
-  /**
-   * @param amount issued or imported; negative for what is voided
-   */
-  public void changedByStaff(String voucher, long amount) {
-    byStaff.merge(voucher, amount, Long::sum);
+  public void issued(String voucher, long amount) {
+    issued += amount;
+    byStaff.put(voucher, amount);
+  }
+
+  public void voided(String voucher, long amount) {
+    voided += amount;
+    byStaff.merge(voucher, -amount, Long::sum);
+  }
+
+  public void imported(String voucher, long amount) {
+    byStaff.put(voucher, amount);
+  }
+
+  /** Its import is undone. */
+  public void takenBack(String voucher) {
+    Expect.that(
+        !used.contains(voucher) && !replaced.contains(voucher),
+        "%s was used, and taken back",
+        voucher);
+    byStaff.put(voucher, 0L);
+  }
+
+  /** Staff have given it a new code, which counts as a use of its import. */
+  public void replacedCode(String voucher) {
+    replaced.add(voucher);
+  }
+
+  public long issued() {
+    return issued;
+  }
+
+  public long voided() {
+    return voided;
+  }
+
+  long imported() {
+    return givenByStaff() - issued + voided;
   }
 
   public void paidOut(String voucher, long amount) {

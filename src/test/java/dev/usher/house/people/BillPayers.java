@@ -2,6 +2,7 @@ package dev.usher.house.people;
 
 import static dev.usher.house.people.SimulatedHouse.cents;
 import static dev.usher.house.people.SimulatedHouse.idOf;
+import static dev.usher.house.people.SimulatedHouse.untilRefused;
 
 import com.google.protobuf.Message;
 import com.google.protobuf.util.Timestamps;
@@ -10,68 +11,115 @@ import dev.usher.api.auth.v1.User;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.GetBookingPdfRequest;
 import dev.usher.api.booking.v1.GetBookingRequest;
-import dev.usher.api.counter.v1.Customer;
 import dev.usher.api.counter.v1.PayBookingRequest;
 import dev.usher.api.order.v1.Bill;
 import dev.usher.api.order.v1.CancelOrderRequest;
 import dev.usher.api.order.v1.CreateOrderRequest;
 import dev.usher.api.order.v1.GetBillRequest;
 import dev.usher.api.order.v1.GetBookingsPdfRequest;
+import dev.usher.api.order.v1.GetOrderRequest;
 import dev.usher.api.order.v1.Order;
 import dev.usher.api.order.v1.PayOrderRequest;
+import dev.usher.api.order.v1.QuoteOrderRequest;
 import dev.usher.api.order.v1.ReserveOrderRequest;
 import dev.usher.api.order.v1.SellOrderRequest;
 import dev.usher.api.order.v1.UpdateBillRequest;
 import dev.usher.booking.ResourceIds;
 import dev.usher.house.model.Expect;
+import dev.usher.house.model.ModelBill;
 import dev.usher.house.model.ModelBooking;
 import dev.usher.house.model.ModelOrder;
 import dev.usher.house.model.ModelShow;
+import dev.usher.house.people.Patrons.Visitor;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Callers whose basket the counter keeps, and who settle it in any way, or in several at once. */
-record BillPayers(SimulatedHouse house, OrderClerks counter, SeriesBuyers subscribers) {
-  private static final List<String> WAYS = List.of("", "", "", "paypal", "ideal");
+record BillPayers(
+    SimulatedHouse house,
+    OrderClerks counter,
+    SeriesBuyers subscribers,
+    TelephoneOrders telephone) {
+  private static final List<String> WAYS = List.of("", "", "paypal", "ideal");
 
   /**
-   * @param extras has the gifts and the donation that were kept
+   * Open reservations of one bill.
+   *
+   * @param name the name by which the link opens the bill
+   * @param link empty if the customer is erased
    */
-  private record Kept(
-      Bill bill, String address, List<ModelBooking> reservations, ModelOrder.Choice extras) {
-    long total() {
-      return reservations.stream().mapToLong(ModelBooking::total).sum()
-          + extras.donation
-          + extras.gifts.stream().mapToLong(each -> each).sum();
+  private record Kept(String name, String user, String link, List<ModelBooking> reservations) {
+    ModelBill bill() {
+      return reservations.getFirst().bill().orElseThrow();
     }
 
-    /** The name by which its link opens it. */
-    String name() {
-      return bill.getReservations(0).getBooking().getName() + "/bill";
+    String address() {
+      return reservations.getFirst().mail().buyer();
     }
   }
 
   void keepAndSettle() {
-    var address = counter.patrons().newAddress();
-    var cart = house.chance(25) ? subscribers.holdAtTheCounter(address) : counter.fill(address);
-    if (cart.choice().purchases.isEmpty()) {
+    var made = new ArrayList<ModelBooking>();
+    counter
+        .patrons()
+        .atTheCounter(
+            0,
+            visitor -> {
+              var cart =
+                  house.chance(25) ? subscribers.holdAtTheCounter(visitor) : counter.fill(visitor);
+              if (!cart.choice().purchases.isEmpty()) {
+                made.addAll(keep(cart, visitor));
+              }
+            });
+    made.stream().findFirst().flatMap(ModelBooking::bill).ifPresent(this::settle);
+  }
+
+  /** A customer comes back for a bill, or a subscriber answers an invitation. */
+  void settleLater(boolean isRenewal) {
+    house
+        .any(
+            house.model.bookings().stream()
+                .filter(ModelBooking::isOpen)
+                .flatMap(each -> each.bill().stream())
+                .filter(bill -> bill.isRenewal == isRenewal))
+        .ifPresent(this::settle);
+  }
+
+  private void settle(ModelBill bill) {
+    var open =
+        house.model.bookings().stream()
+            .filter(each -> each.isOpen() && each.bill().equals(Optional.of(bill)))
+            .toList();
+    if (open.isEmpty() || open.stream().anyMatch(ModelBooking::isTaken)) {
       return;
     }
-    var kept = keep(cart, address);
-    var errands = kept.reservations().stream().map(ModelBooking::take).toList();
+    var errands = open.stream().map(ModelBooking::take).toList();
     try {
-      if (!kept.reservations().isEmpty()) {
-        settle(kept);
-      }
+      settle(find(open));
     } finally {
       errands.forEach(ModelBooking.Errand::close);
     }
   }
 
+  /** Customers use the link of their mail, or else that of the letter which the counter prints. */
+  private Kept find(List<ModelBooking> open) {
+    var anchor = open.getLast();
+    Bill bill = counter.clerk().call(GetBillRequest.newBuilder().setName(anchor.name() + "/bill"));
+    var path = anchor.name().replace("events/", "/pay/").replace("/bookings", "");
+    var link =
+        house.mailboxes.links(anchor.mail().buyer(), path).stream()
+            .findFirst()
+            .orElse(bill.getLink());
+    var name = link.replaceFirst("/pay/([^/]+)/([^#]+)#.*", "events/$1/bookings/$2/bill");
+    return new Kept(link.isEmpty() ? bill.getName() : name, bill.getUser(), link, open);
+  }
+
   /** Some lapse while they are being paid. */
-  private Kept keep(Cart cart, String address) {
+  private List<ModelBooking> keep(Cart cart, Visitor visitor) {
     var payBy = house.in(house.chance(25) ? Duration.ofSeconds(10) : Duration.ofHours(30));
     long payByMs = Timestamps.toMillis(payBy);
     var request =
@@ -79,31 +127,19 @@ record BillPayers(SimulatedHouse house, OrderClerks counter, SeriesBuyers subscr
             .setItems(cart.items())
             .setPayByTime(payBy)
             .setRequestId("r" + house.nextNumber())
-            .setCustomer(Customer.newBuilder().setEmail(address));
-    Bill bill =
-        counter
-            .clerk()
-            .callExpecting(
-                request,
-                refused ->
-                    refused.reason.equals("FIELD_INVALID")
-                        && house.circumstances.mayBePast(payByMs));
+            .setWithoutMail(house.chance(20))
+            .setCustomer(visitor.customer());
+    counter
+        .clerk()
+        .callExpecting(
+            request,
+            refused ->
+                refused.reason.equals("FIELD_INVALID") && house.circumstances.mayBePast(payByMs));
 
     // The answer lacks those that have lapsed, or whose show was cancelled.
-    var orderId =
-        bill.getReservationsList().stream()
-            .map(Bill.Reservation::getKeeping)
-            .findAny()
-            .orElseGet(
-                () ->
-                    ResourceIds.orderId(
-                        idOf(
-                            counter
-                                .clerk()
-                                .<User>call(GetUserRequest.newBuilder().setName("users/me"))
-                                .getName()),
-                        request.getRequestId()));
-    var reservations = new ArrayList<ModelBooking>();
+    User clerk = counter.clerk().call(GetUserRequest.newBuilder().setName("users/me"));
+    var orderId = ResourceIds.orderId(idOf(clerk.getName()), request.getRequestId());
+    var listed = new ArrayList<Booking>();
     for (var purchase : cart.choice().purchases) {
       var show = purchase.show().name();
       Booking told =
@@ -112,32 +148,29 @@ record BillPayers(SimulatedHouse house, OrderClerks counter, SeriesBuyers subscr
               .call(
                   GetBookingRequest.newBuilder()
                       .setName(show + "/bookings/" + ResourceIds.partId(orderId, idOf(show))));
-      if (cart.choice().seriesPrice > 0) {
-        purchase.getsAShare();
-      }
-      reservations.add(house.sold(purchase, told));
+      listed.add(told);
+    }
+    var reservations = new ArrayList<ModelBooking>();
+    for (var told : listed) {
+      reservations.add(house.sold(cart.choice().purchases.get(reservations.size()), told));
       reservations.getLast().kept(payByMs);
     }
-    var kept = new Kept(bill, address, reservations, cart.choice());
-    var last = cart.items().getHolds(cart.items().getHoldsCount() - 1);
-    reservations.stream()
-        .filter(each -> last.startsWith(each.show().name() + "/"))
-        .forEach(each -> each.billed(kept.total(), payByMs));
+    ModelBill.keep(reservations, cart.choice().gifts, cart.choice().donation, false);
+    if (!request.getWithoutMail()) {
+      reservations.getLast().billed();
+    }
     if (cart.choice().seriesPrice > 0) {
       Expect.equal(
-          kept.total(),
+          reservations.stream().mapToLong(ModelBooking::total).sum(),
           cart.choice().seriesPrice * reservations.getFirst().tickets().size(),
           "G27: the reserved shares of %s",
           orderId);
     }
-    boolean isWhole =
-        bill.getReservationsCount() == reservations.size()
-            && reservations.stream().noneMatch(ModelBooking::isTaken);
-    return isWhole ? kept : new Kept(bill, address, List.of(), cart.choice());
+    return reservations;
   }
 
   private void settle(Kept kept) {
-    if (house.chance(25)) {
+    if (!kept.bill().isRenewal && house.chance(25)) {
       extend(kept);
     }
     if (house.chance(10)) {
@@ -149,12 +182,13 @@ record BillPayers(SimulatedHouse house, OrderClerks counter, SeriesBuyers subscr
               .addBookings(kept.reservations().getFirst().name())
               .setContent(GetBookingPdfRequest.Content.CONTENT_RESERVATION));
     }
-    int count = house.loop.anyOf(List.of(0, 1, 1, 1, 2, 2, 3));
+    int count = house.loop.anyOf(List.of(0, 1, 1, 1, 1, 2, 2, 3));
     var payers = new ArrayList<Runnable>();
     for (int i = 0; i < count; i++) {
       Consumer<Boolean> way =
           house.loop.anyOf(
               List.<Consumer<Boolean>>of(
+                  rivals -> payByLink(kept, rivals),
                   rivals -> payByLink(kept, rivals),
                   rivals -> payByLink(kept, rivals),
                   rivals -> sell(kept, rivals),
@@ -170,27 +204,36 @@ record BillPayers(SimulatedHouse house, OrderClerks counter, SeriesBuyers subscr
 
   /** Only while no reservation can lapse in between, since the model has to know every deadline. */
   private void extend(Kept kept) {
-    if (kept.reservations().getFirst().payByMs() - house.loop.millis()
-        < Duration.ofHours(1).toMillis()) {
+    long soonMs = house.loop.millis() + Duration.ofHours(1).toMillis();
+    var chosen = house.someOf(kept.reservations());
+    var payBy = house.in(Duration.ofHours(31));
+    long payByMs = Timestamps.toMillis(payBy);
+    if (chosen.stream().anyMatch(each -> each.payByMs() < soonMs)) {
       return;
     }
-    var request =
-        UpdateBillRequest.newBuilder()
-            .setName(kept.name())
-            .setPayByTime(house.in(Duration.ofHours(31)));
-    long payByMs = Timestamps.toMillis(request.getPayByTime());
-    for (var each : kept.reservations()) {
-      each.mayBeBilled(kept.total(), payByMs);
+    var request = UpdateBillRequest.newBuilder().setName(kept.name()).setPayByTime(payBy);
+    // Without names it is about the whole bill, which for a saved customer may have more.
+    if (chosen.size() < kept.reservations().size() || !chosen.getFirst().user().isEmpty()) {
+      chosen.forEach(each -> request.addReservations(each.name()));
     }
-    Bill extended = counter.clerk().call(request);
-    Expect.that(
-        extended.getReservationsList().stream()
-            .allMatch(
-                each ->
-                    each.getBooking().getCounter().getPayByTime().equals(request.getPayByTime())),
-        "%s has not one deadline",
-        kept.name());
-    kept.reservations().forEach(each -> each.kept(payByMs));
+    chosen.forEach(each -> each.mayBeBilled(payByMs));
+    try {
+      call(counter.clerk(), kept, false, request);
+      chosen.forEach(each -> each.kept(payByMs));
+    } catch (CallRefused refused) {
+      // The show of one was cancelled after the others had got the deadline.
+      chosen.stream()
+          .filter(each -> deadlineOf(each) == payByMs)
+          .forEach(each -> each.kept(payByMs));
+    }
+    for (var each : kept.reservations()) {
+      Expect.equal(deadlineOf(each), each.payByMs(), "the deadline of %s", each.name());
+    }
+  }
+
+  private long deadlineOf(ModelBooking reservation) {
+    Booking told = counter.clerk().call(GetBookingRequest.newBuilder().setName(reservation.name()));
+    return Timestamps.toMillis(told.getCounter().getPayByTime());
   }
 
   private <R> R call(ApiCaller caller, Kept kept, boolean hasRivals, Message.Builder request) {
@@ -198,29 +241,50 @@ record BillPayers(SimulatedHouse house, OrderClerks counter, SeriesBuyers subscr
         request,
         refused ->
             refused.reason.matches("NOT_RESERVED|HOLD_PAYING")
-                && (hasRivals
-                    || house.circumstances.mayBePast(kept.reservations().getFirst().payByMs())
-                    || kept.reservations().stream()
-                        .anyMatch(each -> each.show().wasAsked(ModelShow.Kind.CANCEL))));
+                && (hasRivals || mayHaveEnded(kept)));
   }
 
-  private Cart cartOf(Kept kept) {
+  private boolean mayHaveEnded(Kept kept) {
+    return kept.reservations().stream()
+        .anyMatch(
+            each ->
+                !each.isOpen()
+                    || house.circumstances.mayBePast(each.payByMs())
+                    || each.show().wasAsked(ModelShow.Kind.CANCEL));
+  }
+
+  /** A payer without rivals may leave some for later, but no date of a subscription. */
+  private Cart cartOf(Kept kept, boolean hasRivals) {
     var cart = new Cart();
-    cart.choice().reservations.addAll(kept.reservations());
-    kept.reservations().forEach(each -> cart.items().addReservations(each.name()));
-    if (house.chance(80)) {
-      cart.items().setKeptExtras(true);
-      cart.choice().gifts.addAll(kept.extras().gifts);
-      cart.choice().donation = kept.extras().donation;
+    boolean paysAll =
+        hasRivals || !kept.reservations().getFirst().series().isEmpty() || house.chance(60);
+    cart.choice().customer = kept.reservations().getFirst().user();
+    cart.choice()
+        .reservations
+        .addAll(paysAll ? kept.reservations() : house.someOf(kept.reservations()));
+    cart.choice().reservations.forEach(each -> cart.items().addReservations(each.name()));
+    cart.items().setKeptExtras(house.chance(80));
+    if (cart.items().getKeptExtras() && kept.bill().hasExtrasLeft()) {
+      cart.choice().extrasOf = Optional.of(kept.bill());
+      cart.choice().gifts.addAll(kept.bill().gifts);
+      cart.choice().donation = kept.bill().donation;
     }
     counter.book().maybeSpendVouchers(cart);
     return cart;
   }
 
   private void payByLink(Kept kept, boolean hasRivals) {
-    var tab = new ApiCaller(house, "caller" + house.nextNumber()).withLink(kept.bill().getLink());
+    if (kept.link().isEmpty()) {
+      return;
+    }
+    var tab = new ApiCaller(house, "caller" + house.nextNumber()).withLink(kept.link());
     tab.call(GetBillRequest.newBuilder().setName(kept.name()));
-    var cart = cartOf(kept);
+    if (!hasRivals
+        && kept.reservations().size() > 1
+        && !kept.reservations().getFirst().series().isEmpty()) {
+      askForOneDate(tab, kept);
+    }
+    var cart = cartOf(kept, hasRivals);
     var way = house.loop.anyOf(WAYS);
     var request =
         CreateOrderRequest.newBuilder()
@@ -234,37 +298,61 @@ record BillPayers(SimulatedHouse house, OrderClerks counter, SeriesBuyers subscr
     }
     var name =
         "orders/"
-            + ResourceIds.billPaymentId(
-                idOf(kept.bill().getUser()), kept.name(), request.getRequestId());
+            + ResourceIds.billPaymentId(idOf(kept.user()), kept.name(), request.getRequestId());
     var order = counter.book().placeByLink(name, kept.address(), cart, way);
-    try {
-      Order answer = call(tab, kept, hasRivals, request);
-      for (int tries = 0; OrderBuyers.isUnfinished(answer); tries++) {
-        if (tries > 4) {
-          counter.clerk().find(CancelOrderRequest.newBuilder().setName(name));
-        } else if (!answer.getNextActionUri().isEmpty()) {
-          house
-              .cluster
-              .provider()
-              .call(
-                  "POST",
-                  answer.getNextActionUri(),
-                  house.chance(85) ? "answer=approve" : "answer=fail");
+    // The link may end meanwhile, and then only the clerk learns the outcome.
+    Supplier<Optional<Order>> ask =
+        () -> {
+          try {
+            return Optional.of(call(tab, kept, hasRivals, request));
+          } catch (CallRefused refused) {
+            return counter
+                .clerk()
+                .<Order>find(GetOrderRequest.newBuilder().setName(name))
+                .filter(any -> refused.deniesAccess());
+          }
+        };
+    var answer = ask.get();
+    for (int tries = 0; answer.filter(OrderBuyers::isUnfinished).isPresent(); tries++) {
+      var bank = answer.get().getNextActionUri();
+      if (tries > 4) {
+        counter.clerk().find(CancelOrderRequest.newBuilder().setName(name));
+      } else if (!bank.isEmpty()) {
+        if (tries == 0 && !hasRivals) {
+          untilRefused(() -> telephone.interfereWithBill(cart.choice().reservations));
         }
-        house.sleep(Duration.ofSeconds(3));
-        answer = call(tab, kept, hasRivals, request);
+        house
+            .cluster
+            .provider()
+            .call("POST", bank, house.chance(85) ? "answer=approve" : "answer=fail");
       }
-      counter.book().await(order, answer, counter.clerk());
-    } catch (CallRefused refused) {
-      order.endedUnpaid();
+      house.sleep(Duration.ofSeconds(3));
+      answer = ask.get();
     }
+    answer.ifPresentOrElse(
+        told -> counter.book().await(order, told, counter.clerk()), order::endedUnpaid);
     if (order.isPaid()) {
-      house.count(Reached.BILL_IS_PAID_BY_LINK);
+      house.count(
+          kept.bill().isRenewal ? Reached.RENEWAL_IS_PAID_BY_LINK : Reached.BILL_IS_PAID_BY_LINK);
+    }
+  }
+
+  /** One date of a subscription would be too cheap without the others. */
+  private void askForOneDate(ApiCaller tab, Kept kept) {
+    var request = QuoteOrderRequest.newBuilder().setBill(kept.name());
+    request.getItemsBuilder().addReservations(kept.reservations().getFirst().name());
+    try {
+      tab.callExpecting(
+          request,
+          refused -> refused.reason.equals("SUBSCRIPTION_INCOMPLETE") || mayHaveEnded(kept));
+      Expect.that(mayHaveEnded(kept), "G27: one date of %s is offered alone", kept.name());
+    } catch (CallRefused refused) {
+      house.count(Reached.ONE_DATE_OF_A_SUBSCRIPTION_IS_REFUSED);
     }
   }
 
   private void sell(Kept kept, boolean hasRivals) {
-    var cart = cartOf(kept);
+    var cart = cartOf(kept, hasRivals);
     var sale = SellOrderRequest.newBuilder().setItems(cart.items());
     Order told =
         house.chance(70)

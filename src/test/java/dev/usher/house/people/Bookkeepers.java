@@ -31,10 +31,8 @@ import org.apache.commons.csv.CSVParser;
 
 /** Finance compares the statement with the model, the lists of open items and its own postings. */
 public final class Bookkeepers {
-  /**
-   * The model does not know these one by one. They follow from the others, since the sides agree.
-   */
-  private static final String KNOWN = "(?!losses|old_system|given_away|voided).*";
+  /** The losses follow from the other accounts, since the sides agree. */
+  private static final String KNOWN = "(?!losses).*";
 
   private final SimulatedHouse house;
   private final ApiCaller finance;
@@ -112,6 +110,9 @@ public final class Bookkeepers {
         .add("paid_outside", totals.get("money_other"))
         .add("vouchers", totals.get("vouchers_spent") - totals.get("vouchers_sold"))
         .add("vouchers", -totals.get("vouchers_refunded") - totals.get("vouchers_given"))
+        .add("given_away", house.model.vouchers().issued())
+        .add("voided", -house.model.vouchers().voided())
+        .add("old_system", house.model.oldSystem())
         .add("advance_sales", -net(ahead))
         .add("sales", net(ahead) - net(totals))
         .add("vat", net(totals) - totals.get("sales"))

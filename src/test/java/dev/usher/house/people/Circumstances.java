@@ -19,6 +19,7 @@ import dev.usher.api.order.v1.Voucher;
 import dev.usher.api.room.v1.RoomEntry;
 import dev.usher.house.model.HouseModel;
 import dev.usher.house.model.ModelBooking;
+import dev.usher.house.model.ModelImport;
 import dev.usher.house.model.ModelShow;
 import dev.usher.house.model.ModelShow.Deadline;
 import dev.usher.house.model.ModelTicket;
@@ -134,7 +135,7 @@ final class Circumstances {
   }
 
   Stream<ModelBooking> booking(Call call) {
-    return call.names().stream().flatMap(name -> model.booking(name).stream());
+    return call.names().stream().flatMap(name -> model.booking(name.replace("/bill", "")).stream());
   }
 
   /** All that are left, if it names none. */
@@ -247,7 +248,10 @@ final class Circumstances {
     var users = patron(call).map(buyer -> buyer.user).toList();
     var own =
         model.bookingsOf(show).stream()
-            .filter(each -> users.contains(each.user()) && settled.contains(each))
+            .filter(
+                each ->
+                    users.contains(each.user())
+                        && (settled.contains(each) || each.bill().isPresent()))
             .toList();
     // A return of today may have come after the refusal.
     int booked =
@@ -368,5 +372,44 @@ final class Circumstances {
     return badCards.contains(call.text("provider_payment_method"));
   }
 
-  
+  /** An order locks reservations until a moment after its end. */
+  boolean mayBeLockedByAnOrder(Call call) {
+    var own = booking(call).toList();
+    return today(call, ORDERS).flatMap(this::booking).anyMatch(own::contains);
+  }
+
+  private Stream<ModelImport> imports(Call call) {
+    return model.imports().stream().filter(each -> each.name().equals(call.text("name")));
+  }
+
+  /** Whether anybody has tried to scan, change or spend a part of the import. */
+  boolean mayBeInUse(Call call) {
+    return imports(call)
+        .anyMatch(
+            file ->
+                file.bookings().stream()
+                        .anyMatch(
+                            each ->
+                                each.wasVisitedSince(0)
+                                    || each.show().wasAsked(ModelShow.Kind.CANCEL))
+                    || others(
+                            call,
+                            CHANGES + "CreditTickets RedirectBooking SellOrder ReplaceVoucherCode")
+                        .filter(other -> other.is(EXCHANGES + ORDERS) || !other.hasFailed())
+                        .anyMatch(other -> isAbout(other, file)));
+  }
+
+  boolean mayBeTakenBack(Call call) {
+    return others(call, "TakeBackImport")
+        .filter(other -> !other.hasFailed())
+        .flatMap(this::imports)
+        .anyMatch(file -> isAbout(call, file));
+  }
+
+  private boolean isAbout(Call call, ModelImport file) {
+    return booking(call).anyMatch(file.bookings()::contains)
+        || vouchers(call).anyMatch(file.voucher()::equals)
+        || Stream.ofNullable(vouchersByCode.get(call.text("code")))
+            .anyMatch(each -> each.getName().equals(file.voucher()));
+  }
 }

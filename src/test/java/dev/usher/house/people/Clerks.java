@@ -50,12 +50,16 @@ import dev.usher.api.waitlist.v1.RemoveWishRequest;
 import dev.usher.house.model.Expect;
 import dev.usher.house.model.HouseModel;
 import dev.usher.house.model.ModelBooking;
+import dev.usher.house.model.ModelPayer;
 import dev.usher.house.model.ModelPurchase;
 import dev.usher.house.model.ModelPurchase.Channel;
 import dev.usher.house.model.ModelShow;
 import dev.usher.house.model.ModelTicket;
+import dev.usher.house.people.Patrons.Visitor;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.SequencedMap;
 import java.util.stream.Stream;
 
 /** The box office. */
@@ -81,7 +85,8 @@ final class Clerks {
     this.till = till;
   }
 
-  private void maybeUseCode(SeatChoice.Builder choice, ModelPurchase purchase) {
+  static void maybeUseCode(
+      SimulatedHouse house, SeatChoice.Builder choice, ModelPurchase purchase) {
     if (house.chance(20)) {
       choice.setPromoCode(house.loop.anyOf(List.copyOf(purchase.show().promos().keySet())));
       purchase.useCode(choice.getPromoCode());
@@ -102,18 +107,22 @@ final class Clerks {
   }
 
   void sell() {
+    patrons.atTheCounter(40, this::sell);
+  }
+
+  private void sell(Visitor visitor) {
     var show = house.anyShow();
     var choice = choose(show, house.upTo(3));
-    var address = house.chance(60) ? patrons.newAddress() : "";
+
     boolean isFree = house.chance(15);
-    var purchase = house.model.begin(show, isFree ? Channel.FREE : Channel.COUNTER, "", address);
+    var purchase =
+        house.model.begin(
+            show, isFree ? Channel.FREE : Channel.COUNTER, visitor.user(), visitor.address());
     if (!isFree) {
-      maybeUseCode(choice, purchase);
+      maybeUseCode(house, choice, purchase);
     }
     var sale =
-        SellTicketsRequest.newBuilder()
-            .setParent(show.name())
-            .setCustomer(Customer.newBuilder().setEmail(address));
+        SellTicketsRequest.newBuilder().setParent(show.name()).setCustomer(visitor.customer());
     var quote =
         clerk
             .<Hold>attempt(QuoteSeatsRequest.newBuilder().setParent(show.name()).setChoice(choice))
@@ -146,15 +155,15 @@ final class Clerks {
   }
 
   void sellOnInvoice() {
-    var address = patrons.newAddress();
-    sellOnInvoice(Customer.newBuilder().setEmail(address), address);
+    patrons.atTheCounter(
+        0, visitor -> sellOnInvoice(visitor.customer().toBuilder(), visitor.address()));
   }
 
   ModelBooking sellOnInvoice(Customer.Builder customer, String address) {
     var show = house.anyShow();
     var choice = choose(show, house.upTo(4));
     var purchase = house.model.begin(show, Channel.COUNTER, customer.getUser(), address);
-    maybeUseCode(choice, purchase);
+    maybeUseCode(house, choice, purchase);
     var sale =
         SellTicketsRequest.newBuilder()
             .setParent(show.name())
@@ -189,21 +198,26 @@ final class Clerks {
 
   /** It lapses within the day, or in the night. */
   void reserve() {
+    patrons.atTheCounter(0, this::reserve);
+  }
+
+  private void reserve(Visitor visitor) {
     var show = house.anyShow();
     var choice = choose(show, house.upTo(3));
-    var address = patrons.newAddress();
-    var purchase = house.model.begin(show, Channel.COUNTER, "", address);
-    maybeUseCode(choice, purchase);
+    var purchase = house.model.begin(show, Channel.COUNTER, visitor.user(), visitor.address());
+    maybeUseCode(house, choice, purchase);
     var payBy = house.in(house.chance(50) ? Duration.ofSeconds(30) : Duration.ofHours(30));
     Booking reserved =
         clerk.call(
             ReserveTicketsRequest.newBuilder()
                 .setParent(show.name())
                 .setChoice(choice)
-                .setCustomer(Customer.newBuilder().setEmail(address).setDisplayName("By telephone"))
+                .setCustomer(visitor.customer())
                 .setTelephone(TelephoneOrders.NUMBER)
                 .setPayByTime(payBy));
-    house.sold(purchase, reserved).reserved(Timestamps.toMillis(payBy));
+    var booking = house.sold(purchase, reserved);
+    booking.telephone = TelephoneOrders.NUMBER;
+    booking.reserved(Timestamps.toMillis(payBy));
   }
 
   void serveReservation() {
@@ -211,8 +225,7 @@ final class Clerks {
         booking -> booking.isReserved() && !booking.ticketsLeft().isEmpty(),
         (booking, errand) -> {
           if (house.chance(20)) {
-            clerk.call(CancelBookingRequest.newBuilder().setName(booking.name()).setReason(REASON));
-            booking.endedUnpaid();
+            cancel(booking);
             return;
           }
           if (house.chance(25)) {
@@ -224,6 +237,11 @@ final class Clerks {
         });
   }
 
+  void cancel(ModelBooking reservation) {
+    clerk.call(CancelBookingRequest.newBuilder().setName(reservation.name()).setReason(REASON));
+    reservation.endedUnpaid();
+  }
+
   void takePayment(ModelBooking booking) {
     var tender = till.anyTender();
     clerk.call(
@@ -231,6 +249,7 @@ final class Clerks {
             .setName(booking.name())
             .setTender(tender)
             .setExpectedTotal(euros(booking.total())));
+    Expect.that(!booking.isPaid(), "G24: %s is paid a second time", booking.name());
     booking.paidAtCounter(till.take(tender, booking.total()));
     house.count(Reached.RESERVATION_IS_PAID);
   }
@@ -254,60 +273,75 @@ final class Clerks {
 
   /** Pays all that is owed at the counter. Returns whether there was anything. */
   boolean payOut() {
-    ListPayoutsDueResponse due =
+    var due = payoutsDue();
+    due.forEach(
+        (name, amount) ->
+            house
+                .model
+                .payer(name)
+                .ifPresent(payer -> SimulatedHouse.untilRefused(() -> payOut(payer, amount))));
+    return !due.isEmpty();
+  }
+
+  private SequencedMap<String, Long> payoutsDue() {
+    ListPayoutsDueResponse listed =
         clerk.call(ListPayoutsDueRequest.newBuilder().setParent("events/-").setPageSize(100));
-    for (var owed : due.getBookingsList()) {
-      var booking = house.model.payer(owed.getBooking().getName());
-      var amount = owed.getBooking().getCounter().getPayoutDue();
-      boolean isElsewhere =
-          house
-                  .model
-                  .booking(owed.getBooking().getName())
-                  .filter(ModelBooking::isImported)
-                  .isPresent()
-              && house.chance(50);
-      var tender =
-          isElsewhere
-              ? Tender.newBuilder().setMethod(Tender.Method.METHOD_ELSEWHERE).build()
-              : till.anyTender();
-      if (booking.isPresent()
-          && clerk
-              .attempt(
-                  RecordPayoutRequest.newBuilder()
-                      .setName(booking.get().name())
-                      .setTender(tender)
-                      .setExpectedTotal(amount))
-              .isPresent()) {
-        booking
-            .get()
-            .paidBackOtherwise(isElsewhere ? cents(amount) : -till.take(tender, -cents(amount)));
-      }
-    }
-    return due.getBookingsCount() > 0;
+    var due = new LinkedHashMap<String, Long>();
+    listed
+        .getBookingsList()
+        .forEach(
+            each ->
+                due.put(
+                    each.getBooking().getName(),
+                    cents(each.getBooking().getCounter().getPayoutDue())));
+    return due;
+  }
+
+  /**
+   * Refunds arrive in the background, so a refusal is right if the list then has another amount.
+   */
+  private void payOut(ModelPayer payer, long amount) {
+    var imported =
+        house.model.booking(payer.name()).filter(each -> each.isImported() && house.chance(50));
+    var tender =
+        imported.isPresent()
+            ? Tender.newBuilder().setMethod(Tender.Method.METHOD_ELSEWHERE).build()
+            : till.anyTender();
+    clerk.callExpecting(
+        RecordPayoutRequest.newBuilder()
+            .setName(payer.name())
+            .setTender(tender)
+            .setExpectedTotal(euros(amount)),
+        refused ->
+            refused.reason.matches("PRICE_CHANGED|NO_PAYOUT_DUE")
+                && payoutsDue().getOrDefault(payer.name(), 0L) != amount);
+    imported.ifPresentOrElse(
+        booking -> booking.paidBackElsewhere(amount),
+        () -> payer.paidBackOtherwise(-till.take(tender, -amount)));
   }
 
   void moveSeats() {
-    house.withBooking(
-        SimulatedHouse::hasTickets,
-        (booking, errand) -> {
-          var tickets = house.someOf(booking.ticketsLeft());
-          var seats =
-              house.freeSeats(clerk, booking.show(), tickets.size(), false).stream()
-                  .map(Seat::getName)
-                  .toList();
-          var moved = tickets.subList(0, seats.size());
-          if (seats.equals(seatNames(booking, moved))) {
-            // Its own seats are free, so the show was cancelled meanwhile.
-            return;
-          }
-          readCodes(booking);
-          clerk.call(
-              MoveTicketRequest.newBuilder()
-                  .setName(booking.name())
-                  .addAllSeats(seatNames(booking, moved))
-                  .addAllNewSeats(seats));
-          booking.moved(moved, seats.stream().map(SimulatedHouse::idOf).toList());
-        });
+    house.withBooking(SimulatedHouse::hasTickets, (booking, errand) -> moveSeats(booking));
+  }
+
+  void moveSeats(ModelBooking booking) {
+    var tickets = house.someOf(booking.ticketsLeft());
+    var seats =
+        house.freeSeats(clerk, booking.show(), tickets.size(), false).stream()
+            .map(Seat::getName)
+            .toList();
+    var moved = tickets.subList(0, seats.size());
+    if (seats.equals(seatNames(booking, moved))) {
+      // Its own seats are free, so the show was cancelled meanwhile.
+      return;
+    }
+    readCodes(booking);
+    clerk.call(
+        MoveTicketRequest.newBuilder()
+            .setName(booking.name())
+            .addAllSeats(seatNames(booking, moved))
+            .addAllNewSeats(seats));
+    booking.moved(moved, seats.stream().map(SimulatedHouse::idOf).toList());
   }
 
   void exchange() {
@@ -351,23 +385,18 @@ final class Clerks {
         "the new prices for %s",
         old.name());
     long paid = cents(done.getSums().getPayment());
-    var booking =
-        house.model.exchanged(
-            old,
-            tickets,
-            purchase,
-            done.getNewBooking().getName(),
-            told(done.getNewBooking()),
-            new HouseModel.Deal(
-                request.getWaive(),
-                keepsTerms,
-                paid == 0 ? 0 : till.take(request.getTender(), paid)));
+    house.model.exchanged(
+        old,
+        tickets,
+        purchase,
+        done.getNewBooking().getName(),
+        told(done.getNewBooking()),
+        new HouseModel.Deal(
+            request.getWaive(), keepsTerms, paid == 0 ? 0 : till.take(request.getTender(), paid)));
     if (done.getSums().getNewPricesList().stream().anyMatch(TicketPrice::hasDiscount)) {
       house.count(Reached.EXCHANGE_KEEPS_A_DISCOUNT);
     }
-    if (house.customers.containsKey(old.user()) && house.customers.get(old.user()).isErased) {
-      booking.mail().mayBeMissing();
-    }
+
     house.count(paid > 0 ? Reached.EXCHANGE_COSTS_MORE : Reached.EXCHANGE_COSTS_NO_MORE);
   }
 

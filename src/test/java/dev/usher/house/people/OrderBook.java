@@ -68,6 +68,10 @@ final class OrderBook {
     }
   }
 
+  void discard(String voucher) {
+    wallet.removeIf(each -> each.getName().equals(voucher));
+  }
+
   /** Now and then one that is used up. */
   Optional<Voucher> anyVoucher() {
     return house.any(wallet.stream());
@@ -112,7 +116,7 @@ final class OrderBook {
       told.getSpentVouchersList().stream()
           .map(Order.SpentVoucher::getVoucher)
           .filter(voucher -> cents(voucher.getBalance()) == 0 && house.chance(80))
-          .forEach(empty -> wallet.removeIf(each -> each.getName().equals(empty.getName())));
+          .forEach(empty -> discard(empty.getName()));
     }
   }
 

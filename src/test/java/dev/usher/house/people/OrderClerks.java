@@ -5,12 +5,9 @@ import static dev.usher.house.people.SimulatedHouse.euros;
 
 import com.google.protobuf.ByteString;
 import dev.usher.api.booking.v1.Hold;
-import dev.usher.api.counter.v1.Customer;
 import dev.usher.api.counter.v1.HoldSeatsRequest;
 import dev.usher.api.counter.v1.ListPayoutsDueRequest;
 import dev.usher.api.counter.v1.ListPayoutsDueResponse;
-import dev.usher.api.imports.v1.ListImportsRequest;
-import dev.usher.api.imports.v1.ListImportsResponse;
 import dev.usher.api.imports.v1.TakeBackImportRequest;
 import dev.usher.api.order.v1.CancelOrderRequest;
 import dev.usher.api.order.v1.CheckVoucherRequest;
@@ -33,11 +30,15 @@ import dev.usher.api.order.v1.VoidVoucherRequest;
 import dev.usher.api.order.v1.Voucher;
 import dev.usher.api.order.v1.VoucherHistory;
 import dev.usher.house.model.Expect;
+import dev.usher.house.model.ModelImport;
 import dev.usher.house.model.ModelOrder;
 import dev.usher.house.model.ModelPurchase.Channel;
+import dev.usher.house.people.Patrons.Visitor;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Staff who sell orders at the counter, and look after vouchers. */
 record OrderClerks(
@@ -51,17 +52,17 @@ record OrderClerks(
   private static final Duration VOUCHER_LIFE = Duration.ofDays(2);
 
   void sell() {
-    var address = house.chance(70) ? patrons.newAddress() : "";
-    sell(fill(address), address);
+    patrons.atTheCounter(30, visitor -> sell(fill(visitor), visitor));
   }
 
   /** Holds a seat for some of the shows. */
-  Cart fill(String address) {
+  Cart fill(Visitor visitor) {
     var cart = new Cart();
     for (var show : house.someOf(house.model.shows())) {
-      var purchase = house.model.begin(show, Channel.COUNTER, "", address);
+      var purchase = house.model.begin(show, Channel.COUNTER, visitor.user(), visitor.address());
       var request = HoldSeatsRequest.newBuilder().setParent(show.name());
       request.getChoiceBuilder().getBestAvailableBuilder().setCount(1);
+      Clerks.maybeUseCode(house, request.getChoiceBuilder(), purchase);
       clerk.<Hold>attempt(request).ifPresent(hold -> cart.add(purchase, hold.getName()));
     }
     cart.addExtras(house);
@@ -69,15 +70,17 @@ record OrderClerks(
   }
 
   /** One that is to be paid later lapses in the evening, or in the night. */
-  void sell(Cart cart, String address) {
+  void sell(Cart cart, Visitor visitor) {
+    var address = visitor.address();
+    cart.choice().customer = visitor.user();
     book.maybeSpendVouchers(cart);
     Order quote = clerk.call(QuoteCounterOrderRequest.newBuilder().setItems(cart.items()));
     var sale =
         SellOrderRequest.newBuilder()
             .setItems(cart.items())
             .setExpectedMoney(quote.getMoney())
-            .setCustomer(Customer.newBuilder().setEmail(address));
-    if (address.isEmpty() || house.chance(40)) {
+            .setCustomer(visitor.customer());
+    if ((address.isEmpty() && visitor.user().isEmpty()) || house.chance(40)) {
       sale.setTender(till.anyTender());
     } else {
       sale.setPayByTime(house.in(Duration.ofHours(house.chance(50) ? 1 : 11)));
@@ -118,7 +121,7 @@ record OrderClerks(
                 .setAmount(euros(amount))
                 .setExpireTime(house.in(VOUCHER_LIFE))
                 .setReason(REASON));
-    house.model.vouchers().changedByStaff(voucher.getName(), amount);
+    house.model.vouchers().issued(voucher.getName(), amount);
     house
         .model
         .vouchers()
@@ -144,6 +147,7 @@ record OrderClerks(
                       ReplaceVoucherCodeRequest.newBuilder()
                           .setName(stolen.getName())
                           .setReason(REASON)));
+              house.model.vouchers().replacedCode(stolen.getName());
               var found = clerk.attempt(CheckVoucherRequest.newBuilder().setCode(stolen.getCode()));
               Expect.that(found.isEmpty(), "the replaced code of %s works", stolen.getName());
             });
@@ -155,56 +159,67 @@ record OrderClerks(
     VoucherHistory history = finance.call(GetVoucherHistoryRequest.newBuilder().setName(name));
     history.getEntriesList().stream()
         .filter(entry -> entry.getType().equals("voided"))
-        .forEach(entry -> house.model.vouchers().changedByStaff(name, cents(entry.getChange())));
+        .forEach(entry -> house.model.vouchers().voided(name, -cents(entry.getChange())));
   }
 
   /** Its owner may be spending it, and a colleague paying it out too. */
   void payOutCredit() {
-    ListVouchersResponse listed = clerk.call(ListVouchersRequest.newBuilder().setPageSize(500));
     house
-        .any(
-            listed.getVouchersList().stream()
-                .filter(each -> each.getOrigin().equals("credit") && cents(each.getBalance()) > 0))
+        .any(credits())
         .ifPresent(
             credit -> house.together(Collections.nCopies(house.upTo(2), () -> payOut(credit))));
   }
 
+  private Stream<Voucher> credits() {
+    ListVouchersResponse listed = clerk.call(ListVouchersRequest.newBuilder().setPageSize(500));
+    return listed.getVouchersList().stream()
+        .filter(each -> each.getOrigin().equals("credit") && cents(each.getBalance()) > 0);
+  }
+
+  /**
+   * Refunds arrive in the background, so a refusal is right if the list then has another balance.
+   */
   private void payOut(Voucher credit) {
     long amount = cents(credit.getBalance());
+    Predicate<CallRefused> isOutdated =
+        refused ->
+            refused.reason.matches("PRICE_CHANGED|NO_PAYOUT_DUE")
+                && credits()
+                    .noneMatch(
+                        each ->
+                            each.getName().equals(credit.getName())
+                                && cents(each.getBalance()) == amount);
     var request =
         PayOutVoucherRequest.newBuilder()
             .setName(credit.getName())
             .setExpectedTotal(credit.getBalance());
     if (house.chance(50)) {
-      clerk.call(request.setTender(till.anyTender()));
+      clerk.callExpecting(request.setTender(till.anyTender()), isOutdated);
       till.take(request.getTender(), -amount);
     } else {
-      finance.call(request.setBankTransfer(PayOrderRequest.BankTransfer.getDefaultInstance()));
+      finance.callExpecting(
+          request.setBankTransfer(PayOrderRequest.BankTransfer.getDefaultInstance()), isOutdated);
       house.model.took("bank_transfer", -amount);
     }
     house.model.vouchers().paidOut(credit.getName(), amount);
   }
 
-  /** Nobody learns its code. A copy of a slow call could import it again afterwards. */
-  private void importAndTakeBack(String code) {
-    long begunMs = house.loop.millis();
-    var file = ByteString.copyFromUtf8("code,balance\n" + code + ",5");
-    ImportVouchersResponse wrong =
-        finance.call(ImportVouchersRequest.newBuilder().setCurrencyCode("EUR").setFile(file));
-    var voucher =
-        finance
-            .<ListVouchersResponse>call(ListVouchersRequest.newBuilder().setQuery(code))
-            .getVouchers(0);
-    house.model.vouchers().changedByStaff(voucher.getName(), 500);
-    if (house.loop.millis() - begunMs < OldSystem.QUICK_MS) {
-      ListImportsResponse listed = finance.call(ListImportsRequest.newBuilder());
-      Expect.that(
-          listed.getImportsList().stream()
-              .anyMatch(each -> each.getName().equals(wrong.getImportName())),
-          "the import of %s is not listed",
-          code);
-      finance.call(TakeBackImportRequest.newBuilder().setName(wrong.getImportName()));
-      house.model.vouchers().changedByStaff(voucher.getName(), -500);
+  /** Somebody may have spent the voucher, or be spending it. */
+  void takeBackAVoucher() {
+    house
+        .any(
+            house.model.imports().stream()
+                .filter(
+                    each -> !each.voucher().isEmpty() && each.settledMs() <= house.loop.millis()))
+        .ifPresent(this::takeBack);
+  }
+
+  private void takeBack(ModelImport file) {
+    if (finance.attempt(TakeBackImportRequest.newBuilder().setName(file.name())).isPresent()) {
+      house.model.vouchers().takenBack(file.voucher());
+      book.discard(file.voucher());
+    } else {
+      house.count(Reached.IMPORTED_VOUCHER_IS_IN_USE);
     }
   }
 
@@ -212,7 +227,7 @@ record OrderClerks(
   void importVoucher() {
     var code = "OLD-CODE-" + house.nextNumber();
     long amount = house.upTo(90);
-    importAndTakeBack("WRONG-CODE-" + house.nextNumber());
+    long begunMs = house.loop.millis();
     var preview =
         Preview.<ImportVouchersResponse>of(
             finance,
@@ -229,15 +244,28 @@ record OrderClerks(
                     "the preview of the import of %s",
                     code));
     // A repetition finds it known.
-    preview.act(
-        answer -> List.of(answer.getNewCount() + answer.getKnownCount(), answer.getProblemsList()));
+    var done =
+        preview.act(
+            answer ->
+                List.of(answer.getNewCount() + answer.getKnownCount(), answer.getProblemsList()));
     var voucher =
         finance
             .<ListVouchersResponse>call(ListVouchersRequest.newBuilder().setQuery(code))
             .getVouchers(0);
-    house.model.vouchers().changedByStaff(voucher.getName(), 100 * amount);
+    var file =
+        new ModelImport(
+            done.getImportName(),
+            List.of(),
+            voucher.getName(),
+            OldSystem.settledMs(house, begunMs));
+    house.model.vouchers().imported(voucher.getName(), 100 * amount);
+    OldSystem.expectListed(finance, file.name(), 1, 100 * amount);
     book.keep(voucher.toBuilder().setCode(code).build());
     book.keep(clerk.call(ShowVoucherCodeRequest.newBuilder().setName(voucher.getName())));
+    house.model.add(file);
+    if (house.isBusy() && file.settledMs() <= house.loop.millis() && house.chance(30)) {
+      takeBack(file);
+    }
   }
 
   /** Another clerk may be paying it out. */

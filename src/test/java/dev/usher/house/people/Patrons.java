@@ -17,12 +17,14 @@ import dev.usher.api.auth.v1.SignUpRequest;
 import dev.usher.api.auth.v1.UpdateContactRequest;
 import dev.usher.api.auth.v1.User;
 import dev.usher.api.booking.v1.ListBookingsRequest;
+import dev.usher.api.counter.v1.Customer;
 import dev.usher.api.payment.v1.CreatePaymentMethodRequest;
 import dev.usher.api.payment.v1.DeletePaymentMethodRequest;
 import dev.usher.api.payment.v1.ListPaymentMethodsRequest;
 import dev.usher.api.payment.v1.ListPaymentMethodsResponse;
 import dev.usher.api.payment.v1.PaymentMethod;
 import dev.usher.house.model.Expect;
+import dev.usher.house.model.ModelCustomer;
 import dev.usher.house.world.SimulatedRelay;
 import java.time.Duration;
 import java.util.Optional;
@@ -31,6 +33,14 @@ import java.util.function.Predicate;
 
 /** Guests and accounts: how they come to be, and what they do about themselves. */
 final class Patrons {
+  /**
+   * For whom the counter sells.
+   *
+   * @param user empty unless it is a saved customer
+   * @param address for its mail; empty for none
+   */
+  record Visitor(String user, String address, Customer customer) {}
+
   private final SimulatedHouse house;
 
   Patrons(SimulatedHouse house) {
@@ -41,6 +51,39 @@ final class Patrons {
     return "p"
         + house.nextNumber()
         + (house.chance(3) ? SimulatedRelay.UNKNOWN_DOMAIN : "@example.org");
+  }
+
+  String anyLanguage() {
+    return house.chance(30) ? "de" : "en";
+  }
+
+  /**
+   * Runs a sale to a saved customer or to a new guest.
+   *
+   * @param nobodyPercent how often a guest stays unknown
+   */
+  void atTheCounter(int nobodyPercent, Consumer<Visitor> sale) {
+    var saved =
+        house
+            .any(house.model.customers().stream().filter(ModelCustomer::isAvailable))
+            .filter(any -> house.chance(45))
+            .orElse(null);
+    if (saved != null) {
+      saved.sales++;
+      try {
+        sale.accept(
+            new Visitor(
+                saved.user, saved.address, Customer.newBuilder().setUser(saved.user).build()));
+      } finally {
+        saved.sales--;
+      }
+    } else if (house.chance(nobodyPercent)) {
+      sale.accept(new Visitor("", "", Customer.getDefaultInstance()));
+    } else {
+      var guest = Customer.newBuilder().setEmail(newAddress()).setLanguage(anyLanguage());
+      house.model.reads(guest.getEmail(), guest.getLanguage());
+      sale.accept(new Visitor("", guest.getEmail(), guest.build()));
+    }
   }
 
   /** Runs an errand of a customer who fits and is doing nothing else. */
@@ -250,14 +293,20 @@ final class Patrons {
       return;
     }
     customer.isErased = true;
-    house.model.bookings().stream()
-        .filter(booking -> booking.user().equals(customer.user))
-        .forEach(booking -> booking.mail().mayBeMissing());
+    house.model.erase(customer.user);
     operator.find(EraseUserRequest.newBuilder().setName(customer.user));
     customer.isErased = operator.find(GetUserRequest.newBuilder().setName(customer.user)).isEmpty();
     if (customer.isErased) {
       customer.caller.expectRefusal(ListBookingsRequest.newBuilder().setParent("events/-"));
       house.count(Reached.CUSTOMER_IS_ERASED);
     }
+  }
+
+  /** Staff are about to erase a customer who has no browser. */
+  void noteErasure(String user) {
+    var erased = new Patron(new ApiCaller(house, "erased"), user, "", true);
+    erased.isErased = true;
+    house.customers.put(user, erased);
+    house.model.erase(user);
   }
 }

@@ -122,8 +122,8 @@ final class RefusalJudge {
         "SEAT_UNAVAILABLE",
         "BlockSeats",
         call -> known.inHall(call, places -> Circumstances.freeFor(call, places) == 0));
-    
-allow("SEATS_AVAILABLE", WISHES, known::wasAWishMet);
+
+    allow("SEATS_AVAILABLE", WISHES, known::wasAWishMet);
     allow(
         "WISH_EXISTS",
         WISHES,
@@ -204,7 +204,8 @@ allow("SEATS_AVAILABLE", WISHES, known::wasAWishMet);
             known
                     .today(call, "CancelBooking CancelOrder")
                     .anyMatch(other -> other.caller.equals(call.caller))
-                || known.hasRival(call, "PayReservation PayBooking"));
+                || known.hasRival(
+                    call, "PayReservation PayBooking UpdateReservation CancelBooking"));
     allow(
         "PAYMENT_(TIMED_OUT|DECLINED|STATE)|BOOKING_FENCED|JOURNAL_CONFLICT|TOTP_CODE_INVALID",
         ANY,
@@ -216,9 +217,17 @@ allow("SEATS_AVAILABLE", WISHES, known::wasAWishMet);
         "BOOKING_FENCED",
         "ExchangeTickets",
         call -> house.faults.largestClockError().compareTo(ExchangeRecovery.MAX_LOCK_AGE) >= 0);
-    // The errand knows whether somebody else was at work.
-    allow("IMPORT_IN_USE", "TakeBackImport", call -> true);
-    allow("VOUCHER_BLOCKED", "PayOrder", call -> true);
+    allow("IMPORT_IN_USE", "TakeBackImport", known::mayBeInUse);
+    allow(
+        "TICKET_CANCELLED|VOUCHER_(UNKNOWN|SPENT)|RESOURCE_NOT_FOUND", ANY, known::mayBeTakenBack);
+    allow(
+        "VOUCHER_BLOCKED",
+        "PayOrder",
+        call ->
+            model.orders().stream()
+                .filter(order -> order.name().equals(call.text("name")))
+                .flatMap(order -> order.vouchers().stream())
+                .anyMatch(model::mayBeBlocked));
     allow(
         "TOTAL_BELOW_MINIMUM",
         "PayReservation",
@@ -252,6 +261,7 @@ allow("SEATS_AVAILABLE", WISHES, known::wasAWishMet);
                     .anyMatch(
                         other ->
                             other.has("prices") && known.shows(call).anyMatch(other::isAbout)));
+    allow("PRICE_CHANGED", "PayReservation", call -> known.hasRival(call, "UpdateReservation"));
     allow("PRICE_CHANGED", "SellOrder", call -> call.has("voucher_codes"));
   }
 
@@ -350,16 +360,15 @@ allow("SEATS_AVAILABLE", WISHES, known::wasAWishMet);
                 .anyMatch(close -> call.texts("shift", "name").contains(close.text("name"))));
     allow("PRICE_CHANGED", ANY, call -> call.has("cash_part"));
     // Recovery ends the lock a moment after its order, and each evening sees that it has.
-    allow(
-        "HOLD_PAYING",
-        "PayBooking CancelBooking",
-        call -> known.booking(call).anyMatch(ModelBooking::isKept));
+    allow("HOLD_PAYING", ANY, known::mayBeLockedByAnOrder);
     allow(
         "NOT_RESERVED|ETAG_MISMATCH",
         ANY,
         call ->
             known.booking(call).anyMatch(each -> known.mayBePast(each.payByMs()))
-                || known.hasRival(call, "PayBooking PayReservation PayOrder CancelOrder"));
+                || known.hasRival(call, "PayBooking PayReservation PayOrder CancelOrder")
+                || (call.is("PayReservation")
+                    && known.hasRival(call, "UpdateReservation CancelBooking")));
     allow(
         "FIELD_INVALID",
         "ReserveTickets",
@@ -374,10 +383,11 @@ allow("SEATS_AVAILABLE", WISHES, known::wasAWishMet);
             known.hasRival(
                 call,
                 "PayBooking RecordBankTransfer RecordPayout TakeCredit CreditTickets " + RETURNS));
-    // Refunds arrive in the background. If the refusal lasts, the evening does not come to rest.
-    allow("PRICE_CHANGED|NO_PAYOUT_DUE", "RecordPayout", call -> true);
-    // So do those to vouchers, which orders spend meanwhile.
-    allow("PRICE_CHANGED|NO_PAYOUT_DUE", "PayOutVoucher", call -> true);
+    // The errands compare the amount anew. After a rival's payout it may be the same again.
+    allow(
+        "PRICE_CHANGED|NO_PAYOUT_DUE",
+        "RecordPayout PayOutVoucher",
+        call -> known.hasRival(call, "RecordPayout TakeCredit PayOutVoucher"));
     allow(
         "NO_PAYOUT_DUE",
         "TakeCredit",

@@ -115,12 +115,7 @@ record RegularCustomers(
     Expect.equal(preview.getUsersList(), List.of(name), "those erased with %s", name);
     Expect.equal(
         preview.getKeptCount(), invoice.total() == 0 ? 0 : 1, "the receipts that keep %s", name);
-    var erased = new Patron(new ApiCaller(house, "regular"), name, "", true);
-    erased.isErased = true;
-    house.customers.put(name, erased);
-    house.model.bookings().stream()
-        .filter(each -> each.user().equals(name))
-        .forEach(each -> each.mail().mayBeMissing());
+    patrons.noteErasure(name);
     operator.find(EraseCustomerRequest.newBuilder().setName(name));
     ListReceiptsResponse receipts =
         clerk.call(ListReceiptsRequest.newBuilder().setParent(invoice.name()));

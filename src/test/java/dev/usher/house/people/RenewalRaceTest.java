@@ -1,27 +1,28 @@
 package dev.usher.house.people;
 
-import java.util.stream.Collectors;
-import java.util.concurrent.CompletableFuture;
-import dev.usher.house.model.ModelShow.Deadline;
-import java.time.Duration;
-import dev.usher.house.world.EventLoop;
-import dev.usher.api.imports.v1.ImportTicketsRequest;
-import java.util.List;
-import dev.usher.api.booking.v1.ListSeatsRequest;
-import dev.usher.api.booking.v1.ListSeatsResponse;
-import dev.usher.api.order.v1.RenewSeriesRequest;
-import dev.usher.api.order.v1.RenewSeriesResponse;
-import dev.usher.api.auth.v1.Role;
-import dev.usher.house.world.SeatHistory;
-import dev.usher.api.counter.v1.SellTicketsRequest;
-import java.util.Set;
-import dev.usher.house.world.SimulatedCluster;
-import dev.usher.house.world.SimulatedProcess;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
-import com.google.protobuf.util.Timestamps;
 import static dev.usher.house.people.SimulatedHouse.idOf;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.util.Timestamps;
+import dev.usher.api.auth.v1.Role;
+import dev.usher.api.booking.v1.ListSeatsRequest;
+import dev.usher.api.booking.v1.ListSeatsResponse;
+import dev.usher.api.counter.v1.SellTicketsRequest;
+import dev.usher.api.imports.v1.ImportTicketsRequest;
+import dev.usher.api.order.v1.RenewSeriesRequest;
+import dev.usher.api.order.v1.RenewSeriesResponse;
+import dev.usher.house.model.ModelShow.Deadline;
+import dev.usher.house.world.EventLoop;
+import dev.usher.house.world.SeatHistory;
+import dev.usher.house.world.SimulatedCluster;
+import dev.usher.house.world.SimulatedProcess;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 /** A seat sells while a renewal is between two of its dates. */
 class RenewalRaceTest {
@@ -49,7 +50,9 @@ class RenewalRaceTest {
     var organizer = operators.hire("organizer", Role.ROLE_ORGANIZER);
     var clerk = operators.hire("clerk", Role.ROLE_BOX_OFFICE);
     var end = house.in(Duration.ofDays(9));
-    var times = Stream.of(Deadline.values()).collect(Collectors.toMap(each -> each, any -> Timestamps.toMillis(end)));
+    var times =
+        Stream.of(Deadline.values())
+            .collect(Collectors.toMap(each -> each, any -> Timestamps.toMillis(end)));
     new Organizers(house, organizer, () -> times).openSeason(Duration.ZERO);
     SeriesBuyers.setUp(house, organizer);
     var subscribers = ImportTicketsRequest.newBuilder().setParent(SeriesBuyers.FIRST);
@@ -61,13 +64,16 @@ class RenewalRaceTest {
     var isPaused = new CompletableFuture<Boolean>();
     node.crashAt(
         step -> {
-          if (firstDate.anySince(house.loop.millis(), places -> places.anyMatch(place -> SEATS.contains(place.id()) && !place.isFree()))
+          if (firstDate.anySince(
+                  house.loop.millis(),
+                  places -> places.anyMatch(place -> SEATS.contains(place.id()) && !place.isFree()))
               && isPaused.complete(true)) {
             node.pause(Duration.ofSeconds(1));
           }
           return false;
         });
-    var sale = SellTicketsRequest.newBuilder().setParent(dates.getLast().name()).setFreeReason("press");
+    var sale =
+        SellTicketsRequest.newBuilder().setParent(dates.getLast().name()).setFreeReason("press");
     sale.getChoiceBuilder().addSeats(dates.getLast().name() + "/seats/stalls-c-2");
     var sold =
         house.process.start(
@@ -93,7 +99,8 @@ class RenewalRaceTest {
     for (var date : dates) {
       ListSeatsResponse map = clerk.call(ListSeatsRequest.newBuilder().setParent(date.name()));
       assertThat(map.getSeatsList())
-          .filteredOn(seat -> !seat.getBlock().isEmpty() && !seat.getBlock().equals(Organizers.BLOCK))
+          .filteredOn(
+              seat -> !seat.getBlock().isEmpty() && !seat.getBlock().equals(Organizers.BLOCK))
           .map(seat -> idOf(seat.getName()))
           .containsExactly("stalls-c-1", "stalls-c-3");
     }

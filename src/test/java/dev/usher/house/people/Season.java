@@ -61,6 +61,9 @@ public final class Season {
   private OrderBuyers baskets;
   private OrderClerks orderClerks;
   private SeriesBuyers subscribers;
+  private RenewalClerks renewals;
+  private CustomerClerks customers;
+  private OldSystem oldSystem;
 
   public Season(SimulatedProcess process, SimulatedCluster cluster, HouseFaults faults) {
     this.house = new SimulatedHouse(process, cluster, faults);
@@ -72,13 +75,13 @@ public final class Season {
 
   /** A new action of the product gets its line here, and its rule in the model. */
   private List<Errand> errands() {
-    var orders = new TelephoneOrders(house, clerks, boxOffice);
-    var bills = new BillPayers(house, orderClerks, subscribers);
+    var orders = new TelephoneOrders(house, clerks, customers, boxOffice);
+    var bills = new BillPayers(house, orderClerks, subscribers, orders);
     return List.of(
         new Errand(shoppers::browse, 1, 1, 1),
-        new Errand(shoppers::shopAsGuest, 19, 9, 4),
+        new Errand(shoppers::shopAsGuest, 15, 7, 4),
         new Errand(
-            () -> patrons.withAccount(buyer -> shoppers.shop(buyer, house.anyShow())), 19, 9, 4),
+            () -> patrons.withAccount(buyer -> shoppers.shop(buyer, house.anyShow())), 15, 7, 4),
         new Errand(shoppers::raceForASeat, 3, 1, 1),
         new Errand(baskets::shopAsGuest, 4, 4, 2),
         new Errand(() -> patrons.withAccount(baskets::shop), 7, 4, 2),
@@ -91,10 +94,27 @@ public final class Season {
         new Errand(() -> patrons.withAccount(subscribers::chooseDates), 2, 2, 1),
         new Errand(subscribers::subscribeAtTheCounter, 2, 1, 0),
         new Errand(subscribers::renew, 0, 4, 1),
+        new Errand(renewals::invite, 3, 2, 2),
+        new Errand(
+            () -> {
+              renewals.invite();
+              bills.settleLater(true);
+            },
+            3,
+            2,
+            1),
+        new Errand(() -> bills.settleLater(true), 3, 3, 2),
+        new Errand(() -> bills.settleLater(false), 2, 1, 1),
+        new Errand(customers::save, 1, 1, 0),
+        new Errand(customers::edit, 1, 1, 1),
+        new Errand(customers::correctAddress, 1, 2, 1),
+        new Errand(customers::merge, 2, 2, 1),
+        new Errand(customers::erase, 0, 1, 2),
         new Errand(orderClerks::sell, 3, 2, 2),
         new Errand(bills::keepAndSettle, 6, 4, 2),
         new Errand(orderClerks::issueVoucher, 2, 1, 1),
         new Errand(orderClerks::importVoucher, 1, 1, 0),
+        new Errand(orderClerks::takeBackAVoucher, 0, 1, 1),
         new Errand(orderClerks::replaceCode, 1, 1, 1),
         new Errand(orderClerks::giveCredit, 1, 1, 1),
         new Errand(orderClerks::payOutCredit, 0, 2, 2),
@@ -121,7 +141,7 @@ public final class Season {
             1,
             1),
         new Errand(() -> patrons.withAccount(owners::list), 1, 2, 2),
-        new Errand(() -> patrons.with(patrons::wasNamedByAGuest, owners::list), 0, 2, 2),
+        new Errand(() -> patrons.with(patrons::wasNamedByAGuest, owners::list), 1, 4, 3),
         new Errand(() -> patrons.withAccount(owners::trespass), 1, 2, 1),
         new Errand(owners::look, 3, 5, 5),
         new Errand(owners::nameOnReceipt, 1, 2, 1),
@@ -138,10 +158,11 @@ public final class Season {
             1),
         new Errand(clerks::takeTheRestOfAnInvoice, 0, 1, 1),
         new Errand(statements::recordOne, 2, 2, 2),
-        new Errand(clerks::reserve, 6, 4, 3),
+        new Errand(clerks::reserve, 4, 3, 2),
         new Errand(orders::change, 2, 2, 1),
         new Errand(orders::move, 2, 1, 1),
-        new Errand(orders::payByLink, 3, 2, 2),
+        new Errand(orders::correctContact, 1, 1, 1),
+        new Errand(orders::payByLink, 4, 3, 2),
         new Errand(clerks::serveReservation, 3, 2, 2),
         new Errand(clerks::takeBack, 2, 4, 3),
         new Errand(clerks::payOut, 1, 1, 1),
@@ -173,7 +194,9 @@ public final class Season {
         new Errand(treasurers::report, 1, 1, 1),
         new Errand(reports::compareOwed, 1, 1, 1),
         new Errand(treasurers::chargeACard, 1, 0, 0),
-        new Errand(new OldSystem(house, patrons, operators.caller(), boxOffice)::handOver, 4, 2, 1),
+        new Errand(oldSystem::handOver, 3, 2, 1),
+        new Errand(oldSystem::handOverASubscriber, 2, 1, 0),
+        new Errand(oldSystem::takeBack, 1, 2, 2),
         new Errand(operators::hireAndDismiss, 1, 1, 0),
         new Errand(operators::lendAKey, 0, 1, 1),
         new Errand(operators::tendIntegrations, 1, 1, 0),
@@ -230,6 +253,8 @@ public final class Season {
     baskets = new OrderBuyers(house, patrons, orderBook);
     orderClerks = new OrderClerks(house, patrons, orderBook, till, boxOffice, finance);
     subscribers = new SeriesBuyers(house, patrons, baskets, orderClerks);
+    customers = new CustomerClerks(house, patrons, boxOffice, operators.caller());
+    oldSystem = new OldSystem(house, patrons, clerks, operators.caller(), boxOffice);
     reports = new ReportReaders(house, finance);
     auditor =
         new Auditor(house, finance, orderBook, reports, new ShowLists(house, boxOffice, organizer));
@@ -237,7 +262,11 @@ public final class Season {
     house.model.shows().forEach(show -> operators.keepSecret(gates.setUp(show)));
     till.changeShifts();
     SeriesBuyers.setUp(house, organizer);
+    renewals = new RenewalClerks(house, boxOffice, finance);
     orderClerks.importVoucher();
+    oldSystem.handOverASubscriber();
+    customers.save();
+    customers.save();
     house.together(Collections.nCopies(FIRST_ACCOUNTS, patrons::signUp));
     house.together(
         Collections.nCopies(FIRST_ACCOUNTS / 2, () -> patrons.withAccount(patrons::saveCard)));
@@ -328,6 +357,8 @@ public final class Season {
         .forEach(HouseNode::takeSnapshots);
     till.compare();
     operators.compareWebhooks(auditor.compare());
+    renewals.compare();
+    new CustomerLists(house, boxOffice).compare();
   }
 
   /** Staff do their part of it. */
@@ -336,6 +367,7 @@ public final class Season {
       return Optional.of("orders are undecided");
     }
     var refunds = house.cluster.provider().list("/v1/refunds");
+    renewals.catchUp();
     auditor.listBookings();
     statements.recordTheRest();
     var settlements = treasurers.settle(isEarly);

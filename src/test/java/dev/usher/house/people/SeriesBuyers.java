@@ -5,6 +5,7 @@ import static dev.usher.house.people.SimulatedHouse.euros;
 import static dev.usher.house.people.SimulatedHouse.idOf;
 
 import com.google.protobuf.util.Timestamps;
+import dev.usher.api.booking.v1.Seat;
 import dev.usher.api.counter.v1.SeatChoice;
 import dev.usher.api.order.v1.DeleteSeriesRequest;
 import dev.usher.api.order.v1.GetSeriesSeatsRequest;
@@ -22,6 +23,8 @@ import dev.usher.api.order.v1.Subscriber;
 import dev.usher.house.model.Expect;
 import dev.usher.house.model.ModelPurchase.Channel;
 import dev.usher.house.model.ModelShow;
+import dev.usher.house.model.ModelTicket;
+import dev.usher.house.people.Patrons.Visitor;
 import dev.usher.house.world.EventLoop;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,7 +45,10 @@ record SeriesBuyers(
   /** Between the second and the third day. */
   private static final long CHOICE_END_MS = EventLoop.START_MS + Duration.ofDays(5).toMillis();
 
-  private static final long PRICE = 4_999;
+  /** What a standard seat costs at all dates. */
+  static long price(String series, String kind) {
+    return (series.equals(NEXT) ? 5_999L : 4_999L) - (kind.equals("reduced") ? 1_500 : 0);
+  }
 
   static void setUp(SimulatedHouse house, ApiCaller organizer) {
     for (var name : List.of(FIRST, NEXT, CHOICE, "series/mistake")) {
@@ -53,7 +59,15 @@ record SeriesBuyers(
               .setSameSeat(true)
               .setPublished(true)
               .addAllEvents(showsOf(house, name).stream().map(ModelShow::name).toList())
-              .addPrices(Series.Price.newBuilder().setCategory("Standard").setPrice(euros(PRICE)));
+              .addPrices(
+                  Series.Price.newBuilder()
+                      .setCategory("Standard")
+                      .setPrice(euros(price(name, "full"))))
+              .addPrices(
+                  Series.Price.newBuilder()
+                      .setCategory("Standard")
+                      .setKindId("reduced")
+                      .setPrice(euros(price(name, "reduced"))));
       if (name.equals(CHOICE)) {
         series
             .setSameSeat(false)
@@ -77,57 +91,76 @@ record SeriesBuyers(
   }
 
   void subscribe(Patron buyer) {
-    if (online
-        .pay(buyer, hold(buyer.caller, buyer.user, buyer.email, FIRST, anySeats(buyer.caller)))
-        .isPaid()) {
+    if (online.pay(buyer, hold(buyer, FIRST, anySeats(house, buyer.caller))).isPaid()) {
       house.count(Reached.SUBSCRIPTION_IS_PAID);
     }
   }
 
   void chooseDates(Patron buyer) {
-    if (online
-        .pay(buyer, hold(buyer.caller, buyer.user, buyer.email, CHOICE, List.of()))
-        .isPaid()) {
+    if (online.pay(buyer, hold(buyer, CHOICE, List.of())).isPaid()) {
       house.count(Reached.SUBSCRIBER_CHOOSES_DATES);
     }
   }
 
   void subscribeAtTheCounter() {
-    var address = patrons.newAddress();
-    counter.sell(holdAtTheCounter(address), address);
+    patrons.atTheCounter(0, visitor -> counter.sell(holdAtTheCounter(visitor), visitor));
   }
 
-  Cart holdAtTheCounter(String address) {
-    return hold(counter.clerk(), "", address, FIRST, anySeats(counter.clerk()));
+  Cart holdAtTheCounter(Visitor visitor) {
+    return hold(
+        counter.clerk(),
+        Channel.COUNTER,
+        visitor.user(),
+        visitor.address(),
+        FIRST,
+        anySeats(house, counter.clerk()));
   }
 
-  /** They are free at the first date. */
-  private List<String> anySeats(ApiCaller caller) {
-    return house.freeSeats(caller, showsOf(house, FIRST).getFirst(), 8, false).stream()
-        .sorted(Comparator.comparing(seat -> !seat.getCategory().equals("Standard")))
+  /** They are free at the first date, and if possible sold at no other show. */
+  static List<String> anySeats(SimulatedHouse house, ApiCaller caller) {
+    var sold =
+        house.model.bookings().stream()
+            .flatMap(each -> each.seated(house.loop.millis()).stream())
+            .map(ModelTicket::seat)
+            .collect(Collectors.toSet());
+    return house.freeSeats(caller, showsOf(house, FIRST).getFirst(), 16, false).stream()
+        .sorted(
+            Comparator.comparing((Seat seat) -> !seat.getCategory().equals("Standard"))
+                .thenComparing(seat -> sold.contains(idOf(seat.getName()))))
         .limit(house.upTo(2))
         .map(seat -> idOf(seat.getName()))
         .toList();
   }
 
+  private Cart hold(Patron buyer, String series, List<String> seats) {
+    return hold(buyer.caller, Channel.ONLINE, buyer.user, buyer.email, series, seats);
+  }
+
   /**
-   * @param user empty at the counter
    * @param seats none for the best at each date
    */
   private Cart hold(
-      ApiCaller caller, String user, String address, String series, List<String> seats) {
+      ApiCaller caller,
+      Channel channel,
+      String user,
+      String address,
+      String series,
+      List<String> seats) {
     var shows = new ArrayList<>(showsOf(house, series));
     while (shows.size() > 2) {
       shows.remove(house.loop.anyOf(shows));
     }
-    var channel = user.isEmpty() ? Channel.COUNTER : Channel.ONLINE;
+    var kind = series.equals(FIRST) && house.chance(30) ? "reduced" : "full";
+    long price = price(series, kind);
     var purchases =
         shows.stream()
             .collect(
                 Collectors.toMap(
-                    ModelShow::name, show -> house.model.begin(show, channel, user, address)));
+                    ModelShow::name,
+                    show -> house.model.begin(show, channel, user, address).inSeries(series)));
     var choice = SeatChoice.newBuilder();
-    seats.forEach(seat -> choice.addSeats(shows.getFirst().name() + "/seats/" + seat));
+    seats.forEach(
+        seat -> choice.addSeats(shows.getFirst().name() + "/seats/" + seat).addKindIds(kind));
     if (seats.isEmpty()) {
       choice.getBestAvailableBuilder().setCount(1).setCategory("Standard");
     }
@@ -136,16 +169,17 @@ record SeriesBuyers(
         caller.callExpecting(
             HoldSeriesRequest.newBuilder()
                 .setName(series)
-                .setAtCounter(user.isEmpty())
+                .setAtCounter(channel == Channel.COUNTER)
                 .addChoices(choice)
                 .addAllEvents(shows.stream().map(ModelShow::name).toList()),
             refused -> hasEnded && refused.reason.equals("SALE_ENDED"));
     Expect.that(!hasEnded, "%s is sold after its end", series);
     Expect.equal(
-        cents(quote.getTotal()), PRICE * Math.max(1, seats.size()), "the quote for %s", series);
+        cents(quote.getTotal()), price * Math.max(1, seats.size()), "the quote for %s", series);
     Expect.equal(quote.getPartsCount(), shows.size(), "the number of held dates of %s", series);
     var cart = new Cart();
-    cart.choice().seriesPrice = PRICE;
+    cart.choice().seriesPrice = price;
+    cart.choice().kind = kind;
     cart.choice().hasSameSeats = !seats.isEmpty();
     quote.getPartsList().forEach(part -> cart.add(purchases.get(part.getEvent()), part.getHold()));
     return cart;
@@ -167,11 +201,7 @@ record SeriesBuyers(
         buyer -> {
           SeriesSeats seats = buyer.caller.call(GetSeriesSeatsRequest.newBuilder().setName(NEXT));
           if (seats.getKeptSeatIdsCount() > 0
-              && online
-                  .pay(
-                      buyer,
-                      hold(buyer.caller, buyer.user, buyer.email, NEXT, seats.getKeptSeatIdsList()))
-                  .isPaid()) {
+              && online.pay(buyer, hold(buyer, NEXT, seats.getKeptSeatIdsList())).isPaid()) {
             house.count(Reached.SUBSCRIPTION_IS_RENEWED);
           }
         });

@@ -22,6 +22,7 @@ import dev.usher.api.gate.v1.Attendance;
 import dev.usher.api.gate.v1.GetAttendanceRequest;
 import dev.usher.api.mail.v1.MessageHoldersRequest;
 import dev.usher.api.mail.v1.MessageHoldersResponse;
+import dev.usher.api.mail.v1.UnreachableBooking;
 import dev.usher.api.report.v1.DoorList;
 import dev.usher.api.report.v1.DoorTicket;
 import dev.usher.api.report.v1.GetDoorListRequest;
@@ -29,6 +30,7 @@ import dev.usher.api.report.v1.GetSeatReportRequest;
 import dev.usher.api.report.v1.SeatReport;
 import dev.usher.house.model.Expect;
 import dev.usher.house.model.ModelBooking;
+import dev.usher.house.model.ModelOrder;
 import dev.usher.house.model.ModelPayer;
 import dev.usher.house.model.ModelShow;
 import dev.usher.house.model.ModelShow.Deadline;
@@ -216,17 +218,20 @@ record ShowLists(SimulatedHouse house, ApiCaller clerk, ApiCaller organizer) {
             .filter(friend -> !friend.isEmpty())
             .distinct()
             .count();
-    for (var listed : readers.getOpenOrdersList()) {
-      Expect.that(
-          house.model.orders().stream()
-              .anyMatch(order -> order.isOpen() && order.name().equals(listed.getName())),
-          "%s is listed as open at %s",
-          listed.getName(),
-          show.name());
-    }
+    var waiting =
+        house.model.orders().stream()
+            .filter(order -> order.waitsAt(show))
+            .map(ModelOrder::name)
+            .sorted()
+            .toList();
+    Expect.equal(
+        readers.getOpenOrdersList().stream().map(UnreachableBooking::getName).sorted().toList(),
+        waiting,
+        "the open orders at %s",
+        show.name());
     Expect.equal(
         (long) readers.getRecipientCount() + readers.getUnreachableCount(),
-        bookings.size() + friends + readers.getOpenOrdersCount(),
+        bookings.size() + friends + waiting.size(),
         "the number of holders of %s",
         show.name());
   }

@@ -1,6 +1,7 @@
 package dev.usher.house.people;
 
 import static dev.usher.house.people.SimulatedHouse.told;
+import static dev.usher.house.people.SimulatedHouse.untilRefused;
 
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.booking.v1.Booking;
@@ -20,14 +21,24 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Customers who ring again about their reservation, or pay it by its link. */
-record TelephoneOrders(SimulatedHouse house, Clerks clerks, ApiCaller clerk) {
+record TelephoneOrders(
+    SimulatedHouse house, Clerks clerks, CustomerClerks customers, ApiCaller clerk) {
   static final String NUMBER = "0113 496 0000";
 
-  private void withReservation(Consumer<ModelBooking> errand) {
+  /** A customer reserves first if nobody has. A subscription's dates are not changed one by one. */
+  private void withReservation(Predicate<ModelBooking> wanted, Consumer<ModelBooking> errand) {
+    var fits =
+        wanted.and(
+            each -> each.isReserved() && each.series().isEmpty() && !each.ticketsLeft().isEmpty());
+    if (house.model.bookings().stream().noneMatch(fits.and(ModelBooking::isOpen))) {
+      clerks.reserve();
+    }
+    boolean mayHaveLapsed = house.chance(20);
     house.withBooking(
-        booking -> booking.isReserved() && !booking.isKept() && !booking.ticketsLeft().isEmpty(),
+        fits.and(each -> mayHaveLapsed || each.isOpen()),
         (booking, taken) -> errand.accept(booking));
   }
 
@@ -43,81 +54,136 @@ record TelephoneOrders(SimulatedHouse house, Clerks clerks, ApiCaller clerk) {
   }
 
   void change() {
+    withReservation(any -> true, this::change);
+  }
+
+  private void change(ModelBooking booking) {
+    var old = read(booking.name());
+    var choice = clerks.choose(booking.show(), 1);
+    for (var line : house.someOf(old.getLinesList())) {
+      if (!choice.getSeatsList().contains(line.getSold().getSeat())) {
+        choice.addSeats(line.getSold().getSeat()).addKindIds(line.getSold().getKindId());
+      }
+    }
+    var purchase = house.model.begin(booking.show(), Channel.COUNTER, "", "");
+    var request = update(old).setChoice(choice);
+    if (!house.model.isErased(booking.user())) {
+      request.setNote("Rang again");
+    }
+    var quote =
+        clerk.<Hold>attempt(
+            QuoteSeatsRequest.newBuilder()
+                .setParent(booking.show().name())
+                .setReservation(booking.name())
+                .setChoice(choice));
+    Booking changed = clerk.call(request);
+    quote
+        .filter(any -> purchase.hadOneTariff())
+        .ifPresent(shown -> Clerks.compareQuote(shown, changed));
+    Expect.equal(
+        changed.getSeatsList(),
+        List.copyOf(choice.getSeatsList()),
+        "the seats of %s",
+        booking.name());
+    booking.reseated(purchase, told(changed));
+    booking.reserved(Timestamps.toMillis(request.getPayByTime()));
+    house.count(Reached.RESERVATION_IS_CHANGED);
+  }
+
+  /** The guest had given a wrong address and number. */
+  void correctContact() {
     withReservation(
+        each -> each.user().isEmpty() && each.bill().isEmpty(),
         booking -> {
-          var old = read(booking.name());
-          var choice = clerks.choose(booking.show(), 1);
-          for (var line : house.someOf(old.getLinesList())) {
-            if (!choice.getSeatsList().contains(line.getSold().getSeat())) {
-              choice.addSeats(line.getSold().getSeat()).addKindIds(line.getSold().getKindId());
-            }
-          }
-          var purchase = house.model.begin(booking.show(), Channel.COUNTER, "", "");
-          var request = update(old).setChoice(choice).setNote("Rang again");
-          var quote =
-              clerk.<Hold>attempt(
-                  QuoteSeatsRequest.newBuilder()
-                      .setParent(booking.show().name())
-                      .setReservation(booking.name())
-                      .setChoice(choice));
-          Booking changed = clerk.call(request);
-          quote
-              .filter(any -> purchase.hadOneTariff())
-              .ifPresent(shown -> Clerks.compareQuote(shown, changed));
-          Expect.equal(
-              changed.getSeatsList(),
-              List.copyOf(choice.getSeatsList()),
-              "the seats of %s",
-              booking.name());
-          booking.reseated(purchase, told(changed));
-          booking.reserved(Timestamps.toMillis(request.getPayByTime()));
-          house.count(Reached.RESERVATION_IS_CHANGED);
+          var address = customers.patrons().newAddress();
+          var link = read(booking.name()).getCounter().getPaymentLink();
+          var request =
+              UpdateReservationRequest.newBuilder()
+                  .setName(booking.name())
+                  .setEmail(address)
+                  .setTelephone("0113 496 0001");
+          house.circumstances.noteEndedLinks(booking);
+          clerk.call(request);
+          booking.telephone = request.getTelephone();
+          booking.readdressedReservation(address);
+          new ApiCaller(house, "thief")
+              .withLink(link)
+              .expectRefusal(GetBookingRequest.newBuilder().setName(booking.name()));
+          house.count(Reached.CONTACT_OF_A_RESERVATION_IS_CORRECTED);
         });
   }
 
   void move() {
-    withReservation(
-        old -> {
-          var show = house.anyShow();
-          if (show.equals(old.show())) {
-            return;
-          }
-          var before = read(old.name());
-          if (before.getState() != Booking.State.STATE_RESERVED) {
-            return;
-          }
-          var request =
-              update(before).setNewEvent(show.name()).setChoice(clerks.choose(show, house.upTo(2)));
-          var purchase = house.model.begin(show, Channel.COUNTER, "", old.mail().buyer());
-          // If the old one ends meanwhile, the new one is made and cancelled.
-          house.model.leaveOpen(purchase);
-          Booking moved = clerk.call(request);
-          house.model.close(purchase);
-          old.endedUnpaid();
-          house.sold(purchase, moved).reserved(Timestamps.toMillis(request.getPayByTime()));
-          BookingHistory history =
-              clerk.call(GetBookingHistoryRequest.newBuilder().setName(moved.getName()));
-          Expect.equal(history.getTelephone(), NUMBER, "the number of %s", moved.getName());
-          house.count(Reached.RESERVATION_IS_MOVED);
-        });
+    withReservation(any -> true, this::move);
+  }
+
+  private void move(ModelBooking old) {
+    var show = house.anyShow();
+    if (show.equals(old.show())) {
+      return;
+    }
+    var before = read(old.name());
+    if (before.getState() != Booking.State.STATE_RESERVED) {
+      return;
+    }
+    var request =
+        update(before).setNewEvent(show.name()).setChoice(clerks.choose(show, house.upTo(2)));
+    var purchase = house.model.begin(show, Channel.COUNTER, old.user(), old.mail().buyer());
+    // If the old one ends meanwhile, the new one is made and cancelled.
+    house.model.leaveOpen(purchase);
+    Booking moved = clerk.call(request);
+    house.model.close(purchase);
+    var next = house.sold(purchase, moved);
+    old.movedTo(next);
+    next.reserved(Timestamps.toMillis(request.getPayByTime()));
+    var telephone = house.model.isErased(old.user()) ? "" : old.telephone;
+    try (var errand = next.take()) {
+      BookingHistory history =
+          clerk.call(GetBookingHistoryRequest.newBuilder().setName(moved.getName()));
+      Expect.equal(history.getTelephone(), telephone, "the number of %s", moved.getName());
+    }
+    house.count(Reached.RESERVATION_IS_MOVED);
+  }
+
+  /** Staff change, move, cancel or sell a reservation whose payment waits at the bank. */
+  private void interfere(ModelBooking reservation) {
+    house.count(Reached.STAFF_ACT_WHILE_A_PAYMENT_WAITS);
+    switch (house.upTo(reservation.series().isEmpty() ? 4 : 2)) {
+      case 1 -> clerks.cancel(reservation);
+      case 2 -> clerks.takePayment(reservation);
+      case 3 -> change(reservation);
+      default -> move(reservation);
+    }
+  }
+
+  /** The payment has locked these reservations, but not their customer. */
+  void interfereWithBill(List<ModelBooking> reservations) {
+    if (house.chance(60)) {
+      customers.interfere(reservations);
+    }
+    interfere(house.loop.anyOf(reservations));
   }
 
   /** In one tab or two, and now and then while somebody pays at the counter. */
   void payByLink() {
     withReservation(
+        reservation -> reservation.bill().isEmpty(),
         reservation -> {
           var link = read(reservation.name()).getCounter().getPaymentLink();
           if (link.isEmpty()) {
             return;
           }
           var purchase =
-              house.model.begin(reservation.show(), Channel.LINK, "", reservation.mail().buyer());
+              house.model.begin(
+                  reservation.show(), Channel.LINK, reservation.user(), reservation.mail().buyer());
           var booked = new ArrayList<String>();
+          boolean isAlone = house.chance(60);
           var payers =
               new ArrayList<Runnable>(
                   Collections.nCopies(
-                      house.upTo(2), () -> booked.add(pay(reservation, link).getName())));
-          if (house.chance(30)) {
+                      isAlone ? 1 : house.upTo(2),
+                      () -> booked.add(pay(reservation, link, isAlone).getName())));
+          if (!isAlone && house.chance(50)) {
             payers.add(
                 () -> {
                   house.hesitate();
@@ -133,13 +199,14 @@ record TelephoneOrders(SimulatedHouse house, Clerks clerks, ApiCaller clerk) {
               reservation.name(),
               booked,
               successor);
-          if (!successor.isEmpty()) {
+          // The model has the successor already if staff have moved the reservation.
+          if (!successor.isEmpty() && house.model.booking(successor).isEmpty()) {
             receive(reservation, purchase, successor);
           }
         });
   }
 
-  private Booking pay(ModelBooking reservation, String link) {
+  private Booking pay(ModelBooking reservation, String link, boolean isAlone) {
     var tab = new ApiCaller(house, "caller" + house.nextNumber()).withLink(link);
     var order =
         PayReservationRequest.newBuilder()
@@ -148,8 +215,15 @@ record TelephoneOrders(SimulatedHouse house, Clerks clerks, ApiCaller clerk) {
             .setProviderPaymentMethod(
                 house.enterCard(
                     house.loop.anyOf(
-                        List.of("visa", "visa", "threeDSecure2Required", "chargeCustomerFail"))));
+                        List.of(
+                            "visa",
+                            "threeDSecure2Required",
+                            "threeDSecure2Required",
+                            "chargeCustomerFail"))));
     Booking answer = tab.call(order);
+    if (isAlone && !answer.getNextActionUri().isEmpty()) {
+      untilRefused(() -> interfere(reservation));
+    }
     while (Shoppers.isUnfinished(answer)) {
       if (!answer.getNextActionUri().isEmpty()) {
         house.cluster.provider().call("POST", answer.getNextActionUri(), "answer=approve");

@@ -330,10 +330,7 @@ final class TicketOwners {
   /** "Wrong address?", by the guest who has bought or by the box office. */
   void correctAddress(ApiCaller boxOffice) {
     house.withBooking(
-        booking ->
-            hasTickets(booking)
-                && house.customers.containsKey(booking.user())
-                && house.customers.get(booking.user()).isGuest,
+        booking -> hasTickets(booking) && isOfAGuest(booking),
         (booking, errand) -> {
           var guest = house.customers.get(booking.user());
           var address = patrons.newAddress();
@@ -342,10 +339,15 @@ final class TicketOwners {
           var check = house.linksToEnd(booking, booking.mail().buyer());
           callerOf(booking, "").ifPresent(byLink -> byLink.expectRefusal(request.clone()));
           booking.mail().mayGoTo(address);
-          (house.chance(50) ? guest.caller : boxOffice).call(request);
+          (guest != null && house.chance(50) ? guest.caller : boxOffice).call(request);
           booking.redirected(errand, address);
           check.run();
         });
+  }
+
+  private boolean isOfAGuest(ModelBooking booking) {
+    var buyer = house.customers.get(booking.user());
+    return buyer == null ? !booking.mail().buyer().isEmpty() : buyer.isGuest;
   }
 
   /** With their own session, or the link of another booking, or that of a friend. */

@@ -65,6 +65,4 @@ public final class SeatHistory {
   public long entriesBetween(long fromMs, long untilMs) {
     return entryTimesMs.stream().filter(timeMs -> timeMs >= fromMs && timeMs < untilMs).count();
   }
-
-  
 }

@@ -144,7 +144,8 @@ class PriceProperties {
     private void forgetBarcodes(String bookingId) {
       sold.compute(
           bookingId,
-          (id, lines) -> lines.stream().map(line -> line.toBuilder().clearOldCodeDigest().build()).toList());
+          (id, lines) ->
+              lines.stream().map(line -> line.toBuilder().clearOldCodeDigest().build()).toList());
     }
 
     private void checkHolds() {
@@ -252,11 +253,7 @@ class PriceProperties {
           booking.get().getLinesList().stream()
               .map(
                   line ->
-                      line.toBuilder()
-                          .clearSeatId()
-                          .clearCreditedMinor()
-                          .clearReturned()
-                          .build())
+                      line.toBuilder().clearSeatId().clearCreditedMinor().clearReturned().build())
               .toList();
       // Only a correction changes them.
       int corrections = booking.get().getCounter().getCorrectionIdsCount();

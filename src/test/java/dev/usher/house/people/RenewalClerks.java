@@ -1,0 +1,331 @@
+package dev.usher.house.people;
+
+import static dev.usher.house.people.SeriesBuyers.FIRST;
+import static dev.usher.house.people.SeriesBuyers.NEXT;
+import static dev.usher.house.people.SimulatedHouse.idOf;
+
+import com.google.protobuf.util.Timestamps;
+import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.booking.v1.ListBlocksRequest;
+import dev.usher.api.booking.v1.ListBlocksResponse;
+import dev.usher.api.ledger.v1.ListEventBookingsRequest;
+import dev.usher.api.ledger.v1.ListEventBookingsResponse;
+import dev.usher.api.order.v1.ListSubscribersRequest;
+import dev.usher.api.order.v1.ListSubscribersResponse;
+import dev.usher.api.order.v1.RenewSeriesRequest;
+import dev.usher.api.order.v1.RenewSeriesResponse;
+import dev.usher.api.order.v1.Subscriber;
+import dev.usher.house.model.Expect;
+import dev.usher.house.model.ModelBill;
+import dev.usher.house.model.ModelBooking;
+import dev.usher.house.model.ModelPurchase;
+import dev.usher.house.model.ModelPurchase.Channel;
+import dev.usher.house.model.ModelShow;
+import dev.usher.house.model.ModelShow.Deadline;
+import dev.usher.house.model.ModelSubscribers;
+import dev.usher.house.model.ModelTicket;
+import dev.usher.house.world.EventLoop;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The box office reserves the subscribers' seats in the next series, and invites them to pay. */
+final class RenewalClerks {
+  /** A deadline that outlasts the crowd of the last day. */
+  private static final Duration LATE_END = Duration.ofDays(6).plusHours(2);
+
+  private final SimulatedHouse house;
+  private final ApiCaller clerk;
+  private final ApiCaller finance;
+  private final ModelSubscribers old;
+  private final ModelSubscribers next;
+  private final List<ModelShow> dates;
+
+  /** One for each date, from the start of the last renewal. */
+  private List<ModelPurchase> purchases = List.of();
+
+  /** The deadline of the last renewal. */
+  private long endMs;
+
+  private final Set<Long> deadlinesMs = new HashSet<>();
+
+  /** The users who were erased before the last renewal began. */
+  private List<String> erased = List.of();
+
+  /** The seats and kinds, at that start, of the subscribers whose bookings nobody was changing. */
+  private final Map<String, Map<String, String>> seatsBefore = new HashMap<>();
+
+  RenewalClerks(SimulatedHouse house, ApiCaller clerk, ApiCaller finance) {
+    this.house = house;
+    this.clerk = clerk;
+    this.finance = finance;
+    this.old = new ModelSubscribers(house.model, FIRST);
+    this.next = new ModelSubscribers(house.model, NEXT);
+    this.dates = SeriesBuyers.showsOf(house, NEXT);
+  }
+
+  /**
+   * Now and then the clerk repeats it, with the same deadline or another. No organizer changes the
+   * dates meanwhile, since the request for a cancelled date would be invalid.
+   */
+  void invite() {
+    if (dates.stream().anyMatch(show -> show.isEdited || show.isCancelled())
+        || house.model.customers().stream().anyMatch(each -> each.isChanging)) {
+      return;
+    }
+    house.model.isRenewing = true;
+    dates.forEach(show -> show.isEdited = true);
+    try {
+      do {
+        renew();
+      } while (house.chance(35));
+    } finally {
+      dates.forEach(show -> show.isEdited = false);
+      house.model.isRenewing = false;
+    }
+  }
+
+  private void renew() {
+    long nowMs = house.loop.millis();
+    endMs =
+        house
+            .any(
+                Stream.of(
+                        nowMs + Duration.ofHours(1).toMillis(),
+                        nowMs + Duration.ofHours(30).toMillis(),
+                        EventLoop.START_MS + LATE_END.toMillis())
+                    .filter(
+                        timeMs ->
+                            dates.stream()
+                                .allMatch(show -> timeMs < show.latestMs(Deadline.START))))
+            .orElseThrow();
+    deadlinesMs.add(endMs);
+    purchases =
+        dates.stream()
+            .map(show -> house.model.begin(show, Channel.COUNTER, "", "").inSeries(NEXT))
+            .toList();
+    erased =
+        house.model.customers().stream()
+            .filter(each -> each.isErased)
+            .map(each -> each.user)
+            .toList();
+    seatsBefore.clear();
+    old.byUser().keySet().stream()
+        .filter(this::isQuiet)
+        .forEach(user -> seatsBefore.put(user, old.seatsOf(user)));
+    var before = subscribers();
+    var early = invited().filter(each -> each.isOpen() && each.payByMs() < endMs).toList();
+    early.forEach(each -> each.mayBeBilled(endMs));
+    RenewSeriesResponse answer =
+        clerk.call(
+            RenewSeriesRequest.newBuilder()
+                .setName(NEXT)
+                .setRenewedSeries(FIRST)
+                .setRenewEndTime(Timestamps.fromMillis(endMs))
+                .setReserve(true));
+    catchUp();
+    if (answer.getProblemsCount() > 0) {
+      return;
+    }
+    subscribers()
+        .forEach(
+            (user, now) -> {
+              boolean isUnchanged =
+                  now.equals(before.get(user))
+                      && isQuiet(user)
+                      && !house.model.isErased(user)
+                      && old.seatsOf(user).equals(seatsBefore.get(user));
+              Expect.that(
+                  !isUnchanged
+                      || now.getRenewal() != Subscriber.Renewal.RENEWAL_NOT_INVITED
+                      || !Collections.disjoint(now.getSeatIdsList(), answer.getTakenSeatIdsList()),
+                  "the renewal has passed over %s",
+                  user);
+              Expect.that(
+                  !isUnchanged
+                      || next.datesOf(user).stream()
+                          .noneMatch(
+                              each ->
+                                  early.contains(each)
+                                      && each.isOpen()
+                                      && !each.isTaken()
+                                      && each.payByMs() < endMs),
+                  "the renewal has not extended the reservations of %s",
+                  user);
+            });
+  }
+
+  private boolean isQuiet(String user) {
+    return old.datesOf(user).stream()
+        .noneMatch(each -> each.isTaken() || each.show().wasAsked(ModelShow.Kind.CANCEL));
+  }
+
+  private Stream<ModelBooking> invited() {
+    return house.model.bookings().stream()
+        .filter(each -> each.bill().filter(bill -> bill.isRenewal).isPresent());
+  }
+
+  private Map<String, Subscriber> subscribers() {
+    ListSubscribersResponse listed =
+        clerk.call(ListSubscribersRequest.newBuilder().setName(FIRST).setRenewingSeries(NEXT));
+    var byUser = new TreeMap<String, Subscriber>();
+    listed.getSubscribersList().forEach(each -> byUser.put(each.getUser(), each));
+    return byUser;
+  }
+
+  /**
+   * Enters what renewals have made and extended. Recovery and late copies of a call may do so after
+   * its answer, so the evening does this too.
+   */
+  void catchUp() {
+    var made = new TreeMap<String, List<Booking>>();
+    for (var listed : listBookings()) {
+      var known = house.model.booking(listed.getName()).orElse(null);
+      if (known != null) {
+        known.isListedFor(listed.getUser());
+        noteExtension(known, listed);
+      } else if (listed.getSeries().equals(NEXT)
+          && listed.hasCounter()
+          && listed.getExchangedFrom().isEmpty()) {
+        made.computeIfAbsent(listed.getUser(), any -> new ArrayList<>()).add(listed);
+      }
+    }
+    made.forEach(
+        (user, own) -> {
+          if (!house.isBusy() || (own.size() == dates.size() && !old.datesOf(user).isEmpty())) {
+            enter(user, own);
+          }
+        });
+  }
+
+  private List<Booking> listBookings() {
+    var all = new ArrayList<Booking>();
+    var request = ListEventBookingsRequest.newBuilder().setParent("events/-").setPageSize(200);
+    do {
+      ListEventBookingsResponse page = finance.call(request);
+      page.getBookingsList().forEach(each -> all.add(each.getBooking()));
+      request.setPageToken(page.getNextPageToken());
+    } while (!request.getPageToken().isEmpty());
+    return all;
+  }
+
+  private void noteExtension(ModelBooking known, Booking listed) {
+    if (known.series().equals(NEXT)
+        && known.isOpen()
+        && known.payByMs() < endMs
+        && Timestamps.toMillis(listed.getCounter().getPayByTime()) == endMs) {
+      known.kept(endMs);
+      if (known.show().equals(dates.getLast())) {
+        known.mail().requireAllowed("reservation", known::isOpen);
+      }
+      house.count(Reached.RENEWAL_IS_EXTENDED);
+    }
+  }
+
+  private void enter(String user, List<Booking> made) {
+    Expect.that(!old.datesOf(user).isEmpty(), "%s is invited without a subscription", user);
+    Expect.that(
+        next.datesOf(user).stream().noneMatch(each -> each.bill().isPresent()),
+        "%s is invited twice",
+        user);
+    Expect.that(!erased.contains(user), "the erased %s is invited", user);
+    Expect.equal(made.size(), dates.size(), "the number of dates to which %s is invited", user);
+    var reservations = new ArrayList<ModelBooking>();
+    for (var purchase : purchases) {
+      var listed =
+          house
+              .any(
+                  made.stream()
+                      .filter(each -> each.getName().startsWith(purchase.show().name() + "/")))
+              .orElseThrow();
+      var reservation =
+          house.sold(purchase.forSubscriber(user, toleratedStaleAddress(user)), listed);
+      long payByMs = Timestamps.toMillis(listed.getCounter().getPayByTime());
+      Expect.that(
+          deadlinesMs.contains(payByMs), "%s has a deadline that nobody chose", listed.getName());
+      reservation.kept(payByMs);
+      reservations.add(reservation);
+    }
+    ModelBill.keep(reservations, List.of(), 0, true);
+    reservations.getLast().billed();
+    var kinds =
+        reservations.getFirst().tickets().stream()
+            .collect(Collectors.toMap(ModelTicket::seat, ModelTicket::kind));
+    if (isQuiet(user) && old.seatsOf(user).equals(seatsBefore.get(user))) {
+      Expect.equal(kinds, old.seatsOf(user), "the seats and kinds that are renewed for %s", user);
+    }
+    Expect.equal(
+        reservations.stream().mapToLong(ModelBooking::total).sum(),
+        kinds.values().stream().mapToLong(kind -> SeriesBuyers.price(NEXT, kind)).sum(),
+        "G27: the price of the renewal of %s",
+        user);
+    house.count(Reached.SUBSCRIBER_IS_INVITED);
+  }
+
+  /**
+   * A known fault: the invitation goes to the address of the subscriber's own record. It should go
+   * to the address to which staff have redirected the subscription, or to that of the customer into
+   * whom they have merged the subscriber.
+   */
+  private String toleratedStaleAddress(String user) {
+    return house
+        .model
+        .customer(user)
+        .map(customer -> customer.address)
+        .orElse(old.datesOf(user).getFirst().firstAddress());
+  }
+
+  /** When all is quiet, and until the first show. */
+  void compare() {
+    if (house.loop.millis() >= house.model.shows().getFirst().latestMs(Deadline.START)) {
+      return;
+    }
+    if (deadlinesMs.stream().allMatch(timeMs -> timeMs < house.loop.millis())) {
+      dates.stream().filter(show -> !show.isCancelled()).forEach(this::requireReleased);
+    }
+    var listed = subscribers();
+    var expected = old.byUser();
+    Expect.equal(listed.keySet(), expected.keySet(), "the subscribers of %s", FIRST);
+    listed.forEach(
+        (user, told) -> {
+          var seats = old.seatsOf(user).keySet();
+          Expect.equal(
+              told.getSeatIdsList(), List.copyOf(seats), "the seats of the subscriber %s", user);
+          Expect.that(
+              house.model.isErased(user)
+                  ? told.getEmail().isEmpty()
+                  : expected.get(user).stream()
+                      .anyMatch(each -> each.mail().buyer().equals(told.getEmail())),
+              "the subscriber %s is listed with the address '%s'",
+              user,
+              told.getEmail());
+          var states = next.statesOf(user, seats, dates);
+          Expect.that(
+              states.contains(told.getRenewal().name().replace("RENEWAL_", "")),
+              "%s is listed as %s, not as one of %s",
+              user,
+              told.getRenewal(),
+              states);
+          if (told.getRenewal() == Subscriber.Renewal.RENEWAL_ENDED) {
+            house.count(Reached.RENEWAL_HAS_ENDED_UNPAID);
+          }
+        });
+  }
+
+  private void requireReleased(ModelShow date) {
+    ListBlocksResponse listed = clerk.call(ListBlocksRequest.newBuilder().setParent(date.name()));
+    Expect.that(
+        listed.getBlocksList().stream()
+            .noneMatch(block -> block.getLabel().equals("Renewal " + idOf(NEXT))),
+        "%s keeps seats for the renewal after its end",
+        date.name());
+  }
+}
