@@ -131,7 +131,9 @@ final class ApiCaller {
       } catch (CallRefused refused) {
         boolean repeats =
             refused.isTemporary()
-                || (refused.reason.equals("CLOSED_AFTER_RESTORE") && call.metAClosedCluster)
+                || (refused.reason.equals("CLOSED_AFTER_RESTORE")
+                    && call.metAClosedCluster
+                    && house.isBusy())
                 || (failures > 0 && refused.isAboutTheCall())
                 || hasLoggedInAgain(refused)
                 || (!(request instanceof CreateBookingRequest

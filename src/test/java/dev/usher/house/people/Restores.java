@@ -71,10 +71,11 @@ record Restores(SimulatedHouse house, Operators operators, Auditor auditor, ApiC
     Expect.equal(house.cluster.writesOutside(), writes, "what the closed cluster has sent");
     whileClosed.accept(preview);
     long endedBeforeMs = house.holdsEndedMs;
- house.holdsEndedMs = house.loop.millis();
+    house.holdsEndedMs = house.loop.millis();
     var report = open(OpenClusterRequest.newBuilder());
     // A repeated call may find that an earlier one has ended holds.
-    if (preview.getLostPaymentCount() + report.getLostPaymentCount() == 0 && !report.getAlreadyOpen()) {
+    if (preview.getLostPaymentCount() + report.getLostPaymentCount() == 0
+        && !report.getAlreadyOpen()) {
       house.holdsEndedMs = endedBeforeMs;
     }
     long endMs = house.loop.millis() + MAX_OPENING.toMillis();

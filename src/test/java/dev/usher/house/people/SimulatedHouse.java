@@ -58,7 +58,9 @@ final class SimulatedHouse {
   /** By their user's name, as in a booking. */
   final SequencedMap<String, Patron> customers = new LinkedHashMap<>();
 
-  /** When an opening blocked the seats of lost payments and ended their holds; 0 once they are free. */
+  /**
+   * When an opening blocked the seats of lost payments and ended their holds; 0 once they are free.
+   */
   long holdsEndedMs;
 
   private int numbers;
