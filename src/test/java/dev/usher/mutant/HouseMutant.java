@@ -245,7 +245,53 @@ enum HouseMutant {
       "mail/outbox/JobMailer",
       "TicketHolders.holderOfIssue(booking, job.getIssue())",
       "booking.getUserId()",
-      "mail.outbox.TransferMailTest");
+      "mail.outbox.TransferMailTest"),
+  AN_ERASURE_LEAVES_THE_CARDS_OF_MERGED_USERS(
+      "grpc/customer/CustomerErasure",
+      "cards.deleteAllAtProvider(contact.userId(), call);",
+      "cards.deleteAllAtProvider(contacts.getFirst().userId(), call);",
+      "grpc.customer.MergedCustomerTest#anErasureLeavesNoUserAndNoCardWhereverItBreaksOff"),
+  A_MOVE_DISCARDS_A_COLLEAGUES_CHANGE(
+      "grpc/counter/ReservationMove",
+      "replace(old, change.getRevision(), next);",
+      "replace(old, 0, next);",
+      "grpc.counter.ReservationStepsTest#eitherAMoveOrAColleagueWinsAndTheLoserLeavesNothing"),
+  A_FAILED_REFUND_IS_POSTED_AS_A_PAYMENT(
+      "document/statement/PostingRules",
+      "return money.getAmountMinor() < 0 || type == Type.TYPE_REFUND_FAILED ? \"refunds\" :"
+          + " \"payments\";",
+      "return money.getAmountMinor() < 0 ? \"refunds\" : \"payments\";",
+      "document.statement.PostingRulesTest"),
+  A_SUBSCRIBER_WHO_HAS_CANCELLED_IS_INVITED_AGAIN(
+      "grpc/order/Renewals",
+      "Subscribers.bookings(series, Renewals::hadSeats, call)",
+      "Subscribers.bookings(series, BookingStatus::hasSeats, call)",
+      "grpc.order.RenewalStepsTest#aSecondRenewalInvitesNobodyAgainAndExtendsWhatIsOpen"),
+  A_BASE_COUNTS_THOUGH_ENTRIES_WERE_DROPPED(
+      "backup/copy/EntryQueue",
+      "hasBase |= of.equals(generation);",
+      "hasBase = true;",
+      "backup.copy.EntryQueueTest"),
+  A_LOST_REFUND_OF_AN_ORDER_PAUSES_NO_EVENT(
+      "grpc/restore/RestoreGap",
+      ".forEach(part -> doubtfulEvents.add(part.getBooking().getEventId()));",
+      ".forEach(part -> doubtfulEvents.add(booking.getEventId()));",
+      "grpc.restore.OpeningTest#openingListsAndKeepsOffSaleWhatIsInDoubt"),
+  A_RESERVED_VOUCHER_IS_TAKEN_BACK(
+      "seats/order/ImportedVouchers",
+      ".filter(each -> each.record().getChanged() || each.reservedMinor() > 0)",
+      ".filter(each -> each.record().getChanged())",
+      "grpc.imports.TakeBackStepsTest#aVoucherIsEitherUsedOrTakenBack"),
+  AN_ORDER_GIVES_BACK_ITS_FREE_SEATS(
+      "grpc/account/BuyerLimits",
+      ".filter(part -> part.getAmountMinor() > 0 && !part.getReservation())",
+      ".filter(part -> !part.getReservation())",
+      "grpc.account.BuyerLimitsTest#anOrderGivesBackTheSeatsOfItsPaidParts"),
+  A_NODE_IS_READY_AFTER_ONE_LONG_REPLAY(
+      "replica/engine/GroupReplica",
+      "appliedIndex() - before > RaftActor.MAX_APPLY_LAG",
+      "before - appliedIndex() > RaftActor.MAX_APPLY_LAG",
+      "replica.engine.GroupReplicaTest");
 
   final String source;
   final String original;

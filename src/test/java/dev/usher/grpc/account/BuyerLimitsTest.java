@@ -15,6 +15,7 @@ import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.TestAccounts;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** An account with an unproved address has the limits of a guest, and honest networks can buy. */
 class BuyerLimitsTest {
@@ -379,5 +382,47 @@ class BuyerLimitsTest {
                   "r"));
       assertThat(booking.get("state").asText()).isEqualTo("STATE_CONFIRMED");
     }
+  }
+
+  /** The order has a part of three seats, a part of two, and perhaps a gift. */
+  @ParameterizedTest
+  @CsvSource({"900, 900, 0, 5", "900, 0, 0, 3", "0, 900, 1, 2", "0, 0, 1, 0", "0, 0, 0, 0"})
+  void anOrderGivesBackTheSeatsOfItsPaidParts(
+      long firstMinor, long secondMinor, int gifts, int seatsBack) {
+    shop.staff("ORGANIZER")
+        .ok("house/UpdateHouse", Map.of("house", Map.of("giftLimit", "100 EUR")));
+    var buyer = unproved();
+    buyer.ok("chatbot/SendMessage", Map.of("text", "hold 95"));
+    var holds =
+        List.of(
+            buyer.hold(eventAt(firstMinor), "a-1", "a-2", "a-3"),
+            buyer.hold(eventAt(secondMinor), "a-1", "a-2"));
+    var items =
+        Map.of(
+            "holds",
+            holds,
+            "gifts",
+            Collections.nCopies(gifts, Map.of("currencyCode", "EUR", "units", 5)));
+    buyer.ok(
+        "order/CreateOrder",
+        Map.of("items", items, "providerPaymentMethod", GOOD_CARD, "requestId", "o"));
+
+    assertThat(
+            Stream.of(ALL_SEATS)
+                .limit(seatsBack + 1)
+                .map(
+                    seat ->
+                        network
+                            .neighbour()
+                            .asGuest()
+                            .reason("booking/CreateHold", holdRequest(event, seat))))
+        .endsWith("RATE_LIMITED")
+        .filteredOn(String::isEmpty)
+        .hasSize(seatsBack);
+  }
+
+  private static String eventAt(long priceMinor) {
+    return shop.event(
+        show -> show.getPricesBuilderList().forEach(price -> price.setPriceMinor(priceMinor)));
   }
 }

@@ -5,9 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.ConfigFactory;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** With the limits that operators get. */
 class GuestLimiterTest {
@@ -92,5 +100,79 @@ class GuestLimiterTest {
 
     IntStream.range(0, 10).forEach(i -> guests.countCard(HOME, "b" + i));
     assertThat(guests.checkCards(HOME, "b50")).isPresent();
+  }
+
+  private static Arguments row(String name, Consumer<GuestLimiter> action, Integer... changes) {
+    return Arguments.of(Named.of(name, action), List.of(changes));
+  }
+
+  /** The changes to what is left of: guests, seats, mails, unfinished payments, declines. */
+  static Stream<Arguments> actions() {
+    return Stream.of(
+        row("account", limits -> limits.countAccount(HOME), -1, 0, 0, 0, 0),
+        row("confirmed", limits -> limits.addressConfirmed(HOME), 1, 0, 1, 0, 0),
+        row("held", limits -> limits.countSeats(HOME, 3), 0, -3, 0, 0, 0),
+        row("not held", limits -> limits.seatsRefused(HOME, 3), 0, 3, 0, 0, 0),
+        row("mail", limits -> limits.countMail(HOME, "reset", "flooded"), 0, 0, -1, 0, 0),
+        row("refused mail", limits -> limits.countMail(HOME, "find", "flooded"), 0, 0, 0, 0, 0),
+        row("unfinished", limits -> limits.countUnfinished(HOME, "new"), 0, 0, 0, -1, 0),
+        row("unfinished again", limits -> limits.countUnfinished(HOME, "open0"), 0, 0, 0, 0, 0),
+        row("finished", limits -> limits.paid("open0"), 0, 0, 0, 1, 0),
+        row("card", limits -> limits.countCard(HOME, "new"), 0, 0, 0, 0, -1),
+        row("declined", limits -> limits.cardDeclined("sent"), 0, 0, 0, 0, -1),
+        row("never sent", limits -> limits.cardDeclined("new"), 0, 0, 0, 0, 0),
+        row("paid", limits -> limits.orderPaid(HOME, "new", 3, false), 1, 3, 0, 0, 0),
+        row("paid no seats", limits -> limits.orderPaid(HOME, "open0", 0, false), 1, 0, 0, 1, 0),
+        row("saved card", limits -> limits.orderPaid(HOME, "new", 1, true), 1, 1, 0, 0, 1),
+        row("paid again", limits -> limits.orderPaid(HOME, "paid", 3, true), 0, 0, 0, 0, 0),
+        row(
+            "paid elsewhere",
+            limits -> limits.orderPaid(ELSEWHERE, "open0", 3, true),
+            0,
+            0,
+            0,
+            1,
+            0));
+  }
+
+  @ParameterizedTest
+  @MethodSource("actions")
+  void anActionUsesOrGivesBackOnlyItsOwnAllowances(
+      Consumer<GuestLimiter> action, List<Integer> changes) {
+    guests.orderPaid(HOME, "paid", 3, true);
+    guests.sendCard(HOME, "sent");
+    for (int i = 0; i < 5; i++) {
+      guests.countAccount(HOME);
+      guests.countSeats(HOME, 1);
+      guests.countMail(HOME, "find", "flooded");
+      guests.countUnfinished(HOME, "open" + i);
+      guests.countCard(HOME, "declined" + i);
+    }
+
+    action.accept(guests);
+
+    assertThat(
+            List.of(
+                left(id -> guests.countAccount(SAME_NETWORK), id -> {}) - 55,
+                left(id -> guests.countSeats(SAME_NETWORK, 1), id -> {}) - 95,
+                left(id -> guests.countMail(SAME_NETWORK, "find", id), id -> {}) - 5,
+                left(
+                        id -> guests.checkCards(SAME_NETWORK, id),
+                        id -> guests.countUnfinished(HOME, id))
+                    - 95,
+                left(
+                        id -> guests.checkCards(SAME_NETWORK, "open4"),
+                        id -> guests.countCard(HOME, id))
+                    - 5))
+        .isEqualTo(changes);
+  }
+
+  /** Uses an allowance up, and returns how much of it there was. */
+  private static int left(Function<String, Optional<?>> refusal, Consumer<String> use) {
+    int left = 0;
+    while (left < 200 && refusal.apply("use" + left).isEmpty()) {
+      use.accept("use" + left++);
+    }
+    return left;
   }
 }

@@ -1,6 +1,5 @@
 package dev.usher.grpc.order;
 
-import com.google.protobuf.Internal;
 import com.google.protobuf.Message;
 import dev.usher.api.order.v1.Voucher;
 import dev.usher.grpc.testing.ApiScene;
@@ -25,12 +24,7 @@ final class StaffScene implements AutoCloseable {
   }
 
   <A extends Message> A call(Class<A> type, String caller, String method, String request) {
-    var policy = ApiScene.policyOf(method);
-    return edge.client.call(
-        policy.name(),
-        things.request(policy, request),
-        Internal.getDefaultInstance(type),
-        things.headersOf(caller));
+    return things.call(type, caller, method, request);
   }
 
   /** Makes a thing for later requests out of a field of the clerk's answer. */

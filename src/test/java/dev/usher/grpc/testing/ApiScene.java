@@ -3,6 +3,7 @@ package dev.usher.grpc.testing;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.DynamicMessage;
+import com.google.protobuf.Internal;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
 import dev.usher.auth.Role;
@@ -11,6 +12,7 @@ import dev.usher.grpc.policy.MethodPolicy;
 import dev.usher.mail.TestInbox;
 import io.grpc.Context;
 import io.grpc.Metadata;
+import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -66,12 +68,16 @@ public final class ApiScene {
   private final EdgeFixture edge;
   private final Map<String, String> things = new LinkedHashMap<>();
   private final List<String> ownersThings = new ArrayList<>();
+  private GrpcTestClient client;
 
   public ApiScene(EdgeFixture edge) {
     this.edge = edge;
+    this.client = edge.client;
     things.put("$n", Integer.toString(COUNT.incrementAndGet()));
     things.put("$eventId", "play-" + things.get("$n"));
     things.put("$soon", "seconds: " + (edge.first.time() / 1000 + Duration.ofDays(7).toSeconds()));
+    things.put(
+        "$later", "seconds: " + (edge.first.time() / 1000 + Duration.ofDays(14).toSeconds()));
   }
 
   /** Call it once, before the fixture's first scene. */
@@ -203,6 +209,32 @@ public final class ApiScene {
     return call(headersOf(caller), method, request);
   }
 
+  public <A extends Message> A call(Class<A> type, String caller, String method, String request) {
+    var policy = policyOf(method);
+    return client.call(
+        policy.name(),
+        request(policy, request),
+        Internal.getDefaultInstance(type),
+        headersOf(caller));
+  }
+
+  /** Calls a method, and returns the reason of its error; empty if it succeeds. */
+  public String reason(String caller, String method, String request) {
+    var policy = policyOf(method);
+    var message = request(policy, request);
+    try {
+      call(headersOf(caller), policy, message);
+      return "";
+    } catch (StatusRuntimeException e) {
+      return ApiError.of(e).reason();
+    }
+  }
+
+  /** Sends the later calls through another client. */
+  public void connectTo(GrpcTestClient other) {
+    client = other;
+  }
+
   public Message call(Metadata headers, String method, String request) {
     var policy = policyOf(method);
     return call(headers, policy, request(policy, request)).getFirst();
@@ -222,13 +254,13 @@ public final class ApiScene {
   public List<Message> call(Metadata headers, MethodPolicy policy, Message request) {
     Message type = DynamicMessage.getDefaultInstance(policy.method().getOutputType());
     if (!policy.method().isServerStreaming()) {
-      return List.of(edge.client.call(policy.name(), request, type, headers));
+      return List.of(client.call(policy.name(), request, type, headers));
     }
     var responses = new ArrayList<Message>();
     try (var cancellable = Context.current().withCancellation()) {
       cancellable.run(
           () -> {
-            var stream = edge.client.stream(policy.name(), request, type, headers);
+            var stream = client.stream(policy.name(), request, type, headers);
             do {
               responses.add(stream.next());
             } while (!policy.method().getName().startsWith("Watch") && stream.hasNext());

@@ -196,6 +196,9 @@ public final class EdgeFixture implements AutoCloseable {
   /** Of the client port that was bound last, for tests that play recovery. */
   public BookingDependencies backend;
 
+  /** Keeps the client ports that are bound from now on closed, as after a restore. */
+  public Optional<SalesClosure> closure = Optional.empty();
+
   private boolean acceptsCardNumbers = true;
 
   public EdgeFixture() {
@@ -385,7 +388,9 @@ public final class EdgeFixture implements AutoCloseable {
             new WaitingRooms(directory, theSeats, beacon, Environment.system()),
             Uploads.inThisProcess(),
             new RestoreGrpcService.RestoreBackend(
-                new SalesClosure(Optional.empty(), theSeats.all(), environment), Optional.empty()),
+                closure.orElseGet(
+                    () -> new SalesClosure(Optional.empty(), theSeats.all(), environment)),
+                Optional.empty()),
             WEB,
             new EdgeServices.EdgeRuntime(
                 () -> ready,
@@ -454,6 +459,30 @@ public final class EdgeFixture implements AutoCloseable {
         bookings(backend, new DeclineLimiter(() -> 0), first::time),
         true,
         List.of());
+  }
+
+  /** From now on the seat groups queue their mails. Nobody sends them. */
+  public void startMailQueues() {
+    var start = SeatCommand.newBuilder();
+    start.getMailBuilder().getStartBuilder();
+    seats
+        .all()
+        .forEach(
+            group ->
+                await(SeatGroups.propose(group, "", start.build(), TIMEOUT).toCompletableFuture()));
+  }
+
+  /** Counts the queued mails that follow from no ledger record, such as those of reservations. */
+  public int queuedMails() {
+    return seats.all().stream()
+        .mapToInt(
+            group ->
+                await(group.readStale(view -> view.mail().waitingCount()).toCompletableFuture()))
+        .sum();
+  }
+
+  public List<LocalReplica<?>> groups() {
+    return List.of(system, first, second);
   }
 
   /** The snapshots of all groups, without their first pieces: the log's index and time. */

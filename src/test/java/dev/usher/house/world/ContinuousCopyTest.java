@@ -21,6 +21,7 @@ import dev.usher.raft.HistoryId;
 import dev.usher.raft.NodeId;
 import dev.usher.replica.Proposal;
 import dev.usher.replica.Replica;
+import dev.usher.replica.statemachine.ForwardingReplica;
 import dev.usher.replica.statemachine.StateMachine;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
@@ -31,11 +32,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -49,7 +53,10 @@ class ContinuousCopyTest {
   private static final NodeId NODE = new NodeId("node-1");
   private static final String HISTORY = new UUID(0, 1).toString();
 
+  private static final String LATE = "late-entry";
+
   @TempDir private Path scratch;
+  private final Set<String> behind = new HashSet<>();
   private final EventLoop loop = new EventLoop(1);
   private final SimulatedProcess node = new SimulatedProcess(loop, "node-1");
   private final EntryQueue queue = new EntryQueue(node::monotonicMillis);
@@ -98,7 +105,34 @@ class ContinuousCopyTest {
     var member =
         new SimulatedGroup<>(node, new GroupId(name), 1, empty).join(NODE, node, () -> true);
     member.copyTo(queue);
-    return member;
+    return new Lagging<>(member, behind);
+  }
+
+  /** While its group is behind, a replica applies one more entry before a linearizable read. */
+  private record Lagging<V>(Replica<V> origin, Set<String> behind) implements ForwardingReplica<V> {
+    @Override
+    public <R> CompletionStage<R> read(Function<V, R> query, Duration timeout) {
+      return behind.remove(group().value())
+          ? origin
+              .propose(
+                  Proposal.idempotent(Bytes.wrap(TestCatalog.venue(LATE).build().toByteArray())),
+                  timeout)
+              .thenCompose(applied -> origin.read(query, timeout))
+          : origin.read(query, timeout);
+    }
+  }
+
+  private long copiedLateEntries() throws IOException {
+    long count = 0;
+    for (var name : target.bucket.objects().keySet()) {
+      if (name.contains("/log/")) {
+        count +=
+            target.bucket.batch(name).getEntriesList().stream()
+                .filter(entry -> entry.getCommand().toStringUtf8().contains(LATE))
+                .count();
+      }
+    }
+    return count;
   }
 
   private void pass(Duration time) {
@@ -323,6 +357,32 @@ class ContinuousCopyTest {
               .startsWith("a file is not copied")
               .endsWith("node.conf");
           assertThat(restore(Long.MAX_VALUE).fetched().files()).isEmpty();
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"seats-0", "system"})
+  void whatAGroupReplaysAtTheStartIsNotCopiedButWhatItLacksAtAPaymentIs(String group) {
+    behind.add(group);
+    play(
+        () -> {
+          assertThat(behind).isEmpty();
+          assertThat(copiedLateEntries()).isZero();
+
+          behind.add(group);
+          Waiting.await(copy.catchUp());
+          assertThat(copiedLateEntries()).isOne();
+        });
+  }
+
+  @Test
+  void aNodeThatStopsSendsWhatIsLeft() {
+    play(
+        () -> {
+          change();
+          copy.close();
+
+          assertThat(restore(Long.MAX_VALUE).venues()).isOne();
         });
   }
 }

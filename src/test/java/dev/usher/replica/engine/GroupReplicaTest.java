@@ -2,6 +2,7 @@ package dev.usher.replica.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.base.Splitter;
 import dev.usher.raft.Bytes;
 import dev.usher.raft.DataDirectoryId;
 import dev.usher.raft.GroupId;
@@ -26,6 +27,8 @@ import org.apache.pekko.actor.testkit.typed.javadsl.BehaviorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestInbox;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Outcomes of proposals and reads over several attempts. The test sets time and results. */
 class GroupReplicaTest {
@@ -40,6 +43,7 @@ class GroupReplicaTest {
   private final TestInbox<RetryActor.Command> retryInbox = TestInbox.create();
   private final TestInbox<StateMachineActor.Command> stateMachine = TestInbox.create();
   private long nowMs;
+  private long appliedIndex;
   private final GroupReplica<List<String>> replica =
       new GroupReplica<>(
           new GroupReplica.Dependencies(
@@ -48,7 +52,7 @@ class GroupReplicaTest {
               this::now,
               new ProposalForwarder(network.transport(SELF), new SplittableRandom(1)),
               stateMachine.getRef(),
-              () -> new StateMachineActor.AppliedProgress(0, 1, OptionalLong.empty()),
+              () -> new StateMachineActor.AppliedProgress(appliedIndex, 1, OptionalLong.empty()),
               Runnable::run,
               2));
   private final BehaviorTestKit<RetryActor.Command> retryActor =
@@ -242,6 +246,30 @@ class GroupReplicaTest {
     }
 
     assertThat(replica.read(List::size, TIMEOUT).toCompletableFuture()).isCompletedExceptionally();
+  }
+
+  /** Each item is one read: the entries that are applied during it, or its failure. */
+  @ParameterizedTest
+  @ValueSource(strings = {"0", "1000", "1001 0", "5000 1001 1000", "fails 0", "5000 fails 5000 1"})
+  @SuppressWarnings("unchecked") // the replica reads only its own view
+  void itHasCaughtUpAfterTheFirstReadDuringWhichLittleWasApplied(String reads) {
+    appliedIndex = 7_000;
+    leaderIs(PEER, 1);
+
+    for (var read : Splitter.on(' ').split(reads)) {
+      assertThat(List.of(replica.hasCaughtUp(), replica.hasCaughtUp())).containsOnly(false);
+      ((RaftActor.Read) raft.receiveMessage()).ready().accept(appliedIndex);
+      var call = ((StateMachineActor.Read) stateMachine.receiveMessage()).call();
+      if (read.equals("fails")) {
+        call.expire();
+      } else {
+        appliedIndex += Long.parseLong(read);
+        ((ReplicaCall.ReadCall<List<String>, ?>) call).run(List.of());
+      }
+    }
+
+    assertThat(replica.hasCaughtUp()).isTrue();
+    assertThat(raft.hasMessages()).isFalse();
   }
 
   private CompletableFuture<ProposalOutcome> propose(String requestKey) {

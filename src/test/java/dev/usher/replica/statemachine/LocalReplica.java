@@ -39,6 +39,7 @@ public final class LocalReplica<V> implements Replica<V> {
   private long wallMs = START_MS;
   private long logTimeMs = START_MS;
   private boolean available = true;
+  private volatile Runnable beforeProposal = () -> {};
 
   public LocalReplica(GroupId group, StateMachine<V> stateMachine) {
     this(group, stateMachine, () -> {});
@@ -72,8 +73,17 @@ public final class LocalReplica<V> implements Replica<V> {
   }
 
   @Override
-  public synchronized CompletionStage<ProposalOutcome> propose(
-      Proposal proposal, Duration timeout) {
+  public CompletionStage<ProposalOutcome> propose(Proposal proposal, Duration timeout) {
+    beforeProposal.run();
+    return commit(proposal);
+  }
+
+  /** Runs the action on the thread of each later proposal, before that is committed. */
+  public void beforeProposal(Runnable action) {
+    beforeProposal = action;
+  }
+
+  private synchronized CompletionStage<ProposalOutcome> commit(Proposal proposal) {
     if (!proposal.requestKey().isEmpty()) {
       requestKeys.add(proposal.requestKey());
     }

@@ -1,0 +1,169 @@
+package dev.usher.grpc.customer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.api.customer.v1.CustomerFile;
+import dev.usher.api.customer.v1.CustomerRecord;
+import dev.usher.api.customer.v1.SearchCustomersResponse;
+import dev.usher.api.order.v1.Voucher;
+import dev.usher.cli.term.ShortNames;
+import dev.usher.grpc.testing.ApiScene;
+import dev.usher.grpc.testing.BooksFixture;
+import dev.usher.grpc.testing.EdgeFixture;
+import dev.usher.grpc.testing.Interruption;
+import dev.usher.payment.PaymentProvider;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What an account has counts for its customer, whichever place it has among three merged users. */
+class MergedCustomerTest {
+  @AutoClose private static final EdgeFixture edge = new EdgeFixture();
+
+  @BeforeAll
+  static void prepare() {
+    ApiScene.prepare(edge);
+  }
+
+  private static String file(String user) {
+    return "name: '" + user + "'";
+  }
+
+  private static CustomerFile belongings(ApiScene scene, String user) {
+    return scene.call(CustomerFile.class, "clerk", "GetCustomer", file(user)).toBuilder()
+        .clearCustomer()
+        .clearMerged()
+        .build();
+  }
+
+  /** Merges the third user into the second, and the second into the first. */
+  private static List<String> merge(ApiScene scene, int placeOfAccount) {
+    var users =
+        new ArrayList<>(List.of(scene.get("$customer"), new ApiScene(edge).get("$customer")));
+    users.add(placeOfAccount, scene.get("$user"));
+    for (int i : List.of(1, 0)) {
+      scene.call(
+          "clerk", "MergeCustomer", file(users.get(i)) + " other: '" + users.get(i + 1) + "'");
+    }
+    return users;
+  }
+
+  private static List<CustomerRecord> search(ApiScene scene, String request) {
+    return scene
+        .call(SearchCustomersResponse.class, "clerk", "SearchCustomers", request)
+        .getCustomersList();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2})
+  void theFileAndTheSearchHaveAllOfItUntilTheMergeIsUndone(int place) {
+    var scene = new ApiScene(edge);
+    scene.fill("$confirmed $booking $ownOwed $ownReservation $giftLimit $consentMail $bankAccount");
+    scene.call("ORGANIZER", "UpdateHouse", "house { donation_purpose: 'The roof' }");
+    scene.call(
+        "owner",
+        "CreateOrder",
+        "items { gifts { $euros } donation { $euros } } payment_method: '$card' request_id: 'o$n'");
+    var sale =
+        "parent: '$event' choice { best_available { count: 1 } } customer { user: '$user' } ";
+    scene.call(
+        "clerk",
+        "SellTickets",
+        sale
+            + "invoice { buyer_display_name: 'School$n' buyer_postal_address: 'Lane$n' }"
+            + " request_id: 'i$n'");
+    scene.put(
+        "$credited", scene.field("clerk", "SellTickets name", sale + "$cash request_id: 'c$n'"));
+    scene.call("clerk", "CancelBooking", "name: '$credited' reason: 'Ill'");
+    scene.call("clerk", "TakeCredit", "name: '$credited' request_id: 't$n'");
+    scene.get("$wish");
+    scene.call(
+        "clerk",
+        "UpdateReservation",
+        "name: '$ownReservation' telephone: '030 555 $n 0' note: 'Aisle' request_id: 'u$n'");
+    var own = belongings(scene, scene.get("$user"));
+    assertThat(own.getAllFields().keySet())
+        .map(field -> field.getName())
+        .contains("bookings", "orders", "waiting_for", "newsletter_emails");
+    assertThat(List.of(own.getUnpaid(0), own.getOwed(0), own.getDonated(0)))
+        .containsExactly(BooksFixture.eur(2500), BooksFixture.eur(1250), BooksFixture.eur(1000));
+    assertThat(own.getVouchersList())
+        .map(Voucher::getBalance)
+        .containsExactly(BooksFixture.eur(1250), BooksFixture.eur(1000));
+    assertThat(own.getBookingsList())
+        .map(row -> row.getBuyerPostalAddress() + row.getNote())
+        .filteredOn(text -> !text.isEmpty())
+        .containsExactlyInAnyOrder(scene.fill("Lane$n"), "Aisle");
+
+    var users = merge(scene, place);
+
+    assertThat(belongings(scene, users.getFirst())).isEqualTo(own);
+    assertThat(List.of("$email", "030 555 $n 0", "School$n", "Lane$n"))
+        .map(query -> search(scene, "query: '" + query + "'").getFirst())
+        .map(found -> found.getName() + found.getLastEvent().getName())
+        .containsOnly(users.getFirst() + scene.get("$event"));
+    assertThat(
+            scene.field(
+                "OPERATOR", "PreviewErasure kept.buyer_display_name", file(users.getFirst())))
+        .isEqualTo(scene.fill("School$n"));
+
+    scene.call(
+        "clerk", "MergeCustomer", file(users.get(0)) + " undo: true other: '" + users.get(1) + "'");
+    var none = CustomerFile.getDefaultInstance();
+    assertThat(users.subList(0, 2))
+        .map(user -> belongings(scene, user))
+        .isEqualTo(place == 0 ? List.of(own, none) : List.of(none, own));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2})
+  void anErasureLeavesNoUserAndNoCardWhereverItBreaksOff(int place) {
+    Interruption.atEachStep(
+        step -> {
+          var scene = new ApiScene(edge);
+          scene.get("$confirmed");
+          var card = ShortNames.id(edge.savedCard(ShortNames.id(scene.get("$user"))));
+          var users = merge(scene, place);
+          assertThat(edge.sandbox.authorize(scene.fill("before$n"), 1, card))
+              .isInstanceOf(PaymentProvider.Authorized.class);
+
+          step.breakOffAndRepeat(
+              edge.groups(),
+              () -> scene.reason("OPERATOR", "EraseCustomer", file(users.getFirst())));
+
+          assertThat(users)
+              .map(user -> scene.reason("clerk", "GetCustomer", file(user)))
+              .containsOnly("RESOURCE_NOT_FOUND");
+          assertThat(search(scene, "query: '$email'")).isEmpty();
+          assertThat(edge.sandbox.authorize(scene.fill("after$n"), 1, card))
+              .isInstanceOf(PaymentProvider.RequestRejected.class);
+        });
+  }
+
+  @Test
+  void theFileLacksAWithdrawnConsentAndAllButTheNumberOfAReceivedTicket() {
+    var scene = new ApiScene(edge);
+    var sender = new ApiScene(edge);
+    scene.fill("$confirmed $consentMail");
+    scene.call("BOX_OFFICE", "WithdrawConsent", "email: '$email'");
+    sender.call(
+        "owner",
+        "TransferTicket",
+        "name: '$booking' seats: '$event/seats/A-1' email: 'friend$n@example.org'");
+    var friend =
+        sender.field("clerk", "SearchCustomers customers.name", "query: 'friend$n@example.org'");
+    scene.call("clerk", "MergeCustomer", "name: '$user' other: '" + friend + "'");
+
+    var file = belongings(scene, scene.get("$user"));
+
+    assertThat(file.getNewsletterEmailsList()).isEmpty();
+    assertThat(file.getBookingsList())
+        .singleElement()
+        .matches(row -> row.getBooking().getReceived());
+    assertThat(file.toString()).doesNotContain(sender.get("$user"), sender.get("$email"));
+  }
+}

@@ -1,0 +1,126 @@
+package dev.usher.grpc.imports;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.customer.v1.CustomerFile;
+import dev.usher.api.customer.v1.CustomerRecord;
+import dev.usher.grpc.testing.ApiScene;
+import dev.usher.grpc.testing.EdgeFixture;
+import dev.usher.grpc.testing.Interruption;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** An import is taken back while it is being used, and comes again with corrections. */
+class TakeBackStepsTest {
+  @AutoClose private static final EdgeFixture edge = new EdgeFixture();
+
+  @BeforeAll
+  static void prepare() {
+    ApiScene.prepare(edge);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          clerk | SellOrder | items { holds: '$counterHold' voucher_codes: 'OLD-CODE-$n' } $cash request_id: 'a$n'
+          clerk | ReplaceVoucherCode | name: '$voucher' reason: 'Stolen'
+          """)
+  void aVoucherIsEitherUsedOrTakenBack(String caller, String method, String request) {
+    Interruption.atEachStep(
+        step -> {
+          var scene = new ApiScene(edge);
+          scene.put(
+              "$import",
+              scene.field(
+                  "FINANCE",
+                  "ImportVouchers import_name",
+                  "file: 'code,balance\\nOLD-CODE-$n,5' currency_code: 'EUR'"));
+          scene.put("$voucher", scene.field("clerk", "ListVouchers vouchers.name", ""));
+          var use = scene.fill(request);
+
+          requireOneWinner(
+              step.race(
+                  edge.groups(),
+                  () -> scene.reason(caller, method, use),
+                  () -> takeBack(scene, "FINANCE")));
+        });
+  }
+
+  private static void requireOneWinner(Interruption.Reasons reasons) {
+    assertThat(reasons).matches(Interruption.Reasons::hasOneWinner);
+    assertThat(reasons.rival()).isIn("", "IMPORT_IN_USE");
+  }
+
+  private static String takeBack(ApiScene scene, String caller) {
+    return scene.reason(caller, "TakeBackImport", "name: '$import'");
+  }
+
+  private static String importSubscriber(ApiScene scene, String street) {
+    return scene.reason(
+        "OPERATOR",
+        "ImportTickets",
+        "parent: 'series/s$n' import_name: '$import' tickets { place: 'A-1' display_name: 'Ida'"
+            + " email: '$email' language: 'de' telephone: '030 123' postal_address: '"
+            + street
+            + "' }");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"TakeBackImport", "ImportTickets"})
+  void aCorrectedImportChangesOnlyWhatWasCorrectedWhereverItBreaksOff(String breaksOff) {
+    Interruption.atEachStep(
+        step -> {
+          var scene = new ApiScene(edge).put("$other", new ApiScene(edge).get("$event"));
+          scene.put("$import", "imports/t%012d".formatted(Integer.parseInt(scene.get("$n"))));
+          scene.call(
+              "ORGANIZER",
+              "SaveSeries",
+              "series { name: 'series/s$n' display_name: 'Classics' same_seat: true events:"
+                  + " ['$event', '$other'] prices { category: 'stalls' price { $euros } } }");
+          assertThat(importSubscriber(scene, "1 Mill Lane")).isEmpty();
+          scene.put(
+              "$ida",
+              scene.field("clerk", "ListSubscribers subscribers.user", "name: 'series/s$n'"));
+          var saved =
+              scene.call(
+                  CustomerRecord.class,
+                  "clerk",
+                  "SaveCustomer",
+                  "customer { name: '$ida' display_name: 'Ida' telephone: '030 123' note: 'Aisle'"
+                      + " }");
+          assertThat(saved.getLanguage()).isEqualTo("de");
+
+          if (breaksOff.equals("TakeBackImport")) {
+            step.breakOffAndRepeat(edge.groups(), () -> takeBack(scene, "OPERATOR"));
+            assertThat(importSubscriber(scene, "2 Mill Lane")).isEmpty();
+          } else {
+            assertThat(takeBack(scene, "OPERATOR")).isEmpty();
+            step.breakOffAndRepeat(edge.groups(), () -> importSubscriber(scene, "2 Mill Lane"));
+          }
+
+          var file = scene.call(CustomerFile.class, "clerk", "GetCustomer", "name: '$ida'");
+          assertThat(file.getCustomer())
+              .isEqualTo(
+                  saved.toBuilder()
+                      .setPostalAddress("2 Mill Lane")
+                      .setEtag(file.getCustomer().getEtag())
+                      .build());
+          assertThat(file.getBookingsList())
+              .map(row -> row.getBooking().getState())
+              .containsExactlyInAnyOrder(
+                  Booking.State.STATE_CONFIRMED,
+                  Booking.State.STATE_CONFIRMED,
+                  Booking.State.STATE_CANCELLED,
+                  Booking.State.STATE_CANCELLED);
+          assertThat(file.getSubscriptions(0).getDateCount()).isEqualTo(2);
+          assertThat(file.getOwedList()).isEmpty();
+        });
+  }
+}

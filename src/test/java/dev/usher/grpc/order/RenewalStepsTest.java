@@ -1,0 +1,205 @@
+package dev.usher.grpc.order;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.order.v1.Bill;
+import dev.usher.api.order.v1.ListSubscribersResponse;
+import dev.usher.api.order.v1.RenewSeriesResponse;
+import dev.usher.api.order.v1.Subscriber;
+import dev.usher.booking.recovery.OrderRecovery;
+import dev.usher.grpc.testing.ApiScene;
+import dev.usher.grpc.testing.EdgeFixture;
+import dev.usher.grpc.testing.Interruption;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Ann has a child's seat A-1 at both dates of a series, and Bob has A-2. The series is renewed. */
+class RenewalStepsTest {
+  private static final String RENEW =
+      "name: 'series/new$n' renewed_series: 'series/old$n' reserve: true ";
+  private static final String FIRST_CALL = RENEW + "renew_end_time { $soon } request_id: 'first$n'";
+
+  @AutoClose private static final EdgeFixture edge = new EdgeFixture();
+
+  @BeforeAll
+  static void prepare() {
+    ApiScene.prepare(edge);
+    edge.startMailQueues();
+  }
+
+  private static ApiScene subscribe() {
+    var scene = new ApiScene(edge);
+    for (var series : List.of("old", "new")) {
+      scene
+          .put("$one", new ApiScene(edge).get("$kind"))
+          .put("$two", new ApiScene(edge).get("$kind"));
+      scene.call(
+          "ORGANIZER",
+          "SaveSeries",
+          "series { name: 'series/"
+              + series
+              + "$n' display_name: 'Classics' same_seat: true events: ['$one', '$two'] prices {"
+              + " category: 'stalls' price { $euros } } prices { category: 'stalls' kind_id:"
+              + " 'child' price { currency_code: 'EUR' units: 6 } } }");
+    }
+    scene.call(
+        "OPERATOR",
+        "ImportTickets",
+        "parent: 'series/old$n' tickets { place: 'A-1' display_name: 'Ann' kind: 'Child' } tickets"
+            + " { place: 'A-2' display_name: 'Bob' }");
+    subscribers(scene).forEach(each -> scene.put("$" + each.getDisplayName(), each.getUser()));
+    return scene;
+  }
+
+  private static List<Subscriber> subscribers(ApiScene scene) {
+    return scene
+        .call(
+            ListSubscribersResponse.class,
+            "clerk",
+            "ListSubscribers",
+            "name: 'series/old$n' renewing_series: 'series/new$n'")
+        .getSubscribersList();
+  }
+
+  private static List<Booking> reservations(ApiScene scene, String user) {
+    return scene
+        .call(Bill.class, "clerk", "GetBill", "name: '" + user + "/bill'")
+        .getReservationsList()
+        .stream()
+        .map(Bill.Reservation::getBooking)
+        .toList();
+  }
+
+  /** Each reservation as its kind and its price in euros. */
+  private static List<String> terms(ApiScene scene, String user) {
+    return reservations(scene, user).stream()
+        .map(each -> each.getLines(0).getSold().getKindId() + each.getTotal().getUnits())
+        .toList();
+  }
+
+  @Test
+  void eachGetsAllDatesOnceAtTheirKindWhereverItBreaksOff() {
+    Interruption.atEachStep(
+        step -> {
+          var scene = subscribe();
+
+          step.breakOffAndRepeat(
+              edge.groups(), () -> scene.reason("clerk", "RenewSeries", FIRST_CALL));
+          var recovery = new OrderRecovery(edge.seats);
+          recovery
+              .find(Set.of())
+              .toCompletableFuture()
+              .join()
+              .forEach(order -> recovery.complete(order).toCompletableFuture().join());
+
+          assertThat(terms(scene, "$Ann")).containsExactly("child3", "child3");
+          assertThat(terms(scene, "$Bob")).containsExactly("full5", "full5");
+        });
+  }
+
+  @Test
+  void aSeatThatSellsMeanwhileCostsItsSubscriberAllDatesAndNobodyElseAny() {
+    Interruption.atEachStep(
+        step -> {
+          var scene = subscribe();
+          var sale =
+              "parent: '$two' choice { seats: '$two/seats/A-1' } free_reason: 'Press' request_id:"
+                  + " 's$n'";
+
+          var reasons =
+              step.race(
+                  edge.groups(),
+                  () -> scene.reason("clerk", "RenewSeries", FIRST_CALL),
+                  () -> scene.reason("BOX_OFFICE", "SellTickets", sale));
+
+          boolean isSold = reasons.rival().isEmpty();
+          assertThat(reasons.procedure()).isEmpty();
+          assertThat(reservations(scene, "$Ann")).hasSize(isSold ? 0 : 2);
+          assertThat(
+                  scene.reason(
+                      "BOX_OFFICE",
+                      "SellTickets",
+                      sale.replace("$two", "$one").replace("s$n", "t$n")))
+              .isEqualTo(isSold ? "" : "SEAT_UNAVAILABLE");
+          assertThat(reservations(scene, "$Bob")).hasSize(2);
+        });
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "waits, RENEWAL_OPEN",
+    "cancels one, RENEWAL_OPEN",
+    "cancels both, RENEWAL_ENDED",
+    "pays, RENEWAL_RENEWED",
+    "pays and cancels one, RENEWAL_RENEWED",
+    "pays and cancels both, RENEWAL_ENDED",
+    "is late, RENEWAL_ENDED"
+  })
+  void aSecondRenewalInvitesNobodyAgainAndExtendsWhatIsOpen(String ann, Subscriber.Renewal status) {
+    var scene = subscribe();
+    scene.call("clerk", "RenewSeries", FIRST_CALL);
+    var names = reservations(scene, "$Ann").stream().map(Booking::getName).toList();
+    if (ann.startsWith("pays")) {
+      scene.call(
+          "clerk",
+          "SellOrder",
+          "items { reservations: ['" + String.join("', '", names) + "'] } $cash request_id: 'p$n'");
+    }
+    names
+        .subList(0, ann.endsWith("both") ? 2 : ann.endsWith("one") ? 1 : 0)
+        .forEach(
+            name ->
+                scene.call("clerk", "CancelBooking", "name: '" + name + "' reason: 'Moves away'"));
+    if (ann.equals("is late")) {
+      edge.groups().forEach(group -> group.advanceTime(Duration.ofDays(8)));
+    }
+    int open = reservations(scene, "$Ann").size();
+    int queued = edge.queuedMails();
+
+    var again =
+        scene.call(
+            RenewSeriesResponse.class, "clerk", "RenewSeries", RENEW + "renew_end_time { $later }");
+
+    assertThat(again.getReservedCount()).isZero();
+    assertThat(again.getProblemsList()).isEmpty();
+    assertThat(subscribers(scene))
+        .as("one mail each")
+        .filteredOn(each -> each.getRenewal() == Subscriber.Renewal.RENEWAL_OPEN)
+        .hasSize(edge.queuedMails() - queued);
+    assertThat(subscribers(scene))
+        .filteredOn(each -> each.getDisplayName().equals("Ann"))
+        .map(Subscriber::getRenewal)
+        .containsExactly(status);
+    assertThat(reservations(scene, "$Ann"))
+        .map(each -> "seconds: " + each.getCounter().getPayByTime().getSeconds())
+        .isEqualTo(Collections.nCopies(open, scene.get("$later")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, RENEWAL_RENEWED", "false, RENEWAL_SEAT_TAKEN"})
+  void aSubscriptionOfAnotherUserRenewsOnlyIfBothAreOneCustomer(
+      boolean isMerged, Subscriber.Renewal status) {
+    var scene = subscribe();
+    scene.call(
+        "OPERATOR",
+        "ImportTickets",
+        "parent: 'series/new$n' tickets { place: 'A-1' display_name: 'Anne' }");
+    scene.put(
+        "$anne", scene.field("clerk", "ListSubscribers subscribers.user", "name: 'series/new$n'"));
+    if (isMerged) {
+      scene.call("clerk", "MergeCustomer", "name: '$Ann' other: '$anne'");
+    }
+
+    assertThat(subscribers(scene))
+        .map(Subscriber::getRenewal)
+        .containsExactlyInAnyOrder(status, Subscriber.Renewal.RENEWAL_NOT_INVITED);
+  }
+}

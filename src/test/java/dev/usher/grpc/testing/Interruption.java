@@ -1,0 +1,94 @@
+package dev.usher.grpc.testing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.util.concurrent.Futures;
+import dev.usher.replica.statemachine.LocalReplica;
+import java.util.List;
+import java.util.concurrent.ForkJoinWorkerThread;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Lets something happen between two steps of a procedure. A test plays one round for each proposal
+ * that the procedure makes, and a last round in which nothing comes between.
+ */
+public final class Interruption {
+  private final int step;
+  private final AtomicInteger proposals = new AtomicInteger();
+
+  private Interruption(int step) {
+    this.step = step;
+  }
+
+  /**
+   * @param round sets a new scene, runs one procedure through its argument, and checks the outcome
+   */
+  public static void atEachStep(Consumer<Interruption> round) {
+    for (int step = 0; ; step++) {
+      var interruption = new Interruption(step);
+      try {
+        round.accept(interruption);
+      } catch (AssertionError | RuntimeException e) {
+        throw new AssertionError("interrupted before proposal " + step + ": " + e.getMessage(), e);
+      }
+      if (!interruption.wasReached()) {
+        assertThat(step).as("the procedure's proposals").isPositive();
+        return;
+      }
+    }
+  }
+
+  /** What two calls were refused with, as by {@link ApiScene#reason}. */
+  public record Reasons(String procedure, String rival) {
+    public boolean hasOneWinner() {
+      return procedure.isEmpty() != rival.isEmpty();
+    }
+  }
+
+  /** The rival acts before this round's proposal, and in the last round after the procedure. */
+  public Reasons race(
+      List<LocalReplica<?>> groups, Supplier<String> procedure, Supplier<String> rival) {
+    var acting = new FutureTask<>(rival::get);
+    var reason = run(groups, procedure, acting);
+    acting.run();
+    return new Reasons(reason, Futures.getUnchecked(acting));
+  }
+
+  /**
+   * All groups lose their leader before this round's proposal. They get it back when the procedure
+   * has answered, and a procedure that has failed is repeated and must succeed.
+   */
+  public void breakOffAndRepeat(List<LocalReplica<?>> groups, Supplier<String> procedure) {
+    String reason;
+    try {
+      reason = run(groups, procedure, () -> groups.forEach(group -> group.setAvailable(false)));
+    } finally {
+      groups.forEach(group -> group.setAvailable(true));
+    }
+    assertThat(wasReached() && !reason.isEmpty() ? procedure.get() : reason).isEmpty();
+  }
+
+  private String run(List<LocalReplica<?>> groups, Supplier<String> procedure, Runnable between) {
+    Runnable count =
+        () -> {
+          // An actor must not wait for a rival, who may need it.
+          if (!(Thread.currentThread() instanceof ForkJoinWorkerThread)
+              && proposals.getAndIncrement() == step) {
+            between.run();
+          }
+        };
+    groups.forEach(group -> group.beforeProposal(count));
+    try {
+      return procedure.get();
+    } finally {
+      groups.forEach(group -> group.beforeProposal(() -> {}));
+    }
+  }
+
+  private boolean wasReached() {
+    return proposals.get() > step;
+  }
+}
