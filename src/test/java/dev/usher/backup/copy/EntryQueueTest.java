@@ -4,14 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Lists;
 import dev.usher.backup.proto.CopyEntry;
+import dev.usher.raft.Bytes;
 import dev.usher.raft.GroupId;
 import dev.usher.raft.LogEntry;
+import dev.usher.replica.Proposal;
 import dev.usher.replica.statemachine.EnvelopeCodec;
 import dev.usher.replica.statemachine.ListStateMachine;
 import dev.usher.replica.statemachine.StateMachineHost;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class EntryQueueTest {
@@ -128,5 +131,32 @@ class EntryQueueTest {
     return waiting.stream()
         .takeWhile(each -> each.generation().equals(waiting.getFirst().generation()))
         .toList();
+  }
+
+  @Test
+  void aBatchEndsPastAMebibyteAndOnlyWaitingEntriesCountTowardsTheLimit() {
+    var queue = new EntryQueue(() -> nowMs);
+    var host = followedBy(queue);
+    queue.begin(FIRST);
+    var payload =
+        EnvelopeCodec.encode(new Proposal("key", Bytes.EMPTY, Bytes.wrap(new byte[600_000])));
+    Runnable applyLarge =
+        () ->
+            host.apply(new LogEntry(1, host.appliedIndex() + 1, 0, LogEntry.Kind.COMMAND, payload));
+    long fitting = EntryQueue.MAX_BYTES / 601_000;
+    LongStream.range(0, fitting).forEach(i -> applyLarge.run());
+
+    var batch = queue.peek().orElseThrow();
+    assertThat(batch.entries()).hasSize(2);
+    queue.remove(batch);
+    applyLarge.run();
+    applyLarge.run();
+    assertThat(queue.isCurrent(FIRST)).isTrue();
+    applyLarge.run();
+    assertThat(queue.isCurrent(FIRST)).isFalse();
+
+    queue.begin(SECOND);
+    applyLarge.run();
+    assertThat(queue.peek().orElseThrow().entries()).hasSize(1);
   }
 }

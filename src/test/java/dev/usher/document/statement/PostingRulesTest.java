@@ -2,10 +2,13 @@ package dev.usher.document.statement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.base.Splitter;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.Lists;
+import com.google.protobuf.TextFormat;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.MoneyMovement;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -88,6 +91,32 @@ class PostingRulesTest {
 
     assertThat(balances(post(List.of(record.build()), 0), 0))
         .isEqualTo(Map.of(account, minor, minor > 0 ? "owed" : "losses", -minor));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          lines { ticket { gross_minor: 9 vat_rate: 700 } fee { gross_minor: 2 vat_rate: 1900 } } unpaid_change_minor: 11 | {invoices=11, sales:19=-2, sales:7=-9}
+          lines { ticket { gross_minor: 9 vat_rate: 0 } fee { gross_minor: 2 } } | {losses=11, sales:0=-9, sales:none=-2}
+          lines { ticket { gross_minor: -9 } fee { gross_minor: -2 } } imported: true | {old_system=11, owed=-11}
+          lines { ticket { gross_minor: 9 } } type: TYPE_OPENING | {losses=9, old_system=-9}
+          donation_minor: 5 unpaid_change_minor: 5 | {donations=-5, invoices=5}
+          unpaid_change_minor: 5; unpaid_change_minor: -8 | {invoices=-3, losses=3}
+          unpaid_change_minor: -5; unpaid_change_minor: 8 | {invoices=3, owed=-3}
+          unpaid_change_minor: 5; unpaid_change_minor: -5 booking_id: 'other' | {losses=5, owed=-5}
+          unpaid_change_minor: 5; unpaid_change_minor: -5 event { event_id: 'other' } | {losses=5, owed=-5}
+          """)
+  void eachAmountHasItsAccountAndEachBookingIsSettledAlone(String texts, String balances)
+      throws IOException {
+    var records = new ArrayList<LedgerRecord>();
+    for (var text : Splitter.on(';').split(texts)) {
+      records.add(record(0, 0).mergeFrom(TextFormat.parse(text, LedgerRecord.class)).build());
+    }
+
+    assertThat(balances(post(records, 0), 0)).hasToString(balances);
   }
 
   /** A sale, a return and a further sale, each on any day and with any start of the event. */

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What an account has counts for its customer, whichever place it has among three merged users. */
@@ -142,6 +143,59 @@ class MergedCustomerTest {
           assertThat(edge.sandbox.authorize(scene.fill("after$n"), 1, card))
               .isInstanceOf(PaymentProvider.RequestRejected.class);
         });
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2})
+  void aRoleOfStaffKeepsAllFromBeingErased(int place) {
+    var scene = new ApiScene(edge);
+    scene.get("$confirmed");
+    var users = merge(scene, place);
+    scene.call(
+        "OPERATOR",
+        "UpdateUser",
+        "user { name: '$user' roles: [ROLE_CUSTOMER, ROLE_GATE] } update_mask { paths: 'roles' }");
+
+    assertThat(scene.reason("OPERATOR", "EraseCustomer", file(users.getFirst())))
+        .isEqualTo("FIELD_INVALID");
+    assertThat(users)
+        .map(user -> scene.reason("clerk", "GetCustomer", file(user)))
+        .containsOnly("");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          email: 'same$n@example.org' | true
+          display_name: 'Other' telephone: '040 777 $n 0' | true
+          display_name: 'Zinn$n, Ida' | true
+          display_name: 'Zinn$n' | false
+          email: 'other$n@example.org' telephone: '041 888 $n 0' | false
+          """)
+  void somebodyIsSuggestedForAnAddressANumberOrANameUntilTheyAreMerged(
+      String other, boolean isSimilar) {
+    var scene = new ApiScene(edge);
+    var ida = scene.field("clerk", "SaveCustomer name", "customer { display_name: 'Ida Zinn$n' }");
+    var merged =
+        scene.field(
+            "clerk",
+            "SaveCustomer name",
+            "customer { email: 'same$n@example.org' telephone: '040 777 $n 0' }");
+    var candidate = scene.field("clerk", "SaveCustomer name", "customer { " + other + " }");
+    scene.call("clerk", "MergeCustomer", file(ida) + " other: '" + merged + "'");
+
+    assertThat(search(scene, "similar_to: '" + ida + "'"))
+        .map(CustomerRecord::getName)
+        .isEqualTo(isSimilar ? List.of(candidate) : List.of());
+
+    assertThat(
+            scene.field(
+                "clerk", "MergeCustomer name", file(merged) + " other: '" + candidate + "'"))
+        .isEqualTo(ida);
+    assertThat(search(scene, "similar_to: '" + ida + "'")).isEmpty();
   }
 
   @Test

@@ -5,11 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.customer.v1.CustomerFile;
 import dev.usher.api.customer.v1.CustomerRecord;
+import dev.usher.api.imports.v1.ListImportsResponse;
+import dev.usher.api.imports.v1.PastImport;
 import dev.usher.grpc.testing.ApiScene;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.Interruption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -50,6 +56,39 @@ class TakeBackStepsTest {
                   edge.groups(),
                   () -> scene.reason(caller, method, use),
                   () -> takeBack(scene, "FINANCE")));
+        });
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          GATE | RedeemTicket | event: '$event' code: 'old-$n'
+          clerk | ReturnTickets | name: '$old' seats: '$event/seats/A-1' reason: 'Ill'
+          clerk | ReissueTicket | name: '$old' seats: '$event/seats/A-1'
+          clerk | ExchangeTickets | name: '$old' new_event: '$other' choice { best_available { count: 1 } } request_id: 'x$n'
+          """)
+  void aTicketIsEitherUsedOrTakenBack(String caller, String method, String request) {
+    Interruption.atEachStep(
+        step -> {
+          var scene = new ApiScene(edge).put("$other", new ApiScene(edge).get("$event"));
+          scene.put(
+              "$import",
+              scene.field(
+                  "OPERATOR",
+                  "ImportTickets import_name",
+                  "parent: '$event' tickets { place: 'A-1' price: '12.50' barcode: 'old-$n' }"));
+          scene.put(
+              "$old",
+              scene.field("clerk", "ListEventBookings bookings.booking.name", "parent: '$event'"));
+
+          requireOneWinner(
+              step.race(
+                  edge.groups(),
+                  () -> scene.reason(caller, method, request),
+                  () -> takeBack(scene, "OPERATOR")));
         });
   }
 
@@ -122,5 +161,37 @@ class TakeBackStepsTest {
           assertThat(file.getSubscriptions(0).getDateCount()).isEqualTo(2);
           assertThat(file.getOwedList()).isEmpty();
         });
+  }
+
+  @Test
+  void eachRoleListsItsOwnKindNewestFirstAndTakesBackOnlyTheImportThatItNames() {
+    var scene = new ApiScene(edge);
+    var vouchers = new ArrayList<String>();
+    var tickets = new ArrayList<String>();
+    for (int i = 1; i <= 3; i++) {
+      edge.groups().forEach(group -> group.advanceTime(Duration.ofSeconds(1)));
+      vouchers.add(
+          scene.field(
+              "FINANCE",
+              "ImportVouchers import_name",
+              "file: 'code,balance\\nOLD-%d-CODE-$n,5' currency_code: 'EUR'".formatted(i)));
+      tickets.add(
+          scene.field(
+              "OPERATOR",
+              "ImportTickets import_name",
+              "parent: '$event' tickets { place: 'A-%d' price: '5' }".formatted(i)));
+    }
+
+    Map.of("FINANCE", vouchers, "OPERATOR", tickets)
+        .forEach(
+            (role, names) -> {
+              assertThat(takeBack(scene.put("$import", names.get(1)), role)).isEmpty();
+              assertThat(
+                      scene
+                          .call(ListImportsResponse.class, role, "ListImports", "")
+                          .getImportsList())
+                  .map(PastImport::getName)
+                  .startsWith(names.get(2), names.get(0));
+            });
   }
 }

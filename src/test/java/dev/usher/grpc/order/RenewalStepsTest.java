@@ -41,14 +41,16 @@ class RenewalStepsTest {
       scene
           .put("$one", new ApiScene(edge).get("$kind"))
           .put("$two", new ApiScene(edge).get("$kind"));
-      scene.call(
-          "ORGANIZER",
-          "SaveSeries",
-          "series { name: 'series/"
-              + series
-              + "$n' display_name: 'Classics' same_seat: true events: ['$one', '$two'] prices {"
-              + " category: 'stalls' price { $euros } } prices { category: 'stalls' kind_id:"
-              + " 'child' price { currency_code: 'EUR' units: 6 } } }");
+      var etag =
+          scene.field(
+              "ORGANIZER",
+              "SaveSeries etag",
+              "series { name: 'series/"
+                  + series
+                  + "$n' display_name: 'Classics' same_seat: true events: ['$one', '$two'] prices {"
+                  + " category: 'stalls' price { $euros } } prices { category: 'stalls' kind_id:"
+                  + " 'child' price { currency_code: 'EUR' units: 6 } } }");
+      scene.put("$etag", etag);
     }
     scene.call(
         "OPERATOR",
@@ -181,6 +183,56 @@ class RenewalStepsTest {
     assertThat(reservations(scene, "$Ann"))
         .map(each -> "seconds: " + each.getCounter().getPayByTime().getSeconds())
         .isEqualTo(Collections.nCopies(open, scene.get("$later")));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          clerk | name: 'series/new$n' renewed_series: 'series/new$n' renew_end_time { $soon } | FIELD_INVALID
+          clerk | name: 'series/new$n' renewed_series: 'series/old$n' renew_end_time { seconds: 1 } | FIELD_INVALID
+          clerk | $reserve renew_end_time { seconds: 9000000000 } | FIELD_INVALID
+          ORGANIZER | $reserve renew_end_time { $soon } | ROLE_REQUIRED
+          """)
+  void aRefusedRenewalBlocksNothing(String caller, String request, String reason) {
+    var scene = subscribe();
+    scene.put("$reserve", scene.fill(RENEW));
+    var before = edge.first.applied().size() + edge.second.applied().size();
+
+    assertThat(scene.reason(caller, "RenewSeries", request)).isEqualTo(reason);
+    assertThat(edge.first.applied().size() + edge.second.applied().size()).isEqualTo(before);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          OPERATOR | EraseUser | name: '$Ann' | 1 | ""
+          ORGANIZER | BlockSeats | parent: '$two' label: 'Press' selector { seats: '$two/seats/A-1' } | 1 | ""
+          ORGANIZER | SaveSeries | series { $new etag: '$etag' } | 2 | full5 full5
+          """)
+  void whatHasChangedForOneSubscriberConcernsNoOther(
+      String caller, String method, String request, int reserved, String annsTerms) {
+    var scene = subscribe();
+    scene.put(
+        "$new",
+        scene.fill(
+            "name: 'series/new$n' display_name: 'Classics' same_seat: true events: ['$one', '$two']"
+                + " prices { category: 'stalls' price { $euros } }"));
+    scene.call(caller, method, request);
+
+    var renewal = scene.call(RenewSeriesResponse.class, "clerk", "RenewSeries", FIRST_CALL);
+
+    assertThat(renewal.getReservedCount()).isEqualTo(reserved);
+    assertThat(renewal.getProblemsList()).isEmpty();
+    assertThat(terms(scene, "$Bob")).containsExactly("full5", "full5");
+    if (!method.equals("EraseUser")) {
+      assertThat(String.join(" ", terms(scene, "$Ann"))).isEqualTo(annsTerms);
+    }
   }
 
   @ParameterizedTest

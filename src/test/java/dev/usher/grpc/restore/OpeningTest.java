@@ -18,6 +18,7 @@ import dev.usher.grpc.testing.ApiScene;
 import dev.usher.grpc.testing.BooksFixture;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.GrpcTestClient;
+import dev.usher.grpc.testing.Interruption;
 import dev.usher.grpc.testing.TestReversals;
 import dev.usher.replica.statemachine.LocalReplica;
 import dev.usher.seats.SeatGroupView;
@@ -200,6 +201,61 @@ class OpeningTest {
           assertThat(String.join(" ", offSale(scene))).isEqualTo(offSale);
           assertThat(String.join(" ", preview.getPausedEventsList()))
               .isEqualTo(scene.fill(offSale.replaceAll("A-. ?", "")));
+        });
+  }
+
+  @Test
+  void theNodeStaysClosedUntilAllIsRecordedWhereverOpeningBreaksOff() {
+    var scene = sellBeforeTheBackup();
+    var backup = List.of(copy(edge.first, 0), copy(edge.second, 1));
+    goOn(scene, "CreateBooking", "CancelBooking", "$booking");
+
+    Interruption.atEachStep(
+        step -> {
+          var groups = List.of(copy(backup.get(0), 0), copy(backup.get(1), 1));
+          restore(
+              scene,
+              groups,
+              () -> {
+                step.breakOffAndRepeat(
+                    List.copyOf(groups),
+                    () -> {
+                      assertThat(edge.closure.orElseThrow().isClosed()).isTrue();
+                      return scene.reason("OPERATOR", "OpenCluster", "");
+                    });
+
+                assertThat(groups)
+                    .map(
+                        group ->
+                            group
+                                .readStale(view -> view.restores().openedRevision())
+                                .toCompletableFuture()
+                                .join())
+                    .doesNotContain(0L);
+                assertThat(offSale(scene)).containsExactly("A-1", "A-2", "$event");
+                assertThat(scene.field("FINANCE", "ListLostPayments lost_payments.purchase", ""))
+                    .isEqualTo(scene.get("$new"));
+              });
+        });
+  }
+
+  @Test
+  void itDoesNotOpenWhileTheOldClusterTakesPayments() {
+    var scene = sellBeforeTheBackup();
+    var backup = List.of(copy(edge.first, 0), copy(edge.second, 1));
+
+    restore(
+        scene,
+        backup,
+        () -> {
+          var restored = scene.connectTo(edge.client);
+          edge.groups().forEach(group -> group.advanceTime(Duration.ofSeconds(5)));
+          goOn(scene, "CreateBooking", "", "");
+          scene.connectTo(restored);
+
+          assertThat(List.of("", "force: true"))
+              .map(request -> scene.reason("OPERATOR", "OpenCluster", request))
+              .containsExactly("OLD_CLUSTER_ACTIVE", "");
         });
   }
 

@@ -230,9 +230,11 @@ public final class ApiScene {
     }
   }
 
-  /** Sends the later calls through another client. */
-  public void connectTo(GrpcTestClient other) {
+  /** Sends the later calls through another client, and returns the one that it replaces. */
+  public GrpcTestClient connectTo(GrpcTestClient other) {
+    var replaced = client;
     client = other;
+    return replaced;
   }
 
   public Message call(Metadata headers, String method, String request) {

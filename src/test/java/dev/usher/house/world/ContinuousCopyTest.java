@@ -46,6 +46,7 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One node's copy on a virtual clock. Each change is a new venue. */
@@ -372,6 +373,30 @@ class ContinuousCopyTest {
           behind.add(group);
           Waiting.await(copy.catchUp());
           assertThat(copiedLateEntries()).isOne();
+        });
+  }
+
+  /** A daily generation takes about a second, and the trouble begins at any instant of it. */
+  @ParameterizedTest
+  @EnumSource
+  void noTroubleDuringANewGenerationCostsAChange(SimulatedTarget.Trouble trouble) {
+    play(
+        () -> {
+          for (int ms = 0; ms < 2_000; ms += 250) {
+            loop.skip(Duration.ofDays(1));
+            change();
+            node.sleep(Duration.ofMillis(ms));
+            target.fail(trouble, loop.millis() + 500);
+            changeAndWait();
+            node.sleep(Duration.ofMinutes(1));
+            pass(Duration.ofMinutes(15));
+            changeAndWait();
+
+            var restored = restore(Long.MAX_VALUE);
+            assertThat(restored.venues()).isEqualTo(changes);
+            assertThat(restored.fetched().damage()).isEmpty();
+            assertThat(copy.problem()).isEmpty();
+          }
         });
   }
 
