@@ -20,7 +20,7 @@ files:
 # When to act on a classification, in thousandths.
 thresholds:
   accept: 500        # accept the top intent from this confidence on,
-  margin: 250        # or when it is this far ahead of the second; else ask which is meant
+  margin: 250        # or when it is this far ahead of the second; else the message is unclear
   out_of_scope: 80   # reject messages that are more likely out of scope than this
   temperature: 1000  # higher values lower the confidence
 

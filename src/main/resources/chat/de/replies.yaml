@@ -26,14 +26,10 @@ replies:
   wrong_address: "Öffnen Sie die Buchung in dem Browser, in dem Sie gekauft haben, und wählen Sie „Falsche Adresse?“: Die Karten werden neu gesendet, und der alte Link gilt nicht mehr. Sehen Sie das nicht, kann die Theaterkasse die Adresse berichtigen."
   find_tickets: "Der Link in der E-Mail mit Ihren Karten öffnet eine Buchung auf jedem Gerät, und wir können ihn noch einmal senden."
   privacy_policy: "Ich speichere, was eine Buchung braucht: Ihr Konto, Ihre Plätze, was bezahlt wurde. Kartennummern sehe ich nie, und dieses Gespräch wird nach einer Stunde ohne Nachricht gelöscht."
-  human_agent: "Die Theaterkasse hilft Ihnen gern weiter. Verbinden kann ich Sie von hier aus nicht."
   smalltalk: "Ich bin der Assistent der Theaterkasse, ein Programm, und mit Karten besser als im Plaudern. Was möchten Sie sehen?"
   unsure: "Das eilt nicht. Sagen Sie „Was läuft?“, um sich umzusehen, oder „Stopp“, um fallen zu lassen, was gerade läuft."
   repeat: "{text}"
-  which_intent: "Ich möchte sichergehen. Was meinen Sie: „{first}“ oder „{second}“?"
-  out_of_scope: "Da muss ich leider passen: Ich kenne Veranstaltungen, Plätze, Preise und Buchungen. Bei allem anderen hilft die Theaterkasse gern."
-  fallback_again: "Das habe ich leider nicht ganz verstanden. Können Sie es anders sagen? Zum Beispiel „Was läuft?“, „Zwei Karten für …“ oder „Meine Buchungen“."
-  fallback_box_office: "Ich verstehe es noch immer nicht und möchte lieber nicht raten. Die Theaterkasse hilft Ihnen gern; oder sagen Sie „Hilfe“, um zu sehen, was ich kann."
+  hand_over: "Das kann ich hier nicht, aber die Theaterkasse hilft Ihnen gern. Siehe auch „{page}“ im Shop."
   not_conversation_owner: "Dieses Gespräch gehört einem anderen Benutzer. Bitte beginnen Sie ein neues."
   too_long: "Diese Nachricht ist zu lang. Bitte verwenden Sie höchstens 1000 Zeichen."
   read_failed: "Ich kann Veranstaltungen und Buchungen im Moment nicht abrufen. Bitte senden Sie das in ein paar Sekunden noch einmal."
@@ -86,7 +82,6 @@ replies:
   visitor_address: "Hier ist {venue}: {text}"
   visitor_parking: "Parken bei {venue}: {text}"
   visitor_access: "Barrierefreiheit von {venue}: {text}"
-  visitor_unknown: "Das weiß ich nicht. Die Theaterkasse weiß es und hilft gern."
   visitor_more: "Alles Weitere weiß die Theaterkasse."
   # wo Plätze im Saal sind
   seat_place: "{seats}: mit Blick zur Bühne {side}. Das ist dort von der Bühne aus Reihe {number} von {rows}."
@@ -166,6 +161,7 @@ replies:
   link_payment: "Zahlung ansehen"
   link_booking: "Buchung öffnen"
   link_event: "Plätze im Saalplan wählen"
+  link_contact: "Kontakt"
   link_find_tickets: "Karten per E-Mail erhalten"
   price_each: "je {price}"
   price_of_some: "{count} zu {price}"
@@ -183,6 +179,7 @@ replies:
   no_other_seats: "Andere Plätze dieser Art habe ich nicht für Sie."
   next_request: "Und nun das Nächste:"
   request_queued: "Ich erledige eins nach dem anderen. Danach folgt noch: {request}."
+  rest_queued: "Ich erledige eins nach dem anderen und komme danach zum Rest Ihrer Nachricht."
   event_left_out: "{event} ist hier nicht dabei; bitte fragen Sie mich danach noch einmal."
   words_left_out: "„{words}“ ist hier nicht dabei; bitte fragen Sie mich danach noch einmal."
   pay_together: "Wenn Sie alles zusammen bezahlen möchten, wählen Sie diese Plätze auf der Seite der Vorstellung."
@@ -264,16 +261,14 @@ replies:
   account_optional: "Ein Konto brauchen Sie nur, wenn eine Veranstaltung es verlangt: Sie können als Gast kaufen, und der Link zu Ihren Karten öffnet die Buchung ohne Anmeldung."
   admission: "Jede Karte gilt für eine Person, die am Einlass ihren Code zeigt. Verlangt die Kartenart einen Nachweis, bringen Sie ihn mit. Alles Weitere weiß die Theaterkasse."
   refund_time: "Eine Erstattung geht von selbst auf dem Weg zurück, auf dem bezahlt wurde. Bis die Bank sie zeigt, können einige Tage vergehen; den Stand sehen Sie auf der Seite der Buchung."
-  subscriptions: "Ein Abo kann ich nicht buchen oder verlängern. Das geht mit einem Konto auf seiner Seite im Shop."
+  subscriptions: "Ein Abo kann ich nicht buchen. Das geht mit einem Konto auf seiner Seite im Shop."
   no_subscriptions: "Im Shop gibt es zurzeit keine Abonnements. Wenn Sie eines haben, hilft die Theaterkasse gern weiter."
   subscription_terms: "Abo-Karten lassen sich nicht zurückgeben oder erstatten, aber auf der Seite der Buchung gegen einen anderen Termin tauschen. Sagen wir einen Termin ab, erhalten Sie seinen Anteil zurück."
   series_all: "{event}, {count} Termine"
   series_choice: "{event}, {count} Termine nach Wahl"
   series_prices: "Ein Platz kostet für alle zusammen: {prices}."
-  topic_unsure: "Falls es noch um {topic} geht: Das weiß ich nicht. Vielleicht steht es auf der Seite im Shop; sonst fragen Sie bitte die Theaterkasse."
   voucher_validity: "Ein bei uns gekaufter Geschenkgutschein ist unbefristet. Für andere geben Sie den Code auf der Gutscheinseite des Shops ein, dann sehen Sie die Gültigkeit."
   voucher_delivery: "Per Post verschickt der Shop keine Gutscheine. Sie erhalten Ihren sofort per E-Mail, als PDF zum Ausdrucken oder Weitergeben."
-  voucher_lost: "Der Code eines Gutscheins, den Sie gekauft oder als Guthaben erhalten haben, steht in der E-Mail dazu und auf der Seite der Bestellung oder Buchung. Sonst fragen Sie bitte die Theaterkasse."
   voucher_instead: "Wenn Sie Karten auf der Seite der Buchung zurückgeben, können Sie einen Gutschein statt des Geldes wählen. Ich selbst kann nur gegen Erstattung stornieren."
   voucher_return: "Wer einen Geschenkgutschein gekauft hat, kann ihn 14 Tage lang auf der Seite der Bestellung zurückgeben, solange er unbenutzt ist. Werden Karten erstattet, die ein Gutschein bezahlt hat, geht sein Anteil auf ihn zurück."
   voucher_balance: "Einen Gutschein kann ich nicht abfragen. Geben Sie den Code auf der Gutscheinseite des Shops ein, dann sehen Sie Restwert und Gültigkeit. Ihr eigenes Guthaben steht unter „Bestellungen und Guthaben“."
@@ -414,9 +409,7 @@ declines:
 suggestions:
   greeting: ["Was läuft?", "Meine Buchungen", "Hilfe"]
   help: ["Was läuft?", "Meine Buchungen", "Wie sind die Erstattungsregeln?"]
-  fallback_again: ["Hilfe", "Was läuft?"]
-  fallback_box_office: ["Hilfe"]
-  out_of_scope: ["Hilfe", "Was läuft?"]
+  hand_over: ["Was läuft?", "Meine Buchungen"]
   no_events_match: ["Was läuft?"]
   event_gone: ["Was läuft?"]
   event_cancelled: ["Andere Termine", "Was läuft?", "Meine Buchungen"]
@@ -447,7 +440,6 @@ suggestions:
   confirm_free_cancellation: ["Ja", "Nein"]
   hold_expired_meanwhile: ["Buche das", "Vergiss es"]
   confirmation_outdated: ["Meine Buchungen", "Was läuft?"]
-  human_agent: ["Meine Buchungen"]
   smalltalk: ["Was läuft?", "Hilfe"]
   unsure: ["Was läuft?", "Vergiss es"]
   sold_out: ["Andere Termine", "Was läuft?"]

@@ -26,14 +26,10 @@ replies:
   wrong_address: "Open the booking in the browser in which you bought it, and choose \"Wrong address?\": the tickets are sent again, and the old link stops working. If you don't see that, the people at the box office can correct the address."
   find_tickets: "The link in the mail with your tickets opens a booking on any device, and we can send it again."
   privacy_policy: "I keep what a booking needs: your account, your seats, what was paid. I never see card numbers, and this conversation is deleted after an hour without a message."
-  human_agent: "The people at the box office will gladly help you. I can't connect you from here."
   smalltalk: "I'm the box office assistant, a program, and better at tickets than at small talk. What would you like to see?"
   unsure: "No hurry. Say \"what's on\" to look around, or \"stop\" to drop what we are doing."
   repeat: "{text}"
-  which_intent: "I want to be sure. Which do you mean: \"{first}\" or \"{second}\"?"
-  out_of_scope: "I'm afraid that is beyond me: I know events, seats, prices and bookings. For anything else, the people at the box office will gladly help."
-  fallback_again: "Sorry, I didn't quite get that. Could you say it another way? For example \"what's on\", \"two tickets for …\" or \"my bookings\"."
-  fallback_box_office: "I still don't understand, and I'd rather not guess. The people at the box office will gladly help, or say \"help\" to see what I can do."
+  hand_over: "I can't do that here, but the people at the box office will gladly help. See also \"{page}\" in the shop."
   not_conversation_owner: "This conversation belongs to another user. Please start a new one."
   too_long: "That message is too long. Please use at most 1000 characters."
   read_failed: "I can't look up events and bookings at the moment. Please send that again in a few seconds."
@@ -86,7 +82,6 @@ replies:
   visitor_address: "{venue} is here: {text}"
   visitor_parking: "Parking at {venue}: {text}"
   visitor_access: "Accessibility of {venue}: {text}"
-  visitor_unknown: "I don't know that. The people at the box office do, and will gladly help."
   visitor_more: "For more than that, please ask the people at the box office."
   # where seats are in the hall
   seat_place: "{seats}: {side} as you face the stage. That is row {number} of {rows} there, counted from the stage."
@@ -166,6 +161,7 @@ replies:
   link_payment: "See the payment"
   link_booking: "Open the booking"
   link_event: "Choose seats on the map"
+  link_contact: "Contact"
   link_find_tickets: "Get your tickets by email"
   price_each: "{price} each"
   price_of_some: "{count} at {price}"
@@ -183,6 +179,7 @@ replies:
   no_other_seats: "I have no other seats like that for you."
   next_request: "And now the next:"
   request_queued: "I book one thing at a time. Still to come after this: {request}."
+  rest_queued: "I do one thing at a time, and come to the rest of your message after this."
   event_left_out: "This leaves out {event}; please ask me for it afterwards."
   words_left_out: "This leaves out \"{words}\"; please ask me for it afterwards."
   pay_together: "To pay for everything at once, choose those seats on their page."
@@ -264,16 +261,14 @@ replies:
   account_optional: "You need no account unless an event asks for one: you can buy as a guest, and the link to your tickets opens the booking without a login."
   admission: "Each ticket admits one person, who shows its code at the entrance. If its kind needs proof, bring that too. For anything beyond that, please ask the people at the box office."
   refund_time: "A refund goes back the way you paid, without your asking again. Banks can take several days to show it; the booking's page says how far it is."
-  subscriptions: "I can't book or renew a subscription. You do that on its page in the shop, with an account."
+  subscriptions: "I can't book a subscription. You do that on its page in the shop, with an account."
   no_subscriptions: "The shop has no subscriptions on sale at the moment. If you have one, the people at the box office will gladly help."
   subscription_terms: "The tickets of a subscription cannot be returned or refunded, but you can exchange them for another date on the booking's page. If we cancel a date, you get its share back."
   series_all: "{event}, {count} dates"
   series_choice: "{event}, {count} dates of your choice"
   series_prices: "One seat for all of them costs: {prices}."
-  topic_unsure: "If you still mean \"{topic}\": I don't know that. The shop's page may say, or else please ask the people at the box office."
   voucher_validity: "A gift voucher that we sell does not expire. For any other, enter its code on the shop's voucher page to see its last day."
   voucher_delivery: "The shop sends no vouchers by post. You get one at once by email, as a PDF to print or pass on."
-  voucher_lost: "The code of a voucher that you bought, or got as credit, is in its email and on the page of its order or booking. Otherwise please ask the people at the box office."
   voucher_instead: "When you return tickets on the booking's page, you can choose a voucher instead of the money. I can only cancel for a refund."
   voucher_return: "Whoever has bought a gift voucher can return it for 14 days, on the order's page, as long as it is unused. If tickets that a voucher has paid for are refunded, its share goes back to it."
   voucher_balance: "I can't look up a voucher. Enter its code on the shop's voucher page to see its balance and its last day. Your own credit is under \"Orders and credit\"."
@@ -414,9 +409,7 @@ declines:
 suggestions:
   greeting: ["What's on?", "My bookings", "Help"]
   help: ["What's on?", "My bookings", "What is your refund policy?"]
-  fallback_again: ["Help", "What's on?"]
-  fallback_box_office: ["Help"]
-  out_of_scope: ["Help", "What's on?"]
+  hand_over: ["What's on?", "My bookings"]
   no_events_match: ["What's on?"]
   event_gone: ["What's on?"]
   event_cancelled: ["Other dates", "What's on?", "My bookings"]
@@ -447,7 +440,6 @@ suggestions:
   confirm_free_cancellation: ["Yes", "No"]
   hold_expired_meanwhile: ["Book it", "Never mind"]
   confirmation_outdated: ["My bookings", "What's on?"]
-  human_agent: ["My bookings"]
   smalltalk: ["What's on?", "Help"]
   unsure: ["What's on?", "Never mind"]
   sold_out: ["Other dates", "What's on?"]

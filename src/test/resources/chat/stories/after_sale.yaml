@@ -4,8 +4,8 @@ questions are answered from the newest booking:
     - { say: "two tickets for the Tempest" }
     - { say: "Yes", press: 1 }
     - { say: "where are my tickets?", hear: ["The Tempest", "seats 3 and 4"], link: /events/tempest/bookings/ }
-    - { say: "where do I find my QR code?", hear: ["The Tempest"], link: /events/tempest/bookings/ }
     - { say: "what is my order number", hear: ["Your booking ", "number is also on each ticket"] }
+    - { say: "where do I find my QR code?", hear: ["The Tempest"], link: /events/tempest/bookings/ }
     - { say: "can I get an invoice?", hear: ["receipt"], link: /events/tempest/bookings/ }
     - { say: "how do I send one ticket to a friend?", hear: ["Send to a friend"], bookings: ["tempest:A-3,A-4"] }
     - { say: "I forgot my password", hear: ["Forgot your password?", "0113 496 0000"] }

@@ -69,9 +69,9 @@ Regeln und Auskünfte:
     - { say: "Wie sind die Stornobedingungen?", intent: cancellation_policy, hear: ["ohne die Gebühren"], suggests: ["Buchung stornieren"] }
     - { say: "Ich muss meine Buchung ändern", intent: change_booking, hear: ["Ändern kann ich eine Buchung nicht"] }
     - { say: "Kann ich meine Karten verkaufen?", intent: transfer_or_sell, hear: ["Einen Weiterverkauf gibt es nicht"] }
+    - { say: "Gibt es einen Newsletter?", hear: ["Link im Newsletter"] }
     - { say: "Wie bekomme ich meine Karten?", intent: delivery, hear: ["kommen per E-Mail"] }
     - { say: "Was macht ihr mit meinen Daten?", intent: privacy_policy, hear: ["Kartennummern sehe ich nie"] }
-    - { say: "Gibt es einen Newsletter?", hear: ["Link im Newsletter"] }
     - { say: "Ich möchte den Newsletter abbestellen", hear: ["Link im Newsletter"] }
     - { say: "Welche Zahlungsarten gibt es?", intent: payment_methods, hear: ["Kredit- und Debitkarte"] }
     - { say: "Meine Zahlung wurde abgelehnt", intent: payment_issue, hear: ["keine offene Zahlung"] }
@@ -86,15 +86,15 @@ was ein Gespräch in Gang hält:
     - { say: "Bist du ein Roboter?", intent: smalltalk, hear: ["ein Programm"] }
     - { say: "Ich bin mir nicht sicher", intent: unsure, hear: ["Das eilt nicht"] }
     - { say: "Kannst du das wiederholen?", intent: repeat, hear: ["Das eilt nicht"] }
-    - { say: "Wird es morgen regnen?", intent: out_of_scope, hear: ["muss ich leider passen"] }
+    - { say: "Wird es morgen regnen?", intent: out_of_scope, hear: ["Das kann ich hier nicht"] }
     - { say: "Vielen Dank", intent: thank, hear: ["Gern geschehen"] }
     - { say: "Auf Wiedersehen", intent: goodbye, hear: ["Auf Wiedersehen"] }
 
 zweimal nicht verstanden:
   language: de
   steps:
-    - { say: "Wie wird das Wetter?", hear: ["muss ich leider passen"], intent: out_of_scope }
-    - { say: "Wer hat das Fußballspiel gewonnen?", hear: ["lieber nicht raten", "Theaterkasse"] }
+    - { say: "Wie wird das Wetter?", hear: ["Das kann ich hier nicht"], intent: out_of_scope }
+    - { say: "Wer hat das Fußballspiel gewonnen?", hear: ["Das kann ich hier nicht", "Theaterkasse"] }
     - { say: "Hilfe", hear: ["Was läuft am Wochenende?"] }
 
 eine benutzte Karte gibt niemand zurück:

@@ -47,10 +47,5 @@ chosen while something is asked, which is asked again in it:
   - { say: "Wie sind die Erstattungsregeln?", code: de, language: de, hear: ["geht auf demselben Weg zurück", "Wie viele Karten möchten Sie?"], missing: [quantity] }
   - { say: "zwei", language: de, hear: ["2 Karten"] }
 
-two things it may mean, in English:
-  - { say: "payment or refund", language: en, hear: ["I want to be sure", "Which do you mean"], suggests: ["1", "2"] }
-  - { say: "the first one", language: en, never: ["I want to be sure", "didn't quite get that"] }
-
-two things it may mean, in German:
-  - { say: "Kann ich meine Karten abholen oder zurückgeben?", language: de, hear: ["Ich möchte sichergehen", "Was meinen Sie: „", "“ oder „"], suggests: ["1", "2"] }
-  - { say: "das erste", language: de, never: ["Ich möchte sichergehen", "nicht ganz verstanden"] }
+a message that may mean two things is handed over in its language:
+  - { say: "payment or refund", language: en, hear: ["can't do that here"], never: ["Which do you mean"], rule: hand_over_unmatched }

@@ -5,28 +5,29 @@ questions about vouchers, baskets, donations and subscriptions:
     - { say: "I'd like to buy a gift card for my mother", hear: ["You can buy a gift voucher"] }
     - { say: "can I pay with a gift voucher?", hear: ["Up to five"] }
     - { say: "how much is left on my voucher?", hear: ["its balance"], link: /vouchers }
-    - { say: "I lost my voucher", hear: ["in its email"], link: /orders }
+    - { say: "I lost my voucher", hear: ["can't do that here"], link: /orders }
     - { say: "cancel my voucher", hear: ["14 days"] }
     - { say: "can I have a voucher instead of a refund?", hear: ["instead of the money"] }
     - { say: "can I pay for two shows together?", hear: ["several performances"], link: /basket }
     - { say: "can I exchange my tickets online?", hear: ["surplus becomes credit"] }
     - { say: "can I make a donation?", hear: ["no donations online"] }
     - { say: "do you have season tickets?", hear: ["no subscriptions on sale"] }
-    - { say: "I want to renew my subscription", hear: ["no subscriptions on sale", "0113 496"] }
+    - { say: "I want to renew my subscription", hear: ["can't do that here", "0113 496"] }
 
 the same in German:
   language: de
   steps:
     - { say: "Ich möchte einen Gutschein verschenken", hear: ["mit Widmung"] }
     - { say: "Wie kann ich meinen Gutschein einlösen?", hear: ["Bis zu fünf"] }
-    - { say: "Mein Gutscheincode lautet K49J-6SAM-VMT0-0002", hear: ["Bis zu fünf"], never: ["K49J"] }
     - { say: "Wie viel ist noch auf meinem Gutschein?", hear: ["Restwert"] }
+    - { say: "Mein Gutscheincode lautet K49J-6SAM-VMT0-0002", hear: ["Bis zu fünf"], never: ["K49J"] }
     - { say: "Kann ich zwei Vorstellungen zusammen bezahlen?", hear: ["mehrere Vorstellungen"] }
     - { say: "Kann ich etwas spenden?", hear: ["keine Spenden"] }
     - { say: "Gibt es ein Abo?", hear: ["keine Abonnements", "Mo-Fr 10-18 · Sa 10-14"] }
 
 a voucher's code is no promo code:
   - { say: "code K49J-6SAM-VMT0-0002", hear: ["Have a code or voucher?"], never: ["K49J"] }
+  - { say: "hello" }
   - { say: "k49j6samvmt00002", hear: ["Have a code or voucher?"] }
   - { say: "two tickets for the Tempest with voucher K49J 6SAM VMT0 0002", hear: ["£90.00", "Have a code or voucher?"], never: ["K49J"] }
 

@@ -141,9 +141,9 @@ a question about a date does not repeat the prices:
     - { say: "Was kostet Swan Lake?", hear: ["72,00 £"] }
     - { say: "Gibt es am 13. März noch was im Parkett?", hear: ["13. März", "freie Plätze"] }
 
-the last clause asks:
+a greeting before a question:
   language: de
   season: true
   in_page: true
   steps:
-    - { say: "Hi, was läuft nächste Woche?", hear: ["Hamlet"], rule: main_clause }
+    - { say: "Hi, was läuft nächste Woche?", hear: ["Hamlet"] }

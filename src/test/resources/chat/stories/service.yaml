@@ -26,7 +26,11 @@ delivery:
 privacy:
   - { say: "What is your privacy policy?", hear: ["I never see card numbers"], intent: privacy_policy }
   - { say: "Do you have a newsletter?", hear: ["To unsubscribe"] }
+
+a wish for the newsletter:
   - { say: "I want to sign up for the newsletter", hear: ["To unsubscribe"] }
+
+leaving the newsletter:
   - { say: "How do I unsubscribe?", hear: ["To unsubscribe"] }
 
 a person:

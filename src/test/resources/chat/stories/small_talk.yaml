@@ -10,13 +10,13 @@ refunds:
   - { say: "What is your refund policy?", hear: ["What you paid goes back"], intent: refund_policy }
 
 out of scope:
-  - { say: "What's the weather like?", hear: ["beyond me"], intent: out_of_scope }
+  - { say: "What's the weather like?", hear: ["can't do that here"], intent: out_of_scope }
 
 not understood twice:
-  - { say: "What's the weather like?", hear: ["beyond me"], intent: out_of_scope }
-  - { say: "blorp the frumious", hear: ["rather not guess", "box office will gladly help"] }
+  - { say: "What's the weather like?", hear: ["can't do that here"], intent: out_of_scope }
+  - { say: "blorp the frumious", hear: ["can't do that here", "box office will gladly help"] }
   - { say: "hello", hear: ["assistant"] }
-  - { say: "What's the weather like?", hear: ["beyond me"] }
+  - { say: "What's the weather like?", hear: ["can't do that here"] }
 
 small talk:
   - { say: "are you a robot?", hear: ["a program"], intent: smalltalk }

@@ -1,7 +1,7 @@
 what visitors ask is answered, or not known:
   - { say: "how long is the Tempest?", hear: ["150 minutes", "22:00"] }
   - { say: "where can I park for the Tempest?", hear: ["under the market square"] }
-  - { say: "what time do the doors open for the Tempest?", hear: ["don't know that", "box office"] }
+  - { say: "what time do the doors open for the Tempest?", hear: ["can't do that here", "box office"] }
 
 a question during a booking keeps the booking:
   - { say: "two tickets for the Tempest", hear: ["Shall I book"] }
@@ -35,12 +35,12 @@ whether a refund is possible, before anything is paid:
 
 what is not known is not answered with something else:
   - { say: "do you sell gift vouchers?", hear: ["You can buy a gift voucher"] }
-  - { say: "who wrote the Tempest?", hear: ["don't know that"] }
+  - { say: "who wrote the Tempest?", hear: ["can't do that here"] }
 
 complaints go to a person:
-  - { say: "who can I call", hear: ["can't connect you"] }
-  - { say: "the toilets were filthy", hear: ["can't connect you"] }
-  - { say: "the sound was so bad yesterday", hear: ["can't connect you"] }
+  - { say: "who can I call", hear: ["can't do that here"] }
+  - { say: "the toilets were filthy", hear: ["can't do that here"] }
+  - { say: "the sound was so bad yesterday", hear: ["can't do that here"] }
 
 questions about the held seats:
   - { say: "can you hold two seats for the Tempest until tonight?", hear: ["Shall I book"] }

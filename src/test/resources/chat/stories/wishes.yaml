@@ -58,8 +58,8 @@ the party sits beside the wheelchair:
 
 only wishes about the seats change them:
   - { say: "2 seats for the Tempest, max 50 a ticket", hear: ["Stalls, row A, seats 3 and 4"] }
-  - { say: "can you recommend a cheap restaurant nearby?", hear: ["beyond me", "Stalls, row A, seats 3 and 4"] }
-  - { say: "alright, let me ask my wife", hear: ["holding the seats until"], never: ["beyond me"] }
+  - { say: "can you recommend a cheap restaurant nearby?", hear: ["can't do that here", "Stalls, row A, seats 3 and 4"] }
+  - { say: "alright, let me ask my wife", hear: ["holding the seats until"], never: ["can't do that here"] }
   - { say: "got anything nearer the back?", hear: ["Circle, row C, seats 1"] }
 
 a need after a comma belongs to the order:

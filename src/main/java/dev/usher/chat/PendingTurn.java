@@ -16,6 +16,7 @@ import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
 import dev.usher.chat.model.Sha256;
+import dev.usher.chat.rules.ShopRules;
 import dev.usher.chat.understanding.Entity;
 import dev.usher.chat.understanding.NluResult;
 import dev.usher.chat.understanding.PromoCodeMention;
@@ -26,16 +27,12 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.jspecify.annotations.Nullable;
 
 /** The turn that a conversation is working on, from the message to the reply. */
 final class PendingTurn {
-  private static final Pattern BEFORE_LAST_CLAUSE =
-      Pattern.compile("(?s)^.*\\D[.,;:!?–-] (?=\\S+ \\S+ \\S)");
-
   private final ChatbotActor.ProcessTurn command;
   private final Conversation before;
   private final String lastReplyText;
@@ -106,19 +103,16 @@ final class PendingTurn {
     var first = pipeline.nlu().parse(text, catalog, clusterToday, conversation.context());
     List<String> shown = page.eventId().isEmpty() ? List.of() : List.of(page.eventId());
     var today = dialogue.today(conversation, first, shown, catalog, now);
-    var parsed =
+    var whole =
         today.equals(clusterToday)
             ? first
             : pipeline.nlu().parse(text, catalog, today, conversation.context());
+    var parsed = ShopRules.withoutValuesOfAside(text, whole, pipeline.language().lexicon());
     nluResult = parsed;
-    String clause = BEFORE_LAST_CLAUSE.matcher(text).replaceFirst("");
     var input =
         new TurnInput(
             text,
             parsed,
-            clause.equals(text)
-                ? parsed
-                : pipeline.nlu().parse(clause, catalog, today, conversation.context()),
             pipeline.nlu().findUnknownNames(text, parsed, catalog),
             catalog,
             purchases,

@@ -73,6 +73,18 @@ class ChatEventTest {
         .isEqualTo(read(written, written.getData().toByteArray()));
   }
 
+  @Test
+  void anEventWithAnOpenChoiceBetweenTwoIntentsIsReadWithoutIt() throws IOException {
+    var written = written("open-choice");
+    var cbor = new CBORMapper();
+    var event = cbor.readTree(written.getData().toByteArray());
+    var conversation = ((ObjectNode) event.path("conversation")).put("fallbackCount", 2);
+    conversation.putObject("disambiguation").put("first", "PAY").put("second", "DENY");
+
+    assertThat(read(written, cbor.writeValueAsBytes(event)))
+        .isEqualTo(read(written, written.getData().toByteArray()));
+  }
+
   private static Object read(JournalValue written, byte[] data) {
     return SerializationExtension.get(KIT.system())
         .deserialize(

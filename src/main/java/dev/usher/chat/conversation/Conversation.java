@@ -1,5 +1,6 @@
 package dev.usher.chat.conversation;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.usher.chat.conversation.Form.SlotValues;
 import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.ReplyId;
@@ -12,7 +13,6 @@ import dev.usher.chat.understanding.NluResult;
 import dev.usher.chat.understanding.SeatPreferences;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -25,8 +25,6 @@ import org.jspecify.annotations.Nullable;
  * @param startTimeMs part of the request ids, so that a new conversation with the same id has
  *     different request ids
  * @param turnCount number of messages so far
- * @param fallbackCount number of messages in a row that were not understood
- * @param disambiguation set while the assistant asks which of two intents is meant
  * @param lastAct the assistant's last act
  */
 public record Conversation(
@@ -34,8 +32,6 @@ public record Conversation(
     long startTimeMs,
     int turnCount,
     Task task,
-    int fallbackCount,
-    @Nullable Disambiguation disambiguation,
     SystemAct lastAct,
     LanguageChoice languageChoice) {
 
@@ -126,7 +122,21 @@ public record Conversation(
 
   public static Conversation start(String id, long startTimeMs) {
     return new Conversation(
-        id, startTimeMs, 0, Task.NONE, 0, null, SystemAct.OPENING, LanguageChoice.UNKNOWN);
+        id, startTimeMs, 0, Task.NONE, SystemAct.OPENING, LanguageChoice.UNKNOWN);
+  }
+
+  /** Older nodes count the messages that were not understood. This release counts none. */
+  @JsonProperty("fallbackCount")
+  int fallbackCount() {
+    return 0;
+  }
+
+  /**
+   * Older nodes may ask which of two intents is meant. This release never has that question open.
+   */
+  @JsonProperty("disambiguation")
+  @Nullable String disambiguation() {
+    return null;
   }
 
   public @Nullable Form form() {
@@ -168,9 +178,6 @@ public record Conversation(
 
   /** The context in which the next message is understood. */
   public DialogueContext context() {
-    if (disambiguation != null) {
-      return new DialogueContext(SystemAct.OFFER, Set.of(SlotId.CHOICE));
-    }
     var slot = requestedSlot();
     var act = isPaused() ? SystemAct.CONFIRMATION_REQUEST : lastAct;
     return new DialogueContext(act, slot == null ? Set.<SlotId>of() : Set.of(slot));
@@ -186,8 +193,7 @@ public record Conversation(
   }
 
   private Conversation withLastAct(SystemAct act) {
-    return new Conversation(
-        id, startTimeMs, turnCount, task, fallbackCount, disambiguation, act, languageChoice);
+    return new Conversation(id, startTimeMs, turnCount, task, act, languageChoice);
   }
 
   public Conversation withHoldAtCheckout(boolean atCheckout) {
@@ -282,8 +288,7 @@ public record Conversation(
   }
 
   public Conversation nextTurn() {
-    return new Conversation(
-        id, startTimeMs, turnCount + 1, task, fallbackCount, null, lastAct, languageChoice);
+    return new Conversation(id, startTimeMs, turnCount + 1, task, lastAct, languageChoice);
   }
 
   /** A mutable copy of the task. */
@@ -318,8 +323,7 @@ public record Conversation(
     var draft = new Draft();
     change.accept(draft);
     var next = draft.toTask();
-    return new Conversation(
-        id, startTimeMs, turnCount, next, fallbackCount, disambiguation, lastAct, languageChoice);
+    return new Conversation(id, startTimeMs, turnCount, next, lastAct, languageChoice);
   }
 
   public Conversation withForm(@Nullable Form form) {
@@ -386,19 +390,12 @@ public record Conversation(
 
   /** Whether no question is pending, so that a new task can start. */
   public boolean isIdle() {
-    return confirmation() == null
-        && requestedSlot() == null
-        && disambiguation == null
-        && hold() == null;
+    return confirmation() == null && requestedSlot() == null && hold() == null;
   }
 
   /** Not while an outcome is unknown, a cancellation is read back, or a choice is asked for. */
   public boolean acceptsSeveralRequests() {
-    return isIdle()
-        || (concernsBooking()
-            && !outcomePending()
-            && disambiguation == null
-            && requestedSlot() != SlotId.CHOICE);
+    return isIdle() || (concernsBooking() && !outcomePending() && requestedSlot() != SlotId.CHOICE);
   }
 
   /**
@@ -412,11 +409,6 @@ public record Conversation(
         .merge(message);
   }
 
-  public Conversation withDisambiguation(Disambiguation next) {
-    return new Conversation(
-        id, startTimeMs, turnCount, task, fallbackCount, next, lastAct, languageChoice);
-  }
-
   /** In another language, the wording of the last question is dropped. */
   public Conversation withLanguage(LanguageChoice next) {
     var form = form();
@@ -424,45 +416,12 @@ public record Conversation(
         form == null || next.language().equals(languageChoice.language())
             ? this
             : with(draft -> draft.form = form.withoutQuestion());
-    return new Conversation(
-        id, startTimeMs, turnCount, translated.task, fallbackCount, disambiguation, lastAct, next);
-  }
-
-  public Conversation withFallbackCount(int count) {
-    return new Conversation(
-        id, startTimeMs, turnCount, task, count, disambiguation, lastAct, languageChoice);
+    return new Conversation(id, startTimeMs, turnCount, translated.task, lastAct, next);
   }
 
   /** Records what the assistant did with this reply. */
   public Conversation afterReply(ReplyId reply) {
     return withLastAct(SystemActs.after(this, reply));
-  }
-
-  /**
-   * A message with two likely intents. The user was asked which is meant.
-   *
-   * @param entities of the message
-   * @param wishes of the message; older nodes store none
-   */
-  public record Disambiguation(
-      IntentId first, IntentId second, List<Entity> entities, SeatPreferences wishes) {
-    public Disambiguation {
-      wishes = Objects.requireNonNullElse(wishes, SeatPreferences.NONE);
-      entities = List.copyOf(entities);
-    }
-
-    public static Disambiguation of(NluResult message) {
-      return new Disambiguation(
-          message.topIntent(), message.secondIntent(), message.entities(), message.wishes());
-    }
-
-    /** The message with the chosen intent; empty when the answer is not a choice. */
-    public Optional<NluResult> resolve(NluResult answer) {
-      return answer.entitiesOf(SlotId.CHOICE).stream()
-          .findFirst()
-          .map(choice -> Map.of("1", first, "2", second, "last", second).get(choice.value()))
-          .map(intent -> answer.asRequest(intent, entities, wishes));
-    }
   }
 
   /** Classifies a turn of the assistant by its state and its reply. */
@@ -487,9 +446,7 @@ public record Conversation(
             ReplyId.SALE_ENDED,
             ReplyId.SOLD_OUT,
             ReplyId.NOT_ENOUGH,
-            ReplyId.SEATS_TAKEN,
-            ReplyId.FALLBACK_AGAIN,
-            ReplyId.FALLBACK_BOX_OFFICE);
+            ReplyId.SEATS_TAKEN);
     private static final Set<ReplyId> ANYTHING_ELSE =
         EnumSet.of(ReplyId.THANKS, ReplyId.ABORTED, ReplyId.NOTHING_TO_DENY);
 

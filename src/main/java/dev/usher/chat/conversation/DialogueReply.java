@@ -104,11 +104,7 @@ public record DialogueReply(
         next.id,
         next.text.startsWith(text) ? next.text : text + "\n" + (link + " " + next.text).strip(),
         next.missing,
-        Stream.concat(
-                next.suggestions.stream(),
-                suggestions.stream().filter(action -> action.page() != null))
-            .distinct()
-            .toList(),
+        withButtons(next.suggestions).suggestions,
         bookingName,
         Stream.concat(rules.stream(), next.rules.stream()).toList());
   }
@@ -119,6 +115,12 @@ public record DialogueReply(
 
   public DialogueReply withSuggestions(List<SuggestedAction> actions) {
     return new DialogueReply(id, text, missing, actions, bookingName, rules);
+  }
+
+  /** Replaces the suggestions, but keeps the links. */
+  public DialogueReply withButtons(List<SuggestedAction> buttons) {
+    var links = suggestions.stream().filter(action -> action.page() != null);
+    return withSuggestions(Stream.concat(buttons.stream(), links).distinct().toList());
   }
 
   /** Adds the call that does the same as the first suggestion. */
@@ -135,7 +137,9 @@ public record DialogueReply(
     return new DialogueReply(id, text, missing, suggestions, name, rules);
   }
 
+  /** Puts these rules before those that the reply names already. */
   public DialogueReply withRules(List<String> names) {
-    return new DialogueReply(id, text, missing, suggestions, bookingName, names);
+    var all = Stream.concat(names.stream(), rules.stream()).toList();
+    return new DialogueReply(id, text, missing, suggestions, bookingName, all);
   }
 }

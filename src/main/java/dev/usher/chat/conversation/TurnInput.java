@@ -15,7 +15,6 @@ import java.util.stream.Stream;
  * A message and the context of its turn.
  *
  * @param text of the message
- * @param lastClause of the text, parsed by itself
  * @param paymentMethodIds to pay with, in order of preference; those that are not the user's are
  *     ignored
  * @param confirmationToken identifies the action that a yes confirms; empty for the last read-back
@@ -25,7 +24,6 @@ import java.util.stream.Stream;
 public record TurnInput(
     String text,
     NluResult nluResult,
-    NluResult lastClause,
     UnknownNames names,
     EventCatalog catalog,
     Purchases purchases,
@@ -58,12 +56,10 @@ public record TurnInput(
   }
 
   private TurnInput with(String part, NluResult message, Purchases now, List<String> cardIds) {
-    boolean whole = part.equals(text);
     return new TurnInput(
         part,
         message,
-        whole ? lastClause : message,
-        whole ? names : UnknownNames.NONE,
+        part.equals(text) ? names : UnknownNames.NONE,
         catalog,
         now,
         cardIds,

@@ -47,7 +47,8 @@ record AfterSaleHandler(
               case NUMBER -> ReplyId.BOOKING_NUMBER;
               case ADDRESS -> mail ? ReplyId.WRONG_ADDRESS : ReplyId.DELIVERY;
               case TICKETS, SEATS_BESIDE -> mail ? ReplyId.DELIVERY_BY_MAIL : ReplyId.DELIVERY;
-            });
+            },
+            "");
     var events = conversation.slots().eventIds();
     if (reply.id() == ReplyId.SEAT_MAP && events.size() == 1) {
       reply = formatter.withLink(reply, ReplyId.LINK_EVENT, "events/" + events.getFirst());

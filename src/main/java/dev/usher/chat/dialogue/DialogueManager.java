@@ -7,7 +7,6 @@ import dev.usher.chat.conversation.Conversation;
 import dev.usher.chat.conversation.DialogueAction;
 import dev.usher.chat.conversation.DialogueAction.Respond;
 import dev.usher.chat.conversation.DialogueReply;
-import dev.usher.chat.conversation.DialogueReply.SuggestedAction;
 import dev.usher.chat.conversation.EventFilter;
 import dev.usher.chat.conversation.Form;
 import dev.usher.chat.conversation.Form.SlotValues;
@@ -115,12 +114,7 @@ public final class DialogueManager {
         new AnswerHandler(
             formatter, confirmationPrompt, interruptionHandler, outcomes, myBookingsHandler);
     this.informHandler =
-        new InformHandler(
-            formatter,
-            catalogHandler,
-            bookingHandler,
-            myBookingsHandler,
-            language.thresholds().outOfScope());
+        new InformHandler(formatter, catalogHandler, bookingHandler, myBookingsHandler);
   }
 
   /** A reply that is not a turn of a conversation, for example to a message that is too long. */
@@ -146,13 +140,7 @@ public final class DialogueManager {
 
   /** The first action of a turn. */
   public DialogueAction handle(Conversation conversation, TurnInput input) {
-    var next = conversation.nextTurn();
-    var question = conversation.disambiguation();
-    var message =
-        question == null
-            ? input.nluResult()
-            : question.resolve(input.nluResult()).orElse(input.nluResult());
-    return finishTurn(handleRequest(next, input.withNluResult(message), true), input);
+    return finishTurn(handleRequest(conversation.nextTurn(), input, true), input);
   }
 
   /** The first action of a turn that brings a promo code, which the conversation already has. */
@@ -192,7 +180,7 @@ public final class DialogueManager {
    * the offer has no effect.
    */
   public Optional<DialogueAction> reportOutcome(Conversation before, TurnInput input) {
-    var conversation = before.nextTurn().withFallbackCount(0);
+    var conversation = before.nextTurn();
     return outcomes
         .news(conversation, input)
         .map(news -> finishTurn(afterNews(news, input), input));
@@ -255,7 +243,7 @@ public final class DialogueManager {
       Conversation before, TurnInput input, MessageInterpreter.Interpretation read, boolean last) {
     var resolved = input.withNluResult(read.message());
     if (read.rules().contains(MessageInterpreter.UNKNOWN_TITLE)) {
-      return remarks.aboutUnknownEvent(before.withFallbackCount(0), resolved);
+      return remarks.aboutUnknownEvent(before, resolved);
     }
     if (read.rules().contains(MessageInterpreter.CODE_ALONE)) {
       var hint = formatter.reply(ReplyId.CODE_MEANT, input.text().toUpperCase(Locale.ROOT));
@@ -275,7 +263,7 @@ public final class DialogueManager {
     if (confirmation != null
         && !confirmation.attempted()
         && (read.message().is(IntentId.UNSURE) || (asksForTime && !alsoAsks))) {
-      return answers.askAgain(conversation.pause().withFallbackCount(0), confirmation, input);
+      return answers.askAgain(conversation.pause(), confirmation, input);
     }
     var action =
         read.rules().contains(MessageInterpreter.SEAT_LOCATION)
@@ -340,7 +328,6 @@ public final class DialogueManager {
   public boolean isConsent(Conversation conversation, String message, List<Entity> entities) {
     var confirmation = conversation.confirmation();
     return confirmation != null
-        && conversation.disambiguation() == null
         && consentRule.isConsent(message, entities, confirmation, conversation.isPaused());
   }
 
@@ -349,7 +336,7 @@ public final class DialogueManager {
    * a page, only the button books or cancels.
    */
   public DialogueAction confirm(Conversation before, TurnInput input, boolean button) {
-    var conversation = before.nextTurn().withFallbackCount(0);
+    var conversation = before.nextTurn();
     if (isOutdated(conversation, input)) {
       return finishTurn(answers.rejectOutdated(conversation, input), input);
     }
@@ -425,7 +412,7 @@ public final class DialogueManager {
   /** The first action of a turn that only names a card to pay with. */
   public DialogueAction changeCard(
       Conversation conversation, TurnInput input, NluPipeline.CardMention mention) {
-    var next = conversation.nextTurn().withFallbackCount(0);
+    var next = conversation.nextTurn();
     return new DialogueAction.ReadCards(
         cards -> finishTurn(confirmationHandler.changeCard(next, input, mention, cards), input));
   }
@@ -470,14 +457,17 @@ public final class DialogueManager {
         });
   }
 
-  /** The way to pay, and the options of the last list, stay in sight during other questions. */
+  /**
+   * Offers the likely next steps. The way to pay, and the options of the last list, stay in sight
+   * during other questions.
+   */
   private DialogueReply withButtons(
       Conversation conversation, DialogueReply reply, TurnInput input) {
     var confirmation = conversation.confirmation();
     if (confirmation != null) {
       return confirmation.attempted()
           ? reply
-          : reply.withSuggestions(confirmationPrompt.buttons(confirmation));
+          : reply.withButtons(confirmationPrompt.buttons(confirmation));
     }
     var hold = conversation.hold();
     if (hold != null && hold.atCheckout()) {
@@ -493,7 +483,13 @@ public final class DialogueManager {
         conversation.slots().eventIds().size() != 1
             && listed.size() > 1
             && conversation.choices().equals(list.choices());
-    return open && reply.suggestions().isEmpty() ? reply.withSuggestions(list.buttons()) : reply;
+    if (reply.suggestions().stream().anyMatch(action -> action.page() == null)
+        && !(open && reply.id() == ReplyId.HAND_OVER)) {
+      return reply;
+    }
+    var usual =
+        conversation.requestedSlot() == SlotId.QUANTITY ? ReplyId.ONE_EVENT : ReplyId.HAND_OVER;
+    return reply.withButtons(open ? list.buttons() : formatter.reply(usual, "").suggestions());
   }
 
   /** Starts the next request of a message that had several, if nothing else is pending. */
@@ -503,8 +499,14 @@ public final class DialogueManager {
     if (later.isEmpty() || !conversation.isIdle()) {
       return response;
     }
-    var next = conversation.withForm(null).withLater(later.subList(1, later.size()));
     var request = input.withNluResult(later.getFirst().toMessage(input.nluResult()));
+    // An order that names no event is for the one that has just been asked about.
+    boolean sameEvent =
+        request.nluResult().is(IntentId.BOOK_TICKETS) && !request.nluResult().has(SlotId.EVENT);
+    var next =
+        conversation
+            .withForm(sameEvent ? conversation.form() : null)
+            .withLater(later.subList(1, later.size()));
     var action =
         dispatch(next, request)
             .mapResponse(first -> partialReturns.apply(next, request, false, first));
@@ -531,18 +533,18 @@ public final class DialogueManager {
 
   private DialogueAction dispatch(
       Conversation conversation, TurnInput input, MessageInterpreter.Interpretation read) {
-    return read.rules().contains(MessageInterpreter.SHOP_TOPIC)
-        ? new Respond(conversation.withFallbackCount(0), shop.answer(conversation, input))
-        : dispatch(conversation, input.withNluResult(read.message()));
+    var resolved = input.withNluResult(read.message());
+    boolean ofTopic = read.rules().contains(MessageInterpreter.SHOP_TOPIC);
+    return new HandOverRule(formatter, lexicon, conversation, resolved)
+        .apply(
+            () ->
+                ofTopic
+                    ? new Respond(conversation, shop.answer(conversation, input))
+                    : dispatch(conversation, resolved));
   }
 
-  private DialogueAction dispatch(Conversation before, TurnInput input) {
+  private DialogueAction dispatch(Conversation conversation, TurnInput input) {
     var message = input.nluResult();
-    var conversation =
-        message.intent() == IntentId.OUT_OF_SCOPE ? before : before.withFallbackCount(0);
-    if (message.decision() == NluResult.Decision.DISAMBIGUATE) {
-      return askWhichIntent(conversation, message);
-    }
     return switch (message.intent()) {
       case GREET -> answers.respondPolitely(conversation, ReplyId.GREETING, input);
       case THANK -> answers.respondPolitely(conversation, ReplyId.THANKS, input);
@@ -553,7 +555,6 @@ public final class DialogueManager {
           outcomes
               .openPayment(conversation, input)
               .orElseGet(() -> respond(conversation, ReplyId.UNSURE));
-      case HUMAN_AGENT -> respond(conversation, ReplyId.HUMAN_AGENT);
       case REFUND_POLICY, CANCELLATION_POLICY ->
           withOwnEvent(conversation, input, about -> explainReturns(conversation, input, about));
 
@@ -595,11 +596,8 @@ public final class DialogueManager {
               ? informHandler.handle(conversation, input)
               : answers.deny(conversation, input);
       case ABORT -> answers.abort(conversation, input);
-      case INFORM ->
-          message.hasValues()
-              ? informHandler.handle(conversation, input)
-              : informHandler.fallBack(before, message);
-      case OUT_OF_SCOPE -> informHandler.fallBack(conversation, message);
+      case INFORM -> informHandler.handle(conversation, input);
+      case HUMAN_AGENT, OUT_OF_SCOPE -> new Respond(conversation, formatter.handOver());
     };
   }
 
@@ -655,17 +653,6 @@ public final class DialogueManager {
 
   private static boolean changesForm(Conversation conversation, NluResult message) {
     return message.hasValues() && conversation.form() != null;
-  }
-
-  private DialogueAction askWhichIntent(Conversation conversation, NluResult message) {
-    String first = formatter.describe(message.topIntent());
-    String second = formatter.describe(message.secondIntent());
-    return new Respond(
-        conversation.withDisambiguation(Conversation.Disambiguation.of(message)),
-        formatter
-            .reply(ReplyId.WHICH_INTENT, first, second)
-            .withSuggestions(
-                List.of(SuggestedAction.ofText(first, "1"), SuggestedAction.ofText(second, "2"))));
   }
 
   private Respond repeat(Conversation conversation, String lastReplyText) {

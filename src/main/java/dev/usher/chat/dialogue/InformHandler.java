@@ -8,15 +8,13 @@ import dev.usher.chat.conversation.TurnInput;
 import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
-import dev.usher.chat.understanding.NluResult;
 
-/** Handles messages with slot values only, and those that were not understood. */
+/** Handles messages with slot values only. */
 record InformHandler(
     ReplyFormatter formatter,
     CatalogHandler catalogHandler,
     BookingFormHandler bookingHandler,
-    MyBookingsHandler myBookingsHandler,
-    int outOfScopeThousandths) {
+    MyBookingsHandler myBookingsHandler) {
 
   /** Merges the slot values into the current form and continues its task. */
   DialogueAction handle(Conversation conversation, TurnInput input) {
@@ -67,22 +65,7 @@ record InformHandler(
       return catalogHandler.showAvailability(conversation, slots, input);
     }
     return slots.equals(Form.SlotValues.EMPTY)
-        ? fallBack(conversation, nluResult)
+        ? new Respond(conversation, formatter.handOver())
         : catalogHandler.listEvents(conversation, slots, input);
-  }
-
-  /** Asks to rephrase the message; after the second failure in a row, refers to the box office. */
-  DialogueAction fallBack(Conversation conversation, NluResult nluResult) {
-
-    int count = conversation.fallbackCount() + 1;
-    // Unknown words after a question are more likely an answer that was not understood.
-    boolean outOfScope =
-        nluResult.outOfScopeProbability() * 1000 > outOfScopeThousandths
-            && (nluResult.confidence() > 0 || conversation.requestedSlot() == null);
-    var reply =
-        count > 1
-            ? ReplyId.FALLBACK_BOX_OFFICE
-            : outOfScope ? ReplyId.OUT_OF_SCOPE : ReplyId.FALLBACK_AGAIN;
-    return new Respond(conversation.withFallbackCount(count), formatter.reply(reply));
   }
 }

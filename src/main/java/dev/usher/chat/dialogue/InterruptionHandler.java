@@ -25,19 +25,17 @@ record InterruptionHandler(ReplyFormatter formatter, ConfirmationPrompt confirma
    * @param before the conversation before the message
    */
   Respond resume(Conversation before, TurnInput input, Respond response) {
-    boolean asksWhichIntent = response.conversation().disambiguation() != null;
-    if (asksWhichIntent || !interrupts(input.nluResult())) {
+    if (response.reply().id() != ReplyId.HAND_OVER && !interrupts(input.nluResult())) {
       return response;
     }
-    var restored = before.withFallbackCount(response.conversation().fallbackCount());
-    if (before.confirmation() != null || expired(restored, input).isPresent()) {
-      return remind(restored, input, response.reply());
+    if (before.confirmation() != null || expired(before, input).isPresent()) {
+      return remind(before, input, response.reply());
     }
     var question = question(before);
     return question == null
         ? response
         : new Respond(
-            restored, response.reply().followedBy(formatter.text(ReplyId.RESUME_TASK), question));
+            before, response.reply().followedBy(formatter.text(ReplyId.RESUME_TASK), question));
   }
 
   /** Follows a reply with the read-back, or with the time left if the user has asked for time. */
@@ -98,8 +96,6 @@ record InterruptionHandler(ReplyFormatter formatter, ConfirmationPrompt confirma
   }
 
   private static boolean interrupts(NluResult nluResult) {
-    return nluResult.intent().isQuestion()
-        || nluResult.is(IntentId.UNSURE, IntentId.OUT_OF_SCOPE)
-        || (nluResult.intent() == IntentId.INFORM && !nluResult.hasValues());
+    return nluResult.intent().isQuestion() || nluResult.is(IntentId.UNSURE);
   }
 }

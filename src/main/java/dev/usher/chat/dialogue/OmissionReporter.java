@@ -44,7 +44,9 @@ record OmissionReporter(
         Objects.equals(before.form(), after.form()) && input.wording().isQuestion(shop.lexicon());
     var queued = after.task().later().stream().filter(one -> !before.task().later().contains(one));
     queued.map(this::queued).forEach(notes::add);
-    if (goesOn && !onlyAsks) {
+    boolean handedOver =
+        response.reply().rules().stream().anyMatch(rule -> rule.startsWith(HandOverRule.RULE));
+    if (goesOn && !onlyAsks && !(handedOver && Objects.equals(before.form(), after.form()))) {
       if (notes.isEmpty()) {
         notes.addAll(otherValues(after));
       }
@@ -78,18 +80,17 @@ record OmissionReporter(
     var slots = SlotValues.EMPTY.merge(request.toMessage(input.nluResult()));
     var matching = eventFilter.matching(slots, input.catalog());
     var events = matching.isEmpty() ? input.catalog().performances(slots.eventIds()) : matching;
-    String action = formatter.describe(request.intent());
-    if (slots.eventIds().isEmpty() || events.isEmpty()) {
-      return formatter.reply(ReplyId.REQUEST_QUEUED, action);
+    if (slots.eventIds().isEmpty()
+        || events.isEmpty()
+        || request.intent() != IntentId.BOOK_TICKETS) {
+      return formatter.reply(ReplyId.REST_QUEUED);
     }
     var first = events.getFirst();
     String name =
         events.size() == 1
             ? formatter.performance(first)
             : formatter.translated(first.displayName());
-    return request.intent() == IntentId.BOOK_TICKETS
-        ? withPage(formatter.reply(ReplyId.REQUEST_QUEUED, name), first)
-        : formatter.reply(ReplyId.REQUEST_QUEUED, action + " (" + name + ")");
+    return withPage(formatter.reply(ReplyId.REQUEST_QUEUED, name), first);
   }
 
   private DialogueReply withPage(DialogueReply note, Event event) {
@@ -159,6 +160,7 @@ record OmissionReporter(
                 wording.findAll(cues.answers()),
                 wording.findAll(cues.shop().asides()))
             .flatMap(ids -> ids)
+            .filter(id -> id != ReplyId.HAND_OVER)
             .toList();
     var notes = new ArrayList<DialogueReply>();
     var said = new StringBuilder(reply.text());
@@ -179,14 +181,11 @@ record OmissionReporter(
     return notes;
   }
 
-  /** With an order, "a £50 voucher" may be one to buy or one to pay with. */
+  /** With an order, "a voucher" may be one to buy or one to pay with. */
   private List<ReplyId> aboutVoucher(ReplyId mentioned, boolean cancels) {
-    if (cancels || mentioned == ReplyId.GIFTS) {
-      return List.of(cancels ? ReplyId.VOUCHER_INSTEAD : mentioned);
-    }
-    return input.nluResult().has(SlotId.MONEY)
-        ? List.of(ReplyId.GIFTS, ReplyId.VOUCHER_HOW)
-        : List.of(ReplyId.VOUCHER_HOW);
+    return cancels || mentioned == ReplyId.GIFTS
+        ? List.of(cancels ? ReplyId.VOUCHER_INSTEAD : mentioned)
+        : List.of(ReplyId.GIFTS, ReplyId.VOUCHER_HOW);
   }
 
   /** What the log says of the hold that the conversation has left. */

@@ -4,7 +4,6 @@ import dev.usher.chat.conversation.ConfirmationRequest;
 import dev.usher.chat.conversation.DialogueReply;
 import dev.usher.chat.conversation.DialogueReply.SuggestedAction;
 import dev.usher.chat.conversation.TurnFacts;
-import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.Language;
 import dev.usher.chat.language.Language.Placeholders;
 import dev.usher.chat.language.ReplyId;
@@ -96,12 +95,9 @@ record ReplyFormatter(Language language, ZoneId zone, boolean inPage, TurnFacts 
     return Placeholders.fill(sentence, reply.bind(this::translated, values)).strip();
   }
 
-  String describe(IntentId intent) {
-    return language.intents().stream()
-        .filter(text -> text.id() == intent)
-        .findFirst()
-        .orElseThrow()
-        .description();
+  /** Says that a handler has no answer. {@link HandOverRule} then chooses the page. */
+  DialogueReply handOver() {
+    return reply(ReplyId.HAND_OVER, text(ReplyId.LINK_CONTACT));
   }
 
   String question(SlotId slot) {

@@ -7,7 +7,6 @@ import dev.usher.chat.conversation.TurnInput;
 import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.Lexicon;
 import dev.usher.chat.language.ReplyId;
-import dev.usher.chat.language.SlotId;
 import dev.usher.chat.rules.KindWishes;
 import dev.usher.chat.rules.ShopRules;
 import dev.usher.chat.rules.ShopTopic;
@@ -29,23 +28,19 @@ record ShopHandler(ReplyFormatter formatter, Lexicon lexicon) {
   DialogueReply answer(Conversation conversation, TurnInput input) {
     var topic =
         ShopTopic.named(input, lexicon).or(() -> ShopTopic.last(conversation)).orElseThrow();
-    var named = input.wording().find(lexicon.cues().answers()).filter(topic.replies()::contains);
+    var named = input.wording().find(lexicon.cues().answers()).filter(topic::hasReply);
     var id =
         named
             .filter(one -> one != ReplyId.SUBSCRIPTIONS && one != ReplyId.VOUCHER_HOW)
             .or(() -> topic.question(input, lexicon))
-            .or(() -> named.filter(one -> one != ReplyId.SUBSCRIPTIONS))
-            .orElseGet(() -> byIntent(topic, input));
+            .or(() -> named)
+            .orElse(ShopTopic.namesSeries(input) ? ReplyId.SUBSCRIPTIONS : ReplyId.HAND_OVER);
     if (topic == ShopTopic.VOUCHERS
         && named.isPresent()
         && conversation.concerns(IntentId.CANCEL_BOOKING)) {
       id = ReplyId.VOUCHER_INSTEAD;
     }
-    if (id == ReplyId.TOPIC_UNSURE) {
-      var label = topic == ShopTopic.VOUCHERS ? ReplyId.LINK_VOUCHERS : ReplyId.LINK_SUBSCRIPTIONS;
-      return formatter.withLink(formatter.reply(id, formatter.text(label)), label, topic.id());
-    }
-    var reply = asOffered(formatter.reply(id), conversation, input);
+    var reply = asOffered(formatter.reply(id, ""), conversation, input);
     if (reply.id() != ReplyId.SUBSCRIPTIONS) {
       return reply;
     }
@@ -55,28 +50,6 @@ record ShopHandler(ReplyFormatter formatter, Lexicon lexicon) {
             ? details(series.getFirst(), input)
             : series.stream().limit(EventResolver.MAX_LINES).map(this::summary).toList();
     return reply.withText(String.join("\n", lines) + "\n" + reply.text());
-  }
-
-  private ReplyId byIntent(ShopTopic topic, TurnInput input) {
-    var message = input.nluResult();
-    boolean buys = message.is(IntentId.ASK_PRICE, IntentId.BOOK_TICKETS, IntentId.INFORM);
-    return switch (topic) {
-      case DONATIONS -> ReplyId.DONATIONS;
-      case VOUCHERS -> buys || message.has(SlotId.MONEY) ? ReplyId.GIFTS : ReplyId.TOPIC_UNSURE;
-      case SUBSCRIPTIONS ->
-          message.is(
-                  IntentId.CANCELLATION_POLICY,
-                  IntentId.REFUND_POLICY,
-                  IntentId.CHANGE_BOOKING,
-                  IntentId.CANCEL_BOOKING,
-                  IntentId.REFUND_REQUEST)
-              ? ReplyId.SUBSCRIPTION_TERMS
-              : buys
-                      || message.is(IntentId.EVENT_INFO)
-                      || ShopTopic.named(input, lexicon).isPresent()
-                  ? ReplyId.SUBSCRIPTIONS
-                  : ReplyId.TOPIC_UNSURE;
-    };
   }
 
   /** Follows the house's settings, and leads to the page that a general answer speaks of. */
@@ -91,7 +64,7 @@ record ShopHandler(ReplyFormatter formatter, Lexicon lexicon) {
           facts.takesDonations() ? reply : formatter.reply(ReplyId.DONATIONS_NOT_ONLINE);
       case VOUCHER_HOW, VOUCHER_BALANCE, VOUCHER_VALIDITY ->
           formatter.withLink(reply, ReplyId.LINK_VOUCHERS, "vouchers");
-      case VOUCHER_LOST, VOUCHER_RETURN -> formatter.withLink(reply, ReplyId.LINK_ORDERS, "orders");
+      case VOUCHER_RETURN -> formatter.withLink(reply, ReplyId.LINK_ORDERS, "orders");
       case VOUCHER_INSTEAD, SUBSCRIPTION_TERMS ->
           conversation.confirmation() instanceof OfCancellation own
               ? formatter.withLink(

@@ -66,7 +66,7 @@ record VisitorQuestionHandler(
             .collect(Collectors.joining("\n"));
     return Optional.of(
         known.isEmpty()
-            ? formatter.reply(ReplyId.VISITOR_UNKNOWN)
+            ? formatter.handOver()
             : formatter
                 .reply(ReplyId.VISITOR_ANSWER, known)
                 .withSuffix(facts.contains("") ? formatter.text(ReplyId.VISITOR_MORE) : ""));
@@ -187,7 +187,7 @@ record VisitorQuestionHandler(
   }
 
   private DialogueAction respondUnknown(Conversation conversation) {
-    return new Respond(conversation, formatter.reply(ReplyId.VISITOR_UNKNOWN));
+    return new Respond(conversation, formatter.handOver());
   }
 
   /** A line for each row, and one about the aisles. */

@@ -6,21 +6,16 @@ import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
 import dev.usher.chat.language.SystemAct;
 import dev.usher.chat.understanding.NluResult;
-import dev.usher.chat.understanding.NluResult.Decision;
 import dev.usher.chat.understanding.SeatPreferences.Wish;
 import java.util.EnumSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** The rules of {@link MessageInterpreter} that decide what a message asks for. */
 record IntentRules(RuleContext turn) {
   static final Set<IntentId> EVENT_QUESTIONS =
       Set.of(IntentId.EVENT_INFO, IntentId.ASK_PRICE, IntentId.CHECK_AVAILABILITY);
   static final Set<IntentId> BROWSING = EnumSet.range(IntentId.FIND_EVENTS, IntentId.BOOK_TICKETS);
-  private static final Set<IntentId> COURTESY = EnumSet.range(IntentId.GREET, IntentId.GOODBYE);
-  private static final double HARDLY_OUT_OF_SCOPE = 0.3;
   private static final double SURELY_OUT_OF_SCOPE = 0.95;
   private static final double SURE = 0.9;
   private static final Set<IntentId> VAGUE =
@@ -32,13 +27,6 @@ record IntentRules(RuleContext turn) {
           IntentId.AFFIRM,
           IntentId.SMALLTALK);
 
-  private static final Set<IntentId> SALES =
-      Set.of(
-          IntentId.BOOK_TICKETS,
-          IntentId.ASK_PRICE,
-          IntentId.CHECK_AVAILABILITY,
-          IntentId.DELIVERY,
-          IntentId.TRANSFER_OR_SELL);
   private static final Set<IntentId> SERVICE =
       Set.of(
           IntentId.PAY,
@@ -86,20 +74,6 @@ record IntentRules(RuleContext turn) {
         : Optional.empty();
   }
 
-  /** In "It's her birthday. What's on?" the story misleads the model, and the last clause asks. */
-  NluResult mainClause(NluResult message) {
-    var last = turn.input().lastClause();
-    boolean asks =
-        last.isClear()
-            && (last.intent().isQuestion() || last.is(IntentId.BOOK_TICKETS))
-            && !last.is(IntentId.SMALLTALK, IntentId.HELP, message.intent());
-    boolean doubtful =
-        !message.isClear()
-            || message.is(IntentId.GREET, IntentId.THANK, IntentId.SMALLTALK)
-            || (message.is(IntentId.CANCEL_BOOKING) && turn.isQuestion());
-    return asks && doubtful ? message.withIntent(last.intent()) : message;
-  }
-
   /** "Has the payment worked?", but not "I have paid and want to cancel". */
   Optional<NluResult> paymentOutcome(NluResult message) {
     boolean otherRequest =
@@ -127,22 +101,17 @@ record IntentRules(RuleContext turn) {
   /** "Give two tickets back" is no order, whatever the model makes of it. */
   Optional<NluResult> returnsTickets(NluResult message) {
     var cues = turn.cues();
-    boolean mayCancel =
-        message.decision() == Decision.DISAMBIGUATE
-            && Stream.of(message.topIntent(), message.secondIntent())
-                .anyMatch(Set.of(IntentId.CANCEL_BOOKING, IntentId.REFUND_REQUEST)::contains);
     boolean some =
         turn.says(cues.part())
             || turn.says(cues.some())
             || message.has(SlotId.SEAT, SlotId.QUANTITY);
-    if (turn.conversation().hold() == null && some && (mayCancel || turn.says(cues.returns()))) {
+    if (turn.conversation().hold() == null && some && turn.says(cues.returns())) {
       return Optional.of(message.withIntent(IntentId.CANCEL_BOOKING));
     }
     boolean ofEvent =
         message.is(IntentId.REFUND_REQUEST) && !turn.conversation().slots().eventIds().isEmpty();
     return (ofEvent || turn.says(cues.returns()))
             && turn.isQuestion()
-            && (ofEvent || message.decision() != Decision.DISAMBIGUATE)
             && !message.is(IntentId.CANCEL_BOOKING)
         ? Optional.of(message.withIntent(IntentId.CANCELLATION_POLICY))
         : Optional.empty();
@@ -212,83 +181,39 @@ record IntentRules(RuleContext turn) {
             && !message.has(SlotId.DATE)
             && (turn.says(visitors.length()) || turn.says(visitors.address()));
     boolean search = sure && intent == IntentId.FIND_EVENTS && turn.says(turn.cues().programme());
-    boolean guessed =
-        question
-            && !sure
-            && !trade
-            && SALES.contains(intent)
-            && !message.without(SlotId.EVENT).hasValues();
-    if (!message.wishes().exist() && !search && (guessed || lengthOrPlace || visit)) {
-      return message.withIntent(IntentId.EVENT_INFO);
-    }
-    if (intent == IntentId.FIND_EVENTS
-        && !sure
-        && !message.hasValues()
-        && !turn.says(turn.cues().programme())) {
-      return message.withIntent(IntentId.OUT_OF_SCOPE);
-    }
-    return message;
+    return !message.wishes().exist() && !search && (lengthOrPlace || visit)
+        ? message.withIntent(IntentId.EVENT_INFO)
+        : message;
   }
 
-  /** A question about a named event, a pause at a read-back, or an answer to "how many?". */
+  /** A rejected message may still name an event, or ask for a pause at a read-back. */
   NluResult unclearMessage(NluResult message) {
-    var conversation = turn.conversation();
     if (message.is(IntentId.OUT_OF_SCOPE) && message.has(SlotId.EVENT)) {
       return message.withIntent(turn.isQuestion() ? IntentId.EVENT_INFO : IntentId.INFORM);
     }
-    if (!message.isClear()
-        && message.has(SlotId.SECTION)
-        && turn.isQuestion()
-        && !conversation.concernsBooking()
-        && !message.has(SlotId.QUANTITY)) {
-      return message.withIntent(IntentId.CHECK_AVAILABILITY);
-    }
-    if (message.is(IntentId.OUT_OF_SCOPE)
-        && conversation.confirmation() != null
-        && !message.hasValues()
-        && turn.says(turn.cues().pause())) {
-      return message.withIntent(IntentId.UNSURE);
-    }
-    return conversation.requestedSlot() == SlotId.QUANTITY
-            && !turn.isQuestion()
-            && message.decision() == Decision.DISAMBIGUATE
-        ? message.withIntent(IntentId.BOOK_TICKETS)
+    return message.is(IntentId.OUT_OF_SCOPE)
+            && turn.conversation().confirmation() != null
+            && !message.hasValues()
+            && turn.says(turn.cues().pause())
+        ? message.withIntent(IntentId.UNSURE)
         : message;
   }
 
   /** Phrases that leave no doubt, such as "waiting list". An order or a cancellation stays one. */
   NluResult knownPhrase(NluResult message) {
     boolean acts =
-        message.is(IntentId.BOOK_TICKETS, IntentId.CANCEL_BOOKING)
-            && message.has(SlotId.QUANTITY)
-            && !turn.isQuestion();
+        message.is(IntentId.BOOK_TICKETS, IntentId.CANCEL_BOOKING) && message.has(SlotId.QUANTITY);
+    // "Two for Hamlet, where do I pay?" orders seats, unless they were reserved earlier.
+    boolean earlier = turn.says(turn.cues().hold()) || turn.says(turn.cues().past());
     return turn.wording()
         .find(turn.cues().intents())
-        .filter(intent -> !acts && !turn.says(turn.cues().elsewhere()))
+        .filter(intent -> !acts || (turn.isQuestion() && (intent != IntentId.PAY || earlier)))
+        .filter(intent -> !turn.says(turn.cues().elsewhere()))
         .map(message::withIntent)
         .orElse(
             turn.says(turn.cues().waitlist())
                 ? message.withIntent(IntentId.CHECK_AVAILABILITY)
                 : message);
-  }
-
-  /**
-   * Where an answer does no harm, the likeliest intent is better than none, or than asking back.
-   */
-  NluResult likeliest(NluResult message) {
-    var top = message.topIntent();
-    boolean ofShop =
-        turn.says(turn.cues().trade()) || turn.says(turn.cues().schedule().performances());
-    boolean likely =
-        message.decision() == Decision.DISAMBIGUATE
-            ? Stream.of(BROWSING, COURTESY)
-                .anyMatch(alike -> alike.containsAll(List.of(top, message.secondIntent())))
-            : ofShop && top.isQuestion() && message.outOfScopeProbability() < HARDLY_OUT_OF_SCOPE;
-    return likely
-            && message.decision() != Decision.ACCEPT
-            && turn.conversation().confirmation() == null
-        ? message.withIntent(top)
-        : message;
   }
 
   /** A wish about seats refers to the seats being booked. */
@@ -339,10 +264,7 @@ record IntentRules(RuleContext turn) {
     };
   }
 
-  /**
-   * A question stays a question even if it contains words of agreement, and no message leads to a
-   * choice between two intents: the read-back is repeated instead.
-   */
+  /** Reads a message in the light of the booking or cancellation that waits for its yes. */
   NluResult atReadBack(NluResult message) {
     var readBack = turn.conversation().confirmation();
     boolean question = turn.isQuestion();
@@ -368,20 +290,9 @@ record IntentRules(RuleContext turn) {
       return message.withIntent(IntentId.PAY);
     }
     // Nothing is paid yet, so this can only be a question about the refund policy.
-    if (message.is(IntentId.REFUND_REQUEST) && !cancels) {
-      return message.withIntent(IntentId.REFUND_POLICY);
-    }
-    if (question
-        && message.is(IntentId.AFFIRM)
-        && !turn.says(turn.cues().hold())
-        && message.secondIntent().isQuestion()) {
-      return message.withIntent(message.secondIntent());
-    }
-    if (message.decision() != Decision.DISAMBIGUATE) {
-      return message;
-    }
-    boolean answerable = message.topIntent().isQuestion();
-    return message.withIntent(answerable ? message.topIntent() : IntentId.AFFIRM);
+    return message.is(IntentId.REFUND_REQUEST) && !cancels
+        ? message.withIntent(IntentId.REFUND_POLICY)
+        : message;
   }
 
   /** Where kinds are sold, "one is a child" changes the order, and a question asks for prices. */

@@ -46,7 +46,6 @@ public final class MessageInterpreter {
         new Rule(
             ASKS_FOR_TIME, message -> Optional.of(message).filter(intents::asksForTime), false),
         finalRule(SEAT_LOCATION, intents::seatLocation),
-        rule("main_clause", intents::mainClause),
         rule("number_is_no_choice", numbers::insteadOfChoice),
         rule("chosen_from_list", events::chosenFromList),
         rule("this_event", events::thisEvent),
@@ -69,7 +68,6 @@ public final class MessageInterpreter {
         rule("age", events::age),
         rule("known_phrase", intents::knownPhrase),
         rule("follow_up", events::followUp),
-        rule("likeliest_intent", intents::likeliest),
         rule("event_of_page", events::eventOfPage),
         rule("one_quantity", numbers::oneQuantity),
         rule("event_just_booked", events::justBooked),

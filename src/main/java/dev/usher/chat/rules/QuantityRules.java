@@ -82,7 +82,7 @@ record QuantityRules(RuleContext turn) {
     boolean values =
         switch (message.decision()) {
           case ACCEPT -> false;
-          case DISAMBIGUATE ->
+          case UNCLEAR ->
               answers
                   || message.is(
                       IntentId.INFORM,
@@ -132,13 +132,8 @@ record QuantityRules(RuleContext turn) {
    * A number of tickets is an order, also beside a word about prices. A question orders nothing.
    */
   NluResult order(NluResult message) {
-    if (!message.has(SlotId.QUANTITY)) {
+    if (!message.has(SlotId.QUANTITY) || turn.isQuestion() || turn.says(turn.cues().price())) {
       return message;
-    }
-    if (turn.isQuestion() || turn.says(turn.cues().price())) {
-      return message.is(IntentId.INFORM) && message.secondIntent() == IntentId.ASK_PRICE
-          ? message.withIntent(IntentId.ASK_PRICE)
-          : message;
     }
     boolean ofEvents =
         IntentRules.EVENT_QUESTIONS.contains(message.intent())

@@ -1,13 +1,17 @@
 package dev.usher.chat.rules;
 
+import com.google.common.collect.Sets;
 import dev.usher.chat.conversation.TurnInput;
 import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.Lexicon;
 import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
 import dev.usher.chat.understanding.NluResult;
+import dev.usher.chat.understanding.PhraseMatcher;
 import dev.usher.chat.understanding.SeatPreferences;
 import dev.usher.ticket.WayToPay;
+import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -17,6 +21,11 @@ import java.util.stream.Stream;
 public record ShopRules(RuleContext turn) {
   private static final Set<IntentId> CANCELS =
       Set.of(IntentId.CANCEL_BOOKING, IntentId.REFUND_REQUEST);
+
+  private static final Set<IntentId> AFTER_SALE =
+      Sets.union(
+          EnumSet.range(IntentId.MY_BOOKINGS, IntentId.TRANSFER_OR_SELL),
+          EnumSet.range(IntentId.PAYMENT_ISSUE, IntentId.REFUND_STATUS));
 
   /** The ways besides cards that a message names, whether the house takes them or not. */
   public static List<WayToPay> ways(TurnInput input, Lexicon lexicon) {
@@ -32,6 +41,21 @@ public record ShopRules(RuleContext turn) {
         .toList();
   }
 
+  /** In "on the 16th, with the voucher from Christmas" the second date belongs to the topic. */
+  public static NluResult withoutValuesOfAside(String text, NluResult message, Lexicon lexicon) {
+    var kept = new ArrayList<>(message.entities());
+    for (var slot : List.of(SlotId.DATE, SlotId.QUANTITY)) {
+      var values = message.entitiesOf(slot);
+      if (values.size() == 2 && message.entitiesOf(SlotId.EVENT).size() < 2) {
+        var between = text.substring(values.getFirst().end(), values.getLast().begin());
+        if (new PhraseMatcher(between, List.of()).find(lexicon.cues().answers()).isPresent()) {
+          kept.remove(values.getLast());
+        }
+      }
+    }
+    return message.withEntities(kept);
+  }
+
   private Optional<ShopTopic> named() {
     return ShopTopic.named(turn.input(), turn.lexicon());
   }
@@ -43,16 +67,31 @@ public record ShopRules(RuleContext turn) {
 
   /** Whether it orders seats, whatever else it mentions. */
   boolean orders(NluResult message) {
-    boolean order =
-        message.is(IntentId.BOOK_TICKETS, IntentId.INFORM)
-            || (!turn.isQuestion()
-                && (!message.isClear() || message.is(IntentId.PAY, IntentId.PAYMENT_METHODS)));
-    boolean ofSeats =
-        message.has(SlotId.EVENT)
-            || (turn.says(turn.cues().shop().tickets())
-                ? named().orElse(null) != ShopTopic.SUBSCRIPTIONS && !turn.isQuestion()
-                : named().isEmpty() && turn.conversation().concernsBooking() && message.isClear());
-    return order && ofSeats && message.has(SlotId.QUANTITY) && !cancels(message);
+    var cues = turn.cues();
+    var answers = turn.wording().findAll(cues.answers()).toList();
+    boolean ofBooking =
+        cancels(message)
+            || turn.says(cues.outcome())
+            || turn.says(cues.returns())
+            || turn.says(cues.afterSale().mail())
+            || answers.contains(ReplyId.VOUCHER_INSTEAD)
+            || turn.wording().find(cues.intents()).filter(AFTER_SALE::contains).isPresent()
+            || (message.isClear() && AFTER_SALE.contains(message.intent()));
+    boolean asks = turn.isQuestion() && !message.is(IntentId.BOOK_TICKETS);
+    boolean ofEvent = message.has(SlotId.EVENT) || !turn.input().names().described().isEmpty();
+    boolean ofSeries = named().orElse(null) == ShopTopic.SUBSCRIPTIONS;
+    boolean ofTickets = turn.says(cues.shop().tickets()) && !ofSeries;
+    if (ofBooking || !message.has(SlotId.QUANTITY)) {
+      return !ofBooking && ofEvent && ofTickets && !asks && !turn.says(cues.shop().bookings());
+    }
+    return ofEvent
+        ? !(asks && (ofSeries || turn.says(cues.price()) || turn.says(cues.shop().bookings())))
+        : !turn.isQuestion()
+            && (ofTickets
+                || message.has(SlotId.DATE, SlotId.SECTION)
+                || (named().isEmpty()
+                    && turn.conversation().concernsBooking()
+                    && message.isClear()));
   }
 
   /** Whether it cancels a booking, and not a voucher or a subscription. */
@@ -66,7 +105,7 @@ public record ShopRules(RuleContext turn) {
 
   /** "Two for Hamlet, and a voucher for €50" is an order, and the amount is not its budget. */
   NluResult requestWithAside(NluResult message) {
-    if (named().isEmpty() && !namesWay()) {
+    if (named().isEmpty() && !namesWay() && turn.wording().find(turn.cues().answers()).isEmpty()) {
       return message;
     }
     if (!orders(message)) {
@@ -80,59 +119,36 @@ public record ShopRules(RuleContext turn) {
             .withWishes(new SeatPreferences(null, false, message.wishes().wishes()));
   }
 
-  /** A message that names a topic, or goes on with the last one. */
+  /** A message that names a topic, or has a phrase that asks about the last one. */
   Optional<NluResult> topic(NluResult message) {
     boolean applies =
         !orders(message)
             && !cancels(message)
             && !turn.says(turn.cues().elsewhere())
             && !turn.says(turn.cues().afterSale().wrongAddress())
+            && !turn.says(turn.cues().outcome())
             && (named().isPresent()
-                ? !turn.says(turn.cues().outcome())
-                : ShopTopic.last(turn.conversation())
-                    .filter(last -> !changesSubject(message) && follows(last, message))
+                || ShopTopic.last(turn.conversation())
+                    .flatMap(last -> last.question(turn.input(), turn.lexicon()))
+                    .filter(asked -> follows(asked, message))
                     .isPresent());
     return applies ? Optional.of(message.asOnly(IntentId.DELIVERY)) : Optional.empty();
   }
 
-  private boolean changesSubject(NluResult message) {
+  private boolean follows(ReplyId asked, NluResult message) {
     var cues = turn.cues();
     var answer = turn.wording().find(cues.answers());
-    return namesWay()
-        || turn.says(cues.staff())
-        || turn.says(cues.outcome())
-        || turn.says(cues.schedule().searches())
+    if (namesWay()
         || answer.filter(id -> id != ReplyId.REFUND_TIME && id != ReplyId.IF_CANCELLED).isPresent()
-        || (!turn.conversation().isIdle() && !turn.isQuestion())
-        || (message.isClear()
-            && message.is(IntentId.HUMAN_AGENT, IntentId.MY_BOOKINGS, IntentId.PRIVACY_POLICY));
-  }
-
-  private boolean follows(ShopTopic topic, NluResult message) {
-    var cues = turn.cues().shop();
-    var asked = topic.question(turn.input(), turn.lexicon()).orElse(null);
-    if (asked == ReplyId.SUBSCRIPTION_TERMS || asked == ReplyId.VOUCHER_HOW) {
-      return true;
-    }
-    if (message.has(SlotId.EVENT)) {
-      return asked == ReplyId.SUBSCRIPTIONS
-          && !turn.says(turn.cues().price())
-          && !turn.says(cues.tickets());
-    }
-    boolean ofTickets =
-        turn.says(cues.tickets())
-            && (topic != ShopTopic.SUBSCRIPTIONS || message.is(IntentId.BOOK_TICKETS));
-    if (ofTickets || turn.says(cues.bookings()) || message.has(SlotId.DATE, SlotId.CITY)) {
+        || (!turn.conversation().isIdle() && !turn.isQuestion())) {
       return false;
     }
-    boolean hasOwnAnswer =
-        ShopTopic.NEUTRAL.contains(message.intent())
-            || message.is(IntentId.FIND_EVENTS, IntentId.PAYMENT_METHODS, IntentId.ABORT)
-            || !turn.conversation().isIdle();
-    boolean ofVisit =
-        turn.wording().asksAboutVisit(turn.lexicon())
-            || turn.says(turn.lexicon().visitors().address());
-    return asked != null || !(ofVisit || (hasOwnAnswer && message.isClear()));
+    boolean ofTickets = turn.says(cues.shop().tickets()) || turn.says(cues.shop().bookings());
+    boolean ofEvent =
+        message.has(SlotId.EVENT) && (asked != ReplyId.SUBSCRIPTIONS || turn.says(cues.price()));
+    return asked == ReplyId.SUBSCRIPTION_TERMS
+        || asked == ReplyId.VOUCHER_HOW
+        || !(ofTickets || ofEvent || message.has(SlotId.DATE, SlotId.CITY));
   }
 
   /** "Does iDEAL work?", but not "I paid with PayPal, where is my refund?". */
@@ -143,12 +159,7 @@ public record ShopRules(RuleContext turn) {
             || cancels(message)
             || turn.says(turn.cues().outcome())
             || turn.wording().find(turn.cues().answers()).isPresent()
-            || (message.isClear()
-                && message.is(
-                    IntentId.CANCEL_BOOKING,
-                    IntentId.REFUND_REQUEST,
-                    IntentId.REFUND_STATUS,
-                    IntentId.REFUND_POLICY));
+            || (message.isClear() && AFTER_SALE.contains(message.intent()));
     return (namesWay() || card) && !other
         ? Optional.of(message.asOnly(IntentId.PAYMENT_METHODS))
         : Optional.empty();

@@ -25,7 +25,7 @@ public enum ShopTopic {
   DONATIONS(ReplyId.DONATIONS, ReplyId.DONATIONS_NOT_ONLINE);
 
   /** These say nothing about another subject. */
-  static final Set<IntentId> NEUTRAL = EnumSet.range(IntentId.HELP, IntentId.REPEAT);
+  private static final Set<IntentId> NEUTRAL = EnumSet.range(IntentId.HELP, IntentId.REPEAT);
 
   private final ReplyId first;
   private final ReplyId last;
@@ -37,6 +37,11 @@ public enum ShopTopic {
 
   public Set<ReplyId> replies() {
     return EnumSet.range(first, last);
+  }
+
+  /** A phrase of any topic may have the hand-over as its answer. */
+  public boolean hasReply(ReplyId reply) {
+    return reply == ReplyId.HAND_OVER || replies().contains(reply);
   }
 
   public String id() {
@@ -52,16 +57,19 @@ public enum ShopTopic {
     return Stream.of(values()).filter(topic -> stored.startsWith(topic.id())).findFirst();
   }
 
-  /** A series' name of one word, such as "Friday", does not count by itself. */
   public static Optional<ShopTopic> named(TurnInput input, Lexicon lexicon) {
-    var wording = input.wording();
-    boolean series =
-        input.catalog().series().stream()
-            .flatMap(one -> names(one, input))
-            .anyMatch(name -> name.contains(" ") && wording.has(Set.of(name)));
-    return series
+    var answers = input.wording().findAll(lexicon.cues().answers());
+    return namesSeries(input)
         ? Optional.of(SUBSCRIPTIONS)
-        : wording.find(lexicon.cues().answers()).flatMap(ShopTopic::of);
+        : answers.filter(id -> id != ReplyId.HAND_OVER).findFirst().flatMap(ShopTopic::of);
+  }
+
+  /** A series' name of one word, such as "Friday", does not count by itself. */
+  public static boolean namesSeries(TurnInput input) {
+    var wording = input.wording();
+    return input.catalog().series().stream()
+        .flatMap(one -> names(one, input))
+        .anyMatch(name -> name.contains(" ") && wording.has(Set.of(name)));
   }
 
   /** The series that the message names, else the last one that was named, else all. */
@@ -96,7 +104,9 @@ public enum ShopTopic {
       Lexicon lexicon) {
     if (!read.rules().contains(MessageInterpreter.SHOP_TOPIC)) {
       var intent = read.message().intent();
-      boolean stays = NEUTRAL.contains(intent) || intent == IntentId.PAYMENT_METHODS;
+      boolean stays =
+          NEUTRAL.contains(intent)
+              || read.message().is(IntentId.PAYMENT_METHODS, IntentId.OUT_OF_SCOPE);
       return stays ? before.task().topic() : "";
     }
     var topic = named(input, lexicon).or(() -> last(before)).orElseThrow();
@@ -109,7 +119,7 @@ public enum ShopTopic {
     return input
         .wording()
         .findAll(lexicon.cues().shop().questions())
-        .filter(replies()::contains)
+        .filter(this::hasReply)
         .findFirst();
   }
 }

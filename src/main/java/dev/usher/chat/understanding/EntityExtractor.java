@@ -47,9 +47,10 @@ final class EntityExtractor {
     claims.addAll(seatGrammar.seats(words));
     claims.addAll(quantityGrammar.choices(words, requested.contains(SlotId.CHOICE)));
     claims.addAll(quantityGrammar.quantities(words, requested.contains(SlotId.QUANTITY)));
-    if (!quantityGrammar.countsTickets(words)) {
-      claims.addAll(peopleGrammar.lists(words, requested.contains(SlotId.QUANTITY)));
-    }
+    boolean counted = quantityGrammar.countsTickets(words);
+    peopleGrammar.lists(words, requested.contains(SlotId.QUANTITY)).stream()
+        .filter(list -> !counted || peopleGrammar.hasSeatOfPerson(words, list))
+        .forEach(claims::add);
     var found = resolveOverlaps(words, claims, requested);
     found.removeIf(
         entity ->

@@ -263,7 +263,7 @@ public final class NluPipeline {
         || margin * 1000 >= limits.margin()) {
       return Decision.ACCEPT;
     }
-    return Decision.DISAMBIGUATE;
+    return Decision.UNCLEAR;
   }
 
   /** Whether most words are unknown: the message is not out of scope, but not understood. */

@@ -38,8 +38,8 @@ public record NluResult(
   /** How to act on a message. */
   public enum Decision {
     ACCEPT,
-    /** Ask which of the top two intents is meant. */
-    DISAMBIGUATE,
+    /** The top two intents are about equally likely. */
+    UNCLEAR,
     FALL_BACK
   }
 

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** Counts people who are listed: "2 adults and 3 kids", "me, my wife and our three children". */
 final class PartySizeGrammar {
@@ -86,11 +87,23 @@ final class PartySizeGrammar {
     return found;
   }
 
+  /** Whether a list counts a person by their seat: "a wheelchair space and a seat for my carer". */
+  boolean hasSeatOfPerson(TokenizedMessage words, Entity list) {
+    return IntStream.range(list.firstToken(), list.endToken() - 1)
+        .anyMatch(at -> isSeatOfPerson(words, at));
+  }
+
+  private boolean isSeatOfPerson(TokenizedMessage words, int at) {
+    return words.in(at, lexicon.quantities().ticketNouns()) && words.in(at + 1, people.leads());
+  }
+
   private Optional<Group> group(TokenizedMessage words, int from, boolean first) {
     var quantities = lexicon.quantities();
     int at = words.in(from, people.joiners()) ? from + 1 : from;
     boolean joined = at > from || SIGNS.contains(words.gapBefore(from).strip());
-    while (words.in(at, people.leads()) || words.in(at, lexicon.articles())) {
+    while (words.in(at, people.leads())
+        || words.in(at, lexicon.articles())
+        || (joined && isSeatOfPerson(words, at))) {
       at++;
     }
     var number = words.number(at, 1, quantities.numbers());

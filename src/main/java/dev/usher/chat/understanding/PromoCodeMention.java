@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
  * @param rest the message with blanks in place of the words about the code
  */
 public record PromoCodeMention(String code, String rest) {
+  private static final int MIN_VOUCHER_CODE_LENGTH = 16;
   private static final String VERB = "with|use|using|apply|try|mit";
   private static final String NOUN =
       "(?:(?:a|the|my|den|dem|einen|meine?[mn]?) )?(?:(?:discount|promo|voucher|presale) )?"
@@ -52,6 +53,11 @@ public record PromoCodeMention(String code, String rest) {
     return VOUCHER_CODE
         .matcher(text)
         .replaceAll(code -> Strings.padEnd("voucher", code.group().length(), ' '));
+  }
+
+  /** Whether {@link #withoutVoucherCodes} has replaced a code in this text. */
+  public static boolean hadVoucherCode(String text) {
+    return text.contains(Strings.padEnd("voucher", MIN_VOUCHER_CODE_LENGTH, ' '));
   }
 
   /** Never a number, which could be that of a card. */

@@ -117,7 +117,6 @@ class ConsentTableTest {
           new TurnInput(
               message,
               parse(message, conversation),
-              parse(message, conversation),
               UnknownNames.NONE,
               EventCatalogFixture.CATALOG,
               purchases,

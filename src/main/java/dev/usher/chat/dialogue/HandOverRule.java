@@ -1,0 +1,200 @@
+package dev.usher.chat.dialogue;
+
+import dev.usher.chat.conversation.Conversation;
+import dev.usher.chat.conversation.DialogueAction;
+import dev.usher.chat.conversation.DialogueAction.Respond;
+import dev.usher.chat.conversation.TurnInput;
+import dev.usher.chat.language.IntentId;
+import dev.usher.chat.language.Lexicon;
+import dev.usher.chat.language.ReplyId;
+import dev.usher.chat.language.SlotId;
+import dev.usher.chat.language.Tokenizer;
+import dev.usher.chat.rules.ShopTopic;
+import dev.usher.chat.understanding.NluResult;
+import dev.usher.chat.understanding.PromoCodeMention;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Decides when the assistant says "I can't do that here" instead of answering, and which page it
+ * names. A hand-over leaves the conversation as it was, with its hold and its open question.
+ *
+ * @param before the conversation before the message
+ * @param input the message as the rules have interpreted it
+ */
+record HandOverRule(
+    ReplyFormatter formatter, Lexicon lexicon, Conversation before, TurnInput input) {
+  /** The name of each hand-over in the reasons of a reply begins like this. */
+  static final String RULE = "hand_over_";
+
+  /** From this confidence on, an intent needs no word about tickets to support it. */
+  private static final double SURE = 0.9;
+
+  /** A longer message says more than the text that introduces its topic can answer. */
+  private static final int MAX_PLAIN_WORDS = 6;
+
+  /** These intents show or read back what was understood, so a mistake is seen and does no harm. */
+  private static final Set<IntentId> JOBS =
+      EnumSet.range(IntentId.FIND_EVENTS, IntentId.CANCEL_BOOKING);
+
+  private static final Set<IntentId> COURTESY = EnumSet.range(IntentId.GREET, IntentId.GOODBYE);
+
+  /** Returns the answer, or the hand-over in its place. */
+  DialogueAction apply(Supplier<DialogueAction> answer) {
+    return isMatched(input.nluResult())
+        ? answer.get().mapResponse(this::review)
+        : handOver("unmatched", page(ReplyId.LINK_CONTACT));
+  }
+
+  private Respond review(Respond response) {
+    var reply = response.reply();
+    if (reply.id() == ReplyId.HAND_OVER) {
+      return handOver("unknown", page(ReplyId.LINK_CONTACT));
+    }
+    if (!PromoCodeMention.hadVoucherCode(input.text()) && missesThePoint(reply.id())) {
+      return handOver(
+          "particular",
+          page(reply.id() == ReplyId.PAY ? ReplyId.LINK_BOOKINGS : ReplyId.LINK_CONTACT));
+    }
+    boolean ofBooking =
+        reply.suggestions().stream()
+            .anyMatch(link -> String.valueOf(link.page()).contains("/bookings"));
+    return isRepetition(response)
+        ? handOver("repeated", ofBooking ? ReplyId.LINK_BOOKINGS : page(ReplyId.LINK_CONTACT))
+        : response;
+  }
+
+  private boolean isMatched(NluResult message) {
+    boolean ofTickets = says(lexicon.cues().trade());
+    boolean clear = message.confidence() >= SURE || (message.isClear() && ofTickets);
+    boolean accepted = message.decision() == NluResult.Decision.ACCEPT;
+    return switch (message.intent()) {
+      case OUT_OF_SCOPE, HUMAN_AGENT -> false;
+      case INFORM -> message.hasValues();
+      // An unclear yes books nothing: the read-back is repeated.
+      case AFFIRM -> message.isClear() || message.hasValues() || before.confirmation() != null;
+      case DENY -> message.isClear() || message.hasValues();
+      case UNSURE, REPEAT, ABORT -> message.isClear();
+      case GREET, THANK, GOODBYE -> message.isClear() || COURTESY.contains(message.secondIntent());
+      case CANCEL_BOOKING -> message.isClear() || message.hasValues() || ofTickets;
+      case REFUND_REQUEST -> message.isClear() || (accepted && ofTickets);
+      case FIND_EVENTS ->
+          clear || message.hasValues() || (accepted && says(lexicon.cues().programme()));
+      default ->
+          clear
+              || (JOBS.contains(message.intent())
+                  && (message.hasValues() || (accepted && ofTickets)));
+    };
+  }
+
+  /** Whether a topic's standard text would pass for the answer about one particular case. */
+  private boolean missesThePoint(ReplyId reply) {
+    boolean isTemplate = !input.nluResult().templateId().isEmpty();
+    boolean goesOn = ShopTopic.named(input, lexicon).isEmpty() && earlierPage().isPresent();
+    boolean particular = goesOn || isAboutOwnThing() || isAboutOtherSeats();
+    boolean isLong = Tokenizer.words(input.text()).size() > MAX_PLAIN_WORDS;
+    boolean asked =
+        ShopTopic.of(reply).flatMap(topic -> topic.question(input, lexicon)).isPresent();
+    return switch (reply) {
+      case PAY -> particular || (isLong && !isTemplate) || lastTopic().isPresent();
+      case PAY_LATER, NO_SUBSCRIPTIONS, VOUCHER_DELIVERY, DONATIONS, BASKET -> particular;
+      case SUBSCRIPTIONS -> particular || (isLong && !asked && !ShopTopic.namesSeries(input));
+      case VOUCHER_HOW ->
+          input.wording().isQuestion(lexicon) ? goesOn || (isLong && !asked) : particular || !asked;
+      case PAYMENT_METHODS -> goesOn || isAboutOtherSeats();
+      case VOUCHER_VALIDITY, GIFTS -> goesOn;
+      case NO_BOOKINGS -> goesOn && !isTemplate;
+      // After a topic, "where do I get it?" is not about tickets.
+      case DELIVERY, DELIVERY_BY_MAIL, TRANSFER_OR_SELL -> lastTopic().isPresent();
+      default -> false;
+    };
+  }
+
+  /**
+   * "My voucher" is the buyer's own thing, and "my mother" is not. The possessives are the forms of
+   * the words that begin "my tickets" and "our seats".
+   */
+  private boolean isAboutOwnThing() {
+    var own =
+        lexicon.cues().shop().bookings().stream().map(phrase -> phrase.split(" ", 2)[0]).toList();
+    var possessives =
+        lexicon.people().leads().stream()
+            .filter(
+                lead ->
+                    own.stream().anyMatch(word -> word.startsWith(lead) || lead.startsWith(word)))
+            .collect(Collectors.toSet());
+    return says(possessives)
+        && !input.wording().hasAfter(possessives, lexicon.people().counts().keySet());
+  }
+
+  /**
+   * Whether the buyer has just read this reply. Read-backs, refusals and the state of a payment are
+   * repeated as often as the buyer tries, and so is what the catalog says of a named show or day.
+   */
+  private boolean isRepetition(Respond response) {
+    var message = input.nluResult();
+    var after = response.conversation();
+    var lastLines = input.lastReplyText().lines().toList();
+    boolean looksUp =
+        message.is(IntentId.PAYMENT_ISSUE, IntentId.PAY)
+            ? response.reply().id() != ReplyId.PAY
+            : JOBS.contains(message.intent()) && message.hasValues();
+    boolean asksAgain = after.requestedSlot() != null && !message.is(IntentId.REPEAT);
+    return (message.intent().isQuestion() ? !looksUp : asksAgain)
+        && Objects.equals(before.form(), after.form())
+        && Objects.equals(before.hold(), after.hold())
+        && response.reply().text().lines().allMatch(lastLines::contains);
+  }
+
+  private Respond handOver(String reason, ReplyId page) {
+    var reply = formatter.reply(ReplyId.HAND_OVER, formatter.text(page));
+    // The label LINK_ORDERS belongs to the page /orders.
+    String path = page.label().substring("link_".length());
+    return new Respond(
+        before, formatter.withLink(reply, page, path).withRules(List.of(RULE + reason)));
+  }
+
+  /** Returns the label of the topic's page, else of the buyer's bookings, else the usual one. */
+  private ReplyId page(ReplyId usual) {
+    var topic = ShopTopic.named(input, lexicon).or(this::lastTopic).orElse(null);
+    if (topic == ShopTopic.VOUCHERS) {
+      boolean reports = isAboutOwnThing() && !input.wording().isQuestion(lexicon);
+      return reports ? ReplyId.LINK_ORDERS : ReplyId.LINK_VOUCHERS;
+    }
+    if (topic == ShopTopic.SUBSCRIPTIONS && !input.catalog().series().isEmpty()) {
+      return ReplyId.LINK_SUBSCRIPTIONS;
+    }
+    return isAboutOtherSeats() ? ReplyId.LINK_BOOKINGS : earlierPage().orElse(usual);
+  }
+
+  /** Returns the conversation's topic, unless the message turns to tickets or to an event. */
+  private Optional<ShopTopic> lastTopic() {
+    boolean turns = input.nluResult().has(SlotId.EVENT) || says(lexicon.cues().shop().tickets());
+    return ShopTopic.last(before).filter(topic -> !turns && before.hold() == null);
+  }
+
+  /** Returns the page for the buyer's own things to which the last reply has handed over. */
+  private Optional<ReplyId> earlierPage() {
+    String last = input.lastReplyText();
+    return Stream.of(ReplyId.LINK_BOOKINGS, ReplyId.LINK_ORDERS, ReplyId.LINK_SUBSCRIPTIONS)
+        .filter(page -> last.contains(formatter.text(ReplyId.HAND_OVER, formatter.text(page))))
+        .findFirst();
+  }
+
+  /** Whether it speaks of seats that were reserved or booked outside this conversation. */
+  private boolean isAboutOtherSeats() {
+    var cues = lexicon.cues();
+    return before.hold() == null
+        && (says(cues.hold()) || (says(cues.shop().bookings()) && isAboutOwnThing()));
+  }
+
+  private boolean says(Set<String> phrases) {
+    return input.wording().has(phrases);
+  }
+}
