@@ -100,3 +100,10 @@ an order that waits is for the event that was asked about:
   steps:
     - { say: "Wir wollen mit einer Schulklasse kommen, 28 Kinder, gibt es da Gruppenpreise?" }
     - { say: "für Alice", hear: ["Alice in Wonderland kosten"], never: ["Hamlet"] }
+
+the deadline of a renewal is not that of returns:
+  in_page: true
+  season: true
+  steps:
+    - { say: "got a letter saying my subscription seats are up for renewal, do I need to do anything?", link: /subscriptions }
+    - { say: "what's the deadline", hear: ["can't do that here"], never: ["return"], link: /subscriptions }

@@ -112,6 +112,7 @@ record HandOverRule(
       case NO_BOOKINGS -> goesOn && !isTemplate;
       // After a topic, "where do I get it?" is not about tickets.
       case DELIVERY, DELIVERY_BY_MAIL, TRANSFER_OR_SELL -> lastTopic().isPresent();
+      case CANCELLATION_POLICY, CHANGE_BOOKING -> lastTopic().isPresent() && !isTemplate;
       default -> false;
     };
   }
