@@ -59,6 +59,7 @@ class WebhookDispatcherTest {
   @AutoClose private final WebhookDispatcher node = newNode(poster);
   @TempDir Path home;
   private int seat;
+  private volatile Duration clockError = Duration.ZERO;
 
   @BeforeEach
   void open() throws IOException {
@@ -73,7 +74,7 @@ class WebhookDispatcherTest {
         edge.seats,
         new AccountDirectoryClient(edge.system),
         itsPoster,
-        Environment.system(() -> Instant.ofEpochMilli(edge.first.time())),
+        Environment.system(() -> Instant.ofEpochMilli(edge.first.time()).plus(clockError)),
         metrics);
   }
 
@@ -168,6 +169,22 @@ class WebhookDispatcherTest {
         .extracting(Delivery::number)
         .isEqualTo(LongStream.rangeClosed(first, lastNumber()).boxed().toList());
     assertThat(receiver.requests()).hasSize(receiver.messages().size() + 1);
+  }
+
+  @Test
+  void aFailureThatAClockADayAheadHasTimedDelaysNothing() {
+    subscribe("");
+    sell();
+    receiver.answerWith(503);
+    clockError = Duration.ofDays(1);
+    deliver(node);
+    clockError = Duration.ZERO;
+    receiver.answerWith(200);
+
+    deliver(node);
+
+    assertThat(receiver.requests()).hasSize(2);
+    assertThat(status().getState()).isNotEqualTo(WebhookEndpoint.State.STATE_FAILING);
   }
 
   @Test

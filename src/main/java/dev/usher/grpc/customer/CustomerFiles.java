@@ -21,7 +21,6 @@ import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingStatus;
-import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.StoredOrder;
@@ -231,7 +230,7 @@ record CustomerFiles(ReportSources sources) {
     var dates = new LinkedHashMap<String, Integer>();
     for (var booking : bookings) {
       if (!booking.getSeriesId().isEmpty()
-          && (BookingStatus.hasTickets(booking) || Exchanges.isExchanged(booking))) {
+          && (BookingStatus.hasTickets(booking) || booking.getExchangesCount() > 0)) {
         dates.merge(booking.getSeriesId(), 1, Integer::sum);
       }
     }
