@@ -442,4 +442,36 @@ class SnapshotRestoreTest {
                 .setSeatLimitPerBooking(3)
                 .setPlan(plan));
   }
+
+  @Test
+  void onlyAClosedRestoreLeavesAMarkerWithThePositionsAndTimesOfItsGroups() throws Exception {
+    var open = directory.resolve("open");
+    var closed = directory.resolve("closed");
+    long startMs = System.currentTimeMillis();
+
+    SnapshotRestore.restore(open, alone("new", NEW[0]), List.of(backup), false);
+    SnapshotRestore.restoreClosed(closed, alone("new", NEW[0]), List.of(backup), false);
+
+    var marker = RestoreMarker.read(closed).orElseThrow();
+    var groups = SavedSnapshot.readAll(backup);
+    assertThat(RestoreMarker.read(open)).isEmpty();
+    assertThat(groups).allMatch(each -> marker.revisionOf(each.group()) == each.meta().lastIndex());
+    assertThat(groups.stream().map(each -> each.meta().lastTimeMs()).sorted())
+        .containsExactly(marker.oldestMs(), marker.newestMs());
+    assertThat(marker.restoredMs()).isBetween(startMs, System.currentTimeMillis());
+  }
+
+  @Test
+  void backupsOfTwoClustersAreNotMixed() throws IOException {
+    var other = directory.resolve("other.usnap");
+    try (var cluster = new BackupClusterFixture(KIT, "other", directory.resolve("other"), OLD)) {
+      cluster.save(other);
+    }
+
+    assertThatThrownBy(
+            () ->
+                SnapshotRestore.restore(
+                    directory.resolve("made"), alone("new", NEW[0]), List.of(backup, other), false))
+        .hasMessageContaining("from different clusters");
+  }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.api.customer.v1.CustomerFile;
 import dev.usher.api.customer.v1.CustomerRecord;
+import dev.usher.api.customer.v1.Erasure;
 import dev.usher.api.customer.v1.SearchCustomersResponse;
 import dev.usher.api.order.v1.Voucher;
 import dev.usher.cli.term.ShortNames;
@@ -12,6 +13,7 @@ import dev.usher.grpc.testing.BooksFixture;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.Interruption;
 import dev.usher.payment.PaymentProvider;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
@@ -219,5 +221,81 @@ class MergedCustomerTest {
         .singleElement()
         .matches(row -> row.getBooking().getReceived());
     assertThat(file.toString()).doesNotContain(sender.get("$user"), sender.get("$email"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void aPreviewHasTheInvoicesOfAllButShowsABuyerOnlyTheirOwn(int place) {
+    var scene = new ApiScene(edge);
+    scene.fill("$confirmed $bankAccount");
+    for (var buyer : List.of("$user", "$customer")) {
+      scene.call(
+          "clerk",
+          "SellTickets",
+          "parent: '$event' choice { best_available { count: 1 } } customer { user: '%s' } invoice { buyer_display_name: 'School' buyer_postal_address: '%1$s' } request_id: '%s$n'"
+              .formatted(buyer, buyer.substring(1)));
+    }
+    var users = merge(scene, place);
+
+    var all = scene.call(Erasure.class, "OPERATOR", "PreviewErasure", file(users.getFirst()));
+    var own = scene.call(Erasure.class, "owner", "PreviewErasure", file("users/me"));
+
+    assertThat(all.getUsersList()).containsExactlyInAnyOrderElementsOf(users);
+    assertThat(all.getTotalKept()).isEqualTo(2);
+    assertThat(own.getUsersList()).containsExactly(scene.get("$user"));
+    assertThat(own.getKeptList())
+        .map(kept -> kept.getBuyerPostalAddress())
+        .containsExactly(scene.get("$user"));
+    assertThat(scene.reason("owner", "PreviewErasure", file("$customer")))
+        .isEqualTo("RESOURCE_NOT_FOUND");
+  }
+
+  @Test
+  void theFileAndTheSearchBeginWithTheNewestOfAnyUser() {
+    var scene = new ApiScene(edge);
+    scene.fill("$confirmed $giftLimit");
+    var events = new ArrayList<String>();
+    for (var buyer : List.of("$user", "$customer", "$user")) {
+      edge.groups().forEach(group -> group.advanceTime(Duration.ofSeconds(1)));
+      events.addFirst(new ApiScene(edge).get("$event"));
+      scene.call(
+          "clerk",
+          "ReserveTickets",
+          "parent: '%s' choice { best_available { count: 1 } } customer { user: '%s' } request_id: 'r$n-%d'"
+              .formatted(events.getFirst(), buyer, events.size()));
+    }
+    scene.call(
+        "clerk",
+        "SellOrder",
+        "items { gifts { $euros } } customer { user: '$customer' } pay_by_time { $soon }"
+            + " request_id: 'o$n'");
+    var customer = merge(scene, 1).getFirst();
+
+    var file = belongings(scene, customer);
+
+    assertThat(file.getBookingsList()).map(row -> row.getEvent().getName()).isEqualTo(events);
+    assertThat(file.getUnpaidList()).containsExactly(BooksFixture.eur(3 * 1250 + 1000));
+    assertThat(file.getIncomplete()).isFalse();
+    assertThat(search(scene, "query: '$email'"))
+        .map(found -> found.getLastEvent().getName())
+        .containsExactly(events.getFirst());
+  }
+
+  @Test
+  void amongEqualMatchesCustomersComeBeforeAccountsAndTheNewestFirst() {
+    var scene = new ApiScene(edge);
+    var named = "display_name: 'Quill$n'";
+    var users = new ArrayList<String>();
+    for (int i = 0; i < 3; i++) {
+      users.addFirst(scene.field("clerk", "SaveCustomer name", "customer { " + named + " }"));
+      edge.groups().forEach(group -> group.advanceTime(Duration.ofSeconds(1)));
+    }
+    users.add(
+        scene.field(
+            "anonymous",
+            "CreateUser name",
+            "user { email: '$email' " + named + " } password: '$password'"));
+
+    assertThat(search(scene, "query: 'Quill$n'")).map(CustomerRecord::getName).isEqualTo(users);
   }
 }

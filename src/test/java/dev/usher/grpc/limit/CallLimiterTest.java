@@ -2,25 +2,33 @@ package dev.usher.grpc.limit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.usher.api.auth.v1.AuthService;
 import dev.usher.api.catalog.v1.CatalogService;
 import dev.usher.api.chatbot.v1.ChatbotService;
+import dev.usher.grpc.testing.ApiScene;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CallLimiterTest {
+  private static final Config SHIPPED =
+      ConfigFactory.parseResources("usher.conf").getConfig("usher.limits");
   private static final String LIST = CatalogService.name + "/ListEvents";
   private static final String LOGIN = AuthService.name + "/CreateSession";
+  private static final String GUEST = AuthService.name + "/CreateGuestSession";
   private static final String CHAT = ChatbotService.name + "/SendMessage";
   private static final ClientAddress FLOODER = new ClientAddress("203.0.113.7", true);
   private static final ClientAddress BUYER = new ClientAddress("198.51.100.1", true);
   private static final ClientAddress LOCAL = new ClientAddress("127.0.0.1", false);
 
+  private int ids;
   private long nanos = 1;
   private final CallLimiter limits = new CallLimiter(settings(), () -> nanos);
 
@@ -42,7 +50,7 @@ class CallLimiterTest {
                 connections-per-address = 1
                 request-bytes = 100
                 """)
-            .withFallback(ConfigFactory.parseResources("usher.conf").getConfig("usher.limits")));
+            .withFallback(SHIPPED));
   }
 
   @Test
@@ -233,5 +241,192 @@ class CallLimiterTest {
         .isEqualTo(new ClientAddress("2001:db8:0:7:5:6:7:8", true).network())
         .isNotEqualTo(new ClientAddress("2001:db8:0:8:1:2:3:4", true).network());
     assertThat(FLOODER.network()).isEqualTo("203.0.113.7");
+  }
+
+  /** A way to use up a rate. */
+  private enum Use {
+    CALL,
+    LOGIN_CALL,
+    PASSWORD_CHECK,
+    NEW_GUEST,
+    VISITOR_MESSAGE,
+    CODE_OF_VISITOR,
+    ACCOUNT_CALL,
+    PROVIDER_CALL,
+    ORDER,
+    MESSAGE,
+    CONVERSATION,
+    CODE_OF_ACCOUNT
+  }
+
+  private Optional<CallLimiter.Refusal> use(
+      CallLimiter limiter, Use use, ClientAddress from, String user) {
+    var fresh = "id-" + ++ids;
+    return switch (use) {
+      case CALL -> limiter.countCall(LIST, from);
+      case LOGIN_CALL -> limiter.countCall(LOGIN, from);
+      case PASSWORD_CHECK -> limiter.countLogin(from);
+      case NEW_GUEST -> limiter.countCall(GUEST, from);
+      case VISITOR_MESSAGE -> limiter.countVisitorMessage(from);
+      case ACCOUNT_CALL -> limiter.countCall(LIST, from, user);
+      case PROVIDER_CALL -> limiter.countCall(ApiScene.policyOf("GetPayment").name(), from, user);
+      case ORDER -> limiter.countOrder(fresh, from, user);
+      case MESSAGE -> limiter.countCall(CHAT, from, user);
+      case CONVERSATION -> limiter.countConversation(fresh, from, user);
+      case CODE_OF_VISITOR, CODE_OF_ACCOUNT -> {
+        var account = Optional.of(user).filter(id -> use == Use.CODE_OF_ACCOUNT);
+        var refusal = limiter.checkWrongCodes(from, account);
+        if (refusal.isEmpty()) {
+          limiter.countWrongCode(from, account);
+        }
+        yield refusal;
+      }
+    };
+  }
+
+  /**
+   * Returns a limiter whose rates all differ, after {@link #BUYER} has made these uses as Alice.
+   */
+  private CallLimiter after(Use use, int times) {
+    var rates =
+        """
+        requests-per-address = { per-minute = 1, burst = 12 }
+        requests-per-account = { per-minute = 1, burst = 11 }
+        wrong-codes-per-address = { per-minute = 1, burst = 9 }
+        wrong-codes-per-account = { per-minute = 1, burst = 7 }
+        guests-per-address = { per-minute = 1, burst = 6 }
+        logins-per-address = { per-minute = 1, burst = 5 }
+        payments-per-account = { per-minute = 1, burst = 4 }
+        messages-per-account = { per-minute = 1, burst = 3 }
+        conversations-per-account = { per-minute = 1, burst = 2 }
+        """;
+    var limiter =
+        new CallLimiter(
+            LimitSettings.from(ConfigFactory.parseString(rates).withFallback(SHIPPED)),
+            () -> nanos);
+    IntStream.range(0, times).forEach(i -> assertThat(use(limiter, use, BUYER, "alice")).isEmpty());
+    return limiter;
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # use           | burst | by account | is then refused
+          CALL            | 12 | false | CALL LOGIN_CALL NEW_GUEST
+          LOGIN_CALL      | 5  | false | LOGIN_CALL PASSWORD_CHECK
+          PASSWORD_CHECK  | 5  | false | LOGIN_CALL PASSWORD_CHECK
+          NEW_GUEST       | 6  | false | NEW_GUEST
+          VISITOR_MESSAGE | 3  | false | VISITOR_MESSAGE
+          CODE_OF_VISITOR | 9  | false | CODE_OF_VISITOR CODE_OF_ACCOUNT
+          ACCOUNT_CALL    | 11 | true  | ACCOUNT_CALL PROVIDER_CALL MESSAGE
+          PROVIDER_CALL   | 4  | true  | PROVIDER_CALL ORDER
+          ORDER           | 4  | true  | PROVIDER_CALL ORDER
+          MESSAGE         | 3  | true  | MESSAGE
+          CONVERSATION    | 2  | true  | CONVERSATION
+          CODE_OF_ACCOUNT | 7  | true  | CODE_OF_ACCOUNT
+          """)
+  void aRateThatIsUsedUpStopsOnlyItsOwnUsesAndCallerUntilItsTime(
+      Use use, int burst, boolean isByAccount, String refused) {
+    assertThat(List.of(Use.values()))
+        .filteredOn(other -> use(after(use, burst), other, BUYER, "alice").isPresent())
+        .map(Use::name)
+        .containsExactly(refused.split(" "));
+    assertThat(use(after(use, burst), use, FLOODER, "alice").isPresent()).isEqualTo(isByAccount);
+    assertThat(use(after(use, burst), use, BUYER, "bob").isPresent()).isEqualTo(!isByAccount);
+
+    var limiter = after(use, burst);
+    IntStream.rangeClosed(0, burst)
+        .forEach(i -> assertThat(use(limiter, use, LOCAL, "alice")).isEmpty());
+    var wait = use(limiter, use, BUYER, "alice").orElseThrow().retryAfter();
+    assertThat(wait).hasMinutes(1);
+    nanos += wait.toNanos();
+    assertThat(use(limiter, use, BUYER, "alice")).isEmpty();
+    assertThat(use(limiter, use, BUYER, "alice")).isPresent();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "LOGIN_CALL, 5, CreateSession, CreateGuestSession",
+    "NEW_GUEST, 6, CreateGuestSession, CreateSession"
+  })
+  void aCallThatDidNothingGetsItsOwnCostBackOnce(Use use, int burst, String own, String other) {
+    var limiter = after(use, burst);
+
+    limiter.uncountCost(ApiScene.policyOf(other).name(), BUYER);
+    assertThat(use(limiter, use, BUYER, "")).isPresent();
+
+    limiter.uncountCost(ApiScene.policyOf(own).name(), BUYER);
+    assertThat(use(limiter, use, BUYER, "")).isEmpty();
+    assertThat(use(limiter, use, BUYER, "")).isPresent();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 59, true", "true, 60, false", "false, 0, false"})
+  void askingForAnOrderIsFreeForAMinuteAfterAnUnfinishedAnswer(
+      boolean isUnfinished, int seconds, boolean isFree) {
+    var limiter = after(Use.ORDER, 4);
+    limiter.orderAnswered("order", BUYER, true);
+    limiter.orderAnswered("order", BUYER, isUnfinished);
+    nanos += Duration.ofSeconds(seconds).toNanos();
+    // This takes the payment that a full minute gives back.
+    use(limiter, Use.ORDER, BUYER, "alice");
+
+    assertThat(limiter.isUnfinished("order")).isEqualTo(isFree);
+    assertThat(limiter.countOrder("order", BUYER, "alice").isEmpty()).isEqualTo(isFree);
+  }
+
+  @Test
+  void aRefusedConversationStaysUnknown() {
+    var limiter = after(Use.CONVERSATION, 2);
+
+    assertThat(List.of("third", "third"))
+        .map(id -> limiter.countConversation(id, BUYER, "alice"))
+        .allMatch(Optional::isPresent);
+  }
+
+  @Test
+  void largeResponsesCountAsRequestsAndADebtStopsTheCallsThatWait() {
+    limits.countResponse(BUYER, 10 * (32 << 10));
+    assertThat(limits.beginTurn(BUYER)).isEmpty();
+    assertThat(limits.countCall(LIST, BUYER)).isPresent();
+
+    limits.countResponse(BUYER, 2 * (32 << 10));
+    assertThat(limits.beginTurn(BUYER).orElseThrow().retryAfter()).hasSeconds(3);
+  }
+
+  @Test
+  void smallPiecesOfTrafficAddUpToABlockThatStopsEveryStepOfACall() {
+    var request = limits.received(FLOODER);
+    IntStream.range(0, 99 * 4).forEach(i -> request.countTraffic(1 << 10));
+    assertThat(limits.isBusy(FLOODER)).isFalse();
+
+    request.countTraffic(4 << 10);
+
+    assertThat(limits.isBusy(FLOODER)).isTrue();
+    assertThat(
+            List.of(request.awaitBody(false), request.awaitBody(true), limits.beginTurn(FLOODER)))
+        .map(refusal -> refusal.orElseThrow().retryAfter())
+        .containsOnly(FloodGuard.BLOCK_TIME);
+  }
+
+  @Test
+  void aRequestGivesBackWhatItHoldsOnceAndNothingThatWasRefused() {
+    limits.received(FLOODER).hold(5);
+    var request = limits.received(FLOODER);
+    assertThat(List.of(10, 10, 90))
+        .map(bytes -> request.hold(bytes))
+        .containsExactly(true, true, false);
+
+    request.release();
+    request.release();
+
+    assertThat(List.of(21, 20))
+        .map(bytes -> limits.holdBytes(FLOODER, bytes))
+        .containsExactly(false, true);
+    assertThat(List.of(76, 75))
+        .map(bytes -> limits.holdBytes(LOCAL, bytes))
+        .containsExactly(false, true);
   }
 }

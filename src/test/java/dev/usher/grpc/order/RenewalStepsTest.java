@@ -3,6 +3,7 @@ package dev.usher.grpc.order;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.booking.v1.ListBlocksResponse;
 import dev.usher.api.order.v1.Bill;
 import dev.usher.api.order.v1.ListSubscribersResponse;
 import dev.usher.api.order.v1.RenewSeriesResponse;
@@ -15,6 +16,8 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -253,5 +256,93 @@ class RenewalStepsTest {
     assertThat(subscribers(scene))
         .map(Subscriber::getRenewal)
         .containsExactlyInAnyOrder(status, Subscriber.Renewal.RENEWAL_NOT_INVITED);
+  }
+
+  @Test
+  void aLargeRenewalBlocksOnItsFirstPageAndReservesForEachSubscriberOnce() {
+    var scene = new ApiScene(edge);
+    for (var series : List.of("old", "new")) {
+      edge.publishNextMonth(scene.fill(series + "-a$n"), 106);
+      edge.publishNextMonth(scene.fill(series + "-b$n"), 106);
+      scene.call(
+          "ORGANIZER",
+          "SaveSeries",
+          "series { name: 'series/%s$n' display_name: 'Classics' same_seat: true events: ['events/%1$s-a$n', 'events/%1$s-b$n'] prices { category: 'stalls' price { $euros } } }"
+              .formatted(series));
+    }
+    var pairs =
+        IntStream.range(0, 106)
+            .mapToObj(
+                i ->
+                    " tickets { place: 'A-%d' order: 'o%d' display_name: 'Pair %2$d' }"
+                        .formatted(i + 1, i / 2));
+    scene.call(
+        "OPERATOR",
+        "ImportTickets",
+        "parent: 'series/old$n'" + pairs.collect(Collectors.joining()));
+    scene.call(
+        "ORGANIZER",
+        "BlockSeats",
+        "parent: 'events/new-b$n' label: 'Press' selector { seats: 'events/new-b$n/seats/A-7' }");
+
+    var first = scene.call(RenewSeriesResponse.class, "clerk", "RenewSeries", FIRST_CALL);
+    var next = " page_token: '" + first.getNextPageToken() + "'";
+    var second = scene.call(RenewSeriesResponse.class, "clerk", "RenewSeries", FIRST_CALL + next);
+
+    assertThat(List.of(first.getKeptCount(), second.getKeptCount())).containsExactly(105, 0);
+    assertThat(first.getTakenSeatIdsList()).containsExactly("A-7");
+    assertThat(first.getReservedCount() + second.getReservedCount()).isEqualTo(52);
+    assertThat(second.getNextPageToken()).isEmpty();
+    var all = subscribers(scene);
+    assertThat(all)
+        .filteredOn(each -> each.getRenewal() != Subscriber.Renewal.RENEWAL_OPEN)
+        .map(each -> each.getDisplayName() + " " + each.getRenewal())
+        .containsExactly("Pair 3 RENEWAL_SEAT_TAKEN");
+    var list = "name: 'series/old$n' renewing_series: 'series/new$n' page_size: 50";
+    var token = scene.field("clerk", "ListSubscribers next_page_token", list);
+    assertThat(
+            scene
+                .call(
+                    ListSubscribersResponse.class,
+                    "clerk",
+                    "ListSubscribers",
+                    list + " page_token: '" + token + "'")
+                .getSubscribersList())
+        .isEqualTo(all.subList(50, 53));
+  }
+
+  @Test
+  void anEarlierEndShortensNoReservationAndMailsNobody() {
+    var scene = subscribe();
+    scene.call("clerk", "RenewSeries", RENEW + "renew_end_time { $later }");
+    var before = reservations(scene, "$Ann");
+    int queued = edge.queuedMails();
+
+    scene.call("clerk", "RenewSeries", FIRST_CALL);
+
+    assertThat(reservations(scene, "$Ann")).hasSize(2).isEqualTo(before);
+    assertThat(edge.queuedMails()).isEqualTo(queued);
+  }
+
+  @Test
+  void withACancelledDateTheOthersAreBlockedUntilTheEndButNotReserved() {
+    var scene = subscribe();
+    scene.call("ORGANIZER", "CancelEvent", "name: '$two' reason: 'Storm'");
+
+    assertThat(scene.reason("clerk", "RenewSeries", FIRST_CALL)).isEqualTo("FIELD_INVALID");
+    assertThat(
+            scene.call(
+                RenewSeriesResponse.class,
+                "ORGANIZER",
+                "RenewSeries",
+                FIRST_CALL.replace("true", "false")))
+        .isEqualTo(RenewSeriesResponse.newBuilder().setKeptCount(2).build());
+
+    assertThat(
+            scene
+                .call(ListBlocksResponse.class, "ORGANIZER", "ListBlocks", "parent: '$one'")
+                .getBlocksList())
+        .map(block -> "seconds: " + block.getReleaseTime().getSeconds())
+        .containsExactly(scene.get("$soon"));
   }
 }

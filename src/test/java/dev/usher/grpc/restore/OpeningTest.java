@@ -26,9 +26,11 @@ import dev.usher.seats.SeatGroups;
 import dev.usher.seats.state.SeatGroupState;
 import dev.usher.seats.storage.ScratchFile;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -36,6 +38,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Each thing that can happen after a backup, against what opening makes of it. The backup has a
@@ -146,7 +149,10 @@ class OpeningTest {
           scene.field(
               "owner",
               purchase + " name",
-              PURCHASES.get(purchase) + " payment_method: '$card' request_id: 'new$n'"));
+              PURCHASES.get(purchase)
+                  + " payment_method: '$card' request_id: '"
+                  + purchase
+                  + "$n'"));
     }
     if (!refund.isEmpty()) {
       var seat =
@@ -198,6 +204,10 @@ class OpeningTest {
           assertThat(listed.getLostPaymentsList()).map(LostPayment::getAmount).isEqualTo(lost);
           assertThat(preview.getLostPaymentCount()).isEqualTo(lost.size());
           assertThat(preview.getSecondReceiptsList()).isEmpty();
+          assertThat(preview.getLostReversalCount())
+              .as("refunds of what the backup has")
+              .isEqualTo(refund.isEmpty() || booking.equals("$new") ? 0 : 1);
+          assertThat(preview.getBackupTime().getSeconds()).isEqualTo(edge.first.time() / 1000);
           assertThat(String.join(" ", offSale(scene))).isEqualTo(offSale);
           assertThat(String.join(" ", preview.getPausedEventsList()))
               .isEqualTo(scene.fill(offSale.replaceAll("A-. ?", "")));
@@ -297,5 +307,78 @@ class OpeningTest {
             assertThat(scene.call(OpenClusterResponse.class, "OPERATOR", "OpenCluster", ""))
                 .returns(false, OpenClusterResponse::getAlreadyOpen)
                 .returns(0, OpenClusterResponse::getLostPaymentCount));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"CreateBooking", "CreateOrder"})
+  void aPurchaseIsLostOrMayGetASecondReceiptUntilTheBackupHasItsLastStep(String purchase) {
+    var scene = sellBeforeTheBackup();
+    var backups = new CopyOnWriteArrayList<List<LocalReplica<SeatGroupView>>>();
+    Runnable backUp = () -> backups.add(List.of(copy(edge.first, 0), copy(edge.second, 1)));
+    var groups = List.of(edge.first, edge.second);
+    groups.forEach(group -> group.beforeProposal(backUp));
+    goOn(scene, purchase, "", "");
+    groups.forEach(group -> group.beforeProposal(() -> {}));
+    backUp.run();
+
+    var verdicts = new StringBuilder();
+    for (var backup : backups) {
+      restore(
+          scene,
+          backup,
+          () -> {
+            var report = scene.call(OpenClusterResponse.class, "OPERATOR", "OpenCluster", "");
+            report
+                .getLostPaymentsList()
+                .forEach(lost -> verdicts.append("lost ").append(lost.getPurchase()));
+            report.getSecondReceiptsList().forEach(name -> verdicts.append("second ").append(name));
+            verdicts.append(';');
+          });
+    }
+
+    assertThat(verdicts.toString().replace(" " + scene.get("$new"), ""))
+        .matches("(lost;)+(second;)+;");
+  }
+
+  @Test
+  void lostPaymentsAreListedInPagesAndEachGroupOpensWithASeriesOfItsOwn() {
+    var scene = sellBeforeTheBackup();
+    var backup = List.of(copy(edge.first, 0), copy(edge.second, 1));
+    var purchases = new ArrayList<String>();
+    for (var purchase : PURCHASES.keySet()) {
+      goOn(scene, purchase, "", "");
+      purchases.add(scene.get("$new"));
+    }
+
+    restore(
+        scene,
+        backup,
+        () -> {
+          scene.call("OPERATOR", "OpenCluster", "");
+
+          var first =
+              scene.call(
+                  ListLostPaymentsResponse.class, "FINANCE", "ListLostPayments", "page_size: 1");
+          var second =
+              scene.call(
+                  ListLostPaymentsResponse.class,
+                  "FINANCE",
+                  "ListLostPayments",
+                  "page_size: 1 page_token: '" + first.getNextPageToken() + "'");
+          assertThat(List.of(first, second))
+              .flatMap(ListLostPaymentsResponse::getLostPaymentsList)
+              .map(LostPayment::getPurchase)
+              .containsExactlyInAnyOrderElementsOf(purchases);
+          assertThat(second.getNextPageToken()).isEmpty();
+          assertThat(backup)
+              .map(
+                  group ->
+                      group
+                          .readStale(view -> view.ledger().lastReceipt())
+                          .toCompletableFuture()
+                          .join())
+              .map(last -> last.getSeries().replaceFirst("R[0-9A-F]{6}$", "-") + last.getNumber())
+              .containsExactly("A-0", "B-0");
+        });
   }
 }
