@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 public record MailText(String text) {
   /** What an amount means, by how its line begins. The first that fits counts. */
   public enum Figure {
-    PART("\\d+ \\S+ · |€[\\d.,]+$"),
+    PART("\\d+ \\S+ · |€[\\d.,]+$|[\\d.,]+\\h€$"),
     TICKETS("Tickets:|Karten:|Subscription|Abonnement"),
     GIFT("Gift voucher|Geschenkgutschein"),
     DONATION("Donation|Spende"),

@@ -227,7 +227,14 @@ record BillPayers(
           .forEach(each -> each.kept(payByMs));
     }
     for (var each : kept.reservations()) {
-      Expect.equal(deadlineOf(each), each.payByMs(), "the deadline of %s", each.name());
+      long toldMs = deadlineOf(each);
+      // The cancellation of its show takes a reservation's deadline away.
+      Expect.that(
+          toldMs == each.payByMs() || (toldMs == 0 && each.show().wasAsked(ModelShow.Kind.CANCEL)),
+          "the deadline of %s is %d, but should be %d",
+          each.name(),
+          toldMs,
+          each.payByMs());
     }
   }
 
