@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * The amounts and times that the mails of one booking may name. A mail is written when it is sent,
@@ -101,7 +102,8 @@ final class MailSums {
         house.bookings().stream()
             .filter(each -> each.wasReserved() && each.hasCustomerOf(booking))
             .toList();
-    Set<Long> sums = reservedTotals;
+    // It may be paid just as its mail is written, which then has only the rest of the bill.
+    Set<Long> sums = plus(Set.of(0L), reservedTotals, booking.isOpen());
     for (var other : own) {
       if (!other.equals(booking)) {
         var totals = new TreeSet<>(other.mail.sums.reservedTotals);
@@ -116,7 +118,9 @@ final class MailSums {
               Set.of(bill.extras()),
               booking.bill.equals(Optional.of(bill)) && bill.hasExtrasLeft() && booking.isOpen());
     }
-    return sums;
+    return sums.stream()
+        .filter(sum -> sum > 0 || reservedTotals.contains(sum))
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   private static Set<Long> plus(Set<Long> sums, Set<Long> amounts, boolean isCertain) {

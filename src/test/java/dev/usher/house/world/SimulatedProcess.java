@@ -31,6 +31,10 @@ public final class SimulatedProcess implements Environment, Executor {
   private final Set<Runnable> onCrash = new LinkedHashSet<>();
   private boolean isAlive = true;
   private long resumesAtNanos;
+
+  /** A short pause within a long one does not wake the tasks that wait for the long one. */
+  private long lastResumesAtNanos;
+
   private Duration clockError = Duration.ZERO;
   private Predicate<String> isLastStep = step -> false;
 
@@ -58,7 +62,7 @@ public final class SimulatedProcess implements Environment, Executor {
 
   /** Whether it has run for at least this time without a pause or a skip of the clock. */
   boolean hasRunFor(Duration time) {
-    return loop.nanos() - Math.max(resumesAtNanos, loop.skippedToNanos()) >= time.toNanos();
+    return loop.nanos() - Math.max(lastResumesAtNanos, loop.skippedToNanos()) >= time.toNanos();
   }
 
   long resumesAtNanos() {
@@ -98,6 +102,7 @@ public final class SimulatedProcess implements Environment, Executor {
   /** As SIGSTOP, and SIGCONT after that time. */
   public void pause(Duration time) {
     resumesAtNanos = loop.nanos() + time.toNanos();
+    lastResumesAtNanos = Math.max(lastResumesAtNanos, resumesAtNanos);
   }
 
   public void setClockError(Duration error) {
