@@ -152,24 +152,30 @@ class ReservationStepsTest {
       quoteCharacter = '"',
       textBlock =
           """
-          UpdateReservation | note: 'Late' request_id: 'x$n' | 1
-          PayBooking | $cash request_id: 'x$n' | 1
-          CancelBooking | reason: 'Ill' | 0
+          UpdateReservation | name: '$r' note: 'Late' request_id: 'x$n' | 1
+          PayBooking | name: '$r' $cash request_id: 'x$n' | 1
+          SellOrder | items { reservations: '$r' } $cash request_id: 'x$n' | 1
+          CreateOrder | bill: '$r/bill' items { reservations: '$r' } provider_payment_method: 'pm_card_threeDSecure2Required' interactive: true request_id: 'x$n' | 1
+          CancelBooking | name: '$r' reason: 'Ill' | 0
           """)
-  void eitherAMoveOrAColleagueWinsAndTheLoserLeavesNothing(
+  void eitherAMoveOrItsRivalWinsAndTheLoserLeavesNothing(
       String method, String request, int bookingsIfItWins) {
     Interruption.atEachStep(
         step -> {
           var scene = reserve();
           var etag = scene.field("clerk", "GetBooking counter.etag", "name: '$r'");
           var move = "name: '$r' $move request_id: 'm$n' etag: '" + etag + "'";
-          var rival = scene.fill("name: '$r' " + request);
+          var rival = scene.fill(request);
+          var link = scene.field("clerk", "GetBill link", "name: '$r/bill'");
 
           var reasons =
               step.race(
                   edge.groups(),
                   () -> scene.reason("clerk", "UpdateReservation", move),
-                  () -> scene.reason("clerk", method, rival));
+                  () ->
+                      method.equals("CreateOrder")
+                          ? scene.reasonByLink(link, method, rival)
+                          : scene.reason("clerk", method, rival));
 
           boolean isMoved = reasons.procedure().isEmpty();
           // A reservation that has ended can be cancelled again.

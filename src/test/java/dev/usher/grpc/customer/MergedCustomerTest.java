@@ -206,17 +206,27 @@ class MergedCustomerTest {
     var sender = new ApiScene(edge);
     scene.fill("$confirmed $consentMail");
     scene.call("BOX_OFFICE", "WithdrawConsent", "email: '$email'");
+    sender.fill("$confirmed $bankAccount");
+    sender.put(
+        "$unpaid",
+        sender.field(
+            "clerk",
+            "SellTickets name",
+            "parent: '$event' choice { seats: '$event/seats/A-6' } customer { user: '$user' }"
+                + " invoice { buyer_display_name: 'School' buyer_postal_address: 'Lane' }"
+                + " request_id: 'i$n'"));
     sender.call(
         "owner",
         "TransferTicket",
-        "name: '$booking' seats: '$event/seats/A-1' email: 'friend$n@example.org'");
+        "name: '$unpaid' seats: '$event/seats/A-6' email: 'friend$n@example.org'");
     var friend =
         sender.field("clerk", "SearchCustomers customers.name", "query: 'friend$n@example.org'");
     scene.call("clerk", "MergeCustomer", "name: '$user' other: '" + friend + "'");
 
     var file = belongings(scene, scene.get("$user"));
 
-    assertThat(file.getNewsletterEmailsList()).isEmpty();
+    assertThat(file.toBuilder().clearBookings().build())
+        .isEqualTo(CustomerFile.getDefaultInstance());
     assertThat(file.getBookingsList())
         .singleElement()
         .matches(row -> row.getBooking().getReceived());

@@ -92,6 +92,42 @@ class TakeBackStepsTest {
         });
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          FINANCE  | ImportVouchers | file: 'code,balance\\nAGAIN-CODE-$n,5' currency_code: 'EUR'
+          OPERATOR | ImportTickets  | parent: '$event' tickets { place: 'A-1' price: '5' barcode: 'again-$n' }
+          """)
+  void aSlowTakeBackSparesWhatWasImportedAgainMeanwhile(String role, String method, String file) {
+    Interruption.atEachStep(
+        step -> {
+          var scene = new ApiScene(edge);
+          scene.put("$import", scene.field(role, method + " import_name", file));
+
+          step.race(
+              edge.groups(),
+              () -> takeBack(scene, role),
+              () -> {
+                takeBack(scene, role);
+                edge.groups().forEach(group -> group.advanceTime(Duration.ofSeconds(1)));
+                // The name of an import of vouchers follows from its file.
+                return scene.reason(
+                    role,
+                    method,
+                    method.equals("ImportTickets") ? file + " import_name: '$import'" : file);
+              });
+
+          assertThat(
+                  scene.call(ListImportsResponse.class, role, "ListImports", "").getImportsList())
+              .filteredOn(each -> each.getName().equals(scene.get("$import")))
+              .map(PastImport::getCount)
+              .containsExactly(1);
+        });
+  }
+
   private static void requireOneWinner(Interruption.Reasons reasons) {
     assertThat(reasons).matches(Interruption.Reasons::hasOneWinner);
     assertThat(reasons.rival()).isIn("", "IMPORT_IN_USE");

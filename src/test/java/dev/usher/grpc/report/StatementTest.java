@@ -44,6 +44,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * A house in Berlin, with 7 % VAT. Lear on 20 December costs 32.10, Tosca on 15 January 53.50, and
@@ -407,6 +409,27 @@ class StatementTest {
 
     act("clerk", "CancelBooking", "name: '" + booking + "' reason: 'Fraud'");
     assertThat(closing(DECEMBER)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "REFUND_PENDING, REFUND_SUCCEEDED, 32.10 0.00",
+    "REFUND_PENDING, REFUND_FAILED, 32.10 0.00",
+    "DISPUTE_OPEN, DISPUTE_WON, 0.00 32.10",
+    "DISPUTE_OPEN, DISPUTE_LOST, 0.00 32.10"
+  })
+  void whatTheProviderHasNotDecidedIsNotedUntilEitherOutcome(
+      String open, String outcome, String noted) {
+    var booking = bookOnline("lear", 1);
+    var told = new ArrayList<String>();
+
+    for (var state : List.of(open, outcome)) {
+      TestReversals.reverseAll(edge, booking, ReversalRecord.State.valueOf("STATE_" + state));
+      var euros = statement(DECEMBER).getCurrencies(0);
+      told.add(text(euros.getPendingRefunds()) + " " + text(euros.getOpenDisputes()));
+    }
+
+    assertThat(told).containsExactly(noted, "0.00 0.00");
   }
 
   @Test

@@ -100,6 +100,14 @@ class OpeningTest {
   /** Connects the scene to a closed node with these groups, and runs the script. */
   private static void restore(
       ApiScene scene, List<LocalReplica<SeatGroupView>> backup, Runnable script) {
+    restore(scene, backup, Duration.ofDays(3), script);
+  }
+
+  private static void restore(
+      ApiScene scene,
+      List<LocalReplica<SeatGroupView>> backup,
+      Duration ageOfBackup,
+      Runnable script) {
     long nowMs = edge.first.time();
     var revisions =
         backup.stream()
@@ -108,7 +116,7 @@ class OpeningTest {
                     group -> group.group().value(),
                     group ->
                         group.readStale(SeatGroupView::revision).toCompletableFuture().join()));
-    var marker = new RestoreMarker(revisions, nowMs - 1_000, nowMs, nowMs + 1_000);
+    var marker = new RestoreMarker(revisions, nowMs - 1_000, nowMs, nowMs + ageOfBackup.toMillis());
     var seats = new SeatGroups(List.copyOf(backup));
     var backend = edge.backend;
     try (var closure = new SalesClosure(Optional.of(marker), seats.all(), Environment.system())) {
@@ -257,6 +265,7 @@ class OpeningTest {
     restore(
         scene,
         backup,
+        Duration.ofSeconds(1),
         () -> {
           var restored = scene.connectTo(edge.client);
           edge.groups().forEach(group -> group.advanceTime(Duration.ofSeconds(5)));

@@ -8,6 +8,7 @@ import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
 import dev.usher.auth.Role;
 import dev.usher.auth.TestTotp;
+import dev.usher.grpc.CallAuthorizer;
 import dev.usher.grpc.policy.MethodPolicy;
 import dev.usher.mail.TestInbox;
 import io.grpc.Context;
@@ -220,10 +221,23 @@ public final class ApiScene {
 
   /** Calls a method, and returns the reason of its error; empty if it succeeds. */
   public String reason(String caller, String method, String request) {
+    return reason(headersOf(caller), method, request);
+  }
+
+  /** The same for somebody who has only this link. */
+  public String reasonByLink(String link, String method, String request) {
+    var headers = new Metadata();
+    headers.put(
+        Metadata.Key.of(CallAuthorizer.LINK_HEADER, Metadata.ASCII_STRING_MARSHALLER),
+        tokenOf(link));
+    return reason(headers, method, request);
+  }
+
+  private String reason(Metadata headers, String method, String request) {
     var policy = policyOf(method);
     var message = request(policy, request);
     try {
-      call(headersOf(caller), policy, message);
+      call(headers, policy, message);
       return "";
     } catch (StatusRuntimeException e) {
       return ApiError.of(e).reason();
