@@ -204,8 +204,12 @@ final class ApiCaller {
     if (!refused.reason.startsWith("SESSION_") || refused.code != Code.UNAUTHENTICATED) {
       return false;
     }
-    token = "";
+    // The ended token stays meanwhile, or the caller's other calls would go out as a stranger's.
+    var ended = token;
     logIn.run();
+    if (token.equals(ended)) {
+      token = "";
+    }
     return hasToken();
   }
 

@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -57,6 +58,9 @@ final class RenewalClerks {
   private long endMs;
 
   private final Set<Long> deadlinesMs = new HashSet<>();
+
+  /** By user: the deadlines of the renewals after which the model could not yet enter them. */
+  private final Map<String, Set<Long>> missedDeadlinesMs = new HashMap<>();
 
   /** The users who were erased before the last renewal began. */
   private List<String> erased = List.of();
@@ -203,6 +207,8 @@ final class RenewalClerks {
         (user, own) -> {
           if (!house.isBusy() || (own.size() == dates.size() && !old.datesOf(user).isEmpty())) {
             enter(user, own);
+          } else {
+            missedDeadlinesMs.computeIfAbsent(user, any -> new TreeSet<>()).add(endMs);
           }
         });
   }
@@ -253,6 +259,9 @@ final class RenewalClerks {
       Expect.that(
           deadlinesMs.contains(payByMs), "%s has a deadline that nobody chose", listed.getName());
       reservation.kept(payByMs);
+      missedDeadlinesMs.getOrDefault(user, Set.of()).stream()
+          .filter(earlierMs -> earlierMs < payByMs)
+          .forEach(reservation::mayBeBilled);
       reservations.add(reservation);
     }
     ModelBill.keep(reservations, List.of(), 0, true);
