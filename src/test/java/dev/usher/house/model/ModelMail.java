@@ -142,6 +142,17 @@ public final class ModelMail {
     isCertain = false;
   }
 
+  /** The model has learned of the booking late, so its mail may have gone to an earlier address. */
+  public void mayHaveGoneToBuyersOf(ModelMail older) {
+    var now = buyer;
+    for (var earlier : older.buyers) {
+      if (!earlier.equals(now)) {
+        readdress(earlier);
+        readdress(now);
+      }
+    }
+  }
+
   /** Mails that were on their way may reach either address. */
   void readdress(String address) {
     var old = buyer;

@@ -266,6 +266,10 @@ final class RenewalClerks {
     }
     ModelBill.keep(reservations, List.of(), 0, true);
     reservations.getLast().billed();
+    if (missedDeadlinesMs.containsKey(user)) {
+      reservations.forEach(
+          each -> each.mail().mayHaveGoneToBuyersOf(old.datesOf(user).getFirst().mail()));
+    }
     var kinds =
         reservations.getFirst().tickets().stream()
             .collect(Collectors.toMap(ModelTicket::seat, ModelTicket::kind));
