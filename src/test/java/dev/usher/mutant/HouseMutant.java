@@ -255,7 +255,7 @@ enum HouseMutant {
       "grpc/counter/ReservationMove",
       "replace(old, change.getRevision(), next);",
       "replace(old, 0, next);",
-      "grpc.counter.ReservationStepsTest#eitherAMoveOrAColleagueWinsAndTheLoserLeavesNothing"),
+      "grpc.counter.ReservationStepsTest#eitherAMoveOrItsRivalWinsAndTheLoserLeavesNothing"),
   A_FAILED_REFUND_IS_POSTED_AS_A_PAYMENT(
       "document/statement/PostingRules",
       "return money.getAmountMinor() < 0 || type == Type.TYPE_REFUND_FAILED ? \"refunds\" :"

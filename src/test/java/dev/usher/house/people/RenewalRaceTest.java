@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.auth.v1.Role;
+import dev.usher.api.booking.v1.ListBlocksRequest;
 import dev.usher.api.booking.v1.ListSeatsRequest;
 import dev.usher.api.booking.v1.ListSeatsResponse;
 import dev.usher.api.counter.v1.SellTicketsRequest;
@@ -59,6 +60,8 @@ class RenewalRaceTest {
     SEATS.forEach(seat -> subscribers.addTicketsBuilder().setPlace(seat).setDisplayName(seat));
     operators.caller().call(subscribers);
     var dates = SeriesBuyers.showsOf(house, SeriesBuyers.NEXT);
+    // The clerk logs in now, since a later login might wait for the paused node.
+    clerk.call(ListBlocksRequest.newBuilder().setParent(dates.getLast().name()));
     var firstDate = new SeatHistory(house.cluster, idOf(dates.getFirst().name()));
     var node = house.cluster.nodes().getFirst().process();
     var isPaused = new CompletableFuture<Boolean>();
