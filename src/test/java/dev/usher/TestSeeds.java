@@ -48,15 +48,15 @@ public final class TestSeeds {
   }
 
   /**
-   * Plays a race with ten seeds, and with further ones until it has had each outcome.
+   * Plays a race with ten seeds, and with further ones until it has had each of these outcomes.
    *
    * @param exhaustiveRaces replaces the ten before a release
    * @param race plays one seed, and returns its outcome
    */
   public static <E extends Enum<E>> void playRaces(
-      Class<E> outcomes, int exhaustiveRaces, LongFunction<E> race) {
+      EnumSet<E> outcomes, int exhaustiveRaces, LongFunction<E> race) {
     int least = IS_EXHAUSTIVE ? exhaustiveRaces : RACES;
-    var missing = EnumSet.allOf(outcomes);
+    var missing = EnumSet.copyOf(outcomes);
     for (int i = 0; i < least || (!missing.isEmpty() && i < MAX_RACES); i++) {
       missing.remove(race.apply(OF_BUILD + i));
     }

@@ -11,6 +11,7 @@ import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.state.SeatGroupStateFixture;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -52,7 +53,7 @@ class EventCancellationRaceTest {
   @ParameterizedTest
   @EnumSource
   void row25TheBuyerPaysNothingWhicheverIsFirst(TicketRedemptionRaceTest.Fault fault) {
-    TestSeeds.playRaces(Reached.class, EXHAUSTIVE_SEEDS, seed -> play(fault, seed));
+    TestSeeds.playRaces(EnumSet.allOf(Reached.class), EXHAUSTIVE_SEEDS, seed -> play(fault, seed));
   }
 
   private static Reached play(TicketRedemptionRaceTest.Fault fault, long seed) {

@@ -14,6 +14,7 @@ import dev.usher.seats.proto.RefusalDetail;
 import dev.usher.seats.proto.SeatCommand;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -48,13 +49,18 @@ class TicketRedemptionRaceTest {
   private enum Winner {
     BUYER,
     FIRST_GATE,
-    SECOND_GATE
+    SECOND_GATE,
+    /** The provider went down before it had authorized the payment, so there is no ticket. */
+    NOBODY
   }
 
   @ParameterizedTest
   @EnumSource
   void row22WhicheverIsFirstInTheLogWins(Fault fault) {
-    TestSeeds.playRaces(Winner.class, EXHAUSTIVE_SEEDS, seed -> new Race(fault, seed).play());
+    TestSeeds.playRaces(
+        EnumSet.range(Winner.BUYER, Winner.SECOND_GATE),
+        EXHAUSTIVE_SEEDS,
+        seed -> new Race(fault, seed).play());
   }
 
   private static final class Race {
@@ -132,6 +138,10 @@ class TicketRedemptionRaceTest {
 
     private Winner winner() {
       var booking = booking();
+      if (fault == Fault.PROVIDER && booking.getState() == State.STATE_REJECTED) {
+        assertNeverSold(booking);
+        return Winner.NOBODY;
+      }
       if (booking.getRedemptionsCount() == 0) {
         assertCancelled(booking);
         return Winner.BUYER;
@@ -140,6 +150,18 @@ class TicketRedemptionRaceTest {
           redemptionId("gate-1", firstGate).equals(booking.getRedemptions(0).getRedemptionId());
       assertRedeemed(booking, first ? firstGate : secondGate, first ? secondGate : firstGate);
       return first ? Winner.FIRST_GATE : Winner.SECOND_GATE;
+    }
+
+    private void assertNeverSold(BookingRecord booking) {
+      assertThat(booking.getLinesList()).as(as).isEmpty();
+      assertThat(booking.getRedemptionsList()).as(as).isEmpty();
+      assertThat(List.of(firstGate, secondGate))
+          .as(as)
+          .noneMatch(gate -> gate.answer.orElse(null) instanceof SeatOutcome.Applied);
+      assertThat(system.fakeProvider.payments())
+          .as(as)
+          .allMatch(payment -> payment.capturedMinor() == 0)
+          .noneMatch(payment -> payment.state() == PaymentState.AUTHORIZED);
     }
 
     private void assertCancelled(BookingRecord booking) {
