@@ -315,7 +315,7 @@ public final class Season {
       all.add(atAnyTime(house.loop.anyOf(choices)));
     }
     if (house.faults.comesToday(HouseFaults.Kind.CROWD)) {
-      all.add(atAnyTime(new Crowd(house, patrons, shoppers)::come));
+      all.add(atAnyTime(new GuestCrowd(house, patrons, shoppers)::come));
     }
     if (house.faults.comesToday(HouseFaults.Kind.RESTORE)) {
       all.add(atAnyTime(restores::loseDisksInMidSale));

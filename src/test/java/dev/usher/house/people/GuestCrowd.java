@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 
 /** Many guests who want one show at the same moment, and a script among them. */
-record Crowd(SimulatedHouse house, Patrons patrons, Shoppers shoppers) {
+record GuestCrowd(SimulatedHouse house, Patrons patrons, Shoppers shoppers) {
   private static final int GUESTS = 30;
 
   /** The day's faults, the wait in the lines and a purchase take less together. */
