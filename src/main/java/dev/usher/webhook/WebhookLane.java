@@ -79,11 +79,12 @@ final class WebhookLane {
     var cursor = WebhookProgress.cursor(endpoint, group, view);
     return !endpoint.getSwitchedOff()
         && (cursor.getStep() == 0
-            || (cursor.getLedgerNumber() < view.ledger().lastNumber() && hasPaused(cursor, nowMs)));
+            || (cursor.getLedgerNumber() < view.ledger().lastNumber()
+                && isPauseOver(cursor, nowMs)));
   }
 
   /** A failure that lies in the future was timed by a wrong clock, and must not stop the lane. */
-  private static boolean hasPaused(WebhookCursor cursor, long nowMs) {
+  private static boolean isPauseOver(WebhookCursor cursor, long nowMs) {
     return WebhookProgress.nextTryMs(cursor) <= nowMs || cursor.getLastErrorMillis() > nowMs;
   }
 

@@ -47,8 +47,8 @@ final class RefusalJudge {
   /** A call that takes longer may have met a fault. */
   private static final long UNDISTURBED_MS = 1_000;
 
-  /** The crowd of one day has left after this time. */
-  private static final long DAY_MS = 1_200_000;
+  /** The people of one simulated day have all left after this time. */
+  private static final long BUSY_TIME_MS = 1_200_000;
 
   private static final int MAX_TRANSFERS = 5;
 
@@ -201,7 +201,7 @@ final class RefusalJudge {
     allow(
         "HOLD_EXPIRED",
         ANY,
-        call -> !call.holds().isEmpty() && house.loop.millis() - house.holdsEndedMs < DAY_MS);
+        call -> !call.holds().isEmpty() && house.loop.millis() - house.holdsEndedMs < BUSY_TIME_MS);
     allow(
         "HOLD_PAYING",
         ANY,
