@@ -43,6 +43,11 @@ public interface AccountDirectoryView {
     return user(userId).map(user -> user(user.mergedInto()).orElse(user));
   }
 
+  /** How to reach the person behind a user. */
+  default Optional<Contact> contactOf(String userId) {
+    return customerOf(userId).map(customer -> Contact.of(withDoubles(customer)));
+  }
+
   /** The user, and then those that are merged into it. */
   default List<User> withDoubles(User user) {
     var ids = user.mergedInto().isEmpty() ? user.mergedIds() : List.<String>of();

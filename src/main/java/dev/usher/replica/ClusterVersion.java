@@ -19,9 +19,10 @@ public final class ClusterVersion {
   public static final int V5 = 5;
   public static final int V6 = 6;
   public static final int V7 = 7;
+  public static final int V8 = 8;
 
   /** The newest version that this program supports. */
-  public static final int NEWEST = V7;
+  public static final int NEWEST = V8;
 
   private ClusterVersion() {}
 }

@@ -35,19 +35,19 @@ record CustomerErasure(PaymentMethodRpcHandler cards) {
     call.check();
     if (userId.equals("me") || userId.equals(call.userId())) {
       // Without its doubles: a merge shows a buyer nothing.
-      var own = call.readDirectory(view -> List.of(Contact.of(view, call.user().orElseThrow())));
+      var own = call.readDirectory(view -> List.of(KnownUser.of(view, call.user().orElseThrow())));
       return toProto(own, named(own, call), call);
     }
     if (!call.has(Role.OPERATOR)) {
       throw ApiErrors.notFound(in.getName());
     }
-    var contacts = Contact.withDoubles(userId, call);
+    var contacts = KnownUser.withDoubles(userId, call);
     return toProto(contacts, named(contacts, call), call);
   }
 
   Erasure erase(EraseCustomerRequest in, CallContext call) {
     var contacts =
-        Contact.withDoubles(
+        KnownUser.withDoubles(
             ResourceNames.parse(in.getName(), "users", "name", call.fields()), call);
     for (var contact : contacts) {
       if (!contact.user().roles().equals(Set.of(Role.CUSTOMER.name()))) {
@@ -80,7 +80,7 @@ record CustomerErasure(PaymentMethodRpcHandler cards) {
     return erasure;
   }
 
-  private static List<Named> named(List<Contact> contacts, CallContext call) {
+  private static List<Named> named(List<KnownUser> contacts, CallContext call) {
     var buyers = contacts.stream().flatMap(contact -> contact.receipts().stream()).toList();
     var named = new ArrayList<Named>();
     var byEvent =
@@ -107,7 +107,7 @@ record CustomerErasure(PaymentMethodRpcHandler cards) {
             .toList());
   }
 
-  private static Erasure toProto(List<Contact> contacts, List<Named> named, CallContext call) {
+  private static Erasure toProto(List<KnownUser> contacts, List<Named> named, CallContext call) {
     var erasure = Erasure.newBuilder();
     contacts.forEach(contact -> erasure.addUsers(ResourceNames.user(contact.userId())));
     int years = call.readDirectory(view -> view.house().receiptYears());

@@ -41,7 +41,7 @@ record CustomerFiles(ReportSources sources) {
   static final int MAX_ROWS = 1_000;
   private static final int MAX_BOOKING_BYTES = 2 << 20;
 
-  private record Row(Contact owner, BookingStatus status, RecordedEvent event) {
+  private record Row(KnownUser owner, BookingStatus status, RecordedEvent event) {
     BookingRecord booking() {
       return status.booking();
     }
@@ -56,7 +56,7 @@ record CustomerFiles(ReportSources sources) {
 
   CustomerFile get(GetCustomerRequest in, CallContext call) {
     var contacts =
-        Contact.withDoubles(
+        KnownUser.withDoubles(
             ResourceNames.parse(in.getName(), "users", "name", call.fields()), call);
     var file = CustomerFile.newBuilder().setCustomer(contacts.getFirst().toProto());
     contacts.stream().skip(1).forEach(other -> file.addMerged(other.toProto()));
@@ -89,7 +89,7 @@ record CustomerFiles(ReportSources sources) {
     return sorted.subList(0, Math.min(sorted.size(), MAX_ROWS));
   }
 
-  private List<Row> bookingsOf(Contact contact, SeatGroupView view) {
+  private List<Row> bookingsOf(KnownUser contact, SeatGroupView view) {
     var userId = contact.userId();
     return Stream.concat(
             view.bookingsOf(UserBookingsQuery.newest(userId, MAX_ROWS + 1)).stream(),
@@ -206,7 +206,7 @@ record CustomerFiles(ReportSources sources) {
 
   private static void addVouchers(
       CustomerFile.Builder file,
-      List<Contact> contacts,
+      List<KnownUser> contacts,
       List<StoredOrder> orders,
       CallContext call) {
     var found =
@@ -245,9 +245,9 @@ record CustomerFiles(ReportSources sources) {
                         .orElse("")));
   }
 
-  private static List<String> readers(List<Contact> contacts, AccountDirectoryView view) {
+  private static List<String> readers(List<KnownUser> contacts, AccountDirectoryView view) {
     return contacts.stream()
-        .map(Contact::user)
+        .map(KnownUser::user)
         .filter(
             user ->
                 view.consents()

@@ -46,7 +46,7 @@ final class CustomerQuery {
     number = whole.or(() -> TelephoneQuery.parse(typed.replaceAll("\\S*\\p{L}\\S*", "")));
   }
 
-  Fit fit(Contact contact) {
+  Fit fit(KnownUser contact) {
     if (isOnlyNumber && hasNumber(contact)) {
       return Fit.EXACT;
     }
@@ -71,7 +71,7 @@ final class CustomerQuery {
         : worst;
   }
 
-  private boolean hasNumber(Contact contact) {
+  private boolean hasNumber(KnownUser contact) {
     return number.isPresent() && contact.telephones().stream().anyMatch(number.get()::matches);
   }
 

@@ -62,7 +62,7 @@ public record CustomerRpcHandler(Predicate<User> isUnproved) {
             ? ""
             : ResourceNames.parse(given.getName(), "users", "customer.name", call.fields());
     call.checkWithRequestId();
-    var user = userId.isEmpty() ? null : Contact.withDoubles(userId, call).getFirst().user();
+    var user = userId.isEmpty() ? null : KnownUser.withDoubles(userId, call).getFirst().user();
     if (user == null) {
       command.setUserId(newId(call)).setCreate(true);
     } else {
@@ -124,8 +124,8 @@ public record CustomerRpcHandler(Predicate<User> isUnproved) {
       call.fields().add("other", "must be another user");
     }
     call.checkWithRequestId();
-    var other = Contact.withDoubles(otherId, call).getFirst();
-    var contact = Contact.withDoubles(userId, call).getFirst();
+    var other = KnownUser.withDoubles(otherId, call).getFirst();
+    var contact = KnownUser.withDoubles(userId, call).getFirst();
     var customerId = contact.user().mergedInto().isEmpty() ? userId : contact.user().mergedInto();
     if (!contact.user().isCustomer() && customerId.equals(userId) && !in.getUndo()) {
       // It begins with what staff have saved about the other.
@@ -160,6 +160,9 @@ public record CustomerRpcHandler(Predicate<User> isUnproved) {
   }
 
   private static CustomerRecord readBack(String userId, CallContext call) {
-    return ApiErrors.readBack(() -> Contact.withDoubles(userId, call)).getFirst().toProto().build();
+    return ApiErrors.readBack(() -> KnownUser.withDoubles(userId, call))
+        .getFirst()
+        .toProto()
+        .build();
   }
 }

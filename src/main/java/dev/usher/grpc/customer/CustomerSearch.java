@@ -52,7 +52,7 @@ record CustomerSearch(ReportSources sources) {
     if (!in.getSimilarTo().isEmpty() && !in.getQuery().isEmpty()) {
       call.fields().add("similar_to", "give either query or similar_to");
     }
-    Function<Contact, Fit> fit =
+    Function<KnownUser, Fit> fit =
         in.getSimilarTo().isEmpty()
             ? new CustomerQuery(BookingSearch.readQuery(in.getQuery(), call))::fit
             : similarTo(in.getSimilarTo(), call);
@@ -68,7 +68,7 @@ record CustomerSearch(ReportSources sources) {
                 ids.stream()
                     .limit(MAX_RESULTS)
                     .flatMap(id -> view.user(id).stream())
-                    .map(user -> Map.entry(Contact.of(view, user), view.withDoubles(user)))
+                    .map(user -> Map.entry(KnownUser.of(view, user), view.withDoubles(user)))
                     .toList());
     var response = SearchCustomersResponse.newBuilder().setIncomplete(ids.size() > MAX_RESULTS);
     for (var each : found) {
@@ -80,10 +80,11 @@ record CustomerSearch(ReportSources sources) {
   }
 
   /** Anybody can give any address, so these are only suggestions. */
-  private static Function<Contact, Fit> similarTo(String name, CallContext call) {
+  private static Function<KnownUser, Fit> similarTo(String name, CallContext call) {
     var own =
-        Contact.withDoubles(ResourceNames.parse(name, "users", "similar_to", call.fields()), call);
-    var ids = own.stream().map(Contact::userId).collect(Collectors.toSet());
+        KnownUser.withDoubles(
+            ResourceNames.parse(name, "users", "similar_to", call.fields()), call);
+    var ids = own.stream().map(KnownUser::userId).collect(Collectors.toSet());
     var emails = own.stream().flatMap(each -> each.emails().stream()).collect(Collectors.toSet());
     var numbers =
         own.stream()
@@ -109,7 +110,7 @@ record CustomerSearch(ReportSources sources) {
   }
 
   /** The best first. */
-  private static List<Hit> scan(Function<Contact, Fit> fit, CallContext call) {
+  private static List<Hit> scan(Function<KnownUser, Fit> fit, CallContext call) {
     MinMaxPriorityQueue<Hit> best =
         MinMaxPriorityQueue.orderedBy(BEST_FIRST).maximumSize(MAX_HITS).create();
     var step = call.readDirectory(view -> stepAfter("", view));
@@ -127,9 +128,9 @@ record CustomerSearch(ReportSources sources) {
     return best.stream().sorted(BEST_FIRST).toList();
   }
 
-  static List<Contact> stepAfter(String userId, AccountDirectoryView view) {
+  static List<KnownUser> stepAfter(String userId, AccountDirectoryView view) {
     return view.usersAndGuestsAfter(userId, USERS_PER_STEP).stream()
-        .map(user -> Contact.of(view, user))
+        .map(user -> KnownUser.of(view, user))
         .toList();
   }
 

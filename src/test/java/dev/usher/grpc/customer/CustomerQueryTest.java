@@ -13,12 +13,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CustomerQueryTest {
-  private static Contact customer(String name, String address, String telephone) {
+  private static KnownUser customer(String name, String address, String telephone) {
     var account = AccountState.newBuilder().setGuest(true);
     account.getProfileBuilder().setPostalAddress(address).setTelephone(telephone).setNote("secret");
     var user =
         new User("u", "a.b@example.org", name, "", Set.of("CUSTOMER"), 0, 0, 0, account.build());
-    return new Contact(user, List.of(), List.of());
+    return new KnownUser(user, List.of(), List.of());
   }
 
   @ParameterizedTest

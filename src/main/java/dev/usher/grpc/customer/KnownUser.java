@@ -13,14 +13,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** All that the directory has of one user by which staff may know them. Immutable. */
-record Contact(User user, List<ReceiptBuyer> receipts, List<ReservationContact> reservations) {
-  static Contact of(AccountDirectoryView view, User user) {
-    return new Contact(
+record KnownUser(User user, List<ReceiptBuyer> receipts, List<ReservationContact> reservations) {
+  static KnownUser of(AccountDirectoryView view, User user) {
+    return new KnownUser(
         user, view.receiptBuyersOf(user.userId()), view.reservationContactsOf(user.userId()));
   }
 
   /** The user, and then those that are merged into it. Fails with NOT_FOUND, also for staff. */
-  static List<Contact> withDoubles(String userId, CallContext call) {
+  static List<KnownUser> withDoubles(String userId, CallContext call) {
     return call.readDirectory(
             view ->
                 view.user(userId)
