@@ -21,6 +21,14 @@ const FINDINGS = {
     'Nach einer Wiederherstellung ist der Verkauf geschlossen, und es gehen keine E-Mails hinaus.',
     'Lesen Sie docs/operating/restore.md, und führen Sie dann aus: usher cluster open',
   ],
+  SALES_BEHIND: [
+    'Der Verkauf auf %s ist geschlossen, weil die laufende Kopie Änderungen enthält, die den Daten dort fehlen. Vermutlich wurde die Festplatte zurückgesetzt, und Plätze würden doppelt verkauft.',
+    'Stellen Sie den Knoten mit dem Wiederherstellungsblatt wieder her: docs/operating/restore.md, „Old data closes a node“.',
+  ],
+  SALES_REPLACED: [
+    'Der Verkauf auf %s ist geschlossen, weil an seiner Stelle ein aus einer Sicherung wiederhergestellter Cluster geöffnet wurde.',
+    'Wenn der neue Cluster Ihr Shop ist, schalten Sie diese Maschine ab: systemctl disable --now usher. Lesen Sie sonst docs/operating/restore.md, „Old data closes a node“.',
+  ],
   ADDRESS_OK: ['Der Shop antwortet unter %s.'],
   ADDRESS_MISSING: [
     'Der Shop hat keine öffentliche HTTPS-Adresse.',

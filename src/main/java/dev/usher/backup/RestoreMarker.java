@@ -11,6 +11,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The file in a data directory that keeps a restored node closed. It is not in the log, so that the
@@ -20,16 +21,33 @@ import java.util.TreeMap;
  * @param oldestMs log time of the earliest of these entries
  * @param newestMs and of the latest
  * @param restoredMs when the directory was created
+ * @param cluster the name of the cluster that made the backup; null if the backup does not say
  */
 public record RestoreMarker(
-    Map<String, Long> revisions, long oldestMs, long newestMs, long restoredMs) {
+    Map<String, Long> revisions,
+    long oldestMs,
+    long newestMs,
+    long restoredMs,
+    @Nullable String cluster) {
+  /**
+   * A restore that is not closed leaves this empty file instead, until the node has compared itself
+   * with the copy of the old cluster.
+   */
+  public static final String UNCHECKED_FILE = "restored";
+
   private static final String FILE = "closed.json";
 
   public static RestoreMarker of(Collection<SavedSnapshot> groups, long nowMs) {
     var revisions = new TreeMap<String, Long>();
     groups.forEach(saved -> revisions.put(saved.group().value(), saved.meta().lastIndex()));
     var times = groups.stream().mapToLong(saved -> saved.meta().lastTimeMs()).summaryStatistics();
-    return new RestoreMarker(revisions, times.getMin(), times.getMax(), nowMs);
+    var cluster =
+        groups.stream()
+            .map(saved -> saved.header().getCluster())
+            .filter(name -> !name.isEmpty())
+            .findFirst();
+    return new RestoreMarker(
+        revisions, times.getMin(), times.getMax(), nowMs, cluster.orElse(null));
   }
 
   public static Path fileIn(Path dataDir) {

@@ -11,19 +11,38 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Whether this node is closed after a restore. It is until each seat group has an opening after its
- * {@link RestoreMarker}. Safe for any thread.
+ * Whether this node may sell. A restored node is closed until each seat group has an opening after
+ * its {@link RestoreMarker}. A node with a continuous copy also asks the copy's target, which can
+ * close it for good. Safe for any thread.
  */
 public final class SalesClosure implements AutoCloseable {
+  public enum State {
+    OPEN,
+    /** The node has just started, and compares its data with the copy's target. */
+    COMPARING,
+    /** The node was restored from a backup, and waits for an operator to open it. */
+    RESTORED,
+    /** The target has changes that the node's data lacks. This state is final. */
+    BEHIND,
+    /** A restored cluster has been opened in place of this one. This state is final. */
+    REPLACED;
+
+    public boolean isFinal() {
+      return this == BEHIND || this == REPLACED;
+    }
+  }
+
   private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
   private final Optional<RestoreMarker> marker;
   private final List<Replica<SeatGroupView>> seats;
   private final BackgroundLoop loop;
   private final CompletableFuture<Boolean> opened = new CompletableFuture<>();
+  private final CompletableFuture<State> ended = new CompletableFuture<>();
+  private volatile CompletableFuture<Boolean> compared = CompletableFuture.completedFuture(true);
 
   /**
-   * @param marker empty for a node that is open
+   * @param marker empty unless the node waits for its opening
    */
   public SalesClosure(
       Optional<RestoreMarker> marker, List<Replica<SeatGroupView>> seats, Environment environment) {
@@ -43,30 +62,65 @@ public final class SalesClosure implements AutoCloseable {
     }
   }
 
+  public State state() {
+    // A verdict ends the comparison, so the comparison is read first.
+    var unlessEnded =
+        awaitsOpening() ? State.RESTORED : compared.isDone() ? State.OPEN : State.COMPARING;
+    return ended.getNow(unlessEnded);
+  }
+
   public boolean isClosed() {
+    return state() != State.OPEN;
+  }
+
+  public boolean awaitsOpening() {
     return !opened.isDone();
   }
 
-  /** Empty once the node is open. */
+  /** Empty once an operator has opened the cluster. */
   public Optional<RestoreMarker> marker() {
-    return marker.filter(any -> isClosed());
+    return marker.filter(any -> awaitsOpening());
+  }
+
+  /** Keeps the node closed until {@link #endComparison}. Call it before {@link #whenOpen}. */
+  public void beginComparison() {
+    compared = new CompletableFuture<>();
+  }
+
+  public void endComparison() {
+    compared.complete(true);
+  }
+
+  public void closeForGood(State reason) {
+    ended.complete(reason);
+    endComparison();
   }
 
   /** Runs the action now, or when the node opens. */
   public void whenOpen(Runnable action) {
+    Runnable unlessEnded =
+        () -> {
+          if (!ended.isDone()) {
+            action.run();
+          }
+        };
     if (isClosed()) {
-      var unused = opened.thenRun(action);
+      var unused = opened.runAfterBoth(compared, unlessEnded);
     } else {
       action.run();
     }
   }
 
-  /** Looks at this node's replicas, and returns whether it is open. Blocks. */
+  public void whenClosedForGood(Runnable action) {
+    var unused = ended.thenRun(action);
+  }
+
+  /** Looks for the opening in this node's replicas, and returns whether they have it. Blocks. */
   public boolean refresh() {
-    if (isClosed() && seats.stream().allMatch(this::isOpened)) {
+    if (awaitsOpening() && seats.stream().allMatch(this::isOpened)) {
       opened.complete(true);
     }
-    return !isClosed();
+    return !awaitsOpening();
   }
 
   private boolean isOpened(Replica<SeatGroupView> group) {

@@ -223,6 +223,8 @@ public final class SnapshotRestore {
       }
       if (isClosed) {
         RestoreMarker.of(saved.values(), Environment.system().millis()).write(temporary);
+      } else {
+        disk.writeAtomically(temporary.resolve(RestoreMarker.UNCHECKED_FILE), new byte[0]);
       }
       // Replaces an empty directory, and fails for any other.
       disk.rename(temporary, directory);

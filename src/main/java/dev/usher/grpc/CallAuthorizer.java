@@ -8,6 +8,7 @@ import dev.usher.api.policy.v1.Policy;
 import dev.usher.auth.AuthActorMessages;
 import dev.usher.auth.AuthActorMessages.Secret;
 import dev.usher.auth.Role;
+import dev.usher.backup.SalesClosure;
 import dev.usher.environment.trace.CallTracer;
 import dev.usher.environment.trace.TraceContext;
 import dev.usher.error.ErrorReason;
@@ -92,10 +93,9 @@ public final class CallAuthorizer {
             ? ApiErrors::deadlineExceeded
             : ApiErrors::outcomeUnknown;
     try {
-      if (backend.isClosed().getAsBoolean() && !ClosedCalls.allows(policy, request)) {
-        throw ApiErrors.of(
-            ErrorReason.CLOSED_AFTER_RESTORE,
-            "This cluster was restored from a backup, and is closed until an operator opens it.");
+      var sales = backend.sales().get();
+      if (sales != SalesClosure.State.OPEN && !ClosedCalls.allows(policy, request)) {
+        throw ClosedCalls.refusal(sales);
       }
       var deadline = deadlineOf(policy, metadata);
       return tracer.trace(

@@ -7,6 +7,7 @@ import com.google.protobuf.Empty;
 import com.google.protobuf.Message;
 import dev.usher.auth.AuthActorMessages;
 import dev.usher.auth.Role;
+import dev.usher.backup.SalesClosure;
 import dev.usher.booking.tender.SeatSteps;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryView;
@@ -51,7 +52,7 @@ public final class CallContext {
    * What all calls of a node share.
    *
    * @param random cryptographically strong
-   * @param isClosed whether the cluster was restored, and is not opened yet
+   * @param sales whether this node is open, or why it is closed
    */
   public record Backend(
       SeatGroups seats,
@@ -59,7 +60,7 @@ public final class CallContext {
       RandomGenerator random,
       ExpensiveCalls turns,
       CallThreads threads,
-      BooleanSupplier isClosed) {}
+      Supplier<SalesClosure.State> sales) {}
 
   private final @Nullable Backend backend;
   private final Message request;

@@ -121,7 +121,7 @@ public final class ApplicationActors implements AutoCloseable {
       MeterRegistry metrics) {
     this.system = system;
     this.settings = settings;
-    this.outside = surroundings.silentWhile(replication.closure()::isClosed);
+    this.outside = surroundings.silencedBy(replication.closure());
     this.environment = outside.environment();
     this.metrics = metrics;
     this.declines = new DeclineLimiter(environment::monotonicMillis);
@@ -232,15 +232,23 @@ public final class ApplicationActors implements AutoCloseable {
   }
 
   /**
-   * Starts the loops of mail, webhooks, rooms and the copy. After a restore they wait for the
-   * opening.
+   * Starts the loops of mail, webhooks, rooms and the copy. They run only while the node is open.
    */
   public void start() {
+    replication.copy().ifPresent(ContinuousCopy::start);
     replication.closure().whenOpen(this::startLoops);
+    replication.closure().whenClosedForGood(this::stopLoops);
+  }
+
+  /** The doctor's mail still goes out. */
+  private void stopLoops() {
+    roomKeeper.close();
+    webhooks.close();
+    mail.stopOutbox();
   }
 
   private void startLoops() {
-    replication.copy().ifPresent(ContinuousCopy::start);
+
     mail.start(roomKeeper.reminders(), metrics);
     webhooks.start();
     roomKeeper.start();

@@ -266,7 +266,7 @@ public final class Node {
         replication.clusterControl()::status,
         replication.directory(),
         replication.seats(),
-        replication.closure()::isClosed,
+        replication.closure()::awaitsOpening,
         settings.doctor().isWatched(),
         environment);
   }

@@ -160,9 +160,13 @@ final class NodeMail implements AutoCloseable {
     return backend;
   }
 
+  void stopOutbox() {
+    sender.ifPresent(OutboxSender::close);
+  }
+
   @Override
   public void close() {
-    sender.ifPresent(OutboxSender::close);
+    stopOutbox();
     backend.accounts().close();
   }
 }

@@ -1,5 +1,6 @@
 package dev.usher.node;
 
+import dev.usher.backup.SalesClosure;
 import dev.usher.node.cluster.ClusteredSystem;
 import java.util.Optional;
 
@@ -55,6 +56,9 @@ final class Readiness {
       return Optional.of(
           "group %s is catching up with its log, now at entry %d; this ends by itself"
               .formatted(behind.getKey(), behind.getValue()));
+    }
+    if (replication.closure().state() == SalesClosure.State.COMPARING) {
+      return Optional.of("comparing its data with the continuous copy; this ends by itself");
     }
     return clustered.isUp()
         ? Optional.empty()

@@ -6,6 +6,7 @@ import dev.usher.backup.copy.CheckProcess;
 import dev.usher.backup.copy.ContinuousCopy;
 import dev.usher.backup.copy.CopyStore;
 import dev.usher.backup.copy.EntryQueue;
+import dev.usher.backup.copy.ObjectStore;
 import dev.usher.directory.AccountDirectoryState;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.environment.Environment;
@@ -96,9 +97,12 @@ public final class ReplicatedGroups implements NodeGroups {
     this.directory = replicaNode.replica(directorySpec);
     this.seats = seatSpecs.stream().map(replicaNode::replica).toList();
     this.closure = new SalesClosure(marker, seats, Environment.system());
+    this.copy = settings.copy().map(target -> copyTo(target, queue));
     // If it stays, a restarted node is closed until it has applied the opening again.
     closure.whenOpen(RestoreMarker.fileIn(settings.dataDir()).toFile()::delete);
-    this.copy = settings.copy().map(target -> copyTo(target, queue));
+    if (copy.isEmpty()) {
+      var unused = settings.dataDir().resolve(RestoreMarker.UNCHECKED_FILE).toFile().delete();
+    }
   }
 
   private <V> GroupSpec<V> copied(GroupSpec<V> spec, EntryQueue queue) {
@@ -117,12 +121,15 @@ public final class ReplicatedGroups implements NodeGroups {
     return new ContinuousCopy(
         new ContinuousCopy.Original(
             settings.clusterName(),
+            settings.chatZone(),
             self(),
             replicaNode::history,
             seats,
             directory,
             queue,
-            target.files()),
+            target.files(),
+            closure,
+            ObjectStore.in(settings.dataDir())),
         new CopyStore(target.sheet()),
         new CheckProcess(target.sheetFile(), settings.dataDir().resolve("copy-check")),
         Environment.system());

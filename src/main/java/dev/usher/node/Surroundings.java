@@ -1,6 +1,7 @@
 package dev.usher.node;
 
 import dev.usher.auth.PasswordHasher;
+import dev.usher.backup.SalesClosure;
 import dev.usher.chat.Languages;
 import dev.usher.document.pdf.PdfPrinter;
 import dev.usher.environment.Environment;
@@ -10,7 +11,6 @@ import dev.usher.upload.Uploads;
 import dev.usher.webhook.WebhookTransport;
 import java.io.IOException;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 
 /**
  * All that the application of a node gets from outside, besides its groups. The simulator replaces
@@ -33,14 +33,18 @@ public record Surroundings(
     Uploads uploads) {
   private static final String CLOSED = "the cluster is closed after a restore";
 
-  /** Provider and relay get no write meanwhile, so that a trial restore harms nobody. */
-  Surroundings silentWhile(BooleanSupplier isClosed) {
-    if (!isClosed.getAsBoolean()) {
+  /**
+   * Provider and relay get no write before an opening, so that a trial restore harms nobody. A node
+   * that is closed for good moves no money either, but can mail its operators.
+   */
+  Surroundings silencedBy(SalesClosure closure) {
+    if (!closure.isClosed()) {
       return this;
     }
     StripeTransport reading =
         request -> {
-          if (isClosed.getAsBoolean() && !request.method().equals("GET")) {
+          if ((closure.awaitsOpening() || closure.state().isFinal())
+              && !request.method().equals("GET")) {
             throw new IOException(CLOSED);
           }
           return provider.send(request);
@@ -49,7 +53,7 @@ public record Surroundings(
         mail.map(
             relay ->
                 () -> {
-                  if (isClosed.getAsBoolean()) {
+                  if (closure.awaitsOpening()) {
                     throw new MailTransport.RelayException(CLOSED);
                   }
                   return relay.open();

@@ -314,6 +314,7 @@ public interface PaymentProvider {
    * @param capturedMinor less than the amount after a partial capture
    * @param declineCode if DECLINED, for example {@code insufficient_funds}
    * @param nextActionUri if the buyer has to authenticate, the page to send them to
+   * @param cluster the name of the cluster that made the payment; empty if it is unknown
    */
   record Payment(
       String paymentId,
@@ -330,5 +331,6 @@ public interface PaymentProvider {
       Optional<String> nextActionUri,
       boolean ownCluster,
       WayToPay way,
-      PaymentLabel label) {}
+      PaymentLabel label,
+      String cluster) {}
 }

@@ -112,6 +112,8 @@ public enum ClusterFeature {
   SALES_CHANNELS(ClusterVersion.V7),
   /** Orders make and pay reservations, a move caps their deadlines, and open orders get notices. */
   BILLS(ClusterVersion.V7),
+  /** An opening leaves out voucher numbers, and remembers the last payment that it has seen. */
+  SKIPPED_VOUCHER_NUMBERS(ClusterVersion.V8),
   /** Any booking can have several payments, not only one of the counter. */
   PAYMENT_ROWS(ClusterVersion.V6);
 

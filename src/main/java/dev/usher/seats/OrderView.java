@@ -57,10 +57,10 @@ public interface OrderView {
 
   Optional<VoucherStatus> voucher(String voucherId);
 
-  /**
-   * @param number from 1 to {@link #voucherCount}
-   */
   Optional<VoucherStatus> voucher(int number);
+
+  /** Returns the vouchers with lower numbers than this one, the highest first. */
+  List<VoucherStatus> vouchersBelow(int number, int limit);
 
   /** By id. */
   Stream<VoucherStatus> vouchersOf(String ownerId);

@@ -1,6 +1,7 @@
 package dev.usher.seats;
 
 import dev.usher.seats.proto.LostPaymentRecord;
+import dev.usher.seats.proto.OpeningRecord;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,8 +12,12 @@ public interface RestoreView {
 
   int MAX_LOST_PAYMENTS = 50_000;
 
-  /** Of the last opening; 0 if there was none. */
-  long openedRevision();
+  /** Returns the default instance if the group was never opened after a restore. */
+  OpeningRecord lastOpening();
+
+  default long openedRevision() {
+    return lastOpening().getRevision();
+  }
 
   Optional<LostPaymentRecord> lostPayment(String paymentId);
 

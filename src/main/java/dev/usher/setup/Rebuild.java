@@ -1,7 +1,6 @@
 package dev.usher.setup;
 
 import dev.usher.backup.BackupWriter;
-import dev.usher.backup.copy.CopyStore;
 import dev.usher.backup.copy.RecoverySheet;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.ExitCode;
@@ -90,12 +89,19 @@ final class Rebuild implements AutoCloseable {
         "--data-dir",
         data);
     Machine.run("chown", "-R", "usher:", data);
-    if (sheet.isDirectory()) {
-      // The user may have had another number on the lost machine.
-      for (var history : new CopyStore(sheet).histories()) {
-        Machine.run("chown", "-R", "usher:", Path.of(sheet.target(), history).toString());
-      }
-    }
+  }
+
+  /**
+   * Returns the commands that open the shop. The user {@code usher} may have had another number on
+   * the lost machine. The target gets its new owner only then, since this may be a trial beside a
+   * live node.
+   */
+  static String openingCommands(Machine machine, RecoverySheet sheet) throws IOException {
+    boolean isForeign =
+        sheet.isDirectory()
+            && !Files.getOwner(Path.of(sheet.target())).equals(Files.getOwner(machine.dataDir()));
+    return (isForeign ? "→ chown -R usher: '" + sheet.target() + "'\n" : "")
+        + "→ usher cluster open";
   }
 
   private Path backup() {

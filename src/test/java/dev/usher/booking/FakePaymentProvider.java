@@ -182,7 +182,8 @@ public final class FakePaymentProvider implements PaymentProvider {
             state == PaymentState.REQUIRES_ACTION ? Optional.of(PAGE) : Optional.empty(),
             true,
             WayToPay.CARD,
-            PaymentProvider.PaymentLabel.NONE);
+            PaymentProvider.PaymentLabel.NONE,
+            "");
     payments.put(payment.paymentId(), payment);
     return switch (state) {
       case DECLINED -> new Declined("insufficient_funds", "no money");
@@ -269,7 +270,8 @@ public final class FakePaymentProvider implements PaymentProvider {
         payment.nextActionUri(),
         payment.ownCluster(),
         WayToPay.CARD,
-        PaymentProvider.PaymentLabel.NONE);
+        PaymentProvider.PaymentLabel.NONE,
+        "");
   }
 
   private Optional<ProviderFault> begin(ProviderOperation operation, String bookingId) {
@@ -296,7 +298,8 @@ public final class FakePaymentProvider implements PaymentProvider {
                 payment.nextActionUri(),
                 false,
                 WayToPay.CARD,
-                PaymentProvider.PaymentLabel.NONE));
+                PaymentProvider.PaymentLabel.NONE,
+                ""));
   }
 
   /** The provider does not know the payments any more, as with the key of another account. */

@@ -2,6 +2,7 @@ package dev.usher.grpc;
 
 import com.typesafe.config.ConfigFactory;
 import dev.usher.auth.audit.AuditLogs;
+import dev.usher.backup.SalesClosure;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryState;
 import dev.usher.directory.AccountDirectoryView;
@@ -55,7 +56,7 @@ public final class TestCalls {
             new Random(1),
             new ExpensiveCalls(limits, system.executionContext()),
             new CallThreads(Environment.system()),
-            () -> false);
+            () -> SalesClosure.State.OPEN);
     return new CallAuthorizer(
         system,
         system.ignoreRef(),

@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.time.ZoneId;
 import java.util.List;
 
 /** Stores the base of one generation: the state of each group, and then the head. */
@@ -26,10 +27,10 @@ final class BaseWriter {
   private final ByteArrayOutputStream object = new ByteArrayOutputStream();
   private int filesBytes;
 
-  BaseWriter(CopyStore store, Generation generation, String cluster) {
+  BaseWriter(CopyStore store, Generation generation, String cluster, ZoneId zone) {
     this.store = store;
     this.generation = generation;
-    head.setCluster(cluster);
+    head.setCluster(cluster).setZone(zone.getId());
   }
 
   void add(StateExport state) throws IOException {

@@ -1,5 +1,6 @@
 package dev.usher.backup.copy;
 
+import dev.usher.backup.SalesClosure;
 import dev.usher.environment.BackgroundLoop;
 import dev.usher.environment.Backoff;
 import dev.usher.environment.Environment;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -29,8 +31,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a copy of this node's replicas at a target. It begins a {@link Generation} at its start,
- * daily, and after entries were dropped. Each is read back from the target, and only then are old
- * ones deleted. A target that fails stops no sale. Safe for any thread.
+ * daily, after entries were dropped, and if the target has lost the base. Each is read back from
+ * the target, and only then are old ones deleted. Its {@link CopyWitness} closes a node whose data
+ * is out of date. A target that fails stops no sale. Safe for any thread.
  */
 public final class ContinuousCopy implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(ContinuousCopy.class);
@@ -41,6 +44,16 @@ public final class ContinuousCopy implements AutoCloseable {
 
   /** For storing a base and reading it back. */
   private static final Duration MAX_CHECK_TIME = Duration.ofHours(1);
+
+  /** A node that starts again and again with a wrong date must not prune each time. */
+  private static final Duration FIRST_PRUNING = Duration.ofHours(1);
+
+  private static final Duration BASE_LOOKUP_INTERVAL = Duration.ofMinutes(1);
+
+  /** A lost base is a problem for this long, so that the doctor mails it although it heals. */
+  private static final Duration LOSS_REPORT_TIME = Duration.ofHours(1);
+
+  private static final Duration MAX_TIME_WITHOUT_COMPARISON = Duration.ofMinutes(15);
 
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
   private static final Duration GROUP_TIMEOUT = Duration.ofSeconds(30);
@@ -60,15 +73,19 @@ public final class ContinuousCopy implements AutoCloseable {
    *
    * @param queue follows each group
    * @param files and directories, which each base holds
+   * @param dataDir keeps what the node has to remember about the target
    */
   public record Original(
       String cluster,
+      ZoneId zone,
       NodeId node,
       Supplier<HistoryId> history,
       List<Replica<SeatGroupView>> seats,
       Replica<?> system,
       EntryQueue queue,
-      List<Path> files) {
+      List<Path> files,
+      SalesClosure closure,
+      ObjectStore dataDir) {
     List<Replica<?>> groups() {
       return Stream.<Replica<?>>concat(seats.stream(), Stream.of(system)).toList();
     }
@@ -80,17 +97,23 @@ public final class ContinuousCopy implements AutoCloseable {
   private final ReadBack readBack;
   private final Environment environment;
   private final EntryShipper shipper;
+  private final CopyWitness witness;
   private final BackgroundLoop loop;
 
   // On the monotonic clock.
   private volatile long hadBaseMs = Long.MAX_VALUE;
   private volatile long checkDeadlineMs = Long.MAX_VALUE;
+  private volatile long lossReportEndMs = Long.MIN_VALUE;
   private long nextGenerationMs;
+  private long nextLookupMs;
+  private long nextPruningMs;
 
   private volatile @Nullable Instant checked;
   private volatile String baseFailure = "";
   private volatile String checkFailure = "";
   private volatile List<String> missingFiles = List.of();
+  private volatile String pruningFailure = "";
+  private @Nullable Generation current;
   private int failedBases;
   private int failedChecks;
 
@@ -102,10 +125,24 @@ public final class ContinuousCopy implements AutoCloseable {
     this.readBack = readBack;
     this.environment = environment;
     this.shipper = new EntryShipper(store, queue, original.groups(), environment);
+    this.witness = new CopyWitness(original, store, environment);
     this.loop = new BackgroundLoop(environment, "copy-base");
   }
 
+  /** Compares the node with the target. The node copies only while it is open. */
   public void start() {
+    original.closure().whenOpen(this::startCopying);
+    original.closure().whenClosedForGood(this::stopCopying);
+    witness.start();
+  }
+
+  private void stopCopying() {
+    shipper.close();
+    loop.close();
+  }
+
+  private void startCopying() {
+    nextPruningMs = environment.monotonicMillis() + FIRST_PRUNING.toMillis();
     hadBaseMs = environment.monotonicMillis();
     checkDeadlineMs = hadBaseMs + MAX_CHECK_TIME.toMillis();
     shipper.start();
@@ -136,7 +173,11 @@ public final class ContinuousCopy implements AutoCloseable {
    */
   public Optional<String> problem() {
     long nowMs = environment.monotonicMillis();
-    var cause = shipper.failure().isEmpty() ? baseFailure : shipper.failure();
+    var cause =
+        Stream.of(shipper.failure(), witness.failure(), baseFailure)
+            .filter(text -> !text.isEmpty())
+            .findFirst()
+            .orElse("");
     if (queue.longestWait().compareTo(MAX_ENTRY_WAIT) > 0
         || (!queue.hasBase()
             && !cause.isEmpty()
@@ -147,27 +188,54 @@ public final class ContinuousCopy implements AutoCloseable {
     if (!checkFailure.isEmpty()) {
       return Optional.of(checkFailure);
     }
+    if (nowMs < lossReportEndMs) {
+      return Optional.of(
+          "the target has lost this node's copy, and perhaps the earlier days too; it was emptied,"
+              + " swapped or is not mounted. "
+              + (queue.hasBase()
+                  ? "A new copy has been stored there"
+                  : "A new copy is being stored there"));
+    }
+    if (witness.hasFailedFor(MAX_TIME_WITHOUT_COMPARISON)) {
+      return Optional.of("the node cannot compare itself with the target: " + witness.failure());
+    }
+    if (!pruningFailure.isEmpty()) {
+      return Optional.of(pruningFailure);
+    }
     if (nowMs > checkDeadlineMs) {
       return Optional.of("the daily check is overdue" + (cause.isEmpty() ? "" : ": " + cause));
     }
     return missingFiles.stream().findFirst().map(why -> "a file is not copied: " + why);
   }
 
-  /** When a cluster from before a restore last wrote to the target; 0 if none did. Blocks. */
-  public long lastWriteMsOfOthers() throws IOException {
-    return store.lastWriteMsOfOthers(original.history().get().value());
+  public SalesClosure.State sales() {
+    return original.closure().state();
+  }
+
+  /** Asks the target now whether this node has to close. Blocks. */
+  public void compare() throws IOException {
+    witness.compare();
+  }
+
+  /**
+   * Returns when a cluster from before a restore last wrote to the target; 0 if none did. Writes
+   * that are dated after the limit are left out. Blocks.
+   */
+  public long lastWriteMsOfOthers(long limitMs) throws IOException {
+    return store.lastWriteMsOfOthers(original.history().get().value(), limitMs);
   }
 
   private Duration step() {
     long nowMs = environment.monotonicMillis();
-    boolean hasBase = queue.hasBase();
-    if (hasBase) {
+    if (queue.hasBase()) {
       hadBaseMs = nowMs;
     }
     var history = original.history().get();
-    if ((hasBase && nowMs < nextGenerationMs)
-        || !history.isKnown()
-        || !shipper.failure().isEmpty()) {
+    if (!history.isKnown() || !shipper.failure().isEmpty() || !witness.agrees()) {
+      return POLL_INTERVAL;
+    }
+    if (current != null && queue.hasBase() && nowMs < nextGenerationMs) {
+      lookAfter(current, nowMs);
       return POLL_INTERVAL;
     }
     var generation = Generation.create(history.value(), original.node().value(), environment);
@@ -180,7 +248,8 @@ public final class ContinuousCopy implements AutoCloseable {
     }
     baseFailure = "";
     failedBases = 0;
-    checkFailure = checkAndPrune(generation);
+    current = generation;
+    checkFailure = check(generation);
     failedChecks = checkFailure.isEmpty() ? 0 : failedChecks + 1;
     nextGenerationMs =
         nowMs + (failedChecks == 0 ? GENERATION_TIME : CHECK_RETRY.after(failedChecks)).toMillis();
@@ -195,7 +264,7 @@ public final class ContinuousCopy implements AutoCloseable {
     queue.begin(generation);
     var states = original.groups().stream().map(this::export).toList();
     int logObjects = awaitEntries(generation);
-    var base = new BaseWriter(store, generation, original.cluster());
+    var base = new BaseWriter(store, generation, original.cluster(), original.zone());
     try {
       for (var state : states) {
         base.add(state);
@@ -219,7 +288,9 @@ public final class ContinuousCopy implements AutoCloseable {
         Waiting.await(
             original.seats().getFirst().readStale(view -> view.ledger().lastReceipt().getSeries()));
     boolean isRestored = !series.equals(ReceiptNumbers.firstSeries(0));
-    if (!isRestored && !store.histories().contains(history) && lastWriteMsOfOthers() > 0) {
+    if (!isRestored
+        && !store.histories().contains(history)
+        && lastWriteMsOfOthers(Long.MAX_VALUE) > 0) {
       throw new IOException(
           "it has the copy of an earlier cluster, and this one began empty; restore that copy, or"
               + " use another folder");
@@ -254,7 +325,7 @@ public final class ContinuousCopy implements AutoCloseable {
   }
 
   /** Returns what went wrong; empty if nothing did. */
-  private String checkAndPrune(Generation generation) {
+  private String check(Generation generation) {
     try {
       readBack.check(generation);
     } catch (IOException | RuntimeException e) {
@@ -263,17 +334,44 @@ public final class ContinuousCopy implements AutoCloseable {
     checked = environment.instant();
     checkDeadlineMs =
         environment.monotonicMillis() + GENERATION_TIME.plus(MAX_CHECK_TIME).toMillis();
+    return "";
+  }
+
+  /** Notices each minute whether the base is still there, and prunes once a day. */
+  private void lookAfter(Generation generation, long nowMs) {
+    if (nowMs < nextLookupMs) {
+      return;
+    }
+    nextLookupMs = nowMs + BASE_LOOKUP_INTERVAL.toMillis();
     try {
-      store.deleteBefore(generation.began().minus(RETENTION), generation.history());
-      return "";
+      if (!store.hasWhole(generation)) {
+        log.warn(
+            "copy={} base=lost; the target was emptied, swapped or is not mounted", generation);
+        lossReportEndMs = nowMs + LOSS_REPORT_TIME.toMillis();
+        queue.drop();
+      } else if (checkFailure.isEmpty() && nowMs >= nextPruningMs) {
+        prune(generation, nowMs);
+      }
     } catch (IOException | RuntimeException e) {
-      return "old generations cannot be deleted: " + CopyStore.describe(e);
+      // The witness reports a target that cannot be listed.
+      log.debug("copy={} lookup=failed cause={}", generation, CopyStore.describe(e));
+    }
+  }
+
+  private void prune(Generation generation, long nowMs) {
+    try {
+      store.prune(environment.instant().minus(RETENTION), generation);
+      pruningFailure = "";
+      nextPruningMs = nowMs + GENERATION_TIME.toMillis();
+    } catch (IOException | RuntimeException e) {
+      pruningFailure = "old generations cannot be deleted: " + CopyStore.describe(e);
+      nextPruningMs = nowMs + CHECK_RETRY.after(1).toMillis();
     }
   }
 
   @Override
   public void close() {
-    shipper.close();
-    loop.close();
+    witness.close();
+    stopCopying();
   }
 }

@@ -3,12 +3,15 @@ package dev.usher.backup.copy;
 import com.google.protobuf.ByteString;
 import dev.usher.backup.copy.CopyStore.DamagedCopyException;
 import dev.usher.backup.proto.CopyHead;
+import dev.usher.seats.proto.LedgerRecord;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -16,14 +19,17 @@ import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 
 /**
  * Makes a backup from a copy, or proves that it could. Writes nothing to the target.
  *
  * @param threads fetch objects side by side
  * @param scratch a directory with room for about three backups
+ * @param progress is told what is being read, many times a second
  */
-public record CopyReader(CopyStore store, Executor threads, Path scratch) {
+public record CopyReader(
+    CopyStore store, Executor threads, Path scratch, Consumer<String> progress) {
   /**
    * @param time of the latest change in the backup
    * @param files by absolute path, from the node that stored the base
@@ -31,59 +37,163 @@ public record CopyReader(CopyStore store, Executor threads, Path scratch) {
    */
   public record Fetched(Instant time, Map<String, ByteString> files, List<String> damage) {}
 
+  /**
+   * What a restore to an earlier time leaves out.
+   *
+   * @param time of the latest change in the copy
+   * @param records of the ledger, by their type
+   */
+  public record LaterChanges(Instant time, Map<LedgerRecord.Type, Long> records) {}
+
   private record Base(Generation generation, CopyHead head) {}
 
+  private interface Result<T> {
+    T of(CopyReplay replay, CopyHead head, List<String> damage) throws IOException;
+  }
+
+  public CopyReader(CopyStore store, Executor threads, Path scratch) {
+    this(store, threads, scratch, any -> {});
+  }
+
   /**
-   * Replays from the newest base that is intact, and adds what any node has copied since.
+   * Replays from the newest base that is intact, and adds what any node has copied since. If the
+   * history has no base that is old enough, it takes the one that it has replaced.
    *
    * @param untilMs log time of the last change to take
    * @throws IOException if the target fails, or has no such base
    */
   public Fetched fetch(String history, long untilMs, Path backup) throws IOException {
-    var generations = generationsOf(history);
-    var damage = new LinkedHashSet<String>();
-    var bases =
-        bases(generations, damage).stream()
-            .filter(base -> base.head().getTimeMillis() <= untilMs)
-            .toList();
-    for (var base : bases) {
-      try (var replay = new CopyReplay(store, threads, scratch, untilMs)) {
-        replay.load(base.generation(), base.head());
-        var nodes = new HashSet<String>();
-        for (var each : bases.subList(bases.indexOf(base), bases.size())) {
-          if (nodes.add(each.generation().node())) {
-            applyFrom(each.generation(), generations, untilMs, replay).ifPresent(damage::add);
-          }
+    return replay(
+        history,
+        untilMs,
+        (replay, head, damage) -> {
+          replay.save(backup);
+          return new Fetched(replay.time(), head.getFilesMap(), damage);
+        });
+  }
+
+  /** Replays the whole copy, as {@link #fetch} does. */
+  public LaterChanges changesAfter(String history, long timeMs) throws IOException {
+    return replay(
+        history,
+        Long.MAX_VALUE,
+        (replay, head, damage) -> new LaterChanges(replay.time(), replay.recordsAfter(timeMs)));
+  }
+
+  /** Returns the house's time zone; empty if an earlier release has written all bases. */
+  public Optional<ZoneId> zone(String history) throws IOException {
+    for (var each : store.lineage(history)) {
+      for (var base : bases(store.generationsOf(each), new HashSet<>())) {
+        if (!base.head().getZone().isEmpty()) {
+          return Optional.of(ZoneId.of(base.head().getZone()));
         }
-        replay.save(backup);
-        return new Fetched(replay.time(), base.head().getFilesMap(), List.copyOf(damage));
-      } catch (DamagedCopyException e) {
-        damage.add(CopyStore.describe(e));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private <T> T replay(String history, long untilMs, Result<T> result) throws IOException {
+    var damage = new LinkedHashSet<String>();
+    for (var each : store.lineage(history)) {
+      var generations = store.generationsOf(each);
+      var bases =
+          bases(generations, damage).stream()
+              .filter(base -> base.head().getTimeMillis() <= untilMs)
+              .toList();
+      if (!each.equals(history) && untilMs == Long.MAX_VALUE && !bases.isEmpty()) {
+        damage.add(
+            "the cluster that was opened last has stored no complete copy, so this is the one"
+                + " before it");
+      }
+      for (int i = 0; i < bases.size(); i++) {
+        var found =
+            replayFrom(bases.subList(i, bases.size()), generations, untilMs, damage, result);
+        if (found.isPresent()) {
+          return found.get();
+        }
+      }
+      if (!damage.isEmpty()) {
+        break;
       }
     }
     throw noBase(damage, untilMs == Long.MAX_VALUE ? "" : " from before that time");
   }
 
-  /** Applies a generation and the later ones of its node. Returns why it has ended early. */
-  private Optional<String> applyFrom(
-      Generation first, List<Generation> all, long untilMs, CopyReplay replay) throws IOException {
-    try {
-      for (var each : all.subList(all.indexOf(first), all.size())) {
-        if (each.equals(first)
-            || (each.node().equals(first.node()) && each.began().toEpochMilli() <= untilMs)) {
+  /**
+   * Returns empty if the first base is damaged. A generation may show only after some entries that
+   * it belongs to another past, so the replay then begins again without it.
+   */
+  private <T> Optional<T> replayFrom(
+      List<Base> bases,
+      List<Generation> generations,
+      long untilMs,
+      Set<String> damage,
+      Result<T> result)
+      throws IOException {
+    var base = bases.getFirst();
+    var later = laterGenerations(bases, generations, untilMs);
+    while (true) {
+      try (var replay = new CopyReplay(store, threads, scratch, untilMs, progress)) {
+        replay.load(base.generation(), base.head());
+        var foreign = applyAll(later, base.generation(), replay, damage);
+        if (foreign.isEmpty()) {
+          return Optional.of(result.of(replay, base.head(), List.copyOf(damage)));
+        }
+        later.remove(foreign.get());
+      } catch (DamagedCopyException e) {
+        damage.add(CopyStore.describe(e));
+        return Optional.empty();
+      }
+    }
+  }
+
+  /**
+   * For each node in turn, the generation of its newest base and those after it, or all if it has
+   * no base.
+   */
+  private static List<Generation> laterGenerations(
+      List<Base> bases, List<Generation> all, long untilMs) {
+    var firsts = new LinkedHashMap<String, Generation>();
+    bases.forEach(base -> firsts.putIfAbsent(base.generation().node(), base.generation()));
+    all.stream()
+        .filter(each -> each.began().toEpochMilli() <= untilMs)
+        .forEach(each -> firsts.putIfAbsent(each.node(), each));
+    var later = new ArrayList<Generation>();
+    for (var first : firsts.values()) {
+      later.add(first);
+      all.subList(all.indexOf(first) + 1, all.size()).stream()
+          .filter(
+              each -> each.node().equals(first.node()) && each.began().toEpochMilli() <= untilMs)
+          .forEach(later::add);
+    }
+    return later;
+  }
+
+  /** Damage ends the generations of its node. Returns the first generation of another past. */
+  private Optional<Generation> applyAll(
+      List<Generation> generations, Generation loaded, CopyReplay replay, Set<String> damage)
+      throws IOException {
+    var ended = new HashSet<String>();
+    for (var each : generations) {
+      try {
+        if (!ended.contains(each.node())) {
           replay.apply(each, 1, store.lastLogNumber(each));
         }
+      } catch (DamagedCopyException e) {
+        damage.add(CopyStore.describe(e));
+        if (e instanceof CopyReplay.OtherPastException && !each.equals(loaded)) {
+          return Optional.of(each);
+        }
+        ended.add(each.node());
       }
-      return Optional.empty();
-    } catch (DamagedCopyException e) {
-      return Optional.of(CopyStore.describe(e));
     }
+    return Optional.empty();
   }
 
   /** The generation from which {@link #fetch} would start. Fails if any head is damaged. */
   public Generation newest(String history) throws IOException {
     var damage = new LinkedHashSet<String>();
-    var bases = bases(generationsOf(history), damage);
+    var bases = bases(store.generationsOf(history), damage);
     if (bases.isEmpty() || !damage.isEmpty()) {
       throw noBase(damage, "");
     }
@@ -102,12 +212,12 @@ public record CopyReader(CopyStore store, Executor threads, Path scratch) {
     var previous = Generation.parse(store.batch(generation, 1).getFollows());
     var before = previous.isPresent() ? base(previous.get()) : Optional.<Base>empty();
     if (before.isPresent()) {
-      try (var replay = new CopyReplay(store, threads, scratch, Long.MAX_VALUE)) {
+      try (var replay = new CopyReplay(store, threads, scratch, Long.MAX_VALUE, progress)) {
         loadWhole(before.get(), replay);
         replay.apply(generation, 1, head.getLogObjects());
       }
     }
-    try (var replay = new CopyReplay(store, threads, scratch, Long.MAX_VALUE)) {
+    try (var replay = new CopyReplay(store, threads, scratch, Long.MAX_VALUE, progress)) {
       loadWhole(new Base(generation, head), replay);
       var time = replay.time();
       replay.tryRestore();
@@ -119,10 +229,6 @@ public record CopyReader(CopyStore store, Executor threads, Path scratch) {
     replay.load(base.generation(), base.head());
     replay.apply(
         base.generation(), base.head().getLogObjects() + 1, store.lastLogNumber(base.generation()));
-  }
-
-  private List<Generation> generationsOf(String history) throws IOException {
-    return store.generations().stream().filter(each -> each.history().equals(history)).toList();
   }
 
   /** Newest first. */

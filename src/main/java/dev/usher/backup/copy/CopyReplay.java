@@ -18,6 +18,8 @@ import dev.usher.raft.SnapshotMeta;
 import dev.usher.replica.statemachine.SnapshotContent;
 import dev.usher.replica.statemachine.StateExport;
 import dev.usher.replica.statemachine.StateMachineHost;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.storage.ScratchFile;
 import java.io.ByteArrayInputStream;
 import java.io.Closeable;
@@ -28,9 +30,11 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
@@ -39,6 +43,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 
 /**
  * The groups of a cluster, rebuilt from a base and the entries after it. Compares every digest that
@@ -47,6 +52,15 @@ import java.util.concurrent.Executor;
 final class CopyReplay implements Closeable {
   /** Objects that are fetched at once. Most are small, so their time is latency. */
   private static final int READ_AHEAD = 8;
+
+  /** An object belongs to another past than the state so far: a disk was set back, or cloned. */
+  static final class OtherPastException extends DamagedCopyException {
+    private static final long serialVersionUID = 1;
+
+    OtherPastException(String message) {
+      super(message);
+    }
+  }
 
   private static final class Group {
     final StateMachineHost<?> host;
@@ -66,13 +80,18 @@ final class CopyReplay implements Closeable {
   private final long untilMs;
   private final SortedMap<String, Group> groups = new TreeMap<>();
   private final List<FileChannel> files = new ArrayList<>();
+  private final Consumer<String> progress;
   private String cluster = "";
 
   /**
    * @param directory for temporary files
    * @param untilMs entries with a later log time are left out
+   * @param progress is told of each object before it is read
    */
-  CopyReplay(CopyStore store, Executor threads, Path directory, long untilMs) throws IOException {
+  CopyReplay(
+      CopyStore store, Executor threads, Path directory, long untilMs, Consumer<String> progress)
+      throws IOException {
+    this.progress = progress;
     this.store = store;
     this.threads = threads;
     this.untilMs = untilMs;
@@ -85,6 +104,9 @@ final class CopyReplay implements Closeable {
     var base = scratch.resolve("base");
     try (var writer = new BackupWriter(base)) {
       for (int number = 1; number <= head.getBaseObjects(); number++) {
+        progress.accept(
+            "part %d of %d of the state of %s"
+                .formatted(number, head.getBaseObjects(), generation.node()));
         for (var in = new ByteArrayInputStream(store.get(generation.base(number)));
             in.available() > 0; ) {
           writer.write(ExportSnapshotResponse.parseDelimitedFrom(in));
@@ -115,6 +137,8 @@ final class CopyReplay implements Closeable {
   void apply(Generation generation, int first, int last) throws IOException {
     var ahead = new ArrayDeque<CompletableFuture<CopyBatch>>();
     for (int number = first; number <= last; number++) {
+      progress.accept(
+          "part %d of %d of the changes on %s".formatted(number, last, generation.node()));
       while (ahead.size() < READ_AHEAD && number + ahead.size() <= last) {
         ahead.add(fetch(generation, number + ahead.size()));
       }
@@ -150,6 +174,16 @@ final class CopyReplay implements Closeable {
       throw new DamagedCopyException(
           "entry " + (applied + 1) + " of " + entry.getGroup() + " is missing before " + object);
     }
+    var last =
+        CopyEntry.newBuilder()
+            .setGroup(entry.getGroup())
+            .setIndex(applied)
+            .setTerm(group.term)
+            .setTimeMillis(group.host.timeMs());
+    if (OwnPast.contradict(entry, last.build())) {
+      throw new OtherPastException(
+          object + " continues an older state of the cluster, as after a disk was set back");
+    }
     if (entry.getIndex() > applied) {
       group.term = entry.getTerm();
       group.host.apply(
@@ -162,7 +196,7 @@ final class CopyReplay implements Closeable {
     } else if (entry.hasDigest()
         && entry.getIndex() == applied
         && !group.host.digest().equals(Bytes.wrap(entry.getDigest().toByteArray()))) {
-      throw new DamagedCopyException(
+      throw new OtherPastException(
           entry.getGroup() + " has another digest than at its node, in " + object);
     }
   }
@@ -171,6 +205,20 @@ final class CopyReplay implements Closeable {
   Instant time() {
     return Instant.ofEpochMilli(
         groups.values().stream().mapToLong(group -> group.host.timeMs()).max().orElseThrow());
+  }
+
+  /** Counts the ledger's records after a log time, by their type. */
+  Map<LedgerRecord.Type, Long> recordsAfter(long timeMs) {
+    var counts = new EnumMap<LedgerRecord.Type, Long>(LedgerRecord.Type.class);
+    for (var group : groups.values()) {
+      if (group.host.view() instanceof SeatGroupView seats) {
+        var ledger = seats.ledger();
+        ledger
+            .range(ledger.firstNumberAt(timeMs + 1), ledger.lastNumber())
+            .forEach(record -> counts.merge(record.getType(), 1L, Long::sum));
+      }
+    }
+    return counts;
   }
 
   /** Writes an ordinary backup. */

@@ -3,6 +3,7 @@ package dev.usher.backup.copy;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.usher.backup.proto.CopyBatch;
+import dev.usher.backup.proto.CopySuccession;
 import dev.usher.environment.Environment;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -12,15 +13,21 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.HexFormat;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
@@ -32,7 +39,7 @@ import javax.crypto.spec.SecretKeySpec;
  */
 public final class CopyStore {
   /** The target has answered, but the object is missing or not the one that was written. */
-  static final class DamagedCopyException extends IOException {
+  static class DamagedCopyException extends IOException {
     private static final long serialVersionUID = 1;
 
     DamagedCopyException(String message) {
@@ -45,6 +52,13 @@ public final class CopyStore {
   private static final int HEADER_BYTES = 1 + NONCE_BYTES;
   private static final int TAG_BYTES = 16;
   private static final Pattern HISTORY = Pattern.compile("[0-9a-f-]{36}");
+  private static final String SUCCESSION = ".replaces";
+
+  /** The generations of this many days always stay, however old they are. */
+  private static final int MIN_KEPT_DAYS = 7;
+
+  /** A day adds the generations of one day, so pruning two catches up. */
+  private static final int MAX_PRUNED_DAYS = 2;
 
   private final ObjectStore objects;
   private final SecretKeySpec key;
@@ -138,7 +152,17 @@ public final class CopyStore {
   /** Of all histories and nodes, oldest first. Needs no key. */
   public List<Generation> generations() throws IOException {
     var found = new ArrayList<Generation>();
-    for (var history : objects.list("").stream().filter(HISTORY.asMatchPredicate()).toList()) {
+    for (var history : objects.list("")) {
+      found.addAll(generationsOf(history));
+    }
+    found.sort(Comparator.comparing(Generation::id));
+    return found;
+  }
+
+  /** Returns the generations of all nodes of a history, oldest first. */
+  List<Generation> generationsOf(String history) throws IOException {
+    var found = new ArrayList<Generation>();
+    if (HISTORY.matcher(history).matches()) {
       for (var node : objects.list(history + "/")) {
         var folder = history + "/" + node + "/";
         objects.list(folder).forEach(id -> Generation.parse(folder + id).ifPresent(found::add));
@@ -146,6 +170,70 @@ public final class CopyStore {
     }
     found.sort(Comparator.comparing(Generation::id));
     return found;
+  }
+
+  /** Returns the histories that each opened history has replaced. */
+  Map<String, List<String>> successions() throws IOException {
+    var found = new TreeMap<String, List<String>>();
+    for (var name : objects.list("")) {
+      var content = name.endsWith(SUCCESSION) ? findReadable(name) : Optional.<byte[]>empty();
+      if (content.isPresent()) {
+        found.put(
+            name.substring(0, name.length() - SUCCESSION.length()),
+            CopySuccession.parseFrom(content.get()).getReplacedList());
+      }
+    }
+    return found;
+  }
+
+  void putSuccession(String history, List<String> replaced) throws IOException {
+    put(
+        history + SUCCESSION,
+        CopySuccession.newBuilder().addAllReplaced(replaced).build().toByteArray());
+  }
+
+  /** Returns every other history that has written anything with this key. */
+  List<String> otherHistories(String own) throws IOException {
+    var others = new TreeSet<>(successions().keySet());
+    for (var each : generations()) {
+      if (!others.contains(each.history()) && hasOurKey(each)) {
+        others.add(each.history());
+      }
+    }
+    others.remove(own);
+    return List.copyOf(others);
+  }
+
+  /**
+   * Returns the histories that no other has replaced. There are several after a restore that no
+   * opening has recorded: one that was not closed, or one by an earlier release.
+   */
+  public List<String> latestHistories() throws IOException {
+    var successions = successions();
+    var latest = new LinkedHashSet<>(histories());
+    latest.addAll(successions.keySet());
+    successions.values().forEach(replaced -> replaced.forEach(latest::remove));
+    return List.copyOf(latest);
+  }
+
+  /** Returns this history and then those that it has replaced, the latest first. */
+  List<String> lineage(String history) throws IOException {
+    var successions = successions();
+    var written = histories();
+    // Each history names all before it, so a later one has the longer list.
+    var earlier =
+        successions.getOrDefault(history, List.of()).stream()
+            .sorted(
+                Comparator.<String>comparingInt(
+                        each -> successions.getOrDefault(each, List.of()).size())
+                    .thenComparingInt(written::indexOf)
+                    .reversed());
+    return Stream.concat(Stream.of(history), earlier).toList();
+  }
+
+  /** Whether the target still has the generation's head, base and log. */
+  boolean hasWhole(Generation generation) throws IOException {
+    return objects.list(generation + "/").containsAll(List.of("head", "base", "log"));
   }
 
   /** One for each cluster that has written here, and a new one after each restore. Oldest first. */
@@ -166,29 +254,48 @@ public final class CopyStore {
     return CopyBatch.parseFrom(get(generation.log(number)));
   }
 
+  /** Returns empty if the object is missing, is damaged or has another key. */
+  Optional<CopyBatch> readableBatch(Generation generation, int number) throws IOException {
+    var content = findReadable(generation.log(number));
+    return content.isEmpty() ? Optional.empty() : Optional.of(CopyBatch.parseFrom(content.get()));
+  }
+
   /**
-   * When a node of another history last wrote entries with this key, by its clock; 0 if none did.
+   * Returns when a node of another history last wrote entries with this key, by its clock; 0 if
+   * none did. Writes that are dated after the limit are left out.
    */
-  long lastWriteMsOfOthers(String ownHistory) throws IOException {
+  long lastWriteMsOfOthers(String ownHistory, long limitMs) throws IOException {
     var seen = new HashSet<List<String>>();
     long lastMs = 0;
     for (var each : generations().reversed()) {
       if (!each.history().equals(ownHistory)
+          && each.began().toEpochMilli() <= limitMs
           && seen.add(List.of(each.history(), each.node()))
           && hasOurKey(each)) {
-        lastMs = Math.max(lastMs, batch(each, lastLogNumber(each)).getTimeMillis());
+        long writtenMs = batch(each, lastLogNumber(each)).getTimeMillis();
+        lastMs = Math.max(lastMs, writtenMs <= limitMs ? writtenMs : 0);
       }
     }
     return lastMs;
   }
 
   /**
-   * Also deletes the generations of earlier histories, since they have personal data. Those with
-   * another key stay.
+   * Deletes generations that began before the time, but few at once, so that one wrong clock cannot
+   * empty the target. That includes the generations of earlier histories, since they have personal
+   * data. Those with another key stay.
    */
-  void deleteBefore(Instant time, String ownHistory) throws IOException {
+  void prune(Instant time, Generation current) throws IOException {
+    var byDay = new TreeMap<Instant, List<Generation>>();
     for (var each : generations()) {
-      if (each.began().isBefore(time) && (each.history().equals(ownHistory) || hasOurKey(each))) {
+      if (each.history().equals(current.history()) || hasOurKey(each)) {
+        byDay
+            .computeIfAbsent(each.began().truncatedTo(ChronoUnit.DAYS), any -> new ArrayList<>())
+            .add(each);
+      }
+    }
+    int days = Math.clamp(byDay.size() - MIN_KEPT_DAYS, 0, MAX_PRUNED_DAYS);
+    for (var each : byDay.values().stream().limit(days).flatMap(List::stream).toList()) {
+      if (each.began().isBefore(time) && !each.equals(current)) {
         deleteBase(each);
         // The first object shows whose the rest is, should this be interrupted.
         for (var name :
@@ -207,10 +314,14 @@ public final class CopyStore {
   }
 
   private boolean hasOurKey(Generation generation) throws IOException {
+    return findReadable(generation.log(1)).isPresent();
+  }
+
+  private Optional<byte[]> findReadable(String name) throws IOException {
     try {
-      return find(generation.log(1)).isPresent();
-    } catch (DamagedCopyException otherKey) {
-      return false;
+      return find(name);
+    } catch (DamagedCopyException damagedOrOfAnotherKey) {
+      return Optional.empty();
     }
   }
 }

@@ -51,6 +51,7 @@ public final class EntryQueue {
   private final LongSupplier monotonicMs;
   private final Map<GroupId, Source> sources = new ConcurrentHashMap<>();
   private final ArrayDeque<Queued> queue = new ArrayDeque<>();
+  private final OwnPast past = new OwnPast();
   private @Nullable Generation generation;
   private boolean hasBase;
   private long position;
@@ -65,6 +66,15 @@ public final class EntryQueue {
     var source = new Source(group, host);
     sources.put(group, source);
     host.observe(source);
+  }
+
+  OwnPast past() {
+    return past;
+  }
+
+  /** Returns the last applied entry without its command. Call it inside a query of the group. */
+  CopyEntry lastEntry(GroupId group) {
+    return Objects.requireNonNull(sources.get(group)).lastEntry().build();
   }
 
   /** Later entries belong to this generation. */
@@ -131,7 +141,8 @@ public final class EntryQueue {
     }
   }
 
-  private synchronized void drop() {
+  /** Empties the queue, which takes nothing until the next generation begins. */
+  synchronized void drop() {
     queue.clear();
     bytes = 0;
     position++;
@@ -171,7 +182,10 @@ public final class EntryQueue {
 
     @Override
     public void applied(LogEntry entry) {
-      term = entry.term();
+      if (term != entry.term()) {
+        term = entry.term();
+        past.addTermStart(lastEntry().build());
+      }
       add(
           entry.kind() == LogEntry.Kind.COMMAND
               ? lastEntry()

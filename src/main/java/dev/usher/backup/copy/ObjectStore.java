@@ -1,6 +1,7 @@
 package dev.usher.backup.copy;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
@@ -8,6 +9,11 @@ import java.util.Optional;
 public interface ObjectStore {
   /** No object is larger, and no more of one is read. */
   int MAX_OBJECT_BYTES = 8 << 20;
+
+  /** The files of a directory that exists. */
+  static ObjectStore in(Path directory) {
+    return new DirectoryStore(directory);
+  }
 
   /** The object is durable afterwards. It is never visible in part. */
   void put(String name, byte[] content) throws IOException;

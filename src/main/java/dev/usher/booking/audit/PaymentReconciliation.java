@@ -46,7 +46,6 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * Reads payments, pending sagas, ledgers, bookings and seats page by page and compares them with
@@ -467,18 +466,13 @@ public final class PaymentReconciliation {
 
     private void compareVouchers() {
       var group = seats.groupOf(BookingName.ORDERS);
-      int count = await(group.read(view -> view.orders().voucherCount(), timeout));
-      for (int next = 1; next <= count; next += VOUCHERS_PER_READ) {
-        int first = next;
-        await(
-                group.read(
-                    view ->
-                        IntStream.range(first, first + VOUCHERS_PER_READ)
-                            .mapToObj(view.orders()::voucher)
-                            .flatMap(Optional::stream)
-                            .toList(),
-                    timeout))
-            .forEach(voucher -> addDifferences(vouchers.check(voucher)));
+      for (int last = Integer.MAX_VALUE; last > 0; ) {
+        int below = last;
+        var page =
+            await(
+                group.read(view -> view.orders().vouchersBelow(below, VOUCHERS_PER_READ), timeout));
+        page.forEach(voucher -> addDifferences(vouchers.check(voucher)));
+        last = page.size() < VOUCHERS_PER_READ ? 0 : page.getLast().record().getNumber();
       }
       addDifferences(vouchers.end());
     }

@@ -216,7 +216,8 @@ final class ReconciliationSpillFile implements AutoCloseable {
         Optional.empty(),
         ownCluster,
         WayToPay.ofField(in.readUTF()),
-        new PaymentProvider.PaymentLabel("", "", in.readUTF()));
+        new PaymentProvider.PaymentLabel("", "", in.readUTF()),
+        "");
   }
 
   @Override

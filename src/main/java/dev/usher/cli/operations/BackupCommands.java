@@ -3,7 +3,6 @@ package dev.usher.cli.operations;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.google.protobuf.util.Timestamps;
 import dev.usher.backup.copy.CopyReader;
 import dev.usher.backup.copy.CopyStore;
 import dev.usher.backup.copy.Generation;
@@ -15,14 +14,15 @@ import dev.usher.cli.command.CommonOptions;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.term.Table;
 import dev.usher.cli.term.Times;
-import dev.usher.environment.Environment;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
 import java.time.ZoneId;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -89,7 +89,7 @@ public final class BackupCommands {
                   : text);
     }
 
-    /** One for each history, oldest first. */
+    /** Returns the newest generation of each history, oldest first. */
     static List<Generation> newestOfEach(CopyStore store) throws IOException {
       var newest = new LinkedHashMap<String, Generation>();
       store.generations().forEach(each -> newest.putLast(each.history(), each));
@@ -172,13 +172,18 @@ public final class BackupCommands {
     @Override
     int run() throws IOException {
       var store = new CopyStore(RecoverySheet.read(sheet));
-      var reader =
-          new CopyReader(
-              store,
-              Environment.system().virtualThreads(),
-              Path.of(System.getProperty("java.io.tmpdir")));
-      var generation = reader.newest(newestOfEach(store).getLast().history());
-      var time = reader.check(generation);
+      var newest = newestOfEach(store).stream().map(Generation::history).toList();
+      var history =
+          store.latestHistories().stream()
+              .max(Comparator.comparingInt(newest::indexOf))
+              .orElseGet(newest::getLast);
+      Generation generation;
+      Instant time;
+      try (var progress = new FetchProgress(cli.terminal())) {
+        var reader = progress.reader(store, Path.of(System.getProperty("java.io.tmpdir")));
+        generation = reader.newest(history);
+        time = reader.check(generation);
+      }
       print(
           Map.of("generation", generation.toString(), "time", time.toString()),
           "The copy can be restored. Its last change is from " + Times.exact(time) + ".");
@@ -206,14 +211,18 @@ public final class BackupCommands {
     @Option(
         names = "--until",
         paramLabel = "TIME",
-        description = "Leave out later changes. In this computer's time zone, unless it names one.",
+        description =
+            "Leave out all changes after this time. Unless it names a zone, it is the house's time"
+                + " on a terminal, and this computer's time in a script.",
         order = 2)
     Optional<String> until = Optional.empty();
 
     @Option(
         names = "--history",
         paramLabel = "ID",
-        description = "Which cluster's copy, if the target has several. Each restore begins one.",
+        description =
+            "Take the copy of an earlier cluster. Each restore begins a history, and the default is"
+                + " the one that was opened last.",
         order = 3)
     Optional<String> history = Optional.empty();
 
@@ -224,26 +233,34 @@ public final class BackupCommands {
         order = 4)
     Optional<Path> files = Optional.empty();
 
+    @Option(names = "--yes", description = "Do not ask before leaving out changes.", order = 5)
+    boolean yes;
+
     Fetch(CliContext cli) {
       super(cli);
     }
 
     @Override
     int run() throws IOException {
-      long untilMs =
-          until
-              .map(text -> Timestamps.toMillis(Times.parse(text, ZoneId.systemDefault())))
-              .orElse(Long.MAX_VALUE);
+      // A time that cannot be read is refused before anything is fetched.
+      until.ifPresent(text -> Times.parse(text, ZoneId.systemDefault()));
       if (Files.exists(backup)) {
         throw new FileAlreadyExistsException(backup.toString());
       }
       var store = new CopyStore(RecoverySheet.read(sheet));
-      var fetched =
-          new CopyReader(
-                  store,
-                  Environment.system().virtualThreads(),
-                  Objects.requireNonNull(backup.toAbsolutePath().getParent()))
-              .fetch(chooseHistory(newestOfEach(store)), untilMs, backup);
+      var chosen = chooseHistory(store);
+      var scratch = Objects.requireNonNull(backup.toAbsolutePath().getParent());
+      long untilMs = Long.MAX_VALUE;
+      if (until.isPresent()) {
+        untilMs =
+            new RestorePoint(cli.terminal(), store, chosen, scratch)
+                .choose(until.get(), yes)
+                .toEpochMilli();
+      }
+      CopyReader.Fetched fetched;
+      try (var progress = new FetchProgress(cli.terminal())) {
+        fetched = progress.reader(store, scratch).fetch(chosen, untilMs, backup);
+      }
       if (files.isPresent()) {
         writeFiles(fetched, files.get());
       }
@@ -264,20 +281,28 @@ public final class BackupCommands {
       return fetched.damage().isEmpty() ? ExitCode.OK : ExitCode.REFUSED;
     }
 
-    private String chooseHistory(List<Generation> newest) {
-      var ids = newest.stream().map(Generation::history).toList();
-      if (history.isEmpty() && ids.size() == 1) {
-        return ids.getFirst();
+    private String chooseHistory(CopyStore store) throws IOException {
+      var newest = newestOfEach(store);
+      var latest = store.latestHistories();
+      if (history.isEmpty() && latest.size() == 1) {
+        return latest.getFirst();
       }
-      var table = Table.of("HISTORY", "LAST BASE");
-      newest.forEach(each -> table.row(each.history(), Times.exact(each.began())));
+      var ids = newest.stream().map(Generation::history).toList();
+      var table = Table.of("HISTORY", "LAST BASE", "REPLACED");
+      newest.forEach(
+          each ->
+              table.row(
+                  each.history(),
+                  Times.exact(each.began()),
+                  latest.contains(each.history()) ? "no" : "yes"));
       var typed =
           history.or(
               () -> cli.terminal().ask(table.render() + "Which history? Type its beginning: "));
       var matching = ids.stream().filter(id -> typed.filter(id::startsWith).isPresent()).toList();
       if (matching.size() != 1) {
         throw CliException.usage(
-            "name one of these with --history, usually the last:\n" + table.render());
+            "name one of these with --history, usually the last that is not replaced:\n"
+                + table.render());
       }
       return matching.getFirst();
     }

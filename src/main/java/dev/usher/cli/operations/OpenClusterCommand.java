@@ -45,7 +45,9 @@ final class OpenClusterCommand extends ApiCommand {
       }
       cli.terminal().err().println(findings(preview));
       if (!cli.terminal()
-          .confirm("Is the old cluster stopped for good, and shall this one open?")) {
+          .confirm(
+              "Opening closes the old cluster for good, if that uses the same continuous copy. Is"
+                  + " the old cluster stopped, and shall this one open?")) {
         throw CliException.usage("nothing was changed; answer yes, or give --yes");
       }
     }

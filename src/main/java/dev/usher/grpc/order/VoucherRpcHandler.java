@@ -39,16 +39,14 @@ import dev.usher.ticket.BookingName;
 import java.time.Clock;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 
 /** What staff do with vouchers. */
 public final class VoucherRpcHandler {
   private static final Paginator PAGES = new Paginator("ListVouchers", 50, 500);
 
   /** Every code is longer. */
-  private static final Pattern NUMBER = Pattern.compile("#?([0-9]{1,7})");
+  private static final Pattern NUMBER = Pattern.compile("#?([0-9]{1,8})");
 
   private final OrderReads reads;
   private final VoucherImport imports;
@@ -108,12 +106,8 @@ public final class VoucherRpcHandler {
   }
 
   private static List<VoucherStatus> newest(OrderView view, Paginator.Window window) {
-    int first =
-        window.after().isEmpty() ? view.voucherCount() : Integer.parseInt(window.after()) - 1;
-    return IntStream.rangeClosed(0, window.size())
-        .mapToObj(i -> view.voucher(first - i))
-        .flatMap(Optional::stream)
-        .toList();
+    int after = window.after().isEmpty() ? Integer.MAX_VALUE : Integer.parseInt(window.after());
+    return view.vouchersBelow(after, window.size() + 1);
   }
 
   private List<VoucherStatus> search(String query, CallContext call) {

@@ -1,6 +1,7 @@
 package dev.usher.grpc.restore;
 
 import dev.usher.api.restore.v1.OpenClusterResponse;
+import dev.usher.backup.RestoreMarker;
 import dev.usher.booking.PaidSeats;
 import dev.usher.booking.audit.ProviderLists;
 import dev.usher.booking.tender.ReversalRecorder;
@@ -46,6 +47,11 @@ final class RestoreGap {
   private record Lost(Payment payment, LostPaymentRecord row, List<BlockLostSeats> blocks) {}
 
   private final CallContext call;
+  private final RestoreMarker marker;
+
+  /** An earlier opening has seen the payments until then. Finance may have refunded them since. */
+  private final long seenUntilMs;
+
   private final ReversalRecorder reversals;
   private final List<Lost> lost = new ArrayList<>();
   private final Set<String> reversedPayments = new LinkedHashSet<>();
@@ -55,8 +61,12 @@ final class RestoreGap {
   private long lastPaymentMs;
 
   /** Reads the provider's lists. Changes nothing. */
-  RestoreGap(PaymentProvider payments, long sinceMs, CallContext call) {
+  RestoreGap(PaymentProvider payments, RestoreMarker marker, CallContext call) {
+    long sinceMs = marker.oldestMs();
     this.call = call;
+    this.marker = marker;
+    this.seenUntilMs =
+        call.read(BookingName.ORDERS, view -> view.restores().lastOpening().getLastPaymentMillis());
     this.reversals = new ReversalRecorder(payments, new SeatSteps(call.seats(), call.timeout()));
     var lists = new ProviderLists(reversals);
     lists.readPayments(sinceMs, call::isExpired, this::addPayment);
@@ -81,6 +91,12 @@ final class RestoreGap {
   }
 
   private void addPayment(Payment payment) {
+    // Another house may use the same account. Without the old name, any payment may be ours.
+    if (!payment.ownCluster()
+        && marker.cluster() != null
+        && !payment.cluster().equals(marker.cluster())) {
+      return;
+    }
     lastPaymentMs = Math.max(lastPaymentMs, payment.createTimeMs());
     if (payment.capturedMinor() == 0) {
       return;
@@ -124,10 +140,11 @@ final class RestoreGap {
             .setAmountMinor(payment.capturedMinor() - payment.refundedMinor())
             .setCurrency(payment.currency())
             .setCreateTimeMillis(payment.createTimeMs());
+    boolean mayBeCancelled = payment.refundedMinor() > 0 && payment.createTimeMs() > seenUntilMs;
     var blocks = new ArrayList<BlockLostSeats>();
     seats.forEach(
         (eventId, seatIds) -> {
-          if (seatIds.isEmpty() || payment.refundedMinor() > 0 || isFull) {
+          if (seatIds.isEmpty() || mayBeCancelled || isFull) {
             doubtfulEvents.add(eventId);
           }
           var block =

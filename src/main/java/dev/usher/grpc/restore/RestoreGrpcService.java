@@ -27,8 +27,10 @@ import dev.usher.grpc.Paginator;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.RpcRegistry;
 import dev.usher.grpc.payment.PaymentGrpcService;
+import dev.usher.grpc.policy.ClosedCalls;
 import dev.usher.payment.PaymentProvider;
 import dev.usher.payment.PaymentProvider.Payment;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.Replica;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.BookingStatus;
@@ -40,6 +42,7 @@ import dev.usher.seats.proto.RestoreCommand;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.ticket.BookingName;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -55,6 +58,11 @@ public final class RestoreGrpcService {
 
   /** More than in the series of a restore that is not closed, so that they never meet. */
   private static final int SERIES_DIGITS = 6;
+
+  private static final int MIN_SKIPPED_VOUCHER_NUMBERS = 100_000;
+
+  /** A later time than this far ahead is from a wrong clock, and not from a cluster that runs. */
+  private static final Duration MAX_CLOCK_LEAD = Duration.ofMinutes(10);
 
   private final RestoreBackend backend;
   private final PaymentProvider payments;
@@ -75,6 +83,7 @@ public final class RestoreGrpcService {
   }
 
   private OpenClusterResponse open(OpenClusterRequest in, CallContext call) {
+    requireNotOutdated();
     var marker = markerIfClosed(call).orElse(null);
     if (marker == null) {
       return OpenClusterResponse.newBuilder().setAlreadyOpen(true).build();
@@ -99,11 +108,28 @@ public final class RestoreGrpcService {
           OpenGroup.newBuilder()
               .setRestoredRevision(marker.revisionOf(groups.get(number).group()))
               .setReceiptSeries(ReceiptNumbers.firstSeries(number) + suffix);
+      if (ClusterFeature.SKIPPED_VOUCHER_NUMBERS.isOn(groups.get(number))) {
+        open.setSkippedVoucherNumbers(skippedVoucherNumbers(marker))
+            .setLastPaymentMillis(gap.lastPaymentMs());
+      }
       propose(groups.get(number), RestoreCommand.newBuilder().setOpen(open), call);
     }
     // This node must not refuse its caller's next call.
     ApiErrors.readBack(() -> markerIfClosed(call));
     return report;
+  }
+
+  /** Grows with the backup's age, so that a second restore of it skips those of the first too. */
+  private int skippedVoucherNumbers(RestoreMarker marker) {
+    var age = Duration.ofMillis(environment.millis() - marker.newestMs());
+    return MIN_SKIPPED_VOUCHER_NUMBERS + Math.clamp(age.toSeconds() / 10, 0, 10_000_000);
+  }
+
+  private void requireNotOutdated() {
+    var state = backend.closure().state();
+    if (state.isFinal()) {
+      throw ClosedCalls.refusal(state);
+    }
   }
 
   /** Linearizable. */
@@ -115,7 +141,7 @@ public final class RestoreGrpcService {
 
   private RestoreGap findGap(RestoreMarker marker, CallContext call) {
     try {
-      return new RestoreGap(payments, marker.oldestMs(), call);
+      return new RestoreGap(payments, marker, call);
     } catch (PaymentReconciliation.PaymentsUnavailableException unavailable) {
       throw PaymentGrpcService.PaymentMessages.providerUnavailable();
     }
@@ -123,7 +149,16 @@ public final class RestoreGrpcService {
 
   private void requireOldClusterStopped(RestoreMarker marker, RestoreGap gap) {
     try {
-      long copiedMs = backend.copy().isPresent() ? backend.copy().get().lastWriteMsOfOthers() : 0;
+      long copiedMs = 0;
+      if (backend.copy().isPresent()) {
+        backend.copy().get().compare();
+        requireNotOutdated();
+        copiedMs =
+            backend
+                .copy()
+                .get()
+                .lastWriteMsOfOthers(environment.millis() + MAX_CLOCK_LEAD.toMillis());
+      }
       long lastMs = Math.max(copiedMs, gap.lastPaymentMs());
       if (lastMs > marker.restoredMs()) {
         throw ApiErrors.of(

@@ -246,7 +246,7 @@ final class ServiceHandlers {
             environment.random(),
             new ExpensiveCalls(limits, system.executionContext()),
             new CallThreads(environment),
-            deps.restore().closure()::isClosed),
+            deps.restore().closure()::state),
         limits,
         deps.runtime().nanoTime(),
         deps.runtime().audit(),

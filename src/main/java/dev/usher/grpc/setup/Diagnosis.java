@@ -19,6 +19,17 @@ public enum Diagnosis {
       STATUS_FAILED,
       "The cluster is closed after a restore: it sells nothing, and sends no mail.",
       "Read docs/operating/restore.md, then run: usher cluster open"),
+  SALES_BEHIND(
+      STATUS_FAILED,
+      "The shop is closed on %s, because the continuous copy has changes that its data lacks. Its"
+          + " disk was probably set back, and it would sell seats twice.",
+      "Rebuild it from the recovery sheet: docs/operating/restore.md, \"Old data closes a node\"."),
+  SALES_REPLACED(
+      STATUS_FAILED,
+      "The shop is closed on %s, because a cluster that was restored from a backup has been opened"
+          + " in its place.",
+      "If the new cluster is your shop, switch this machine off: systemctl disable --now usher."
+          + " Otherwise read docs/operating/restore.md, \"Old data closes a node\"."),
   ADDRESS_OK(STATUS_OK, "The shop answers at %s.", ""),
   ADDRESS_MISSING(
       STATUS_FAILED,

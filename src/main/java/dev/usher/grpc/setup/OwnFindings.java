@@ -56,6 +56,14 @@ public record OwnFindings(
   }
 
   private Optional<SetupFinding> judge(ContinuousCopy running) {
+    return switch (running.sales()) {
+      case BEHIND -> Optional.of(Diagnosis.SALES_BEHIND.of(node.value()));
+      case REPLACED -> Optional.of(Diagnosis.SALES_REPLACED.of(node.value()));
+      case OPEN, COMPARING, RESTORED -> judgeTarget(running);
+    };
+  }
+
+  private Optional<SetupFinding> judgeTarget(ContinuousCopy running) {
     return running
         .problem()
         .map(problem -> Diagnosis.BACKUP_COPY_FAILING.of(node + ": " + problem))

@@ -242,7 +242,8 @@ final class StripeQueries {
               ? metadata.path("cluster").asText().equals(clusterName)
               : metadata.has("attempt"),
           WayToPay.ofField(metadata.path("way_to_pay").asText()),
-          label(intent));
+          label(intent),
+          metadata.path("cluster").asText());
     }
 
     private static PaymentProvider.PaymentLabel label(JsonNode intent) {

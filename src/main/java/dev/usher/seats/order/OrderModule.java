@@ -1,6 +1,7 @@
 package dev.usher.seats.order;
 
 import dev.usher.seats.OrderView;
+import dev.usher.seats.RestoreView;
 import dev.usher.seats.core.EntryHandlers;
 import dev.usher.seats.core.SeatCommandChecks;
 import dev.usher.seats.core.SeatCore;
@@ -24,9 +25,10 @@ public record OrderModule(OrderView view) {
       SaleModule sale,
       EventCancellationHandler cancellations,
       CounterModule counter,
-      MailTables mail) {
+      MailTables mail,
+      RestoreView restores) {
     var table = new OrderTable(core, sale);
-    var vouchers = new VoucherTable(core, table, counter.till());
+    var vouchers = new VoucherTable(core, table, counter.till(), restores);
     var locks = new HoldLockHandler(core, holds, sale, counter.reservations(), cancellations);
     var reserved = new ReservationLockHandler(core, counter.reservations(), cancellations);
     var orders = new OrderHandler(table, vouchers, sale, core, counter.till(), mail);

@@ -120,6 +120,11 @@ record OrderReader(
   }
 
   @Override
+  public List<VoucherStatus> vouchersBelow(int number, int limit) {
+    return vouchers.below(number, limit);
+  }
+
+  @Override
   public Stream<VoucherStatus> vouchersOf(String ownerId) {
     return vouchers.ofOwner(ownerId);
   }

@@ -1,6 +1,7 @@
 package dev.usher.seats.order;
 
 import dev.usher.replica.ClusterFeature;
+import dev.usher.seats.RestoreView;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.StoredOrder;
@@ -28,12 +29,15 @@ import dev.usher.seats.table.RowTable;
 import dev.usher.seats.table.Tables;
 import dev.usher.ticket.BookingName;
 import java.time.Duration;
+import java.util.BitSet;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -57,7 +61,13 @@ final class VoucherTable {
   private final RowTable<String, VoucherRecord>.Index<Integer> byNumber;
   private final RowTable<String, VoucherRecord>.Index<String> byOwner;
 
-  VoucherTable(SeatCore core, OrderTable orders, TillMoney till) {
+  private final RestoreView restores;
+
+  /** The numbers that were given out. Each opening after a restore leaves a gap. */
+  private final BitSet numbers = new BitSet();
+
+  VoucherTable(SeatCore core, OrderTable orders, TillMoney till, RestoreView restores) {
+    this.restores = restores;
     this.orders = orders;
     this.till = till;
     this.ledger = core.ledger();
@@ -71,6 +81,7 @@ final class VoucherTable {
                 Tables.Limit.ofRows(SeatLimits.MAX_VOUCHERS));
     this.byNumber = rows.index(VoucherRecord::getNumber);
     this.byOwner = rows.index(VoucherRecord::getOwnerId);
+    rows.onRestore(row -> numbers.set(row.getNumber()));
     core.books().afterRecord((timeMs, record, before, after) -> follow(timeMs, record, after));
   }
 
@@ -80,6 +91,17 @@ final class VoucherTable {
 
   Optional<VoucherStatus> find(int number) {
     return byNumber.find(number).findFirst().map(this::status);
+  }
+
+  List<VoucherStatus> below(int number, int limit) {
+    return IntStream.iterate(
+            numbers.previousSetBit(Math.max(number, 1) - 1),
+            each -> each > 0,
+            each -> numbers.previousSetBit(each - 1))
+        .mapToObj(this::find)
+        .flatMap(Optional::stream)
+        .limit(limit)
+        .toList();
   }
 
   Stream<VoucherStatus> ofOwner(String ownerId) {
@@ -344,7 +366,7 @@ final class VoucherTable {
     return SeatResults.done();
   }
 
-  /** Its row stays, since numbers have no gaps. */
+  /** The row stays, since the next number follows from the count of rows. */
   void takeBack(long index, long timeMs, VoucherRecord voucher, String staffUserId) {
     long minor = -voucher.getBalanceMinor();
     var record = OrderHandler.by(staffUserId).setType(LedgerRecord.Type.TYPE_VOUCHER_TAKEN_BACK);
@@ -367,7 +389,9 @@ final class VoucherTable {
       LedgerRecord.Builder record) {
     if (voucher.getNumber() == 0) {
       var takenBack = rows.find(voucher.getVoucherId()).map(VoucherRecord::getNumber);
-      voucher.setNumber(takenBack.orElse(rows.size() + 1)).setCreateTimeMillis(timeMs);
+      int next = rows.size() + restores.lastOpening().getSkippedVoucherNumbers() + 1;
+      voucher.setNumber(takenBack.orElse(next)).setCreateTimeMillis(timeMs);
+      numbers.set(voucher.getNumber());
       record.setNewVoucher(true);
     }
     voucher.setBalanceMinor(voucher.getBalanceMinor() + minor);

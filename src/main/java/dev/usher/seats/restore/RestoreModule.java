@@ -30,6 +30,9 @@ public final class RestoreModule implements RestoreView {
   private static final long MAX_LOST_BYTES = 16L << 20;
   private static final String LAST = "last";
 
+  /** A voucher's code has room for numbers up to 33,554,431. */
+  private static final int MAX_SKIPPED_VOUCHER_NUMBERS = 30_000_000;
+
   private final SeatCore core;
   private final HoldModule hold;
   private final SaleModule sale;
@@ -120,15 +123,26 @@ public final class RestoreModule implements RestoreView {
 
   private SeatResult open(long index, OpenGroup command) {
     if (openedRevision() <= command.getRestoredRevision()) {
-      opening.put(OpeningRecord.newBuilder().setRevision(index).build());
+      long skipped =
+          (long) lastOpening().getSkippedVoucherNumbers() + command.getSkippedVoucherNumbers();
+      opening.put(
+          OpeningRecord.newBuilder()
+              .setRevision(index)
+              .setSkippedVoucherNumbers(
+                  Math.clamp(
+                      skipped,
+                      lastOpening().getSkippedVoucherNumbers(),
+                      MAX_SKIPPED_VOUCHER_NUMBERS))
+              .setLastPaymentMillis(command.getLastPaymentMillis())
+              .build());
       core.ledger().startSeries(command.getReceiptSeries());
     }
     return SeatResults.done();
   }
 
   @Override
-  public long openedRevision() {
-    return opening.find(LAST).map(OpeningRecord::getRevision).orElse(0L);
+  public OpeningRecord lastOpening() {
+    return opening.find(LAST).orElse(OpeningRecord.getDefaultInstance());
   }
 
   @Override

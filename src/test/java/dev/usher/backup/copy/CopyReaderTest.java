@@ -18,7 +18,9 @@ import dev.usher.seats.storage.ScratchFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
@@ -30,7 +32,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * Targets that several nodes have written. Entry n of the log has term n, is made at second n, and
  * adds a venue. The generation {@code a2-5} is by node a, has a base at entry 2 and goes on to
- * entry 5; {@code a2~5} has no base. A node with a capital letter belongs to another cluster.
+ * entry 5; {@code a2~5} has no base. A node with a capital letter belongs to another cluster. In
+ * {@code a2-5:fork3}, entry 3 and those after it are from another past, made later.
  */
 class CopyReaderTest {
   private static final String OWN = new UUID(0, 1).toString();
@@ -64,17 +67,19 @@ class CopyReaderTest {
     var queue = new EntryQueue(() -> 0);
     queue.follow(GROUP, host);
     for (int n = 1; n <= text.charAt(3) - '0'; n++) {
-      var venue = Bytes.wrap(TestCatalog.venue("venue-" + n).build().toByteArray());
+      boolean isForked = text.contains(":fork") && n >= text.charAt(text.length() - 1) - '0';
+      var venue =
+          Bytes.wrap(TestCatalog.venue((isForked ? "other-" : "venue-") + n).build().toByteArray());
       host.apply(
           new LogEntry(
               n,
               n,
-              timeMs(n),
+              timeMs(n) + (isForked ? 500 : 0),
               LogEntry.Kind.COMMAND,
               EnvelopeCodec.encode(Proposal.idempotent(venue))));
       if (n == first) {
         queue.begin(generation);
-        var base = new BaseWriter(store, generation, "house");
+        var base = new BaseWriter(store, generation, "house", ZoneOffset.UTC);
         base.add(queue.export(GROUP, new NodeId("node-1")).orElseThrow());
         base.addFiles(Files.writeString(scratch.resolve("node.conf"), text));
         if (text.charAt(2) == '-') {
@@ -115,6 +120,10 @@ class CopyReaderTest {
           a1-3 a3~5:digest   | 9 | a1-3 | 3 | 1
           a1-3:clock b4-5    | 9 | b4-5 | 5 | 0
           a1-3 A2-6          | 9 | a1-3 | 3 | 0
+          a1-3 b2~6          | 9 | a1-3 | 6 | 0
+          a4-5 b3-8:fork2    | 9 | a4-5 | 5 | 1
+          a1-3 a3~8:fork2    | 9 | a1-3 | 3 | 1
+          a3-4 b2-8:fork4 c1-6 | 9 | a3-4 | 6 | 1
           a1-3 a3-5          | 2 | a1-3 | 2 | 0
           a1-3 a3-5          | 3 | a3-5 | 3 | 0
           a1-3 a3~5          | 4 | a1-3 | 4 | 0
@@ -149,17 +158,63 @@ class CopyReaderTest {
       throws IOException {
     write(generations);
 
-    assertThat(store.lastWriteMsOfOthers(OWN)).isEqualTo(timeMs(last));
+    assertThat(store.lastWriteMsOfOthers(OWN, timeMs(9))).isEqualTo(timeMs(last));
+    assertThat(store.lastWriteMsOfOthers(OWN, timeMs(0))).as("a wrong clock's writes").isZero();
   }
 
   @Test
-  void pruningTakesTheOldGenerationsOfEveryNodeAndOfAnEarlierCluster() throws IOException {
-    write("a3-5 B4-5");
-    var young = List.copyOf(bucket.objects().keySet());
-    write("a1-3 b2~6 A1-2");
+  void anOpenedClusterIsTheLatestAndLeadsBackToTheOneThatItReplaced() throws IOException {
+    write("A1-8 a4-5");
+    assertThat(store.latestHistories()).containsExactly(OTHER, OWN);
 
-    store.deleteBefore(Instant.ofEpochMilli(timeMs(3)), OWN);
+    store.putSuccession(OWN, store.otherHistories(OWN));
 
-    assertThat(bucket.objects()).containsOnlyKeys(young);
+    assertThat(store.latestHistories()).containsExactly(OWN);
+    var reader = bucket.reader(scratch);
+    assertThat(reader.fetch(OWN, Long.MAX_VALUE, scratch.resolve("new")).time())
+        .isEqualTo(Instant.ofEpochMilli(timeMs(5)));
+    var earlier = reader.fetch(OWN, timeMs(3), scratch.resolve("old"));
+    assertThat(earlier.files().values()).map(ByteString::toStringUtf8).containsExactly("A1-8");
+    assertThat(earlier.damage()).isEmpty();
+  }
+
+  @Test
+  void aClusterThatIsLostBeforeItsFirstBaseGivesTheOneBeforeAndSaysSo() throws IOException {
+    write("A1-3");
+    store.putSuccession(OWN, List.of(OTHER));
+
+    assertThat(store.latestHistories()).containsExactly(OWN);
+    assertThat(bucket.reader(scratch).fetch(OWN, Long.MAX_VALUE, scratch.resolve("old")).damage())
+        .singleElement()
+        .asString()
+        .contains("the one before it");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    // days with a generation, prune before this day, first day that is left
+    "12, 99, 3",
+    "8, 99, 2",
+    "7, 99, 1",
+    "12, 2, 2",
+    "12, 1, 1"
+  })
+  void pruningTakesTwoOldDaysOfEveryNodeAndHistoryAndLeavesSeven(
+      int days, int before, int firstLeft) throws IOException {
+    var first = Instant.ofEpochMilli(timeMs(0));
+    for (int day = 1; day <= days; day++) {
+      for (var folder : List.of(OWN + "/a", OWN + "/b", OTHER + "/a")) {
+        for (var object : List.of("head", "base/1", "log/1", "log/2")) {
+          store.put(
+              "%s/202601%02dT000000Z-00000000/%s".formatted(folder, day, object), new byte[0]);
+        }
+      }
+    }
+
+    store.prune(first.plus(Duration.ofDays(before - 1)), new Generation(OWN, "a", "current"));
+
+    assertThat(store.generations().getFirst().began())
+        .isEqualTo(first.plus(Duration.ofDays(firstLeft - 1)));
+    assertThat(bucket.objects()).hasSize(12 * (days - firstLeft + 1));
   }
 }

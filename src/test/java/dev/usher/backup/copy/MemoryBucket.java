@@ -52,6 +52,11 @@ public record MemoryBucket(NavigableMap<String, byte[]> objects) implements Obje
     objects.remove(name);
   }
 
+  /** Writes what the opening of a restored cluster writes. */
+  public void replace(String history, String successor) throws IOException {
+    store().putSuccession(successor, List.of(history));
+  }
+
   /** Decrypts an object that holds entries. */
   public CopyBatch batch(String name) throws IOException {
     return CopyBatch.parseFrom(store().get(name));

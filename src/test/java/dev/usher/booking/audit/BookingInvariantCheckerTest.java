@@ -34,7 +34,8 @@ class BookingInvariantCheckerTest {
         Optional.empty(),
         true,
         WayToPay.CARD,
-        PaymentProvider.PaymentLabel.NONE);
+        PaymentProvider.PaymentLabel.NONE,
+        "");
   }
 
   private static BookingRecord.Builder booking(String event) {
@@ -181,7 +182,8 @@ class BookingInvariantCheckerTest {
             Optional.empty(),
             true,
             WayToPay.CARD,
-            PaymentProvider.PaymentLabel.NONE);
+            PaymentProvider.PaymentLabel.NONE,
+            "");
 
     assertThat(
             differences(
@@ -265,6 +267,7 @@ class BookingInvariantCheckerTest {
         Optional.empty(),
         true,
         WayToPay.CARD,
-        PaymentProvider.PaymentLabel.NONE);
+        PaymentProvider.PaymentLabel.NONE,
+        "");
   }
 }

@@ -70,7 +70,8 @@ class ReconciliationSpillFileTest {
         Optional.empty(),
         true,
         WayToPay.CARD,
-        PaymentProvider.PaymentLabel.NONE);
+        PaymentProvider.PaymentLabel.NONE,
+        "");
   }
 
   private static BookingRecord booking(String paymentId, String event, String bookingId) {

@@ -20,12 +20,17 @@ import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.GrpcTestClient;
 import dev.usher.grpc.testing.Interruption;
 import dev.usher.grpc.testing.TestReversals;
+import dev.usher.payment.PaymentProvider;
+import dev.usher.payment.sandbox.SandboxFixture;
+import dev.usher.payment.stripe.StripeProvider;
 import dev.usher.replica.statemachine.LocalReplica;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.state.SeatGroupState;
 import dev.usher.seats.storage.ScratchFile;
+import java.net.URI;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -116,7 +121,8 @@ class OpeningTest {
                     group -> group.group().value(),
                     group ->
                         group.readStale(SeatGroupView::revision).toCompletableFuture().join()));
-    var marker = new RestoreMarker(revisions, nowMs - 1_000, nowMs, nowMs + ageOfBackup.toMillis());
+    var marker =
+        new RestoreMarker(revisions, nowMs - 1_000, nowMs, nowMs + ageOfBackup.toMillis(), "lost");
     var seats = new SeatGroups(List.copyOf(backup));
     var backend = edge.backend;
     try (var closure = new SalesClosure(Optional.of(marker), seats.all(), Environment.system())) {
@@ -255,6 +261,76 @@ class OpeningTest {
                     .isEqualTo(scene.get("$new"));
               });
         });
+  }
+
+  @Test
+  void aLostPaymentThatFinanceHasRefundedPausesNothingAtTheNextOpening() {
+    var scene = sellBeforeTheBackup();
+    var backup = List.of(copy(edge.first, 0), copy(edge.second, 1));
+    goOn(scene, "CreateBooking", "", "");
+
+    restore(
+        scene,
+        backup,
+        () -> {
+          var lost =
+              scene
+                  .call(OpenClusterResponse.class, "OPERATOR", "OpenCluster", "")
+                  .getLostPayments(0);
+          scene.call(
+              "FINANCE",
+              "CreateRefund",
+              "parent: '%s' amount { currency_code: 'EUR' units: 25 } request_id: 'r$n'"
+                  .formatted(lost.getName()));
+          scene.call("FINANCE", "ResolveLostPayment", "name: '" + lost.getName() + "'");
+        });
+    restore(
+        scene,
+        backup,
+        () ->
+            assertThat(scene.call(OpenClusterResponse.class, "OPERATOR", "OpenCluster", ""))
+                .returns(false, OpenClusterResponse::getAlreadyOpen)
+                .returns(0, OpenClusterResponse::getPausedEventsCount));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"festival, 0", "lost, 1"})
+  void ofOtherClustersWithTheSameAccountOnlyThatOfTheBackupCounts(String cluster, int lost) {
+    var scene = sellBeforeTheBackup();
+    var backup = List.of(copy(edge.first, 0), copy(edge.second, 1));
+    var settings =
+        StripeProvider.StripeSettings.of(
+            URI.create(edge.sandbox.sandbox.baseUrl()),
+            SandboxFixture.SECRET,
+            cluster,
+            SandboxFixture.RETURN_URL);
+    try (var other = new StripeProvider(settings, () -> Instant.ofEpochMilli(edge.first.time()))) {
+      var id = "b" + cluster;
+      var request =
+          new PaymentProvider.AuthorizationRequest(
+              "events/fair/bookings/" + id,
+              id,
+              "ann",
+              1,
+              5_500,
+              "EUR",
+              edge.sandbox.method(),
+              false,
+              edge.first.time(),
+              "");
+      var paid = (PaymentProvider.Authorized) other.authorize(request).toCompletableFuture().join();
+      other.capture(paid.paymentId(), id).toCompletableFuture().join();
+    }
+
+    restore(
+        scene,
+        backup,
+        () ->
+            assertThat(
+                    scene
+                        .call(OpenClusterResponse.class, "OPERATOR", "OpenCluster", "")
+                        .getLostPaymentCount())
+                .isEqualTo(lost));
   }
 
   @Test

@@ -11,16 +11,22 @@ import dev.usher.api.restore.v1.LostPayment;
 import dev.usher.api.restore.v1.OpenClusterRequest;
 import dev.usher.api.restore.v1.OpenClusterResponse;
 import dev.usher.api.restore.v1.ResolveLostPaymentRequest;
+import dev.usher.backup.SalesClosure;
 import dev.usher.backup.copy.Generation;
 import dev.usher.house.model.Expect;
 import dev.usher.house.model.ModelPayer;
 import dev.usher.house.world.Excuse;
+import dev.usher.house.world.SimulatedCluster;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * The operator's part in the loss of all disks: restoring the continuous copy, and opening the
@@ -29,7 +35,7 @@ import java.util.function.Consumer;
 record Restores(SimulatedHouse house, Operators operators, Auditor auditor, ApiCaller finance) {
   private static final Duration MAX_WAIT_FOR_COPY = Duration.ofSeconds(10);
   private static final Duration MAX_OPENING = Duration.ofMinutes(2);
-  private static final Duration RETENTION = Duration.ofDays(30);
+  private static final int KEPT_DAYS = 7;
 
   /**
    * Loses all disks in the middle of the day, at an instant when the copy has all that is
@@ -46,6 +52,50 @@ record Restores(SimulatedHouse house, Operators operators, Auditor auditor, ApiC
     var report = restoreAndOpen(preview -> {});
     Expect.equal(report.getPausedEventsList(), List.of(), "what is paused after a loss of nothing");
     house.count(Reached.DISKS_ARE_LOST_IN_MID_SALE);
+  }
+
+  /**
+   * Starts all nodes from old disks: those of an earlier day, or of a cluster that has been
+   * replaced. They must close, sell nothing and send nothing. Then the right disks come back. Call
+   * it when all is quiet.
+   */
+  void bootOldDisks(SimulatedCluster.Disks old) {
+    var cluster = house.cluster;
+    boolean isReplaced = cluster.hasReplaced(old);
+    if (!isReplaced && old.lastIndexes().equals(cluster.lastIndexes())) {
+      return;
+    }
+    var present = cluster.disks();
+    house.story.tell("FAULT", isReplaced ? "the old machines come back" : "all disks are set back");
+    cluster.setBack(old, house.chance(50));
+    // Requests that are under way arrive before the first node has started again.
+    house.sleep(Duration.ofMillis(400));
+    var writes = cluster.writesOutside();
+    var expected = isReplaced ? SalesClosure.State.REPLACED : SalesClosure.State.BEHIND;
+    long endMs = house.loop.millis() + MAX_OPENING.toMillis();
+    while (!cluster.isWhole()
+        || !cluster.nodes().stream().allMatch(node -> node.closure().state() == expected)) {
+      Expect.that(house.loop.millis() < endMs, "a node with old disks is not %s", expected);
+      requireClosed();
+      house.sleep(Duration.ofMillis(500));
+    }
+    if (house.chance(50)) {
+      // The verdict must outlast a restart at which the target is down.
+      cluster.target().orElseThrow().hang(true);
+      house.loop.anyOf(cluster.nodes()).process().crash();
+    }
+    house.sleep(Duration.ofSeconds(30));
+    requireClosed();
+    Expect.equal(cluster.writesOutside(), writes, "what the nodes with old disks have sent");
+    cluster.target().orElseThrow().hang(false);
+    cluster.putBack(present);
+    endMs = house.loop.millis() + MAX_OPENING.toMillis();
+    while (!cluster.isWhole() || unfinishedCopy().isPresent()) {
+      Expect.that(house.loop.millis() < endMs, "the nodes do not go on with their right disks");
+      house.sleep(Duration.ofSeconds(1));
+    }
+    house.count(
+        isReplaced ? Reached.REPLACED_CLUSTER_CLOSES : Reached.DISKS_THAT_ARE_SET_BACK_CLOSE);
   }
 
   /** Returns what the opening was going to do, as its preview said. */
@@ -142,15 +192,24 @@ record Restores(SimulatedHouse house, Operators operators, Auditor auditor, ApiC
         return Optional.of("the copy of " + node.id() + " is not proved: " + problem);
       }
     }
-    var oldest = Instant.ofEpochMilli(house.loop.millis()).minus(RETENTION.plusDays(1));
+    return Optional.of("the copy lacks entries").filter(any -> !house.cluster.isCopied(committed));
+  }
+
+  /** Returns the days on which the generations at the target began. */
+  SortedSet<LocalDate> copiedDays() {
     return house.cluster.target().orElseThrow().bucket.objects().keySet().stream()
-        .filter(name -> Generation.parse(name).orElseThrow().began().isBefore(oldest))
-        .findFirst()
-        .map(name -> name + " is not pruned")
-        .or(
-            () ->
-                Optional.of("the copy lacks entries")
-                    .filter(any -> !house.cluster.isCopied(committed)));
+        .flatMap(name -> Generation.parse(name).stream())
+        .map(generation -> LocalDate.ofInstant(generation.began(), ZoneOffset.UTC))
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** However far the clock has jumped, the copy keeps its last seven days. */
+  void requireKept(SortedSet<LocalDate> before) {
+    var now = copiedDays();
+    var all = new TreeSet<>(before);
+    all.addAll(now);
+    var last = all.reversed().stream().limit(KEPT_DAYS).toList();
+    Expect.that(now.containsAll(last), "the copy has the days %s, and had %s", now, before);
   }
 
   /**

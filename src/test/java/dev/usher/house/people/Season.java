@@ -207,6 +207,7 @@ public final class Season {
   /** Blocks until the season has ended. */
   public void play() {
     var gala = setUp();
+    var oldDisks = house.cluster.disks();
     organizers.announceRoom(gala);
     var entrants =
         house.customers.values().stream()
@@ -221,15 +222,26 @@ public final class Season {
             .filter(customer -> !customer.isGuest && !customer.isErased)
             .toList());
     for (int day = 1; day < 3; day++) {
-      if (house.faults.comesToday(HouseFaults.Kind.RESTORE)) {
+      boolean bootsOldDisks = house.faults.comesToday(HouseFaults.Kind.RESTORE);
+      boolean losesDisks = house.faults.comesToday(HouseFaults.Kind.RESTORE);
+      if (bootsOldDisks || losesDisks) {
         skipTo(BETWEEN_DAYS.multipliedBy(day).minusDays(1));
-        new LastSales(house, patrons, orderBook, restores, boxOffice).play();
+        if (bootsOldDisks) {
+          restores.bootOldDisks(oldDisks);
+        }
+        if (losesDisks) {
+          new LastSales(house, patrons, orderBook, restores, boxOffice).play();
+        }
         evening();
+      }
+      if (house.chance(50)) {
+        oldDisks = house.cluster.disks();
       }
       skipTo(BETWEEN_DAYS.multipliedBy(day));
       organizers.actBeforeTheCrowd();
       day(day, new Latecomers(house, patrons, owners).errands(BUSY_TIME));
     }
+    var copiedDays = restores.copiedDays();
     skipTo(Duration.ofDays(45));
     busy(
         Stream.<Runnable>of(treasurers::credit, treasurers::credit, treasurers::takeMoneyAtProvider)
@@ -239,6 +251,7 @@ public final class Season {
     house.model.bookings().forEach(booking -> booking.mail().mayBeMissing());
     skipTo(Duration.ofDays(200));
     evening();
+    restores.requireKept(copiedDays);
     operators.searchForSecrets();
   }
 

@@ -21,7 +21,11 @@ import dev.usher.api.booking.v1.RedeemTicketRequest;
 import dev.usher.api.catalog.v1.CancelEventRequest;
 import dev.usher.api.catalog.v1.Event;
 import dev.usher.api.catalog.v1.UpdateEventRequest;
+import dev.usher.api.order.v1.IssueVoucherRequest;
+import dev.usher.api.order.v1.ListVouchersRequest;
+import dev.usher.api.order.v1.ListVouchersResponse;
 import dev.usher.api.order.v1.Order;
+import dev.usher.api.order.v1.Voucher;
 import dev.usher.api.payment.v1.CreateRefundRequest;
 import dev.usher.api.payment.v1.ReconcilePaymentsRequest;
 import dev.usher.api.payment.v1.ReconcilePaymentsResponse;
@@ -35,6 +39,7 @@ import dev.usher.api.restore.v1.ResolveLostPaymentRequest;
 import dev.usher.backup.copy.MemoryBucket;
 import dev.usher.grpc.policy.ClosedCalls;
 import dev.usher.grpc.policy.MethodPolicy;
+import dev.usher.grpc.testing.BooksFixture;
 import dev.usher.house.people.SimulatedStage;
 import dev.usher.house.story.Stage.Client;
 import dev.usher.house.world.SimulatedCluster;
@@ -313,22 +318,43 @@ class RestoreSimulationTest {
   }
 
   @Test
-  void oneBackupRestoredTwiceRepeatsNoReceiptNumberAndOldHistoriesArePruned() {
+  void oneBackupRestoredTwiceRepeatsNoReceiptOrVoucherNumberAndOldHistoriesArePruned() {
     play(
         () -> {
           var backup = backUp();
           var receipts = new ArrayList<String>();
+          var vouchers = new ArrayList<Integer>();
           for (int restores = 0; restores < 3; restores++) {
             receipts.add(book(ann, LEAR).getReceipts(0).getNumber());
+            vouchers.add(
+                clerk
+                    .<Voucher>call(
+                        IssueVoucherRequest.newBuilder()
+                            .setAmount(BooksFixture.eur(500))
+                            .setReason("Raffle")
+                            .setRequestId("v" + restores))
+                    .getNumber());
+            assertThat(
+                    clerk
+                        .<ListVouchersResponse>call(ListVouchersRequest.newBuilder())
+                        .getVouchers(0)
+                        .getNumber())
+                .isEqualTo(vouchers.getLast());
+            clock.sleep(Duration.ofSeconds(20));
             restore(backup);
             assertThat(open().getLostPaymentCount()).isEqualTo(receipts.size());
           }
           assertThat(receipts).doesNotHaveDuplicates();
+          assertThat(vouchers).doesNotHaveDuplicates();
 
           clock.sleep(Duration.ofSeconds(10));
           assertThat(target.bucket.store().histories()).hasSize(4);
-          cluster.loop().skip(Duration.ofDays(31));
-          clock.sleep(Duration.ofSeconds(30));
+          cluster.loop().skip(Duration.ofDays(30));
+          for (int day = 0; day < 7; day++) {
+            assertThat(target.bucket.store().histories()).as("seven days stay").hasSize(4);
+            cluster.loop().skip(Duration.ofDays(1));
+            clock.sleep(Duration.ofSeconds(10));
+          }
           assertThat(target.bucket.store().histories()).containsExactly(cluster.history().value());
         });
   }

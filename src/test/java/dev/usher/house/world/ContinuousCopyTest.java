@@ -1,17 +1,24 @@
 package dev.usher.house.world;
 
+import static dev.usher.backup.SalesClosure.State.BEHIND;
+import static dev.usher.backup.SalesClosure.State.OPEN;
+import static dev.usher.backup.SalesClosure.State.REPLACED;
+import static dev.usher.backup.SalesClosure.State.RESTORED;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import com.google.protobuf.ByteString;
+import dev.usher.backup.RestoreMarker;
+import dev.usher.backup.SalesClosure;
 import dev.usher.backup.SavedSnapshot;
 import dev.usher.backup.copy.ContinuousCopy;
 import dev.usher.backup.copy.CopyReader;
 import dev.usher.backup.copy.CopyStore;
 import dev.usher.backup.copy.EntryQueue;
 import dev.usher.backup.copy.Generation;
+import dev.usher.backup.copy.MemoryBucket;
 import dev.usher.directory.AccountDirectoryState;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.environment.Waiting;
@@ -22,9 +29,9 @@ import dev.usher.raft.NodeId;
 import dev.usher.replica.Proposal;
 import dev.usher.replica.Replica;
 import dev.usher.replica.statemachine.ForwardingReplica;
-import dev.usher.replica.statemachine.StateMachine;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
+import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.state.SeatGroupState;
 import dev.usher.seats.state.TestCatalog;
 import dev.usher.seats.storage.ScratchFile;
@@ -32,6 +39,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +49,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,7 +68,13 @@ class ContinuousCopyTest {
   private final Set<String> behind = new HashSet<>();
   private final EventLoop loop = new EventLoop(1);
   private final SimulatedProcess node = new SimulatedProcess(loop, "node-1");
-  private final EntryQueue queue = new EntryQueue(node::monotonicMillis);
+  private final List<Runnable> snapshots = new ArrayList<>();
+  private MemoryBucket dataDir = new MemoryBucket();
+  private Optional<RestoreMarker> marker = Optional.empty();
+  private SimulatedGroup<SeatGroupView> seatGroup;
+  private SimulatedGroup<AccountDirectoryView> systemGroup;
+  private SimulatedProcess run;
+  private SalesClosure closure;
   private SimulatedTarget target;
   private Replica<SeatGroupView> seats;
   private Replica<AccountDirectoryView> system;
@@ -78,35 +92,108 @@ class ContinuousCopyTest {
         () ->
             assertDoesNotThrow(
                 () -> {
-                  seats =
-                      group("seats-0", () -> new SeatGroupState(ScratchFile.Factory.in(scratch)));
-                  system = group("system", AccountDirectoryState::new);
-
-                  var files =
-                      List.of(Files.writeString(scratch.resolve("node.conf"), "the settings"));
-                  copy =
-                      target.copyOf(
-                          new ContinuousCopy.Original(
-                              "house",
-                              NODE,
-                              () -> new HistoryId(history),
-                              List.of(seats),
-                              system,
-                              queue,
-                              files),
+                  seatGroup =
+                      new SimulatedGroup<>(
                           node,
-                          Map.of());
-                  copy.start();
+                          new GroupId("seats-0"),
+                          1,
+                          () -> new SeatGroupState(ScratchFile.Factory.in(scratch)));
+                  systemGroup =
+                      new SimulatedGroup<>(
+                          node, new GroupId("system"), 1, AccountDirectoryState::new);
+                  Files.writeString(scratch.resolve("node.conf"), "the settings");
+                  boot();
                   pass(Duration.ZERO);
                   script.execute();
                 }));
   }
 
-  private <V> Replica<V> group(String name, Supplier<StateMachine<V>> empty) {
-    var member =
-        new SimulatedGroup<>(node, new GroupId(name), 1, empty).join(NODE, node, () -> true);
+  /** Starts the next run of the node, which ends the one before. */
+  private void boot() {
+    crash();
+    run = new SimulatedProcess(loop, "run");
+    var queue = new EntryQueue(run::monotonicMillis);
+    seats = join(seatGroup, queue);
+    system = join(systemGroup, queue);
+    closure = new SalesClosure(marker, List.of(seats), run);
+    copy =
+        target.copyOf(
+            new ContinuousCopy.Original(
+                "house",
+                ZoneOffset.UTC,
+                NODE,
+                () -> new HistoryId(history),
+                List.of(seats),
+                system,
+                queue,
+                List.of(scratch.resolve("node.conf")),
+                closure,
+                dataDir),
+            run,
+            Map.of());
+    copy.start();
+  }
+
+  private void crash() {
+    if (run != null) {
+      run.crash();
+    }
+  }
+
+  private <V> Replica<V> join(SimulatedGroup<V> group, EntryQueue queue) {
+    var member = group.join(NODE, run, run::isAlive);
+    group.deposeLeader();
     member.copyTo(queue);
+    snapshots.add(member::takeSnapshot);
     return new Lagging<>(member, behind);
+  }
+
+  /** Returns the action that stops the node, and gives it the disk of this moment. */
+  private Runnable snapshotOfTheDisk() {
+    var ofSeats = seatGroup.stored();
+    var ofSystem = systemGroup.stored();
+    var files = dataDir.copy();
+    var then = history;
+    return () -> {
+      crash();
+      seatGroup.replaceDisks(ofSeats, false);
+      systemGroup.replaceDisks(ofSystem, false);
+      dataDir = files.copy();
+      history = then;
+      marker = Optional.empty();
+    };
+  }
+
+  /** Gives the node a new history with the present data, as a restore does. */
+  private void restoreInPlace(boolean isClosed) {
+    crash();
+    history = new UUID(0, 2).toString();
+    dataDir = new MemoryBucket();
+    if (isClosed) {
+      marker =
+          Optional.of(
+              new RestoreMarker(Map.of("seats-0", seatGroup.lastIndex()), 0, 0, 0, "house"));
+    } else {
+      dataDir.put(RestoreMarker.UNCHECKED_FILE, new byte[0]);
+    }
+  }
+
+  private void open() {
+    var command = SeatCommand.newBuilder();
+    command
+        .getRestoreBuilder()
+        .getOpenBuilder()
+        .setRestoredRevision(seatGroup.lastIndex())
+        .setReceiptSeries("AR1");
+    Waiting.await(SeatGroups.propose(seats, "", command.build(), Duration.ofSeconds(5)));
+    pass(Duration.ZERO);
+  }
+
+  private void bootAndExpect(SalesClosure.State state) {
+    boot();
+    assertThat(closure.isClosed()).as("closed until the target has answered").isTrue();
+    pass(Duration.ZERO);
+    assertThat(closure.state()).isEqualTo(state);
   }
 
   /** While its group is behind, a replica applies one more entry before a linearizable read. */
@@ -139,6 +226,13 @@ class ContinuousCopyTest {
   private void pass(Duration time) {
     loop.skip(time);
     node.sleep(Duration.ofSeconds(10));
+  }
+
+  private void passDays(int days) {
+    for (int day = 0; day < days; day++) {
+      pass(Duration.ofDays(1));
+      pass(Duration.ofMinutes(1));
+    }
   }
 
   private void change() {
@@ -267,8 +361,7 @@ class ContinuousCopyTest {
     "missing, base/2, 3",
     "swapped, head, 3"
   })
-  void damageFailsTheCheckAndPrunesNothingAndARestoreTakesWhatIsIntact(
-      String how, String object, int venues) {
+  void damageFailsTheCheckAndARestoreTakesWhatIsIntact(String how, String object, int venues) {
     play(
         () -> {
           pass(Duration.ofDays(1));
@@ -294,7 +387,7 @@ class ContinuousCopyTest {
           assertThat(generations()).hasSize(3);
           pass(Duration.ofMinutes(15));
           assertThat(copy.problem()).isEmpty();
-          assertThat(generations()).hasSize(2).doesNotContain(damaged);
+          assertThat(generations()).hasSize(4);
         });
   }
 
@@ -336,9 +429,9 @@ class ContinuousCopyTest {
           var today = Set.copyOf(target.bucket.objects().keySet());
           var foreign = new UUID(0, 2) + "/node-1/20200101T000000Z-00000000/log/1";
           target.bucket.put(foreign, target.bucket.objects().firstEntry().getValue());
-          pass(Duration.ofDays(29));
+          passDays(29);
           assertThat(target.bucket.objects().keySet()).containsAll(today);
-          pass(Duration.ofDays(1));
+          passDays(1);
 
           assertThat(target.bucket.objects().keySet())
               .doesNotContainAnyElementsOf(today)
@@ -408,6 +501,172 @@ class ContinuousCopyTest {
           copy.close();
 
           assertThat(restore(Long.MAX_VALUE).venues()).isOne();
+        });
+  }
+
+  @Test
+  void nothingIsPrunedWhileTheCheckFails() {
+    play(
+        () -> {
+          passDays(9);
+          var before = generations();
+          target.bucket.objects().remove(before.getLast() + "/base/1");
+          pass(Duration.ofDays(40));
+          pass(Duration.ofMinutes(2));
+          assertThat(generations()).containsAll(before);
+
+          pass(Duration.ofMinutes(15));
+          pass(Duration.ofMinutes(2));
+          assertThat(generations()).doesNotContain(before.getFirst());
+        });
+  }
+
+  @Test
+  void startsWithAWrongDatePruneNothingAndADayOfItPrunesTwoDays() {
+    play(
+        () -> {
+          passDays(12);
+          var before = generations();
+          loop.skip(Duration.ofDays(40));
+          for (int starts = 0; starts < 5; starts++) {
+            bootAndExpect(OPEN);
+            pass(Duration.ofMinutes(5));
+          }
+          assertThat(generations()).containsAll(before);
+
+          for (int hour = 0; hour < 23; hour++) {
+            pass(Duration.ofHours(1));
+          }
+          assertThat(generations())
+              .containsAll(before.subList(2, before.size()))
+              .doesNotContain(before.get(1));
+        });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 0, 0", "1, 0, 9", "3, 1, 9", "40, 0, 0", "40, 3, 99"})
+  void aDiskThatIsSetBackClosesTheNodeWhichThenWritesNothing(int lost, int days, int written) {
+    play(
+        () -> {
+          changeAndWait();
+          var setBack = snapshotOfTheDisk();
+          for (int i = 0; i < lost; i++) {
+            changeAndWait();
+          }
+          passDays(days);
+          setBack.run();
+          seatGroup.padTo(seatGroup.lastIndex() + written);
+          var before = Set.copyOf(target.bucket.objects().keySet());
+
+          bootAndExpect(BEHIND);
+          passDays(2);
+
+          assertThat(target.bucket.objects()).containsOnlyKeys(before);
+          target.hang(true);
+          bootAndExpect(BEHIND);
+        });
+  }
+
+  @Test
+  void aTargetThatIsDownStopsNoSaleAndClosesTheNodeLaterEvenAfterASnapshot() {
+    play(
+        () -> {
+          var setBack = snapshotOfTheDisk();
+          changeAndWait();
+          setBack.run();
+          target.hang(true);
+          var before = Set.copyOf(target.bucket.objects().keySet());
+          boot();
+          node.sleep(Duration.ofSeconds(21));
+          assertThat(closure.state()).isEqualTo(OPEN);
+          for (int i = 0; i < 5; i++) {
+            change();
+          }
+          node.sleep(Duration.ofMinutes(2));
+          assertThat(copy.problem()).contains("changes do not reach the target: timed out");
+          snapshots.subList(snapshots.size() - 2, snapshots.size()).forEach(Runnable::run);
+          target.hang(false);
+
+          bootAndExpect(BEHIND);
+          assertThat(target.bucket.objects()).containsOnlyKeys(before);
+        });
+  }
+
+  @Test
+  void anOpeningClosesTheOldClusterAndATrialRestoreDoesNot() {
+    play(
+        () -> {
+          changeAndWait();
+          var oldMachine = snapshotOfTheDisk();
+          var before = Set.copyOf(target.bucket.objects().keySet());
+          restoreInPlace(true);
+          bootAndExpect(RESTORED);
+          passDays(1);
+          assertThat(target.bucket.objects()).containsOnlyKeys(before);
+          oldMachine.run();
+          bootAndExpect(OPEN);
+
+          oldMachine = snapshotOfTheDisk();
+          restoreInPlace(true);
+          bootAndExpect(RESTORED);
+          open();
+          assertThat(closure.state()).isEqualTo(OPEN);
+          target.bucket.objects().remove(history + ".replaces");
+          pass(Duration.ofMinutes(1));
+          assertThat(target.bucket.store().latestHistories()).containsExactly(history);
+          oldMachine.run();
+          bootAndExpect(REPLACED);
+        });
+  }
+
+  @Test
+  void aNodeThatRunsClosesWithinAMinuteOfItsReplacementAndMailsItsOperators() {
+    play(
+        () -> {
+          var doctor = new SimulatedDoctor(loop, scratch);
+          doctor.start(run, system, List.of(seats), Optional.of(copy));
+          target.bucket.replace(HISTORY, new UUID(0, 2).toString());
+
+          node.sleep(Duration.ofSeconds(62));
+          assertThat(closure.state()).isEqualTo(REPLACED);
+          node.sleep(Duration.ofMinutes(4));
+          assertThat(doctor.mails()).containsExactly("Fault: Sales");
+          assertThat(doctor.relay.accepted().getFirst().text()).contains("disable --now usher");
+        });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, OPEN", "1, BEHIND"})
+  void aRestoreThatIsNotClosedSellsOnlyIfItLacksNothing(int lost, SalesClosure.State state) {
+    play(
+        () -> {
+          changeAndWait();
+          var backup = snapshotOfTheDisk();
+          for (int i = 0; i < lost; i++) {
+            changeAndWait();
+          }
+          backup.run();
+          restoreInPlace(false);
+
+          bootAndExpect(state);
+          assertThat(target.bucket.store().latestHistories()).contains(HISTORY);
+        });
+  }
+
+  @Test
+  void aTargetThatIsEmptiedGetsANewBaseAndIsReported() {
+    play(
+        () -> {
+          changeAndWait();
+          target.bucket.objects().clear();
+          changeAndWait();
+          node.sleep(Duration.ofSeconds(70));
+
+          assertThat(restore(Long.MAX_VALUE).venues()).isEqualTo(2);
+          assertThat(copy.problem().orElseThrow())
+              .contains("has lost this node's copy", "has been stored");
+          pass(Duration.ofHours(1));
+          assertThat(copy.problem()).isEmpty();
         });
   }
 }

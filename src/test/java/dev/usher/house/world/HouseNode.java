@@ -68,8 +68,9 @@ public final class HouseNode implements NodeGroups, ActorPlacement {
             .map(group -> group.join(id(), process, this::isConnected))
             .toList();
     this.closure = new SalesClosure(cluster.marker(id()), seats(), process);
-    closure.whenOpen(() -> cluster.deleteMarker(id()));
     this.copy = cluster.target().map(this::copyTo);
+    closure.whenOpen(() -> cluster.deleteMarker(id()));
+    closure.whenClosedForGood(() -> cluster.closedForGood(id()));
     process.virtualThreads().execute(this::start);
   }
 
@@ -80,7 +81,16 @@ public final class HouseNode implements NodeGroups, ActorPlacement {
 
     var original =
         new ContinuousCopy.Original(
-            settings.clusterName(), id(), cluster::history, seats(), directory, queue, List.of());
+            settings.clusterName(),
+            settings.chatZone(),
+            id(),
+            cluster::history,
+            seats(),
+            directory,
+            queue,
+            List.of(),
+            closure,
+            cluster.dataDir(id()));
     return target.copyOf(original, process, cluster.lastIndexes());
   }
 

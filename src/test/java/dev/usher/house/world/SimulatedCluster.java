@@ -5,6 +5,7 @@ import dev.usher.auth.audit.AuditLog.AuditRecord;
 import dev.usher.auth.audit.AuditSink;
 import dev.usher.backup.RestoreMarker;
 import dev.usher.backup.SavedSnapshot;
+import dev.usher.backup.copy.MemoryBucket;
 import dev.usher.chat.Languages;
 import dev.usher.directory.AccountDirectoryState;
 import dev.usher.directory.AccountDirectoryView;
@@ -77,12 +78,15 @@ public final class SimulatedCluster implements AutoCloseable {
   /** Each node deletes its marker when it opens. */
   private final Map<NodeId, RestoreMarker> markers = new HashMap<>();
 
+  private final Map<NodeId, MemoryBucket> dataDirs = new HashMap<>();
+
   /** The index of the last opening of each seat group. */
   private final Map<String, Long> openings = new HashMap<>();
 
   private Consumer<HouseNode> onRestart = node -> {};
   private int restores;
   private int crashes;
+  private boolean isSetBack;
 
   /** Call it in the loop. */
   public SimulatedCluster(EventLoop loop) {
@@ -156,7 +160,11 @@ public final class SimulatedCluster implements AutoCloseable {
   public void restoreFromCopy() throws IOException {
     var copy = target.orElseThrow();
     var backup = copy.scratch.resolve("backup-" + restores);
-    copy.bucket.reader(copy.scratch).fetch(history().value(), Long.MAX_VALUE, backup);
+    var latest = copy.bucket.store().latestHistories();
+    if (!latest.equals(List.of(history().value()))) {
+      throw new AssertionError("a fetch would choose among " + latest + ", not take " + history());
+    }
+    copy.bucket.reader(copy.scratch).fetch(latest.getFirst(), Long.MAX_VALUE, backup);
     for (var saved : SavedSnapshot.readAll(backup)) {
       long given = restorableIndex(saved.group().value());
       if (saved.meta().lastIndex() < given) {
@@ -188,7 +196,78 @@ public final class SimulatedCluster implements AutoCloseable {
     }
     nodes.keySet().forEach(node -> markers.put(node, RestoreMarker.of(saved, loop.millis())));
     captures.ifPresent(CaptureCheck::restart);
+    dataDirs.clear();
     restores++;
+  }
+
+  /** A hoster's snapshot of all nodes' disks. */
+  public static final class Disks {
+    private final List<SimulatedGroup.Stored> groups;
+    private final Map<NodeId, MemoryBucket> dataDirs = new HashMap<>();
+    private final int restores;
+    private final Map<String, Long> lastIndexes;
+
+    private Disks(SimulatedCluster cluster) {
+      this.groups = cluster.groups().stream().map(SimulatedGroup::stored).toList();
+      cluster.dataDirs.forEach((node, files) -> dataDirs.put(node, files.copy()));
+      this.restores = cluster.restores;
+      this.lastIndexes = cluster.lastIndexes();
+    }
+
+    public Map<String, Long> lastIndexes() {
+      return lastIndexes;
+    }
+  }
+
+  /** Call it while no node waits for an opening. */
+  public Disks disks() {
+    return new Disks(this);
+  }
+
+  /** Whether a restore has replaced the cluster whose disks these were. */
+  public boolean hasReplaced(Disks old) {
+    return old.restores < restores;
+  }
+
+  /**
+   * All nodes crash, and start from old disks.
+   *
+   * @param overtakes whether their logs have grown beyond the present ones
+   */
+  public void setBack(Disks old, boolean overtakes) {
+    var present = lastIndexes();
+    replaceDisks(old, true);
+    if (overtakes) {
+      groups().forEach(group -> group.padTo(present.get(group.name()) + 1));
+    }
+  }
+
+  /** Ends {@link #setBack}. */
+  public void putBack(Disks present) {
+    replaceDisks(present, false);
+  }
+
+  private void replaceDisks(Disks disks, boolean areOld) {
+    nodes().forEach(node -> node.process().crash());
+    for (int i = 0; i < disks.groups.size(); i++) {
+      groups().get(i).replaceDisks(disks.groups.get(i), areOld);
+    }
+    dataDirs.clear();
+    disks.dataDirs.forEach((node, files) -> dataDirs.put(node, files.copy()));
+    restores = disks.restores;
+    isSetBack = areOld;
+  }
+
+  MemoryBucket dataDir(NodeId node) {
+    return dataDirs.computeIfAbsent(node, any -> new MemoryBucket());
+  }
+
+  /** Fails the run unless the node has old disks. */
+  void closedForGood(NodeId node) {
+    loop.story().tell(node.value(), "is closed by its copy");
+    if (!isSetBack) {
+      loop.fail(new AssertionError(node + " of a healthy cluster is closed by its copy"));
+    }
   }
 
   public HistoryId history() {

@@ -60,6 +60,10 @@ public final class SimulatedGroup<V> {
   private final int size;
   private Member leader;
   private boolean isElecting;
+  private long term = 1;
+
+  /** While the nodes run on old disks, what they commit is not the house's history. */
+  private boolean isSetBack;
 
   /**
    * @param network a process that never crashes
@@ -91,7 +95,38 @@ public final class SimulatedGroup<V> {
     members.keySet().forEach(node -> snapshots.put(node, pieces));
     log.subList((int) saved.meta().lastIndex(), log.size()).clear();
     outcomes.subList(log.size(), outcomes.size()).clear();
+    term++;
     append(EnvelopeCodec.TIME_ADVANCE);
+  }
+
+  /** What the nodes' disks have of a group. */
+  record Stored(
+      List<LogEntry> log,
+      List<ProposalOutcome> outcomes,
+      Map<NodeId, List<Bytes>> snapshots,
+      long term) {}
+
+  Stored stored() {
+    return new Stored(List.copyOf(log), List.copyOf(outcomes), Map.copyOf(snapshots), term);
+  }
+
+  /** The nodes have crashed, and will start from these disks. */
+  void replaceDisks(Stored stored, boolean areOld) {
+    log.clear();
+    log.addAll(stored.log());
+    outcomes.clear();
+    outcomes.addAll(stored.outcomes());
+    snapshots.clear();
+    snapshots.putAll(stored.snapshots());
+    term = stored.term() + 1;
+    isSetBack = areOld;
+  }
+
+  /** Writes entries that change nothing, as a cluster does that runs unnoticed. */
+  void padTo(long index) {
+    while (log.size() < index) {
+      append(EnvelopeCodec.TIME_ADVANCE);
+    }
   }
 
   Optional<NodeId> leader() {
@@ -165,6 +200,7 @@ public final class SimulatedGroup<V> {
             var voters = connected();
             if (voters.size() * 2 > size) {
               leader = loop.anyOf(voters);
+              term++;
               loop.story().tell(leader.node.value(), "leads " + id);
             }
             members.values().forEach(Member::catchUpSoon);
@@ -173,7 +209,7 @@ public final class SimulatedGroup<V> {
   }
 
   private void append(Bytes payload) {
-    log.add(new LogEntry(1, log.size() + 1, loop.millis(), LogEntry.Kind.COMMAND, payload));
+    log.add(new LogEntry(term, log.size() + 1, loop.millis(), LogEntry.Kind.COMMAND, payload));
   }
 
   private ProposalOutcome commit(Bytes payload) {
@@ -254,7 +290,9 @@ public final class SimulatedGroup<V> {
         }
         if (position == outcomes.size()) {
           outcomes.add(outcome);
-          watchers.forEach(watcher -> watcher.accept(host.view()));
+          if (!isSetBack) {
+            watchers.forEach(watcher -> watcher.accept(host.view()));
+          }
         } else if (!outcome.equals(outcomes.get(position))) {
           throw new AssertionError(
               "entry " + (position + 1) + " of " + id + " has another outcome at " + node);

@@ -153,6 +153,9 @@ public final class SimulatedTarget implements AutoCloseable {
 
     private String store(String name, byte[] content) throws IOException {
       bucket.put(name, content);
+      if (name.endsWith(".replaces")) {
+        return name;
+      }
       var generation = Generation.parse(name).orElseThrow();
       if (name.endsWith("/head")) {
         withBase.add(generation);

@@ -195,8 +195,10 @@ class LedgerProperties {
     var vouchers = new VoucherInvariantChecker();
     records.forEach(vouchers::add);
     bookings.forEach(vouchers::add);
-    for (int number = 1; number <= view.orders().voucherCount(); number++) {
-      assertThat(vouchers.check(view.orders().voucher(number).orElseThrow())).isEmpty();
+    var all = view.orders().vouchersBelow(Integer.MAX_VALUE, Integer.MAX_VALUE);
+    assertThat(all).hasSize(view.orders().voucherCount());
+    for (var voucher : all) {
+      assertThat(vouchers.check(voucher)).isEmpty();
     }
     assertThat(vouchers.end()).isEmpty();
   }

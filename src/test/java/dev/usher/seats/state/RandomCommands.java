@@ -961,7 +961,8 @@ final class RandomCommands {
       default ->
           step.getOpenBuilder()
               .setRestoredRevision(choose.oneIn(2) ? 0 : view.revision())
-              .setReceiptSeries("AR" + view.revision());
+              .setReceiptSeries("AR" + view.revision())
+              .setSkippedVoucherNumbers(view.revision() % 2 == 0 ? 0 : 100);
     }
     return command;
   }

@@ -65,7 +65,8 @@ record RandomOrders(SeatGroupView view, Random random, RandomChoices choose) {
   }
 
   private Optional<VoucherStatus> voucher() {
-    return view.orders().voucher(1 + random.nextInt(view.orders().voucherCount() + 1));
+    var all = view.orders().vouchersBelow(Integer.MAX_VALUE, Integer.MAX_VALUE).reversed();
+    return all.stream().skip(random.nextInt(all.size() + 1)).findFirst();
   }
 
   private static SeatCommand.Builder step(String id, Consumer<OrderCommand.Builder> fill) {

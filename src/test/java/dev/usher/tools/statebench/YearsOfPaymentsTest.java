@@ -145,7 +145,8 @@ class YearsOfPaymentsTest {
         Optional.empty(),
         true,
         WayToPay.CARD,
-        PaymentProvider.PaymentLabel.NONE);
+        PaymentProvider.PaymentLabel.NONE,
+        "");
   }
 
   private static long liveHeap() {
