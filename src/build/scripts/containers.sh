@@ -11,7 +11,7 @@ cd "$scratch" || exit
 
 clean_up() {
   local file
-  for file in *.pid; do destroy "${file%.pid}"; done
+  for file in *.pid; do power_off "${file%.pid}"; done
   jobs -p | xargs -r kill 2> /dev/null || true
   rm -rf "$scratch"
 }
@@ -33,6 +33,32 @@ await() {
   done
 }
 
+# Passes requests on to the S3 server, and answers one in twenty with 504 instead.
+start_unreliable_bucket() {
+  cat > bucket.conf << 'CONF'
+daemon off;
+master_process off;
+pid bucket-proxy;
+events {}
+http {
+  access_log bucket.log;
+  client_body_temp_path bodies;
+  proxy_temp_path bodies;
+  client_max_body_size 16m;
+  split_clients $request_id $fails { 5% 1; * 0; }
+  server {
+    listen 127.0.0.1:19000;
+    location / {
+      if ($fails) { return 504; }
+      proxy_set_header Host $http_host;
+      proxy_pass http://127.0.0.1:19001;
+    }
+  }
+}
+CONF
+  nginx -p "$scratch" -e bucket-errors.log -c bucket.conf &
+}
+
 start_servers() {
   local lib=package/usr/lib/usher
   dpkg-deb --extract "$package" package
@@ -52,7 +78,8 @@ start_servers() {
   $lib/runtime/bin/java -XX:TieredStopAtLevel=1 -Djdk.net.hosts.file=hosts -jar $lib/usher.jar sandbox --config sandbox.conf &> sandbox.log &
 
   mkdir -p s3/tickets
-  rclone serve s3 --addr 127.0.0.1:19000 --auth-key usher,secret s3 &> s3.log &
+  rclone serve s3 --addr 127.0.0.1:19001 --auth-key usher,secret s3 &> s3.log &
+  start_unreliable_bucket
   /usr/bin/python3 -m aiosmtpd -n -l 127.0.0.1:12525 -c aiosmtpd.handlers.Mailbox mail &> mail.log &
   await curl -fsS "$provider/health"
 }
@@ -80,18 +107,23 @@ boot() {
   mkdir "$1/etc/letsencrypt"
   echo 'server = https://127.0.0.1:14000/dir' > "$1/etc/letsencrypt/cli.ini"
   echo 'DPkg::Options { "--force-confold"; "--force-unsafe-io"; };' > "$1/etc/apt/apt.conf.d/90check"
-  systemd-nspawn --directory "$1" --boot --register=no --keep-unit --console=passive --resolv-conf=copy-host "${@:2}" &> "$1.log" &
-  await has_booted "$1" $!
+  power_on "$@"
   on "$1" update-ca-certificates &> /dev/null
 }
 
-# As by a power cut, and then the disk is gone.
-destroy() {
+# power_on MACHINE [OPTION OF SYSTEMD-NSPAWN]...
+power_on() {
+  systemd-nspawn --directory "$1" --boot --register=no --keep-unit --console=passive --resolv-conf=copy-host "${@:2}" &> "$1.log" &
+  await has_booted "$1" $!
+}
+
+# Stops a machine as a power cut does. Its disk stays.
+power_off() {
   local init
   init=$(cat "$1.pid" 2> /dev/null) || return 0
   kill -KILL "$init" 2> /dev/null || true
   await test ! -d "/proc/$init"
-  rm -rf "${1:?}" "$1.pid"
+  rm "$1.pid"
 }
 
 # install_package MACHINE FILE. Its Java runtime then trusts pebble, as it does Let's Encrypt.
