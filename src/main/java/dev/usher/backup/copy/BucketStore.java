@@ -8,6 +8,9 @@ import com.github.davidmoten.aws.lw.client.Request;
 import com.github.davidmoten.aws.lw.client.ResponseInputStream;
 import com.github.davidmoten.aws.lw.client.xml.XmlElement;
 import com.github.davidmoten.aws.lw.client.xml.XmlParseException;
+import com.google.common.base.Ascii;
+import com.google.protobuf.ByteString;
+import dev.usher.environment.Backoff;
 import dev.usher.environment.Environment;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -16,7 +19,10 @@ import java.net.URL;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -26,28 +32,74 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Objects in an S3-compatible bucket, which is addressed by its path. */
+/**
+ * Objects in an S3-compatible bucket, which is addressed by its path.
+ *
+ * <p>Providers fail single requests as a matter of course, so each request gets a few attempts
+ * within a second. A write then fails, since a payment may wait for it. A read, a list or a delete
+ * goes on for minutes, since a restore needs thousands of them in a row. That patience begins with
+ * the server's first answer, so that a wrong address fails soon.
+ */
 final class BucketStore implements ObjectStore {
+  /** The bucket's lock forbids deleting or replacing the object. */
+  static final class LockedException extends IOException {
+    private static final long serialVersionUID = 1;
+
+    LockedException(String message) {
+      super(message);
+    }
+  }
+
+  private record Answer(int status, ByteString content) {
+    /** Whether the server is busy or broken, so that the same request may succeed later. */
+    boolean isTransient() {
+      return status >= 500 || status == 408 || status == 429;
+    }
+  }
+
   /** A request may take this long, and longer by its size. */
   private static final Duration MIN_TIMEOUT = Duration.ofSeconds(15);
 
   private static final int MIN_BYTES_PER_SECOND = 20_000;
+  private static final int READS_ON_ONE_LINE = 4;
   private static final Pattern SET_BY_TRANSPORT = Pattern.compile("(?i)host|content-length");
   private static final int NOT_FOUND = 404;
   private static final int MAX_LISTED = 1_000_000;
-  private static final Pattern ERROR_CODE = Pattern.compile("<Code>(\\w{1,60})</Code>");
+  private static final Pattern ERROR_TEXT = Pattern.compile("<(?:Code|Message)>([^<]+)");
+  private static final int MAX_ERROR_LENGTH = 250;
+  private static final Pattern LOCK = Pattern.compile("(?i)object ?lock|\\bworm\\b|retention");
+
+  private static final Backoff PAUSES = new Backoff(Duration.ofMillis(50), Duration.ofSeconds(20));
+  private static final int QUICK_ATTEMPTS = 5;
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
   private final HttpClient http =
-      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+      HttpClient.newBuilder()
+          .version(HttpClient.Version.HTTP_1_1)
+          .connectTimeout(CONNECT_TIMEOUT)
+          .build();
+  private final RecoverySheet sheet;
+  private final Environment environment;
+  private final Duration patience;
   private final Client s3;
   private final String host;
   private final String bucket;
   private final String prefix;
+  private volatile boolean hasAnswered;
 
-  BucketStore(RecoverySheet sheet) {
+  BucketStore(RecoverySheet sheet, Environment environment) {
+    this(sheet, environment, PATIENCE);
+  }
+
+  private BucketStore(RecoverySheet sheet, Environment environment, Duration patience) {
+    this.sheet = sheet;
+    this.environment = environment;
+    this.patience = patience;
     var url = URI.create(sheet.target());
     var path = (url.getPath() + "/").split("/", 3);
     this.host = url.getRawAuthority();
@@ -61,8 +113,13 @@ final class BucketStore implements ObjectStore {
             .baseUrlFactory((service, region) -> url.getScheme() + "://" + host + "/")
             .httpClient(
                 (to, method, headers, body, connectMs, readMs) -> send(to, method, headers, body))
-            .retryMaxAttempts(2)
+            .retryMaxAttempts(1)
             .build();
+  }
+
+  /** The same bucket for somebody who waits: no request gets more attempts than a write. */
+  BucketStore hurried() {
+    return new BucketStore(sheet, environment, Duration.ZERO);
   }
 
   /**
@@ -82,16 +139,21 @@ final class BucketStore implements ObjectStore {
         .forEach(header -> request.header(header.getKey(), header.getValue()));
     try {
       var response = http.send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
+      hasAnswered = true;
       try (var in = response.body()) {
         // The request's timeout ends with the head of the response.
         var reading = new FutureTask<>(() -> in.readNBytes(MAX_OBJECT_BYTES));
-        Environment.system().virtualThreads().execute(reading);
-        var content =
-            new ByteArrayInputStream(
-                reading.get(timeout(MAX_OBJECT_BYTES).toSeconds(), TimeUnit.SECONDS));
+        environment.virtualThreads().execute(reading);
+        long length =
+            response.headers().firstValueAsLong("Content-Length").orElse(MAX_OBJECT_BYTES);
+        var limit = timeout(Math.clamp(length * READS_ON_ONE_LINE, 0, MAX_OBJECT_BYTES));
+        var content = new ByteArrayInputStream(reading.get(limit.toSeconds(), TimeUnit.SECONDS));
         return new ResponseInputStream(content, response.statusCode(), Map.of(), content);
       }
-    } catch (InterruptedException | ExecutionException | TimeoutException e) {
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("interrupted", e);
+    } catch (ExecutionException | TimeoutException e) {
       throw new IOException("the answer broke off", e);
     }
   }
@@ -102,19 +164,38 @@ final class BucketStore implements ObjectStore {
 
   @Override
   public void put(String name, byte[] content) throws IOException {
-    if (call(object(name).method(HttpMethod.PUT).requestBody(content)).isEmpty()) {
-      throw noBucket();
+    // A bucket with Object Lock takes no object without a checksum.
+    var request =
+        object(name)
+            .method(HttpMethod.PUT)
+            .header("Content-MD5", md5(content))
+            .requestBody(content);
+    try {
+      contentOf(call(request, Duration.ZERO));
+    } catch (LockedException locked) {
+      // An earlier attempt has arrived, although it seemed to fail. No name gets a second content.
+      if (find(object(name), Duration.ZERO).isEmpty()) {
+        throw locked;
+      }
+    }
+  }
+
+  private static String md5(byte[] content) {
+    try {
+      return Base64.getEncoder().encodeToString(MessageDigest.getInstance("MD5").digest(content));
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every JDK has MD5", e);
     }
   }
 
   @Override
   public Optional<byte[]> get(String name) throws IOException {
-    return call(object(name));
+    return find(object(name), patience);
   }
 
   @Override
   public void delete(String name) throws IOException {
-    call(object(name).method(HttpMethod.DELETE));
+    find(object(name).method(HttpMethod.DELETE), patience);
   }
 
   @Override
@@ -143,9 +224,10 @@ final class BucketStore implements ObjectStore {
   private XmlElement listPage(String start, String token) throws IOException {
     var request =
         s3.path(bucket).query("list-type", "2").query("delimiter", "/").query("prefix", start);
-    var page = call(token.isEmpty() ? request : request.query("continuation-token", token));
+    var page =
+        call(token.isEmpty() ? request : request.query("continuation-token", token), patience);
     try {
-      return XmlElement.parse(new String(page.orElseThrow(this::noBucket), UTF_8));
+      return XmlElement.parse(new String(contentOf(page), UTF_8));
     } catch (XmlParseException e) {
       throw new IOException(host + " does not answer as an S3 server does", e);
     }
@@ -160,30 +242,73 @@ final class BucketStore implements ObjectStore {
   }
 
   /** Empty if the bucket or the object does not exist. */
-  private Optional<byte[]> call(Request request) throws IOException {
-    try (var response = request.responseInputStream()) {
-      var content = response.readAllBytes();
-      if (response.statusCode() == NOT_FOUND) {
-        return Optional.empty();
+  private Optional<byte[]> find(Request request, Duration limit) throws IOException {
+    var answer = call(request, limit);
+    return answer.status() == NOT_FOUND ? Optional.empty() : Optional.of(contentOf(answer));
+  }
+
+  /**
+   * Returns the first answer that a repetition would not change, or else the last one.
+   *
+   * @param limit how long attempts go on after the quick ones
+   */
+  private Answer call(Request request, Duration limit) throws IOException {
+    long startMs = environment.monotonicMillis();
+    for (int attempt = 1; ; attempt++) {
+      try (var response = request.responseInputStream()) {
+        var answer = new Answer(response.statusCode(), ByteString.readFrom(response));
+        if (!answer.isTransient() || isLast(attempt, startMs, limit)) {
+          return answer;
+        }
+      } catch (RuntimeException e) {
+        if (isLast(attempt, startMs, limit) || Thread.currentThread().isInterrupted()) {
+          throw new IOException("cannot reach " + host + ": " + CopyStore.describe(e), e);
+        }
       }
-      if (response.statusCode() / 100 == 2) {
-        return Optional.of(content);
-      }
-      var code = ERROR_CODE.matcher(new String(content, UTF_8));
-      throw new IOException(
-          host
-              + " answers "
-              + response.statusCode()
-              + (code.find() ? " " + code.group(1) : "")
-              + (response.statusCode() < 500
-                  ? "; check the access key, its rights and the region"
-                  : ""));
-    } catch (RuntimeException e) {
-      throw new IOException("cannot reach " + host + ": " + CopyStore.describe(e), e);
+      environment.sleep(environment.jitter(PAUSES.after(attempt)));
     }
   }
 
-  private IOException noBucket() {
-    return new IOException(host + " has no bucket " + bucket + "; create it first");
+  private boolean isLast(int attempt, long startMs, Duration limit) {
+    long elapsedMs = environment.monotonicMillis() - startMs;
+    if (hasAnswered) {
+      return attempt >= QUICK_ATTEMPTS && elapsedMs >= limit.toMillis();
+    }
+    return attempt >= QUICK_ATTEMPTS || (attempt > 1 && elapsedMs >= CONNECT_TIMEOUT.toMillis());
+  }
+
+  /** Throws the provider's refusal, with advice. */
+  private byte[] contentOf(Answer answer) throws IOException {
+    if (answer.status() / 100 == 2) {
+      return answer.content().toByteArray();
+    }
+    var words = providersWords(answer.content());
+    var refusal = (host + " answers " + answer.status() + " " + words).strip();
+    if (answer.isTransient()) {
+      throw new IOException(refusal);
+    }
+    if (answer.status() == NOT_FOUND) {
+      throw new IOException(
+          ("%s; it has no bucket %s. Create it first. If the address is https://BUCKET.HOST/FOLDER,"
+                  + " write it as https://HOST/BUCKET/FOLDER")
+              .formatted(refusal, bucket));
+    }
+    throw LOCK.matcher(words).find()
+        ? new LockedException(refusal)
+        : new IOException(refusal + "; check the access key, its rights and the region");
+  }
+
+  /** The code and the message of an error, as one short line that is safe in a terminal. */
+  private static String providersWords(ByteString xml) {
+    var words =
+        ERROR_TEXT
+            .matcher(xml.toStringUtf8())
+            .results()
+            .limit(2)
+            .map(element -> element.group(1))
+            .collect(Collectors.joining(": "))
+            .replaceAll("&(apos|quot|#3[49]);", "'")
+            .replaceAll("[^!-~]+", " ");
+    return Ascii.truncate(words, MAX_ERROR_LENGTH, "…").replaceFirst("[. ]+$", "");
   }
 }

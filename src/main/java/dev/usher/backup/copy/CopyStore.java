@@ -52,7 +52,9 @@ public final class CopyStore {
 
   public CopyStore(RecoverySheet sheet) {
     this(
-        sheet.isDirectory() ? new DirectoryStore(Path.of(sheet.target())) : new BucketStore(sheet),
+        sheet.isDirectory()
+            ? new DirectoryStore(Path.of(sheet.target()))
+            : new BucketStore(sheet, Environment.system()),
         sheet.key(),
         Environment.system().random());
   }
@@ -66,16 +68,38 @@ public final class CopyStore {
     this.random = random;
   }
 
-  /** Writes, reads, lists and deletes an object. */
-  public void probe() throws IOException {
+  /**
+   * Lists, writes, reads and deletes an object, and fails within seconds.
+   *
+   * @return a note for the operator, if the bucket's lock has kept the object
+   */
+  public Optional<String> probe() throws IOException {
+    var target = objects instanceof BucketStore bucket ? bucket.hurried() : objects;
     var name = "probe-" + HexFormat.of().toHexDigits(random.nextLong());
+    var content = name.getBytes(UTF_8);
     try {
-      put(name, new byte[1]);
-      get(name);
-      objects.list("");
-      objects.delete(name);
+      // With a bucket's name in the host, only the list fails, and a write would leave its object.
+      target.list("");
+      target.put(name, content);
+      if (!Arrays.equals(target.get(name).orElse(null), content)) {
+        throw new IOException("the target does not return what was written to it");
+      }
+      return deleteProbe(target, name);
     } catch (AccessDeniedException e) {
       throw new IOException(describe(e), e);
+    }
+  }
+
+  private static Optional<String> deleteProbe(ObjectStore target, String name) throws IOException {
+    try {
+      target.delete(name);
+      return Optional.empty();
+    } catch (BucketStore.LockedException locked) {
+      return Optional.of(
+          "The bucket's lock keeps the test object "
+              + name
+              + ". The lock must end within 30 days, or old copies cannot be deleted"
+              + " (docs/operating/buckets.md).");
     }
   }
 

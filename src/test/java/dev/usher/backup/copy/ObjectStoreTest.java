@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.usher.environment.Environment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,7 +79,7 @@ class ObjectStoreTest {
               .group();
       var sheet = RecoverySheet.create(url + "/tickets/usher", "", "usher", "s/3+c");
 
-      storesListsAndDeletes(new BucketStore(sheet), files);
+      storesListsAndDeletes(new BucketStore(sheet, Environment.system()), files);
       new CopyStore(sheet.withTarget(url + "/tickets", "", "usher", "s/3+c")).probe();
       assertProbeFails(sheet.target(), "wrong", "check the access key");
       assertProbeFails(url + "/other", "s/3+c", "has no bucket other");
