@@ -21,6 +21,9 @@ import java.util.Arrays;
  * when its input is closed, which the death of its parent does too.
  */
 final class ReaderMain {
+  /** Standard output then has the error in place of a result. */
+  static final int EXIT_LIBRARY_MISSING = 4;
+
   private ReaderMain() {}
 
   public static void main(String[] args) throws IOException {
@@ -30,9 +33,15 @@ final class ReaderMain {
     volunteerForOomKiller();
     var job = UploadJob.parseDelimitedFrom(System.in);
     Thread.ofPlatform().daemon().start(ReaderMain::haltAtEndOfInput);
-    read(job).writeTo(out);
+    int exitCode = 0;
+    try {
+      read(job).writeTo(out);
+    } catch (UnsatisfiedLinkError e) {
+      out.print(e.getMessage());
+      exitCode = EXIT_LIBRARY_MISSING;
+    }
     out.flush();
-    Runtime.getRuntime().halt(0);
+    Runtime.getRuntime().halt(exitCode);
   }
 
   /** If the machine runs out of memory, Linux then ends this process instead of the node. */

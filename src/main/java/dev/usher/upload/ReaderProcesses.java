@@ -1,5 +1,6 @@
 package dev.usher.upload;
 
+import dev.usher.upload.Uploads.CrashException;
 import dev.usher.upload.Uploads.UnavailableException;
 import dev.usher.upload.proto.UploadJob;
 import dev.usher.upload.proto.UploadResult;
@@ -53,6 +54,12 @@ final class ReaderProcesses {
   private static final long CHECK_INTERVAL_MS = 25;
   private static final int EXIT_OUT_OF_MEMORY = 3;
   private static final int EXIT_CRASHED = 134;
+
+  /** Linux kills the reader when the machine runs out of memory. */
+  private static final int EXIT_KILLED = 137;
+
+  /** systemd terminates the reader when it stops the node. */
+  private static final int EXIT_TERMINATED = 143;
 
   /** Java decodes the paths of its class path by the locale. */
   private static final Set<String> INHERITED_VARIABLES = Set.of("LANG", "LC_ALL", "LC_CTYPE");
@@ -155,7 +162,12 @@ final class ReaderProcesses {
       case 0 -> parse(output.get());
       case EXIT_OUT_OF_MEMORY -> tooMuchMemory();
       case EXIT_CRASHED -> ReaderMain.unreadable("a crash in native code");
-      default -> throw new IOException("exit code " + process.exitValue());
+      case EXIT_KILLED, EXIT_TERMINATED ->
+          throw new IOException("exit code " + process.exitValue());
+      case ReaderMain.EXIT_LIBRARY_MISSING ->
+          throw new CrashException(
+              "the reader lacks a library: " + new String(output.get(), StandardCharsets.UTF_8));
+      default -> throw new CrashException("the reader ended with exit code " + process.exitValue());
     };
   }
 

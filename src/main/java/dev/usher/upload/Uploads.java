@@ -13,7 +13,8 @@ import java.util.function.Function;
 
 /**
  * Reads the files that users upload. A file that exceeds the reader's budget is refused like any
- * other faulty file. A stage fails with {@link UnavailableException} if the file is not to blame.
+ * other faulty file. A stage fails with {@link UnavailableException} or {@link CrashException} if
+ * the file is not to blame.
  */
 public final class Uploads {
   /** Too many files wait, or the machine cannot run the reader now. */
@@ -21,6 +22,15 @@ public final class Uploads {
     private static final long serialVersionUID = 1;
 
     UnavailableException(String message) {
+      super(message);
+    }
+  }
+
+  /** The reader has died of a fault of the program or its installation. Waiting does not help. */
+  public static final class CrashException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    CrashException(String message) {
       super(message);
     }
   }

@@ -75,14 +75,18 @@ class ReaderProcessesTest {
   }
 
   @Test
-  void theFileIsNotBlamedForASlowMachineOrAReaderThatDoesNotStart() {
-    var slow = new Budget(384, 512, LONG, Duration.ZERO);
-    var invalid = new Budget(0, 512, LONG, LONG);
+  void theFileIsNotBlamedForASlowMachine() {
+    assertThatThrownBy(logo(within(new Budget(384, 512, LONG, Duration.ZERO)), PICTURE)::join)
+        .hasCauseInstanceOf(Uploads.UnavailableException.class);
+  }
 
-    for (var budget : new Budget[] {slow, invalid}) {
-      assertThatThrownBy(logo(within(budget), PICTURE)::join)
-          .hasCauseInstanceOf(Uploads.UnavailableException.class);
-    }
+  @Test
+  void aReaderThatDiesIsNeitherTheFilesFaultNorOverload() {
+    var invalidHeap = new Budget(0, 512, LONG, LONG);
+
+    assertThatThrownBy(logo(within(invalidHeap), PICTURE)::join)
+        .hasCauseInstanceOf(Uploads.CrashException.class)
+        .hasMessageContaining("exit code 1");
   }
 
   @Test

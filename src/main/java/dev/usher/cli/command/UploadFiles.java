@@ -47,6 +47,9 @@ public final class UploadFiles {
       if (e.getCause() instanceof Uploads.UnavailableException unavailable) {
         throw CliException.usage("cannot read the file: " + unavailable.getMessage());
       }
+      if (e.getCause() instanceof Uploads.CrashException crash) {
+        throw CliException.usage("cannot read the file: " + crash.getMessage());
+      }
       throw e.getCause() instanceof InvalidTextException refusal ? refusal : e;
     }
   }
