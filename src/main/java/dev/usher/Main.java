@@ -5,6 +5,7 @@ import dev.usher.cli.command.CliContext;
 import dev.usher.cli.local.Installation;
 import dev.usher.node.Node;
 import dev.usher.node.SandboxProcess;
+import dev.usher.setup.RecoverOperatorCommand;
 import dev.usher.setup.SetupCommand;
 import dev.usher.tools.bench.AotTrainingRun;
 import dev.usher.tools.bench.BenchCommand;
@@ -60,6 +61,7 @@ public final class Main {
         new ArrayList<Function<CliContext, Object>>(
             List.of(
                 SetupCommand::new,
+                RecoverOperatorCommand::new,
                 DemoCommand::new,
                 cli -> new DemoProgrammeCommand(),
                 LoadCommand::new,

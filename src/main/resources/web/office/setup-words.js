@@ -80,6 +80,10 @@ const FINDINGS = {
   NODES_DRAINED: ['Aus dem Betrieb genommen: %s.', 'Führen Sie aus: usher cluster undrain KNOTEN'],
   CLOCKS_OK: ['Die Uhren der Knoten stimmen überein.'],
   CLOCKS_DIFFER: ['Uhren weichen voneinander ab: %s.', 'Synchronisieren Sie alle Rechner: apt install chrony'],
+  CLOCKS_LOG_AHEAD: [
+    'Die Log-Zeit ist der Uhr voraus (letzter Verkauf, der nicht in der Zukunft liegt → Log-Zeit: %s). Verkäufe beginnen und enden zu früh, Belege tragen ein falsches Datum, und Plätze bleiben doppelt so lange gehalten.',
+    'Prüfen Sie die Uhr: timedatectl. Geht sie richtig, warten Sie doppelt so lange, wie der Vorsprung beträgt, oder kehren Sie vor den Sprung zurück: usher setup --restore BLATT --until ZEIT (docs/operating/monitoring.md).',
+  ],
   CLOCKS_ALONE: ['Es gibt keine zweite Uhr zum Vergleich.', 'Sehen Sie nach, ob sie synchronisiert ist: timedatectl'],
   DISK_OK: ['Frei: %s.'],
   DISK_LOW: ['Wenig ist frei: %s.', 'Machen Sie ein Zehntel der Platte frei, mindestens 1 GiB (docs/runbook.md).'],
@@ -104,6 +108,10 @@ const FINDINGS = {
   BACKUP_COPY_FAILING: [
     'Die laufende Kopie scheitert auf %s.',
     'Prüfen Sie das Ziel, das auf dem Notfallblatt steht (docs/operating/backups.md). Der Verkauf läuft weiter.',
+  ],
+  BACKUP_COPY_SAME_DISK: [
+    'Die laufende Kopie liegt auf derselben Platte wie die Daten von %s und geht mit ihr verloren.',
+    'Hängen Sie die Freigabe des Ziels ein, und starten Sie den Knoten neu. Oder wählen Sie ein anderes Ziel (docs/operating/backups.md).',
   ],
   BACKUP_COPY_UNSEEN: [
     'Die laufende Kopie wurde seit dem Start von %s noch nicht zurückgelesen.',

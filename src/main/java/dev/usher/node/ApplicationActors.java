@@ -4,6 +4,8 @@ import dev.usher.auth.AuthActor;
 import dev.usher.auth.AuthActorMessages;
 import dev.usher.auth.AuthActorMessages.Secret;
 import dev.usher.auth.OperatorBootstrapActor;
+import dev.usher.auth.OperatorRecovery;
+import dev.usher.auth.audit.AuditSink;
 import dev.usher.backup.copy.ContinuousCopy;
 import dev.usher.booking.BookingDependencies;
 import dev.usher.booking.BookingSaga;
@@ -274,6 +276,11 @@ public final class ApplicationActors implements AutoCloseable {
     spawn(
         OperatorBootstrapActor.create(auth, directory, settings.operator().email(), password),
         "operator-account");
+  }
+
+  OperatorRecovery operatorRecovery(AuditSink audit) {
+    return new OperatorRecovery(
+        settings.dataDir(), auth, system.scheduler(), directory, audit, environment);
   }
 
   public EdgeServices.EdgeDependencies edgeDependencies(

@@ -247,6 +247,9 @@ public final class Node {
             readiness::notReadyReason,
             metrics::scrape);
     stops.push(operations::close);
+    var recovery = services.operatorRecovery(audit.changes());
+    recovery.start();
+    stops.push(recovery::close);
     var doctor = settings.doctor();
     var faultMail = new FaultMail(services.accountMails(), doctor.email());
     var watch = new FaultWatch(checkup, probes, faultMail, doctor::sendHeartbeat);
@@ -260,6 +263,10 @@ public final class Node {
             settings.self(),
             settings.dataDir(),
             replication.copy(),
+            settings
+                .copy()
+                .map(copy -> OwnFindings.diskCheck(copy.sheet(), settings.dataDir(), environment))
+                .orElse(() -> false),
             Stream.concat(tls.nodes().stream(), tls.clients().stream()).distinct().toList(),
             HeapPressureGuard::usedPercent,
             environment),

@@ -41,7 +41,12 @@ final class Interview {
   private static final Duration TIMEOUT = Duration.ofSeconds(15);
   private static final Pattern RELAY =
       Pattern.compile("(?i)(?:smtps?://)?([^:/\\s]+)(?::(\\d{1,5}))?/?");
-  private static final Pattern REGION = Pattern.compile("(?<=\\.)[a-z]{2}-[a-z]+-\\d+(?=\\.)");
+
+  /** The region in a host's name: as most providers write it, at Scaleway, and at Hetzner. */
+  private static final Pattern REGION =
+      Pattern.compile(
+          "(?<=\\.)[a-z]{2}-[a-z]+-\\d+(?=\\.)|[a-z]{2}-[a-z]{3}(?=\\.scw\\.cloud)"
+              + "|[a-z]+\\d(?=\\.your-objectstorage\\.com)");
 
   /** {@code usher.service} hides these from the node. */
   private static final List<String> HIDDEN =
@@ -236,7 +241,7 @@ final class Interview {
     var sheet = sheetFor(target, present);
     if (!present.equals(Optional.of(sheet)) || !hadCopy || !machine.hasData()) {
       var store = new CopyStore(sheet);
-      store.probe();
+      store.probe().ifPresent(prompter::tell);
       boolean isOwn =
           machine.hasData()
               && present.filter(old -> old.target().equals(sheet.target())).isPresent();
@@ -248,9 +253,23 @@ final class Interview {
       if (!isOwn && sheet.isDirectory()) {
         requireOwnDisk(Path.of(sheet.target()));
       }
-      prompter.tell("The target works.");
+      if (!sheet.isOnDiskOf(machine.path("/var/lib/usher"))) {
+        prompter.tell("The target works.");
+      }
     }
-    files.setSheet(sheet);
+    if (present.equals(Optional.of(sheet))) {
+      // Each release would write its own name on the sheet, and a changed file restarts the node.
+      files.set("backup.sheet-file", files.secretFile(NodeFiles.SHEET).toString());
+    } else {
+      files.setSheet(sheet);
+    }
+  }
+
+  /** Empty if the address does not show the region. */
+  static Optional<String> regionOf(String target) {
+    return target.contains(".r2.cloudflarestorage.com")
+        ? Optional.of("auto")
+        : REGION.matcher(target).results().map(MatchResult::group).findFirst();
   }
 
   /** Keeps the key, so that the printed sheet opens all copies of this house. */
@@ -259,12 +278,14 @@ final class Interview {
     var keyId = "";
     var secret = "";
     if (target.startsWith("http")) {
-      var guess = REGION.matcher(target).results().map(MatchResult::group).findAny();
+      var guess = regionOf(target);
       var old = present.filter(sheet -> !sheet.isDirectory());
       region =
           prompter.ask(
               "$AWS_REGION",
-              "Its region",
+              guess.isPresent()
+                  ? "Its region"
+                  : "Its region, as the provider names it; us-east-1 only if it names none",
               old.filter(sheet -> sheet.target().equals(target))
                   .map(RecoverySheet::region)
                   .or(() -> guess)
@@ -304,7 +325,8 @@ final class Interview {
     var url =
         prompter.ask(
             "--heartbeat",
-            "Heartbeat address of a service that warns you when Usher stops calling it, or none",
+            "Heartbeat address of a service that you have set to warn you after ten minutes without"
+                + " a call, or none",
             present.isEmpty() ? NONE : present);
     files.set("doctor.heartbeat-url", url.equalsIgnoreCase(NONE) ? "" : url);
     if (url.equalsIgnoreCase(NONE) || url.equals(present)) {

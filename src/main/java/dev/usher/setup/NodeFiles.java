@@ -199,6 +199,13 @@ final class NodeFiles {
     return !get("backup.sheet-file").isEmpty();
   }
 
+  /** The copy's directory, if it is on the disk of the data and so is lost with them. */
+  Optional<Path> targetOnOwnDisk() throws IOException {
+    return sheet()
+        .filter(sheet -> hasCopy() && sheet.isOnDiskOf(machine.path("/var/lib/usher")))
+        .map(sheet -> Path.of(sheet.target()));
+  }
+
   /** Returns whether a running node must restart. */
   boolean save(long memoryBytes, Instant now) throws IOException {
     boolean changed = false;

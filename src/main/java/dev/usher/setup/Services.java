@@ -96,7 +96,10 @@ record Services(Machine machine) {
   void startNode(NodeFiles files, boolean restart) throws IOException {
     var directory =
         files.sheet().filter(sheet -> files.hasCopy()).filter(RecoverySheet::isDirectory);
-    if (directory.isPresent() && restart) {
+    // The node must not write into the mount point of a share that is not mounted.
+    var onOwnDisk = files.targetOnOwnDisk();
+    boolean isMountPoint = onOwnDisk.isPresent() && Machine.list(onOwnDisk.get()).isEmpty();
+    if (directory.isPresent() && restart && !isMountPoint) {
       Machine.run("chown", "usher:", directory.get().target());
     }
     Machine.run("systemctl", "daemon-reload");

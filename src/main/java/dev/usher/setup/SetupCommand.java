@@ -279,6 +279,15 @@ public final class SetupCommand implements Callable<Integer>, UsherCli.ForOperat
   }
 
   private void start(NodeFiles files, boolean restart) throws IOException {
+    files
+        .targetOnOwnDisk()
+        .map(
+            directory ->
+                "Warning: the backup's target "
+                    + directory
+                    + " is on the same disk as the data, and is lost with it. Mount its share, and"
+                    + " run: systemctl restart usher")
+        .ifPresent(this::progress);
     progress(restart ? "Starting the node" : "The node's files are up to date");
     services.startNode(files, restart);
     progress("Setting up HTTPS");
@@ -293,7 +302,9 @@ public final class SetupCommand implements Callable<Integer>, UsherCli.ForOperat
     if (Machine.attempt("usher", "cluster", "status").code() != ExitCode.OK
         && Machine.attempt("usher", "login", "--email", email, "--password-file", password).code()
             != ExitCode.OK) {
-      progress("The first password is no longer enough. Run `usher login`, then `usher doctor`");
+      progress(
+          "The first password is no longer enough. Run `usher login`, then `usher doctor`. Without"
+              + " a password, run `usher recover-operator` first");
       return;
     }
     for (var arguments : commands) {

@@ -1,6 +1,7 @@
 /**
  * {@code usher setup}: turns a machine with the Debian package into a shop with one node, or
- * rebuilds it from the continuous copy. Start with {@link dev.usher.setup.SetupCommand}.
+ * rebuilds it from the continuous copy. Start with {@link dev.usher.setup.SetupCommand}. The other
+ * command for root is {@link dev.usher.setup.RecoverOperatorCommand}.
  *
  * <p>It tries its answers with the node's own code, so it lies above {@code node} and {@code cli}.
  */

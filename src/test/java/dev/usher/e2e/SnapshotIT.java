@@ -104,8 +104,8 @@ class SnapshotIT {
                   .orElseGet(this::log))
           .contains("check=passed");
       assertThat(usher(fixture, "doctor").output())
-          .containsPattern("backup +ok")
-          .doesNotContain("cluster open");
+          .containsPattern("backup +warning +The continuous copy is on the same disk")
+          .doesNotContain("cluster open", "copy fails", "not been read back");
       assertThat(usher(fixture, "backup", "check", sheet).output()).contains("can be restored");
       var fetched = directory.resolve("fetched.usnap");
       assertThat(

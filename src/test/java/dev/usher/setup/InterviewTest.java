@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.HttpServer;
 import dev.usher.backup.BackupWriter;
 import dev.usher.backup.copy.Generation;
+import dev.usher.backup.copy.RecoverySheet;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.local.ClusterLayoutWriter;
 import dev.usher.cli.term.TestTerminal;
@@ -197,6 +198,36 @@ class InterviewTest {
         .containsExactly("jvm.options", "node.conf");
     assertThat(machine.path("/etc/usher/node.conf"))
         .hasSameTextualContentAs(Path.of("dist/deb/node.conf"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "https://s3.eu-central-1.amazonaws.com/tickets, eu-central-1",
+    "https://s3.eu-central-003.backblazeb2.com/tickets, eu-central-003",
+    "https://0a1b.eu.r2.cloudflarestorage.com/tickets, auto",
+    "https://fsn1.your-objectstorage.com/tickets, fsn1",
+    "https://s3.fr-par.scw.cloud/tickets, fr-par",
+    "https://s3.example.org/tickets,"
+  })
+  void theRegionIsTakenFromTheAddress(String target, String region) {
+    assertThat(Interview.regionOf(target)).isEqualTo(Optional.ofNullable(region));
+  }
+
+  @Test
+  void aSecondRunKeepsTheSheetOfAnEarlierReleaseAndNoticesAShareThatIsNotMounted()
+      throws IOException {
+    setUp();
+    startNode();
+    var mountPoint = machine.path("/mnt/copy");
+    var files = NodeFiles.open(machine);
+    var sheet = RecoverySheet.create(mountPoint.toString(), "", "", "").text();
+    files.setSecret(
+        NodeFiles.SHEET, sheet.substring(0, sheet.indexOf("This page is")), "backup.sheet-file");
+    files.save(memoryBytes, Instant.now());
+    flags.clear();
+
+    assertThat(setUp()).as("restarts the node").isFalse();
+    assertThat(NodeFiles.open(machine).targetOnOwnDisk()).hasValue(mountPoint);
   }
 
   @Test

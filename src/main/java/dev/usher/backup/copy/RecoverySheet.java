@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
@@ -42,7 +43,8 @@ public record RecoverySheet(
     if (!target.startsWith("/")) {
       if (!BUCKET.matcher(target).matches()) {
         throw new IllegalArgumentException(
-            "the target must be an absolute directory, or https://HOST/BUCKET");
+            "the target must be an absolute directory, or https://HOST/BUCKET with the bucket's"
+                + " name after the host (docs/operating/buckets.md)");
       }
       if (!accessKeyId.matches("[!-~]+") || !secretKey.matches("[!-~]+")) {
         throw new IllegalArgumentException(
@@ -133,6 +135,31 @@ public record RecoverySheet(
     return target.startsWith("/");
   }
 
+  /**
+   * Whether the target is a directory on the file system of {@code data}, as the mount point of a
+   * share that is not mounted is. Blocks while a share hangs.
+   */
+  public boolean isOnDiskOf(Path data) {
+    try {
+      // A FileStore would differ: systemd shows the node each writable directory as its own mount.
+      return isDirectory()
+          && Files.getAttribute(Path.of(target), "unix:dev")
+              .equals(Files.getAttribute(data, "unix:dev"));
+    } catch (IOException missing) {
+      return false;
+    }
+  }
+
+  /** The version and the commit of this program. Only a package knows its commit. */
+  private static String release() {
+    try {
+      return Files.readString(Path.of(System.getProperty("usher.home", ""), "release.txt")).strip();
+    } catch (IOException notPackaged) {
+      var version = RecoverySheet.class.getPackage().getImplementationVersion();
+      return Objects.requireNonNullElse(version, "of unknown version") + " (built in a checkout)";
+    }
+  }
+
   /** For the printer, and for {@link #read}. */
   public String text() {
     var credentials =
@@ -155,15 +182,27 @@ public record RecoverySheet(
 
         usher setup --restore sheet.txt
 
+    If nobody there knows an operator's password:
+
+        usher recover-operator
+
     To try this page on any computer:
 
         usher backup check --sheet sheet.txt
+
+    This page is from Usher %s.
+    Install that release or a later one. If the house has upgraded since,
+    the later release wrote the copy, and you need at least that one.
+    Keep the newest package, usher_*.deb, away from the machine too. Without
+    it, build one from Usher's source with bin/package-deb, as the source's
+    docs/operating/install.md says.
     """
         .formatted(
             target,
             isDirectory() ? "" : credentials,
             groups.substring(0, middle),
-            groups.substring(middle + 1));
+            groups.substring(middle + 1),
+            release());
   }
 
   @Override

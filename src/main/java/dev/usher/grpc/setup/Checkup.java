@@ -6,11 +6,13 @@ import dev.usher.api.cluster.v1.SetupFinding;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.proto.FaultRecord;
 import dev.usher.environment.Environment;
+import dev.usher.replica.NodeStatus.Vitals;
 import dev.usher.replica.Replica;
 import dev.usher.replica.cluster.ClusterControl.NodeReport;
 import dev.usher.seats.SeatGroupView;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -52,12 +54,39 @@ public record Checkup(
         finding ->
             problems.stream().anyMatch(one -> one.getSubject().equals(finding.getSubject())));
     findings.addAll(problems);
+    logTime(reports)
+        .ifPresent(
+            ahead -> {
+              findings.removeAll(List.of(Diagnosis.CLOCKS_OK.of(), Diagnosis.CLOCKS_ALONE.of()));
+              findings.add(ahead);
+            });
     findings.add(
         StateFindings.settlements(
             ofSeats(SeatGroupView::dueSettlementBacklog), environment.millis()));
     var rows = await(directory.readStale(AccountDirectoryView::tableSizes));
     findings.add(StateFindings.limits(rows, ofSeats(SeatGroupView::tablePercents)));
     return findings;
+  }
+
+  /**
+   * Compares log time with the latest of all clocks. If only this node's clock is behind, the
+   * clocks differ, and a restore would be the wrong cure.
+   */
+  private Optional<SetupFinding> logTime(List<NodeReport> reports) {
+    long logMs =
+        ofSeats(SeatGroupView::timeMs).stream()
+            .reduce(await(directory.readStale(AccountDirectoryView::timeMs)), Math::max);
+    long clockMs =
+        reports.stream()
+            .flatMap(node -> node.status().flatMap(status -> status.process().vitals()).stream())
+            .map(Vitals::clockMs)
+            .reduce(environment.millis(), Math::max);
+    return StateFindings.logTime(
+        logMs,
+        clockMs,
+        () ->
+            ofSeats(view -> StateFindings.lastSaleMs(view.ledger(), clockMs)).stream()
+                .reduce(0L, Math::max));
   }
 
   private <R> List<R> ofSeats(Function<SeatGroupView, R> query) {

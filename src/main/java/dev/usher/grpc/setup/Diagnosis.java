@@ -84,6 +84,12 @@ public enum Diagnosis {
   CLOCKS_OK(STATUS_OK, "The nodes' clocks agree.", ""),
   CLOCKS_DIFFER(
       STATUS_FAILED, "Clocks differ: %s.", "Synchronize all machines: apt install chrony"),
+  CLOCKS_LOG_AHEAD(
+      STATUS_FAILED,
+      "Log time is ahead of the clock (last sale that is not in the future → log time: %s). Sales"
+          + " open and end too early, receipts get a wrong date, and holds last twice as long.",
+      "Check the clock: timedatectl. If it is right, wait for twice the lead, or go back to before"
+          + " the jump: usher setup --restore SHEET --until TIME (docs/operating/monitoring.md)."),
   CLOCKS_ALONE(
       STATUS_SKIPPED,
       "There is no second clock to compare with.",
@@ -115,6 +121,11 @@ public enum Diagnosis {
       STATUS_FAILED,
       "The continuous copy fails on %s.",
       "Check the target of the recovery sheet (docs/operating/backups.md). Sales go on."),
+  BACKUP_COPY_SAME_DISK(
+      STATUS_WARNING,
+      "The continuous copy is on the same disk as the data of %s, and is lost with it.",
+      "Mount the target's share, and restart the node. Or choose another target"
+          + " (docs/operating/backups.md)."),
   BACKUP_COPY_UNSEEN(
       STATUS_WARNING,
       "The continuous copy has not been read back since the start of %s.",
@@ -160,7 +171,13 @@ public enum Diagnosis {
   boolean isFault() {
     return switch (this) {
       case ADDRESS_MISSING, SELLER_INCOMPLETE -> false;
-      case CERTIFICATE_EXPIRES, TLS_EXPIRES, HEAP_HIGH, SETTLEMENTS_STUCK, LIMITS_NEAR -> true;
+      case CERTIFICATE_EXPIRES,
+          BACKUP_COPY_SAME_DISK,
+          TLS_EXPIRES,
+          HEAP_HIGH,
+          SETTLEMENTS_STUCK,
+          LIMITS_NEAR ->
+          true;
       default -> status == STATUS_FAILED;
     };
   }

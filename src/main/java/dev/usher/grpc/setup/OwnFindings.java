@@ -2,6 +2,9 @@ package dev.usher.grpc.setup;
 
 import dev.usher.api.cluster.v1.SetupFinding;
 import dev.usher.backup.copy.ContinuousCopy;
+import dev.usher.backup.copy.RecoverySheet;
+import dev.usher.environment.Environment;
+import dev.usher.environment.Waiting;
 import dev.usher.grpc.HeapPressureGuard;
 import dev.usher.raft.NodeId;
 import dev.usher.tls.TlsCredentials;
@@ -16,18 +19,23 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 
 /**
  * The problems that only a node itself can see. The other nodes read them from its report in the
  * system group.
  *
+ * @param isCopyOnOwnDisk see {@link #diskCheck}
  * @param heapPercent see {@link HeapPressureGuard#usedPercent}
  */
 public record OwnFindings(
     NodeId node,
     Path dataDir,
     Optional<ContinuousCopy> copy,
+    BooleanSupplier isCopyOnOwnDisk,
     List<TlsCredentials> certificates,
     IntSupplier heapPercent,
     InstantSource clock) {
@@ -36,6 +44,24 @@ public record OwnFindings(
 
   private static final int MAX_HEAP_PERCENT = 60;
   private static final Duration RENEWAL_TIME = Duration.ofDays(30);
+  private static final Duration DISK_TIMEOUT = Duration.ofSeconds(2);
+
+  /**
+   * Tells whether the sheet's target is on the disk of the data. A share that hangs blocks the
+   * question, so it gets a thread of its own, and no answer counts as another disk.
+   */
+  public static BooleanSupplier diskCheck(
+      RecoverySheet sheet, Path dataDir, Environment environment) {
+    var thread = environment.pool("copy-disk", 1, 1);
+    return () -> {
+      try {
+        var answer = CompletableFuture.supplyAsync(() -> sheet.isOnDiskOf(dataDir), thread);
+        return Waiting.await(environment.orElseAfter(answer, DISK_TIMEOUT, false));
+      } catch (RejectedExecutionException stillHangs) {
+        return false;
+      }
+    };
+  }
 
   /** Empty if all is well. */
   List<SetupFinding> problems() {
@@ -44,6 +70,9 @@ public record OwnFindings(
       credentials.inUse().forEach((file, each) -> judge(file, each).ifPresent(found::add));
     }
     copy.flatMap(this::judge).ifPresent(found::add);
+    if (isCopyOnOwnDisk.getAsBoolean()) {
+      found.add(Diagnosis.BACKUP_COPY_SAME_DISK.of(node.value()));
+    }
     // An older failure is that of a timer which has been switched off.
     long failedMs = dataDir.resolve(FAILED_BACKUP_FILE).toFile().lastModified();
     if (clock.millis() - failedMs < NodeFindings.MAX_BACKUP_AGE.toMillis()) {

@@ -4,19 +4,35 @@ import dev.usher.api.cluster.v1.SetupFinding;
 import dev.usher.directory.AccountDirectoryLimits;
 import dev.usher.seats.SeatGroupView.SettlementBacklog;
 import dev.usher.seats.SeatGroupView.SettlementKind;
+import dev.usher.seats.ledger.LedgerView;
+import dev.usher.seats.proto.LedgerRecord;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongSupplier;
 
-/** Judges the replicated state: settlements that are stuck, and tables that fill up. */
+/** Judges the replicated state: its log time, settlements that are stuck, and full tables. */
 final class StateFindings {
   private static final Duration MAX_SETTLEMENT_AGE = Duration.ofHours(1);
   private static final int NEAR_PERCENT = 80;
+
+  /**
+   * Log time follows the clocks within a second. A time service that sets a clock back by less than
+   * this leaves a lead that is gone after two minutes, before anybody could act.
+   */
+  private static final Duration MAX_LOG_LEAD = Duration.ofMinutes(1);
+
+  private static final DateTimeFormatter MINUTE =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   /** Those that grow over the years. The others empty themselves, and may be full in a rush. */
   static final Set<String> SEAT_TABLES =
@@ -35,6 +51,28 @@ final class StateFindings {
           "consents", AccountDirectoryLimits.MAX_CONSENTS);
 
   private StateFindings() {}
+
+  /**
+   * Empty while log time is right. The state does not record a jump, so the last sale before it
+   * tells since when log time is ahead.
+   *
+   * @param lastSaleMs see {@link #lastSaleMs}; is asked only if log time is ahead
+   */
+  static Optional<SetupFinding> logTime(long logMs, long clockMs, LongSupplier lastSaleMs) {
+    if (logMs - clockMs <= MAX_LOG_LEAD.toMillis()) {
+      return Optional.empty();
+    }
+    long sinceMs = lastSaleMs.getAsLong();
+    var since = sinceMs == 0 ? "–" : MINUTE.format(Instant.ofEpochMilli(sinceMs));
+    return Optional.of(
+        Diagnosis.CLOCKS_LOG_AHEAD.of(since + " → " + MINUTE.format(Instant.ofEpochMilli(logMs))));
+  }
+
+  /** The log time of the ledger's last record before {@code clockMs}; 0 if it has none. */
+  static long lastSaleMs(LedgerView ledger, long clockMs) {
+    long number = ledger.firstNumberAt(clockMs) - 1;
+    return ledger.range(number, number).mapToLong(LedgerRecord::getTimeMillis).max().orElse(0);
+  }
 
   static SetupFinding settlements(List<Map<SettlementKind, SettlementBacklog>> groups, long nowMs) {
     var stuck = new TreeSet<String>();

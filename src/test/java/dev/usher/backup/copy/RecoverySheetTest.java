@@ -41,6 +41,14 @@ class RecoverySheetTest {
   }
 
   @Test
+  void itNamesItsReleaseAndHasOnlyTheLabelledLinesOfEarlierReleases() {
+    assertThat(SHEET.text()).contains("This page is from Usher", "bin/package-deb");
+    assertThat(SHEET.text().lines().filter(line -> line.matches("[\\w ]+: +\\S.*")))
+        .map(line -> line.replaceFirst(":.*", ""))
+        .containsOnly("Target", "Region", "Access key id", "Secret key", "Encryption key");
+  }
+
+  @Test
   void aDirectoryNeedsNoCredentials() {
     var sheet = SHEET.withTarget("/mnt/the nas", "", "", "");
 

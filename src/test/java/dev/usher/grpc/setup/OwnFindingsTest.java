@@ -3,6 +3,8 @@ package dev.usher.grpc.setup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.api.cluster.v1.SetupFinding;
+import dev.usher.backup.copy.RecoverySheet;
+import dev.usher.environment.Environment;
 import dev.usher.raft.NodeId;
 import dev.usher.tls.CertificateAuthority;
 import dev.usher.tls.TlsCredentials;
@@ -14,6 +16,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,9 +63,28 @@ class OwnFindingsTest {
     assertThat(problems(List.of(), Duration.ofHours(26))).isEmpty();
   }
 
+  @Test
+  void aCopyInTheMountPointOfAShareThatIsNotMountedIsNotApproved() throws IOException {
+    var mountPoint = Files.createDirectory(dir.resolve("share"));
+
+    assertThat(problemsWithTarget(mountPoint.toString()))
+        .containsExactly(Diagnosis.BACKUP_COPY_SAME_DISK.of("a"));
+    assertThat(problemsWithTarget("/dev")).as("another file system").isEmpty();
+    assertThat(problemsWithTarget("https://s3.example.org/tickets")).isEmpty();
+  }
+
+  private List<SetupFinding> problemsWithTarget(String target) {
+    var system = Environment.system();
+    var check = OwnFindings.diskCheck(RecoverySheet.create(target, "", "a", "b"), dir, system);
+    var own =
+        new OwnFindings(new NodeId("a"), dir, Optional.empty(), check, List.of(), () -> 0, system);
+    return CompletableFuture.supplyAsync(own::problems, system.virtualThreads()).join();
+  }
+
   private List<SetupFinding> problems(List<TlsCredentials> certificates, Duration later) {
     var now = Instant.now().plus(later);
-    return new OwnFindings(new NodeId("a"), dir, Optional.empty(), certificates, () -> 0, () -> now)
+    return new OwnFindings(
+            new NodeId("a"), dir, Optional.empty(), () -> false, certificates, () -> 0, () -> now)
         .problems();
   }
 }

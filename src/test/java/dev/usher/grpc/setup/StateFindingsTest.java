@@ -6,9 +6,13 @@ import dev.usher.directory.AccountDirectoryState;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroupView.SettlementBacklog;
 import dev.usher.seats.SeatGroupView.SettlementKind;
+import dev.usher.seats.ledger.Ledger;
+import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.state.SeatGroupState;
+import dev.usher.seats.storage.ScratchFile;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 
 class StateFindingsTest {
@@ -23,6 +27,25 @@ class StateFindingsTest {
         .isEqualTo(Diagnosis.SETTLEMENTS_OK.of());
     assertThat(StateFindings.settlements(groups, 3_600_001))
         .isEqualTo(Diagnosis.SETTLEMENTS_STUCK.of("refund"));
+  }
+
+  @Test
+  void logTimeMayBeAMinuteAheadAndThenNamesTheLastSaleBeforeItsJump() {
+    var ledger = new Ledger(ScratchFile.Factory.inTemporaryDirectory(), "A");
+    ledger.enable();
+    long hourMs = 3_600_000;
+    for (int hour : new int[] {1, 2, 48, 49}) {
+      var sale = LedgerRecord.newBuilder().setBookingId("b" + hour);
+      sale.getEventBuilder().setEventId("hamlet");
+      ledger.appendWithReceipt(hour, hour * hourMs, sale);
+    }
+    LongSupplier lastSale = () -> StateFindings.lastSaleMs(ledger, 3 * hourMs);
+
+    assertThat(StateFindings.logTime(3 * hourMs + 60_000, 3 * hourMs, lastSale)).isEmpty();
+    assertThat(StateFindings.logTime(3 * hourMs + 60_001, 3 * hourMs, lastSale)).isPresent();
+    assertThat(StateFindings.logTime(49 * hourMs, 3 * hourMs, lastSale))
+        .hasValue(Diagnosis.CLOCKS_LOG_AHEAD.of("1970-01-01 02:00 UTC → 1970-01-03 01:00 UTC"));
+    assertThat(StateFindings.lastSaleMs(ledger, hourMs / 2)).isZero();
   }
 
   @Test

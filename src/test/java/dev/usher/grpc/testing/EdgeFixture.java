@@ -367,6 +367,7 @@ public final class EdgeFixture implements AutoCloseable {
                         new NodeId("node-1"),
                         files,
                         Optional.empty(),
+                        () -> false,
                         List.of(),
                         () -> 0,
                         environment),

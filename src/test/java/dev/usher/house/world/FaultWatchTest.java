@@ -98,6 +98,37 @@ class FaultWatchTest {
   }
 
   @Test
+  void logTimeThatIsADayAheadOfAllClocksIsAFaultUntilTheyAgreeAgain() {
+    play(
+        () -> {
+          nodes.values().forEach(node -> node.setClockError(Duration.ofDays(-1)));
+          int heartbeats = doctor.heartbeats;
+          pass(4);
+          assertThat(doctor.mails()).containsExactly("Fault: Clocks");
+          assertThat(doctor.relay.accepted().getFirst().text())
+              .contains("Log time is ahead", "usher setup --restore SHEET --until TIME");
+          assertThat(doctor.heartbeats).isEqualTo(heartbeats);
+
+          nodes.values().forEach(node -> node.setClockError(Duration.ZERO));
+          pass(4);
+          assertThat(doctor.mails()).containsExactly("Fault: Clocks", "Mended: Clocks");
+        });
+  }
+
+  @Test
+  void oneClockThatIsADayBehindIsNoReasonToRestore() {
+    play(
+        () -> {
+          nodes.get(leader()).setClockError(Duration.ofDays(-1));
+          pass(4);
+
+          assertThat(doctor.relay.accepted().getFirst().text())
+              .contains("Clocks differ")
+              .doesNotContain("Log time");
+        });
+  }
+
+  @Test
   void aDeadLeaderIsMailedOnceAlsoAcrossRestartsAndElections() {
     play(
         () -> {

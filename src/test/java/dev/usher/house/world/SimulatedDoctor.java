@@ -60,6 +60,7 @@ final class SimulatedDoctor {
             new NodeId(name),
             dataDir,
             copy,
+            () -> false,
             List.of(),
             () -> heapPercents.getOrDefault(name, 10),
             node);
