@@ -23,7 +23,7 @@ const FINDINGS = {
   ],
   SALES_BEHIND: [
     'Der Verkauf auf %s ist geschlossen, weil die laufende Kopie Änderungen enthält, die den Daten dort fehlen. Vermutlich wurde die Festplatte zurückgesetzt, und Plätze würden doppelt verkauft.',
-    'Stellen Sie den Knoten mit dem Wiederherstellungsblatt wieder her: docs/operating/restore.md, „Old data closes a node“.',
+    'Stellen Sie den Knoten mit dem Notfallblatt wieder her: docs/operating/restore.md, „Old data closes a node“.',
   ],
   SALES_REPLACED: [
     'Der Verkauf auf %s ist geschlossen, weil an seiner Stelle ein aus einer Sicherung wiederhergestellter Cluster geöffnet wurde.',

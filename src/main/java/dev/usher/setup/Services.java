@@ -1,5 +1,6 @@
 package dev.usher.setup;
 
+import dev.usher.backup.RestoreMarker;
 import dev.usher.backup.copy.RecoverySheet;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.ExitCode;
@@ -99,7 +100,9 @@ record Services(Machine machine) {
     // The node must not write into the mount point of a share that is not mounted.
     var onOwnDisk = files.targetOnOwnDisk();
     boolean isMountPoint = onOwnDisk.isPresent() && Machine.list(onOwnDisk.get()).isEmpty();
-    if (directory.isPresent() && restart && !isMountPoint) {
+    // A closed restore may be a trial, and the target's owner a node that still sells.
+    boolean isClosed = Files.exists(RestoreMarker.fileIn(machine.dataDir()));
+    if (directory.isPresent() && restart && !isMountPoint && !isClosed) {
       Machine.run("chown", "usher:", directory.get().target());
     }
     Machine.run("systemctl", "daemon-reload");

@@ -124,13 +124,16 @@ public final class SetupCommand implements Callable<Integer>, UsherCli.ForOperat
   @Option(
       names = "--until",
       paramLabel = "TIME",
-      description = "With --restore: leave out later changes.")
+      description =
+          "With --restore, leave out all changes after this time. Unless it names a zone, it is the"
+              + " house's time on a terminal, and this computer's time in a script.")
   String until = "";
 
   @Option(
       names = "--history",
       paramLabel = "ID",
-      description = "With --restore: which copy, if there are several.")
+      description =
+          "With --restore, take the copy of an earlier cluster than the one that was opened last.")
   String history = "";
 
   @Mixin final CommonOptions common = new CommonOptions();
@@ -235,8 +238,9 @@ public final class SetupCommand implements Callable<Integer>, UsherCli.ForOperat
     runChecks(files, List.of("cluster", "open", "--dry-run"));
     print(
         files,
-        "https://%s is back, and closed. When the old machine is stopped for good:\n→ usher cluster open"
-            .formatted(files.domain()));
+        "https://%s is back, and closed. Unless this is a trial, stop the old machine, and run:\n%s"
+            .formatted(
+                files.domain(), Rebuild.openingCommands(machine, files.sheet().orElseThrow())));
   }
 
   private void installPrograms() throws IOException {

@@ -141,7 +141,7 @@ public final class BackupCommands {
               variables.getOrDefault("AWS_ACCESS_KEY_ID", ""),
               variables.getOrDefault("AWS_SECRET_ACCESS_KEY", ""));
       var store = new CopyStore(created);
-      store.probe();
+      store.probe().ifPresent(cli.terminal().err()::println);
       if (!store.histories().isEmpty()) {
         throw CliException.usage(target + " has a copy already; use its sheet, or another folder");
       }
