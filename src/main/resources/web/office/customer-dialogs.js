@@ -1,4 +1,4 @@
-/** Edits, merges and erases a customer. */
+/** Edits, merges and erases a customer, and ends their links. */
 import { html, useState } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
 import { language } from '../shared/words.js';
@@ -72,6 +72,22 @@ export function MergeDialog({ customer, other: suggested, onDone, onClose }) {
           <${CustomerChoices} text=${text} except=${customer.name} onChoose=${setOther} />
         </div>`
       }
+    <//>`;
+}
+
+/** @param {Props} props */
+export function EndLinksDialog({ customer, onDone, onClose }) {
+  const once = useRequestId();
+  const action = async () => {
+    await once({ name: customer.name }, (request) => api(CUSTOMERS, 'EndCustomerLinks', request));
+    notify(c.linksEnded);
+    onDone(customer);
+  };
+  return html`
+    <${Confirm} title=${c.endLinks} label=${c.endLinks} isDanger texts=${c.problems} ...${{ action, onClose }}
+      head=${html`<${CustomerSummary} customer=${customer} />`} text=${c.endLinksText}>
+      <p><b>${c.codesStay}</b> ${c.codesStayText}</p>
+      <p>${c.mailboxText}</p>
     <//>`;
 }
 

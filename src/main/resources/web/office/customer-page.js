@@ -18,7 +18,7 @@ import { houseZone, when } from '../staff/words.js';
 import { exactMoney } from './amounts.js';
 import { BookingBadge, bookingColumns, EventName } from './booking-parts.js';
 import { b } from './booking-words.js';
-import { EditDialog, EraseDialog, KeptReceipts, MergeDialog } from './customer-dialogs.js';
+import { EditDialog, EndLinksDialog, EraseDialog, KeptReceipts, MergeDialog } from './customer-dialogs.js';
 import { CUSTOMERS, CustomerSummary, customerPath, nameOfCustomer } from './customer-field.js';
 import { c } from './customer-words.js';
 import { FoundOrders } from './order-parts.js';
@@ -101,6 +101,7 @@ function CustomerFile({ file, onDone, onErased }) {
       ${settleButtons}
       ${hasRole('BOX_OFFICE') && customer.hasProfile && html`<button class="quiet" onClick=${() => beginSale(customer)}>${t.newSale}</button>`}
       ${hasRole('BOX_OFFICE') && html`<button class="quiet" onClick=${() => setDialog(html`<${EditDialog} ...${props} />`)}>${c.edit}</button>`}
+      ${hasRole('BOX_OFFICE') && html`<button class="quiet" name="endLinks" onClick=${() => setDialog(html`<${EndLinksDialog} ...${props} />`)}>${c.endLinks}</button>`}
       <button class="quiet" onClick=${download}>${c.export}</button>
       ${hasRole('OPERATOR') && html`<button class="quiet" onClick=${() => setDialog(html`<${EraseDialog} ...${props} file=${file} onDone=${onErased} />`)}>${c.erase}</button>`}
     <//>

@@ -66,6 +66,14 @@ export const c = ownWords({
     isMerged: 'Merged.',
     undo: 'Undo',
     isUndone: 'The merge is undone.',
+    endLinks: 'End all links',
+    endLinksText:
+      'For stolen or lost mail. Every link in the emails and letters that this customer has got stops working. No email is sent: the customer gets new links in the shop, with “Get your tickets by email”.',
+    codesStay: 'The codes in those emails stay valid.',
+    codesStayText:
+      'Open each coming booking on this page and choose “Reissue”. Open each voucher, also the gifts of an order, and choose “Replace the code”.',
+    mailboxText: 'If somebody else can still read the mailbox, change the email address first.',
+    linksEnded: 'The links have ended. The codes of tickets and vouchers are still valid.',
     export: 'Export',
     erase: 'Erase',
     eraseText: (/** @type {number} */ others) =>
@@ -145,6 +153,14 @@ export const c = ownWords({
     isMerged: 'Zusammengeführt.',
     undo: 'Trennen',
     isUndone: 'Wieder getrennt.',
+    endLinks: 'Alle Links sperren',
+    endLinksText:
+      'Für gestohlene oder verlorene Post. Kein Link in den E-Mails und Briefen an diese Person funktioniert danach noch. Es wird keine E-Mail verschickt: Neue Links gibt es im Shop unter „Karten per E-Mail erhalten“.',
+    codesStay: 'Die Codes in diesen E-Mails bleiben gültig.',
+    codesStayText:
+      'Öffnen Sie auf dieser Seite jede kommende Buchung und wählen Sie „Neu ausstellen“. Öffnen Sie jeden Gutschein, auch die einer Bestellung, und wählen Sie „Code ersetzen“.',
+    mailboxText: 'Wenn noch jemand anderes das Postfach lesen kann, ändern Sie zuerst die E-Mail-Adresse.',
+    linksEnded: 'Die Links sind gesperrt. Die Codes der Karten und Gutscheine sind noch gültig.',
     export: 'Exportieren',
     erase: 'Löschen',
     eraseText: (others) =>

@@ -143,7 +143,9 @@ function Group({ group, box }) {
       `${tickets.filter(({ kindDisplayName }) => kindDisplayName === kind).length} × ${kind ? translated(kind) : w.fullPrice}`,
   );
   const title = html`<bdi>${translated(seriesDisplayName || event.displayName)}</bdi>`;
-  const { orderLink } = group.find((line) => line.orderLink) ?? {};
+  const orderLink = group
+    .map((line) => line.orderLink ?? sessionStorage.getItem(`usher.payment.${line.booking?.counter?.payingOrder}`))
+    .find(Boolean);
   const dateOf = (/** @type {Line} */ { event }) =>
     seriesDisplayName
       ? `${translated(event.displayName)}, ${shortDate(event.startTime ?? '', event.timeZone)}`

@@ -59,6 +59,8 @@ export function usePlacing(refresh, billLink) {
         sessionStorage.removeItem(key);
         if (parts) changeExtras({ order: name });
         if (billLink) sessionStorage.setItem(`usher.bill.${name}`, location.pathname + location.hash);
+        // The bill does not give a link the way to a payment, so the tab that has begun it keeps that.
+        if (billLink && link) sessionStorage.setItem(`usher.payment.${name}`, link);
         // An account's link would outlive its session in the history.
         if (isShown) navigate(((billLink || user.value?.guest) && link) || `/${name}`, { replace: true });
       } catch (failure) {

@@ -10,6 +10,7 @@ import dev.usher.auth.AuthActorMessages.Secret;
 import dev.usher.auth.AuthActorMessages.SetContact;
 import dev.usher.auth.AuthActorMessages.SignUp;
 import dev.usher.auth.AuthErrors.RefusedException;
+import dev.usher.auth.link.LinkKind;
 import dev.usher.auth.link.LinkSigner;
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.directory.proto.CheckedCredentials;
@@ -130,7 +131,7 @@ final class ContactService {
   }
 
   CompletionStage<ContactChanged> confirmEmail(ConfirmEmail request, DeadlineDirectoryClient call) {
-    return userOf(LinkSigner.Purpose.CONFIRM_EMAIL, request.token(), call)
+    return userOf(LinkKind.CONFIRM_EMAIL, request.token(), call)
         .thenCompose(
             user -> {
               if (user.emailConfirmed()) {
@@ -151,7 +152,7 @@ final class ContactService {
   }
 
   CompletionStage<LoggedIn> recover(RecoverAccount request, DeadlineDirectoryClient call) {
-    return userOf(LinkSigner.Purpose.RESET_PASSWORD, request.token(), call)
+    return userOf(LinkKind.RESET_PASSWORD, request.token(), call)
         .thenCompose(
             user -> {
               boolean hasSecondFactor = !user.account().getTotpSecret().isEmpty();
@@ -195,16 +196,14 @@ final class ContactService {
             });
   }
 
-  private CompletionStage<User> userOf(
-      LinkSigner.Purpose purpose, Secret token, DeadlineDirectoryClient call) {
+  private CompletionStage<User> userOf(LinkKind kind, Secret token, DeadlineDirectoryClient call) {
     call.requireContactCommands();
     long nowMs = clock.millis();
     return call.read(
             view ->
                 LinkSigner.of(view)
                     .flatMap(
-                        signer ->
-                            signer.checkAccountToken(purpose, token.value(), nowMs, view::user)))
+                        signer -> signer.checkAccountToken(kind, token.value(), nowMs, view::user)))
         .thenApply(ContactService::requireGenuine);
   }
 

@@ -57,6 +57,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
   private final ContactHandler contacts =
       new ContactHandler(users, guests, sessions, paymentMethods, this::afterErasure);
   private final CustomerHandler customers = new CustomerHandler(users, guests);
+  private final LinkCounts linkCounts = new LinkCounts(users, guests, sessions);
   private final JournalTable journal = new JournalTable();
   private final TicketKeyTable ticketKeys = new TicketKeyTable();
   private final HouseTable house = new HouseTable();
@@ -126,6 +127,8 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
       case CREATE_RECIPIENT -> contacts.createRecipient(timeMs, command.getCreateRecipient());
       case CREATE_RECIPIENTS -> contacts.createRecipients(timeMs, command.getCreateRecipients());
       case SET_CONTACT -> setContact(command.getSetContact());
+      case END_ALL_LINKS -> linkCounts.endAll(timeMs, command.getEndAllLinks().getUserId());
+      case END_PURCHASE_LINKS -> linkCounts.endPurchase(timeMs, command.getEndPurchaseLinks());
       case SET_BOOKING_ADDRESS -> contacts.setBookingAddress(command.getSetBookingAddress());
       case SET_RECEIPT_BUYER -> receiptBuyers.set(timeMs, command.getSetReceiptBuyer());
       case SET_RESERVATION_CONTACT -> reservationContacts.set(command.getSetReservationContact());
@@ -217,12 +220,19 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
   private DirectoryResult setContact(SetContact command) {
     var leaving =
         users
-            .findAccount(command.getUserId())
+            .find(command.getUserId())
             .filter(
-                user -> !command.getEmail().isEmpty() && !command.getEmail().equals(user.email()));
+                user -> !command.getEmail().isEmpty() && !command.getEmail().equals(user.email()))
+            .orElse(null);
     var result = contacts.setContact(command);
-    if (result.hasDone()) {
-      leaving.ifPresent(before -> consents.addressChanged(timeMs, before));
+    if (leaving == null || !result.hasDone()) {
+      return result;
+    }
+    if (!leaving.guest()) {
+      consents.addressChanged(timeMs, leaving);
+    }
+    if (command.getByStaff() && ClusterFeature.ENDED_LINKS.isOn(clusterVersion)) {
+      linkCounts.addressCorrected(timeMs, leaving.userId(), leaving.email());
     }
     return result;
   }

@@ -216,6 +216,11 @@ public interface AccountDirectoryView {
       return ContentEtag.of(editable.build());
     }
 
+    /** Whether it has a role other than that of a customer. */
+    public boolean isStaff() {
+      return roles.stream().anyMatch(role -> !role.equals("CUSTOMER"));
+    }
+
     /** Whether it has a profile. */
     public boolean isCustomer() {
       return account.hasProfile();

@@ -93,6 +93,9 @@ final class UserTable {
       if (former.hasProfile()) {
         account.setProfile(former.getProfile());
       }
+      if (former.hasEndedLinks()) {
+        account.setEndedLinks(former.getEndedLinks());
+      }
     }
     var user = user(command, timeMs, 0, 0, account.build());
     var existing = users.get(command.getUserId());

@@ -21,6 +21,8 @@ import dev.usher.replica.Replica;
 import dev.usher.replica.statemachine.ContentEtag;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.Done;
 import dev.usher.seats.proto.SeatCommand;
 import java.time.Duration;
@@ -267,6 +269,13 @@ public final class CallContext {
   /** Linearizable read of the seat group of an event or venue. */
   public <R> R read(String id, Function<SeatGroupView, R> query) {
     return await(seats().groupOf(id).read(query, timeout()));
+  }
+
+  /** Linearizable read of a booking or a closed order. Empty for a reference without ids. */
+  public Optional<BookingRecord> readBooking(BookingRef ref) {
+    return ref.getBookingId().isEmpty()
+        ? Optional.empty()
+        : read(ref.getEventId(), view -> view.booking(ref.getEventId(), ref.getBookingId()));
   }
 
   /** Linearizable read of all seat groups as one sorted list. */

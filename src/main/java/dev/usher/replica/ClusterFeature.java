@@ -112,6 +112,8 @@ public enum ClusterFeature {
   SALES_CHANNELS(ClusterVersion.V7),
   /** Orders make and pay reservations, a move caps their deadlines, and open orders get notices. */
   BILLS(ClusterVersion.V7),
+  /** A report of theft ends links in the system group, and a reservation knows when it closed. */
+  ENDED_LINKS(ClusterVersion.V8),
   /** Any booking can have several payments, not only one of the counter. */
   PAYMENT_ROWS(ClusterVersion.V6);
 

@@ -21,6 +21,7 @@ import dev.usher.seats.proto.PriceList;
 import dev.usher.seats.proto.PriceRecord;
 import dev.usher.seats.proto.PromoCodeStatus;
 import dev.usher.seats.proto.Refusal;
+import dev.usher.seats.proto.ReissueTickets;
 import dev.usher.seats.proto.SeatAccess;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatResult;
@@ -171,6 +172,9 @@ public interface SeatGroupView {
 
   /** Whether a transfer would be refused; otherwise the booking as it is. */
   SeatResult previewTransfer(TransferTickets command);
+
+  /** Whether a reissue would be refused; otherwise the booking as it is. */
+  SeatResult previewReissue(ReissueTickets command);
 
   /**
    * The bookings of an event that ever had seats, in no order, and some of them repeatedly. The

@@ -176,6 +176,14 @@ public final class RandomDirectoryCommands {
                     .setDoubleId(userId)
                     .setUndo(account.filter(user -> !user.mergedInto().isEmpty()).isPresent()));
       }
+      case END_ALL_LINKS -> command(c -> c.getEndAllLinksBuilder().setUserId(userId));
+      case END_PURCHASE_LINKS ->
+          command(
+              c ->
+                  c.getEndPurchaseLinksBuilder()
+                      .addUsersBuilder()
+                      .setUserId(userId)
+                      .addBookings("e/b" + random.nextInt(3)));
       case RECORD_CONSENT ->
           command(
               c ->

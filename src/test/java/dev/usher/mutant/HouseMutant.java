@@ -238,8 +238,8 @@ enum HouseMutant {
       access("TransferTicket")),
   A_LINK_OPENS_ALL_BOOKINGS_OF_ITS_BUYER(
       "auth/link/LinkSigner",
-      "\"BOOKING\", user.userId(), version, eventId, bookingId",
-      "\"BOOKING\", user.userId(), version, eventId",
+      "ended, user.userId(), version, eventId, bookingId",
+      "ended, user.userId(), version, eventId",
       access("GetBooking ")),
   A_FRIENDS_MAIL_GOES_TO_THE_BUYER(
       "mail/outbox/JobMailer",

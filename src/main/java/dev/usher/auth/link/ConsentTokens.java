@@ -2,7 +2,6 @@ package dev.usher.auth.link;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.usher.directory.proto.ConsentTick;
-import java.time.Duration;
 import java.util.Base64;
 import java.util.Optional;
 
@@ -11,39 +10,36 @@ import java.util.Optional;
  * is stored for an address that nobody reads. The one that withdraws never expires.
  */
 public record ConsentTokens(LinkSigner signer) {
-  public static final Duration CONFIRMATION_LIFETIME = Duration.ofDays(7);
-
-  private static final String CONFIRM = "confirm consent";
-  private static final String WITHDRAW = "withdraw consent";
-
   public String confirmationLink(ConsentTick tick) {
     var content = Base64.getUrlEncoder().withoutPadding().encodeToString(tick.toByteArray());
-    return "/newsletter/confirm#" + sign(CONFIRM, content);
+    return "/newsletter/confirm#" + sign(LinkKind.CONFIRM_NEWSLETTER, content);
   }
 
   public String withdrawalLink(String emailSha256) {
-    return "/newsletter/withdraw#" + sign(WITHDRAW, emailSha256);
+    return "/newsletter/withdraw#" + sign(LinkKind.LEAVE_NEWSLETTER, emailSha256);
   }
 
   /** Empty unless the token is genuine and has not expired. */
   public Optional<ConsentTick> checkConfirmation(String token, long nowMs) {
-    return check(CONFIRM, token)
+    return check(LinkKind.CONFIRM_NEWSLETTER, token)
         .map(ConsentTokens::parse)
-        .filter(tick -> nowMs < tick.getTimeMillis() + CONFIRMATION_LIFETIME.toMillis());
+        .filter(
+            tick ->
+                nowMs < tick.getTimeMillis() + LinkKind.CONFIRM_NEWSLETTER.lifetime().toMillis());
   }
 
   /** The hash of the address, if the token is genuine. */
   public Optional<String> checkWithdrawal(String token) {
-    return check(WITHDRAW, token);
+    return check(LinkKind.LEAVE_NEWSLETTER, token);
   }
 
-  private String sign(String purpose, String content) {
-    return content + "." + signer.mac(purpose, content);
+  private String sign(LinkKind kind, String content) {
+    return content + "." + signer.sign(kind, "", content);
   }
 
-  private Optional<String> check(String purpose, String token) {
+  private Optional<String> check(LinkKind kind, String token) {
     return Optional.of(token.split("\\.", 2)[0])
-        .filter(content -> LinkSigner.isEqual(token, sign(purpose, content)));
+        .filter(content -> LinkSigner.isEqual(token, sign(kind, content)));
   }
 
   private static ConsentTick parse(String content) {

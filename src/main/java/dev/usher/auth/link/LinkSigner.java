@@ -4,15 +4,17 @@ import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.raft.Bytes;
 import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
-import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -25,26 +27,6 @@ import javax.crypto.spec.SecretKeySpec;
  * LinkSigners}.
  */
 public final class LinkSigner {
-  /** What a link to an account page allows. */
-  public enum Purpose {
-    /** Works until the address changes. */
-    CONFIRM_EMAIL("/account/confirm", Duration.ofDays(7)),
-    /** Works until the address or any credential changes, and therefore once. */
-    RESET_PASSWORD("/account/reset", Duration.ofHours(1));
-
-    private final String path;
-    private final Duration lifetime;
-
-    Purpose(String path, Duration lifetime) {
-      this.path = path;
-      this.lifetime = lifetime;
-    }
-
-    public Duration lifetime() {
-      return lifetime;
-    }
-  }
-
   private static final String ALGORITHM = "HmacSHA256";
 
   /** Half of the hash, the least that RFC 2104 §5 recommends. */
@@ -65,9 +47,9 @@ public final class LinkSigner {
   }
 
   /**
-   * The only link that opens the booking for this user now. Its version is that of the booking's
-   * address, and the number of reissues that have ended one. Does not check that the user has a
-   * right to the booking; the calls made with it do.
+   * The only {@link LinkKind#TICKETS} or {@link LinkKind#ORDER} link that opens the booking for
+   * this user now. Does not check that the user has a right to the booking; the calls made with it
+   * do.
    *
    * @param booking with only its ids while its payment is unfinished
    */
@@ -76,15 +58,22 @@ public final class LinkSigner {
         user, Exchanges.refOf(booking), TicketHolders.endedLinks(booking, user.userId()));
   }
 
-  /** The link after this many have ended. */
+  /** The link after this many reissues have ended one. */
   public BookingLink bookingLink(User user, BookingRef booking, int ended) {
     var eventId = booking.getEventId();
     var bookingId = booking.getBookingId();
     var version =
         user.addressOf(eventId, bookingId).getLinkVersion() + (ended == 0 ? "" : "." + ended);
+    var kind = Orders.isOrder(eventId) ? LinkKind.ORDER : LinkKind.TICKETS;
     return new BookingLink(
-        BookingLink.path(eventId, bookingId),
-        user.userId() + "." + mac("BOOKING", user.userId(), version, eventId, bookingId));
+        BookingLink.path(eventId, bookingId), token(kind, user, version, booking));
+  }
+
+  private String token(LinkKind kind, User user, String version, BookingRef booking) {
+    var eventId = booking.getEventId();
+    var bookingId = booking.getBookingId();
+    var ended = kind.endedCounts(user, User.bookingKey(eventId, bookingId));
+    return user.userId() + "." + sign(kind, ended, user.userId(), version, eventId, bookingId);
   }
 
   /** The user of a genuine token for this booking, unless its account is disabled. */
@@ -96,17 +85,14 @@ public final class LinkSigner {
         .filter(user -> isEqual(token, bookingLink(user, booking).token()));
   }
 
-  /**
-   * Opens the user's open reservations that go to the same address as this one, and nothing else.
-   * It works until that address changes, also once this reservation is paid or has ended.
-   */
+  /** The {@link LinkKind#PAY} link of a reservation. */
   public BookingLink billLink(User user, BookingRecord reservation) {
     var eventId = reservation.getEventId();
     var bookingId = reservation.getBookingId();
     var version = Long.toString(user.addressOf(eventId, bookingId).getLinkVersion());
     return new BookingLink(
         "/pay/" + eventId + "/" + bookingId,
-        user.userId() + "." + mac("BILL", user.userId(), version, eventId, bookingId));
+        token(LinkKind.PAY, user, version, Exchanges.refOf(reservation)));
   }
 
   /** As {@link #checkBookingToken}, for the bill of this reservation. */
@@ -123,15 +109,20 @@ public final class LinkSigner {
     return token.substring(0, Math.max(0, token.indexOf('.')));
   }
 
-  /** Path and fragment, to be appended to the shop's address. */
-  public String accountLink(Purpose purpose, User user, long nowMs) {
-    long expireSeconds = purpose.lifetime.plusMillis(nowMs).toSeconds();
-    return purpose.path + "#" + accountToken(purpose, user, expireSeconds);
+  /**
+   * Path and fragment, to be appended to the shop's address.
+   *
+   * @param kind {@link LinkKind#CONFIRM_EMAIL} or {@link LinkKind#RESET_PASSWORD}
+   */
+  public String accountLink(LinkKind kind, User user, long nowMs) {
+    long expireSeconds = kind.lifetime().plusMillis(nowMs).toSeconds();
+    var path = kind == LinkKind.RESET_PASSWORD ? "/account/reset#" : "/account/confirm#";
+    return path + accountToken(kind, user, expireSeconds);
   }
 
   /** The user of a genuine token that has not expired, unless its account is disabled. */
   public Optional<User> checkAccountToken(
-      Purpose purpose, String token, long nowMs, Function<String, Optional<User>> users) {
+      LinkKind kind, String token, long nowMs, Function<String, Optional<User>> users) {
     var parts = ACCOUNT_TOKEN.matcher(token);
     if (!parts.matches()) {
       return Optional.empty();
@@ -140,26 +131,43 @@ public final class LinkSigner {
     return users
         .apply(parts.group(1))
         .filter(user -> nowMs < expireSeconds * 1000 && !user.account().getDisabled())
-        .filter(user -> isEqual(token, accountToken(purpose, user, expireSeconds)));
+        .filter(user -> isEqual(token, accountToken(kind, user, expireSeconds)));
   }
 
-  private String accountToken(Purpose purpose, User user, long expireSeconds) {
+  private String accountToken(LinkKind kind, User user, long expireSeconds) {
     var signed = user.userId() + "." + expireSeconds;
     var version =
-        switch (purpose) {
-          case CONFIRM_EMAIL -> "";
-          case RESET_PASSWORD -> Long.toString(user.account().getCredentialsVersion());
-        };
-    return signed + "." + mac(purpose.name(), signed, user.email(), version);
+        kind == LinkKind.RESET_PASSWORD
+            ? Long.toString(user.account().getCredentialsVersion())
+            : "";
+    return signed + "." + sign(kind, kind.endedCounts(user, ""), signed, user.email(), version);
+  }
+
+  /**
+   * The MAC of every token.
+   *
+   * @param endedCounts from {@link LinkKind#endedCounts}. It is empty until a theft is reported,
+   *     and is then left out, so that the tokens of earlier releases stay valid.
+   */
+  String sign(LinkKind kind, String endedCounts, String... parts) {
+    var input = new ArrayList<>(List.of(parts));
+    input.addFirst(kind.label);
+    if (!endedCounts.isEmpty()) {
+      input.add(endedCounts);
+    }
+    return derive(input.toArray(String[]::new));
   }
 
   /** Stands for personal data in an id, which outlives their erasure. */
   public String pseudonym(String text) {
-    return mac("PSEUDONYM", text);
+    return derive("PSEUDONYM", text);
   }
 
-  /** Signs each part with its length, so that different lists cannot collide. */
-  String mac(String... parts) {
+  /**
+   * Derives an id or a voucher's code; a link uses {@link #sign}. Each part is signed with its
+   * length, so that different lists cannot collide.
+   */
+  String derive(String... parts) {
     try {
       var mac = Mac.getInstance(ALGORITHM);
       mac.init(key);

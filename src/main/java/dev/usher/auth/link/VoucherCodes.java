@@ -82,6 +82,6 @@ public record VoucherCodes(LinkSigner signer) {
   }
 
   private byte[] mac(String purpose, String text) {
-    return Base64.getUrlDecoder().decode(signer.mac(purpose, text));
+    return Base64.getUrlDecoder().decode(signer.derive(purpose, text));
   }
 }

@@ -2,7 +2,6 @@ package dev.usher.auth.link;
 
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.raft.Bytes;
-import java.time.Duration;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -12,11 +11,9 @@ import java.util.regex.Pattern;
 
 /**
  * The tokens of the waiting list's links. An <em>invitation</em> carries a whole request to join,
- * so that nothing is stored for an address that nobody reads. The token of a wish works until its
- * owner's address changes.
+ * so that nothing is stored for an address that nobody reads.
  */
 public record WaitlistTokens(LinkSigner signer) {
-  public static final Duration INVITATION_LIFETIME = Duration.ofDays(1);
 
   /** Time in milliseconds since 1970, request, MAC. */
   private static final Pattern INVITATION =
@@ -25,7 +22,13 @@ public record WaitlistTokens(LinkSigner signer) {
   /** User, event, wish, MAC. */
   private static final Pattern WISH = Pattern.compile("([^.]+)\\.([^.]+)\\.([^.]+)\\.[^.]+");
 
-  public record Invitation(long timeMs, Bytes request) {}
+  public record Invitation(long timeMs, Bytes request) {
+    /** Whether the owner's links were ended after this invitation was mailed. */
+    public boolean hasEnded(User owner) {
+      return timeMs < owner.account().getEndedLinks().getTimeMillis()
+          && !LinkKind.WISH.endedCounts(owner, "").isEmpty();
+    }
+  }
 
   public record OwnedWish(User owner, String eventId, String wishId) {}
 
@@ -42,11 +45,13 @@ public record WaitlistTokens(LinkSigner signer) {
 
   public String of(OwnedWish wish) {
     var named = String.join(".", wish.owner().userId(), wish.eventId(), wish.wishId());
-    return named + "." + signer.mac("WISH", named, wish.owner().email());
+    var ended = LinkKind.WISH.endedCounts(wish.owner(), "");
+    return named + "." + signer.sign(LinkKind.WISH, ended, named, wish.owner().email());
   }
 
   private String invitation(String time, String request) {
-    return String.join(".", "join", time, request, signer.mac("JOIN", time, request));
+    return String.join(
+        ".", "join", time, request, signer.sign(LinkKind.JOIN_WAITLIST, "", time, request));
   }
 
   /** Empty unless the token is a genuine invitation that has not expired. */
@@ -59,7 +64,7 @@ public record WaitlistTokens(LinkSigner signer) {
                 new Invitation(
                     Long.parseLong(parts.group(1)),
                     Bytes.wrap(Base64.getUrlDecoder().decode(parts.group(2)))))
-        .filter(found -> nowMs < found.timeMs() + INVITATION_LIFETIME.toMillis());
+        .filter(found -> nowMs < found.timeMs() + LinkKind.JOIN_WAITLIST.lifetime().toMillis());
   }
 
   /** Empty unless the token is a genuine one of a wish, and its owner is not disabled. */
@@ -86,6 +91,6 @@ public record WaitlistTokens(LinkSigner signer) {
         + HexFormat.of()
             .formatHex(
                 Base64.getUrlDecoder()
-                    .decode(signer.mac("GUEST", email, eventId, Integer.toString(number))));
+                    .decode(signer.derive("GUEST", email, eventId, Integer.toString(number))));
   }
 }

@@ -5,6 +5,7 @@ import static dev.usher.environment.Waiting.await;
 import com.google.common.collect.Lists;
 import dev.usher.auth.AuthActorMessages.Principal;
 import dev.usher.auth.Role;
+import dev.usher.auth.link.LinkKind;
 import dev.usher.auth.link.LinkSigner;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryLimits;
@@ -27,6 +28,7 @@ import dev.usher.seats.proto.OrderPart;
 import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.ticket.BookingName;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -45,7 +47,7 @@ import java.util.stream.Stream;
  * What reaches a booking besides its buyer's session: its link, and its address once an account has
  * confirmed that.
  */
-public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory)
+public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory, InstantSource clock)
     implements BookingCallers {
   /** The newest guests of an address that are looked at. */
   static final int MAX_GUESTS = 10_000;
@@ -96,7 +98,9 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory)
                             isBill
                                 ? signer.checkBillToken(token, booking, view::user)
                                 : signer.checkBookingToken(token, booking, view::user)));
-    if (user.isEmpty()) {
+    var kind =
+        isBill ? LinkKind.PAY : Orders.isOrder(eventOf(ids)) ? LinkKind.ORDER : LinkKind.TICKETS;
+    if (user.isEmpty() || LinkEnds.hasEnded(kind, user.get(), booking, clock.millis(), call)) {
       throw ApiErrors.of(
           ErrorReason.LINK_INVALID,
           "This link is incomplete or no longer valid; ask for a new one.");

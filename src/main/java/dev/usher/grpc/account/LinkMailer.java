@@ -8,8 +8,8 @@ import dev.usher.api.auth.v1.SendPasswordLinkRequest;
 import dev.usher.auth.CredentialFormat;
 import dev.usher.auth.Role;
 import dev.usher.auth.link.ConsentTokens;
+import dev.usher.auth.link.LinkKind;
 import dev.usher.auth.link.LinkSigner;
-import dev.usher.auth.link.LinkSigner.Purpose;
 import dev.usher.auth.link.LinkSigners;
 import dev.usher.auth.link.WaitlistTokens;
 import dev.usher.directory.AccountDirectoryClient;
@@ -27,6 +27,7 @@ import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.RefundTrail;
 import dev.usher.seats.booking.TicketHolders;
@@ -46,6 +47,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -145,7 +148,7 @@ public final class LinkMailer {
               WaitlistTokens.link(event.eventId(), new WaitlistTokens(signer).of(invitation));
           var unused =
               mails.joinWaitlist(
-                  to, event.displayName(), start, link, WaitlistTokens.INVITATION_LIFETIME);
+                  to, event.displayName(), start, link, LinkKind.JOIN_WAITLIST.lifetime());
           return ACCEPTED;
         });
   }
@@ -158,7 +161,7 @@ public final class LinkMailer {
         to.address(),
         signer -> {
           var link = new ConsentTokens(signer).confirmationLink(tick);
-          var unused = mails.confirmConsent(to, link, ConsentTokens.CONFIRMATION_LIFETIME);
+          var unused = mails.confirmConsent(to, link, LinkKind.CONFIRM_NEWSLETTER.lifetime());
           return ACCEPTED;
         });
   }
@@ -182,6 +185,19 @@ public final class LinkMailer {
             });
   }
 
+  /** Counts a mail to the house for the caller's network, or throws RATE_LIMITED. */
+  public void countForHouse(ClientAddress client) {
+    var refusal = limits.countMail(client);
+    if (refusal.isPresent()) {
+      throw ApiErrors.rateLimited(refusal.get());
+    }
+  }
+
+  /** Counts a mail for its recipient alone. False if that address has had too many of this kind. */
+  public boolean mayMailTo(String kind, String email) {
+    return limits.countMail(ClientAddress.UNKNOWN, kind, email).isEmpty();
+  }
+
   public Empty sendConfirmation(CallContext call) {
     var user = call.user().orElseThrow();
     return user.emailConfirmed()
@@ -191,16 +207,16 @@ public final class LinkMailer {
 
   /** Sends the link if that is possible now. The user can ask for it later. */
   void offerConfirmation(User user, CallContext call) {
-    offer("confirm", signer -> mayMail(user, "confirm", call) ? confirm(signer, user) : ACCEPTED);
+    offer(
+        "confirm",
+        signer -> mayMail(user, user.email(), "confirm", call) ? confirm(signer, user) : ACCEPTED);
   }
 
   private CompletionStage<?> confirm(LinkSigner signer, User user) {
-    var purpose = Purpose.CONFIRM_EMAIL;
+    var kind = LinkKind.CONFIRM_EMAIL;
     var unused =
         mails.confirmAddress(
-            addressee(user, ""),
-            signer.accountLink(purpose, user, clock.millis()),
-            purpose.lifetime());
+            addressee(user, ""), signer.accountLink(kind, user, clock.millis()), kind.lifetime());
     return ACCEPTED;
   }
 
@@ -209,7 +225,7 @@ public final class LinkMailer {
     offer(
         "notice",
         signer -> {
-          if (mayMail(user, change.name(), call)) {
+          if (mayMail(user, user.email(), change.name(), call)) {
             var unused = mails.notice(addressee(user, ""), change);
           }
           return ACCEPTED;
@@ -238,12 +254,45 @@ public final class LinkMailer {
   }
 
   private void mailNewLinks(String userId, LinkSigner signer, CallContext call) {
-    var user = await(directory.read(view -> view.user(userId), TIMEOUT)).orElse(null);
-    if (user != null) {
-      var found = upcoming(List.of(user), user.email());
-      if (!found.isEmpty() && mayMail(user, "links", call)) {
-        var unused = mails.newLinks(addressee(user, ""), describe(found, signer));
-      }
+    await(directory.read(view -> view.user(userId), TIMEOUT))
+        .ifPresent(user -> mailLinks(user, user.email(), any -> true, signer, call));
+  }
+
+  /** Mails the buyers of these bookings and orders the links that replace the ended ones. */
+  public void offerNewLinks(List<BookingRecord> ended, CallContext call) {
+    if (!ended.isEmpty()) {
+      offer("links", inBackground(call, signer -> mailNewLinks(ended, signer, call)));
+    }
+  }
+
+  private void mailNewLinks(List<BookingRecord> ended, LinkSigner signer, CallContext call) {
+    var refs = ended.stream().map(Exchanges::refOf).collect(Collectors.toSet());
+    var userIds = ended.stream().map(BookingRecord::getUserId).distinct().toList();
+    var buyers =
+        await(
+            directory.read(
+                view -> userIds.stream().flatMap(id -> view.user(id).stream()).toList(), TIMEOUT));
+    for (var buyer : buyers) {
+      ended.stream()
+          .map(each -> buyer.addressOf(each.getEventId(), each.getBookingId()).getEmail())
+          .distinct()
+          .forEach(
+              email ->
+                  mailLinks(
+                      buyer, email, each -> refs.contains(Exchanges.refOf(each)), signer, call));
+    }
+  }
+
+  private void mailLinks(
+      User user,
+      String email,
+      Predicate<BookingRecord> isWanted,
+      LinkSigner signer,
+      CallContext call) {
+    var found = upcoming(List.of(user), email, isWanted);
+    if (!email.isEmpty() && !found.isEmpty() && mayMail(user, email, "links", call)) {
+      var to = new AccountMails.Addressee(mailbox(email), user.language());
+      var unused = mails.newLinks(to, describe(found, signer));
     }
   }
 
@@ -251,17 +300,15 @@ public final class LinkMailer {
    * Counts a mail that comes with another change. The caller's network counts only if the mail may
    * go to a stranger, so a thief cannot keep the owner from being told.
    */
-  private boolean mayMail(User user, String kind, CallContext call) {
+  private boolean mayMail(User user, String email, String kind, CallContext call) {
     boolean isKnown = user.emailConfirmed() || call.has(Role.OPERATOR) || call.has(Role.BOX_OFFICE);
-    return limits
-        .countMail(isKnown ? ClientAddress.UNKNOWN : call.client(), kind, user.email())
-        .isEmpty();
+    return limits.countMail(isKnown ? ClientAddress.UNKNOWN : call.client(), kind, email).isEmpty();
   }
 
   public Empty sendPasswordLink(SendPasswordLinkRequest in, CallContext call) {
     var language = language(in.getLanguage());
     var email = BuyerRpcHandler.email(in.getEmail());
-    var purpose = Purpose.RESET_PASSWORD;
+    var kind = LinkKind.RESET_PASSWORD;
     return start(
         call,
         "reset",
@@ -278,8 +325,8 @@ public final class LinkMailer {
                             user ->
                                 mails.resetPassword(
                                     addressee(user, language),
-                                    signer.accountLink(purpose, user, clock.millis()),
-                                    purpose.lifetime()))));
+                                    signer.accountLink(kind, user, clock.millis()),
+                                    kind.lifetime()))));
   }
 
   /** An operator may have made up the address of a staff account, and a stranger may own it. */
@@ -298,7 +345,7 @@ public final class LinkMailer {
         inBackground(
             call,
             signer -> {
-              var found = upcoming(owners(in.getEmail(), email), email);
+              var found = upcoming(owners(in.getEmail(), email), email, any -> true);
               if (!found.isEmpty()) {
                 var to =
                     new AccountMails.Addressee(
@@ -364,13 +411,16 @@ public final class LinkMailer {
   }
 
   /** Those of these users' bookings that go to this address. */
-  private List<Upcoming> upcoming(List<User> users, String email) {
+  private List<Upcoming> upcoming(
+      List<User> users, String email, Predicate<BookingRecord> isWanted) {
     long fromMs = clock.millis() - AFTER_START.toMillis();
     return bookings.first(
         users,
         (view, user) ->
             Stream.concat(upcoming(view, user, fromMs), withVouchers(view, user))
-                .filter(found -> goesTo(email, user, found.booking())),
+                .filter(
+                    found ->
+                        goesTo(email, user, found.booking()) && isWanted.test(found.booking())),
         SOONEST_FIRST,
         AccountMails.MAX_BOOKINGS,
         TIMEOUT);
@@ -382,7 +432,7 @@ public final class LinkMailer {
             view.bookingsOf(UserBookingsQuery.newest(userId, MAX_BOOKINGS_PER_USER)).stream(),
             view.bookingsSentTo(userId).stream()
                 .filter(booking -> !TicketHolders.seatsOf(booking, userId).isEmpty()))
-        .filter(BookingStatus::hasTickets)
+        .filter(BookingStatus::hasSeats)
         .flatMap(
             booking ->
                 view

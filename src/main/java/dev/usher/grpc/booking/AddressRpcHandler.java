@@ -13,6 +13,7 @@ import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.account.BuyerRpcHandler;
 import dev.usher.grpc.account.LinkMailer;
+import dev.usher.grpc.account.TheftReports;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.booking.Exchanges;
@@ -108,6 +109,9 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
                 Integer.toString(MAX_CORRECTIONS_BY_BUYER)));
       }
       mails.count(call.client(), "tickets", email);
+    }
+    if (!address.getEmail().equals(email)) {
+      TheftReports.endLinks(booking, call);
     }
     var command =
         SetBookingAddress.newBuilder()

@@ -12,6 +12,7 @@ import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
 import dev.usher.grpc.account.BuyerRpcHandler;
+import dev.usher.grpc.account.TheftReports;
 import dev.usher.grpc.booking.BookingProtoMapper;
 import dev.usher.grpc.booking.ReservationLinks;
 import dev.usher.grpc.booking.SeatRequests;
@@ -150,6 +151,9 @@ record ReservationUpdate(ReservationContact contact, String email, CallContext c
     if (address.getEmail().equals(guest.email())) {
       command.getSetContactBuilder().setUserId(guest.userId()).setEmail(email).setByStaff(true);
     } else {
+      if (!address.getEmail().equals(email)) {
+        TheftReports.endLinks(reservation, call);
+      }
       command
           .getSetBookingAddressBuilder()
           .setUserId(guest.userId())

@@ -215,13 +215,21 @@ public final class GuestLimiter {
   }
 
   /**
+   * Counts a mail to the house, which has no limit as a recipient, for the network that causes it.
+   */
+  public Optional<Refusal> countMail(ClientAddress client) {
+    var wait = client.isLimited() ? mails.count(client.network()) : Duration.ZERO;
+    return CallLimiter.refusal(wait, "requests for mail from your network");
+  }
+
+  /**
    * Counts a mail for the network that causes it, and for its recipient. There kinds are counted
    * apart, so that a stranger who uses up one cannot keep the recipient from asking for another.
    */
   public Optional<Refusal> countMail(ClientAddress client, String kind, String email) {
-    var wait = client.isLimited() ? mails.count(client.network()) : Duration.ZERO;
-    if (!wait.isZero()) {
-      return CallLimiter.refusal(wait, "requests for mail from your network");
+    var ofNetwork = countMail(client);
+    if (ofNetwork.isPresent()) {
+      return ofNetwork;
     }
     var refusal =
         CallLimiter.refusal(recipients.count(kind + " " + email), "mails to this address");

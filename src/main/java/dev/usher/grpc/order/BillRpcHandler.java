@@ -123,7 +123,11 @@ record BillRpcHandler(OrderReads reads, Predicate<User> isUnproved) {
           .addAllSeats(OrderProtoMapper.seats(item.booking(), item.event(), item.seats()))
           .setSeriesDisplayName(bill.seriesName(item.booking().getSeriesId()))
           .setKeeping(item.keeping().getId())
-          .setOrderLink(owner.map(user -> linkOfPayment(item, user, signer)).orElse(""));
+          .setOrderLink(
+              owner
+                  .filter(any -> !call.isByLink())
+                  .map(user -> linkOfPayment(item, user, signer))
+                  .orElse(""));
     }
     for (var extras : bill.extras()) {
       var keeping = extras.keeping();
@@ -141,9 +145,14 @@ record BillRpcHandler(OrderReads reads, Predicate<User> isUnproved) {
       return message.build();
     }
     if (!bill.items().isEmpty() && (owner.isPresent() || call.has(Role.BOX_OFFICE))) {
-      message.setLink(signer.billLink(user, bill.items().getFirst().booking()).pathAndFragment());
+      // The link of another reservation would open later ones than the caller's link does.
+      var anchor =
+          call.isByLink() ? Bills.anchor(name, "name", call) : bill.items().getFirst().booking();
+      message.setLink(signer.billLink(user, anchor).pathAndFragment());
     }
-    if (OrderReads.isStaff(call)) {
+    // A login address of staff is not for colleagues, unless they have reserved seats for it.
+    if (OrderReads.isStaff(call)
+        && (!user.isStaff() || user.isCustomer() || !bill.items().isEmpty())) {
       message
           .setDisplayName(user.displayName())
           .setEmail(user.email())
@@ -160,10 +169,7 @@ record BillRpcHandler(OrderReads reads, Predicate<User> isUnproved) {
         .getPostalAddress();
   }
 
-  /**
-   * Lets a second tab finish or cancel the payment. It is the order's first link, which a reissue
-   * ends.
-   */
+  /** Lets a second tab of the customer's session finish or cancel the payment. */
   private static String linkOfPayment(Item item, User owner, LinkSigner signer) {
     var lock = item.booking().getLock();
     return item.booking().hasLock() && lock.getStaffUserId().isEmpty()

@@ -11,12 +11,11 @@ import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.account.LinkEnds;
 import dev.usher.grpc.booking.BookingRpcHandler;
 import dev.usher.raft.Bytes;
 import dev.usher.seats.CustomerBill;
-import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.proto.BookingRecord;
-import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.ChangeReservation;
 import dev.usher.seats.proto.GiftRecord;
 import dev.usher.seats.proto.OrderPart;
@@ -57,10 +56,7 @@ final class Bills {
         CustomerBill.read(
             call.seats(),
             anchor.getUserId(),
-            each ->
-                user.stream()
-                    .allMatch(
-                        found -> goTogether(found, Exchanges.refOf(each), Exchanges.refOf(anchor))),
+            each -> user.stream().allMatch(found -> isOnBill(found, anchor, each, call)),
             call.timeout());
     return new Found(await(bill), user);
   }
@@ -84,12 +80,15 @@ final class Bills {
         : "";
   }
 
-  /** Whether one link opens both. */
-  static boolean goTogether(User user, BookingRef one, BookingRef other) {
-    return user.hasSameAddress(
-        one.getEventId(),
-        one.getBookingId(),
-        user.addressOf(other.getEventId(), other.getBookingId()));
+  /** Whether the caller finds a reservation on the bill that is named after the anchor. */
+  static boolean isOnBill(
+      User user, BookingRecord anchor, BookingRecord reservation, CallContext call) {
+    return call.isByLink()
+        ? LinkEnds.opens(user, anchor, reservation)
+        : user.hasSameAddress(
+            reservation.getEventId(),
+            reservation.getBookingId(),
+            user.addressOf(anchor.getEventId(), anchor.getBookingId()));
   }
 
   /**

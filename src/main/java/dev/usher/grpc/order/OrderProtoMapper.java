@@ -242,7 +242,10 @@ public record OrderProtoMapper(
       message
           .getGiftsBuilder(i)
           .setVoucher(buyer.isPresent() ? withCode(voucher) : voucher(voucher, nowMs).build())
-          .setReturnable(voucher.isUnused() && Orders.isInGiftReturnPeriod(order, nowMs));
+          .setReturnable(
+              voucher.isUnused()
+                  && showsCode(voucher)
+                  && Orders.isInGiftReturnPeriod(order, nowMs));
     }
   }
 

@@ -36,7 +36,6 @@ import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.StoredOrder;
-import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.plan.PlanHistory;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.ExpectedAmount;
@@ -158,9 +157,11 @@ public final class OrderRpcHandler {
       call.fields()
           .add("items", "must have reservations of the bill, and no gifts but the kept ones");
     }
-    var anchor = Exchanges.refOf(Bills.anchor(bill, "bill", call));
+    var anchor = Bills.anchor(bill, "bill", call);
     for (var reservation : items.reservations()) {
-      if (!Bills.goTogether(call.user().orElseThrow(), reservation, anchor)) {
+      if (call.readBooking(reservation)
+          .filter(found -> Bills.isOnBill(call.user().orElseThrow(), anchor, found, call))
+          .isEmpty()) {
         throw ApiErrors.notFound(Exchanges.name(reservation));
       }
     }
@@ -229,31 +230,15 @@ public final class OrderRpcHandler {
     }
     var result = buyers.order(how, payment.order(), call, () -> place(basket, payment, call));
     var order = answer(id, result, call);
-    return call.isByLink() ? ApiErrors.readBack(() -> forLink(order, items, call)) : order;
+    return call.isByLink() ? ApiErrors.readBack(() -> withNewAddress(id, call)) : order;
   }
 
-  /**
-   * A repeated request must not get the links and codes that have replaced those of its first
-   * answer.
-   */
-  private Order forLink(Order order, BasketRequest items, CallContext call) {
-    var stored = await(OrderReads.saga(call).read(items.orderId())).orElseThrow();
-    var buyer = call.readDirectory(view -> view.user(call.userId()));
-    var first = items.reservations().getFirst();
-    boolean isUnchanged =
-        TicketHolders.endedLinks(stored.record(), call.userId()) == 0
-            && buyer
-                .filter(
-                    user ->
-                        user.addressOf(BookingName.ORDERS, stored.id())
-                            .getEmail()
-                            .equals(
-                                user.addressOf(first.getEventId(), first.getBookingId())
-                                    .getEmail()))
-                .isPresent();
-    return isUnchanged
-        ? reads.read(call, mapper -> mapper.readBy(buyer.orElseThrow()).order(stored))
-        : order.toBuilder().clearLink().clearParts().clearGifts().build();
+  /** The order may have got the address of its reservations since the caller's record was read. */
+  private Order withNewAddress(String id, CallContext call) {
+    var stored = await(OrderReads.saga(call).read(id)).orElseThrow();
+    var buyer =
+        call.readDirectory(view -> view.user(call.userId())).orElse(call.user().orElseThrow());
+    return reads.read(call, mapper -> mapper.readBy(buyer).order(stored));
   }
 
   /** The request with which the saga pays the open order. */

@@ -97,11 +97,21 @@ record OwnVoucherRpcHandler(
                 ResourceNames.parse(in.getVoucher(), "vouchers", "voucher", call.fields()))
             .setUserId(call.userId())
             .setStaffUserId(OrderReads.isStaff(call) ? call.userId() : "");
+    if (call.isByLink() && isHidden(command.getVoucherId(), call)) {
+      throw ApiErrors.notFound(in.getVoucher());
+    }
     var order =
         await(OrderReads.saga(call).change(id, OrderCommand.newBuilder().setReturnGift(command)));
     var refund = bookings.refund(order.record());
     var refunded =
         await(environment.orElseAfter(refund, call.timeout().dividedBy(2), order.record()));
     return reads.finish(StoredOrder.ofSold(refunded), call);
+  }
+
+  /** Whether an earlier release has replaced the voucher's code, and left a stolen link alive. */
+  private static boolean isHidden(String voucherId, CallContext call) {
+    return call.read(BookingName.ORDERS, view -> view.orders().voucher(voucherId))
+        .filter(voucher -> voucher.record().getHiddenFromLinks())
+        .isPresent();
   }
 }

@@ -23,6 +23,8 @@ import dev.usher.grpc.Paginator;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.RpcRegistry;
+import dev.usher.grpc.account.LinkMailer;
+import dev.usher.grpc.account.TheftReports;
 import dev.usher.grpc.catalog.UploadCalls;
 import dev.usher.grpc.counter.TillPayment;
 import dev.usher.grpc.ledger.ScanPool;
@@ -52,9 +54,11 @@ public final class VoucherRpcHandler {
 
   private final OrderReads reads;
   private final VoucherImport imports;
+  private final LinkMailer mails;
 
   public VoucherRpcHandler(
-      VoucherLookup vouchers, UploadCalls uploads, ScanPool pool, Clock clock) {
+      VoucherLookup vouchers, LinkMailer mails, UploadCalls uploads, ScanPool pool, Clock clock) {
+    this.mails = mails;
     this.reads = new OrderReads(vouchers, clock);
     this.imports = new VoucherImport(vouchers, uploads, pool, clock);
   }
@@ -72,7 +76,7 @@ public final class VoucherRpcHandler {
     writes.unary(VoucherServiceGrpc.getExtendVoucherMethod(), this::extend);
     writes.unary(
         VoucherServiceGrpc.getVoidVoucherMethod(),
-        (in, call) -> change(newChange(in.getName(), in.getReason(), call).setVoided(true), call));
+        (in, call) -> endCode(newChange(in.getName(), in.getReason(), call).setVoided(true), call));
     writes.unary(VoucherServiceGrpc.getPayOutVoucherMethod(), this::payOut);
     writes.unary(VoucherServiceGrpc.getReplaceVoucherCodeMethod(), this::replaceCode);
     writes.unary(VoucherServiceGrpc.getImportVouchersMethod(), imports::run);
@@ -170,8 +174,27 @@ public final class VoucherRpcHandler {
 
   private Voucher replaceCode(ReplaceVoucherCodeRequest in, CallContext call) {
     var change = newChange(in.getName(), in.getReason(), call).setReplaceCode(true);
-    change(change, call);
+    endCode(change, call);
     return ApiErrors.readBack(() -> withCode(change.getVoucherId(), call));
+  }
+
+  /**
+   * Replaces or voids a code after the links that show it have ended. A void counts as a theft too,
+   * because a later refund gives the voucher a new code.
+   */
+  private Voucher endCode(ChangeVoucher.Builder change, CallContext call) {
+    call.checkWithRequestId();
+    boolean endsLinks = TheftReports.areOn(call);
+    var voucher = find(change.getVoucherId(), call);
+    if (change.getVoided() && voucher.reservedMinor() > 0) {
+      throw ApiErrors.refusal(voucher.spent());
+    }
+    var ended =
+        call.readBooking(voucher.record().getSource())
+            .map(source -> TheftReports.endLinks(source, call))
+            .orElse(List.of());
+    mails.offerNewLinks(ended, call);
+    return change(change.setLinksEnded(endsLinks), call);
   }
 
   private Voucher payOut(PayOutVoucherRequest in, CallContext call) {

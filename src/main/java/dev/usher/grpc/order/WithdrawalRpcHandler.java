@@ -1,5 +1,6 @@
 package dev.usher.grpc.order;
 
+import static dev.usher.environment.Waiting.await;
 import static dev.usher.environment.Waiting.awaitOrElse;
 
 import com.google.protobuf.util.Timestamps;
@@ -82,7 +83,7 @@ public record WithdrawalRpcHandler(
     call.check();
     var email = BuyerRpcHandler.email(in.getEmail());
     links.requireAvailable();
-    links.count(call.client(), KIND, email);
+    links.countForHouse(call.client());
     var now = clock.instant();
     var settings = call.readDirectory(AccountDirectoryView::house);
     var declared = new Declaration(name, email, number, now.atZone(settings.zone(clock.getZone())));
@@ -122,6 +123,11 @@ public record WithdrawalRpcHandler(
         named.map(List::of).orElse(orders).stream()
             .filter(each -> Orders.giftsMinor(each.order()) > returnedMinor)
             .toList();
+    // A stranger can use up the receipts of an address, but not those that name one of its orders.
+    if (!links.mayMailTo(
+        KIND + named.map(WithdrawalRpcHandler::numberOf).orElse(""), declared.email())) {
+      return;
+    }
     var unused =
         mails.send(
             KIND,
@@ -154,6 +160,9 @@ public record WithdrawalRpcHandler(
     var saga = new OrderSaga(new SeatSteps(seats, TIMEOUT));
     var latest = StoredOrder.ofSold(order);
     for (var gift : order.getOrder().getGiftsList()) {
+      if (hasNewCode(gift.getVoucherId(), seats)) {
+        continue;
+      }
       var command =
           ReturnGift.newBuilder().setVoucherId(gift.getVoucherId()).setUserId(order.getUserId());
       var changed =
@@ -163,5 +172,15 @@ public record WithdrawalRpcHandler(
     // Recovery repeats a refund that fails here.
     var unused = bookings.refund(latest.record());
     return Orders.giftsMinor(order) - Orders.giftsMinor(latest.record());
+  }
+
+  /** The address and the number are in a mail that may be stolen, so they prove nothing then. */
+  private static boolean hasNewCode(String voucherId, SeatGroups seats) {
+    return await(
+            seats
+                .groupOf(BookingName.ORDERS)
+                .read(view -> view.orders().voucher(voucherId), TIMEOUT))
+        .filter(voucher -> voucher.record().getCodeVersion() > 0)
+        .isPresent();
   }
 }

@@ -1,5 +1,6 @@
 package dev.usher.grpc.service;
 
+import dev.usher.api.customer.v1.CustomerServiceGrpc;
 import dev.usher.auth.PasswordHasher;
 import dev.usher.auth.link.LinkSigners;
 import dev.usher.booking.TurnCheck;
@@ -20,6 +21,7 @@ import dev.usher.grpc.account.BuyerRpcHandler;
 import dev.usher.grpc.account.CustomerGrpcService;
 import dev.usher.grpc.account.LinkMailer;
 import dev.usher.grpc.account.NewsletterGrpcService;
+import dev.usher.grpc.account.TheftReports;
 import dev.usher.grpc.admission.Admission;
 import dev.usher.grpc.booking.BookingGrpcService;
 import dev.usher.grpc.booking.BuyerRules;
@@ -110,7 +112,7 @@ final class ServiceHandlers {
     this.directory = deps.payments().directory();
     this.ticketCodes = new TicketCodeService(directory, deps.seats(), environment.random());
     this.signers = new LinkSigners(directory, deps.runtime().random());
-    this.access = new BookingAccess(deps.seats(), directory);
+    this.access = new BookingAccess(deps.seats(), directory, deps.runtime().clock());
     this.links =
         new LinkMailer(
             deps.mail().accounts(), access, signers, limits.guests(), deps.runtime().clock());
@@ -139,6 +141,7 @@ final class ServiceHandlers {
     new WebhookGrpcService(deps.webhooks(), environment).register(rpcs);
     new CustomerGrpcService(directory, environment.random()).register(rpcs);
     new CustomerRpcHandler(links::isUnproved).register(rpcs, reportSources(), cards, environment);
+    rpcs.unary(CustomerServiceGrpc.getEndCustomerLinksMethod(), TheftReports::endAllLinks);
     new NewsletterGrpcService(links, signers, clock).register(rpcs);
     CatalogGrpcService.register(rpcs, clock, ticketCodes, uploads);
     new HouseGrpcService(
@@ -148,7 +151,7 @@ final class ServiceHandlers {
     SeriesRpcHandler.register(rpcs, buyerRules(), new VoucherLookup(signers, limits), scans, clock);
     var vouchers = new VoucherLookup(signers, limits);
     new CounterOrderRpcHandler(vouchers, links::isUnproved, environment).register(rpcs);
-    new VoucherRpcHandler(vouchers, uploads, scans, clock).register(rpcs);
+    new VoucherRpcHandler(vouchers, links, uploads, scans, clock).register(rpcs);
     new OrderRpcHandler(
             deps.bookings(), buyerRules(), vouchers, environment, deps.payments().ways())
         .register(rpcs);

@@ -136,6 +136,9 @@ final class WaitlistLinks {
   private OwnedWish join(Invitation invitation, WaitlistTokens tokens, CallContext call) {
     var asked = Asked.of(invitation);
     var owner = new WishOwners(seats, call.directory()).findOrCreate(asked.address(), tokens, call);
+    if (invitation.hasEnded(owner)) {
+      throw invalid();
+    }
     Function<SeatGroupView, Optional<OwnedWish>> query =
         view -> answerTo(invitation, view, owner, asked.eventId());
     var earlier = call.read(asked.eventId(), query);

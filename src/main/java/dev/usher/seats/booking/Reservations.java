@@ -21,6 +21,34 @@ public final class Reservations {
     return booking.getState() == BookingRecord.State.STATE_RESERVED;
   }
 
+  /**
+   * When a reservation was paid or ended; {@link Long#MAX_VALUE} while it is open. Before cluster
+   * version 8 that was not stored, so the result is then the last time at which it is known to have
+   * been open.
+   */
+  public static long closeTimeMs(BookingRecord reservation) {
+    var terms = reservation.getCounter();
+    if (isOpen(reservation)) {
+      return Long.MAX_VALUE;
+    }
+    if (terms.getCloseTimeMillis() != 0) {
+      return terms.getCloseTimeMillis();
+    }
+    if (reservation.getReceiptsCount() > 0) {
+      return reservation.getReceipts(0).getTimeMillis();
+    }
+    return terms.getLapsed() ? terms.getPayByMillis() : reservation.getCreateTimeMillis();
+  }
+
+  /** Whether a reservation was made together with the first one, or before that one closed. */
+  public static boolean isMadeBeforeCloseOf(BookingRecord first, BookingRecord reservation) {
+    var keepingId = first.getCounter().getKeeping().getId();
+    return reservation.getCreateTimeMillis() < closeTimeMs(first)
+        || Exchanges.refOf(reservation).equals(Exchanges.refOf(first))
+        || (!keepingId.isEmpty()
+            && keepingId.equals(reservation.getCounter().getKeeping().getId()));
+  }
+
   /** Without those that were given up. */
   public static List<TicketLine> lines(BookingRecord reservation) {
     return reservation.getLinesList().stream().filter(line -> !line.getReturned()).toList();

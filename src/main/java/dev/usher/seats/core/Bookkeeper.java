@@ -9,6 +9,7 @@ import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
+import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.core.SeatResourceName.ResourceKey;
 import dev.usher.seats.ledger.Ledger;
 import dev.usher.seats.ledger.TicketLines;
@@ -244,10 +245,23 @@ public final class Bookkeeper {
     if (hasLedger()) {
       records.forEach(record -> append(index, timeMs, changed, record));
     }
+    if (closesReservation(changed)) {
+      changed.getCounterBuilder().setCloseTimeMillis(timeMs);
+    }
     var booking = changed.setRevision(index).build();
     bookings.put(booking, timeMs);
     observers.forEach(observer -> observer.accept(booking));
     return booking;
+  }
+
+  private boolean closesReservation(BookingRecord.Builder changed) {
+    return changed.getCounter().getPayByMillis() != 0
+        && changed.getState() != State.STATE_RESERVED
+        && version.has(ClusterFeature.ENDED_LINKS)
+        && bookings
+            .find(new ResourceKey(changed.getEventId(), changed.getBookingId()))
+            .filter(Reservations::isOpen)
+            .isPresent();
   }
 
   private void append(

@@ -185,7 +185,7 @@ final class VoucherTable {
         replaceCode(
             record.getRevision(),
             timeMs,
-            voucher.setHiddenFromLinks(true),
+            voucher.setHiddenFromLinks(!voucher.getLinksEnded()),
             LedgerRecord.newBuilder());
       }
       if (isRefund && voucher.getExpireTimeMillis() != 0) {
@@ -292,7 +292,7 @@ final class VoucherTable {
     var record = OrderHandler.by(command.getStaffUserId()).setReason(command.getReason());
     if (command.getReplaceCode()) {
       if (command.getAddressVersion() == 0) {
-        replaceCode(index, timeMs, voucher.setHiddenFromLinks(true), record);
+        replaceCode(index, timeMs, voucher.setHiddenFromLinks(!command.getLinksEnded()), record);
       } else if (command.getAddressVersion() > voucher.getAddressVersion()) {
         replaceCode(index, timeMs, voucher.setAddressVersion(command.getAddressVersion()), record);
       }
@@ -307,7 +307,7 @@ final class VoucherTable {
       add(index, timeMs, voucher, minor, record);
     }
     if (command.getVoided() && version.has(ClusterFeature.CODE_VERSIONS)) {
-      rows.put(voucher.setVoided(true).build());
+      rows.put(voucher.setVoided(true).setLinksEnded(command.getLinksEnded()).build());
     }
     return SeatResults.done();
   }

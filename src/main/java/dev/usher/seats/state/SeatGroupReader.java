@@ -28,6 +28,7 @@ import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.PromoCodeStatus;
 import dev.usher.seats.proto.Refusal;
+import dev.usher.seats.proto.ReissueTickets;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.TransferTickets;
@@ -256,6 +257,11 @@ final class SeatGroupReader implements SeatGroupView {
   @Override
   public SeatResult previewTransfer(TransferTickets command) {
     return modules.ticket.transfers().preview(command);
+  }
+
+  @Override
+  public SeatResult previewReissue(ReissueTickets command) {
+    return modules.ticket.transfers().previewReissue(command);
   }
 
   private List<BookingRecord> upgraded(List<BookingRecord> stored) {

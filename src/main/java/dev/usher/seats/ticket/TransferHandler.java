@@ -36,6 +36,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -108,11 +109,22 @@ public final class TransferHandler {
 
   /** Makes one issue, and so one mail, for each holder of the tickets. */
   SeatResult reissue(long index, long timeMs, ReissueTickets command) {
-    var seatIds = command.getSeatIdsList();
     var record =
         Bookkeeper.record(Type.TYPE_REISSUE)
             .setActor(Actor.ACTOR_STAFF)
             .setStaffUserId(command.getStaffUserId());
+    return decideReissue(command, (booking, issues) -> put(index, timeMs, booking, issues, record));
+  }
+
+  /** Whether {@link #reissue} would refuse; otherwise the booking as it is. */
+  public SeatResult previewReissue(ReissueTickets command) {
+    return decideReissue(command, (booking, issues) -> SeatResults.done(booking));
+  }
+
+  private SeatResult decideReissue(
+      ReissueTickets command,
+      BiFunction<BookingRecord, List<TicketIssue.Builder>, SeatResult> then) {
+    var seatIds = command.getSeatIdsList();
     return withBooking(
         new ResourceKey(command.getEventId(), command.getBookingId()),
         seatIds,
@@ -138,7 +150,7 @@ public final class TransferHandler {
               .or(() -> checkValid(booking, seatIds))
               .or(() -> checkLimits(booking, seatIds, true, issues.size()))
               .map(SeatResults::refused)
-              .orElseGet(() -> put(index, timeMs, booking, List.copyOf(issues.values()), record));
+              .orElseGet(() -> then.apply(booking, List.copyOf(issues.values())));
         });
   }
 

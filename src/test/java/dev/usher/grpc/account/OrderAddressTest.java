@@ -223,8 +223,9 @@ class OrderAddressTest {
   }
 
   @Test
-  void theLinkThatCameWithAStolenCodeDoesNotShowItsSuccessor() {
+  void aReplacedCodeEndsTheLinkThatCameWithItAndMailsOneThatShowsItsSuccessor() {
     var order = buy(anna);
+    orderMail(anna);
     var name = Map.of("name", order.get("name"));
     var gift = order.at("/gifts/0/voucher/name");
     var thief = shop.visitor().withLink(order.get("link").asText());
@@ -233,10 +234,10 @@ class OrderAddressTest {
         shop.staff("BOX_OFFICE")
             .call("voucher/ReplaceVoucherCode", Map.of("name", gift, "reason", "Stolen"));
 
-    assertThat(thief.ok("order/GetOrder", name).at("/gifts/0/voucher").has("code")).isFalse();
-    assertThat(
-            thief.reason("order/GetVoucherPdf", Map.of("name", gift, "source", order.get("name"))))
-        .isEqualTo("RESOURCE_NOT_FOUND");
+    assertThat(thief.reason("order/GetOrder", name)).isEqualTo("LINK_INVALID");
+    var owner = shop.visitor().withLink(shop.mailedLinks(anna, "/orders/").getFirst());
+    assertThat(owner.ok("order/GetOrder", name).at("/gifts/0/voucher/code"))
+        .isEqualTo(replaced.get("code"));
     assertThat(buyer.ok("order/GetOrder", name).at("/gifts/0/voucher/code"))
         .isEqualTo(replaced.get("code"));
   }

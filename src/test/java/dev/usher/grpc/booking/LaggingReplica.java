@@ -26,6 +26,7 @@ import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.PromoCodeStatus;
 import dev.usher.seats.proto.Refusal;
+import dev.usher.seats.proto.ReissueTickets;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.TransferTickets;
@@ -310,6 +311,11 @@ record LaggingReplica(Replica<SeatGroupView> origin, long knownFrom)
     @Override
     public SeatResult previewTransfer(TransferTickets command) {
       return now.previewTransfer(command);
+    }
+
+    @Override
+    public SeatResult previewReissue(ReissueTickets command) {
+      return now.previewReissue(command);
     }
 
     @Override

@@ -107,8 +107,7 @@ class TelephoneOrderTest {
     scene.call("clerk", "ReissueTicket", "name: '$paid' seats: '$event/seats/A-5'");
 
     assertThat(reason(tickets::get)).isEqualTo("LINK_INVALID");
-    assertThat(scene.call(link, "PayReservation", PAY).toString())
-        .doesNotContain(" code: ", "link: ");
+    assertThat(reason(() -> scene.call(link, "PayReservation", PAY))).isEqualTo("LINK_INVALID");
   }
 
   @Test

@@ -200,6 +200,38 @@ public final class HouseModel {
   }
 
   /**
+   * The bookings whose links a theft of this purchase's mail ends, with the person's reservations.
+   */
+  public List<ModelBooking> withLinksOf(ModelPayer stolen) {
+    var purchase = chainOf(stolen).toList();
+    var users = personOf(stolen);
+    return bookings().stream()
+        .filter(
+            each ->
+                purchase.contains(each)
+                    || (each.isReserved()
+                        && (users.contains(each.user())
+                            || purchase.stream()
+                                .anyMatch(
+                                    other ->
+                                        other instanceof ModelBooking booking
+                                            && each.hasBuyerOf(booking)))))
+        .toList();
+  }
+
+  /** The buyer and the users that are merged with it; none if the model does not know the buyer. */
+  public List<String> personOf(ModelPayer payer) {
+    var user =
+        switch (payer) {
+          case ModelBooking booking -> booking.user();
+          case ModelOrder order -> order.user().isEmpty() ? order.customer() : order.user();
+        };
+    return customer(user)
+        .map(found -> withDoubles(found.root()).stream().map(each -> each.user).toList())
+        .orElse(user.isEmpty() ? List.of() : List.of(user));
+  }
+
+  /**
    * Whether money that has paid for the voucher may be gone. The model learns in the evening whose
    * credit one is.
    */

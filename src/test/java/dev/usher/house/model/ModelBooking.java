@@ -117,6 +117,10 @@ public final class ModelBooking extends ModelPayer {
         || (!purchase.address.isEmpty() && purchase.address.equals(other.purchase.address));
   }
 
+  boolean hasBuyerOf(ModelBooking other) {
+    return hasCustomerOf(other) || (bill.isPresent() && bill.equals(other.bill));
+  }
+
   /** The address that was given at the sale. */
   public String firstAddress() {
     return purchase.address;
@@ -158,7 +162,7 @@ public final class ModelBooking extends ModelPayer {
     return isReserved() && !seated(purchase.clock.getAsLong()).isEmpty();
   }
 
-  boolean wasReserved() {
+  public boolean wasReserved() {
     return payByMs != Long.MAX_VALUE
         || (!isPaid && purchase.channel == ModelPurchase.Channel.COUNTER);
   }

@@ -46,6 +46,7 @@ final class Circumstances {
   private final Map<String, Voucher> vouchersByCode = new HashMap<>();
   private final Set<String> badCards = new HashSet<>();
   private final Set<ModelBooking> withEndedLinks = new HashSet<>();
+  private final Set<String> robbed = new HashSet<>();
 
   /** These four are as of this morning, when all was quiet. */
   private final Map<String, Integer> usesLeft = new HashMap<>();
@@ -86,6 +87,11 @@ final class Circumstances {
 
   void noteEndedLinks(ModelBooking booking) {
     withEndedLinks.add(booking);
+  }
+
+  /** The pay links of these users have ended. */
+  void noteTheft(List<String> users) {
+    robbed.addAll(users);
   }
 
   void noteEmptyVouchers(Set<String> names) {
@@ -362,9 +368,19 @@ final class Circumstances {
   boolean mayHaveAnEndedLink(Call call) {
     var recovered = others(call, "RecoverAccount").map(other -> other.caller.name).toList();
     return booking(call).anyMatch(withEndedLinks::contains)
+        || booking(call).anyMatch(each -> each.wasReserved() && robbed.contains(each.user()))
         || booking(call)
             .map(each -> house.customers.get(each.user()))
             .anyMatch(buyer -> buyer != null && recovered.contains(buyer.caller.name));
+  }
+
+  boolean mayHaveLostTheSessionOfALink(Call call) {
+    return house.customers.values().stream()
+        .anyMatch(
+            each ->
+                each.hasSessionByLink
+                    && each.caller.equals(call.caller)
+                    && robbed.contains(each.user));
   }
 
   boolean hasABadCard(Call call) {

@@ -415,24 +415,26 @@ final class Clerks {
   void reissue() {
     house.withBooking(
         SimulatedHouse::hasTickets,
-        (booking, errand) -> {
-          var tickets = house.someOf(booking.ticketsLeft());
-          boolean toBuyer = house.chance(40);
-          var checks =
-              tickets.stream()
-                  .map(ticket -> toBuyer ? booking.mail().buyer() : booking.mail().holderOf(ticket))
-                  .distinct()
-                  .map(holder -> house.linksToEnd(booking, holder))
-                  .toList();
-          readCodes(booking);
-          clerk.call(
-              ReissueTicketRequest.newBuilder()
-                  .setName(booking.name())
-                  .addAllSeats(seatNames(booking, tickets))
-                  .setToBuyer(toBuyer));
-          booking.reissued(tickets, toBuyer);
-          checks.forEach(Runnable::run);
-        });
+        (booking, errand) -> house.reportTheft(booking, List.of(booking), () -> reissue(booking)));
+  }
+
+  private void reissue(ModelBooking booking) {
+    var tickets = house.someOf(booking.ticketsLeft());
+    boolean toBuyer = house.chance(40);
+    var checks =
+        tickets.stream()
+            .map(ticket -> toBuyer ? booking.mail().buyer() : booking.mail().holderOf(ticket))
+            .distinct()
+            .map(holder -> house.linksToEnd(booking, holder))
+            .toList();
+    readCodes(booking);
+    clerk.call(
+        ReissueTicketRequest.newBuilder()
+            .setName(booking.name())
+            .addAllSeats(seatNames(booking, tickets))
+            .setToBuyer(toBuyer));
+    booking.reissued(tickets, toBuyer);
+    checks.forEach(Runnable::run);
   }
 
   /** As when the tickets are printed. Only while the booking is taken. */

@@ -1,14 +1,17 @@
 package dev.usher.house.people;
 
+import dev.usher.api.auth.v1.SendBookingLinksRequest;
 import dev.usher.api.auth.v1.UpdateContactRequest;
 import dev.usher.api.customer.v1.CustomerFile;
 import dev.usher.api.customer.v1.CustomerRecord;
+import dev.usher.api.customer.v1.EndCustomerLinksRequest;
 import dev.usher.api.customer.v1.EraseCustomerRequest;
 import dev.usher.api.customer.v1.Erasure;
 import dev.usher.api.customer.v1.GetCustomerRequest;
 import dev.usher.api.customer.v1.MergeCustomerRequest;
 import dev.usher.api.customer.v1.PreviewErasureRequest;
 import dev.usher.api.customer.v1.SaveCustomerRequest;
+import dev.usher.api.order.v1.GetBillRequest;
 import dev.usher.house.model.Expect;
 import dev.usher.house.model.ModelBooking;
 import dev.usher.house.model.ModelCustomer;
@@ -18,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Staff who look after the saved customers, while other errands sell to them. */
 record CustomerClerks(SimulatedHouse house, Patrons patrons, ApiCaller clerk, ApiCaller operator) {
@@ -129,7 +133,10 @@ record CustomerClerks(SimulatedHouse house, Patrons patrons, ApiCaller clerk, Ap
     withCustomer(
         customer -> {
           if (!customer.wasCorrected && !house.model.isRenewing) {
-            changeAlone(List.of(customer), List.of(), () -> correctAddress(customer));
+            changeAlone(
+                house.model.withDoubles(customer.root()),
+                List.of(),
+                () -> correctAddress(customer));
           }
         });
   }
@@ -143,10 +150,58 @@ record CustomerClerks(SimulatedHouse house, Patrons patrons, ApiCaller clerk, Ap
       }
     }
     customer.wasCorrected = true;
+    house.circumstances.noteTheft(usersOf(house.model.withDoubles(customer.root())));
     clerk.call(UpdateContactRequest.newBuilder().setName(customer.user).setEmail(address));
     house.model.corrected(customer, address);
     checks.forEach(Runnable::run);
     house.count(Reached.ADDRESS_OF_A_CUSTOMER_IS_CORRECTED);
+  }
+
+  private static List<String> usersOf(List<ModelCustomer> customers) {
+    return customers.stream().map(each -> each.user).toList();
+  }
+
+  /** A thief tries every link in a customer's mail, and the customer asks for new ones. */
+  void endLinks() {
+    withCustomer(
+        customer -> {
+          var person = house.model.withDoubles(customer.root());
+          var users = usersOf(person);
+          var addresses =
+              person.stream().map(each -> each.address).filter(each -> !each.isEmpty()).toList();
+          var own = users.stream().flatMap(user -> house.model.bookingsOf(user).stream()).toList();
+          // Guests with one of the addresses lose their links too.
+          var guests =
+              house.model.bookings().stream()
+                  .filter(each -> addresses.stream().anyMatch(each.mail()::hasReader))
+                  .flatMap(
+                      each ->
+                          Stream.concat(
+                              Stream.of(each),
+                              each.user().isEmpty()
+                                  ? Stream.empty()
+                                  : house.model.bookingsOf(each.user()).stream()));
+          var all = Stream.concat(own.stream(), guests).distinct().toList();
+          change(
+              person, () -> house.endLinks(users, all, List.of(), () -> endLinks(customer, own)));
+        });
+  }
+
+  private void endLinks(ModelCustomer customer, List<ModelBooking> bookings) {
+    var checks = new ArrayList<Runnable>();
+    for (var booking : bookings) {
+      checks.add(house.linksToEnd(booking, booking.mail().buyer()));
+      var path = booking.name().replace("events/", "/pay/").replace("/bookings", "");
+      var bill = GetBillRequest.newBuilder().setName(booking.name() + "/bill");
+      for (var link : house.mailboxes.links(booking.mail().buyer(), path)) {
+        checks.add(() -> new ApiCaller(house, "thief").withLink(link).expectRefusal(bill));
+      }
+    }
+    clerk.call(EndCustomerLinksRequest.newBuilder().setName(customer.user));
+    checks.forEach(Runnable::run);
+    if (!customer.address.isEmpty()) {
+      clerk.call(SendBookingLinksRequest.newBuilder().setEmail(customer.address));
+    }
   }
 
   void merge() {

@@ -243,6 +243,10 @@ record OrderBuyers(SimulatedHouse house, Patrons patrons, OrderBook book) {
   }
 
   private void correctAddress(Patron guest, ModelOrder order) {
+    house.reportTheft(order, order.partsAtItsAddress(), () -> redirect(guest, order));
+  }
+
+  private void redirect(Patron guest, ModelOrder order) {
     var address = patrons.newAddress();
     var errands = new LinkedHashMap<ModelBooking, ModelBooking.Errand>();
     var checks = new ArrayList<Runnable>();

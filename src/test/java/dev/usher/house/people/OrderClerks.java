@@ -30,8 +30,10 @@ import dev.usher.api.order.v1.VoidVoucherRequest;
 import dev.usher.api.order.v1.Voucher;
 import dev.usher.api.order.v1.VoucherHistory;
 import dev.usher.house.model.Expect;
+import dev.usher.house.model.ModelBooking;
 import dev.usher.house.model.ModelImport;
 import dev.usher.house.model.ModelOrder;
+import dev.usher.house.model.ModelPayer;
 import dev.usher.house.model.ModelPurchase.Channel;
 import dev.usher.house.people.Patrons.Visitor;
 import java.time.Duration;
@@ -141,16 +143,32 @@ record OrderClerks(
   void replaceCode() {
     book.anyVoucher()
         .ifPresent(
-            stolen -> {
-              book.keep(
-                  clerk.call(
-                      ReplaceVoucherCodeRequest.newBuilder()
-                          .setName(stolen.getName())
-                          .setReason(REASON)));
-              house.model.vouchers().replacedCode(stolen.getName());
-              var found = clerk.attempt(CheckVoucherRequest.newBuilder().setCode(stolen.getCode()));
-              Expect.that(found.isEmpty(), "the replaced code of %s works", stolen.getName());
-            });
+            stolen ->
+                house
+                    .model
+                    .payer(stolen.getSource())
+                    .ifPresentOrElse(
+                        source ->
+                            house.reportTheft(source, List.of(), () -> replaceCode(stolen, source)),
+                        () -> replaceCode(stolen)));
+  }
+
+  /** The links of the order's tickets were in the same mail as the code. */
+  private void replaceCode(Voucher stolen, ModelPayer source) {
+    var parts =
+        source instanceof ModelOrder order ? order.partsAtItsAddress() : List.<ModelBooking>of();
+    var checks = parts.stream().map(part -> house.linksToEnd(part, part.mail().buyer())).toList();
+    replaceCode(stolen);
+    checks.forEach(Runnable::run);
+  }
+
+  private void replaceCode(Voucher stolen) {
+    book.keep(
+        clerk.call(
+            ReplaceVoucherCodeRequest.newBuilder().setName(stolen.getName()).setReason(REASON)));
+    house.model.vouchers().replacedCode(stolen.getName());
+    var found = clerk.attempt(CheckVoucherRequest.newBuilder().setCode(stolen.getCode()));
+    Expect.that(found.isEmpty(), "the replaced code of %s works", stolen.getName());
   }
 
   /** Orders may overlap it, so only its history has the amount. */

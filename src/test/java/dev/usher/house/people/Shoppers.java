@@ -440,6 +440,7 @@ final class Shoppers {
         session.getUser().getEmail(), email, "the address of %s", session.getUser().getName());
     visitor.setToken(session.getToken());
     var guest = new Patron(visitor, session.getUser().getName(), email, true);
+    guest.hasSessionByLink = true;
     guest.waitsFor.add(show);
     house.customers.put(guest.user, guest);
     patrons.occupy(guest, this::takeOffer);

@@ -17,6 +17,7 @@ import dev.usher.grpc.ExceptionMapper;
 import dev.usher.grpc.RequestMetrics;
 import dev.usher.house.model.HouseModel;
 import dev.usher.house.model.ModelBooking;
+import dev.usher.house.model.ModelPayer;
 import dev.usher.house.model.ModelPurchase;
 import dev.usher.house.model.ModelPurchase.Told;
 import dev.usher.house.model.ModelShow;
@@ -163,6 +164,37 @@ final class SimulatedHouse {
         count(Reached.ENDED_LINK_IS_REFUSED);
       }
     };
+  }
+
+  /**
+   * Reports that the mail of a purchase is stolen, unless another errand uses a link that ends with
+   * it: nobody would know the outcome of that errand's call.
+   *
+   * @param own bookings that the calling errand has taken
+   */
+  void reportTheft(ModelPayer stolen, List<ModelBooking> own, Runnable report) {
+    var users = model.personOf(stolen);
+    endLinks(users, model.withLinksOf(stolen), own, report);
+  }
+
+  /** The same for a call that ends the links of these bookings, and these users' pay links. */
+  void endLinks(
+      List<String> users, List<ModelBooking> bookings, List<ModelBooking> own, Runnable end) {
+    var others = bookings.stream().filter(each -> !own.contains(each)).toList();
+    if (others.stream().anyMatch(ModelBooking::isTaken)
+        || users.stream()
+            .map(customers::get)
+            .anyMatch(each -> each != null && each.hasSessionByLink && each.isOccupied)) {
+      return;
+    }
+    var errands = others.stream().map(ModelBooking::take).toList();
+    bookings.forEach(circumstances::noteEndedLinks);
+    circumstances.noteTheft(users);
+    try {
+      end.run();
+    } finally {
+      errands.forEach(ModelBooking.Errand::close);
+    }
   }
 
   static boolean hasTickets(ModelBooking booking) {

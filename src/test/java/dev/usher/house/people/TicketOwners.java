@@ -331,18 +331,22 @@ final class TicketOwners {
   void correctAddress(ApiCaller boxOffice) {
     house.withBooking(
         booking -> hasTickets(booking) && isOfAGuest(booking),
-        (booking, errand) -> {
-          var guest = house.customers.get(booking.user());
-          var address = patrons.newAddress();
-          var request =
-              RedirectBookingRequest.newBuilder().setName(booking.name()).setEmail(address);
-          var check = house.linksToEnd(booking, booking.mail().buyer());
-          callerOf(booking, "").ifPresent(byLink -> byLink.expectRefusal(request.clone()));
-          booking.mail().mayGoTo(address);
-          (guest != null && house.chance(50) ? guest.caller : boxOffice).call(request);
-          booking.redirected(errand, address);
-          check.run();
-        });
+        (booking, errand) ->
+            house.reportTheft(
+                booking, List.of(booking), () -> correctAddress(booking, errand, boxOffice)));
+  }
+
+  private void correctAddress(
+      ModelBooking booking, ModelBooking.Errand errand, ApiCaller boxOffice) {
+    var guest = house.customers.get(booking.user());
+    var address = patrons.newAddress();
+    var request = RedirectBookingRequest.newBuilder().setName(booking.name()).setEmail(address);
+    var check = house.linksToEnd(booking, booking.mail().buyer());
+    callerOf(booking, "").ifPresent(byLink -> byLink.expectRefusal(request.clone()));
+    booking.mail().mayGoTo(address);
+    (guest != null && house.chance(50) ? guest.caller : boxOffice).call(request);
+    booking.redirected(errand, address);
+    check.run();
   }
 
   private boolean isOfAGuest(ModelBooking booking) {

@@ -1,0 +1,132 @@
+package dev.usher.directory;
+
+import dev.usher.directory.AccountDirectoryView.User;
+import dev.usher.directory.proto.DirectoryResult;
+import dev.usher.directory.proto.EndPurchaseLinks;
+import dev.usher.directory.proto.EndedLinks;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Ends links by raising the counts that their tokens sign. Every report of a stolen or misdirected
+ * mail comes here, and ends all its links in one entry of the log.
+ */
+public final class LinkCounts {
+  /** A user who would have more bookings with ended links has all links ended instead. */
+  public static final int MAX_BOOKINGS = 200;
+
+  /** Of the guests that have one address, only the newest lose their links with a customer. */
+  private static final int MAX_GUESTS_PER_ADDRESS = 1_000;
+
+  private final UserTable users;
+  private final GuestTable guests;
+  private final SessionTable sessions;
+
+  LinkCounts(UserTable users, GuestTable guests, SessionTable sessions) {
+    this.users = users;
+    this.guests = guests;
+    this.sessions = sessions;
+  }
+
+  /**
+   * @param booking as {@link User#bookingKey}
+   */
+  public static int ofBooking(User user, String booking) {
+    return user.account().getEndedLinks().getBookingsList().stream()
+        .filter(each -> each.getBooking().equals(booking))
+        .mapToInt(EndedLinks.OfBooking::getCount)
+        .sum();
+  }
+
+  /** A mailbox also has the links of the guests with its address that nobody has merged. */
+  DirectoryResult endAll(long timeMs, String userId) {
+    var person = personOf(userId);
+    if (person.isEmpty()) {
+      return DirectoryResults.notFound("users/" + userId);
+    }
+    var atSameAddress = person.stream().map(User::email).distinct().flatMap(this::usersAt);
+    var all = Stream.concat(person.stream(), atSameAddress).distinct().toList();
+    all.forEach(user -> store(timeMs, user, withAllEnded(user), ""));
+    return DirectoryResults.done();
+  }
+
+  private Stream<User> usersAt(String email) {
+    return Stream.concat(
+        users.findByEmail(email).filter(User::mayBeCustomer).stream(),
+        guests.addresses().find(email).limit(MAX_GUESTS_PER_ADDRESS));
+  }
+
+  DirectoryResult endPurchase(long timeMs, EndPurchaseLinks command) {
+    if (command.getUsersList().stream()
+        .flatMap(each -> each.getBookingsList().stream())
+        .anyMatch(name -> name.length() > 2 * AccountDirectoryLimits.MAX_ID_LENGTH + 1)) {
+      return DirectoryResults.malformed("bookings: too long");
+    }
+    for (var each : command.getUsersList()) {
+      users
+          .find(each.getUserId())
+          .ifPresent(
+              user ->
+                  store(
+                      timeMs,
+                      user,
+                      withEnded(user, each.getBookingsList()),
+                      command.getKeptSessionId()));
+    }
+    return DirectoryResults.done();
+  }
+
+  /**
+   * Staff have corrected a user's address, which has ended the links of its bookings there. Ends
+   * the person's pay links too, and all links of the merged users that have the wrong address.
+   */
+  void addressCorrected(long timeMs, String userId, String wrongEmail) {
+    for (var user : personOf(userId)) {
+      boolean isMisdirected = !wrongEmail.isEmpty() && user.email().equals(wrongEmail);
+      store(timeMs, user, isMisdirected ? withAllEnded(user) : withEnded(user, List.of()), "");
+    }
+  }
+
+  /** The customer that a user is or is merged into, and all users that are merged into that one. */
+  private List<User> personOf(String userId) {
+    return users.find(userId).map(user -> users.find(user.mergedInto()).orElse(user)).stream()
+        .flatMap(root -> Stream.concat(Stream.of(root.userId()), root.mergedIds().stream()))
+        .map(users::find)
+        .flatMap(Optional::stream)
+        .toList();
+  }
+
+  /** The new count is part of every token, so the other counts can start again. */
+  private static EndedLinks.Builder withAllEnded(User user) {
+    return EndedLinks.newBuilder().setAllCount(user.account().getEndedLinks().getAllCount() + 1);
+  }
+
+  private static EndedLinks.Builder withEnded(User user, List<String> bookings) {
+    var before = user.account().getEndedLinks();
+    var ended = before.toBuilder().setPayCount(before.getPayCount() + 1).clearBookings();
+    before.getBookingsList().stream()
+        .filter(each -> !bookings.contains(each.getBooking()))
+        .forEach(ended::addBookings);
+    bookings.stream()
+        .distinct()
+        .forEach(
+            name ->
+                ended.addBookingsBuilder().setBooking(name).setCount(ofBooking(user, name) + 1));
+    return ended.getBookingsCount() > MAX_BOOKINGS ? withAllEnded(user) : ended;
+  }
+
+  /**
+   * A guest cannot log in, so each session that is newer than the guest came from the link of a
+   * waiting list. Such a session would be given the new links, and therefore ends with the old.
+   */
+  private void store(long timeMs, User user, EndedLinks.Builder ended, String keptSessionId) {
+    users.put(
+        user.withAccount(user.account().toBuilder().setEndedLinks(ended.setTimeMillis(timeMs))));
+    if (user.guest()
+        && sessions.sessionsOf(user.userId()).stream()
+            .anyMatch(session -> session.createTimeMs() > user.createTimeMs())) {
+      sessions.endAll(user.userId(), keptSessionId);
+    }
+  }
+}

@@ -1,0 +1,167 @@
+package dev.usher.grpc.account;
+
+import com.google.protobuf.Empty;
+import dev.usher.api.customer.v1.EndCustomerLinksRequest;
+import dev.usher.auth.Role;
+import dev.usher.directory.AccountDirectoryView.User;
+import dev.usher.directory.LinkCounts;
+import dev.usher.directory.proto.DirectoryCommand;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.RequestIds;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.raft.Bytes;
+import dev.usher.replica.ClusterFeature;
+import dev.usher.seats.UserBookingsQuery;
+import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRef;
+import dev.usher.seats.proto.ExchangeRecord;
+import dev.usher.seats.proto.OrderPart;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Ends the links of a mail that is in the wrong hands. A handler calls this <em>before</em> it
+ * replaces a code or an address. So no stolen link ever sees a new code, the mail with the new
+ * codes has the new links, and a call that breaks off has ended either all links or none. A
+ * repeated call ends nothing again.
+ */
+public final class TheftReports {
+  /** Of the hash of a call's request key, which makes the key of its ended links. */
+  private static final int KEY_BYTES = 16;
+
+  private TheftReports() {}
+
+  public static boolean areOn(CallContext call) {
+    return ClusterFeature.ENDED_LINKS.isOn(call.directory().replica())
+        && ClusterFeature.ENDED_LINKS.isOn(call.seats().all());
+  }
+
+  public static Empty endAllLinks(EndCustomerLinksRequest in, CallContext call) {
+    var userId = ResourceNames.parse(in.getName(), "users", "name", call.fields());
+    call.checkWithRequestId();
+    ApiErrors.requireSupported(areOn(call));
+    if (call.readDirectory(view -> view.user(userId).filter(User::mayBeCustomer)).isEmpty()) {
+      throw ApiErrors.notFound(in.getName());
+    }
+    var command = DirectoryCommand.newBuilder();
+    command.getEndAllLinksBuilder().setUserId(userId);
+    call.propose(call.requestKey(), Bytes.wrap(RequestIds.sha256(userId)), command.build());
+    return Empty.getDefaultInstance();
+  }
+
+  /** As {@link #endLinks(BookingRecord, Collection, CallContext)}, for the buyer's mail. */
+  public static List<BookingRecord> endLinks(BookingRecord stolen, CallContext call) {
+    return endLinks(stolen, List.of(stolen.getUserId()), call);
+  }
+
+  /**
+   * Ends the links of the purchase to which a booking or order belongs, and every pay link of the
+   * person. The link of an open reservation pays too, and so ends as well. Does nothing while some
+   * nodes run an older version.
+   *
+   * @param readerIds whose mail is stolen: the buyer, or users to whom tickets were sent
+   * @return the bookings and orders whose buyers' links have ended
+   */
+  public static List<BookingRecord> endLinks(
+      BookingRecord stolen, Collection<String> readerIds, CallContext call) {
+    if (!areOn(call)) {
+      return List.of();
+    }
+    var users = usersOf(readerIds, call);
+    var ended = new ArrayList<>(reservationsOf(users, call));
+    users.stream()
+        .filter(
+            user -> user.userId().equals(stolen.getUserId()) && readerIds.contains(user.userId()))
+        .forEach(buyer -> ended.addAll(purchaseOf(stolen, buyer, call)));
+    var command = DirectoryCommand.newBuilder();
+    var links = command.getEndPurchaseLinksBuilder().setKeptSessionId(call.principal().sessionId());
+    for (var user : users) {
+      var ofUser = links.addUsersBuilder().setUserId(user.userId());
+      ended.stream()
+          .filter(each -> each.getUserId().equals(user.userId()))
+          .limit(LinkCounts.MAX_BOOKINGS + 1)
+          .forEach(
+              each -> ofUser.addBookings(User.bookingKey(each.getEventId(), each.getBookingId())));
+    }
+    var request = HexFormat.of().formatHex(RequestIds.sha256(call.requestKey()), 0, KEY_BYTES);
+    call.propose(
+        RequestIds.idempotencyKey(call.userId(), "EndLinks", request),
+        Bytes.wrap(RequestIds.sha256(stolen.getEventId(), stolen.getBookingId())),
+        command.build());
+    return ended;
+  }
+
+  /** A merged guest may be a stranger, so only a report by staff reaches the whole person. */
+  private static List<User> usersOf(Collection<String> readerIds, CallContext call) {
+    boolean isStaff = call.has(Role.BOX_OFFICE) || call.has(Role.FINANCE);
+    return call.readDirectory(
+        view ->
+            readerIds.stream()
+                .flatMap(
+                    id ->
+                        isStaff
+                            ? view.customerOf(id).map(view::withDoubles).orElse(List.of()).stream()
+                            : view.user(id).stream())
+                .distinct()
+                .toList());
+  }
+
+  private static List<BookingRecord> reservationsOf(List<User> users, CallContext call) {
+    return call.readAll(
+        view ->
+            users.stream()
+                .flatMap(user -> view.counter().reservationsOf(user.userId()).stream())
+                .toList(),
+        UserBookingsQuery.Order.OLDEST_FIRST);
+  }
+
+  /**
+   * The booking with its order, that order's parts, and what they were exchanged for or paid by:
+   * their links lead to each other, or show the same credit. Leaves out those at another address,
+   * whose links the stolen mail does not have.
+   */
+  private static List<BookingRecord> purchaseOf(
+      BookingRecord stolen, User buyer, CallContext call) {
+    var found = new ArrayList<>(List.of(stolen));
+    var seen = new HashSet<>(List.of(Exchanges.refOf(stolen)));
+    for (int i = 0; i < found.size() && found.size() <= LinkCounts.MAX_BOOKINGS; i++) {
+      for (var ref : neighbours(found.get(i))) {
+        if (seen.add(ref)) {
+          call.readBooking(ref)
+              .filter(each -> each.getUserId().equals(buyer.userId()))
+              .ifPresent(found::add);
+        }
+      }
+    }
+    var email = buyer.addressOf(stolen.getEventId(), stolen.getBookingId()).getEmail();
+    return found.stream()
+        .filter(
+            each ->
+                found.size() > LinkCounts.MAX_BOOKINGS
+                    || buyer
+                        .addressOf(each.getEventId(), each.getBookingId())
+                        .getEmail()
+                        .equals(email))
+        .toList();
+  }
+
+  private static List<BookingRef> neighbours(BookingRecord booking) {
+    var counter = booking.getCounter();
+    return Stream.of(
+            Stream.of(
+                Exchanges.payer(booking),
+                booking.getOrder().getOldTickets().getBooking(),
+                counter.getSuccessor(),
+                Exchanges.ref(booking.getEventId(), counter.getReservationId())),
+            booking.getOrder().getPartsList().stream().map(OrderPart::getBooking),
+            booking.getExchangesList().stream().map(ExchangeRecord::getNewBooking))
+        .flatMap(refs -> refs)
+        .toList();
+  }
+}

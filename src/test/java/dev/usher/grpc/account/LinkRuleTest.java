@@ -1,0 +1,615 @@
+package dev.usher.grpc.account;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.api.order.v1.Bill;
+import dev.usher.api.order.v1.Order;
+import dev.usher.auth.link.LinkKind;
+import dev.usher.auth.link.LinkSigner;
+import dev.usher.grpc.CallAuthorizer;
+import dev.usher.grpc.policy.MethodPolicy;
+import dev.usher.grpc.testing.ApiError;
+import dev.usher.grpc.testing.ApiScene;
+import dev.usher.grpc.testing.EdgeFixture;
+import dev.usher.mail.TestInbox;
+import dev.usher.mail.outbox.TestOutbox;
+import dev.usher.seats.SeatGroups;
+import dev.usher.seats.proto.DeleteHold;
+import dev.usher.seats.proto.SeatCommand;
+import dev.usher.ticket.BookingName;
+import io.grpc.Metadata;
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.FieldSource;
+
+/**
+ * The rule for links (docs/reference/guests.md#links): each has a scope, an end and a version.
+ *
+ * <p>A buyer has an $order with a gift and the parts $first and $second, $another booking, and a
+ * bill of two reservations, $kept and $keptToo.
+ */
+@Tag("slow")
+class LinkRuleTest {
+  /**
+   * @param path where the link leads, with the ids of a thing as its name has them
+   * @param reach all that its holder gets to, also through the links in answers and mails
+   */
+  private record Row(LinkKind kind, String path, String reach) {}
+
+  /** With PayReservation and CreateOrder, a link buys $new: a booking or order of its own. */
+  static final List<Row> ROWS =
+      List.of(
+          new Row(LinkKind.TICKETS, "$first", "$first"),
+          new Row(LinkKind.TICKETS, "$another", "$another"),
+          new Row(LinkKind.TICKETS, "$kept", "$kept $kept/bill $keptToo:billed $new"),
+          new Row(LinkKind.ORDER, "$order", "$order $first $second"),
+          new Row(LinkKind.PAY, "$kept/bill", "$kept/bill $kept:billed $keptToo:billed $new $kept"),
+          new Row(LinkKind.CONFIRM_EMAIL, "/account/confirm#", "ConfirmEmail"),
+          new Row(LinkKind.RESET_PASSWORD, "/account/reset#", "RecoverAccount"),
+          new Row(LinkKind.JOIN_WAITLIST, "/waitlist#join", "OpenWaitlistLink LeaveWaitlistByLink"),
+          new Row(LinkKind.WISH, "/waitlist#u", "OpenWaitlistLink LeaveWaitlistByLink"),
+          new Row(
+              LinkKind.CONFIRM_NEWSLETTER,
+              "/newsletter/confirm#",
+              "ConfirmConsent WithdrawConsentByLink"),
+          new Row(LinkKind.LEAVE_NEWSLETTER, "/newsletter/withdraw#", "WithdrawConsentByLink"));
+
+  /**
+   * Each method that takes the link of a booking, an order or a bill, which is $it. Reads come
+   * first, and the last read shows what the changes have led to.
+   */
+  private static final List<String> BY_NAME =
+      """
+      GetBooking name: '$it'
+      GetBookingCalendar name: '$it'
+      GetBookingPdf name: '$it' content: CONTENT_RECEIPTS
+      ListReceipts parent: '$it'
+      GetOrder name: '$it'
+      GetOrderPdf name: '$it'
+      GetVoucherPdf source: '$it' name: '$gift'
+      GetBill name: '$it'
+      QuoteOrder bill: '$it' items { reservations: '$kept' }
+      ListCredit name: '$it'
+      SetReceiptBuyer parent: '$it' buyer_display_name: 'Eve' buyer_postal_address: 'York'
+      TransferTicket name: '$it' seats: '$event/seats/A-1' email: '$thief'
+      ReturnVoucher name: '$it' voucher: '$gift'
+      ReturnTickets name: '$it' validate_only: true
+      TakeCredit name: '$it'
+      CreateOrder bill: '$it' items { reservations: '$kept' } $visa request_id: 'eve'
+      PayReservation name: '$it' $visa request_id: 'eve'
+      CancelOrder name: '$it'
+      CancelBooking name: '$it' unfinished_only: true
+      GetBooking name: '$it'
+      """
+          .lines()
+          .toList();
+
+  /** Each method that takes the token of another link, which is $it. */
+  private static final List<String> BY_TOKEN =
+      """
+      ConfirmEmail token: '$it'
+      RecoverAccount token: '$it' new_password: 'another long password'
+      OpenWaitlistLink token: '$it'
+      CreateOfferSession token: '$it'
+      LeaveWaitlistByLink token: '$it'
+      ConfirmConsent token: '$it' wording: 'Write to me.'
+      WithdrawConsentByLink token: '$it'
+      """
+          .lines()
+          .toList();
+
+  private static final List<String> THINGS =
+      List.of("$order", "$first", "$second", "$another", "$kept", "$keptToo");
+  private static final Pattern LINK = Pattern.compile("(?:link|token): \"([^\"]+)\"");
+  private static final Pattern DENIAL =
+      Pattern.compile("LINK_INVALID|FIELD_INVALID|RESOURCE_NOT_FOUND|SESSION_.*|ROLE_REQUIRED");
+
+  @AutoClose private final EdgeFixture edge = new EdgeFixture();
+  private final ApiScene scene = prepare(edge);
+  private final TestOutbox outbox = new TestOutbox(edge);
+
+  private static ApiScene prepare(EdgeFixture edge) {
+    ApiScene.prepare(edge);
+    return new ApiScene(edge)
+        .put("$thief", "eve@example.org")
+        .put("$visa", "provider_payment_method: 'pm_card_visa'");
+  }
+
+  private void keep(String thing, String path, String request) {
+    scene.put(thing, scene.field("clerk", path, request));
+  }
+
+  private void sellToACustomer() {
+    keep(
+        "$buyer",
+        "SaveCustomer name",
+        "customer { display_name: 'Erna' email: 'erna@example.org' }");
+    scene.put("$address", "erna@example.org");
+    sell();
+  }
+
+  private void sellToAnAccount() {
+    scene.put("$buyer", scene.get("$user")).put("$address", scene.get("$email"));
+    sell();
+  }
+
+  private void sell() {
+    scene
+        .put("$elsewhere", new ApiScene(edge).get("$event"))
+        .put("$to", scene.fill("customer { user: '$buyer' }"));
+    var order =
+        scene.call(
+            Order.class,
+            "clerk",
+            "SellOrder",
+            "items { %s gifts { $euros } } $to $cash request_id: 'o'".formatted(holds("A-1")));
+    scene
+        .put("$order", order.getName())
+        .put("$first", order.getParts(0).getBooking())
+        .put("$second", order.getParts(1).getBooking())
+        .put("$gift", order.getGifts(0).getVoucher().getName());
+    keep(
+        "$another",
+        "SellTickets name",
+        "parent: '$event' choice { seats: '$event/seats/A-2' } $to $cash request_id: 'a'");
+    var bill =
+        scene.call(
+            Bill.class,
+            "clerk",
+            "ReserveOrder",
+            "items { %s } $to pay_by_time { $soon } request_id: 'k'".formatted(holds("A-3")));
+    scene
+        .put("$kept", bill.getReservations(0).getBooking().getName())
+        .put("$keptToo", bill.getReservations(1).getBooking().getName());
+    outbox.send();
+  }
+
+  private String holds(String seat) {
+    return Stream.of("$event", "$elsewhere")
+        .map(event -> "parent: '%s' choice { seats: '%1$s/seats/%s' }".formatted(event, seat))
+        .map(request -> "holds: '" + scene.field("clerk", "HoldSeats name", request) + "' ")
+        .reduce("", String::concat);
+  }
+
+  private void reserve(String thing, String seat) {
+    keep(
+        thing,
+        "ReserveTickets name",
+        "parent: '$event' choice { seats: '$event/seats/%s' } $to request_id: '%1$s'"
+            .formatted(seat));
+  }
+
+  private void pass(Duration time) {
+    edge.groups().forEach(log -> log.advanceTime(time));
+    // Log time moves only with an entry.
+    var entry = SeatCommand.newBuilder().setDeleteHold(DeleteHold.getDefaultInstance()).build();
+    for (var group : edge.seats.all()) {
+      EdgeFixture.await(
+          SeatGroups.propose(group, "", entry, EdgeFixture.TIMEOUT).toCompletableFuture());
+    }
+    edge.accounts.logInAgain();
+  }
+
+  /** A reservation's links are those that the box office reads out; the others were mailed. */
+  private String linkOf(String path) {
+    if (path.startsWith("$kept")) {
+      var field = path.endsWith("/bill") ? "bill_link" : "payment_link";
+      return scene.field(
+          "clerk", "GetBooking counter." + field, "name: '" + path.replace("/bill", "") + "'");
+    }
+    if (path.startsWith("$")) {
+      return mailedTo(scene.get("$address")).stream()
+          .filter(link -> leadsTo(link, path))
+          .toList()
+          .getLast();
+    }
+    return switch (path) {
+      case "/account/confirm#" -> scene.fill("$mailedToken# $confirmationMail");
+      case "/account/reset#" -> scene.fill("$mailedToken# $passwordMail");
+      case "/waitlist#join" -> scene.fill("$invitationToken# $invitation");
+      case "/waitlist#u" -> scene.get("$wishToken");
+      case "/newsletter/confirm#" -> scene.fill("$consentToken# $consentMail");
+      case "/newsletter/withdraw#" -> scene.get("$withdrawalLink");
+      default -> throw new AssertionError("no way to get the link " + path);
+    };
+  }
+
+  private boolean leadsTo(String link, String thing) {
+    return link.contains(scene.get(thing).replaceFirst(".*/", "/") + "#");
+  }
+
+  private List<String> mailedTo(String address) {
+    outbox.send();
+    return edge.inbox.to(address).stream()
+        .flatMap(mail -> TestInbox.links(mail.text()).stream())
+        .filter(link -> link.contains("#"))
+        .toList();
+  }
+
+  private static Metadata headersOf(String link) {
+    var headers = new Metadata();
+    headers.put(
+        Metadata.Key.of(CallAuthorizer.LINK_HEADER, Metadata.ASCII_STRING_MARSHALLER),
+        ApiScene.tokenOf(link));
+    return headers;
+  }
+
+  /** Tries every method with every link that it has or is given, and notes where it gets. */
+  private final class Explorer {
+    final Set<String> reached = new TreeSet<>();
+    final Set<String> links = new HashSet<>();
+    private final ArrayDeque<String> untried = new ArrayDeque<>();
+
+    Explorer follow(List<String> given) {
+      given.forEach(this::add);
+      while (!untried.isEmpty()) {
+        var link = untried.remove();
+        var names = new ArrayList<>(THINGS);
+        // A link to something that the explorer has bought names it in its path.
+        var own =
+            link.replaceFirst(".*/tickets/([^/]+)/", "events/$1/bookings/")
+                .replaceFirst(".*/orders/", "orders/")
+                .replaceFirst("#.*", "");
+        if (own.matches("(events|orders)/.*")
+            && THINGS.stream().map(scene::get).noneMatch(own::equals)) {
+          scene.put("$new", own);
+          names.add("$new");
+        }
+        tryNames(headersOf(link), names);
+        scene.put("$it", ApiScene.tokenOf(link));
+        BY_TOKEN.stream()
+            .filter(line -> attempt(new Metadata(), line).isPresent())
+            .forEach(line -> reached.add(methodOf(line)));
+        mailedTo(scene.get("$thief")).forEach(this::add);
+      }
+      return this;
+    }
+
+    Explorer tryNames(Metadata headers, List<String> things) {
+      for (var line : BY_NAME) {
+        for (var thing : things) {
+          var name = line.matches("GetBill.*|.* bill:.*") ? thing + "/bill" : thing;
+          scene.put("$it", scene.fill(name));
+          attempt(headers, line).ifPresent(answer -> note(line, name, answer));
+        }
+      }
+      return this;
+    }
+
+    private void note(String line, String name, String answer) {
+      // A session's list of credit is empty for a stranger's booking, and not refused.
+      if (!line.startsWith("ListCredit") || !answer.isEmpty()) {
+        reached.add(name);
+      }
+      if (line.startsWith("GetBill")) {
+        THINGS.stream()
+            .filter(thing -> answer.replace(scene.get("$it"), "").contains(scene.get(thing)))
+            .forEach(thing -> reached.add(thing + ":billed"));
+      }
+    }
+
+    /** The answer, or the reason of a refusal that came after the access was granted. */
+    private Optional<String> attempt(Metadata headers, String line) {
+      try {
+        var answer =
+            scene.call(headers, methodOf(line), line.substring(line.indexOf(' '))).toString();
+        LINK.matcher(answer).results().forEach(found -> add(found.group(1)));
+        return Optional.of(answer);
+      } catch (StatusRuntimeException e) {
+        return Optional.of(ApiError.of(e).reason()).filter(DENIAL.asMatchPredicate().negate());
+      }
+    }
+
+    private void add(String link) {
+      if (links.add(ApiScene.tokenOf(link))) {
+        untried.add(link);
+      }
+    }
+  }
+
+  private static String methodOf(String line) {
+    return line.substring(0, line.indexOf(' '));
+  }
+
+  private Set<String> reachOf(String... links) {
+    return new Explorer().follow(List.of(links)).reached;
+  }
+
+  /** Changes nothing, unlike an explorer. */
+  private boolean opens(String link, String thing) {
+    var method =
+        thing.endsWith("/bill") ? "GetBill" : thing.equals("$order") ? "GetOrder" : "GetBooking";
+    var reason = scene.reasonByLink(link, method, "name: '" + thing + "'");
+    assertThat(reason).isIn("", "LINK_INVALID");
+    return reason.isEmpty();
+  }
+
+  @Test
+  void everyKindAndEveryMethodThatTakesALinkHasItsRow() throws IOException {
+    assertThat(ROWS).map(Row::kind).contains(LinkKind.values());
+    assertThat(Files.readString(Path.of("docs/reference/guests.md")))
+        .contains(Stream.of(LinkKind.values()).map(kind -> "`" + kind + "`").toList());
+    assertThat(
+            Stream.concat(BY_NAME.stream(), BY_TOKEN.stream())
+                .map(LinkRuleTest::methodOf)
+                .distinct())
+        .containsExactlyInAnyOrderElementsOf(
+            MethodPolicy.all().stream()
+                .filter(
+                    policy ->
+                        !policy.declared().getBookingLink().isEmpty()
+                            || policy.method().getInputType().findFieldByName("token") != null)
+                .map(policy -> policy.method().getName())
+                .toList());
+  }
+
+  @ParameterizedTest
+  @FieldSource("ROWS")
+  void aLinkLeadsNoFurtherThanItsScope(Row row) {
+    sellToACustomer();
+
+    assertThat(reachOf(linkOf(row.path()))).containsExactlyInAnyOrder(row.reach().split(" ", -1));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"anonymous", "customer", "ORGANIZER", "GATE", "AUDITOR", "FINANCE"})
+  void onlyTheBuyerAndTheBoxOfficeAreGivenALink(String caller) {
+    sellToACustomer();
+
+    assertThat(new Explorer().tryNames(scene.headersOf(caller), THINGS).links).isEmpty();
+  }
+
+  @Test
+  void theBoxOfficeIsGivenOnlyTheLinksThatPay() {
+    sellToACustomer();
+
+    var clerk = new Explorer().tryNames(scene.headersOf("clerk"), THINGS);
+
+    assertThat(clerk.links).isNotEmpty();
+    for (var thing : List.of("$order", "$first", "$second", "$another")) {
+      assertThat(clerk.links).noneMatch(link -> opens(link, thing));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      value = {
+        "ReissueTicket | name: '$first' seats: '$event/seats/A-1' | $another",
+        "ReissueTicket | name: '$another' seats: '$event/seats/A-2' | $order $first $second",
+        "ReplaceVoucherCode | name: '$gift' reason: 'Stolen' | $another",
+        "VoidVoucher | name: '$gift' reason: 'Stolen' | $another",
+        "RedirectBooking | name: '$order' email: 'right@example.org' | $another",
+        "RedirectBooking | name: '$second' email: 'right@example.org' | $another",
+        "UpdateContact | name: '$buyer' email: 'right@example.org' |",
+        "UpdateReservation | name: '$kept' email: 'right@example.org' request_id: 'u' |",
+        "EndCustomerLinks | name: '$buyer' |"
+      })
+  void aReportOfTheftEndsThePurchasesLinksAndAllThatPay(
+      String method, String request, String left) {
+    sellToACustomer();
+    var stolen = new ArrayList<>(mailedTo(scene.get("$address")));
+    Stream.of("$kept", "$kept/bill", "$keptToo", "$keptToo/bill")
+        .map(this::linkOf)
+        .forEach(stolen::add);
+
+    scene.call(method.equals("VoidVoucher") ? "FINANCE" : "clerk", method, request);
+
+    var thief = new Explorer();
+    var alive = new TreeSet<String>();
+    for (var thing : THINGS) {
+      for (var link : stolen.stream().distinct().filter(each -> leadsTo(each, thing)).toList()) {
+        if (opens(link, link.contains("/pay/") ? thing + "/bill" : thing)) {
+          alive.add(thing);
+        } else {
+          thief.tryNames(headersOf(link), List.of(thing));
+        }
+      }
+    }
+    assertThat(alive).containsExactlyInAnyOrder(left == null ? new String[0] : left.split(" ", -1));
+    assertThat(thief.reached).isEmpty();
+    assertThat(opens(linkOf("$kept/bill"), "$kept/bill")).isTrue();
+  }
+
+  @Test
+  void aReissueMailsEveryLinkThatItEndsAndItsRepetitionEndsNone() {
+    sellToACustomer();
+    var reissue = "name: '$first' seats: '$event/seats/A-1' request_id: 'once'";
+
+    scene.call("clerk", "ReissueTicket", reissue);
+    var ofReservation =
+        scene.mailedToken(
+            scene.get("$address"),
+            "/tickets/" + scene.get("$kept").replaceFirst("events/(.*)/bookings", "$1"));
+    scene.call("clerk", "ReissueTicket", reissue);
+
+    assertThat(opens(ofReservation, "$kept")).isTrue();
+    assertThat(List.of("$order", "$first", "$second"))
+        .allMatch(thing -> opens(linkOf(thing), thing));
+  }
+
+  @Test
+  void aReissueThatIsRefusedEndsNoLink() {
+    sellToACustomer();
+
+    assertThat(scene.reason("clerk", "ReissueTicket", "name: '$first' seats: '$event/seats/A-9'"))
+        .isEqualTo("RESOURCE_NOT_FOUND");
+
+    assertThat(opens(linkOf("$order"), "$order")).isTrue();
+  }
+
+  @Test
+  void theNewCodeOfCreditIsShownToNoLinkOfTheBookingsThatItCameThrough() {
+    sellToACustomer();
+    var stolen = linkOf("$another");
+    scene.call(
+        "clerk",
+        "ExchangeTickets",
+        "name: '$another' new_event: '$elsewhere' choice { best_available { count: 1 } }"
+            + " request_id: 'x'");
+    var next =
+        mailedTo(scene.get("$address")).stream()
+            .filter(link -> THINGS.stream().noneMatch(thing -> leadsTo(link, thing)))
+            .toList()
+            .getLast();
+    scene.put("$next", next.replaceFirst(".*/tickets/([^/]+)/([^#]+)#.*", "events/$1/bookings/$2"));
+    scene.call("clerk", "CancelBooking", "name: '$next' reason: 'Ill'");
+    keep("$credit", "TakeCredit name", "name: '$another'");
+
+    scene.call("clerk", "ReplaceVoucherCode", "name: '$credit' reason: 'Stolen'");
+
+    assertThat(List.of(opens(stolen, "$another"), opens(next, "$next"))).containsOnly(false);
+  }
+
+  @Test
+  void staffEndTheLinksOfMergedUsersAndOfGuestsAtTheSameAddressAndTheCustomerAsksForNewOnes() {
+    sellToAnAccount();
+    var confirm = linkOf("/account/confirm#");
+    scene.call("anonymous", "SendPasswordLink", "email: '$email'");
+    var reset = scene.mailedToken(scene.get("$email"), "/account/reset#");
+    var ofOrder = linkOf("$order");
+    keep(
+        "$customer",
+        "SaveCustomer name",
+        "customer { display_name: 'Erna' email: 'waits-$n@example.org' }");
+    scene.call("clerk", "MergeCustomer", "name: '$customer' other: '$user'");
+    var wish = linkOf("/waitlist#u");
+    scene.get("$offer");
+    pass(Duration.ofMinutes(1));
+    scene.put(
+        "$token", scene.field("anonymous", "CreateOfferSession token", "token: '$wishToken'"));
+
+    scene.call("clerk", "EndCustomerLinks", "name: '$customer'");
+
+    assertThat(reachOf(confirm, reset, ofOrder, wish, scene.get("$invitationToken"))).isEmpty();
+    assertThat(scene.reason("owner", "GetUser", "name: 'users/me'")).startsWith("SESSION_");
+    scene.call("anonymous", "SendBookingLinks", "email: '$email'");
+    var found = edge.inbox.take(mail -> mail.subject().startsWith("Your tickets at"));
+    for (var thing : THINGS) {
+      assertThat(TestInbox.links(found.text())).as(thing).anyMatch(link -> opens(link, thing));
+    }
+  }
+
+  @Test
+  void aPayLinkOpensWhatWasReservedWhileItsReservationWasOpenAndEndsWithThat() {
+    sellToACustomer();
+    var link = linkOf("$kept/bill");
+    reserve("$meanwhile", "A-4");
+    pass(Duration.ofMinutes(1));
+    for (var thing : List.of("$kept", "$keptToo")) {
+      scene.call("clerk", "CancelBooking", "name: '" + thing + "' reason: 'Ill'");
+    }
+    pass(Duration.ofDays(2));
+    reserve("$afterwards", "A-5");
+
+    var bill = scene.call(headersOf(link), "GetBill", "name: '$kept/bill'").toString();
+    assertThat(bill)
+        .contains(scene.get("$meanwhile"), link)
+        .doesNotContain(scene.get("$afterwards"));
+    assertThat(
+            scene.reasonByLink(
+                link,
+                "CreateOrder",
+                "bill: '$kept/bill' items { reservations: '$afterwards' } $visa request_id: 'a'"))
+        .isEqualTo("RESOURCE_NOT_FOUND");
+
+    scene.call("clerk", "CancelBooking", "name: '$meanwhile' reason: 'Ill'");
+    pass(LinkKind.PAY.lifetime().plusMinutes(1));
+    assertThat(opens(link, "$kept/bill")).isFalse();
+  }
+
+  @Test
+  void onlyTheSessionIsGivenTheLinkOfAPaymentThatItHasBegun() {
+    sellToAnAccount();
+    var link = linkOf("$kept/bill");
+    var paying =
+        scene.field(
+            "owner",
+            "CreateOrder link",
+            "items { reservations: '$kept' } way_to_pay: 'ideal' request_id: 'p'");
+
+    assertThat(scene.call("owner", "GetBill", "name: '$kept/bill'").toString()).contains(paying);
+    assertThat(new Explorer().follow(List.of(link)).links).containsExactly(ApiScene.tokenOf(link));
+  }
+
+  @Test
+  void aLinkEndsLongAfterTheLastShowUnlessItHasAVoucherOrARefund() {
+    sellToACustomer();
+    scene.call("clerk", "CancelBooking", "name: '$another' reason: 'Ill'");
+    var things = List.of("$first", "$order", "$another");
+    var links = things.stream().map(this::linkOf).toList();
+
+    pass(LinkKind.TICKETS.lifetime());
+    assertThat(opens(links.getFirst(), "$first")).isTrue();
+
+    pass(Duration.ofDays(40));
+    assertThat(things)
+        .map(thing -> opens(links.get(things.indexOf(thing)), thing))
+        .containsExactly(false, true, true);
+  }
+
+  @Test
+  void aBillDoesNotGiveFinanceTheAddressOfAColleague() {
+    var colleague = scene.field("ORGANIZER", "GetUser name", "name: 'users/me'");
+
+    assertThat(
+            scene
+                .call(Bill.class, "FINANCE", "GetBill", "name: '" + colleague + "/bill'")
+                .getEmail())
+        .isEmpty();
+    assertThat(scene.call(Bill.class, "FINANCE", "GetBill", "name: '$user/bill'").getEmail())
+        .isEqualTo(scene.get("$email"));
+  }
+
+  /** The inputs are those of the release 3eb5a559. */
+  @Test
+  void theTokensOfEarlierReleasesStayValid() throws GeneralSecurityException {
+    sellToACustomer();
+    var userId = LinkSigner.claimedUserId(ApiScene.tokenOf(linkOf("$first")));
+    var secret =
+        EdgeFixture.await(
+            edge.system.readStale(view -> view.linkSecret().orElseThrow()).toCompletableFuture());
+    var mac = Mac.getInstance("HmacSHA256");
+    mac.init(new SecretKeySpec(secret.toArray(), "HmacSHA256"));
+
+    for (var thing : List.of("$first", "$order", "$kept/bill")) {
+      var name = BookingName.parse(scene.get(thing.replace("/bill", ""))).orElseThrow();
+      Stream.of(
+              thing.endsWith("/bill") ? "BILL" : "BOOKING",
+              userId,
+              "0",
+              name.eventId(),
+              name.bookingId())
+          .forEach(
+              part -> mac.update((part.length() + ":" + part).getBytes(StandardCharsets.UTF_8)));
+      var signed =
+          Base64.getUrlEncoder().withoutPadding().encodeToString(Arrays.copyOf(mac.doFinal(), 16));
+
+      assertThat(opens(userId + "." + signed, thing)).as(thing).isTrue();
+    }
+  }
+}
