@@ -71,6 +71,16 @@ const FINDINGS = {
   SELLER_INCOMPLETE: ['Auf Belegen fehlt: %s.', 'Ergänzen Sie die Einstellungen vor dem ersten Verkauf.'],
   TEXTS_OK: ['Der Shop hat alle Rechtstexte.'],
   TEXTS_INCOMPLETE: ['Im Shop fehlt: %s.', 'Tragen Sie in den Einstellungen ein, was für Sie vorgeschrieben ist.'],
+  PASSWORD_OK: ['Das erste Konto hat nicht mehr das Passwort aus der Datei des Knotens.'],
+  PASSWORD_FIRST: [
+    'Das erste Konto hat das Passwort aus der Datei des Knotens. Es steht auch in jeder Kopie davon.',
+    'Führen Sie aus: usher user change-password. Warten Sie bei stündlichen Sicherungen die erste ab (docs/operating/backups.md).',
+  ],
+  FACTOR_OK: ['Alle im Team haben einen zweiten Faktor.'],
+  FACTOR_MISSING: [
+    'Konten des Teams ohne zweiten Faktor: %s.',
+    'Jede Person richtet ihn in ihrem Konto ein, oder führt aus: usher user enable-totp',
+  ],
   NODES_OK: ['Alle antworten: %s.'],
   NODES_DOWN: ['Ohne Antwort und daher nicht geprüft: %s.', 'Führen Sie dort aus: journalctl -u usher'],
   NODES_OLDER: [

@@ -23,7 +23,7 @@ export const v = ownWords({
     extend: 'Extend',
     replace: 'Replace the code',
     replaceText:
-      'For a stolen voucher. Its code stops working at once, and the balance stays. Check first who asks, then give them the new code.',
+      'For a stolen voucher. Its code stops working at once, and the balance stays. The link in the buyer’s email ends too, and the buyer is sent a new one. Check first who asks, then give them the new code.',
     replaced: 'The voucher has a new code. Show it or print it for the customer.',
     void: 'Void',
     voidText: 'Its balance is lost, and nothing is paid out. This cannot be undone.',
@@ -86,7 +86,7 @@ export const v = ownWords({
     extend: 'Verlängern',
     replace: 'Code ersetzen',
     replaceText:
-      'Für einen gestohlenen Gutschein. Sein Code gilt sofort nicht mehr, das Guthaben bleibt. Prüfen Sie zuerst, wer fragt, und geben Sie dann den neuen Code heraus.',
+      'Für einen gestohlenen Gutschein. Sein Code gilt sofort nicht mehr, das Guthaben bleibt. Auch der Link in der E-Mail zum Kauf endet, und ein neuer wird verschickt. Prüfen Sie zuerst, wer fragt, und geben Sie dann den neuen Code heraus.',
     replaced: 'Der Gutschein hat einen neuen Code. Zeigen oder drucken Sie ihn.',
     void: 'Entwerten',
     voidText: 'Das Guthaben verfällt, nichts wird ausgezahlt. Das lässt sich nicht rückgängig machen.',

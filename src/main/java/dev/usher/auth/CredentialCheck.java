@@ -5,9 +5,9 @@ import dev.usher.auth.AuthActorMessages.Secret;
 import dev.usher.auth.AuthErrors.RefusedException;
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.directory.proto.CheckedCredentials;
+import dev.usher.text.CallerNetworks;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -58,7 +58,7 @@ final class CredentialCheck {
   /** As {@link #check}, without the one-time code: for callers that have a session. */
   CompletionStage<User> checkPassword(Credentials credentials, DeadlineDirectoryClient directory) {
     var email = CredentialFormat.normalize(credentials.email());
-    var key = email + " " + network(credentials.clientAddress());
+    var key = email + " " + CallerNetworks.of(credentials.clientAddress());
     var delay = passwords.begin(key);
     if (!delay.isZero()) {
       return CompletableFuture.failedFuture(new RefusedException(AuthErrors.throttled(delay)));
@@ -83,12 +83,6 @@ final class CredentialCheck {
               }
               return user;
             });
-  }
-
-  /** A client has a whole network of IPv6 addresses, usually of 64 bits. */
-  private static String network(String address) {
-    var groups = address.split(":", -1);
-    return groups.length == 8 ? String.join(":", List.of(groups).subList(0, 4)) : address;
   }
 
   private CompletionStage<Optional<User>> matches(Secret password, Optional<User> user) {

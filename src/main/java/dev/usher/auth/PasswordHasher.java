@@ -77,7 +77,7 @@ public final class PasswordHasher {
    * Compares a password with a hash. Without a hash it takes as long and returns false, so that
    * response times do not reveal which accounts exist. Fails with {@link BusyException}.
    */
-  CompletableFuture<Boolean> matches(Secret password, @Nullable String encoded) {
+  public CompletableFuture<Boolean> matches(Secret password, @Nullable String encoded) {
     var hash = encoded == null ? dummyHash : encoded;
     if (fresh.take(password, hash)) {
       return CompletableFuture.completedFuture(true);

@@ -18,6 +18,7 @@ import dev.usher.grpc.service.EdgeServices;
 import dev.usher.grpc.setup.Checkup;
 import dev.usher.grpc.setup.FaultMail;
 import dev.usher.grpc.setup.FaultWatch;
+import dev.usher.grpc.setup.LoginFindings;
 import dev.usher.grpc.setup.OwnFindings;
 import dev.usher.journal.JournalSetup;
 import dev.usher.node.cluster.ClusteredSystem;
@@ -211,6 +212,12 @@ public final class Node {
     replication.setVitals(vitals);
     var checkup = checkup(replication, tls);
     var probes = new SetupProbes(settings, services.provider(), outside);
+    var logins =
+        new LoginFindings(
+            replication.directory(),
+            outside.passwords(),
+            settings.operator().email(),
+            operatorPassword);
     var edge =
         edge(
             tls.clientPort(),
@@ -222,7 +229,7 @@ public final class Node {
                     replication.memberControl(),
                     metrics::scrapeLater,
                     checkup,
-                    probes,
+                    logins.besides(probes),
                     vitals::recordBackup),
                 new CallAudit(audit, environment),
                 tracer));

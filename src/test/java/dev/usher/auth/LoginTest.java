@@ -174,7 +174,7 @@ class LoginTest {
     assertThat(
             reason(
                 fixture.login(
-                    new Credentials(EMAIL, WRONG, new Secret(""), "2001:db8:0:1:0:0:0:ff"))))
+                    new Credentials(EMAIL, WRONG, new Secret(""), "2001:db8:0:ff:0:0:0:1"))))
         .isEqualTo("LOGIN_THROTTLED");
   }
 

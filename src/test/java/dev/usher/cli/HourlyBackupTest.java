@@ -19,9 +19,10 @@ class HourlyBackupTest {
   private static final String USHER =
       """
       #!/bin/sh
-      case "$1 $2" in
+      echo "$1 $3" >> calls
+      case "$1 $2 $3" in
         *"$FAILS"*) exit 4 ;;
-        'snapshot save') mkdir "$3" ;;
+        'snapshot save '*) mkdir "$3" ;;
       esac
       """;
   private static final List<String> OLD =
@@ -75,6 +76,16 @@ class HourlyBackupTest {
 
     assertThat(run(2, "login", "true")).isNotZero();
     assertThat(home.resolve("data")).isEmptyDirectory();
+  }
+
+  @Test
+  void onlyTheFirstBackupNeedsTheOperatorsLogin() throws Exception {
+    assertThat(run(5, "nothing", "true")).isZero();
+    assertThat(home.resolve("calls")).content().contains("register backup@usher.invalid");
+    assertThat(Files.readString(home.resolve("backup-password")).strip()).hasSize(32);
+    Files.move(backups.resolve(kept().getLast()), backups.resolve("usher-2004.usnap"));
+
+    assertThat(run(5, "operator@usher.local", "true")).isZero();
   }
 
   private int run(int keep, String failingStep, String copy) throws Exception {

@@ -18,8 +18,9 @@ import picocli.CommandLine.Command;
     description = {
       "",
       "Goes through address, certificate, payment provider, its webhook, mail, seller, legal texts,"
-          + " nodes, clocks, disk, backup, the nodes' certificates, heap, settlements and limits,"
-          + " and names the next step for each problem. Makes no payment and sends no mail.",
+          + " the logins of staff, nodes, clocks, disk, backup, the nodes' certificates, heap,"
+          + " settlements and limits, and names the next step for each problem. Makes no payment"
+          + " and sends no mail.",
       "",
       "Requires the role operator or organizer. Exit code 3: something failed."
     })

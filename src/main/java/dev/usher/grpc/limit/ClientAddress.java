@@ -1,5 +1,7 @@
 package dev.usher.grpc.limit;
 
+import dev.usher.text.CallerNetworks;
+
 /**
  * Where a request comes from.
  *
@@ -14,9 +16,6 @@ public record ClientAddress(String ip, boolean isLimited) {
 
   private static final String TRUSTED = "trusted ";
 
-  /** Groups of an IPv6 address that belong to one customer of a provider, a /64 network. */
-  private static final int NETWORK_GROUPS = 4;
-
   public static ClientAddress parse(String header) {
     return header.startsWith(TRUSTED)
         ? new ClientAddress(header.substring(TRUSTED.length()), false)
@@ -27,15 +26,8 @@ public record ClientAddress(String ip, boolean isLimited) {
     return isLimited ? ip : TRUSTED + ip;
   }
 
-  /** The key that identifies one caller: an IPv4 address, or an IPv6 /64 network. */
+  /** The key that identifies one caller: an IPv4 address, or an IPv6 /56 network. */
   public String network() {
-    int end = -1;
-    for (int group = 0; group < NETWORK_GROUPS; group++) {
-      end = ip.indexOf(':', end + 1);
-      if (end < 0) {
-        return ip;
-      }
-    }
-    return ip.substring(0, end);
+    return CallerNetworks.of(ip);
   }
 }

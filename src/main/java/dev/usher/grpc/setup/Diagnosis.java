@@ -74,6 +74,17 @@ public enum Diagnosis {
       STATUS_WARNING,
       "The shop lacks: %s.",
       "Enter those that your law requires in the office's Settings."),
+  PASSWORD_OK(STATUS_OK, "The first operator's password is not the one in the node's file.", ""),
+  PASSWORD_FIRST(
+      STATUS_WARNING,
+      "The first operator's password is the one in the node's file, and so in every copy of that.",
+      "Run: usher user change-password. With hourly backups, wait for the first one"
+          + " (docs/operating/backups.md)."),
+  FACTOR_OK(STATUS_OK, "All staff have a second factor.", ""),
+  FACTOR_MISSING(
+      STATUS_WARNING,
+      "Accounts of staff without a second factor: %s.",
+      "Each person adds one in their account, or runs: usher user enable-totp"),
   NODES_OK(STATUS_OK, "All answer: %s.", ""),
   NODES_DOWN(STATUS_FAILED, "No answer, and so not checked: %s.", "Run there: journalctl -u usher"),
   NODES_OLDER(

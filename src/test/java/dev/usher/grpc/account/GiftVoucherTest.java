@@ -113,6 +113,35 @@ class GiftVoucherTest {
   }
 
   @Test
+  void aStrangerWhoUsesUpTheReceiptsOfAnAddressBlocksNoWithdrawal() {
+    var order = buyTwoGifts();
+    var stranger = shop.visitor();
+    for (int i = 0; i < 7; i++) {
+      stranger.ok(DECLARE, declaration(anna, ""));
+    }
+
+    shop.visitor().ok(DECLARE, declaration(anna, order.get("number").asText()));
+
+    shop.edge.inbox.take(
+        mail -> mail.to().equals(anna) && mail.text().contains("taken back €100.00"));
+    assertThat(returned(order)).containsOnly(true);
+  }
+
+  @Test
+  void numberAndAddressFromAStolenMailDoNotReturnAVoucherWithANewCode() {
+    var order = buyTwoGifts();
+    shop.staff("BOX_OFFICE")
+        .call(
+            "voucher/ReplaceVoucherCode",
+            Map.of("name", order.at("/gifts/0/voucher/name"), "reason", "Stolen"));
+
+    shop.visitor().ok(DECLARE, declaration(anna, order.get("number").asText()));
+
+    assertThat(mail(anna, "received your withdrawal")).contains("taken back €50.00");
+    assertThat(returned(order)).containsExactly(false, true);
+  }
+
+  @Test
   void badInputIsRefusedAndDeclarationsAreLimited() {
     var visitor = shop.visitor();
 

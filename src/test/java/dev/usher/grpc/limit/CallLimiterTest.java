@@ -238,8 +238,11 @@ class CallLimiterTest {
   @Test
   void aCustomerOfAnIpv6ProviderIsOneCaller() {
     assertThat(new ClientAddress("2001:db8:0:7:1:2:3:4", true).network())
-        .isEqualTo(new ClientAddress("2001:db8:0:7:5:6:7:8", true).network())
-        .isNotEqualTo(new ClientAddress("2001:db8:0:8:1:2:3:4", true).network());
+        .isEqualTo(new ClientAddress("2001:db8:0:ff:5:6:7:8", true).network())
+        .isNotEqualTo(new ClientAddress("2001:db8:0:107:1:2:3:4", true).network());
+    assertThat(new ClientAddress("2001:db8:0:ab00:1:2:3:4", true).network())
+        .isEqualTo(new ClientAddress("2001:db8:0:abff:1:2:3:4", true).network())
+        .isNotEqualTo(new ClientAddress("2001:db8:0:ab:1:2:3:4", true).network());
     assertThat(FLOODER.network()).isEqualTo("203.0.113.7");
   }
 

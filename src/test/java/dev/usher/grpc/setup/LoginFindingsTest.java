@@ -1,0 +1,46 @@
+package dev.usher.grpc.setup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.auth.AuthActorMessages.Secret;
+import dev.usher.auth.PasswordHasher;
+import dev.usher.grpc.testing.ApiScene;
+import dev.usher.grpc.testing.EdgeFixture;
+import java.security.SecureRandom;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+class LoginFindingsTest {
+  @AutoClose private final EdgeFixture edge = new EdgeFixture();
+
+  @Test
+  void theFirstPasswordAndStaffWithoutASecondFactorAreFoundUntilThatIsMended() {
+    ApiScene.prepare(edge);
+    var scene = new ApiScene(edge);
+    var hasher = new PasswordHasher(Runnable::run, 1, new SecureRandom());
+    var findings =
+        new LoginFindings(
+            edge.system, hasher, scene.get("$email"), new Secret(scene.get("$password")));
+    int others = Integer.parseInt(findings.secondFactors().getDetail());
+
+    scene.call(
+        "OPERATOR",
+        "CreateUser",
+        "user { email: 'backup@usher.invalid' roles: ROLE_OPERATOR } password: '$password'");
+    scene.call(
+        "OPERATOR",
+        "UpdateUser",
+        "user { name: '$user' roles: ROLE_CUSTOMER roles: ROLE_FINANCE } update_mask { paths:"
+            + " 'roles' }");
+    assertThat(findings.password()).isEqualTo(Diagnosis.PASSWORD_FIRST.of());
+    assertThat(findings.secondFactors()).isEqualTo(Diagnosis.FACTOR_MISSING.of("" + (others + 1)));
+
+    scene.call(
+        "anonymous",
+        "ChangePassword",
+        "email: '$email' password: '$password' new_password: 'another long password'");
+    scene.put("$password", "another long password").get("$totp");
+    assertThat(findings.password()).isEqualTo(Diagnosis.PASSWORD_OK.of());
+    assertThat(findings.secondFactors()).isEqualTo(Diagnosis.FACTOR_MISSING.of("" + others));
+  }
+}
