@@ -2,18 +2,26 @@ package dev.usher.grpc.setup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.api.cluster.v1.SetupFinding;
 import dev.usher.auth.AuthActorMessages.Secret;
 import dev.usher.auth.PasswordHasher;
 import dev.usher.grpc.testing.ApiScene;
 import dev.usher.grpc.testing.EdgeFixture;
 import java.security.SecureRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 class LoginFindingsTest {
   @AutoClose private final EdgeFixture edge = new EdgeFixture();
 
-  @Test
+  /** Only a virtual thread may wait. */
+private static SetupFinding found(Supplier<SetupFinding> check) {
+return EdgeFixture.await(CompletableFuture.supplyAsync(check, Thread::startVirtualThread));
+}
+
+@Test
   void theFirstPasswordAndStaffWithoutASecondFactorAreFoundUntilThatIsMended() {
     ApiScene.prepare(edge);
     var scene = new ApiScene(edge);
@@ -21,7 +29,7 @@ class LoginFindingsTest {
     var findings =
         new LoginFindings(
             edge.system, hasher, scene.get("$email"), new Secret(scene.get("$password")));
-    int others = Integer.parseInt(findings.secondFactors().getDetail());
+    int others = Integer.parseInt(found(findings::secondFactors).getDetail());
 
     scene.call(
         "OPERATOR",
@@ -32,15 +40,15 @@ class LoginFindingsTest {
         "UpdateUser",
         "user { name: '$user' roles: ROLE_CUSTOMER roles: ROLE_FINANCE } update_mask { paths:"
             + " 'roles' }");
-    assertThat(findings.password()).isEqualTo(Diagnosis.PASSWORD_FIRST.of());
-    assertThat(findings.secondFactors()).isEqualTo(Diagnosis.FACTOR_MISSING.of("" + (others + 1)));
+    assertThat(found(findings::password)).isEqualTo(Diagnosis.PASSWORD_FIRST.of());
+    assertThat(found(findings::secondFactors)).isEqualTo(Diagnosis.FACTOR_MISSING.of("" + (others + 1)));
 
     scene.call(
         "anonymous",
         "ChangePassword",
         "email: '$email' password: '$password' new_password: 'another long password'");
     scene.put("$password", "another long password").get("$totp");
-    assertThat(findings.password()).isEqualTo(Diagnosis.PASSWORD_OK.of());
-    assertThat(findings.secondFactors()).isEqualTo(Diagnosis.FACTOR_MISSING.of("" + others));
+    assertThat(found(findings::password)).isEqualTo(Diagnosis.PASSWORD_OK.of());
+    assertThat(found(findings::secondFactors)).isEqualTo(Diagnosis.FACTOR_MISSING.of("" + others));
   }
 }
