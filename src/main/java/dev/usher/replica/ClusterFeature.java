@@ -114,6 +114,8 @@ public enum ClusterFeature {
   BILLS(ClusterVersion.V7),
   /** An opening leaves out voucher numbers, and remembers the last payment that it has seen. */
   SKIPPED_VOUCHER_NUMBERS(ClusterVersion.V8),
+  /** A report of theft ends links in the system group, and a reservation knows when it closed. */
+  ENDED_LINKS(ClusterVersion.V8),
   /** Any booking can have several payments, not only one of the counter. */
   PAYMENT_ROWS(ClusterVersion.V6);
 
