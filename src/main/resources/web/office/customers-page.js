@@ -5,12 +5,15 @@ import { Store, useStore } from '../shared/store.js';
 import { hasRole, staff } from '../staff/api.js';
 import { TextField } from '../staff/fields.js';
 import { useFirstControl } from '../staff/first-control.js';
+import { Icon } from '../staff/icons.js';
 import { PageHeader } from '../staff/layout.js';
 import { Problem } from '../staff/notice.js';
 import { Table } from '../staff/table.js';
 import { EditDialog } from './customer-dialogs.js';
 import { CustomerSummary, customerPath, useCustomerSearch } from './customer-field.js';
 import { c } from './customer-words.js';
+import { Downloads } from './downloads.js';
+import { t } from './import-words.js';
 
 /** @import { CustomerRecordJson as Customer } from '@api/customer/v1/customer_service_pb.js' */
 
@@ -34,12 +37,19 @@ export function CustomersPage() {
       <p class="hint" role="status">${status}</p>
       <${Problem} error=${error} />
     </div>
+    ${location.pathname.startsWith('/office') && html`<${AddressFile} />`}
     ${
       isAdding &&
       html`<${EditDialog} customer=${{}} typed=${text} onClose=${() => setAdding(false)}
       onDone=${(/** @type {Customer} */ { name }) => navigate(customerPath(name))} />`
     }`;
 }
+
+const AddressFile = () => html`
+  <div class="cluster">
+    ${hasRole('BOX_OFFICE') && html`<a class="quiet" href="/office/import/customers"><${Icon} name="upload" />${t.customers.title}</a>`}
+    <${Downloads} what=${t.customers.all} request=${{ customers: {} }} isNamed />
+  </div>`;
 
 /** @param {{ customers?: Customer[] }} props */
 export const FoundCustomers = ({ customers }) =>

@@ -10,15 +10,21 @@ import { isFree, number, sum } from '../shared/words.js';
 import { api, hasRole, useRequestId } from '../staff/api.js';
 import { Confirm } from '../staff/dialog.js';
 import { TextField, TimeField, useValues } from '../staff/fields.js';
+import { Icon } from '../staff/icons.js';
+import { Card } from '../staff/layout.js';
 import { notify, Problem } from '../staff/notice.js';
+import { Table } from '../staff/table.js';
 import { houseZone, s, when } from '../staff/words.js';
 import { exactMoney } from './amounts.js';
 import { CATALOG } from './catalog.js';
+import { ContactLines, contactWords, savePeople } from './contact-columns.js';
 import { labels } from './event-words.js';
 import { useOverlaps } from './overlaps.js';
 import { SCAN } from './report-parts.js';
 
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
+/** @import { UnreachableBookingJson as Unreached } from '@api/mail/v1/mail_service_pb.js' */
+/** @import { Column } from '../staff/table.js' */
 
 /** @typedef {{ event: EventJson, onChange: (event: EventJson) => void, onClose: () => void }} Props */
 
@@ -35,7 +41,9 @@ export const t = ownWords({
     fixedDeadlines: 'Reservations whose own deadline stays, unless the new start is before it',
     openOrders: 'Open orders with seats here, which a cancellation ends',
     release: (label = '') => `Release of “${label}” stays`,
-    tellYourself: 'Tell these customers yourself:',
+    tellYourself: 'Tell these customers yourself',
+    askBoxOffice: 'The box office sees their names and telephone numbers at this event.',
+    booking: 'Booking',
     moved: (time = '') => `Moved to ${time}.`,
     zone: (zone = '') => `Time in ${zone}`,
     message: 'Write to ticket holders',
@@ -83,7 +91,9 @@ export const t = ownWords({
     fixedDeadlines: 'Reservierungen, deren eigene Frist bleibt, sofern der neue Beginn nicht davor liegt',
     openOrders: 'Offene Bestellungen mit Plätzen hier, die eine Absage beendet',
     release: (label = '') => `Freigabe von „${label}“ bleibt`,
-    tellYourself: 'Bitte selbst benachrichtigen:',
+    tellYourself: 'Bitte selbst benachrichtigen',
+    askBoxOffice: 'Die Kasse sieht Namen und Telefonnummern bei dieser Veranstaltung.',
+    booking: 'Buchung',
     moved: (time = '') => `Verlegt auf ${time}.`,
     zone: (zone = '') => `Zeit in ${zone}`,
     message: 'An alle mit Karten schreiben',
@@ -144,24 +154,53 @@ const useAudience = (/** @type {EventJson} */ { name }) =>
     [name],
   );
 
+const seesCustomers = () => hasRole('BOX_OFFICE') || hasRole('FINANCE');
+
+/** @param {Unreached[]} all */
+const links = (all) =>
+  all.map((booking) =>
+    seesCustomers()
+      ? html` <a class="booking-number" href="/office/${booking.name}" target="_blank">${booking.number}</a>`
+      : ` ${booking.number}`,
+  );
+
+/** @param {{ bookings: Unreached[] }} props */
+function CallList({ bookings }) {
+  if (!seesCustomers()) return html`<p>${t.tellYourself}:${links(bookings)}</p><p class="hint">${t.askBoxOffice}</p>`;
+  /** @param {Unreached} booking */
+  const nameOf = ({ contact }) => contact?.displayName ?? '';
+  const rows = [...bookings].sort((a, b) => nameOf(a).localeCompare(nameOf(b)));
+  /** @type {Column<Unreached>[]} */
+  const saved = [
+    { title: t.booking, cell: (booking) => booking.number },
+    { title: contactWords.displayName, cell: nameOf },
+  ];
+  /** @type {Column<Unreached>[]} */
+  const shown = [
+    { title: t.tellYourself, cell: ({ contact }) => html`<${ContactLines} contact=${contact} />` },
+    { title: t.booking, cell: (booking) => links([booking]) },
+  ];
+  return html`
+    <div><button type="button" class="quiet" onClick=${() => savePeople('customers-to-tell.csv', saved, rows)}><${Icon} name="download" />CSV</button></div>
+    <${Table} label=${t.tellYourself} rows=${rows} columns=${shown} />`;
+}
+
 /** @param {{ audience: ReturnType<typeof useAudience> }} props */
 function Unreachable({ audience: { value, error } }) {
   if (error) return html`<${Problem} error=${error} texts=${t.problems} />`;
-  const opens = hasRole('BOX_OFFICE') || hasRole('FINANCE');
-  const links = (/** @type {{ name?: string, number?: string }[]} */ all) =>
-    all.map((booking) =>
-      opens
-        ? html` <a class="booking-number" href="/office/${booking.name}" target="_blank">${booking.number}</a>`
-        : ` ${booking.number}`,
-    );
   const { unreachableCount, unreachableBookings, openOrders } = value ?? {};
-  const unreachable =
-    unreachableCount &&
-    html`
-    <${Note} tone="question" title="${t.unreachable}: ${number(unreachableCount)}">
-      ${unreachableBookings && html`<p>${t.tellYourself}${links(unreachableBookings)}</p>`}
-    <//>`;
-  return html`${openOrders && html`<p>${t.openOrders}:${links(openOrders)}</p>`}${unreachable}`;
+  return html`
+    ${openOrders && html`<p>${t.openOrders}:${links(openOrders)}</p>`}
+    ${unreachableCount && html`<${Note} tone="question" title="${t.unreachable}: ${number(unreachableCount)}" />`}
+    ${unreachableBookings && html`<${CallList} bookings=${unreachableBookings} />`}`;
+}
+
+/** The buyers of a cancelled event whom no mail has reached. @param {{ event: EventJson }} props */
+export function StillToTell({ event }) {
+  const { value, error, reload } = useAudience(event);
+  if (error && Object(error).reason !== 'MAIL_UNAVAILABLE') return html`<${Problem} error=${error} retry=${reload} />`;
+  const bookings = value?.unreachableBookings;
+  return bookings && html`<${Card} title="${t.unreachable}: ${number(bookings.length)}"><${CallList} bookings=${bookings} /><//>`;
 }
 
 /** @param {EventJson} event its times to come that a move does not take along, as rows of sums */

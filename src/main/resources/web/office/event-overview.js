@@ -14,7 +14,7 @@ import { Table } from '../staff/table.js';
 import { s, when } from '../staff/words.js';
 import { exactMoney } from './amounts.js';
 import { CATALOG, shopPathOf } from './catalog.js';
-import { CancelDialog, DeleteDialog, t as d, MessageDialog, MoveDialog, useCancellationSums } from './event-dialogs.js';
+import { CancelDialog, DeleteDialog, t as d, MessageDialog, MoveDialog, StillToTell, useCancellationSums } from './event-dialogs.js';
 import { e, labels } from './event-words.js';
 import { Task } from './parts.js';
 import { PictureCard } from './picture-card.js';
@@ -128,6 +128,7 @@ export function EventOverview(props) {
     }
     <${Problem} error=${publish.error} />
     ${event.cancellation ? html`<${Cancellation} ...${props} />` : html`<${Seats} event=${event} />`}
+    ${event.cancellation && hasRole('ORGANIZER', 'BOX_OFFICE') && html`<${StillToTell} event=${event} />`}
     <div class="columns overview">
       <div class="stack">
         <${Card} title=${t.details} actions=${event.state !== 'STATE_DRAFT' && shop}><${Facts} rows=${facts} /><//>

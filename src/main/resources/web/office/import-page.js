@@ -24,8 +24,8 @@ import { t as seriesWords } from './series-words.js';
 /** @import { Result } from './import-results.js' */
 /** @import { Answers } from './questions.js' */
 
-const IMPORTS = 'imports.ImportService';
-const MAX_SENT_BYTES = 8_000 << 10;
+export const IMPORTS = 'imports.ImportService';
+export const MAX_SENT_BYTES = 8_000 << 10;
 const OF_ONE_EVENT = ['failed_precondition', 'invalid_argument', 'aborted', 'not_found'];
 
 /**
@@ -102,7 +102,9 @@ export function ImportPage({ id }) {
     setFile({ ...table, turn: file.turn + 1 });
   });
   return html`
-    <${PageHeader} title=${series ? seriesWords.import : t.title} text=${t.text} back=${series ? { href: `/office/${series}`, text: s.back } : { href: '/office', text: s.events }} />
+    <${PageHeader} title=${series ? seriesWords.import : t.title} text=${t.text} back=${series ? { href: `/office/${series}`, text: s.back } : { href: '/office', text: s.events }}>
+      <a class="quiet" href="/office/import/customers">${t.customers.title}</a>
+    <//>
     <${Card} title=${t.file} text=${series ? seriesWords.importHint : t.fileHint}>
       <div class="cluster"><${FileButton} label=${t.choose} onFile=${choose.run} /><bdi>${file.name}</bdi></div>
       <${Problem} error=${choose.error} />
@@ -112,18 +114,21 @@ export function ImportPage({ id }) {
     <${PastImports} kind="tickets" turn=${imports} onTakenBack=${() => setFile({ ...file, turn: file.turn + 1 })} />`;
 }
 
+/** @param {{ columns?: Record<string, string> }} props the headings by field */
+export function Columns({ columns = {} }) {
+  const texts = Object.entries(columns).map(([field, heading]) => `${Reflect.get(q.fields, field) ?? field}: ${heading}`);
+  return texts.length > 0 && html`<p class="hint">${texts.join(' · ')}</p>`;
+}
+
 /** @param {{ file: string, expected: ExpectedSumsJson, series?: string, onImported: () => void }} props */
 function DryRun({ file, expected, series, onImported }) {
   const { read, results, error, isBusy, answers, setAnswers } = useDryRun(file, expected, series);
   const events = read?.events ?? [];
-  const columns = Object.entries(read?.columns ?? {}).map(
-    ([field, heading]) => `${Reflect.get(q.fields, field) ?? field}: ${heading}`,
-  );
   return html`
     <${Card} title=${t.understood}>
       <${QuestionFields} open=${read?.questions} value=${answers} onChange=${setAnswers} />
       <${Sums} things=${series ? 'seats' : 'tickets'} sums=${read?.sums} isBusy=${isBusy} value=${answers} onChange=${setAnswers} />
-      ${columns.length > 0 && html`<p class="hint">${columns.join(' · ')}</p>`}
+      <${Columns} columns=${read?.columns} />
       ${read?.skippedCount && html`<p class="hint">${t.skipped(number(read.skippedCount))}</p>`}
       ${isBusy && html`<progress aria-label=${t.checking} max=${events.length || 1} value=${results?.length}></progress>`}
       <${Problem} error=${error} labels=${{ file: t.file, ...expectedLabels() }} retry=${() => setAnswers({ ...answers })} />

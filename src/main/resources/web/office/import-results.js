@@ -1,11 +1,13 @@
 /** The sums of an import of tickets by event, and the lines that it cannot take. */
 import { html, useState } from '../shared/preact.js';
 import { number, sum } from '../shared/words.js';
+import { hasRole } from '../staff/api.js';
 import { Badge, Card } from '../staff/layout.js';
 import { Problem } from '../staff/notice.js';
 import { Table } from '../staff/table.js';
 import { s, when } from '../staff/words.js';
 import { exactMoney } from './amounts.js';
+import { customerPath } from './customer-field.js';
 import { t } from './import-words.js';
 
 /** @import { ImportTicketsResponseJson, LineProblemJson } from '@api/imports/v1/import_service_pb.js' */
@@ -70,20 +72,27 @@ export function ImportResults({ results }) {
     ${problems.length > 0 && html`<${Lines} problems=${problems} />`}`;
 }
 
-/** @param {{ problems: LineProblemJson[] }} props */
-function Lines({ problems }) {
+/** @param {LineProblemJson} problem */
+const otherPerson = ({ user, otherLine }) =>
+  user && hasRole('BOX_OFFICE', 'FINANCE')
+    ? html` <a href=${customerPath(user)} target="_blank">${t.openCustomer}</a>`
+    : otherLine && ` (${t.line} ${otherLine})`;
+
+/** @param {{ problems: LineProblemJson[], hint?: string }} props */
+export function Lines({ problems, hint = t.linesHint }) {
   const [count, setCount] = useState(LINES_PER_PAGE);
   /** @type {Column<LineProblemJson>[]} */
   const columns = [
     { title: t.line, cell: ({ line }) => line },
     {
       title: t.cause,
-      cell: ({ code = '', description, value, warning }) => html`
-        ${warning && html`<${Badge} tone="warn">${t.warning}<//>`} ${Reflect.get(t.faults, code) ?? description}<small><bdi>${value}</bdi></small>`,
+      cell: (problem) => html`
+        ${problem.warning && html`<${Badge} tone="warn">${t.warning}<//>`} ${Reflect.get(t.faults, problem.code ?? '') ?? problem.description}${otherPerson(problem)}
+        <small><bdi>${problem.value}</bdi></small>${problem.keptValue && html`<small>${t.kept} <bdi>${problem.keptValue}</bdi></small>`}`,
     },
   ];
   return html`
-    <${Card} title=${t.lines} text=${t.linesHint}>
+    <${Card} title=${t.lines} text=${hint}>
       <${Table} label=${t.lines} rows=${problems.slice(0, count)} columns=${columns} more=${count < problems.length ? () => setCount(2 * count) : undefined} />
     <//>`;
 }

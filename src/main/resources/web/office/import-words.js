@@ -1,4 +1,4 @@
-/** The words of the import of sold tickets. */
+/** The words of the imports of sold tickets and of customers. */
 import { ownWords } from '../shared/own-words.js';
 import { number } from '../shared/words.js';
 
@@ -38,6 +38,24 @@ export const t = ownWords({
     start: (n = 0) => (n === 1 ? 'Import 1 ticket' : `Import ${number(n)} tickets`),
     added: (count = '') => `Tickets imported: ${count}`,
     nothing: 'There is nothing to import.',
+    openCustomer: 'Open the customer',
+    kept: 'Stays:',
+    customers: {
+      title: 'Import customers',
+      text: 'People from an address file become customers, also without an email address.',
+      fileHint:
+        'CSV or xlsx with one line for each person. Of somebody who is already here, only empty fields are filled. Nobody gets a mail, an account or a consent to the newsletter. You see the result before anything changes.',
+      unused: (headings = '') => `Columns that are left out: ${headings}`,
+      samples: 'The first lines are read so',
+      result: 'Result',
+      completed: 'Already here, and completed',
+      linesHint: 'A faulty line stops the import; a warning does not. Correct the file, and choose it again.',
+      moreProblems: (count = '') => `Further lines to look at, which are not shown: ${count}`,
+      skipFaulty: 'Import without the faulty lines',
+      start: (n = 0) => (n === 1 ? 'Save 1 customer' : `Save ${number(n)} customers`),
+      saved: (count = '') => `Customers saved: ${count}`,
+      all: 'Export all customers',
+    },
     refusals: {
       SALE_NOT_STARTED: ['No mail for a draft', 'Pause its sale and publish it, or import without mail.'],
       ETAG_MISMATCH: ['A seat was taken meanwhile', 'Please try again.'],
@@ -62,6 +80,15 @@ export const t = ownWords({
       CANCELLED_SINCE: 'Cancelled in the file, but imported earlier and still valid. Return the ticket.',
       CONTACT_INVALID: 'The postal address or telephone number is too long or garbled, so both are left out.',
       EMAIL_INVALID: 'This is no email address, so the buyer gets no mail.',
+      NAME_MISSING: 'The line has neither a name nor an email address.',
+      ERASED: 'This person was erased here. Remove the line.',
+      VALUE_INVALID: 'The value is invalid, garbled or too long, so it is left out.',
+      VALUE_DAMAGED: 'A spreadsheet seems to have dropped a zero, rounded this number or made it a date.',
+      VALUE_DIFFERS: 'The customer already has another value, which stays.',
+      NOTE_CUT: 'The note has more than 500 characters, so this end is left out.',
+      NAME_ONLY: 'The line has only a name. Check that it is a person.',
+      SAME_PERSON: 'An earlier line has the same person, so both make one customer.',
+      SIMILAR_PERSON: 'Somebody else has this name or email address. Both are kept; merge them if they are one person.',
     },
   },
   de: {
@@ -99,6 +126,25 @@ export const t = ownWords({
     start: (n = 0) => (n === 1 ? '1 Karte importieren' : `${number(n)} Karten importieren`),
     added: (count = '') => `Importierte Karten: ${count}`,
     nothing: 'Es gibt nichts zu importieren.',
+    openCustomer: 'Person öffnen',
+    kept: 'Es bleibt:',
+    customers: {
+      title: 'Kundschaft importieren',
+      text: 'Personen aus einer Adressdatei werden als Kundschaft gespeichert, auch ohne E-Mail-Adresse.',
+      fileHint:
+        'CSV oder xlsx mit einer Zeile je Person. Bei schon bekannten Personen werden nur leere Felder gefüllt. Niemand erhält eine E-Mail, ein Konto oder eine Einwilligung zum Newsletter. Sie sehen das Ergebnis, bevor sich etwas ändert.',
+      unused: (headings = '') => `Ausgelassene Spalten: ${headings}`,
+      samples: 'So werden die ersten Zeilen gelesen',
+      result: 'Ergebnis',
+      completed: 'Schon da, mit Ergänzungen',
+      linesHint:
+        'Eine fehlerhafte Zeile hält den Import an, ein Hinweis nicht. Korrigieren Sie die Datei und wählen Sie sie erneut.',
+      moreProblems: (count = '') => `Weitere Zeilen zum Prüfen, die nicht gezeigt werden: ${count}`,
+      skipFaulty: 'Ohne die fehlerhaften Zeilen importieren',
+      start: (n = 0) => (n === 1 ? '1 Person speichern' : `${number(n)} Personen speichern`),
+      saved: (count = '') => `Gespeicherte Personen: ${count}`,
+      all: 'Gesamte Kundschaft exportieren',
+    },
     refusals: {
       SALE_NOT_STARTED: [
         'Keine E-Mails für einen Entwurf',
@@ -127,7 +173,18 @@ export const t = ownWords({
         'Die Karte wurde mit anderem Platz oder Preis importiert. Nehmen Sie sie zurück und importieren Sie sie erneut.',
       CANCELLED_SINCE: 'In der Datei storniert, aber früher importiert und noch gültig. Nehmen Sie die Karte zurück.',
       CONTACT_INVALID: 'Anschrift oder Telefonnummer ist zu lang oder fehlerhaft; beide werden ausgelassen.',
-      EMAIL_INVALID: 'Das ist keine E-Mail-Adresse; es gehen keine E-Mails an diesen Käufer.',
+      EMAIL_INVALID: 'Das ist keine E-Mail-Adresse; es gehen keine E-Mails an diese Person.',
+      NAME_MISSING: 'Die Zeile hat weder Namen noch E-Mail-Adresse.',
+      ERASED: 'Diese Person wurde hier gelöscht. Entfernen Sie die Zeile.',
+      VALUE_INVALID: 'Der Wert ist ungültig, fehlerhaft oder zu lang und wird ausgelassen.',
+      VALUE_DAMAGED:
+        'Eine Tabellenkalkulation hat hier wohl eine Null entfernt, die Zahl gerundet oder ein Datum daraus gemacht.',
+      VALUE_DIFFERS: 'Für diese Person ist schon ein anderer Wert gespeichert; er bleibt.',
+      NOTE_CUT: 'Die Notiz hat mehr als 500 Zeichen; dieses Ende wird ausgelassen.',
+      NAME_ONLY: 'Die Zeile enthält nur einen Namen. Prüfen Sie, ob es eine Person ist.',
+      SAME_PERSON: 'Eine frühere Zeile nennt dieselbe Person; beide ergeben einen Eintrag.',
+      SIMILAR_PERSON:
+        'Jemand anderes hat diesen Namen oder diese E-Mail-Adresse. Beide bleiben; führen Sie sie zusammen, wenn es eine Person ist.',
     },
   },
 });

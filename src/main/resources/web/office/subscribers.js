@@ -1,15 +1,13 @@
 /** Who has a series, and their renewal. */
 import { loadPdfOfAll, printPdf } from '../counter/print.js';
 import { useAction } from '../shared/action.js';
-import { saveFile } from '../shared/download.js';
 import { lastPart, newRequestId } from '../shared/ids.js';
 import { Note } from '../shared/parts.js';
 import { html, useRef, useState } from '../shared/preact.js';
 import { SERIES } from '../shared/series.js';
 import { useLoaded } from '../shared/store.js';
-import { dateAndTime, describeSeats, language, w } from '../shared/words.js';
+import { dateAndTime, describeSeats, w } from '../shared/words.js';
 import { api, hasRole } from '../staff/api.js';
-import { toCsv } from '../staff/csv.js';
 import { CheckField, Form, SelectField, TextField, TimeField, useValues } from '../staff/fields.js';
 import { Icon } from '../staff/icons.js';
 import { Card } from '../staff/layout.js';
@@ -17,6 +15,7 @@ import { Problem } from '../staff/notice.js';
 import { Table } from '../staff/table.js';
 import { houseZone } from '../staff/words.js';
 import { allPages } from './catalog.js';
+import { contactWords, savePeople } from './contact-columns.js';
 import { loadHall } from './hall-places.js';
 import { SCAN } from './report-parts.js';
 import { t } from './series-words.js';
@@ -81,22 +80,16 @@ export function Subscribers({ series, renewed }) {
     .filter(([each]) => countOf(each) > 0)
     .map(([each, text]) => [each, `${text}: ${countOf(each)}`]);
   const title = renewed ? t.renewers : t.subscribers;
-  const download = () => {
-    const rows = (all ?? []).map((row) => columns.map(({ cell }) => String(cell(row) || '')));
-    saveFile(
-      new File(
-        [toCsv([columns.map(({ title }) => title), ...rows], language.value)],
-        `subscribers-${lastPart(series.name)}.csv`,
-      ),
-    );
-  };
+  const download = () => savePeople(`subscribers-${lastPart(series.name)}.csv`, columns, all ?? []);
+  /** @type {Column<SubscriberJson>} */
+  const telephone = { title: contactWords.telephone, isMinor: true, cell: ({ contact }) => contact?.telephone };
   const found = all?.filter(matching(query)).filter(({ renewal }) => !stage || renewal === stage);
   return html`
     <${Card} title="${title}${all ? `: ${all.length}` : ''}" text=${stages.map(([, text]) => text).join(' · ')} actions=${all?.[0] && html`<button class="quiet" onClick=${download}><${Icon} name="download" />CSV</button>`}>
       ${all?.[0] && html`<${TextField} label=${t.find} type="search" value=${query} onChange=${setQuery} />`}
       ${stages.length > 1 && html`<${SelectField} label=${t.renewal} options=${[['', t.allStages], ...stages]} value=${stage} onChange=${setStage} />`}
       <${Letters} subscribers=${all?.filter(({ renewal, email }) => renewal === 'RENEWAL_OPEN' && !email) ?? []} />
-      <${Table} label=${title} rows=${found?.slice(0, count)} ...${{ columns, error, reload }} empty=${query ? undefined : t.noSubscribers}
+      <${Table} label=${title} rows=${found?.slice(0, count)} columns=${[...columns, telephone]} ...${{ error, reload }} empty=${query ? undefined : t.noSubscribers}
         href=${(/** @type {SubscriberJson} */ { booking, renewalBooking }) => `/office/${renewalBooking ?? booking}`} more=${found?.[count] && (() => setCount(2 * count))} />
     <//>`;
 }

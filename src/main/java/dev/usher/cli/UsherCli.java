@@ -35,6 +35,7 @@ import dev.usher.cli.operations.MailCommands;
 import dev.usher.cli.operations.NodesCommands;
 import dev.usher.cli.operations.SandboxCommands;
 import dev.usher.cli.operations.SnapshotCommands;
+import dev.usher.cli.report.CustomerCommands;
 import dev.usher.cli.report.NewsletterCommands;
 import dev.usher.cli.report.ReportCommands;
 import dev.usher.cli.report.SearchCommand;
@@ -276,6 +277,7 @@ public final class UsherCli {
             GateCommands.group(),
             TicketCommands.group(cli),
             ImportCommands.group(),
+            CustomerCommands.group(),
             new PaymentCommands.ListPayments(),
             PaymentCommands.paymentGroup(),
             new CreditCommands.CreditTickets(),

@@ -3,6 +3,7 @@ package dev.usher.upload;
 import dev.usher.text.InvalidTextException;
 import dev.usher.upload.codes.CodeFile;
 import dev.usher.upload.codes.VoucherFile;
+import dev.usher.upload.people.CustomerList;
 import dev.usher.upload.picture.PictureConverter;
 import dev.usher.upload.picture.PictureUse;
 import dev.usher.upload.planfile.PlanImport;
@@ -59,6 +60,7 @@ final class ReaderMain {
         case PLAN -> PlanImport.read(job.getFile().toByteArray(), job.getPlan());
         case TICKETS -> TicketFile.read(job);
         case VOUCHERS -> VoucherFile.read(job);
+        case CUSTOMERS -> UploadResult.newBuilder().setCustomers(CustomerList.read(job)).build();
         case CODES -> UploadResult.newBuilder().setCodes(CodeFile.read(job)).build();
         case PICTURE_USE, KIND_NOT_SET -> {
           var use = PictureUse.valueOf(job.getPictureUse());

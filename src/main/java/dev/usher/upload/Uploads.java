@@ -56,7 +56,7 @@ public final class Uploads {
         .thenApply(result -> withoutFault(result).getPicture());
   }
 
-  /** Reads codes, tickets or vouchers. Fails with {@link InvalidTextException} as above. */
+  /** Reads codes, tickets, vouchers or customers. Fails with {@link InvalidTextException}. */
   public CompletionStage<UploadResult> table(UploadJob job) {
     return reader.apply(job).thenApply(Uploads::withoutFault);
   }

@@ -14,6 +14,7 @@ import dev.usher.api.order.v1.RenewSeriesRequest;
 import dev.usher.api.order.v1.SaveSeriesRequest;
 import dev.usher.api.order.v1.Series;
 import dev.usher.api.order.v1.SeriesServiceGrpc;
+import dev.usher.api.order.v1.Subscriber;
 import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
@@ -27,6 +28,7 @@ import dev.usher.cli.term.Amounts;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Table;
 import dev.usher.cli.term.Times;
+import dev.usher.document.sheet.ContactColumns;
 import dev.usher.text.Names;
 import java.util.List;
 import java.util.Map;
@@ -218,21 +220,20 @@ public final class SeriesCommands {
                       request.setPageToken(page).build()),
               ListSubscribersResponse::getSubscribersList,
               ListSubscribersResponse::getNextPageToken);
-      var rows =
-          found.stream()
-              .map(
-                  each ->
-                      List.of(
-                          each.getDisplayName(),
-                          each.getEmail(),
-                          String.join(" ", each.getSeatIdsList())));
       if (csv.isWanted(common)) {
-        rows.forEach(csv.begin(cli.terminal().out(), List.of("name", "email", "seats"))::row);
+        var sheet =
+            csv.begin(cli.terminal().out(), ContactColumns.headingsAfter("name email seats"));
+        found.forEach(each -> sheet.row(ContactColumns.cellsAfter(cells(each), each.getContact())));
         return ExitCode.OK;
       }
       var table = Table.of("NAME", "EMAIL", "SEATS");
-      rows.forEach(row -> table.row(row.toArray()));
+      found.forEach(each -> table.row(cells(each).toArray()));
       return print(found, () -> found.isEmpty() ? "None." : table.render());
+    }
+
+    private static List<String> cells(Subscriber each) {
+      return List.of(
+          each.getDisplayName(), each.getEmail(), String.join(" ", each.getSeatIdsList()));
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.usher.cli.customer;
 
+import static dev.usher.upload.people.LanguageNames.tagOf;
 import static dev.usher.upload.table.TableColumn.optional;
 
 import dev.usher.api.customer.v1.CustomerDetails;
@@ -13,12 +14,8 @@ import dev.usher.upload.table.TableLine;
 import dev.usher.upload.table.WordList;
 import dev.usher.upload.table.YesNo;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /** Reads a customer's name, language and state, and asks about columns that may have them. */
 final class CustomerColumns {
@@ -100,8 +97,6 @@ final class CustomerColumns {
           orders, tickets, visits, bestellungen, karten\
           """);
 
-  private static final Pattern TAG = Pattern.compile("([A-Za-z]{2})[-_](?:([A-Za-z]{2})|\\w{4,8})");
-  private static final Map<String, String> LANGUAGES = languagesByName();
   private static final int MAX_NAME_LENGTH = 200;
   private static final int SAMPLE_VALUES = 50;
 
@@ -261,31 +256,5 @@ final class CustomerColumns {
       }
     }
     return answer.orElse("");
-  }
-
-  /** For {@code de_AT}, {@code deu}, {@code Deutsch} and {@code German (informal)}. */
-  private static Optional<String> tagOf(String text) {
-    var tag = TAG.matcher(text);
-    var name = tag.matches() ? tag.group(1) : text.split("\\(", 2)[0];
-    var region =
-        tag.matches() && tag.group(2) != null ? "-" + tag.group(2).toUpperCase(Locale.ROOT) : "";
-    return Optional.ofNullable(LANGUAGES.get(WordList.plain(name)))
-        .map(language -> language + region);
-  }
-
-  private static Map<String, String> languagesByName() {
-    var tags = new HashMap<String, String>();
-    for (var code : Locale.getISOLanguages()) {
-      var locale = Locale.of(code);
-      for (var name :
-          List.of(
-              code,
-              locale.getISO3Language(),
-              locale.getDisplayLanguage(Locale.ENGLISH),
-              locale.getDisplayLanguage(Locale.GERMAN))) {
-        tags.put(WordList.plain(name), locale.toLanguageTag());
-      }
-    }
-    return Map.copyOf(tags);
   }
 }

@@ -29,7 +29,9 @@ import picocli.CommandLine.Parameters;
       "Reads the email addresses in a text, CSV or xlsx file of up to 50,000 lines, with name,"
           + " language and state where it has them. Nobody gets a mail; the owners choose a"
           + " password by the link for a forgotten one. Accounts that exist stay as they are."
-          + " Requires the role operator."
+          + " Requires the role operator.",
+      "",
+      "usher customer import keeps postal addresses, telephone numbers and people without email."
     },
     footer = {
       "",
@@ -84,6 +86,15 @@ public final class ImportCustomersCommand extends ApiCommand {
                       list.columns(),
                       addresses.stream().filter(CustomerDetails::getDisabled).count(),
                       addresses.stream().filter(CustomerDetails::getUnconfirmed).count()));
+    }
+    // A script's output stays as it is.
+    if (cli.terminal().inputInteractive()
+        && (list.columns().contains("; not used: ") || !list.linesWithout().isEmpty())) {
+      cli.terminal()
+          .err()
+          .println(
+              "→ To keep postal addresses, telephone numbers and people without email: usher"
+                  + " customer import");
     }
     if (dryRun) {
       return print(

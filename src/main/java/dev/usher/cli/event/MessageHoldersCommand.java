@@ -3,11 +3,13 @@ package dev.usher.cli.event;
 import dev.usher.api.mail.v1.MailServiceGrpc;
 import dev.usher.api.mail.v1.MessageHoldersRequest;
 import dev.usher.api.mail.v1.MessageHoldersResponse;
+import dev.usher.api.mail.v1.UnreachableBooking;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.RequestIdOption;
 import dev.usher.cli.term.ShortNames;
+import dev.usher.cli.term.Table;
 import dev.usher.text.InvalidTextException;
 import dev.usher.text.TextFiles;
 import java.io.IOException;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -53,7 +56,9 @@ final class MessageHoldersCommand extends ApiCommand {
   @Option(names = "--yes", description = "Do not ask.")
   boolean yes;
 
-  @Option(names = "--dry-run", description = "Only count the recipients.")
+  @Option(
+      names = "--dry-run",
+      description = "Only count the recipients, and list who has to be told by hand.")
   boolean dryRun;
 
   @Mixin final RequestIdOption requestId = new RequestIdOption();
@@ -102,7 +107,21 @@ final class MessageHoldersCommand extends ApiCommand {
             ? ""
             : "\nBookings without an address: " + counts.getUnreachableCount())
         + counts.getUnreachableBookingsList().stream()
-            .map(booking -> "\n  " + booking.getNumber() + "  " + booking.getName())
+            .map(booking -> "\n  " + line(booking))
             .collect(Collectors.joining());
+  }
+
+  private static String line(UnreachableBooking booking) {
+    var contact = booking.getContact();
+    var address = contact.getPostalAddress().replace("\n", ", ");
+    return Stream.of(
+            booking.getNumber(),
+            booking.getName(),
+            contact.getDisplayName(),
+            contact.getTelephone(),
+            address)
+        .filter(text -> !text.isEmpty())
+        .map(Table::oneLine)
+        .collect(Collectors.joining("  "));
   }
 }

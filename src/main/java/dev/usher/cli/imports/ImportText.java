@@ -71,12 +71,20 @@ public final class ImportText {
   }
 
   public static String problem(LineProblem problem) {
-    return "line %s%s, %s: %s"
+    var about = new ArrayList<String>();
+    if (!problem.getKeptValue().isEmpty()) {
+      about.add(Characters.quote(problem.getKeptValue()));
+    }
+    if (problem.getOtherLine() > 0 || !problem.getUser().isEmpty()) {
+      about.add(problem.getUser().isEmpty() ? "line " + problem.getOtherLine() : problem.getUser());
+    }
+    return "line %s%s, %s: %s%s"
         .formatted(
             problem.getLine(),
             problem.getWarning() ? " (warning)" : "",
             Characters.quote(problem.getValue()),
-            problem.getDescription());
+            problem.getDescription(),
+            about.isEmpty() ? "" : " (" + String.join(", ", about) + ")");
   }
 
   private static String table(List<ImportTicketsResponse> results, boolean isDryRun) {

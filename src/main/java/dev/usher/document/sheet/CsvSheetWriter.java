@@ -28,9 +28,12 @@ public final class CsvSheetWriter implements SheetWriter {
 
   /**
    * A spreadsheet runs a cell that begins with one of these signs as a formula. One that expects
-   * the other delimiter also begins a cell after that.
+   * the other delimiter also begins a cell after that, and after a line break.
    */
-  private static final Pattern FORMULA = Pattern.compile("(^|[,;])(?=[\\h\"]*+[=+\\-@＝＋－＠])");
+  private static final Pattern FORMULA = Pattern.compile("(^|[,;\\n])(?=[\\h\"]*+[=+\\-@＝＋－＠])");
+
+  /** A spreadsheet drops the leading zeros of such a text, or rounds it. */
+  private static final Pattern NUMBER = Pattern.compile("0\\d+|\\d{12,}");
 
   private final OutputStream out;
   private final boolean hasDecimalComma;
@@ -62,6 +65,8 @@ public final class CsvSheetWriter implements SheetWriter {
       case BigDecimal number -> number.toPlainString().replace('.', hasDecimalComma ? ',' : '.');
       case Number number -> number.toString();
       case ZonedDateTime time -> TIME.format(time);
+      case Verbatim text when NUMBER.matcher(text.text()).matches() -> "'" + text.text();
+      case Verbatim text -> FORMULA.matcher(text.printable()).replaceAll("$1'");
       default -> FORMULA.matcher(Characters.printable(value.toString())).replaceAll("$1'");
     };
   }

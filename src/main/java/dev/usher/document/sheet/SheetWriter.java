@@ -1,6 +1,8 @@
 package dev.usher.document.sheet;
 
+import dev.usher.text.Characters;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * Writes the rows of a table as they come, the headings first. A spreadsheet never takes a text for
@@ -8,9 +10,17 @@ import java.util.List;
  */
 @FunctionalInterface
 public interface SheetWriter {
+  /** A text that keeps its line breaks and leading zeros, so that an import can read it again. */
+  record Verbatim(String text) {
+    /** With spaces for all control characters but the line breaks. */
+    String printable() {
+      return text.lines().map(Characters::printable).collect(Collectors.joining("\n"));
+    }
+  }
+
   /**
-   * @param cells numbers, {@code Money} (empty if unset), {@code LocalDate}, {@code ZonedDateTime}
-   *     and text
+   * @param cells numbers, {@code Money} (empty if unset), {@code LocalDate}, {@code ZonedDateTime},
+   *     {@link Verbatim} and text
    */
   void row(List<?> cells);
 

@@ -105,7 +105,10 @@ public final class XlsxSheetWriter implements SheetWriter {
         widen(column, TIME_WIDTH);
       }
       default -> {
-        var text = Characters.printable(value.toString());
+        var text =
+            value instanceof Verbatim verbatim
+                ? verbatim.printable()
+                : Characters.printable(value.toString());
         if (!text.isEmpty()) {
           // A shared string would stay in memory. The format keeps it text when it is edited.
           sheet.inlineString(rowCount, column, text);

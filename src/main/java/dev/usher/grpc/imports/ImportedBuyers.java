@@ -15,9 +15,10 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiFunction;
 
 /** Makes the users of an import's bookings: a guest, or a customer if the line has a profile. */
-final class ImportedBuyers {
+public final class ImportedBuyers {
   private static final int GUESTS_PER_ENTRY = 500;
   private static final int CUSTOMERS_AT_ONCE = 100;
 
@@ -59,18 +60,28 @@ final class ImportedBuyers {
       call.propose(
           "", Bytes.EMPTY, DirectoryCommand.newBuilder().setCreateRecipients(create).build());
     }
-    for (var some : Lists.partition(customers, CUSTOMERS_AT_ONCE)) {
+    saveCustomers(customers, (each, view) -> List.of(command(each, view)), call);
+    guests.clear();
+    customers.clear();
+  }
+
+  /** Saves customers in batches. The commands of a batch are made from the state just before it. */
+  public static <T> void saveCustomers(
+      List<T> all,
+      BiFunction<T, AccountDirectoryView, List<DirectoryCommand>> commandsOf,
+      CallContext call) {
+    var directory = call.directory();
+    for (var some : Lists.partition(all, CUSTOMERS_AT_ONCE)) {
       var commands =
-          call.readDirectory(view -> some.stream().map(each -> command(each, view)).toList());
-      var directory = call.directory();
+          call.readDirectory(
+              view ->
+                  some.stream().flatMap(each -> commandsOf.apply(each, view).stream()).toList());
       Waiting.awaitAll(
               commands.stream()
                   .map(each -> directory.proposeIdempotent(each, call.timeout()))
                   .toList())
           .forEach(outcome -> ApiErrors.requireApplied(outcome, directory.replica().leader()));
     }
-    guests.clear();
-    customers.clear();
   }
 
   /** An import that was taken back has left its customer, who now gets the corrected address. */

@@ -1,11 +1,17 @@
 package dev.usher.grpc.imports;
 
+import static dev.usher.directory.AccountDirectoryLimits.MAX_NOTE_LENGTH;
+
 import dev.usher.api.imports.v1.LineProblem;
 import dev.usher.api.imports.v1.SoldTicket;
 import dev.usher.ticket.OldCode;
+import java.util.EnumSet;
+import java.util.Set;
 
-/** What can be wrong with the line of a sold ticket. The names are the codes of the API. */
-enum LineFault {
+/**
+ * What can be wrong with the line of a ticket or a customer. The names are the codes of the API.
+ */
+public enum LineFault {
   SEAT_UNKNOWN("the plan has no such seat; write it as the plan does, or correct the plan"),
   SEAT_AMBIGUOUS("several seats have this name; add the section, the block or the seat's id"),
   SEAT_RENAMED("the seat's id belongs to a seat with another name; the ticket gets that one"),
@@ -33,7 +39,33 @@ enum LineFault {
           + " Usher"),
   CONTACT_INVALID(
       "the postal address or telephone number is too long or garbled, so both are left out"),
-  EMAIL_INVALID("this is no email address, so the buyer gets no mail");
+  EMAIL_INVALID("this is no email address, so the buyer gets no mail"),
+  NAME_MISSING("the line has neither a name nor an email address"),
+  ERASED("this person was erased in Usher; remove the line"),
+  VALUE_INVALID("the value is invalid, garbled or too long, so it is left out"),
+  VALUE_DAMAGED(
+      "a spreadsheet seems to have dropped a zero, rounded this number or made it a date"),
+  VALUE_DIFFERS("the customer already has another value, which stays"),
+  NOTE_CUT("the note has more than " + MAX_NOTE_LENGTH + " characters, so this end is left out"),
+  NAME_ONLY("the line has only a name; check that it is a person"),
+  SAME_PERSON("an earlier line has the same person, so both make one customer"),
+  SIMILAR_PERSON(
+      "somebody else has this name or email address, and both are kept; merge them if they are one"
+          + " person");
+
+  private static final Set<LineFault> WARNINGS =
+      EnumSet.of(
+          SEAT_RENAMED,
+          CANCELLED_SINCE,
+          CONTACT_INVALID,
+          EMAIL_INVALID,
+          VALUE_INVALID,
+          VALUE_DAMAGED,
+          VALUE_DIFFERS,
+          NOTE_CUT,
+          NAME_ONLY,
+          SAME_PERSON,
+          SIMILAR_PERSON);
 
   private static final int MAX_VALUE_LENGTH = 60;
 
@@ -44,20 +76,24 @@ enum LineFault {
   }
 
   LineProblem at(SoldTicket ticket, String value) {
-    return LineProblem.newBuilder()
-        .setLine(ticket.getLine())
-        .setCode(name())
-        .setDescription(description)
-        .setValue(beginning(value, MAX_VALUE_LENGTH))
-        .setWarning(
-            this == EMAIL_INVALID
-                || this == CONTACT_INVALID
-                || this == CANCELLED_SINCE
-                || this == SEAT_RENAMED)
-        .build();
+    return at(ticket.getLine(), value).build();
   }
 
-  static String beginning(String text, int length) {
+  public LineProblem.Builder at(int line, String value) {
+    return LineProblem.newBuilder()
+        .setLine(line)
+        .setCode(name())
+        .setDescription(description)
+        .setValue(shown(value))
+        .setWarning(WARNINGS.contains(this));
+  }
+
+  /** As much of a value as a problem shows. */
+  public static String shown(String value) {
+    return beginning(value, MAX_VALUE_LENGTH);
+  }
+
+  public static String beginning(String text, int length) {
     return text.length() <= length
         ? text
         : text.substring(0, Character.isLowSurrogate(text.charAt(length)) ? length - 1 : length);

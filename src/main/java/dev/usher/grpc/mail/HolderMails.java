@@ -1,15 +1,18 @@
 package dev.usher.grpc.mail;
 
+import com.google.common.collect.Lists;
 import dev.usher.api.mail.v1.MessageHoldersRequest;
 import dev.usher.api.mail.v1.MessageHoldersResponse;
 import dev.usher.api.mail.v1.ResendTicketsRequest;
 import dev.usher.api.mail.v1.ResendTicketsResponse;
 import dev.usher.api.mail.v1.UnreachableBooking;
+import dev.usher.api.table.v1.ContactDetails;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.error.ErrorReason;
 import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
+import dev.usher.grpc.Contacts;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.mail.outbox.JobMailer;
 import dev.usher.replica.ClusterFeature;
@@ -24,6 +27,8 @@ import dev.usher.seats.outbox.MailRules;
 import dev.usher.seats.outbox.MailTables;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.MailCommand;
+import dev.usher.seats.proto.MailJob;
+import dev.usher.seats.proto.MailNotice;
 import dev.usher.seats.proto.QueueMessage;
 import dev.usher.seats.proto.QueueTickets;
 import dev.usher.seats.proto.SeatCommand;
@@ -121,18 +126,22 @@ final class HolderMails {
     var group = call.seats().groupOf(eventId);
     requireVersion(group);
     var command = MailCommand.newBuilder().setQueueMessage(message).build();
-    if (call.read(eventId, view -> view.event(eventId)).isEmpty()) {
-      throw ApiErrors.notFound(in.getName());
-    }
-    var counts = count(eventId, call);
+    var event =
+        call.read(eventId, view -> view.event(eventId))
+            .orElseThrow(() -> ApiErrors.notFound(in.getName()));
+    var counts = count(event, call);
     if (!in.getValidateOnly()) {
       propose(group, command, call);
     }
     return counts;
   }
 
-  /** Reads page by page, so that the group goes on selling in between. */
-  private MessageHoldersResponse count(String eventId, CallContext call) {
+  /**
+   * Reads page by page, so that the group goes on selling in between. An unreachable booking's
+   * contact has only a user id until the last step.
+   */
+  private MessageHoldersResponse count(SeatGroupView.Event event, CallContext call) {
+    var eventId = event.eventId();
     var counts = MessageHoldersResponse.newBuilder();
     List<BookingRecord> page = List.of();
     do {
@@ -140,7 +149,10 @@ final class HolderMails {
       var next =
           call.readStale(eventId, view -> view.bookingsAfter(eventId, afterId, BOOKINGS_PER_READ));
       page = next.stream().filter(each -> each.getEventId().equals(eventId)).toList();
-      var valid = page.stream().filter(BookingStatus::hasSeats).toList();
+      var valid =
+          page.stream()
+              .filter(each -> BookingStatus.hasSeats(each) || isCancelledWith(event, each))
+              .toList();
       var reached =
           call.readDirectory(view -> valid.stream().map(each -> reached(view, each)).toList());
       for (int i = 0; i < valid.size(); i++) {
@@ -150,7 +162,37 @@ final class HolderMails {
     if (ClusterFeature.BILLS.isOn(call.seats().all())) {
       addOpenOrders(eventId, counts, call);
     }
+    for (var some :
+        Lists.partition(counts.getUnreachableBookingsBuilderList(), BOOKINGS_PER_READ)) {
+      if (Contacts.areVisibleTo(call)) {
+        var listed = some.stream().map(UnreachableBooking.Builder::build).toList();
+        var found =
+            call.readDirectory(view -> listed.stream().map(each -> contactOf(each, view)).toList())
+                .iterator();
+        some.forEach(each -> each.setContact(found.next()));
+      } else {
+        some.forEach(UnreachableBooking.Builder::clearContact);
+      }
+    }
     return counts.build();
+  }
+
+  /** Such a buyer has no seats any more, but may still have to be told. */
+  private static boolean isCancelledWith(SeatGroupView.Event event, BookingRecord booking) {
+    var notice =
+        MailNotice.newBuilder().setTimeMillis(event.row().getCancellation().getCancelTimeMillis());
+    notice.getJobBuilder().setKind(MailJob.Kind.KIND_CANCELLED);
+    return event.row().hasCancellation() && MailRules.concerns(notice.build(), booking);
+  }
+
+  /** The number that the caller left for this reservation comes before the customer's. */
+  private static ContactDetails contactOf(UnreachableBooking booking, AccountDirectoryView view) {
+    var contact =
+        Contacts.of(view, booking.getContact().getUser())
+            .orElse(ContactDetails.getDefaultInstance());
+    var name = booking.getName().split("/", -1);
+    var number = view.reservationContact(name[1], name[name.length - 1]).getTelephone();
+    return number.isEmpty() ? contact : contact.toBuilder().setTelephone(number).build();
   }
 
   private static void addOpenOrders(
@@ -179,8 +221,9 @@ final class HolderMails {
         continue;
       }
       counts.setUnreachableCount(counts.getUnreachableCount() + 1);
-      if (!lock.getNoCustomer() && counts.getUnreachableBookingsCount() < MAX_LISTED) {
-        counts.addUnreachableBookings(order);
+      if (!lock.getNoCustomer()) {
+        counts.addUnreachableBookings(
+            order.setContact(ContactDetails.newBuilder().setUser(lock.getUserId())));
       }
     }
   }
@@ -188,14 +231,15 @@ final class HolderMails {
   private static void add(
       BookingRecord booking, int reached, MessageHoldersResponse.Builder counts) {
     int missed = MailRules.readers(booking).size() - reached;
-    counts
-        .setRecipientCount(counts.getRecipientCount() + reached)
-        .setUnreachableCount(counts.getUnreachableCount() + missed);
-    if (missed > 0
-        && !booking.getCounter().getNoCustomer()
-        && counts.getUnreachableBookingsCount() < MAX_LISTED) {
+    if (BookingStatus.hasSeats(booking)) {
+      counts
+          .setRecipientCount(counts.getRecipientCount() + reached)
+          .setUnreachableCount(counts.getUnreachableCount() + missed);
+    }
+    if (missed > 0 && !booking.getCounter().getNoCustomer()) {
       counts
           .addUnreachableBookingsBuilder()
+          .setContact(ContactDetails.newBuilder().setUser(booking.getUserId()))
           .setName(ResourceNames.booking(booking.getEventId(), booking.getBookingId()))
           .setNumber(BookingNumber.of(booking.getEventId(), booking.getBookingId()));
     }

@@ -3,6 +3,7 @@ package dev.usher.grpc.order;
 import dev.usher.api.order.v1.ListSubscribersRequest;
 import dev.usher.api.order.v1.ListSubscribersResponse;
 import dev.usher.grpc.CallContext;
+import dev.usher.grpc.Contacts;
 import dev.usher.grpc.Paginator;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.catalog.VisibleSeries;
@@ -88,6 +89,10 @@ final class Subscribers {
         call.readDirectory(
                 view -> page.items().stream().map(own -> view.user(own.getKey())).toList())
             .iterator();
+    var contacts =
+        call.readDirectory(
+                view -> page.items().stream().map(own -> Contacts.of(view, own.getKey())).toList())
+            .iterator();
     var answer = ListSubscribersResponse.newBuilder().setNextPageToken(page.nextToken());
     for (var own : page.items()) {
       var first = own.getValue().getFirst();
@@ -97,6 +102,7 @@ final class Subscribers {
               .setUser(ResourceNames.user(own.getKey()))
               .addAllSeatIds(Subscriptions.seatsOf(own.getValue()))
               .setBooking(Exchanges.name(Exchanges.refOf(first)));
+      contacts.next().ifPresent(subscriber::setContact);
       renewals
           .map(next -> next.of(own.getKey(), subscriber.getSeatIdsList()))
           .ifPresent(

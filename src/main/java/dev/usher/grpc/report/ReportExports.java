@@ -1,5 +1,6 @@
 package dev.usher.grpc.report;
 
+import com.google.common.collect.Lists;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.ledger.v1.ListEventBookingsRequest;
@@ -9,10 +10,13 @@ import dev.usher.api.report.v1.ExportReportRequest;
 import dev.usher.api.report.v1.ExportReportResponse;
 import dev.usher.api.report.v1.GetSalesReportRequest;
 import dev.usher.api.report.v1.GetStatementRequest;
+import dev.usher.api.report.v1.Person;
+import dev.usher.api.table.v1.ContactDetails;
 import dev.usher.auth.Role;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.document.sheet.BookingRows;
 import dev.usher.document.sheet.ConsentRows;
+import dev.usher.document.sheet.ContactColumns;
 import dev.usher.document.sheet.CsvSheetWriter;
 import dev.usher.document.sheet.CsvSheetWriter.Dialect;
 import dev.usher.document.sheet.LedgerRows;
@@ -22,6 +26,7 @@ import dev.usher.document.sheet.XlsxSheetWriter;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
+import dev.usher.grpc.Contacts;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
 import dev.usher.grpc.account.ConsentMapper;
@@ -182,7 +187,12 @@ final class ReportExports {
         var owed = new OwedReports(sources);
         yield new Job(
             "owed",
-            whole((sheet, call) -> BookingRows.owed(owed.report(Integer.MAX_VALUE, call), sheet)));
+            whole(
+                (sheet, call) -> {
+                  var report = owed.report(Integer.MAX_VALUE, call);
+                  var buyers = report.getItemsList().stream().map(item -> item.getBuyer());
+                  BookingRows.owed(report, withContacts(sheet, buyers, call));
+                }));
       }
       case DOOR_LIST -> {
         require(caller, Role.BOX_OFFICE, Role.FINANCE);
@@ -190,7 +200,15 @@ final class ReportExports {
         yield new Job(
             "door-list-" + eventId(in.getDoorList().getName(), "door_list.name"),
             whole(
-                (sheet, call) -> BookingRows.doorList(lists.list(in.getDoorList(), call), sheet)));
+                (sheet, call) -> {
+                  var list = lists.list(in.getDoorList(), call);
+                  var holders =
+                      list.getPartiesList().stream()
+                          .flatMap(
+                              party ->
+                                  party.getTicketsList().stream().map(ticket -> party.getHolder()));
+                  BookingRows.doorList(list, withContacts(sheet, holders, call));
+                }));
       }
       case BOOKINGS -> {
         require(caller, Role.BOX_OFFICE, Role.FINANCE);
@@ -200,6 +218,10 @@ final class ReportExports {
       case NEWSLETTER -> {
         require(caller, Role.BOX_OFFICE);
         yield new Job("newsletter", consents());
+      }
+      case CUSTOMERS -> {
+        require(caller, Role.BOX_OFFICE, Role.FINANCE);
+        yield new Job("customers", customersAfter(""));
       }
       case REPORT_NOT_SET ->
           throw ApiErrors.invalidField(
@@ -357,6 +379,29 @@ final class ReportExports {
                   ? Optional.empty()
                   : Optional.of(consentsAfter(page.getLast().getEmailSha256(), shopUrl));
             });
+  }
+
+  private Step customersAfter(String userId) {
+    return (sheet, call) ->
+        scans.run(
+            () -> new CustomerExport(sources, call).write(userId, sheet).map(this::customersAfter));
+  }
+
+  /**
+   * @param people one for each row of the sheet
+   */
+  private SheetWriter withContacts(SheetWriter sheet, Stream<Person> people, CallContext call) {
+    var ids = people.map(person -> person.getUser().replaceFirst("^users/", "")).toList();
+    var contacts = new ArrayList<ContactDetails>();
+    for (var some : Lists.partition(ids, PAGE_SIZE)) {
+      Function<AccountDirectoryView, List<ContactDetails>> query =
+          view ->
+              some.stream()
+                  .map(id -> Contacts.of(view, id).orElse(ContactDetails.getDefaultInstance()))
+                  .toList();
+      contacts.addAll(ReportSources.readAgain(sources.directory().replica(), query, call));
+    }
+    return ContactColumns.appendedTo(sheet, contacts);
   }
 
   private static Optional<String> next(String pageToken) {

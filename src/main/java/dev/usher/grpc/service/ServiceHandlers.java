@@ -35,6 +35,7 @@ import dev.usher.grpc.cluster.ClusterWatch;
 import dev.usher.grpc.cluster.MemberRpcHandler;
 import dev.usher.grpc.cluster.SnapshotExportRpcHandler;
 import dev.usher.grpc.counter.CounterGrpcService;
+import dev.usher.grpc.customer.CustomerListImport;
 import dev.usher.grpc.customer.CustomerRpcHandler;
 import dev.usher.grpc.exchange.ExchangeRpcHandler;
 import dev.usher.grpc.gate.GateGrpcService;
@@ -154,6 +155,7 @@ final class ServiceHandlers {
         .register(rpcs);
     new WithdrawalRpcHandler(deps.mail().accounts(), links, deps.bookings(), clock).register(rpcs);
     new ImportGrpcService(scans, uploads, signers, clock.getZone()).register(rpcs);
+    CustomerListImport.register(rpcs, scans, uploads, signers, links::isUnproved);
     CounterGrpcService.register(rpcs, links::isUnproved, ticketCodes, clock);
     new ExchangeRpcHandler(deps.bookings(), ticketCodes, environment).register(rpcs);
     new GateGrpcService(deps.seats(), ticketCodes, environment).register(rpcs);

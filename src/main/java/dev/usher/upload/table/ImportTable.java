@@ -42,6 +42,9 @@ public final class ImportTable {
   public static final String DAY = ".{0,15}\\d[-./ ]+(\\d\\d?|\\p{L}{3,9})[-./ ]+\\d.*";
   public static final int FEW_VALUES = 20;
 
+  /** Such as 10442, 10.442 or K-10442. */
+  private static final String NUMBER = "\\W?\\d\\P{L}*|\\p{Lu}{1,4}[-. ]?\\d{2}\\P{L}*";
+
   private static final int SAMPLE_VALUES = 200;
   private static final Pattern TWO_MEANINGS =
       Pattern.compile("(?<![\\d/-])(0?[1-9]|1[0-2])[/-](0?[1-9]|1[0-2])[/-](\\d{4}|\\d{2})\\b");
@@ -121,7 +124,6 @@ public final class ImportTable {
     sheet.lines().stream().filter(line -> line.number() >= top.number()).forEach(lines::add);
     width = lines.stream().mapToInt(TableLine::width).max().orElse(0);
     hasHeadings = header.isLikely() || startsWithHeadings();
-    this.header = hasHeadings ? header : header.withoutWords(questions);
     if (hasHeadings) {
       // A report repeats its header on each page, and a heading may be merged over two lines.
       lines.removeIf(
@@ -130,6 +132,10 @@ public final class ImportTable {
                   || (line.number() == top.number() + 1
                       && line.cells().stream().anyMatch(Cell::isMerged)));
     }
+    this.header =
+        hasHeadings
+            ? new TableHeader(top, header.columns(), questions, index -> isMostly(index, NUMBER))
+            : header.withoutWords(questions);
     header.columns().forEach(this::findColumn);
     questions.requireAnswers();
     askAboutLines("HIDDEN_LINES", "hidden", TAKE, TableLine::isHidden);
@@ -409,15 +415,27 @@ public final class ImportTable {
     return line.text(index(column));
   }
 
+  /** As {@link #text}, but refuses the file if a spreadsheet has a date or an error in the cell. */
+  public String plainText(TableLine line, TableColumn column) {
+    var cell = cell(line, column);
+    if (cell.type() == TableLine.Type.ERROR || cell.type() == TableLine.Type.DATE) {
+      throw new InvalidTextException(
+          "%s: the spreadsheet has %s in place of the %s; correct the cell"
+              .formatted(place(line, column), Characters.quote(cell.text()), column.key()));
+    }
+    return cell.text();
+  }
+
   public String heading(int index) {
     return hasHeadings ? header.line().text(index) : "";
   }
 
-  /** The heading, or else the letter, of each field's column. */
+  /** The headings, or else the letters, of each field's columns. */
   public Map<String, String> headings() {
     var byKey = new LinkedHashMap<String, String>();
     for (var column : header.columns().stream().filter(this::has).toList()) {
-      byKey.put(column.key(), name(index(column)));
+      var names = indexes(column).stream().sorted().map(this::name).toList();
+      byKey.put(column.key(), String.join(", ", names));
     }
     return byKey;
   }

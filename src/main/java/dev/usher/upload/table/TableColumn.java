@@ -17,9 +17,15 @@ public final class TableColumn {
   private final Count count;
   private final List<WordList> headings;
   private final Predicate<String> otherHeadings;
+  private final boolean takesNumbers;
 
   private TableColumn(
-      String key, Count count, List<WordList> headings, Predicate<String> otherHeadings) {
+      String key,
+      Count count,
+      List<WordList> headings,
+      Predicate<String> otherHeadings,
+      boolean takesNumbers) {
+    this.takesNumbers = takesNumbers;
     this.key = key;
     this.count = count;
     this.headings = headings;
@@ -32,11 +38,11 @@ public final class TableColumn {
    *     surer heading is taken; two that are equally sure are a question.
    */
   public static TableColumn required(String key, String... headings) {
-    return new TableColumn(key, Count.ONE, lists(headings), heading -> false);
+    return new TableColumn(key, Count.ONE, lists(headings), heading -> false, true);
   }
 
   public static TableColumn optional(String key, String... headings) {
-    return new TableColumn(key, Count.AT_MOST_ONE, lists(headings), heading -> false);
+    return new TableColumn(key, Count.AT_MOST_ONE, lists(headings), heading -> false, true);
   }
 
   private static List<WordList> lists(String... headings) {
@@ -45,17 +51,26 @@ public final class TableColumn {
 
   /** Also takes a heading that no column lists, if it passes the test; as the least sure. */
   public TableColumn orHeadedBy(Predicate<String> test) {
-    return new TableColumn(key, count, headings, test);
+    return new TableColumn(key, count, headings, test, takesNumbers);
   }
 
   /** Has every column with one of its headings; see {@link ImportTable#indexes}. */
   public TableColumn repeatable() {
-    return new TableColumn(key, Count.ANY, headings, otherHeadings);
+    return new TableColumn(key, Count.ANY, headings, otherHeadings, takesNumbers);
   }
 
   /** May be missing, but a sheet that has it is preferred. */
   public TableColumn usual() {
-    return new TableColumn(key, Count.USUALLY_ONE, headings, otherHeadings);
+    return new TableColumn(key, Count.USUALLY_ONE, headings, otherHeadings, takesNumbers);
+  }
+
+  /** Does not take a column of numbers, whatever its heading is. An answer can still name one. */
+  public TableColumn withoutNumbers() {
+    return new TableColumn(key, count, headings, otherHeadings, false);
+  }
+
+  boolean takesNumbers() {
+    return takesNumbers;
   }
 
   public String key() {

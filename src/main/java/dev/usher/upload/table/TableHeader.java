@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
@@ -50,13 +51,21 @@ public final class TableHeader {
   private boolean hasNamedHeading;
 
   public TableHeader(TableLine line, List<TableColumn> columns, Questions questions) {
+    this(line, columns, questions, index -> false);
+  }
+
+  /**
+   * @param hasNumbers whether the column at an index has mostly numbers below this line
+   */
+  TableHeader(
+      TableLine line, List<TableColumn> columns, Questions questions, IntPredicate hasNumbers) {
     this.line = line;
     this.columns = columns;
     var answered = takeAnswers(questions);
     var taken = indexes.values().stream().flatMap(List::stream).toList();
     for (int i = 0; i < line.width(); i++) {
       var match = match(line.text(i)).orElse(null);
-      if (match == null) {
+      if (match == null || (!match.column().takesNumbers() && hasNumbers.test(i))) {
         continue;
       }
       var column = match.column();

@@ -2,6 +2,7 @@ package dev.usher.upload.tickets;
 
 import static dev.usher.upload.table.TableColumn.optional;
 
+import dev.usher.upload.people.PersonColumns;
 import dev.usher.upload.planfile.SeatListColumns;
 import dev.usher.upload.table.TableColumn;
 import java.util.List;
@@ -71,61 +72,24 @@ final class TicketColumns {
           "order",
           "order, order code, order id, booking, booking id, bestellung, bestellnummer, buchung,"
               + " buchungsnummer");
-  static final TableColumn EMAIL =
-      optional(
-          "email",
-          "buyer email, customer email, customer email address",
-          "email, e mail, mail, email address, e mail address, e mail adresse",
-          "attendee email");
-  static final TableColumn NAME =
-      optional(
-          "name",
-          "buyer, customer, invoice address name, käufer, kunde, rechnungsempfänger",
-          "name, full name");
-  static final TableColumn FIRST_NAME =
-      optional("first-name", "buyer first name", "first name, vorname", "attendee first name");
-  static final TableColumn LAST_NAME =
-      optional(
-          "last-name",
-          "buyer last name, buyer surname",
-          "last name, surname, nachname",
-          "attendee last name, attendee surname");
 
   /** Stands in where the buyer has no name. */
   static final TableColumn ATTENDEE =
-      optional("attendee", "attendee name, name teilnehmer, name teilnehmer in, teilnehmername");
-
-  static final TableColumn LANGUAGE =
-      optional("language", "language, locale, order locale, sprache, sprache der bestellung");
-
-  /** These three only for subscribers. The columns of each make one line of text. */
-  static final TableColumn STREET =
-      optional(
-              "street",
-              "street, street address, address, address 1, address 2, address line 1, address line"
-                  + " 2, postal address, house number, straße, strasse, hausnummer, hausnr,"
-                  + " adresse, anschrift")
-          .repeatable();
-
-  static final TableColumn TOWN =
-      optional(
-              "town",
-              "postcode, post code, postal code, zip, zip code, city, town, country, plz,"
-                  + " postleitzahl, ort, wohnort, stadt, land")
-          .repeatable();
-  static final TableColumn TELEPHONE =
-      optional("telephone", "telephone, phone, tel, mobile, cell phone, telefon*, mobil*, handy")
-          .repeatable();
+      optional("attendee", "attendee name, name teilnehmer, name teilnehmer in, teilnehmername")
+          .withoutNumbers();
 
   /** Their values are those of one ticket or buyer, so nobody sorts the lines by them. */
   static final List<TableColumn> NAMING =
-      List.of(ROW, SEAT, SEAT_ID, BARCODE, ORDER, EMAIL, NAME, FIRST_NAME, LAST_NAME, ATTENDEE);
+      Stream.of(
+              List.of(ROW, SEAT, SEAT_ID, BARCODE, ORDER), PersonColumns.NAMING, List.of(ATTENDEE))
+          .flatMap(List::stream)
+          .toList();
 
   private TicketColumns() {}
 
   static List<TableColumn> of(boolean subscribers) {
-    var own = subscribers ? List.of(STREET, TOWN, TELEPHONE) : List.of(EVENT, DATE, TIME);
-    var terms = List.of(SECTION, PRICE, CURRENCY, QUANTITY, STATUS, KIND, LANGUAGE);
+    var own = subscribers ? PersonColumns.HOME : List.of(EVENT, DATE, TIME);
+    var terms = List.of(SECTION, PRICE, CURRENCY, QUANTITY, STATUS, KIND, PersonColumns.LANGUAGE);
     return Stream.of(own, NAMING, terms).flatMap(List::stream).toList();
   }
 }

@@ -7,6 +7,7 @@ import dev.usher.api.table.v1.ImportQuestion;
 import dev.usher.text.Characters;
 import dev.usher.text.InvalidTextException;
 import dev.usher.text.Names;
+import dev.usher.upload.people.PersonColumns;
 import dev.usher.upload.proto.KnownEvent;
 import dev.usher.upload.proto.UploadJob;
 import dev.usher.upload.proto.UploadResult;
@@ -39,6 +40,7 @@ public final class TicketFile {
   private static final Pattern SECTION_WORD = Pattern.compile("(?i)^section:? ");
 
   private final ImportTable table;
+  private final PersonColumns people;
   private final Questions questions;
   private final UploadJob job;
   private final Set<Integer> oldSeatHashes;
@@ -49,6 +51,7 @@ public final class TicketFile {
     questions = new Questions(job.getAnswersMap());
     var columns = TicketColumns.of(job.getTickets().getOfSubscribers());
     table = ImportTable.read(job.getFile().toByteArray(), columns, questions);
+    people = new PersonColumns(table, questions, text -> text);
     oldSeatHashes = new HashSet<>(job.getTickets().getOldSeatHashesList());
     hasOneKind = table.values(table.index(TicketColumns.KIND)).count() <= 1;
   }
@@ -88,7 +91,7 @@ public final class TicketFile {
         table.findByValues(TicketColumns.SECTION, name -> sections.contains(Names.key(name)));
       }
       table.askIfMissing(TicketColumns.BARCODE, "(?!\\d{4}-\\d\\d-)(?=.*\\d)[\\w-]{6,}");
-      table.askIfMissing(TicketColumns.EMAIL, ".+@.+");
+      table.askIfMissing(PersonColumns.EMAIL, ".+@.+");
       if (table.isMostly(table.index(TicketColumns.SEAT), "[\\d\\W]{1,7}")) {
         table.askIfMissing(TicketColumns.ROW, "\\w{1,3}");
       } else if (!sections.isEmpty() && !table.has(TicketColumns.SEAT_ID)) {
@@ -101,7 +104,7 @@ public final class TicketFile {
   private ReadSoldTicketsResponse.Builder sort(List<KnownEvent> events) {
     var byEvent = new LinkedHashMap<KnownEvent, EventTickets.Builder>();
     int count = table.lines().size();
-    table.removeTotals(TicketColumns.BARCODE, TicketColumns.SEAT, TicketColumns.EMAIL);
+    table.removeTotals(TicketColumns.BARCODE, TicketColumns.SEAT, PersonColumns.EMAIL);
     Function<TableLine, Optional<KnownEvent>> eventOf =
         job.getTickets().getOfSubscribers()
             ? EventMatcher.ofSeries(table, questions, events.getFirst())
@@ -225,57 +228,23 @@ public final class TicketFile {
   private SoldTicket.Builder ticket(TableLine line) {
     var price = text(line, TicketColumns.PRICE);
     boolean isBareNumber = !price.isEmpty() && Character.isDigit(price.charAt(price.length() - 1));
-    var street = String.join(" ", texts(line, TicketColumns.STREET).toList());
-    var address = street + "\n" + String.join(" ", texts(line, TicketColumns.TOWN).toList());
+    var buyer = people.read(line);
+    var name = buyer.getDisplayName();
     return bare(line)
         .setPrice(isBareNumber ? joined(price, text(line, TicketColumns.CURRENCY)) : price)
         .setOldSeatId(text(line, TicketColumns.SEAT_ID))
         .setQuantity(whole(line, TicketColumns.QUANTITY))
         .setKind(text(line, TicketColumns.KIND))
         .setOrder(text(line, TicketColumns.ORDER))
-        .setLanguage(text(line, TicketColumns.LANGUAGE))
-        .setEmail(email(line))
-        .setDisplayName(name(line))
-        .setPostalAddress(address.strip())
-        .setTelephone(texts(line, TicketColumns.TELEPHONE).findFirst().orElse(""));
-  }
-
-  private Stream<String> texts(TableLine line, TableColumn column) {
-    var cells = table.indexes(column).stream().map(line::text);
-    return cells.filter(text -> !text.isEmpty() && !text.contains("@"));
-  }
-
-  /** A column "Buyer" may have either names or addresses. */
-  private String email(TableLine line) {
-    var name = text(line, TicketColumns.NAME);
-    return !table.has(TicketColumns.EMAIL) && name.contains("@")
-        ? name
-        : text(line, TicketColumns.EMAIL);
-  }
-
-  /** Beside a first name, "Name" may be the last name. */
-  private String name(TableLine line) {
-    var name = text(line, TicketColumns.NAME);
-    var first = text(line, TicketColumns.FIRST_NAME);
-    var last = text(line, TicketColumns.LAST_NAME);
-    if (name.contains("@")) {
-      name = name.substring(0, Math.max(0, name.indexOf('<'))).strip();
-    }
-    var whole =
-        last.isEmpty() && name.startsWith(first + " ")
-            ? name
-            : joined(first, last.isEmpty() ? name : last);
-    return whole.isEmpty() ? text(line, TicketColumns.ATTENDEE) : whole;
+        .setLanguage(buyer.getLanguage())
+        .setEmail(buyer.getEmail())
+        .setDisplayName(name.isEmpty() ? text(line, TicketColumns.ATTENDEE) : name)
+        .setPostalAddress(buyer.getPostalAddress())
+        .setTelephone(buyer.getTelephone());
   }
 
   private String text(TableLine line, TableColumn column) {
-    var cell = table.cell(line, column);
-    if (cell.type() == TableLine.Type.ERROR || cell.type() == TableLine.Type.DATE) {
-      throw new InvalidTextException(
-          "%s: the spreadsheet has %s in place of the %s; correct the cell"
-              .formatted(table.place(line, column), Characters.quote(cell.text()), column.key()));
-    }
-    return cell.text();
+    return table.plainText(line, column);
   }
 
   static String joined(String first, String second) {

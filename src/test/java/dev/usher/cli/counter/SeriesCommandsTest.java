@@ -90,7 +90,10 @@ class SeriesCommandsTest {
         .containsExactlyInAnyOrder(
             "hamlet-1 1333", "hamlet-3 2667", "hamlet-1 1000", "hamlet-3 2000");
     assertThat(out(BOX_OFFICE, "series subscribers old --csv").lines())
-        .containsExactlyInAnyOrder("name,email,seats", "Ann,ann@example.org,A-1 A-2", "'=Ben,,A-3");
+        .containsExactlyInAnyOrder(
+            "name,email,seats,postal_address,telephone,language",
+            "Ann,ann@example.org,A-1 A-2,,,",
+            "'=Ben,,A-3,,,");
     out(ORGANIZER, "series save new --name New --price stalls=20 --events lear,tosca");
     books.book(TestAccounts.BOB, "tosca", 3);
     assertThat(out(ORGANIZER, "series renew old new --until 2099-01-01"))

@@ -4,9 +4,18 @@ import static dev.usher.directory.AccountDirectoryLimits.MAX_CUSTOMERS;
 import static dev.usher.directory.AccountDirectoryLimits.MAX_RECEIPT_BUYERS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Empty;
+import dev.usher.api.imports.v1.ImportCustomerListRequest;
+import dev.usher.api.imports.v1.ImportCustomerListResponse;
+import dev.usher.api.report.v1.ExportReportRequest;
+import dev.usher.api.report.v1.ExportReportResponse;
 import dev.usher.booking.ResourceIds;
+import dev.usher.cli.imports.ImportTicketsCommand;
 import dev.usher.directory.AccountDirectoryState;
 import dev.usher.directory.proto.DirectoryCommand;
+import dev.usher.grpc.testing.ApiScene;
+import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterVersion;
 import java.lang.management.ManagementFactory;
@@ -15,7 +24,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/** Measures the processor time of a search among 200,000 customers, and the heap at the limits. */
+/**
+ * Measures the processor time of a search among 200,000 customers, their export, and the heap at
+ * the limits.
+ */
 @Tag("release-long")
 @Isolated("measures the heap")
 class ManyCustomersTest {
@@ -53,7 +65,59 @@ class ManyCustomersTest {
     printHeap("and " + MAX_RECEIPT_BUYERS + " buyers on receipts");
   }
 
+  @Test
+  void theExportListsAllInBoundedMemoryAndItsFirstPartImportsAgain() {
+    try (var edge = new EdgeFixture()) {
+      ApiScene.prepare(edge);
+      for (int i = 1; i <= 200_000; i++) {
+        edge.accounts.propose(customer(i));
+      }
+      long beforeMib = printHeap("200,000 customers");
+      long startNs = System.nanoTime();
+      var request =
+          ExportReportRequest.newBuilder().setCustomers(Empty.getDefaultInstance()).build();
+      var parts =
+          edge.client.stream(
+              "usher.report.v1.ReportService/ExportReport",
+              request,
+              ExportReportResponse.getDefaultInstance(),
+              "clerk");
+      var firstPart = ByteString.EMPTY;
+      long rows = 0;
+      long lateMib = 0;
+      while (parts.hasNext()) {
+        var content = parts.next().getContent();
+        rows += content.toStringUtf8().lines().filter(line -> line.contains(",customer,")).count();
+        firstPart = rows <= 50_000 ? firstPart.concat(content) : firstPart;
+        lateMib = lateMib == 0 && rows > 150_000 ? printHeap("late in the export") : lateMib;
+      }
+      System.out.printf("exported in %d ms%n", (System.nanoTime() - startNs) / 1_000_000);
+      assertThat(rows).isEqualTo(200_000);
+      // The first part, which the test keeps, has 8 MiB; the whole file has 30.
+      assertThat(lateMib - beforeMib).isLessThan(25);
+
+      startNs = System.nanoTime();
+      var file =
+          ImportCustomerListRequest.newBuilder()
+              .setFile(ImportTicketsCommand.packed(firstPart.toByteArray()));
+      var report =
+          edge.client.call(
+              "usher.imports.v1.ImportService/ImportCustomerList",
+              file.build(),
+              ImportCustomerListResponse.getDefaultInstance(),
+              "clerk");
+      System.out.printf("imported again in %d ms%n", (System.nanoTime() - startNs) / 1_000_000);
+      assertThat(report.getKnownCount()).isGreaterThan(49_000);
+      assertThat(report.getNewCount() + report.getCompletedCount() + report.getProblemCount())
+          .isZero();
+    }
+  }
+
   private boolean savesCustomer(int i) {
+    return isAccepted(customer(i));
+  }
+
+  private static DirectoryCommand.Builder customer(int i) {
     var command = DirectoryCommand.newBuilder();
     command
         .getSaveCustomerBuilder()
@@ -63,7 +127,7 @@ class ManyCustomersTest {
         .setEmail("buyer-" + i + "@example.org")
         .setPostalAddress(address(i))
         .setTelephone("030/" + (1_000_000 + i));
-    return isAccepted(command);
+    return command;
   }
 
   private boolean namesBuyer(int i) {
@@ -95,10 +159,12 @@ class ManyCustomersTest {
     return "Hauptstraße " + i % 199 + "\n" + (10_000 + i % 9_973) + " Köln";
   }
 
-  private static void printHeap(String what) {
+  private static long printHeap(String what) {
     var memory = ManagementFactory.getMemoryMXBean();
     memory.gc();
-    System.out.printf("%s: heap %d MiB%n", what, memory.getHeapMemoryUsage().getUsed() >> 20);
+    long mib = memory.getHeapMemoryUsage().getUsed() >> 20;
+    System.out.printf("%s: heap %d MiB%n", what, mib);
+    return mib;
   }
 
   private void measure(String typed) {

@@ -15,6 +15,7 @@ class StaffInputTest {
         "const line = (locale, ...cells) => toCsv([cells], locale).trim();",
         """
         line('en', '=1+1', 'Ann "A" Lee') -> "'=1+1","Ann ""A"" Lee"
+        line('en', '0301234', '030 1234') -> "'0301234","030 1234"
         line('de', ' @a', 'b,-2') -> "' @a";"b,'-2"
         """);
   }

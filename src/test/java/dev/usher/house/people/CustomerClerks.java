@@ -1,5 +1,7 @@
 package dev.usher.house.people;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Empty;
 import dev.usher.api.auth.v1.UpdateContactRequest;
 import dev.usher.api.customer.v1.CustomerFile;
 import dev.usher.api.customer.v1.CustomerRecord;
@@ -9,6 +11,10 @@ import dev.usher.api.customer.v1.GetCustomerRequest;
 import dev.usher.api.customer.v1.MergeCustomerRequest;
 import dev.usher.api.customer.v1.PreviewErasureRequest;
 import dev.usher.api.customer.v1.SaveCustomerRequest;
+import dev.usher.api.imports.v1.ImportCustomerListRequest;
+import dev.usher.api.imports.v1.ImportCustomerListResponse;
+import dev.usher.api.report.v1.ExportReportRequest;
+import dev.usher.api.report.v1.ExportReportResponse;
 import dev.usher.house.model.Expect;
 import dev.usher.house.model.ModelBooking;
 import dev.usher.house.model.ModelCustomer;
@@ -18,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /** Staff who look after the saved customers, while other errands sell to them. */
 record CustomerClerks(SimulatedHouse house, Patrons patrons, ApiCaller clerk, ApiCaller operator) {
@@ -56,6 +63,32 @@ record CustomerClerks(SimulatedHouse house, Patrons patrons, ApiCaller clerk, Ap
         clerk.call(
             SaveCustomerRequest.newBuilder().setCustomer(message(profile).setEmail(address)));
     house.model.add(new ModelCustomer(saved.getName(), address, profile));
+  }
+
+  /** Imports a person twice, and finds them once in the export. Nobody sells to them. */
+  void importAndExport() {
+    var profile = newProfile(house, "", "");
+    var cells =
+        "%s,,\"%s\",%s"
+            .formatted(profile.displayName(), profile.postalAddress(), profile.telephone());
+    var request =
+        ImportCustomerListRequest.newBuilder()
+            .setFile(ByteString.copyFromUtf8("Name,Email,Address,Phone\n" + cells));
+    clerk.call(request);
+    ImportCustomerListResponse again = clerk.call(request);
+    Expect.equal(
+        again.getKnownCount(),
+        1,
+        "the known lines of a repeated import of %s",
+        profile.displayName());
+    List<ExportReportResponse> parts =
+        clerk.call(ExportReportRequest.newBuilder().setCustomers(Empty.getDefaultInstance()));
+    var file = ByteString.copyFrom(parts.stream().map(ExportReportResponse::getContent).toList());
+    Expect.equal(
+        Pattern.compile(cells, Pattern.LITERAL).matcher(file.toStringUtf8()).results().count(),
+        1L,
+        "the exported rows of %s",
+        profile.displayName());
   }
 
   /** Mostly one who has bought something. */

@@ -107,6 +107,7 @@ public final class Season {
         new Errand(() -> bills.settleLater(true), 3, 3, 2),
         new Errand(() -> bills.settleLater(false), 2, 1, 1),
         new Errand(customers::save, 1, 1, 0),
+        new Errand(customers::importAndExport, 1, 1, 0),
         new Errand(customers::edit, 1, 1, 1),
         new Errand(customers::correctAddress, 1, 2, 1),
         new Errand(customers::merge, 2, 2, 1),

@@ -1,0 +1,34 @@
+package dev.usher.grpc;
+
+import dev.usher.api.table.v1.ContactDetails;
+import dev.usher.auth.Role;
+import dev.usher.directory.AccountDirectoryView;
+import dev.usher.directory.Contact;
+import java.util.Optional;
+
+/** Maps how the house reaches a person to the API. */
+public final class Contacts {
+  private Contacts() {}
+
+  /** Without the note, which no list shows. Empty for a user who is unknown or erased. */
+  public static Optional<ContactDetails> of(AccountDirectoryView view, String userId) {
+    return view.contactOf(userId).map(contact -> withNote(contact).toBuilder().clearNote().build());
+  }
+
+  public static ContactDetails withNote(Contact contact) {
+    return ContactDetails.newBuilder()
+        .setUser(ResourceNames.user(contact.userId()))
+        .setDisplayName(contact.name())
+        .setEmail(contact.email())
+        .setPostalAddress(contact.postalAddress())
+        .setTelephone(contact.telephone())
+        .setLanguage(contact.language())
+        .setNote(contact.note())
+        .build();
+  }
+
+  /** Whether the caller may read what staff have saved about customers. */
+  public static boolean areVisibleTo(CallContext call) {
+    return (call.has(Role.BOX_OFFICE) || call.has(Role.FINANCE)) && call.eventScope().isEmpty();
+  }
+}

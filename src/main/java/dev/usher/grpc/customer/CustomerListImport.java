@@ -1,0 +1,455 @@
+package dev.usher.grpc.customer;
+
+import static dev.usher.directory.AccountDirectoryLimits.MAX_BUYER_NAME_LENGTH;
+import static dev.usher.directory.AccountDirectoryLimits.MAX_NOTE_LENGTH;
+import static dev.usher.directory.AccountDirectoryLimits.MAX_TELEPHONE_LENGTH;
+import static dev.usher.environment.Waiting.await;
+
+import com.google.common.collect.Lists;
+import dev.usher.api.imports.v1.ImportCustomerListRequest;
+import dev.usher.api.imports.v1.ImportCustomerListResponse;
+import dev.usher.api.imports.v1.ImportServiceGrpc;
+import dev.usher.api.imports.v1.LineProblem;
+import dev.usher.api.table.v1.ContactDetails;
+import dev.usher.auth.link.LinkSigner;
+import dev.usher.auth.link.LinkSigners;
+import dev.usher.booking.ResourceIds;
+import dev.usher.directory.AccountDirectoryView;
+import dev.usher.directory.AccountDirectoryView.User;
+import dev.usher.directory.proto.DirectoryCommand;
+import dev.usher.directory.proto.SaveCustomer;
+import dev.usher.directory.proto.SetContact;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.Contacts;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.RpcRegistry;
+import dev.usher.grpc.Violations;
+import dev.usher.grpc.account.BuyerRpcHandler;
+import dev.usher.grpc.catalog.UploadCalls;
+import dev.usher.grpc.customer.PersonIndex.Person;
+import dev.usher.grpc.customer.PersonIndex.Traits;
+import dev.usher.grpc.imports.ImportedBuyers;
+import dev.usher.grpc.imports.LineFault;
+import dev.usher.grpc.ledger.ReceiptBuyers;
+import dev.usher.grpc.ledger.ScanPool;
+import dev.usher.grpc.report.TelephoneQuery;
+import dev.usher.replica.ClusterFeature;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.UserBookingsQuery;
+import dev.usher.text.Characters;
+import dev.usher.text.EmailAddresses;
+import dev.usher.upload.proto.OldCustomers;
+import dev.usher.upload.proto.UploadJob;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * One call of ImportCustomerList. It decides about every line before it saves anything.
+ *
+ * <p>The id of a new customer follows from its line. So a repeated or concurrent import finds the
+ * customer again, even after staff have changed its name and addresses.
+ */
+public final class CustomerListImport {
+  private static final int MAX_PROBLEMS = 5_000;
+  private static final int SAMPLES = 3;
+  private static final int LINES_PER_READ = 100;
+  private static final int USERS_PER_READ = 1_000;
+
+  /**
+   * @param ids the id of the customer that the line makes, and then the id that the line names
+   */
+  private record Line(int number, ContactDetails details, Traits traits, List<String> ids) {}
+
+  private final CallContext call;
+  private final Predicate<User> isUnproved;
+  private final PersonIndex index = new PersonIndex();
+
+  /** By the id of each user that leads to the person. */
+  private final Map<String, Person> people = new HashMap<>();
+
+  private final Set<String> erasedIds = new HashSet<>();
+
+  /** Each with the id that it gets if it has to be made. */
+  private final Map<Person, String> toSave = new LinkedHashMap<>();
+
+  private final List<LineProblem.Builder> problems = new ArrayList<>();
+  private final ImportCustomerListResponse.Builder report = ImportCustomerListResponse.newBuilder();
+
+  private CustomerListImport(CallContext call, Predicate<User> isUnproved) {
+    this.call = call;
+    this.isUnproved = isUnproved;
+  }
+
+  /**
+   * @param isUnproved whether anybody could have made this account
+   */
+  public static void register(
+      RpcRegistry rpcs,
+      ScanPool pool,
+      UploadCalls uploads,
+      LinkSigners signers,
+      Predicate<User> isUnproved) {
+    rpcs.unary(
+        ImportServiceGrpc.getImportCustomerListMethod(),
+        (in, call) -> {
+          var directory = call.directory().replica();
+          ApiErrors.requireSupported(ClusterFeature.CUSTOMERS.isOn(directory));
+          var job = UploadJob.newBuilder().setCustomers(true).setAttended(in.getAttended());
+          var file = uploads.table(job.setFile(in.getFile()).putAllAnswers(in.getAnswersMap()));
+          if (file.getQuestionsCount() > 0) {
+            return ImportCustomerListResponse.newBuilder()
+                .addAllQuestions(file.getQuestionsList())
+                .build();
+          }
+          var signer =
+              await(signers.get(call.timeout()))
+                  .orElseThrow(() -> ApiErrors.noLeader(directory.leader()));
+          return pool.run(
+              () -> new CustomerListImport(call, isUnproved).run(in, file.getCustomers(), signer));
+        });
+  }
+
+  private ImportCustomerListResponse run(
+      ImportCustomerListRequest in, OldCustomers file, LinkSigner signer) {
+    var lines = file.getLinesList().stream().flatMap(line -> check(line, signer).stream()).toList();
+    findByName(lines);
+    Lists.partition(lines, LINES_PER_READ).forEach(this::findByIdAndEmail);
+    lines.forEach(this::place);
+    int faultyCount = (int) problems.stream().filter(problem -> !problem.getWarning()).count();
+    if (!in.getValidateOnly() && (faultyCount == 0 || in.getSkipFaulty())) {
+      ImportedBuyers.saveCustomers(List.copyOf(toSave.keySet()), this::commands, call);
+      report.setImported(true);
+    }
+    problems.stream()
+        .sorted(
+            Comparator.comparing(LineProblem.Builder::getWarning)
+                .thenComparing(LineProblem.Builder::getLine))
+        .limit(MAX_PROBLEMS)
+        .forEach(report::addProblems);
+    lines.stream().limit(SAMPLES).forEach(line -> report.addSamples(line.details()));
+    return report
+        .mergeFrom(file.getReport())
+        .setFaultyCount(faultyCount)
+        .setProblemCount(problems.size())
+        .build();
+  }
+
+  /** Leaves out each value that SaveCustomer would refuse. Empty for a faulty line. */
+  private Optional<Line> check(OldCustomers.Line line, LinkSigner signer) {
+    int number = line.getNumber();
+    var given = line.getContact();
+    line.getDamagedCellsList()
+        .forEach(cell -> problems.add(LineFault.VALUE_DAMAGED.at(number, cell)));
+    var name = Characters.singleSpaced(given.getDisplayName());
+    var email = given.getEmail();
+    var details =
+        given.toBuilder()
+            .setDisplayName(
+                valid(
+                    number,
+                    name,
+                    (text, fields) -> fields.optionalName("", text, MAX_BUYER_NAME_LENGTH)))
+            .setEmail(EmailAddresses.find(email).orElse(""))
+            .setPostalAddress(
+                valid(
+                    number,
+                    given.getPostalAddress(),
+                    (text, fields) -> ReceiptBuyers.address("", text, fields)))
+            .setTelephone(
+                valid(
+                    number,
+                    given.getTelephone(),
+                    (text, fields) -> fields.optionalName("", text, MAX_TELEPHONE_LENGTH)))
+            .setLanguage(valid(number, given.getLanguage(), BuyerRpcHandler::language))
+            .setNote(
+                valid(
+                    number,
+                    given.getNote(),
+                    (text, fields) -> fields.lines("", text, Integer.MAX_VALUE)))
+            .build();
+    if (!email.isEmpty() && details.getEmail().isEmpty()) {
+      problems.add(LineFault.EMAIL_INVALID.at(number, email));
+    }
+    if (details.getDisplayName().isEmpty() && details.getEmail().isEmpty()) {
+      problems.add(
+          LineFault.NAME_MISSING.at(
+              number, (given.getPostalAddress() + " " + given.getTelephone()).strip()));
+      return Optional.empty();
+    }
+    var traits = Traits.of(details);
+    // A pseudonym, since an id stays in the ledger after its customer is erased.
+    var key =
+        String.join(
+            "\n",
+            traits.id(),
+            traits.email(),
+            String.join(" ", traits.name()),
+            String.join(" ", traits.home()),
+            traits.telephone());
+    var newId = ResourceIds.recipientId("", "customers", signer.pseudonym(key));
+    var namedId = given.getUser().replaceFirst("^users/", "");
+    return Optional.of(
+        new Line(
+            number, details, traits, namedId.isEmpty() ? List.of(newId) : List.of(newId, namedId)));
+  }
+
+  private String valid(int line, String text, BiFunction<String, Violations, String> reader) {
+    var fields = new Violations();
+    var value = reader.apply(text, fields);
+    try {
+      fields.check();
+      return value;
+    } catch (ApiErrors.CallException invalid) {
+      problems.add(LineFault.VALUE_INVALID.at(line, text));
+      return "";
+    }
+  }
+
+  /** Reads all people in steps, and keeps those whose name is in the file. */
+  private void findByName(List<Line> lines) {
+    var names = lines.stream().map(line -> line.traits().name()).collect(Collectors.toSet());
+    names.remove(List.<String>of());
+    for (var lastId = ""; ; ) {
+      var afterId = lastId;
+      var step =
+          call.readDirectory(
+              view ->
+                  view.usersAndGuestsAfter(afterId, USERS_PER_READ).stream()
+                      .map(user -> Map.entry(user.userId(), stored(view, user.userId())))
+                      .toList());
+      if (step.isEmpty()) {
+        return;
+      }
+      step.stream()
+          .flatMap(
+              each ->
+                  each.getValue().filter(person -> person.userId.equals(each.getKey())).stream())
+          .filter(person -> names.contains(CustomerQuery.wordsOf(person.details.getDisplayName())))
+          .forEach(this::remember);
+      lastId = step.getLast().getKey();
+      ScanPool.requireWanted(call);
+    }
+  }
+
+  private void findByIdAndEmail(List<Line> lines) {
+    ScanPool.requireWanted(call);
+    var unknownIds = new ArrayList<String>();
+    record Found(List<Optional<Person>> byId, List<Person> byEmail) {}
+    var answers =
+        call.readDirectory(
+                view ->
+                    lines.stream()
+                        .map(
+                            line ->
+                                new Found(
+                                    line.ids().stream().map(id -> stored(view, id)).toList(),
+                                    withEmail(view, line.traits().email())))
+                        .toList())
+            .iterator();
+    for (var line : lines) {
+      var found = answers.next();
+      for (int i = 0; i < line.ids().size(); i++) {
+        var person = found.byId().get(i).map(this::remember).orElse(null);
+        if (person == null) {
+          unknownIds.add(line.ids().get(i));
+        } else {
+          people.put(line.ids().get(i), person);
+          person.claim = Objects.requireNonNullElse(person.claim, line.traits());
+        }
+      }
+      for (var each : found.byEmail()) {
+        // A merged user or one booking may have the address. Then only a name shows who it is.
+        var person = remember(each);
+        var email = line.traits().email();
+        if (!each.details.getEmail().equals(email) && !each.details.getDisplayName().isEmpty()) {
+          index.add(Traits.of(each.details.toBuilder().setEmail(email).build()), person);
+        }
+      }
+    }
+    erasedIds.addAll(
+        call.readAllStale(view -> unknownIds.stream().filter(id -> hasBought(view, id)).toList()));
+  }
+
+  private List<Person> withEmail(AccountDirectoryView view, String email) {
+    return email.isEmpty()
+        ? List.of()
+        : Stream.concat(view.userByEmail(email).stream(), view.guestsByEmail(email))
+            .limit(PersonIndex.MAX_PER_KEY)
+            .flatMap(user -> stored(view, user.userId()).stream())
+            .toList();
+  }
+
+  /** A customer under the id of an erased one would own that one's purchases and links again. */
+  private static boolean hasBought(SeatGroupView view, String userId) {
+    return !view.bookingsOf(UserBookingsQuery.newest(userId, 1)).isEmpty()
+        || !view.bookingsOf(UserBookingsQuery.newestOrders(userId, 1)).isEmpty()
+        || !view.orders().openOf(userId).isEmpty()
+        || view.orders().vouchersOf(userId).findAny().isPresent();
+  }
+
+  private Optional<Person> stored(AccountDirectoryView view, String userId) {
+    return view.customerOf(userId)
+        .filter(User::mayBeCustomer)
+        .flatMap(
+            user ->
+                view.contactOf(userId)
+                    .map(Contacts::withNote)
+                    .map(details -> new Person(user.userId(), false, takesProfile(user), details)));
+  }
+
+  /** A stranger may hold the session of a guest or of an unproved account. */
+  private boolean takesProfile(User user) {
+    return user.isCustomer() || (!user.guest() && !isUnproved.test(user));
+  }
+
+  /** Returns the one object that stands for this person. */
+  private Person remember(Person person) {
+    return people.computeIfAbsent(
+        person.userId,
+        id -> {
+          index.add(Traits.of(person.details), person);
+          return person;
+        });
+  }
+
+  /** Decides whom a line means, and counts it. */
+  private void place(Line line) {
+    var given = line.details();
+    var newId = line.ids().getFirst();
+    var byId = line.ids().stream().map(people::get).filter(Objects::nonNull).findFirst();
+    var person = byId.or(() -> index.same(line.traits())).orElse(null);
+    var title = given.getDisplayName().isEmpty() ? given.getEmail() : given.getDisplayName();
+    if (person == null && line.ids().stream().anyMatch(erasedIds::contains)) {
+      problems.add(LineFault.ERASED.at(line.number(), title));
+      return;
+    } else if (person == null) {
+      index
+          .similar(line.traits())
+          .ifPresent(other -> warn(LineFault.SIMILAR_PERSON, line, title, other));
+      if ((given.getEmail() + given.getPostalAddress() + given.getTelephone()).isEmpty()) {
+        problems.add(LineFault.NAME_ONLY.at(line.number(), title));
+      }
+      person = new Person(newId, true, true, ContactDetails.getDefaultInstance());
+    } else if (person.line > 0) {
+      warn(LineFault.SAME_PERSON, line, title, person);
+    }
+    // A guest would expire, so it becomes a customer, unless Usher's own export has only listed it.
+    if (fill(person, line) || (!person.takesProfile && byId.isEmpty())) {
+      toSave.putIfAbsent(person, newId);
+    }
+    if (person.line > 0 || !toSave.containsKey(person)) {
+      report.setKnownCount(report.getKnownCount() + 1);
+    } else if (person.isNew) {
+      report.setNewCount(report.getNewCount() + 1);
+    } else {
+      report.setCompletedCount(report.getCompletedCount() + 1);
+    }
+    if (person.line == 0) {
+      person.line = line.number();
+    }
+    person.claim = Objects.requireNonNullElse(person.claim, line.traits());
+    people.put(newId, person);
+    index.add(line.traits(), person);
+  }
+
+  /** Reports each value that differs, and returns whether the line has filled an empty field. */
+  private boolean fill(Person person, Line line) {
+    var before = person.details;
+    var given = line.details().toBuilder().clearUser();
+    var note = given.getNote();
+    given.setNote(LineFault.beginning(note, MAX_NOTE_LENGTH).strip());
+    if (before.getNote().isEmpty() && note.length() > MAX_NOTE_LENGTH) {
+      problems.add(LineFault.NOTE_CUT.at(line.number(), note.substring(given.getNote().length())));
+    }
+    given
+        .getAllFields()
+        .forEach(
+            (field, value) -> {
+              var kept = (String) before.getField(field);
+              if (!kept.isEmpty() && !agrees(field.getNumber(), kept, (String) value)) {
+                warn(LineFault.VALUE_DIFFERS, line, (String) value, person)
+                    .setKeptValue(Contacts.areVisibleTo(call) ? LineFault.shown(kept) : "");
+              }
+            });
+    person.details = given.mergeFrom(before).build();
+    return !person.details.equals(before);
+  }
+
+  /** Whether the value that stays says all that the file's value says. */
+  private static boolean agrees(int field, String kept, String given) {
+    return kept.equals(given)
+        || switch (field) {
+          case ContactDetails.DISPLAY_NAME_FIELD_NUMBER,
+              ContactDetails.POSTAL_ADDRESS_FIELD_NUMBER ->
+              PersonIndex.wordsOfAddress(kept).equals(PersonIndex.wordsOfAddress(given));
+          case ContactDetails.TELEPHONE_FIELD_NUMBER ->
+              TelephoneQuery.parse(given).filter(number -> number.matches(kept)).isPresent();
+          case ContactDetails.NOTE_FIELD_NUMBER -> kept.contains(given);
+          default -> false;
+        };
+  }
+
+  private LineProblem.Builder warn(LineFault fault, Line line, String value, Person other) {
+    var problem = fault.at(line.number(), value).setOtherLine(other.line);
+    problems.add(problem.setUser(other.isNew ? "" : ResourceNames.user(other.userId)));
+    return problem;
+  }
+
+  /** Looks at the person again, since staff may have changed or erased it meanwhile. */
+  private List<DirectoryCommand> commands(Person person, AccountDirectoryView view) {
+    var user = view.customerOf(person.userId).orElse(null);
+    if (user == null && !person.isNew) {
+      return List.of();
+    }
+    var now =
+        view.contactOf(person.userId)
+            .map(Contacts::withNote)
+            .orElse(ContactDetails.getDefaultInstance());
+    var all = person.details.toBuilder().mergeFrom(now);
+    var save =
+        SaveCustomer.newBuilder()
+            .setDisplayName(all.getDisplayName())
+            .setPostalAddress(all.getPostalAddress())
+            .setTelephone(all.getTelephone())
+            .setNote(all.getNote());
+    if (user == null || !takesProfile(user)) {
+      save.setUserId(toSave.get(person))
+          .setCreate(true)
+          .setDoubleId(user == null ? "" : user.userId());
+      save.setEmail(all.getEmail()).setLanguage(all.getLanguage());
+      return List.of(DirectoryCommand.newBuilder().setSaveCustomer(save).build());
+    }
+    // SaveCustomer replaces all its fields. What a merged user contributes must stay with that
+    // user.
+    var own = user.account().getProfile();
+    save.setUserId(user.userId())
+        .setEtag(user.profileEtag())
+        .setPostalAddress(
+            now.getPostalAddress().isEmpty() ? all.getPostalAddress() : own.getPostalAddress())
+        .setTelephone(now.getTelephone().isEmpty() ? all.getTelephone() : own.getTelephone())
+        .setNote(now.getNote().isEmpty() ? all.getNote() : own.getNote());
+    // A first email address is no correction, so the links in the customer's letters stay valid.
+    var contact =
+        SetContact.newBuilder()
+            .setUserId(user.userId())
+            .setEmail(now.getEmail().isEmpty() ? all.getEmail() : "")
+            .setLanguage(now.getLanguage().isEmpty() ? all.getLanguage() : "");
+    var saving = DirectoryCommand.newBuilder().setSaveCustomer(save).build();
+    return contact.getEmail().isEmpty() && contact.getLanguage().isEmpty()
+        ? List.of(saving)
+        : List.of(saving, DirectoryCommand.newBuilder().setSetContact(contact).build());
+  }
+}

@@ -1,0 +1,155 @@
+package dev.usher.upload.people;
+
+import static dev.usher.upload.people.PersonColumns.EMAIL;
+import static dev.usher.upload.people.PersonColumns.HOME;
+import static dev.usher.upload.people.PersonColumns.HOUSE_NUMBER;
+import static dev.usher.upload.people.PersonColumns.LANGUAGE;
+import static dev.usher.upload.people.PersonColumns.LAST_NAME;
+import static dev.usher.upload.people.PersonColumns.NAME;
+import static dev.usher.upload.people.PersonColumns.NAMING;
+import static dev.usher.upload.people.PersonColumns.STREET;
+import static dev.usher.upload.people.PersonColumns.TELEPHONE;
+import static dev.usher.upload.people.PersonColumns.TOWN;
+import static dev.usher.upload.table.TableColumn.optional;
+
+import dev.usher.text.EmailAddresses;
+import dev.usher.text.InvalidTextException;
+import dev.usher.upload.proto.OldCustomers;
+import dev.usher.upload.proto.UploadJob;
+import dev.usher.upload.table.ImportTable;
+import dev.usher.upload.table.Questions;
+import dev.usher.upload.table.TableColumn;
+import dev.usher.upload.table.TableLine;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reads a table with one line for each customer, also one that Usher has exported. */
+public final class CustomerList {
+  /** Usher's export has this column. The number that another system gave a customer is not read. */
+  private static final TableColumn ID = optional("id", "usher id");
+
+  private static final TableColumn COMPANY =
+      optional("company", "company, organisation, organization, firma");
+  private static final TableColumn NOTE =
+      optional("note", "note, notes, comment*, notiz*, bemerkung*").repeatable();
+
+  private static final List<TableColumn> FIELDS =
+      Stream.of(NAMING, HOME, List.of(LANGUAGE, COMPANY, NOTE)).flatMap(List::stream).toList();
+
+  /** The apostrophe by which a CSV file keeps a spreadsheet from seeing a formula or a number. */
+  private static final Pattern GUARD =
+      Pattern.compile("(^|[,;\\n])'(?=[\\h\"]*+[=+\\-@＝＋－＠])|^'(?=\\d+$)");
+
+  private static final Pattern PLACEHOLDER = Pattern.compile("(?i)null|n/a|[-–?]+|#(n/a|nv)");
+
+  /** A long number as a spreadsheet rounds it, such as 4,93012E+11. */
+  private static final Pattern ROUNDED = Pattern.compile("\\d([.,]\\d+)?E\\+\\d+");
+
+  /** What a spreadsheet makes of the house number 12-3: 12. Mrz, 3-Dec or a whole date. */
+  private static final String DATE =
+      "\\d\\d?(\\. |-)\\p{Lu}\\p{Ll}{2}|\\d{1,4}[-./]\\d\\d?[-./]\\d{2,4}";
+
+  private final ImportTable table;
+  private final PersonColumns people;
+
+  /** By column: the form of a cell that a spreadsheet seems to have changed. */
+  private final Map<Integer, Pattern> damage = new TreeMap<>();
+
+  private CustomerList(ImportTable table, Questions questions) {
+    this.table = table;
+    people = new PersonColumns(table, questions, this::cleaned);
+    table.indexes(HOUSE_NUMBER).forEach(index -> damage.put(index, Pattern.compile(DATE)));
+    for (int index : table.indexes(TOWN)) {
+      if (table.values(index).anyMatch(text -> text.matches("\\d{5}"))) {
+        damage.put(index, Pattern.compile("\\d{4}"));
+      }
+    }
+    for (int index : table.indexes(TELEPHONE)) {
+      boolean hasZeros =
+          !table.has(ID) && table.values(index).anyMatch(text -> text.matches("\\W?0.*"));
+      damage.put(index, Pattern.compile(ROUNDED + (hasZeros ? "|[1-9]\\d{6,}" : "")));
+    }
+  }
+
+  /**
+   * @throws InvalidTextException if the file cannot be read
+   * @throws Questions.OpenException unless the answers make it clear
+   */
+  public static OldCustomers read(UploadJob job) {
+    var questions = new Questions(job.getAnswersMap());
+    var columns = Stream.concat(FIELDS.stream(), Stream.of(ID)).toList();
+    var table = ImportTable.read(job.getFile().toByteArray(), columns, questions);
+    questions.requireAnswers();
+    if (table.lines().isEmpty()) {
+      throw new InvalidTextException("has no lines below its headings");
+    }
+    if (!table.has(EMAIL)) {
+      table.findByValues(EMAIL, text -> EmailAddresses.find(text).isPresent());
+    }
+    int count = table.lines().size();
+    table.removeTotals(EMAIL, STREET);
+    var list = new CustomerList(table, questions);
+    if (Stream.of(NAME, LAST_NAME, COMPANY).noneMatch(table::has)) {
+      table.askIfMissing(NAME, "[^@]*\\p{L}{2}[^@\\d]*");
+      questions.requireAnswers();
+    }
+    if (job.getAttended() && !table.has(ID)) {
+      table.unused().forEach(index -> table.askForUse(index, FIELDS, true));
+      questions.requireAnswers();
+    }
+    var result = OldCustomers.newBuilder();
+    table.lines().forEach(line -> result.addLines(list.read(line)));
+    result
+        .getReportBuilder()
+        .putAllColumns(table.headings())
+        .addAllUnusedColumns(table.unread())
+        .setSkippedCount(count - table.lines().size());
+    return result.build();
+  }
+
+  private OldCustomers.Line.Builder read(TableLine line) {
+    var contact = people.read(line).setUser(table.text(line, ID));
+    var company = cleaned(table.text(line, COMPANY));
+    if (contact.getDisplayName().isEmpty()) {
+      contact.setDisplayName(company);
+    } else if (!company.equals(contact.getDisplayName())) {
+      contact.setPostalAddress((company + "\n" + contact.getPostalAddress()).strip());
+    }
+    // A customer has one telephone number, so the others go into the note.
+    var notes =
+        Stream.of(NOTE, TELEPHONE)
+            .flatMap(column -> table.indexes(column).stream().sorted())
+            .map(index -> note(line, index, contact.getTelephone()))
+            .filter(text -> !text.isEmpty());
+    contact.setNote(notes.collect(Collectors.joining("\n")));
+    var read = OldCustomers.Line.newBuilder().setNumber(line.number()).setContact(contact);
+    damage.forEach(
+        (index, form) -> {
+          if (form.matcher(line.text(index)).matches()) {
+            read.addDamagedCells(line.text(index));
+          }
+        });
+    return read;
+  }
+
+  /** A text from a column that is not headed as a note begins with its heading. */
+  private String note(TableLine line, int index, String telephone) {
+    var text = cleaned(line.text(index));
+    if (table.header().meaning(index).filter(NOTE::equals).isPresent() || !table.hasHeadings()) {
+      return text;
+    }
+    return text.isEmpty() || text.equals(telephone) ? "" : table.heading(index) + ": " + text;
+  }
+
+  /** Usher's own export has no placeholders, so there a dash is what staff have typed. */
+  private String cleaned(String cell) {
+    boolean isPlaceholder = !table.has(ID) && PLACEHOLDER.matcher(cell).matches();
+    return isPlaceholder || ROUNDED.matcher(cell).matches()
+        ? ""
+        : GUARD.matcher(cell).replaceAll("$1");
+  }
+}

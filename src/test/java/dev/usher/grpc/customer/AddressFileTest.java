@@ -1,0 +1,421 @@
+package dev.usher.grpc.customer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Empty;
+import dev.usher.api.customer.v1.CustomerFile;
+import dev.usher.api.imports.v1.ImportCustomerListRequest;
+import dev.usher.api.imports.v1.ImportCustomerListResponse;
+import dev.usher.api.imports.v1.LineProblem;
+import dev.usher.api.mail.v1.MessageHoldersResponse;
+import dev.usher.api.report.v1.ExportReportRequest;
+import dev.usher.api.report.v1.ExportReportRequest.Format;
+import dev.usher.api.report.v1.ExportReportResponse;
+import dev.usher.api.table.v1.ContactDetails;
+import dev.usher.cli.TestCli;
+import dev.usher.grpc.Contacts;
+import dev.usher.grpc.testing.ApiScene;
+import dev.usher.grpc.testing.EdgeFixture;
+import dev.usher.grpc.testing.GrpcTestClient;
+import dev.usher.grpc.testing.Interruption;
+import io.grpc.Metadata;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.apache.commons.csv.CSVFormat;
+import org.apache.commons.csv.CSVParser;
+import org.apache.commons.csv.CSVRecord;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The import and the export of customers. Each test has its own people, by the number $n. */
+class AddressFileTest {
+  @AutoClose private static final EdgeFixture edge = new EdgeFixture();
+  private static final String HEADINGS = "Name;Email;Address;Phone;Note\n";
+
+  private final ApiScene scene = new ApiScene(edge);
+
+  @BeforeAll
+  static void prepare() {
+    ApiScene.prepare(edge);
+  }
+
+  private static ImportCustomerListResponse send(
+      ImportCustomerListRequest.Builder request, String token) {
+    return edge.client.call(
+        "usher.imports.v1.ImportService/ImportCustomerList",
+        request.build(),
+        ImportCustomerListResponse.getDefaultInstance(),
+        token);
+  }
+
+  private ImportCustomerListRequest.Builder file(String lines) {
+    return ImportCustomerListRequest.newBuilder()
+        .setFile(ByteString.copyFromUtf8(HEADINGS + scene.fill(lines)));
+  }
+
+  /** The new, completed and known lines, and then the codes of the problems. */
+  private static String outcome(ImportCustomerListResponse report) {
+    return "%s/%s/%s"
+            .formatted(report.getNewCount(), report.getCompletedCount(), report.getKnownCount())
+        + report.getProblemsList().stream()
+            .map(each -> " " + each.getCode())
+            .collect(Collectors.joining());
+  }
+
+  private String imported(String lines) {
+    return outcome(send(file(lines), "clerk"));
+  }
+
+  private static ByteString export(EdgeFixture house, ExportReportRequest.Builder request) {
+    var parts = new ArrayList<ByteString>();
+    house.client.stream(
+            "usher.report.v1.ReportService/ExportReport",
+            request.build(),
+            ExportReportResponse.getDefaultInstance(),
+            "clerk")
+        .forEachRemaining(part -> parts.add(part.getContent()));
+    return ByteString.copyFrom(parts);
+  }
+
+  private static ExportReportRequest.Builder customers() {
+    return ExportReportRequest.newBuilder().setCustomers(Empty.getDefaultInstance());
+  }
+
+  private static List<CSVRecord> rows(ExportReportRequest.Builder request) {
+    try (var rows =
+        CSVParser.parse(
+            export(edge, request).toString(UTF_8), CSVFormat.RFC4180.builder().setHeader().get())) {
+      return rows.getRecords();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** These columns of the exported people whose name has this scene's number in a word. */
+  private List<String> exported(String columns) {
+    return rows(customers()).stream()
+        .filter(row -> row.get("name").matches(scene.fill(".*\\p{L}$n\\b.*")))
+        .map(
+            row ->
+                List.of(columns.split(" ")).stream().map(row::get).collect(Collectors.joining("|")))
+        .map(text -> text.replaceAll(scene.fill("(?<=\\p{L})$n\\b"), ""))
+        .sorted()
+        .toList();
+  }
+
+  private String save(String fields) {
+    return scene.field("clerk", "SaveCustomer name", "customer { " + fields + " }");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          Ida Jörg$n;IDA$n@example.org                           | 0/0/1
+          Joerg$n, Ida;;Uferstr. 3a, 24937 Flensburg             | 0/0/1
+          Ida Jörg$n;;;+49 461 5550123                           | 0/0/1
+          ;ida$n@example.org;;;Aisle                             | 0/1/0
+          I. Jörg$n;ida$n@example.org                            | 0/0/1 VALUE_DIFFERS
+          Ida Jörg$n;ida$n@example.org;Moor 1, 25813 Husum       | 0/0/1 VALUE_DIFFERS
+          Ida Jörg$n;new$n@example.org;Uferstr. 3a 24937 Flensburg | 0/0/1 VALUE_DIFFERS
+          Ole Jörg$n;ida$n@example.org;Uferstr. 3a 24937 Flensburg | 1/0/0 SIMILAR_PERSON
+          Ida Jörg$n;;Uferstraße 5, 24937 Flensburg              | 1/0/0 SIMILAR_PERSON
+          Ida Jörg$n;;Flensburg                                  | 1/0/0 SIMILAR_PERSON
+          Ida Jörg$n                                             | 1/0/0 SIMILAR_PERSON NAME_ONLY
+          Ole Jörg$n;;Uferstr. 3a 24937 Flensburg;0461 5550123   | 1/0/0
+          """)
+  void aLineIsACustomerOfTheHouseOnlyIfMoreThanANameOrAnAddressAgrees(String line, String outcome) {
+    var contact = "Ida Jörg|ida@example.org|Uferstraße 3 A\n24937 Flensburg|0461/5550123";
+    save(
+        "display_name: 'Ida Jörg$n' email: 'ida$n@example.org' postal_address: 'Uferstraße 3 A\\n"
+            + "24937 Flensburg' telephone: '0461/5550123'");
+
+    assertThat(imported(line)).isEqualTo(outcome);
+
+    assertThat(imported(line)).startsWith("0/0/1");
+    assertThat(exported("name email postal_address telephone"))
+        .contains(contact)
+        .hasSize(outcome.startsWith("1") ? 2 : 1);
+  }
+
+  @Test
+  void aRepeatedOrInterruptedImportMakesEachPersonOnce() {
+    Interruption.atEachStep(
+        step -> {
+          var own = new AddressFileTest();
+          own.save("display_name: 'Eva Roth$n' postal_address: 'Markt 1, 01067 Dresden'");
+          var request =
+              own.scene.fill(
+                  "file: 'Name;Email;Address;Phone\\n"
+                      + "Eva Roth$n;eva$n@example.org;Markt 1, 01067 Dresden;0351 1\\n"
+                      + "Jan Roth$n;eva$n@example.org\\n"
+                      + "Kai Roth$n;;Markt 2\\n"
+                      + "Kai Roth$n;;Anger 9\\n"
+                      + "Jan Roth$n;eva$n@example.org;;0351 2'");
+
+          step.breakOffAndRepeat(
+              edge.groups(), () -> own.scene.reason("clerk", "ImportCustomerList", request));
+
+          assertThat(own.exported("name email telephone"))
+              .containsExactly(
+                  "Eva Roth|eva@example.org|0351 1",
+                  "Jan Roth|eva@example.org|0351 2",
+                  "Kai Roth||",
+                  "Kai Roth||");
+        });
+  }
+
+  @Test
+  void whatStaffHaveChangedSinceStaysAndIsReported() {
+    var line = "Uta Behm$n;;Ring 4, 99084 Erfurt;;Hard of hearing";
+    assertThat(imported(line)).isEqualTo("1/0/0");
+    var user = exported("usher_id").getFirst();
+    save("name: '" + user + "' display_name: 'Uta Kranz$n' postal_address: 'Tal 8, 07743 Jena'");
+
+    var report = send(file(line), "clerk");
+
+    assertThat(outcome(report)).startsWith("0/1/0");
+    assertThat(report.getProblemsList())
+        .map(each -> each.getUser() + " " + each.getKeptValue())
+        .containsExactly(user + scene.fill(" Uta Kranz$n"), user + " Tal 8, 07743 Jena");
+    assertThat(send(file(line), "operator").getProblemsList())
+        .map(LineProblem::getKeptValue)
+        .containsOnly("");
+    assertThat(exported("name postal_address note"))
+        .containsExactly("Uta Kranz|Tal 8, 07743 Jena|Hard of hearing");
+  }
+
+  @Test
+  void aFaultyLineStopsTheImportUnlessItIsSkippedAndADryRunSavesNobody() {
+    var lines = "Pia Lenz$n;pia@;;" + "0".repeat(41) + ";" + "x".repeat(501) + "\n;;Hof 2;040 123";
+
+    assertThat(imported(lines))
+        .isEqualTo("1/0/0 NAME_MISSING VALUE_INVALID EMAIL_INVALID NAME_ONLY NOTE_CUT");
+    send(file(lines).setSkipFaulty(true).setValidateOnly(true), "clerk");
+    assertThat(exported("name")).isEmpty();
+
+    assertThat(send(file(lines).setSkipFaulty(true), "clerk").getImported()).isTrue();
+    assertThat(exported("name email telephone note"))
+        .containsExactly("Pia Lenz|||" + "x".repeat(500));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"$confirmed, account", "$user, customer"})
+  void onlyAProvedAccountGetsTheAddressItself(String account, String kind) {
+    scene.get(account);
+
+    assertThat(imported("Tom Falk$n;$email;Wall 6")).isEqualTo("0/1/0");
+
+    assertThat(imported("Tom Falk$n;$email;Wall 6")).isEqualTo("0/0/1");
+    assertThat(exported("kind postal_address newsletter")).containsExactly(kind + "|Wall 6|");
+    var own = scene.call(CustomerFile.class, "clerk", "GetCustomer", "name: '$user'");
+    assertThat(own.getCustomer().getHasProfile()).isEqualTo(kind.equals("account"));
+  }
+
+  @Test
+  void anOldFileDoesNotNameTheBookingsOfAnErasedCustomerAgain() {
+    imported("Gus Amt$n;;Gasse 1");
+    scene.put("$gus", exported("usher_id").getFirst());
+    reserve("$gus", "");
+    scene.call("OPERATOR", "EraseCustomer", "name: '$gus'");
+
+    assertThat(imported("Gus Amt$n;;Gasse 1")).isEqualTo("0/0/0 ERASED");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"FORMAT_XLSX", "FORMAT_EXCEL_CSV_SEMICOLON"})
+  void anotherHouseReadsTheExportWithoutLoss(Format format) {
+    var texts =
+        List.of(
+            "display_name: '=Zoë; \"Z\" Ott' telephone: '+49 30 1' postal_address: 'c/o A@B,-1\\n"
+                + "01067 Ort' note: '- a\\n"
+                + "=1+1\\n"
+                + "\\n"
+                + "@b'",
+            "display_name: 'Twin' telephone: '0301234' language: 'de-AT' note: '-'",
+            "display_name: 'Twin' telephone: '0301234'",
+            "email: '+x@example.org' telephone: '493012345678' postal_address: '00123'");
+    try (var first = new EdgeFixture();
+        var second = new EdgeFixture()) {
+      List.of(first, second).forEach(ApiScene::prepare);
+      texts.forEach(
+          text -> new ApiScene(first).call("clerk", "SaveCustomer", "customer { " + text + " }"));
+      var file =
+          ImportCustomerListRequest.newBuilder()
+              .setFile(export(first, customers().setFormat(format)))
+              .setAttended(true)
+              .build();
+      var before = contacts(first);
+
+      for (var house : List.of(first, second, second)) {
+        var report =
+            house.client.call(
+                "usher.imports.v1.ImportService/ImportCustomerList",
+                file,
+                ImportCustomerListResponse.getDefaultInstance(),
+                "clerk");
+        assertThat(report.getProblemsList()).map(LineProblem::getCode).isSubsetOf("SIMILAR_PERSON");
+        assertThat(contacts(house)).hasSize(4).containsExactlyInAnyOrderElementsOf(before);
+      }
+      if (format != Format.FORMAT_XLSX) {
+        assertThat(file.getFile().toStringUtf8())
+            .contains("'=Zoë", "'+49", "\n'=1+1", "'0301234", "'493012345678");
+      }
+    }
+  }
+
+  private static List<ContactDetails> contacts(EdgeFixture house) {
+    return EdgeFixture.await(
+        house
+            .system
+            .readStale(
+                view ->
+                    view.usersAndGuestsAfter("", 100).stream()
+                        .filter(user -> user.isCustomer())
+                        .map(user -> Contacts.withNote(view.contactOf(user.userId()).orElseThrow()))
+                        .map(contact -> contact.toBuilder().clearUser().build())
+                        .toList())
+            .toCompletableFuture());
+  }
+
+  @Test
+  void aRowHasAllThatItsMergedUsersHaveAndTheExportIsAudited() throws IOException {
+    try (var house = new EdgeFixture()) {
+      ApiScene.prepare(house);
+      var own = new ApiScene(house);
+      own.put("$elsewhere", new ApiScene(house).get("$event"));
+      own.fill("$confirmed $consentMail $booking");
+      own.put(
+          "$series",
+          own.field(
+              "ORGANIZER",
+              "SaveSeries name",
+              own.fill("series { name: 'series/s$n' $seriesTerms }")
+                  .replace("choice_count: 1", "")));
+      own.call("ORGANIZER", "UpdateHouse", "house { donation_purpose: 'The roof' }");
+      own.call(
+          "owner",
+          "CreateOrder",
+          "items { donation { $euros } holds: '$hold' } payment_method: '$card' request_id: 'o$n'");
+      own.call(
+          "OPERATOR",
+          "ImportTickets",
+          "parent: '$series' tickets { place: 'A-9' display_name: 'Lu' telephone: '040 5' price:"
+              + " '5' }");
+      own.put(
+          "$lu", own.field("clerk", "ListSubscribers subscribers.contact.user", "name: '$series'"));
+      own.call("clerk", "MergeCustomer", "name: '$user' other: '$lu'");
+      var row = own.fill("Lu,$email,,040 5,");
+
+      assertThat(export(house, customers()).toStringUtf8())
+          .containsOnlyOnce("Lu,")
+          .contains(row)
+          .containsPattern("account,yes,given,,Classics,10.00,EUR," + own.get("$user"));
+      List.of(house.first, house.second).forEach(group -> group.advanceTime(Duration.ofDays(45)));
+      own.call("BOX_OFFICE", "WithdrawConsent", "email: '$email'");
+      assertThat(export(house, customers()).toStringUtf8())
+          .containsPattern("withdrawn,\\d{4}-\\d\\d-\\d\\d ");
+      assertThat(house.auditLog()).contains("ExportReport");
+    }
+  }
+
+  private String reserve(String user, String more) {
+    return scene.field(
+        "clerk",
+        "ReserveTickets name",
+        "parent: '$event' choice { best_available { count: 1 } } customer { user: '%s' } %s request_id: '%s$n'"
+            .formatted(user, more, user.substring(1)));
+  }
+
+  private List<String> toTell(Metadata caller) {
+    var request = "name: '$event' subject: 'Off' text: 'Off' validate_only: true";
+    var policy = ApiScene.policyOf("MessageHolders");
+    return edge
+        .client
+        .call(
+            policy.name(),
+            scene.request(policy, request),
+            MessageHoldersResponse.getDefaultInstance(),
+            caller)
+        .getUnreachableBookingsList()
+        .stream()
+        .map(each -> each.getContact())
+        .map(
+            each ->
+                String.join(
+                    "|",
+                    each.getDisplayName(),
+                    each.getTelephone(),
+                    each.getPostalAddress(),
+                    each.getNote()))
+        .sorted()
+        .toList();
+  }
+
+  @Test
+  void onlyStaffWhoSeeCustomersLearnWhomToCallAlsoAfterTheCancellation() {
+    scene.put(
+        "$ada",
+        save("display_name: 'Ada' telephone: '040 1' postal_address: 'Deich 1' note: 'Private'"));
+    scene.put("$ben", save("display_name: 'Ben' telephone: '040 2'"));
+    reserve("$ada", "");
+    scene.call(
+        "clerk",
+        "UpdateReservation",
+        "name: '" + reserve("$ben", "") + "' telephone: '0171 3' request_id: 'u$n'");
+    var key =
+        scene.field(
+            "OPERATOR",
+            "CreateApiKey secret",
+            "api_key { display_name: 'Agent' roles: ROLE_BOX_OFFICE events: '$event' }");
+    var listed = List.of("Ada|040 1|Deich 1|", "Ben|0171 3||");
+
+    assertThat(toTell(scene.headersOf("clerk"))).isEqualTo(listed);
+    assertThat(toTell(scene.headersOf("ORGANIZER"))).containsExactly("|||", "|||");
+    assertThat(toTell(GrpcTestClient.bearer(key))).containsExactly("|||", "|||");
+    var door = ExportReportRequest.newBuilder();
+    door.getDoorListBuilder().setName(scene.get("$event"));
+    assertThat(rows(door))
+        .map(row -> row.get("name") + row.get("telephone"))
+        .containsExactly("Ada040 1", "Ben040 2");
+
+    scene.call("ORGANIZER", "CancelEvent", "name: '$event' reason: 'Illness'");
+    assertThat(toTell(scene.headersOf("clerk"))).isEqualTo(listed);
+  }
+
+  @Test
+  void theCommandsImportAndExport(@TempDir Path home) throws IOException {
+    Files.writeString(home.resolve("session.json"), "{\"token\": \"clerk\"}");
+    var cli =
+        new TestCli(home)
+            .withEnvironment("USHER_NODES", "127.0.0.1:" + edge.server.address().getPort());
+    var file =
+        Files.writeString(
+                home.resolve("list.csv"),
+                scene.fill("Name,Phone,Hobby\nRia Voss$n,040 7,Chess\n,040 8,\n"))
+            .toString();
+
+    var stopped = cli.run("", "customer", "import", file);
+    var done = cli.run("", "customer", "import", file, "--skip-faulty", "--answer", "use.C=note");
+
+    assertThat(stopped.code()).isNotZero();
+    assertThat(stopped.out()).contains("not used: 'Hobby'", "line 3", "Nothing was changed.");
+    assertThat(done.code()).isZero();
+    assertThat(cli.run("", "customer", "export").out())
+        .contains(scene.fill("Ria Voss$n,,,040 7,,Hobby: Chess,customer"));
+  }
+}

@@ -1,0 +1,86 @@
+package dev.usher.upload.people;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import dev.usher.upload.proto.OldCustomers;
+import dev.usher.upload.proto.UploadJob;
+import dev.usher.upload.table.Questions;
+import dev.usher.upload.tickets.TicketFile;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** In the tables, a backslash divides the lines of a file, and a slash those of a text. */
+class CustomerListTest {
+  private static UploadJob.Builder job(String file) {
+    return UploadJob.newBuilder().setFile(ByteString.copyFromUtf8(file.replace('\\', '\n')));
+  }
+
+  private static String text(OldCustomers.Line line) {
+    return line.getContact().getAllFields().values().stream()
+        .map(value -> value.toString().replace("\n", " / "))
+        .collect(Collectors.joining("; "));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          Vorname;Name;Straße;Haus-Nr.;PLZ;Ort\\Ute;Sand;Deichweg;7b;25980;Sylt | Ute Sand; Deichweg 7b / 25980 Sylt
+          Nr.;Name;Str.;Nr.;PLZ/Ort;Land\\1;Ute Sand;Au;7;6020 Innsbruck;AT | Ute Sand; Au 7 / 6020 Innsbruck / AT
+          Name,House no.,Street,Suburb,Postcode\\Max Fry,4,Mill Lane,Otley,LS21 1AA | Max Fry; 4 Mill Lane / Otley LS21 1AA
+          Name,Address 1,Address 2\\Max Fry,Flat 2,4 Mill Lane | Max Fry; Flat 2 / 4 Mill Lane
+          Customer number,Name,Phone\\7001,Max Fry,0113 1 | Max Fry; 0113 1
+          Kunde;Name;Surname\\K-7001;Max;Fry | Max Fry
+          Name;Telefon;Mobil;Bemerkung\\Ute Sand;040 1;0171 2;Loge | Ute Sand; 040 1; Loge / Mobil: 0171 2
+          Name;Telefon;Mobil;Sprache\\Ute Sand;-;0171 2;Deutsch | Ute Sand; 0171 2; de
+          Firma;Name;Ort\\Chor Sylt;Ute Sand;Sylt | Ute Sand; Chor Sylt / Sylt
+          Firma;Name;Kontakt\\Chor Sylt;NULL;chor@example.org | Chor Sylt; chor@example.org
+          Our friends\\Name,Phone\\Max Fry,0113 1\\Total,1 | Max Fry; 0113 1
+          """)
+  void aLineGivesItsContact(String file, String contact) {
+    assertThat(CustomerList.read(job(file).build()).getLinesList())
+        .map(CustomerListTest::text)
+        .containsExactly(contact);
+  }
+
+  @Test
+  void cellsThatASpreadsheetHasChangedAreNamed() {
+    var file =
+        "Name;Straße;Hausnr;PLZ;Telefon\\Ute;Au;1;25980;040 1\\Jo;Au;3."
+            + " Mai;1067;4,93E+11\\Li;Au;2;25980;40123456";
+
+    var lines = CustomerList.read(job(file).build()).getLinesList();
+
+    assertThat(lines)
+        .flatMap(OldCustomers.Line::getDamagedCellsList)
+        .containsExactly("3. Mai", "1067", "4,93E+11", "40123456");
+    assertThat(lines.get(1).getContact().getTelephone()).isEmpty();
+  }
+
+  @Test
+  void aPersonIsAskedAboutAnUnknownColumnAndAScriptIsTold() {
+    var job = job("Name,Newsletter\\Max Fry,yes");
+
+    assertThat(CustomerList.read(job.build()).getReport().getUnusedColumnsList())
+        .containsExactly("Newsletter");
+    assertThatThrownBy(() -> CustomerList.read(job.setAttended(true).build()))
+        .isInstanceOf(Questions.OpenException.class)
+        .hasMessageContaining("use.b");
+  }
+
+  @Test
+  void subscribersAreReadByTheSameColumns() {
+    var job = job("Customer number,Name,Straße,Haus-Nr.,Seat\\7001,Max Fry,Au,7b,A 1");
+    job.getTicketsBuilder().setOfSubscribers(true).addEventsBuilder().setEventId("drama");
+
+    var ticket = TicketFile.read(job.build()).getTickets().getEvents(0).getTickets(0);
+
+    assertThat(ticket.getDisplayName() + ", " + ticket.getPostalAddress())
+        .isEqualTo("Max Fry, Au 7b");
+  }
+}
