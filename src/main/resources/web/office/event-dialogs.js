@@ -200,7 +200,10 @@ export function StillToTell({ event }) {
   const { value, error, reload } = useAudience(event);
   if (error && Object(error).reason !== 'MAIL_UNAVAILABLE') return html`<${Problem} error=${error} retry=${reload} />`;
   const bookings = value?.unreachableBookings;
-  return bookings && html`<${Card} title="${t.unreachable}: ${number(bookings.length)}"><${CallList} bookings=${bookings} /><//>`;
+  return (
+    bookings &&
+    html`<${Card} title="${t.unreachable}: ${number(bookings.length)}"><${CallList} bookings=${bookings} /><//>`
+  );
 }
 
 /** @param {EventJson} event its times to come that a move does not take along, as rows of sums */

@@ -14,7 +14,15 @@ import { Table } from '../staff/table.js';
 import { s, when } from '../staff/words.js';
 import { exactMoney } from './amounts.js';
 import { CATALOG, shopPathOf } from './catalog.js';
-import { CancelDialog, DeleteDialog, t as d, MessageDialog, MoveDialog, StillToTell, useCancellationSums } from './event-dialogs.js';
+import {
+  CancelDialog,
+  DeleteDialog,
+  t as d,
+  MessageDialog,
+  MoveDialog,
+  StillToTell,
+  useCancellationSums,
+} from './event-dialogs.js';
 import { e, labels } from './event-words.js';
 import { Task } from './parts.js';
 import { PictureCard } from './picture-card.js';

@@ -116,7 +116,9 @@ export function ImportPage({ id }) {
 
 /** @param {{ columns?: Record<string, string> }} props the headings by field */
 export function Columns({ columns = {} }) {
-  const texts = Object.entries(columns).map(([field, heading]) => `${Reflect.get(q.fields, field) ?? field}: ${heading}`);
+  const texts = Object.entries(columns).map(
+    ([field, heading]) => `${Reflect.get(q.fields, field) ?? field}: ${heading}`,
+  );
   return texts.length > 0 && html`<p class="hint">${texts.join(' · ')}</p>`;
 }
 

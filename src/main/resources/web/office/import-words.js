@@ -83,7 +83,7 @@ export const t = ownWords({
       NAME_MISSING: 'The line has neither a name nor an email address.',
       ERASED: 'This person was erased here. Remove the line.',
       VALUE_INVALID: 'The value is invalid, garbled or too long, so it is left out.',
-      VALUE_DAMAGED: 'A spreadsheet seems to have dropped a zero, rounded this number or made it a date.',
+      VALUE_DAMAGED: 'A spreadsheet seems to have dropped a zero, reformatted this number or made it a date.',
       VALUE_DIFFERS: 'The customer already has another value, which stays.',
       NOTE_CUT: 'The note has more than 500 characters, so this end is left out.',
       NAME_ONLY: 'The line has only a name. Check that it is a person.',
@@ -178,7 +178,7 @@ export const t = ownWords({
       ERASED: 'Diese Person wurde hier gelöscht. Entfernen Sie die Zeile.',
       VALUE_INVALID: 'Der Wert ist ungültig, fehlerhaft oder zu lang und wird ausgelassen.',
       VALUE_DAMAGED:
-        'Eine Tabellenkalkulation hat hier wohl eine Null entfernt, die Zahl gerundet oder ein Datum daraus gemacht.',
+        'Eine Tabellenkalkulation hat hier wohl eine Null entfernt, die Zahl verändert oder ein Datum daraus gemacht.',
       VALUE_DIFFERS: 'Für diese Person ist schon ein anderer Wert gespeichert; er bleibt.',
       NOTE_CUT: 'Die Notiz hat mehr als 500 Zeichen; dieses Ende wird ausgelassen.',
       NAME_ONLY: 'Die Zeile enthält nur einen Namen. Prüfen Sie, ob es eine Person ist.',

@@ -37,7 +37,6 @@ import dev.usher.grpc.report.TelephoneQuery;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
-import dev.usher.text.Characters;
 import dev.usher.text.EmailAddresses;
 import dev.usher.upload.proto.OldCustomers;
 import dev.usher.upload.proto.UploadJob;
@@ -153,7 +152,7 @@ public final class CustomerListImport {
     var given = line.getContact();
     line.getDamagedCellsList()
         .forEach(cell -> problems.add(LineFault.VALUE_DAMAGED.at(number, cell)));
-    var name = Characters.singleSpaced(given.getDisplayName());
+    var name = given.getDisplayName().replaceAll("[\\s\\h]+", " ");
     var email = given.getEmail();
     var details =
         given.toBuilder()

@@ -44,7 +44,7 @@ public enum LineFault {
   ERASED("this person was erased in Usher; remove the line"),
   VALUE_INVALID("the value is invalid, garbled or too long, so it is left out"),
   VALUE_DAMAGED(
-      "a spreadsheet seems to have dropped a zero, rounded this number or made it a date"),
+      "a spreadsheet seems to have dropped a zero, reformatted this number or made it a date"),
   VALUE_DIFFERS("the customer already has another value, which stays"),
   NOTE_CUT("the note has more than " + MAX_NOTE_LENGTH + " characters, so this end is left out"),
   NAME_ONLY("the line has only a name; check that it is a person"),

@@ -49,6 +49,9 @@ public final class CustomerList {
   /** A long number as a spreadsheet rounds it, such as 4,93012E+11. */
   private static final Pattern ROUNDED = Pattern.compile("\\d([.,]\\d+)?E\\+\\d+");
 
+  /** A postcode or house number that is formatted as an amount, such as 10.115 or 12,00. */
+  private static final String FORMATTED = ROUNDED + "|\\d+[.,]\\d+";
+
   /** What a spreadsheet makes of the house number 12-3: 12. Mrz, 3-Dec or a whole date. */
   private static final String DATE =
       "\\d\\d?(\\. |-)\\p{Lu}\\p{Ll}{2}|\\d{1,4}[-./]\\d\\d?[-./]\\d{2,4}";
@@ -62,11 +65,12 @@ public final class CustomerList {
   private CustomerList(ImportTable table, Questions questions) {
     this.table = table;
     people = new PersonColumns(table, questions, this::cleaned);
-    table.indexes(HOUSE_NUMBER).forEach(index -> damage.put(index, Pattern.compile(DATE)));
+    for (int index : table.indexes(HOUSE_NUMBER)) {
+      damage.put(index, Pattern.compile(FORMATTED + "|" + DATE));
+    }
     for (int index : table.indexes(TOWN)) {
-      if (table.values(index).anyMatch(text -> text.matches("\\d{5}"))) {
-        damage.put(index, Pattern.compile("\\d{4}"));
-      }
+      boolean hasFiveDigits = table.values(index).anyMatch(text -> text.matches("\\d{5}"));
+      damage.put(index, Pattern.compile(FORMATTED + (hasFiveDigits ? "|\\d{4}" : "")));
     }
     for (int index : table.indexes(TELEPHONE)) {
       boolean hasZeros =

@@ -10,7 +10,10 @@ import dev.usher.upload.table.TableColumn;
 import dev.usher.upload.table.TableHeader;
 import dev.usher.upload.table.TableLine;
 import dev.usher.upload.table.WordList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -82,6 +85,10 @@ public final class PersonColumns {
   private static final Pattern TAG = Pattern.compile("[A-Za-z]{2}([-_].*)?");
 
   private final ImportTable table;
+
+  /** By column. A German postcode comes first and a German house number last, wherever they are. */
+  private final Map<Integer, Integer> ranks = new HashMap<>();
+
   private final UnaryOperator<String> cleaned;
 
   /**
@@ -97,6 +104,11 @@ public final class PersonColumns {
           .filter(index -> table.indexes(STREET).contains(index - 1))
           .filter(index -> NUMBER_HEADING.is(WordList.plain(table.heading(index))))
           .forEach(index -> table.assign(HOUSE_NUMBER, index));
+    }
+    for (int index : table.filledColumns()) {
+      var heading = WordList.plain(table.heading(index));
+      ranks.put(
+          index, heading.matches("plz|postleitzahl") ? -1 : heading.startsWith("haus") ? 1 : 0);
     }
   }
 
@@ -160,11 +172,13 @@ public final class PersonColumns {
         .collect(Collectors.joining("\n"));
   }
 
-  /** The filled cells of these fields, from left to right. "Address" may head email addresses. */
+  /** The filled cells of these fields, in their order. "Address" may head email addresses. */
   Stream<String> texts(TableLine line, TableColumn... columns) {
     return Stream.of(columns)
         .flatMap(column -> table.indexes(column).stream())
-        .sorted()
+        .sorted(
+            Comparator.<Integer>comparingInt(index -> ranks.getOrDefault(index, 0))
+                .thenComparing(Comparator.naturalOrder()))
         .map(index -> cleaned.apply(line.text(index)))
         .filter(text -> !text.isEmpty() && EmailAddresses.find(text).isEmpty());
   }

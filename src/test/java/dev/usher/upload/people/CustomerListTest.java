@@ -33,6 +33,7 @@ class CustomerListTest {
           Vorname;Name;Straße;Haus-Nr.;PLZ;Ort\\Ute;Sand;Deichweg;7b;25980;Sylt | Ute Sand; Deichweg 7b / 25980 Sylt
           Nr.;Name;Str.;Nr.;PLZ/Ort;Land\\1;Ute Sand;Au;7;6020 Innsbruck;AT | Ute Sand; Au 7 / 6020 Innsbruck / AT
           Name,House no.,Street,Suburb,Postcode\\Max Fry,4,Mill Lane,Otley,LS21 1AA | Max Fry; 4 Mill Lane / Otley LS21 1AA
+          Name;Ort;PLZ;Hausnummer;Straße\\Ute Sand;Sylt;25980;7;Au | Ute Sand; Au 7 / 25980 Sylt
           Name,Address 1,Address 2\\Max Fry,Flat 2,4 Mill Lane | Max Fry; Flat 2 / 4 Mill Lane
           Customer number,Name,Phone\\7001,Max Fry,0113 1 | Max Fry; 0113 1
           Kunde;Name;Surname\\K-7001;Max;Fry | Max Fry
@@ -52,13 +53,13 @@ class CustomerListTest {
   void cellsThatASpreadsheetHasChangedAreNamed() {
     var file =
         "Name;Straße;Hausnr;PLZ;Telefon\\Ute;Au;1;25980;040 1\\Jo;Au;3."
-            + " Mai;1067;4,93E+11\\Li;Au;2;25980;40123456";
+            + " Mai;1067;4,93E+11\\Li;Au;2;25.980;40123456";
 
     var lines = CustomerList.read(job(file).build()).getLinesList();
 
     assertThat(lines)
         .flatMap(OldCustomers.Line::getDamagedCellsList)
-        .containsExactly("3. Mai", "1067", "4,93E+11", "40123456");
+        .containsExactly("3. Mai", "1067", "4,93E+11", "25.980", "40123456");
     assertThat(lines.get(1).getContact().getTelephone()).isEmpty();
   }
 
