@@ -394,6 +394,13 @@ class AddressFileTest {
         .containsExactly("Ada040 1", "Ben040 2");
 
     scene.call("ORGANIZER", "CancelEvent", "name: '$event' reason: 'Illness'");
+    edge.awaitValue(
+        () -> {
+          List.of(edge.first, edge.second)
+              .forEach(group -> group.advanceTime(Duration.ofSeconds(1)));
+          return rows(door);
+        },
+        List::isEmpty);
     assertThat(toTell(scene.headersOf("clerk"))).isEqualTo(listed);
   }
 

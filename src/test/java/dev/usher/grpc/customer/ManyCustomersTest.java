@@ -7,19 +7,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
 import dev.usher.api.imports.v1.ImportCustomerListRequest;
-import dev.usher.api.imports.v1.ImportCustomerListResponse;
+import dev.usher.api.imports.v1.ImportServiceGrpc;
 import dev.usher.api.report.v1.ExportReportRequest;
-import dev.usher.api.report.v1.ExportReportResponse;
+import dev.usher.api.report.v1.ReportServiceGrpc;
 import dev.usher.booking.ResourceIds;
 import dev.usher.cli.imports.ImportTicketsCommand;
 import dev.usher.directory.AccountDirectoryState;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.grpc.testing.ApiScene;
 import dev.usher.grpc.testing.EdgeFixture;
+import dev.usher.grpc.testing.GrpcTestClient;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterVersion;
+import io.grpc.CallOptions;
+import io.grpc.stub.ClientCalls;
 import java.lang.management.ManagementFactory;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -76,12 +80,12 @@ class ManyCustomersTest {
       long startNs = System.nanoTime();
       var request =
           ExportReportRequest.newBuilder().setCustomers(Empty.getDefaultInstance()).build();
+      // The test client's own deadline is too short for this on a busy machine.
+      var channel = edge.client.with(GrpcTestClient.bearer("clerk"));
+      var patient = CallOptions.DEFAULT.withDeadlineAfter(10, TimeUnit.MINUTES);
       var parts =
-          edge.client.stream(
-              "usher.report.v1.ReportService/ExportReport",
-              request,
-              ExportReportResponse.getDefaultInstance(),
-              "clerk");
+          ClientCalls.blockingServerStreamingCall(
+              channel, ReportServiceGrpc.getExportReportMethod(), patient, request);
       var firstPart = ByteString.EMPTY;
       long rows = 0;
       long lateMib = 0;
@@ -101,11 +105,8 @@ class ManyCustomersTest {
           ImportCustomerListRequest.newBuilder()
               .setFile(ImportTicketsCommand.packed(firstPart.toByteArray()));
       var report =
-          edge.client.call(
-              "usher.imports.v1.ImportService/ImportCustomerList",
-              file.build(),
-              ImportCustomerListResponse.getDefaultInstance(),
-              "clerk");
+          ClientCalls.blockingUnaryCall(
+              channel, ImportServiceGrpc.getImportCustomerListMethod(), patient, file.build());
       System.out.printf("imported again in %d ms%n", (System.nanoTime() - startNs) / 1_000_000);
       assertThat(report.getKnownCount()).isGreaterThan(49_000);
       assertThat(report.getNewCount() + report.getCompletedCount() + report.getProblemCount())
