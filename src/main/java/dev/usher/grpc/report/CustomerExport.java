@@ -31,8 +31,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Writes one page of the table of all customers. Nothing is kept from one page to the next. */
-record CustomerExport(ReportSources sources, CallContext call) {
+/**
+ * Writes one page of the table of all customers. Nothing is kept from one page to the next.
+ *
+ * @param nowMs by the node's clock, since the log time of an idle group stands still
+ */
+record CustomerExport(ReportSources sources, long nowMs, CallContext call) {
   /** A seat group ends a read after this many users and bookings, and applies log entries again. */
   private static final int ROWS_PER_READ = 200;
 
@@ -160,8 +164,7 @@ record CustomerExport(ReportSources sources, CallContext call) {
             .map(booking -> sources.event(view, booking.getEventId()))
             .filter(
                 event ->
-                    event.hasStartTime()
-                        && Timestamps.toMillis(event.getStartTime()) <= view.timeMs());
+                    event.hasStartTime() && Timestamps.toMillis(event.getStartTime()) <= nowMs);
     var seriesIds =
         bookings.stream()
             .filter(booking -> BookingStatus.hasTickets(booking) || booking.getExchangesCount() > 0)

@@ -36,6 +36,7 @@ import dev.usher.grpc.ledger.LedgerScan;
 import dev.usher.grpc.ledger.ScanPool;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,10 +76,16 @@ final class ReportExports {
   private final ReportSources sources;
   private final Statements statements;
   private final ScanPool scans;
+  private final InstantSource clock;
   private final String defaultShopUrl;
 
   ReportExports(
-      ReportSources sources, Statements statements, ScanPool scans, String defaultShopUrl) {
+      ReportSources sources,
+      Statements statements,
+      ScanPool scans,
+      InstantSource clock,
+      String defaultShopUrl) {
+    this.clock = clock;
     this.sources = sources;
     this.statements = statements;
     this.scans = scans;
@@ -384,7 +391,10 @@ final class ReportExports {
   private Step customersAfter(String userId) {
     return (sheet, call) ->
         scans.run(
-            () -> new CustomerExport(sources, call).write(userId, sheet).map(this::customersAfter));
+            () ->
+                new CustomerExport(sources, clock.millis(), call)
+                    .write(userId, sheet)
+                    .map(this::customersAfter));
   }
 
   /**

@@ -53,7 +53,7 @@ public final class ReportGrpcService {
     rpcs.stream(
         ReportServiceGrpc.getExportReportMethod(),
         (in, call) ->
-            new ReportExports(sources, statements, scans, defaultShopUrl)
+            new ReportExports(sources, statements, scans, environment, defaultShopUrl)
                 .export(in, call)
                 .via(drainControl.untilShutdown()));
   }

@@ -14,6 +14,7 @@ import dev.usher.api.report.v1.ExportReportRequest;
 import dev.usher.api.report.v1.ExportReportRequest.Format;
 import dev.usher.api.report.v1.ExportReportResponse;
 import dev.usher.api.table.v1.ContactDetails;
+import dev.usher.auth.Role;
 import dev.usher.cli.TestCli;
 import dev.usher.grpc.Contacts;
 import dev.usher.grpc.testing.ApiScene;
@@ -325,11 +326,24 @@ class AddressFileTest {
           .containsOnlyOnce("Lu,")
           .contains(row)
           .containsPattern("account,yes,given,,Classics,10.00,EUR," + own.get("$user"));
-      List.of(house.first, house.second).forEach(group -> group.advanceTime(Duration.ofDays(45)));
       own.call("BOX_OFFICE", "WithdrawConsent", "email: '$email'");
-      assertThat(export(house, customers()).toStringUtf8())
-          .containsPattern("withdrawn,\\d{4}-\\d\\d-\\d\\d ");
+      assertThat(export(house, customers()).toStringUtf8()).contains("yes,withdrawn,");
       assertThat(house.auditLog()).contains("ExportReport");
+    }
+  }
+
+  @Test
+  void anEventIsTheLastVisitOnceItHasBegunEvenIfItsGroupWasIdleSince() {
+    try (var house = EdgeFixture.withEvent("past")) {
+      house.accounts.add("clerk", Role.BOX_OFFICE);
+      new ApiScene(house)
+          .call(
+              "OPERATOR",
+              "ImportTickets",
+              "parent: 'events/past' tickets { place: 'A-1' display_name: 'Lu' price: '5' }");
+
+      assertThat(export(house, customers()).toStringUtf8())
+          .containsPattern("Lu,.*guest,,,2026-01-31 ");
     }
   }
 
