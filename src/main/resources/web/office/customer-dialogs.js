@@ -3,11 +3,18 @@ import { html, useState } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
 import { language } from '../shared/words.js';
 import { api, useRequestId } from '../staff/api.js';
-import { Confirm } from '../staff/dialog.js';
-import { TextField, useValues } from '../staff/fields.js';
+import { Confirm, Dialog } from '../staff/dialog.js';
+import { Form, TextField, useValues } from '../staff/fields.js';
 import { Facts, Loaded } from '../staff/layout.js';
 import { notify } from '../staff/notice.js';
-import { CUSTOMERS, CustomerChoices, CustomerDetails, CustomerSummary, draftOf } from './customer-field.js';
+import {
+  CUSTOMERS,
+  CustomerChoices,
+  CustomerDetails,
+  CustomerSummary,
+  draftOf,
+  useDuplicateWarning,
+} from './customer-field.js';
 import { c } from './customer-words.js';
 
 /** @import { CustomerFileJson, CustomerRecordJson as Customer, ErasureJson } from '@api/customer/v1/customer_service_pb.js' */
@@ -20,8 +27,10 @@ export function EditDialog({ customer, typed = '', onDone, onClose }) {
   // After a refused email address, the next try edits what the first has saved.
   const [stored, setStored] = useState(customer);
   const once = useRequestId();
+  const { isNew, warning, label } = useDuplicateWarning(values, c.openKnown, onDone);
   const action = async () => {
     const { name, etag } = stored;
+    if (!name && !(await isNew())) return;
     const saved = await once({ customer: { ...values, name, etag, email: name ? '' : values.email } }, (request) =>
       api(CUSTOMERS, 'SaveCustomer', request),
     );
@@ -31,14 +40,18 @@ export function EditDialog({ customer, typed = '', onDone, onClose }) {
     }
     notify(c.saved);
     onDone(saved);
+    onClose();
   };
   const email = customer.account
     ? { disabled: true, hint: c.ownEmail }
     : customer.email && { required: true, hint: c.emailHint };
   return html`
-    <${Confirm} title=${customer.name ? c.edit : c.add} label=${c.save} texts=${c.problems} ...${{ action, onClose }}>
-      <${CustomerDetails} field=${field} name=${{ required: !stored.email && Boolean(stored.name || !values.email) }} email=${email} />
-      <${TextField} label=${c.note} hint=${c.noteHint} rows="3" maxlength="500" ...${field('note')} />
+    <${Dialog} title=${customer.name ? c.edit : c.add} onClose=${onClose}>
+      <${Form} label=${label} texts=${c.problems} action=${action} onCancel=${onClose}>
+        <${CustomerDetails} field=${field} name=${{ required: !stored.email && Boolean(stored.name || !values.email) }} email=${email} />
+        <${TextField} label=${c.note} hint=${c.noteHint} rows="3" maxlength=${500 + (customer.note?.length ?? 0)} ...${field('note')} />
+        ${warning}
+      <//>
     <//>`;
 }
 
@@ -48,9 +61,9 @@ export function MergeDialog({ customer, other: suggested, onDone, onClose }) {
   const [text, setText] = useState('');
   const once = useRequestId();
   const [isSwapped, setSwapped] = useState(false);
-  // Later sales go to the one that stays, so by default that is the one that the tickets reach.
-  const rank = (/** @type {Customer} */ { account, email, hasProfile }) =>
-    (account ? 4 : 0) + (email ? 2 : 0) + (hasProfile ? 1 : 0);
+  // Later sales go to the one that stays, so by default that is not one who may be a stranger.
+  const rank = (/** @type {Customer} */ { account, email, hasProfile, unprovedAddress }) =>
+    unprovedAddress ? -1 : (account ? 4 : 0) + (hasProfile ? 2 : 0) + (email ? 1 : 0);
   const [stays, joins] = other && rank(other) > rank(customer) !== isSwapped ? [other, customer] : [customer, other];
   const action = async () => {
     const merged = await once({ name: stays.name, other: joins?.name }, (request) =>
@@ -63,6 +76,7 @@ export function MergeDialog({ customer, other: suggested, onDone, onClose }) {
   return html`
     <${Confirm} title=${c.merge} label=${c.merge} text=${c.mergeText} disabled=${!other} texts=${c.problems} ...${{ action, onClose }}>
       <${Facts} rows=${[[c.stays, summary(stays)], [c.joins, summary(joins)]]} />
+      ${!stays.email && joins?.email && (joins.account || !joins.hasProfile) && html`<p class="hint">${c.emailStaysBehind(joins.email)}</p>`}
       ${other && html`<div><button type="button" class="link" onClick=${() => setSwapped(!isSwapped)}>${c.swap}</button></div>`}
       ${
         !other &&

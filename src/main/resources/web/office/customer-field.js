@@ -30,13 +30,18 @@ export const CustomerLink = ({ person: { user, erased } = {} }) =>
 /** @param {Customer} customer */
 export const nameOfCustomer = ({ displayName, email }) => displayName || email || '';
 
+/** Says who is no customer yet, who can log in, and whose address anybody could have typed. @param {Customer} customer */
+export const CustomerBadges = ({ account, hasProfile, unprovedAddress }) => html`
+  ${(account || !hasProfile) && html`<${Badge}>${account ? c.account : c.guest}<//>`}
+  ${unprovedAddress && html` <${Badge} tone="warn">${c.unproved}<//>`}`;
+
 /** @param {{ customer: Customer }} props with all that tells two of one name apart */
 export function CustomerSummary({ customer }) {
-  const { displayName, email, postalAddress, telephone, account, hasProfile, lastEvent: last } = customer;
+  const { displayName, email, postalAddress, telephone, lastEvent: last } = customer;
   const details = [postalAddress?.replace(/\n+/g, ', '), telephone, displayName && email].filter(Boolean);
   return html`
     <span class="customer-summary">
-      <span><b><bdi>${nameOfCustomer(customer)}</bdi></b> ${(account || !hasProfile) && html`<${Badge}>${account ? c.account : c.guest}<//>`}</span>
+      <span><b><bdi>${nameOfCustomer(customer)}</bdi></b> <${CustomerBadges} ...${customer} /></span>
       <small>${details.map((text, i) => html`${i > 0 && ' · '}<bdi>${text}</bdi>`)}</small>
       ${last && html`<small>${c.last}: <bdi>${last.displayName}</bdi>, ${when(last.startTime, last.timeZone)}</small>`}
     </span>`;
@@ -116,9 +121,10 @@ export function CustomerField({ value, onChange, required, label = c.customer, h
   const box = useRef(/** @type {HTMLElement | null} */ (null));
   const once = useRequestId();
   const save = useAction(async (/** @type {Customer} */ customer) => {
-    const saved = customer.hasProfile
-      ? customer
-      : await once({ customer }, (request) => api(CUSTOMERS, 'SaveCustomer', request));
+    const saved =
+      customer.hasProfile && !customer.unprovedAddress
+        ? customer
+        : await once({ customer }, (request) => api(CUSTOMERS, 'SaveCustomer', request));
     setText('');
     setAdding(false);
     onChange(saved);
@@ -156,27 +162,64 @@ export function CustomerField({ value, onChange, required, label = c.customer, h
     </div>`;
 }
 
-/** @param {{ text: string, except?: string, onChoose: (customer: Customer) => void }} props */
-export function CustomerChoices({ text, except, onChoose }) {
-  const { customers, error, status } = useCustomerSearch(text, except);
+/** @param {{ customers: Customer[], onChoose: (customer: Customer) => void }} props */
+function Choices({ customers, onChoose }) {
   /** @param {Customer} customer */
   const choice = (customer) => html`
     <li key=${customer.name}><button type="button" onClick=${() => onChoose(customer)}><${CustomerSummary} customer=${customer} /></button></li>`;
+  return html`<ul class="customer-choices" aria-label=${c.customers}>${customers.map(choice)}</ul>`;
+}
+
+/** @param {{ text: string, except?: string, onChoose: (customer: Customer) => void }} props */
+export function CustomerChoices({ text, except, onChoose }) {
+  const { customers, error, status } = useCustomerSearch(text, except);
   return html`
-    ${customers && html`<ul class="customer-choices" aria-label=${c.customers}>${customers.map(choice)}</ul>`}
+    ${customers && html`<${Choices} ...${{ customers, onChoose }} />`}
     <small class="hint" role="status">${status}</small>
     <${Problem} error=${error} />`;
+}
+
+/**
+ * Warns once before a new customer is saved whom the house knows already. `isNew` asks the server, and is true if it
+ * finds nobody or the clerk has seen the warning for these very details. A search that fails stops nobody.
+ *
+ * @param {Customer} draft
+ * @param {string} hint says what choosing one of those found does
+ * @param {(customer: Customer) => unknown} onChoose
+ */
+export function useDuplicateWarning({ displayName, email, telephone, postalAddress }, hint, onChoose) {
+  const sameAs = { displayName, email, telephone, postalAddress };
+  const key = JSON.stringify(sameAs);
+  const [found, setFound] = useState(/** @type {{ key?: string, customers?: Customer[] }} */ ({}));
+  const customers = found.key === key ? found.customers : undefined;
+  const isNew = async () => {
+    if (customers) return true;
+    /** @type {SearchCustomersResponseJson} */
+    const answer = await api(CUSTOMERS, 'SearchCustomers', { sameAs }).catch(() => ({}));
+    setFound({ key, customers: answer.customers });
+    return !answer.customers;
+  };
+  const warning =
+    customers &&
+    html`
+    <div class="customer-field">
+      <p role="alert"><b>${c.known}</b> ${hint}</p>
+      <${Choices} ...${{ customers, onChoose }} />
+    </div>`;
+  return { isNew, warning, label: customers ? c.saveAnyway : c.save };
 }
 
 /** @param {{ typed: string, save: { run: (customer: Customer) => unknown, isBusy?: boolean }, onCancel: () => void }} props */
 function NewCustomer({ typed, save, onCancel }) {
   const { values, field } = useValues(() => draftOf(typed));
-  const submit = () => save.run({ ...values, language: language.value });
+  const { isNew, warning, label } = useDuplicateWarning(values, c.chooseKnown, save.run);
+  const submit = useAction(async () => (await isNew()) && save.run({ ...values, language: language.value }));
   return html`
-    <div class="stack new-customer" role="group" aria-label=${c.add} onKeyDown=${onEnter(submit)}>
+    <div class="stack new-customer" role="group" aria-label=${c.add} onKeyDown=${onEnter(submit.run)}>
       <${CustomerDetails} field=${field} name=${{ required: true, pattern: NOTHING, title: c.saveFirst }} />
+      ${warning}
       <div class="cluster">
-        <button type="button" class="quiet" aria-busy=${save.isBusy} onClick=${submit}>${c.save}</button>
+        <button type="button" class="quiet" aria-busy=${submit.isBusy || save.isBusy} onClick=${submit.run}>${label}</button>
         <button type="button" class="link" onClick=${onCancel}>${s.cancel}</button>
       </div>
     </div>`;

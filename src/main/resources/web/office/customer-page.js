@@ -19,7 +19,7 @@ import { exactMoney } from './amounts.js';
 import { BookingBadge, bookingColumns, EventName } from './booking-parts.js';
 import { b } from './booking-words.js';
 import { EditDialog, EraseDialog, KeptReceipts, MergeDialog } from './customer-dialogs.js';
-import { CUSTOMERS, CustomerSummary, customerPath, nameOfCustomer } from './customer-field.js';
+import { CUSTOMERS, CustomerBadges, CustomerSummary, customerPath, nameOfCustomer } from './customer-field.js';
 import { c } from './customer-words.js';
 import { FoundOrders } from './order-parts.js';
 import { o } from './order-words.js';
@@ -73,19 +73,14 @@ function CustomerFile({ file, onDone, onErased }) {
     saveFile(new File([JSON.stringify(file, null, 2)], 'customer.json', { type: 'application/json' }));
   const open = bookings.filter(({ booking }) => booking?.counter?.paymentDue);
   const others = bookings.filter((row) => !open.includes(row));
-  // A merge leaves each reservation with its user, and so with that user's bill.
-  const reserved = open.flatMap(({ booking }) => (booking?.state === 'STATE_RESERVED' ? [booking] : []));
-  const bills = reserved.filter(({ user }, i) => reserved.findIndex((each) => each.user === user) === i);
+  const hasBill = open.some(({ booking }) => booking?.state === 'STATE_RESERVED');
   /** @param {string} text */
   const onSettled = (text) => {
     notify(text);
     onDone(customer);
   };
-  const settleButtons = bills.map(({ user, number }) => {
-    const settle = () =>
-      setDialog(html`<${Settle} bill="${user}/bill" onDone=${onSettled} onClose=${props.onClose} />`);
-    return html`<button class="primary" name="settle" onClick=${settle}>${t.settle}${bills.length > 1 && `: ${number} …`}</button>`;
-  });
+  const settle = () =>
+    setDialog(html`<${Settle} bill="${customer.name}/bill" onDone=${onSettled} onClose=${props.onClose} />`);
   const figures = [
     { label: c.unpaid, value: sums(unpaid) },
     { label: c.owed, value: sums(owed) },
@@ -97,8 +92,8 @@ function CustomerFile({ file, onDone, onErased }) {
   ];
   return html`
     <${PageHeader} title=${nameOfCustomer(customer)} back=${back()}
-      badge=${(customer.account || !customer.hasProfile) && html`<${Badge}>${customer.account ? c.account : c.guest}<//>`}>
-      ${settleButtons}
+      badge=${html`<${CustomerBadges} ...${customer} />`}>
+      ${hasBill && html`<button class="primary" name="settle" onClick=${settle}>${t.settle}</button>`}
       ${hasRole('BOX_OFFICE') && customer.hasProfile && html`<button class="quiet" onClick=${() => beginSale(customer)}>${t.newSale}</button>`}
       ${hasRole('BOX_OFFICE') && html`<button class="quiet" onClick=${() => setDialog(html`<${EditDialog} ...${props} />`)}>${c.edit}</button>`}
       <button class="quiet" onClick=${download}>${c.export}</button>
@@ -112,7 +107,7 @@ function CustomerFile({ file, onDone, onErased }) {
       ${(others.length > 0 || open.length === 0) && html`<${Bookings} title=${b.bookings} rows=${others} />`}
       ${orders && html`<${Card} title=${o.orders}><${FoundOrders} orders=${orders} /><//>`}
       ${vouchers.length > 0 && html`<${Vouchers} vouchers=${vouchers} />`}
-      <${Doubles} ...${file} onDone=${onDone}
+      <${Duplicates} ...${file} onDone=${onDone}
         onMerge=${(/** @type {Customer=} */ other) => setDialog(html`<${MergeDialog} ...${props} other=${other} />`)} />
       ${!hasRole('OPERATOR') && html`<p class="hint">${c.onlyOperator}</p>`}
     </div>
@@ -129,7 +124,11 @@ function Contact({ customer = {}, subscriptions, waitingFor, newsletterEmails })
   const rows = [
     [c.address, lines(customer.postalAddress)],
     [c.telephone, lines(customer.telephone)],
-    [c.email, lines(customer.email)],
+    [
+      c.email,
+      customer.email &&
+        html`${lines(customer.email)}${customer.unprovedAddress && html`<p class="hint">${c.unprovedText}</p>`}`,
+    ],
     [c.note, lines(customer.note)],
     [c.subscriptions, subscribed],
     [
@@ -186,7 +185,7 @@ function Vouchers({ vouchers }) {
 }
 
 /** @param {CustomerFileJson & { onDone: (customer: Customer) => void, onMerge: (other?: Customer) => void }} props */
-function Doubles({ customer: { name } = {}, merged, onDone, onMerge }) {
+function Duplicates({ customer: { name } = {}, merged, onDone, onMerge }) {
   const similar = useLoaded(() => api(CUSTOMERS, 'SearchCustomers', { similarTo: name }, SCAN), [name]);
   const undo = useAction(async (/** @type {Customer} */ other) => {
     const customer = await api(CUSTOMERS, 'MergeCustomer', { name, other: other.name, undo: true });

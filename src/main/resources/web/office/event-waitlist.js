@@ -24,7 +24,7 @@ const t = ownWords({
     empty: 'Nobody is waiting',
     emptyText: 'Buyers can join when the seats that they want are sold out. Seats that come back go to them first.',
     state: 'State',
-    who: 'Customer',
+    who: 'Person',
     wish: 'Wish',
     joined: 'Joined',
     place: (/** @type {string} */ place) => `No. ${place}`,
@@ -35,8 +35,8 @@ const t = ownWords({
     closed: 'Sale ended',
     remove: 'Remove',
     removeTitle: 'Remove from the waiting list?',
-    removeText: 'The customer loses their place and gets no email.',
-    removeOffer: 'The offered seats go to the next person. The customer gets no email.',
+    removeText: 'This person loses their place and gets no email.',
+    removeOffer: 'The offered seats go to the next person. This person gets no email.',
     removed: 'Removed from the waiting list',
   },
   de: {
@@ -47,7 +47,7 @@ const t = ownWords({
     emptyText:
       'Wer keine passenden Plätze findet, kann sich eintragen. Plätze, die zurückkommen, gehen zuerst an die Liste.',
     state: 'Stand',
-    who: 'Kunde',
+    who: 'Person',
     wish: 'Wunsch',
     joined: 'Eingetragen',
     place: (place) => `Nr. ${place}`,

@@ -2,7 +2,7 @@ import { ownWords } from '../shared/own-words.js';
 
 export const t = ownWords({
   en: {
-    spreads: (count = 0) => `What is more goes to this customer’s other open invoices (${count}).`,
+    spreads: (count = 0) => `What is more goes to this buyer’s other open invoices (${count}).`,
     invoice: 'Invoice',
     print: 'Print the invoice',
     invoiced: 'Invoice open',
@@ -35,7 +35,7 @@ export const t = ownWords({
     tooMuch: (amount = '') => `${amount} too much. It will be owed to the buyer.`,
   },
   de: {
-    spreads: (count = 0) => `Was darüber liegt, geht auf die anderen offenen Rechnungen dieses Kunden (${count}).`,
+    spreads: (count = 0) => `Was darüber liegt, geht auf die anderen offenen Rechnungen dieser Person (${count}).`,
     invoice: 'Rechnung',
     print: 'Rechnung drucken',
     invoiced: 'Rechnung offen',

@@ -35,7 +35,7 @@ const t = ownWords({
   },
   de: {
     title: 'Postausgang',
-    text: 'Wie weit die E-Mails an die Kundschaft sind, und die letzten 100 Buchungen, bei denen eine gescheitert ist.',
+    text: 'Wie weit die E-Mails ans Publikum sind, und die letzten 100 Buchungen, bei denen eine gescheitert ist.',
     off: 'Dieser Cluster sendet keine E-Mails',
     stopped: 'Der Mailserver nimmt keine E-Mails an. Dabei geht nichts verloren.',
     accepted: 'Gesendet',

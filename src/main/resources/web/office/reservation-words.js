@@ -11,7 +11,7 @@ export const t = ownWords({
     saved: 'The reservation is changed.',
     emailHint: 'Gets the confirmation, with a link to pay online.',
     link: 'Link to pay online',
-    linkHint: 'Give it only to the customer: it will open the tickets too.',
+    linkHint: 'Give it only to the buyer: it will open the tickets too.',
     copy: 'Copy link',
     copied: 'The link is copied.',
     resend: 'Send the confirmation again',

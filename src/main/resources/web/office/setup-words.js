@@ -62,7 +62,7 @@ const FINDINGS = {
     'Dieser Befehl löst eine aus: usher payment check',
   ],
   MAIL_OK: ['Der Mailserver %s lässt diesen Knoten zu.'],
-  MAIL_OFF: ['Die Kundschaft bekommt keine E-Mails.', 'Richten Sie einen Mailserver ein (docs/operating/mail.md).'],
+  MAIL_OFF: ['Wer kauft, bekommt keine E-Mails.', 'Richten Sie einen Mailserver ein (docs/operating/mail.md).'],
   MAIL_UNUSABLE: [
     'E-Mails lassen sich nicht senden: %s.',
     'Prüfen Sie Mailserver und usher.mail.smtp, und dann: usher mail test ADRESSE',

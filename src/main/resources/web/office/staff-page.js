@@ -106,7 +106,7 @@ const t = ownWords({
     enable: ['Konto entsperren', 'Es kann sich zurzeit nicht anmelden.', 'Entsperren'],
     remove: [
       'Aus dem Team entfernen',
-      'Alle Rollen entfallen sofort, ein Kundenkonto bleibt. Die Bücher nennen die Person weiter.',
+      'Alle Rollen entfallen sofort, das Konto bleibt. Die Bücher nennen die Person weiter.',
       'Entfernen',
     ],
     problems: {

@@ -94,6 +94,41 @@ class ArchitectureTest {
     }
   }
 
+  /** Others ask for a {@code Contact}, which follows merges and corrections. */
+  @Test
+  void onlyTheDirectoryDecidesHowAPersonIsReached() {
+    var stored =
+        Pattern.compile(
+            ".*(View\\$User\\.(email|displayName|addressOf)|AccountState\\.getBookingAddresses(List)?"
+                + "|CustomerProfile\\.get(PostalAddress|Telephone|Note))\\(.*");
+    var readsOne =
+        DescribedPredicate.<JavaAccess<?>>describe(
+            "is a user's stored name, address or profile",
+            access -> stored.matcher(access.getTarget().getFullName()).matches());
+    // Logins, links and one's own account are about one user, and must not follow a merge.
+    var ownAccount = in("auth grpc.account").or(named("FaultMail", "WishOwners"));
+    // A search also finds a person by what is outdated.
+    var searches = named("KnownUser", "BookingSearch", "OrderSearch");
+
+    classes()
+        .that()
+        .haveSimpleName("KnownUser")
+        .should()
+        .accessTargetWhere(readsOne)
+        .check(production);
+    noClasses()
+        .that(not(in("directory").or(ownAccount).or(searches)))
+        .should()
+        .accessTargetWhere(readsOne)
+        .check(production);
+  }
+
+  private static DescribedPredicate<JavaClass> named(String... names) {
+    return JavaClass.Predicates.belongTo(
+        DescribedPredicate.describe(
+            "one of " + List.of(names), type -> List.of(names).contains(type.getSimpleName())));
+  }
+
   @Test
   void theTwoKindsOfGroupKnowNothingOfEachOther() {
     forbid(in("seats"), in("directory"));

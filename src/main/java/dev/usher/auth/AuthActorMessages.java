@@ -271,7 +271,7 @@ public final class AuthActorMessages {
    * @param guestId the guest who becomes the account
    */
   public record SignUp(
-      Contact contact,
+      ContactChange contact,
       String displayName,
       Optional<String> guestId,
       Origin origin,
@@ -287,7 +287,7 @@ public final class AuthActorMessages {
    */
   public record SetContact(
       String userId,
-      Contact contact,
+      ContactChange contact,
       boolean byStaff,
       Duration timeout,
       ActorRef<AccountReply> replyTo)
@@ -297,7 +297,7 @@ public final class AuthActorMessages {
    * @param keptBookings of a guest, which stay at the address that they have; see {@code
    *     SetContact} in the log
    */
-  public record Contact(
+  public record ContactChange(
       String email,
       String language,
       Secret password,

@@ -2,6 +2,7 @@ package dev.usher.booking;
 
 import dev.usher.booking.BookingOrder.Price;
 import dev.usher.directory.AccountDirectoryView;
+import dev.usher.directory.Contact;
 import dev.usher.error.ErrorReason;
 import dev.usher.payment.PaymentProvider.CardUse;
 import dev.usher.payment.PaymentProvider.PaymentLabel;
@@ -168,7 +169,9 @@ final class PreflightCheck {
   }
 
   private static String emailOf(BookingOrder order, AccountDirectoryView view) {
-    return view.user(order.userId()).map(AccountDirectoryView.User::email).orElse("");
+    return view.contactOf(order.userId(), order.eventId(), order.bookingId())
+        .map(Contact::email)
+        .orElse("");
   }
 
   /** The buyer of an order with one part sees only the number of that booking. */

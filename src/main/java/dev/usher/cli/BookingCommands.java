@@ -465,7 +465,7 @@ final class BookingCommands {
         names = "--reason",
         paramLabel = "TEXT",
         description =
-            "Cancel the booking of a customer, who can read the reason. Requires the role"
+            "Cancel the booking of a buyer, who can read the reason. Requires the role"
                 + " box-office or finance.")
     String reason = "";
 

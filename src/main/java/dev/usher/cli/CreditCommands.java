@@ -59,7 +59,7 @@ final class CreditCommands {
         names = "--reason",
         paramLabel = "TEXT",
         description =
-            "Return the tickets of a customer, also late or redeemed ones. Name no person. Requires"
+            "Return the tickets of a buyer, also late or redeemed ones. Name no person. Requires"
                 + " the role box-office or finance.")
     String reason = "";
 

@@ -16,7 +16,7 @@ public final class AccountDirectoryLimits {
   public static final int MAX_CUSTOMERS = 500_000;
 
   /** Users that are merged into one customer. */
-  public static final int MAX_DOUBLES = 200;
+  public static final int MAX_DUPLICATES = 200;
 
   /** Shorter than {@link #FIRST_GUEST_REVIEW}, so that a guest under review can buy nothing. */
   public static final Duration MAX_GUEST_SESSION_LIFETIME = Duration.ofHours(12);

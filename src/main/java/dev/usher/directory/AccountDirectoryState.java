@@ -54,9 +54,9 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
   private final PaymentMethodTable paymentMethods = new PaymentMethodTable(users);
   private final ReceiptBuyerTable receiptBuyers = new ReceiptBuyerTable(users);
   private final ReservationContactTable reservationContacts = new ReservationContactTable(users);
-  private final ContactHandler contacts =
-      new ContactHandler(users, guests, sessions, paymentMethods, this::afterErasure);
   private final CustomerHandler customers = new CustomerHandler(users, guests);
+  private final ContactHandler contacts =
+      new ContactHandler(users, guests, sessions, paymentMethods, customers, this::afterErasure);
   private final JournalTable journal = new JournalTable();
   private final TicketKeyTable ticketKeys = new TicketKeyTable();
   private final HouseTable house = new HouseTable();
@@ -259,6 +259,9 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     if (ClusterFeature.PROVED_ADDRESSES.isOn(version)) {
       contacts.endLinks();
       rooms.countAddresses(userId -> users.find(userId).map(AccountDirectoryView.User::email));
+    }
+    if (ClusterFeature.ONE_CONTACT.isOn(version)) {
+      customers.keepOneContact();
     }
     if (ClusterFeature.CUSTOMERS.isOn(version)) {
       receiptBuyers.keepForYears();

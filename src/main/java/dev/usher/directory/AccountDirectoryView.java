@@ -4,6 +4,7 @@ import dev.usher.directory.integration.ApiKeyView;
 import dev.usher.directory.proto.AccountState;
 import dev.usher.directory.proto.ApiKeyState;
 import dev.usher.directory.proto.BookingAddress;
+import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.directory.proto.DoctorReport;
 import dev.usher.directory.proto.JournalEvent;
 import dev.usher.directory.proto.JournalSnapshot;
@@ -45,11 +46,45 @@ public interface AccountDirectoryView {
 
   /** How to reach the person behind a user. */
   default Optional<Contact> contactOf(String userId) {
-    return customerOf(userId).map(customer -> Contact.of(withDoubles(customer)));
+    return customerOf(userId).map(this::recordOf);
+  }
+
+  /**
+   * How to reach that person about one purchase: at the address of the purchase, and with what its
+   * reservation and its receipt add.
+   */
+  default Optional<Contact> contactOf(String userId, String eventId, String bookingId) {
+    var receipt = receiptBuyer(eventId, bookingId).filter(row -> row.getUserId().equals(userId));
+    var reservation = reservationContact(eventId, bookingId);
+    return contactOf(userId)
+        .map(contact -> contact.at(user(userId).orElseThrow(), eventId, bookingId))
+        .map(
+            contact ->
+                contact.with(reservation, receipt.orElse(ReceiptBuyer.getDefaultInstance())));
+  }
+
+  /** What staff see and edit under this user's id. A duplicate has only its own texts. */
+  default Contact recordOf(User user) {
+    return Contact.of(withDuplicates(user), this);
+  }
+
+  /**
+   * The command after which {@link #recordOf} has the wanted texts. What a duplicate has supplied,
+   * and staff have left as it was, is not copied.
+   */
+  default SaveCustomer toStore(User user, SaveCustomer wanted) {
+    return new MergedTexts(withDuplicates(user), this).toStore(wanted);
+  }
+
+  /** The ids of the user's customer and all its duplicates; only this id if it is unknown. */
+  default List<String> idsOfCustomer(String userId) {
+    return customerOf(userId)
+        .map(customer -> withDuplicates(customer).stream().map(User::userId).toList())
+        .orElse(List.of(userId));
   }
 
   /** The user, and then those that are merged into it. */
-  default List<User> withDoubles(User user) {
+  default List<User> withDuplicates(User user) {
     var ids = user.mergedInto().isEmpty() ? user.mergedIds() : List.<String>of();
     return Stream.concat(Stream.of(user), ids.stream().flatMap(id -> user(id).stream())).toList();
   }
@@ -188,6 +223,15 @@ public interface AccountDirectoryView {
       return account.getGuest();
     }
 
+    public boolean hasEmail() {
+      return !email.isEmpty();
+    }
+
+    /** How the books name a member of staff or a key. A merge does not change that. */
+    public String staffName() {
+      return displayName.isEmpty() ? email : displayName;
+    }
+
     /** A language tag such as {@code de} or {@code en-GB}; empty if unknown. */
     public String language() {
       return account.getLanguage();
@@ -266,6 +310,27 @@ public interface AccountDirectoryView {
       var own = addressOf(eventId, bookingId);
       return own.getEmail().equals(other.getEmail())
           && own.getLinkVersion() == other.getLinkVersion();
+    }
+
+    /**
+     * The command that gives new purchases the address of the one that they follow. Empty if that
+     * is the user's own address, or if the first has been given an address since, as when a request
+     * is repeated. Purchases are named by {@link #bookingKey}.
+     */
+    public Optional<DirectoryCommand> passAddressOn(String from, List<String> to) {
+      var address = BookingAddresses.of(this, from).getEmail();
+      if (address.equals(email)
+          || !BookingAddresses.of(this, to.getFirst()).getEmail().equals(email)) {
+        return Optional.empty();
+      }
+      var command = DirectoryCommand.newBuilder();
+      command
+          .getSetBookingAddressBuilder()
+          .setUserId(userId)
+          .setBooking(to.getFirst())
+          .setEmail(address)
+          .addAllParts(to.subList(1, to.size()));
+      return Optional.of(command.build());
     }
 
     /** Whether a booking of this user goes to an address that was given as a guest. */

@@ -1,16 +1,21 @@
 package dev.usher.directory;
 
 import dev.usher.directory.AccountDirectoryView.User;
+import dev.usher.directory.proto.ReceiptBuyer;
+import dev.usher.directory.proto.ReservationContact;
+import dev.usher.directory.proto.SaveCustomer;
+import dev.usher.replica.statemachine.ContentEtag;
 import java.util.List;
-import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * How the house reaches a person, after merges and corrections. Get one from {@link
  * AccountDirectoryView#contactOf}. A text is empty if nobody knows it.
  *
+ * <p>Show a contact only to staff. The user for whom it was asked may be a stranger whom staff have
+ * merged into a customer by mistake.
+ *
  * @param userId the customer into which the user is merged, or else that user
- * @param note only staff may read it
  * @param isEmailProved false if a stranger could have claimed the address
  */
 public record Contact(
@@ -23,25 +28,78 @@ public record Contact(
     String telephone,
     String note) {
 
-  /** The first user is the customer. Those merged into it fill the fields that it leaves empty. */
-  static Contact of(List<User> users) {
+  /** The first user is the customer, and the others are its duplicates. */
+  static Contact of(List<User> users, AccountDirectoryView view) {
     var customer = users.getFirst();
+    var texts = new MergedTexts(users, view);
+    var proved = CustomerHandler.provedMailbox(users);
+    var mailbox = proved.orElse(customer);
+    // Buyers write their receipts themselves, so a duplicate's receipt must not redirect letters.
+    var receipts =
+        customer.isCustomer() ? List.<ReceiptBuyer>of() : view.receiptBuyersOf(customer.userId());
     return new Contact(
         customer.userId(),
-        first(users, User::displayName),
-        customer.email(),
-        !customer.hasUnprovedAddress(),
-        first(users, User::language),
-        first(users, user -> user.account().getProfile().getPostalAddress()),
-        first(users, user -> user.account().getProfile().getTelephone()),
-        users.stream()
-            .map(user -> user.account().getProfile().getNote())
-            .filter(note -> !note.isEmpty())
-            .distinct()
-            .collect(Collectors.joining("\n")));
+        texts.first(MergedTexts.Field.NAME),
+        mailbox.email(),
+        proved.isPresent(),
+        either(mailbox.language(), customer.language()),
+        receipts.isEmpty()
+            ? texts.first(MergedTexts.Field.POSTAL_ADDRESS)
+            : receipts.getFirst().getPostalAddress(),
+        texts.first(MergedTexts.Field.TELEPHONE),
+        texts.note());
   }
 
-  private static String first(List<User> users, Function<User, String> field) {
-    return users.stream().map(field).filter(text -> !text.isEmpty()).findFirst().orElse("");
+  /**
+   * This contact with the address and the language of the mail about one purchase. A purchase keeps
+   * its own address through a merge; one without an address gets the customer's, if that is proved.
+   *
+   * @param owner the user who has the purchase: this customer or one of its duplicates
+   */
+  public Contact at(User owner, String eventId, String bookingId) {
+    var own = owner.addressOf(eventId, bookingId).getEmail();
+    var address = either(own, isEmailProved ? email : "");
+    return new Contact(
+        userId,
+        name,
+        address,
+        isEmailProved && address.equals(email),
+        address.equals(own) ? owner.language() : language,
+        postalAddress,
+        telephone,
+        note);
+  }
+
+  /** Adds what was given for one purchase. Its telephone number is the more recent one. */
+  Contact with(ReservationContact reservation, ReceiptBuyer receipt) {
+    return new Contact(
+        userId,
+        either(name, receipt.getDisplayName()),
+        email,
+        isEmailProved,
+        language,
+        either(postalAddress, receipt.getPostalAddress()),
+        either(reservation.getTelephone(), telephone),
+        MergedTexts.join(Stream.of(note, reservation.getNote())));
+  }
+
+  /** Changes with each text that staff can edit. */
+  public String etag() {
+    return ContentEtag.of(
+        SaveCustomer.newBuilder()
+            .setDisplayName(name)
+            .setPostalAddress(postalAddress)
+            .setTelephone(telephone)
+            .setNote(note)
+            .build());
+  }
+
+  private static String either(String preferred, String other) {
+    return preferred.isEmpty() ? other : preferred;
+  }
+
+  @Override
+  public String toString() {
+    return "Contact[" + userId + "]";
   }
 }

@@ -26,6 +26,7 @@ final class ContactHandler {
   private final GuestTable guests;
   private final SessionTable sessions;
   private final PaymentMethodTable paymentMethods;
+  private final CustomerHandler customers;
   private final AfterErasure afterErasure;
   private boolean endsLinks;
 
@@ -34,7 +35,9 @@ final class ContactHandler {
       GuestTable guests,
       SessionTable sessions,
       PaymentMethodTable paymentMethods,
+      CustomerHandler customers,
       AfterErasure afterErasure) {
+    this.customers = customers;
     this.users = users;
     this.guests = guests;
     this.sessions = sessions;
@@ -157,6 +160,10 @@ final class ContactHandler {
     }
     if (problem.isPresent()) {
       return problem.get();
+    }
+    if (isNew && command.getByStaff()) {
+      // A stranger's session would read the customer's new address.
+      customers.correctWith(user, email).forEach(id -> sessions.endAll(id, ""));
     }
     var changed = user;
     if (isNew && (command.getByStaff() || (endsLinks && !user.guest()))) {

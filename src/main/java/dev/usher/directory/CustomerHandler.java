@@ -7,7 +7,10 @@ import dev.usher.directory.proto.MergeCustomer;
 import dev.usher.directory.proto.SaveCustomer;
 import dev.usher.error.ErrorReason;
 import dev.usher.replica.statemachine.ContentEtag;
+import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -18,10 +21,16 @@ import java.util.stream.Stream;
 final class CustomerHandler {
   private final UserTable users;
   private final GuestTable guests;
+  private boolean hasOneContact;
 
   CustomerHandler(UserTable users, GuestTable guests) {
     this.users = users;
     this.guests = guests;
+  }
+
+  /** From cluster version 8 on. */
+  void keepOneContact() {
+    hasOneContact = true;
   }
 
   DirectoryResult save(long timeMs, SaveCustomer command) {
@@ -41,6 +50,55 @@ final class CustomerHandler {
     }
     write(timeMs, user, command);
     return DirectoryResults.done();
+  }
+
+  /**
+   * The user whose address is the customer's, unless that is unproved. A customer without an
+   * address gets that of a duplicate that staff have made. Any other duplicate may be a stranger,
+   * who could change its address later. The log depends on this rule.
+   *
+   * @param all the customer, and then its duplicates
+   */
+  static Optional<User> provedMailbox(List<User> all) {
+    var customer = all.getFirst();
+    return customer.guest()
+        ? all.stream()
+            .filter(user -> user.guest() && user.isCustomer() && user.hasEmail())
+            .findFirst()
+        : Optional.of(customer).filter(user -> user.hasEmail() && !user.hasUnprovedAddress());
+  }
+
+  /** The user's customer, and then its duplicates. */
+  private List<User> allOf(User user) {
+    var customer = user.mergedInto().isEmpty() ? user : get(user.mergedInto());
+    return Stream.concat(Stream.of(customer), customer.mergedIds().stream().map(this::get))
+        .toList();
+  }
+
+  /** Where mail goes about the purchases of a user that have no address of their own. */
+  private String mailboxOf(User user) {
+    return user.hasEmail() ? user.email() : provedMailbox(allOf(user)).map(User::email).orElse("");
+  }
+
+  /**
+   * Staff are about to correct this user's address. The other guests of its customer whose mail
+   * goes to the same wrong address follow, and their links end. Returns their ids.
+   */
+  List<String> correctWith(User user, String email) {
+    var wrong = mailboxOf(user);
+    var others =
+        allOf(user).stream()
+            .filter(other -> other.guest() && !other.userId().equals(user.userId()))
+            .filter(
+                other ->
+                    hasOneContact
+                        && !wrong.isEmpty()
+                        && !wrong.equals(email)
+                        && mailboxOf(other).equals(wrong))
+            .toList();
+    others.forEach(
+        other -> users.put(BookingAddresses.endLinks(other, other.hasEmail() ? email : "")));
+    return others.stream().map(User::userId).toList();
   }
 
   private static Optional<DirectoryResult> check(SaveCustomer command, String email) {
@@ -91,6 +149,9 @@ final class CustomerHandler {
         .setPostalAddress(command.getPostalAddress())
         .setTelephone(command.getTelephone())
         .setNote(command.getNote());
+    var removed = new TreeSet<>(account.getProfile().getRemovedTextsList());
+    removed.addAll(command.getRemovedTextsList());
+    account.getProfileBuilder().clearRemovedTexts().addAllRemovedTexts(removed);
     users.put(user.withDisplayName(command.getDisplayName()).withAccount(account));
   }
 
@@ -116,10 +177,10 @@ final class CustomerHandler {
       return changedMeanwhile();
     }
     var joining = Stream.concat(Stream.of(other.userId()), other.mergedIds().stream()).toList();
-    if (customer.mergedIds().size() + joining.size() > AccountDirectoryLimits.MAX_DOUBLES) {
+    if (customer.mergedIds().size() + joining.size() > AccountDirectoryLimits.MAX_DUPLICATES) {
       return DirectoryResults.refused(
           ErrorReason.DIRECTORY_FULL,
-          "At most " + AccountDirectoryLimits.MAX_DOUBLES + " can be merged into one customer.");
+          "At most " + AccountDirectoryLimits.MAX_DUPLICATES + " can be merged into one customer.");
     }
     for (var id : joining) {
       users.put(
@@ -132,37 +193,57 @@ final class CustomerHandler {
   }
 
   private DirectoryResult separate(long timeMs, User customer, User other) {
+    var borrowed = new TreeMap<String, String>();
+    allOf(customer).stream()
+        .filter(user -> hasOneContact && !user.hasEmail() && !mailboxOf(user).isEmpty())
+        .forEach(user -> borrowed.put(user.userId(), mailboxOf(user)));
     var own = other.mergedIds().stream().filter(customer.mergedIds()::contains).toList();
     for (var id : own) {
       users.put(get(id).withAccount(reviewedSoon(timeMs, get(id)).setMergedInto(other.userId())));
     }
     var freed = other.withAccount(reviewedSoon(timeMs, other).clearMergedInto());
-    keepDoubles(freed, own::contains);
-    keepDoubles(
+    keepDuplicates(freed, own::contains);
+    keepDuplicates(
         customer.withAccount(edited(timeMs, customer)),
         id -> !own.contains(id) && !id.equals(other.userId()));
+    // Links that went to the address of somebody else must not outlast the merge.
+    borrowed.forEach(
+        (id, email) -> {
+          if (!mailboxOf(get(id)).equals(email)) {
+            users.put(BookingAddresses.endLinks(get(id), ""));
+          }
+        });
     return DirectoryResults.done();
   }
 
   /** Removes the pointers to and from a user that is gone. */
   void erased(long timeMs, User user) {
     if (!user.mergedInto().isEmpty()) {
-      keepDoubles(get(user.mergedInto()), id -> !id.equals(user.userId()));
+      keepDuplicates(get(user.mergedInto()), id -> !id.equals(user.userId()));
       return;
     }
     for (var id : user.mergedIds()) {
       var other = get(id);
       var account = reviewedSoon(timeMs, other).clearMergedInto();
       account.setReviewMillis(Math.min(account.getReviewMillis(), GuestTable.reviewMs(other)));
-      keepDoubles(other.withAccount(account), any -> false);
+      keepDuplicates(other.withAccount(account), any -> false);
     }
   }
 
-  private void keepDoubles(User user, Predicate<String> stays) {
+  private void keepDuplicates(User user, Predicate<String> stays) {
     var account = user.account().toBuilder();
     if (user.isCustomer()) {
       var ids = user.mergedIds().stream().filter(stays).toList();
-      account.getProfileBuilder().clearMergedIds().addAllMergedIds(ids);
+      var removed =
+          account.getProfile().getRemovedTextsList().stream()
+              .filter(key -> ids.contains(key.substring(key.indexOf('/') + 1)))
+              .toList();
+      account
+          .getProfileBuilder()
+          .clearMergedIds()
+          .addAllMergedIds(ids)
+          .clearRemovedTexts()
+          .addAllRemovedTexts(removed);
     }
     users.put(user.withAccount(account));
   }

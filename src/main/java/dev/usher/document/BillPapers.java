@@ -206,13 +206,7 @@ public record BillPapers(
         part ->
             byCurrency.merge(
                 part.booking().getCurrency(), CounterMoney.paymentDue(part.booking()), Long::sum));
-    for (var extras : bill.extras()) {
-      byCurrency.merge(extras.currency(), extras.keeping().getDonationMinor(), Long::sum);
-      extras
-          .keeping()
-          .getGiftsMinorList()
-          .forEach(minor -> byCurrency.merge(extras.currency(), minor, Long::sum));
-    }
+    bill.extras().forEach(each -> byCurrency.merge(each.currency(), each.totalMinor(), Long::sum));
     return words.money(byCurrency);
   }
 }

@@ -112,6 +112,11 @@ public enum ClusterFeature {
   SALES_CHANNELS(ClusterVersion.V7),
   /** Orders make and pay reservations, a move caps their deadlines, and open orders get notices. */
   BILLS(ClusterVersion.V7),
+  /**
+   * Staff edit a customer and its duplicates as one, a corrected address counts for all of them,
+   * and one order pays their reservations.
+   */
+  ONE_CONTACT(ClusterVersion.V8),
   /** Any booking can have several payments, not only one of the counter. */
   PAYMENT_ROWS(ClusterVersion.V6);
 

@@ -49,22 +49,31 @@ public record CustomerBill(List<Item> items, List<Extras> extras, Map<String, St
     }
   }
 
-  public record Extras(Keeping keeping, String currency) {}
+  public record Extras(Keeping keeping, String currency) {
+    public long totalMinor() {
+      return keeping.getGiftsMinorList().stream().reduce(keeping.getDonationMinor(), Long::sum);
+    }
+  }
 
   private record OfGroup(
       List<Item> items, List<String> boughtKeepings, List<SeriesRecord> series) {}
 
-  /** Linearizable in each group. */
+  /**
+   * Linearizable in each group.
+   *
+   * @param userIds a customer and its duplicates, since an order of any may have bought the extras
+   */
   public static CompletionStage<CustomerBill> read(
-      SeatGroups seats, String userId, Predicate<BookingRecord> isWanted, Duration timeout) {
+      SeatGroups seats, List<String> userIds, Predicate<BookingRecord> isWanted, Duration timeout) {
     return seats
-        .readEach((number, view) -> read(view, userId), timeout)
+        .readEach((number, view) -> read(view, userIds), timeout)
         .thenApply(groups -> join(groups, isWanted));
   }
 
-  private static OfGroup read(SeatGroupView view, String userId) {
+  private static OfGroup read(SeatGroupView view, List<String> userIds) {
     var items = new ArrayList<Item>();
-    for (var booking : view.counter().reservationsOf(userId)) {
+    for (var booking :
+        userIds.stream().flatMap(id -> view.counter().reservationsOf(id).stream()).toList()) {
       var event = view.status(booking).event();
       if (!event.hasCancellation()) {
         items.add(
@@ -73,10 +82,13 @@ public record CustomerBill(List<Item> items, List<Extras> extras, Map<String, St
       }
     }
     var orders =
-        Stream.concat(
-            view.orders().openOf(userId).stream().map(StoredOrder::record),
-            view.bookingsOf(UserBookingsQuery.newestOrders(userId, ORDERS_READ)).stream()
-                .filter(BookingStatus::hasTickets));
+        userIds.stream()
+            .flatMap(
+                id ->
+                    Stream.concat(
+                        view.orders().openOf(id).stream().map(StoredOrder::record),
+                        view.bookingsOf(UserBookingsQuery.newestOrders(id, ORDERS_READ)).stream()
+                            .filter(BookingStatus::hasTickets)));
     return new OfGroup(
         items,
         orders.flatMap(order -> order.getOrder().getKeepingIdsList().stream()).toList(),

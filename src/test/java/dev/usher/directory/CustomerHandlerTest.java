@@ -43,7 +43,7 @@ class CustomerHandlerTest {
 
   private List<String> together(String userId) {
     var view = state.view();
-    return view.withDoubles(view.customerOf(userId).orElseThrow()).stream()
+    return view.withDuplicates(view.customerOf(userId).orElseThrow()).stream()
         .map(User::userId)
         .toList();
   }
@@ -65,7 +65,7 @@ class CustomerHandlerTest {
   }
 
   @Test
-  void aMergeIsOneLevelDeepAndItsUndoTakesTheOwnDoublesAlong() {
+  void aMergeIsOneLevelDeepAndItsUndoTakesTheOwnDuplicatesAlong() {
     guest("web");
     state.done(save("a", true, ""));
     state.done(save("b", true, "web"));
@@ -97,9 +97,9 @@ class CustomerHandlerTest {
   }
 
   @Test
-  void theDoublesOfACustomerAreLimited() {
+  void theDuplicatesOfACustomerAreLimited() {
     state.done(save("a", true, ""));
-    for (int i = 0; i < AccountDirectoryLimits.MAX_DOUBLES; i++) {
+    for (int i = 0; i < AccountDirectoryLimits.MAX_DUPLICATES; i++) {
       guest("g" + i);
       state.done(merge("a", "g" + i, false));
     }

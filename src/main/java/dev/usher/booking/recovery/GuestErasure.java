@@ -44,7 +44,7 @@ public final class GuestErasure implements RecoveryTask<List<String>> {
   /** After the guest's last event, order, or refund to a voucher. */
   static final Duration RETENTION = Duration.ofDays(180);
 
-  /** For subscribers. For a customer and its doubles, after the last event or edit of any. */
+  /** For subscribers. For a customer and its duplicates, after the last event or edit of any. */
   static final Duration CUSTOMER_RETENTION = Duration.ofDays(3 * 365 + 1);
 
   /** Between two reviews while money is open, or the guest is on a waiting list. */
@@ -92,7 +92,7 @@ public final class GuestErasure implements RecoveryTask<List<String>> {
             due -> due.isEmpty() ? List.of() : List.of(due.stream().map(User::userId).toList()));
   }
 
-  /** A batch ends early if its customers have many doubles, since one read reviews them all. */
+  /** A batch ends early if its customers have many duplicates, since one read reviews them all. */
   private List<User> due(AccountDirectoryView view) {
     long timeMs = nowMs.getAsLong();
     int limit = AccountDirectoryLimits.MAX_REVIEWED_GUESTS;
@@ -116,7 +116,7 @@ public final class GuestErasure implements RecoveryTask<List<String>> {
         .map(
             user ->
                 user.guest()
-                    ? view.withDoubles(view.customerOf(userId).orElseThrow())
+                    ? view.withDuplicates(view.customerOf(userId).orElseThrow())
                     : List.of(user))
         .orElse(List.of());
   }

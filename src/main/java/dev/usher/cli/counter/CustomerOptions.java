@@ -5,7 +5,7 @@ import picocli.CommandLine.Option;
 
 /** For whom the counter sells. */
 final class CustomerOptions {
-  @Option(names = "--name", paramLabel = "TEXT", description = "The customer's name.", order = 16)
+  @Option(names = "--name", paramLabel = "TEXT", description = "The buyer's name.", order = 16)
   String name = "";
 
   @Option(

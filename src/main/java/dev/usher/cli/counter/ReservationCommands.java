@@ -50,7 +50,7 @@ final class ReservationCommands {
     @Option(
         names = "--telephone",
         paramLabel = "NUMBER",
-        description = "The customer's.",
+        description = "The buyer's telephone number.",
         order = 19)
     Optional<String> telephone = Optional.empty();
 
@@ -147,7 +147,7 @@ final class ReservationCommands {
         description = "Move it to this event; by default to the same seats.")
     Optional<String> newEvent = Optional.empty();
 
-    @Option(names = "--name", paramLabel = "TEXT", description = "The customer's name.")
+    @Option(names = "--name", paramLabel = "TEXT", description = "The buyer's name.")
     Optional<String> name = Optional.empty();
 
     @Option(names = "--email", paramLabel = "ADDRESS", description = "Gets the confirmation.")

@@ -226,7 +226,7 @@ public final class ShiftCommands {
     @Option(
         names = "--note",
         paramLabel = "TEXT",
-        description = "Also after the close. Name no customer.")
+        description = "Also after the close. Name no person.")
     String note = "";
 
     @Mixin final TillOption till = new TillOption();

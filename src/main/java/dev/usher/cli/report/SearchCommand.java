@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
       "  usher search A-128"
     })
 public final class SearchCommand extends ApiCommand {
-  @Parameters(arity = "1..*", paramLabel = "WORD", description = "What the customer can tell you.")
+  @Parameters(arity = "1..*", paramLabel = "WORD", description = "What the buyer can tell you.")
   List<String> words = List.of();
 
   @Override

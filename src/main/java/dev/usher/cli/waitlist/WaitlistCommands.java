@@ -180,7 +180,7 @@ public final class WaitlistCommands {
   @Command(
       name = "remove",
       header = "Remove somebody's wish, and end its offer.",
-      description = {"", "Requires the role box-office. The customer gets no mail."},
+      description = {"", "Requires the role box-office. The person gets no mail."},
       footer = {"", "Example:", "  usher waitlist remove hamlet ann@example.org"})
   static final class Remove extends ListCommand {
     @Parameters(index = "1", paramLabel = "WHO", description = "The address, or the wish's id.")

@@ -90,10 +90,10 @@ public final class BuyerRpcHandler {
     return UserMapper.newSession(created);
   }
 
-  private AuthActorMessages.Contact contact(
+  private AuthActorMessages.ContactChange contact(
       String email, String language, String password, boolean byStaff, CallContext call) {
     var kept = bookings.keptBookings(call, byStaff ? "" : email);
-    return new AuthActorMessages.Contact(
+    return new AuthActorMessages.ContactChange(
         email, language, new Secret(password), call.client().ip(), kept);
   }
 

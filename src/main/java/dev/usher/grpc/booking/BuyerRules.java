@@ -227,7 +227,7 @@ public final class BuyerRules {
           ErrorReason.ACCOUNT_REQUIRED,
           "Only an account can save a card. Pay without saving it, or create an account.");
     }
-    if (call.user().orElseThrow().email().isEmpty()) {
+    if (!call.user().orElseThrow().hasEmail()) {
       throw ApiErrors.of(
           ErrorReason.EMAIL_REQUIRED,
           "The tickets need an address to go to; call UpdateContact first.");

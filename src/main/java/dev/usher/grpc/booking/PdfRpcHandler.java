@@ -11,6 +11,7 @@ import dev.usher.api.booking.v1.GetBookingPdfRequest.Content;
 import dev.usher.auth.Role;
 import dev.usher.auth.link.BookingLink;
 import dev.usher.directory.AccountDirectoryView;
+import dev.usher.directory.Contact;
 import dev.usher.document.BookingPapers;
 import dev.usher.document.CalendarFile;
 import dev.usher.document.PapersReader;
@@ -87,9 +88,9 @@ public final class PdfRpcHandler {
       throw ApiErrors.refusal(refusal.get());
     }
     var name =
-        call.readDirectory(view -> view.user(found.booking().getUserId()))
+        call.readDirectory(view -> view.contactOf(found.booking().getUserId()))
             .filter(any -> call.has(Role.BOX_OFFICE))
-            .map(AccountDirectoryView.User::displayName)
+            .map(Contact::name)
             .orElse("");
     return file(
         found.words().say("file.reservation", found.number()) + ".pdf",

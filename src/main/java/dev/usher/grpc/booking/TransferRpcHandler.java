@@ -83,7 +83,7 @@ record TransferRpcHandler(LinkMailer mails, BuyerRules buyers) {
   }
 
   private void requireSameAddress(CreateRecipient recipient, CallContext call) {
-    var known = call.readDirectory(view -> view.user(recipient.getUserId()));
+    var known = call.readDirectory(view -> view.user(recipient.getUserId()).map(view::recordOf));
     if (known.isPresent() && !known.get().email().equals(recipient.getEmail())) {
       throw ApiErrors.of(
           ErrorReason.REQUEST_ID_REUSED,
@@ -155,11 +155,8 @@ record TransferRpcHandler(LinkMailer mails, BuyerRules buyers) {
               ? TicketHolders.sentBy(record, seatId, userId).map(TicketIssue::getHolderId)
               : Optional.of(TicketHolders.holderOf(record, seatId));
       recipient
-          .flatMap(users::user)
-          .ifPresent(
-              user ->
-                  ticket.setRecipientEmail(
-                      user.addressOf(record.getEventId(), record.getBookingId()).getEmail()));
+          .flatMap(id -> users.contactOf(id, record.getEventId(), record.getBookingId()))
+          .ifPresent(contact -> ticket.setRecipientEmail(contact.email()));
     }
     return described.build();
   }

@@ -1,10 +1,9 @@
 package dev.usher.grpc.counter;
 
-import static dev.usher.environment.Waiting.await;
-
 import dev.usher.api.counter.v1.Customer;
 import dev.usher.booking.ResourceIds;
 import dev.usher.directory.AccountDirectoryView.User;
+import dev.usher.directory.Contact;
 import dev.usher.directory.proto.CreateRecipient;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.error.ErrorReason;
@@ -56,33 +55,72 @@ public record CounterCustomer(String userId, boolean isAccount, CreateRecipient 
   }
 
   /**
-   * The booking's user id. Makes the guest, or fails with NOT_FOUND for an unknown account. Instead
-   * of an account whose address is unproved it takes a guest with that address: the tickets go to
-   * the mailbox, and the account shows them once it is confirmed.
+   * The booking's user id: that of a new guest, or of the named user's customer. Fails with
+   * NOT_FOUND for an unknown one.
+   *
+   * <p>An account with an unproved address, or a guest who is logged in, may be a stranger who has
+   * typed somebody else's address. A new guest with that address stands in for such a user: the
+   * tickets go to the mailbox, and an account shows them once it has confirmed the address.
    */
   public String resolve(Predicate<User> isUnproved, CallContext call) {
-    if (isNobody()) {
+    if (!isAccount && userId.isEmpty()) {
+      return isNobody() ? guest.getUserId() : create(guest, call);
+    }
+    record Named(User user, Contact contact, boolean isLoggedIn) {}
+    // A repeated request stays with its guest, also if the account was confirmed since.
+    var named =
+        call.readDirectory(
+                view ->
+                    view.user(guest.getUserId())
+                        .or(
+                            () ->
+                                isAccount
+                                    ? view.userByEmail(guest.getEmail())
+                                    : view.customerOf(userId))
+                        .map(
+                            user ->
+                                new Named(
+                                    user,
+                                    view.recordOf(user),
+                                    !view.sessionsOf(user.userId()).isEmpty())))
+            .orElseThrow(
+                () -> isAccount ? noAccount() : ApiErrors.notFound(ResourceNames.user(userId)));
+    var user = named.user();
+    var contact = named.contact();
+    if (isAccount && user.guest() && !user.isCustomer()) {
+      return create(guest, call); // refuses a request id that had another address
+    }
+    if (!(user.guest() ? named.isLoggedIn() && user.hasEmail() : isUnproved.test(user))) {
+      return user.userId();
+    }
+    if (user.isCustomer() && user.mergedInto().isEmpty()) {
+      // The stand-in becomes the customer, so that staff still see all purchases on one page.
+      var command = DirectoryCommand.newBuilder();
+      command
+          .getSaveCustomerBuilder()
+          .setUserId(guest.getUserId())
+          .setCreate(true)
+          .setDoubleId(user.userId())
+          .setEmail(contact.email())
+          .setLanguage(contact.language());
+      call.propose("", Bytes.EMPTY, command.build());
       return guest.getUserId();
     }
-    if (isAccount) {
-      // A repeated request stays with its guest, also if the account was confirmed since.
-      var found =
-          call.readDirectory(
-              view -> view.user(guest.getUserId()).or(() -> view.userByEmail(guest.getEmail())));
-      var user = found.orElseThrow(CounterCustomer::noAccount);
-      return user.guest() || isUnproved.test(user) ? createGuest(call) : user.userId();
-    }
-    if (!userId.isEmpty()) {
-      return await(call.directory().user(userId, call.timeout()))
-          .map(User::userId)
-          .orElseThrow(() -> ApiErrors.notFound(ResourceNames.user(userId)));
-    }
-    return createGuest(call);
+    var standIn =
+        guest.toBuilder()
+            .setEmail(contact.email())
+            .setDisplayName(contact.name())
+            .setLanguage(contact.language());
+    return create(isAccount ? guest : standIn.build(), call);
   }
 
-  private String createGuest(CallContext call) {
-    var create = DirectoryCommand.newBuilder().setCreateRecipient(guest).build();
-    call.propose("", Bytes.EMPTY, create);
+  /** The same for this user, unless the request names another. */
+  public CounterCustomer orElse(String otherId) {
+    return isNobody() ? new CounterCustomer(otherId, false, guest) : this;
+  }
+
+  private static String create(CreateRecipient guest, CallContext call) {
+    call.propose("", Bytes.EMPTY, DirectoryCommand.newBuilder().setCreateRecipient(guest).build());
     return guest.getUserId();
   }
 

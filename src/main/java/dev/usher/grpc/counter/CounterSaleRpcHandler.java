@@ -170,8 +170,11 @@ record CounterSaleRpcHandler(CounterLog log, Predicate<User> isUnproved) {
   private SeatCommand.Builder complete(
       SellTickets.Builder sale, CounterCustomer customer, CallContext call) {
     sale.setSeats(SeatRequests.spell(sale.getSeats().toBuilder(), call));
-    sale.setUserId(customer.resolve(isUnproved, call)).setNoCustomer(customer.isNobody());
-    return SeatCommand.newBuilder().setSellTickets(withDigest(sale));
+    var userId = customer.resolve(isUnproved, call);
+    // The digest has the named user, whose customer may be another when the request is repeated.
+    sale.setUserId(customer.userId().isEmpty() ? userId : customer.userId())
+        .setNoCustomer(customer.isNobody());
+    return SeatCommand.newBuilder().setSellTickets(withDigest(sale).setUserId(userId));
   }
 
   /** Leaves out whether the shift is closed, which may differ when the request is repeated. */

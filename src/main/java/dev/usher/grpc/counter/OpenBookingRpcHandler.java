@@ -165,13 +165,8 @@ record OpenBookingRpcHandler(CounterLog log, Clock clock) {
   private CounterBooking withCustomer(BookingRecord booking, AccountDirectoryView view) {
     var message =
         CounterBooking.newBuilder().setBooking(BookingProtoMapper.booking(booking).orElseThrow());
-    view.user(booking.getUserId())
-        .ifPresent(
-            user ->
-                message
-                    .setCustomerDisplayName(user.displayName())
-                    .setCustomerEmail(
-                        user.addressOf(booking.getEventId(), booking.getBookingId()).getEmail()));
+    view.contactOf(booking.getUserId(), booking.getEventId(), booking.getBookingId())
+        .ifPresent(to -> message.setCustomerDisplayName(to.name()).setCustomerEmail(to.email()));
     view.receiptBuyer(booking.getEventId(), booking.getBookingId())
         .ifPresent(buyer -> message.setBuyerDisplayName(buyer.getDisplayName()));
     return message.setOverdue(Invoices.isOverdue(booking, clock.millis())).build();

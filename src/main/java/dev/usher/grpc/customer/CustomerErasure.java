@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Erases a customer with its doubles, and says which receipts still name them. */
+/** Erases a customer with its duplicates, and says which receipts still name them. */
 record CustomerErasure(PaymentMethodRpcHandler cards) {
   private static final int BOOKINGS_PER_READ = 100;
 
@@ -34,20 +34,20 @@ record CustomerErasure(PaymentMethodRpcHandler cards) {
     var userId = ResourceNames.parse(in.getName(), "users", "name", call.fields());
     call.check();
     if (userId.equals("me") || userId.equals(call.userId())) {
-      // Without its doubles: a merge shows a buyer nothing.
+      // Without its duplicates: a merge shows a buyer nothing.
       var own = call.readDirectory(view -> List.of(KnownUser.of(view, call.user().orElseThrow())));
       return toProto(own, named(own, call), call);
     }
     if (!call.has(Role.OPERATOR)) {
       throw ApiErrors.notFound(in.getName());
     }
-    var contacts = KnownUser.withDoubles(userId, call);
+    var contacts = KnownUser.withDuplicates(userId, call);
     return toProto(contacts, named(contacts, call), call);
   }
 
   Erasure erase(EraseCustomerRequest in, CallContext call) {
     var contacts =
-        KnownUser.withDoubles(
+        KnownUser.withDuplicates(
             ResourceNames.parse(in.getName(), "users", "name", call.fields()), call);
     for (var contact : contacts) {
       if (!contact.user().roles().equals(Set.of(Role.CUSTOMER.name()))) {
@@ -70,7 +70,7 @@ record CustomerErasure(PaymentMethodRpcHandler cards) {
             "", Bytes.EMPTY, DirectoryCommand.newBuilder().setSetReceiptBuyer(nobody).build());
       }
     }
-    // The customer is last, so that a repeated call finds the doubles that are left.
+    // The customer is last, so that a repeated call finds the duplicates that are left.
     for (var contact : contacts.reversed()) {
       cards.deleteAllAtProvider(contact.userId(), call);
       var command = DirectoryCommand.newBuilder();

@@ -1,5 +1,7 @@
 package dev.usher.grpc.customer;
 
+import static dev.usher.environment.Waiting.await;
+
 import com.google.type.Money;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.customer.v1.CustomerBooking;
@@ -7,7 +9,9 @@ import dev.usher.api.customer.v1.CustomerFile;
 import dev.usher.api.customer.v1.GetCustomerRequest;
 import dev.usher.api.ledger.v1.RecordedEvent;
 import dev.usher.directory.AccountDirectoryView;
-import dev.usher.directory.AccountDirectoryView.User;
+import dev.usher.directory.Contact;
+import dev.usher.directory.proto.ConsentRecord;
+import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
@@ -17,6 +21,7 @@ import dev.usher.grpc.ledger.ScanPool;
 import dev.usher.grpc.order.OrderProtoMapper;
 import dev.usher.grpc.report.OrderSearch;
 import dev.usher.grpc.report.ReportSources;
+import dev.usher.seats.CustomerBill;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.booking.BookingMoney;
@@ -37,7 +42,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Collects all that is one customer's. Each read takes one user, so that none is long. */
-record CustomerFiles(ReportSources sources) {
+record CustomerFiles(ReportSources sources, CustomerRpcHandler records) {
   static final int MAX_ROWS = 1_000;
   private static final int MAX_BOOKING_BYTES = 2 << 20;
 
@@ -56,10 +61,17 @@ record CustomerFiles(ReportSources sources) {
 
   CustomerFile get(GetCustomerRequest in, CallContext call) {
     var contacts =
-        KnownUser.withDoubles(
+        KnownUser.withDuplicates(
             ResourceNames.parse(in.getName(), "users", "name", call.fields()), call);
-    var file = CustomerFile.newBuilder().setCustomer(contacts.getFirst().toProto());
-    contacts.stream().skip(1).forEach(other -> file.addMerged(other.toProto()));
+    var all =
+        call.readDirectory(
+            view ->
+                contacts.stream().map(each -> records.toProto(each.user(), view).build()).toList());
+    var file =
+        CustomerFile.newBuilder()
+            .setCustomer(all.getFirst())
+            .addAllMerged(all.subList(1, all.size()));
+    var ids = contacts.stream().map(KnownUser::userId).toList();
     List<Row> rows = List.of();
     List<StoredOrder> orders = List.of();
     for (var contact : contacts) {
@@ -74,10 +86,17 @@ record CustomerFiles(ReportSources sources) {
               file);
       file.addAllWaitingFor(call.readAllStale(view -> wishesOf(contact.userId(), view)));
     }
-    var bought = addBookings(file, rows);
+    var contact =
+        call.readDirectory(view -> view.contactOf(ids.getFirst()))
+            .orElseThrow(() -> ApiErrors.notFound(in.getName()));
+    var bought = addBookings(file, rows, contact);
     addRefundsOfOrders(file, call);
     orders.forEach(order -> file.addOrders(OrderSearch.summary(order)));
-    addSums(file, bought, orders);
+    addSums(
+        file,
+        bought,
+        orders,
+        await(CustomerBill.read(call.seats(), ids, any -> true, call.timeout())));
     addVouchers(file, contacts, orders, call);
     addSubscriptions(file, bought, call);
     return file.addAllNewsletterEmails(call.readDirectory(view -> readers(contacts, view))).build();
@@ -114,12 +133,15 @@ record CustomerFiles(ReportSources sources) {
   }
 
   /** Returns those of the added ones that the customer has bought or reserved. */
-  private static List<BookingRecord> addBookings(CustomerFile.Builder file, List<Row> rows) {
+  private static List<BookingRecord> addBookings(
+      CustomerFile.Builder file, List<Row> rows, Contact contact) {
     var bought = new ArrayList<BookingRecord>();
     int bytes = 0;
     for (var row : rows) {
       var message =
-          BookingProtoMapper.booking(row.status()).map(all -> toProto(row, all)).orElse(null);
+          BookingProtoMapper.booking(row.status())
+              .map(all -> toProto(row, all, contact))
+              .orElse(null);
       if (message == null) {
         continue;
       }
@@ -144,7 +166,7 @@ record CustomerFiles(ReportSources sources) {
   }
 
   /** The file is exported to the customer, so it has nothing of who has sent them tickets. */
-  private static CustomerBooking toProto(Row row, Booking booking) {
+  private static CustomerBooking toProto(Row row, Booking booking, Contact contact) {
     var message = CustomerBooking.newBuilder().setEvent(row.event());
     if (row.isReceived()) {
       message
@@ -170,12 +192,15 @@ record CustomerFiles(ReportSources sources) {
     }
     return message
         .setBooking(booking)
-        .setEmail(row.owner().user().addressOf(eventId, id).getEmail())
+        .setEmail(contact.at(row.owner().user(), eventId, id).email())
         .build();
   }
 
   private static void addSums(
-      CustomerFile.Builder file, List<BookingRecord> bookings, List<StoredOrder> orders) {
+      CustomerFile.Builder file,
+      List<BookingRecord> bookings,
+      List<StoredOrder> orders,
+      CustomerBill bill) {
     var unpaid = new TreeMap<String, Long>();
     var owed = new TreeMap<String, Long>();
     var donated = new TreeMap<String, Long>();
@@ -194,6 +219,8 @@ record CustomerFiles(ReportSources sources) {
       owed.merge(currency, BookingMoney.due(order.record()), Long::sum);
       donated.merge(currency, order.isPaid() ? order.terms().getDonationMinor() : 0, Long::sum);
     }
+    bill.extras()
+        .forEach(extras -> unpaid.merge(extras.currency(), extras.totalMinor(), Long::sum));
     file.addAllUnpaid(amounts(unpaid)).addAllOwed(amounts(owed)).addAllDonated(amounts(donated));
   }
 
@@ -247,14 +274,9 @@ record CustomerFiles(ReportSources sources) {
 
   private static List<String> readers(List<KnownUser> contacts, AccountDirectoryView view) {
     return contacts.stream()
-        .map(KnownUser::user)
-        .filter(
-            user ->
-                view.consents()
-                    .of(user)
-                    .filter(row -> row.getWithdrawTimeMillis() == 0)
-                    .isPresent())
-        .map(User::email)
+        .flatMap(each -> view.consents().of(each.user()).stream())
+        .filter(row -> row.getWithdrawTimeMillis() == 0)
+        .map(ConsentRecord::getEmail)
         .distinct()
         .toList();
   }

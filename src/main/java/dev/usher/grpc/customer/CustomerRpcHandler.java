@@ -1,13 +1,16 @@
 package dev.usher.grpc.customer;
 
 import com.google.protobuf.Message;
+import com.google.protobuf.util.Timestamps;
 import dev.usher.api.customer.v1.CustomerRecord;
 import dev.usher.api.customer.v1.CustomerServiceGrpc;
 import dev.usher.api.customer.v1.MergeCustomerRequest;
 import dev.usher.api.customer.v1.SaveCustomerRequest;
 import dev.usher.booking.ResourceIds;
 import dev.usher.directory.AccountDirectoryLimits;
+import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.AccountDirectoryView.User;
+import dev.usher.directory.Contact;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.directory.proto.SaveCustomer;
 import dev.usher.environment.Environment;
@@ -23,6 +26,7 @@ import dev.usher.grpc.ledger.ScanPool;
 import dev.usher.grpc.payment.PaymentMethodRpcHandler;
 import dev.usher.grpc.report.ReportSources;
 import dev.usher.raft.Bytes;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.statemachine.ContentEtag;
 import java.util.HexFormat;
 import java.util.function.Predicate;
@@ -34,6 +38,8 @@ import java.util.function.Predicate;
  */
 public record CustomerRpcHandler(Predicate<User> isUnproved) {
   private static final int MAX_WAITING_LOOK_UPS = 16;
+  private static final int MAX_JOINED_NOTE_LENGTH =
+      (AccountDirectoryLimits.MAX_DUPLICATES + 1) * (AccountDirectoryLimits.MAX_NOTE_LENGTH + 1);
 
   public void register(
       RpcRegistry rpcs,
@@ -44,10 +50,10 @@ public record CustomerRpcHandler(Predicate<User> isUnproved) {
     var erasure = new CustomerErasure(cards);
     rpcs.unary(
         CustomerServiceGrpc.getSearchCustomersMethod(),
-        (in, call) -> lookUps.run(() -> new CustomerSearch(sources).search(in, call)));
+        (in, call) -> lookUps.run(() -> new CustomerSearch(sources, this).search(in, call)));
     rpcs.unary(
         CustomerServiceGrpc.getGetCustomerMethod(),
-        (in, call) -> lookUps.run(() -> new CustomerFiles(sources).get(in, call)));
+        (in, call) -> lookUps.run(() -> new CustomerFiles(sources, this).get(in, call)));
     rpcs.unary(CustomerServiceGrpc.getSaveCustomerMethod(), this::save);
     rpcs.unary(CustomerServiceGrpc.getMergeCustomerMethod(), this::merge);
     rpcs.unary(CustomerServiceGrpc.getPreviewErasureMethod(), erasure::preview);
@@ -62,15 +68,13 @@ public record CustomerRpcHandler(Predicate<User> isUnproved) {
             ? ""
             : ResourceNames.parse(given.getName(), "users", "customer.name", call.fields());
     call.checkWithRequestId();
-    var user = userId.isEmpty() ? null : KnownUser.withDoubles(userId, call).getFirst().user();
+    var user = userId.isEmpty() ? null : KnownUser.withDuplicates(userId, call).getFirst().user();
     if (user == null) {
       command.setUserId(newId(call)).setCreate(true);
     } else {
-      if (!command.getEmail().isEmpty() && !command.getEmail().equals(user.email())) {
-        call.fields().add("customer.email", "is changed with AuthService.UpdateContact");
-      }
-      aim(command, user, call);
+      command = edit(command, user, call);
     }
+    call.fields().lines("customer.note", command.getNote(), AccountDirectoryLimits.MAX_NOTE_LENGTH);
     if (command.getDisplayName().isEmpty() && command.getEmail().isEmpty()) {
       call.fields()
           .add(
@@ -85,7 +89,25 @@ public record CustomerRpcHandler(Predicate<User> isUnproved) {
     return readBack(command.getUserId(), call);
   }
 
-  private static SaveCustomer.Builder parse(CustomerRecord in, CallContext call) {
+  /** Staff have edited the customer as they see it, with what its duplicates supply. */
+  private SaveCustomer.Builder edit(SaveCustomer.Builder wanted, User user, CallContext call) {
+    var shown = call.readDirectory(view -> view.recordOf(user));
+    if (!wanted.getEmail().isEmpty() && !wanted.getEmail().equals(shown.email())) {
+      call.fields().add("customer.email", "is changed with AuthService.UpdateContact");
+    }
+    if (!wanted.getEtag().isEmpty()) {
+      // The log refuses an outdated etag, since only the log knows a repeated request.
+      wanted.setEtag(wanted.getEtag().equals(shown.etag()) ? user.profileEtag() : "outdated");
+    }
+    var aimed = aim(wanted, user, shown, call).build();
+    var command = call.readDirectory(view -> view.toStore(user, aimed));
+    ApiErrors.requireSupported(
+        command.getRemovedTextsCount() == 0
+            || ClusterFeature.ONE_CONTACT.isOn(call.directory().replica()));
+    return command.toBuilder();
+  }
+
+  static SaveCustomer.Builder parse(CustomerRecord in, CallContext call) {
     var fields = call.fields();
     return SaveCustomer.newBuilder()
         .setDisplayName(
@@ -102,19 +124,24 @@ public record CustomerRpcHandler(Predicate<User> isUnproved) {
                 "customer.telephone",
                 in.getTelephone(),
                 AccountDirectoryLimits.MAX_TELEPHONE_LENGTH))
-        .setNote(
-            fields.lines("customer.note", in.getNote(), AccountDirectoryLimits.MAX_NOTE_LENGTH))
+        .setNote(fields.lines("customer.note", in.getNote(), MAX_JOINED_NOTE_LENGTH))
         .setEtag(fields.limited("customer.etag", in.getEtag(), ContentEtag.LENGTH));
   }
 
-  /** At the user, unless a stranger may have its session: then at a new customer. */
-  private void aim(SaveCustomer.Builder command, User user, CallContext call) {
-    command.setEmail(user.email()).setLanguage(user.language());
-    if (user.isCustomer() || (!user.guest() && !isUnproved.test(user))) {
-      command.setUserId(user.userId());
-    } else {
-      command.setUserId(newId(call)).setCreate(true).setDoubleId(user.userId());
-    }
+  /**
+   * Saves the profile on this user. A guest or an unproved account gets a new customer instead,
+   * since a stranger may hold its session.
+   */
+  private SaveCustomer.Builder aim(
+      SaveCustomer.Builder command, User user, Contact shown, CallContext call) {
+    command.setEmail(user.hasEmail() ? shown.email() : "").setLanguage(user.language());
+    return mayBeStranger(user)
+        ? command.setUserId(newId(call)).setCreate(true).setDoubleId(user.userId())
+        : command.setUserId(user.userId());
+  }
+
+  private boolean mayBeStranger(User user) {
+    return user.guest() ? !user.isCustomer() : isUnproved.test(user);
   }
 
   private CustomerRecord merge(MergeCustomerRequest in, CallContext call) {
@@ -124,20 +151,12 @@ public record CustomerRpcHandler(Predicate<User> isUnproved) {
       call.fields().add("other", "must be another user");
     }
     call.checkWithRequestId();
-    var other = KnownUser.withDoubles(otherId, call).getFirst();
-    var contact = KnownUser.withDoubles(userId, call).getFirst();
-    var customerId = contact.user().mergedInto().isEmpty() ? userId : contact.user().mergedInto();
-    if (!contact.user().isCustomer() && customerId.equals(userId) && !in.getUndo()) {
-      // It begins with what staff have saved about the other.
-      var details = other.user().isCustomer() ? other.toProto() : CustomerRecord.newBuilder();
-      var own = contact.toProto();
-      if (!details.getPostalAddress().isEmpty()) {
-        own.clearPostalAddress();
-      }
-      var first = parse(details.mergeFrom(own.build()).clearEmail().clearEtag().build(), call);
-      aim(first, contact.user(), call);
-      call.propose("", Bytes.EMPTY, DirectoryCommand.newBuilder().setSaveCustomer(first).build());
-      customerId = first.getUserId();
+    var other = KnownUser.withDuplicates(otherId, call).getFirst().user();
+    var named = KnownUser.withDuplicates(userId, call).getFirst().user();
+    var customer = call.readDirectory(view -> view.customerOf(userId)).orElse(named);
+    var customerId = customer.userId();
+    if (!in.getUndo() && (!customer.isCustomer() || mayBeStranger(customer))) {
+      customerId = makeCustomer(customer, other, call);
     }
     if (!customerId.equals(otherId)) {
       var command = DirectoryCommand.newBuilder();
@@ -151,6 +170,22 @@ public record CustomerRpcHandler(Predicate<User> isUnproved) {
     return readBack(customerId, call);
   }
 
+  /** Gives the user that stays a profile. What staff have saved about the other one comes first. */
+  private String makeCustomer(User user, User other, CallContext call) {
+    var own = call.readDirectory(view -> view.recordOf(user));
+    var saved = call.readDirectory(view -> view.recordOf(other));
+    var first = SaveCustomer.newBuilder().setDisplayName(own.name());
+    if (!user.isCustomer() && (!other.isCustomer() || saved.postalAddress().isEmpty())) {
+      first.setPostalAddress(own.postalAddress());
+    }
+    if (!user.isCustomer()) {
+      first.setTelephone(own.telephone());
+    }
+    var command = DirectoryCommand.newBuilder().setSaveCustomer(aim(first, user, own, call));
+    call.propose("", Bytes.EMPTY, command.build());
+    return first.getUserId();
+  }
+
   private static String newId(CallContext call) {
     return ResourceIds.recipientId(call.userId(), "customers", call.requestId());
   }
@@ -159,10 +194,26 @@ public record CustomerRpcHandler(Predicate<User> isUnproved) {
     return Bytes.wrap(RequestIds.sha256(HexFormat.of().formatHex(request.toByteArray())));
   }
 
-  private static CustomerRecord readBack(String userId, CallContext call) {
-    return ApiErrors.readBack(() -> KnownUser.withDoubles(userId, call))
-        .getFirst()
-        .toProto()
-        .build();
+  private CustomerRecord readBack(String userId, CallContext call) {
+    var user = ApiErrors.readBack(() -> KnownUser.withDuplicates(userId, call)).getFirst().user();
+    return ApiErrors.readBack(() -> call.readDirectory(view -> toProto(user, view).build()));
+  }
+
+  CustomerRecord.Builder toProto(User user, AccountDirectoryView view) {
+    var contact = view.recordOf(user);
+    return CustomerRecord.newBuilder()
+        .setName(ResourceNames.user(user.userId()))
+        .setDisplayName(contact.name())
+        .setEmail(contact.email())
+        .setUnprovedAddress(isUnproved.test(user))
+        .setLanguage(contact.language())
+        .setPostalAddress(contact.postalAddress())
+        .setTelephone(contact.telephone())
+        .setNote(contact.note())
+        .setAccount(!user.guest())
+        .setHasProfile(user.isCustomer())
+        .setMergedInto(user.mergedInto().isEmpty() ? "" : ResourceNames.user(user.mergedInto()))
+        .setCreateTime(Timestamps.fromMillis(user.createTimeMs()))
+        .setEtag(contact.etag());
   }
 }

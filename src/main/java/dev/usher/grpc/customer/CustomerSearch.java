@@ -3,6 +3,8 @@ package dev.usher.grpc.customer;
 import static dev.usher.environment.Waiting.await;
 
 import com.google.common.collect.MinMaxPriorityQueue;
+import com.google.common.primitives.Booleans;
+import dev.usher.api.customer.v1.CustomerRecord;
 import dev.usher.api.customer.v1.SearchCustomersRequest;
 import dev.usher.api.customer.v1.SearchCustomersResponse;
 import dev.usher.api.ledger.v1.RecordedEvent;
@@ -21,19 +23,23 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds customers by reading all users. The group only copies the references of a step, and the
  * caller's thread compares them, so log entries are applied meanwhile.
  */
-record CustomerSearch(ReportSources sources) {
+record CustomerSearch(ReportSources sources, CustomerRpcHandler records) {
   static final int MAX_RESULTS = 20;
   private static final int USERS_PER_STEP = 1_000;
 
-  /** Enough for one result more than is shown, even if each has all its doubles among them. */
-  private static final int MAX_HITS = (MAX_RESULTS + 1) * (AccountDirectoryLimits.MAX_DOUBLES + 1);
+  /** Enough for one result more than is shown, even if each has all its duplicates among them. */
+  private static final int MAX_HITS =
+      (MAX_RESULTS + 1) * (AccountDirectoryLimits.MAX_DUPLICATES + 1);
 
   private record Hit(User user, Fit fit) {
     boolean isKnown() {
@@ -49,13 +55,16 @@ record CustomerSearch(ReportSources sources) {
           .reversed();
 
   SearchCustomersResponse search(SearchCustomersRequest in, CallContext call) {
-    if (!in.getSimilarTo().isEmpty() && !in.getQuery().isEmpty()) {
-      call.fields().add("similar_to", "give either query or similar_to");
+    if (Booleans.countTrue(!in.getSimilarTo().isEmpty(), !in.getQuery().isEmpty(), in.hasSameAs())
+        > 1) {
+      call.fields().add("similar_to", "give only one of query, similar_to and same_as");
     }
     Function<KnownUser, Fit> fit =
-        in.getSimilarTo().isEmpty()
-            ? new CustomerQuery(BookingSearch.readQuery(in.getQuery(), call))::fit
-            : similarTo(in.getSimilarTo(), call);
+        in.hasSameAs()
+            ? sameAs(in.getSameAs(), call)
+            : in.getSimilarTo().isEmpty()
+                ? new CustomerQuery(BookingSearch.readQuery(in.getQuery(), call))::fit
+                : similarTo(in.getSimilarTo(), call);
     var ids =
         scan(fit, call).stream()
             .map(Hit::user)
@@ -68,11 +77,11 @@ record CustomerSearch(ReportSources sources) {
                 ids.stream()
                     .limit(MAX_RESULTS)
                     .flatMap(id -> view.user(id).stream())
-                    .map(user -> Map.entry(KnownUser.of(view, user), view.withDoubles(user)))
+                    .map(user -> Map.entry(records.toProto(user, view), view.withDuplicates(user)))
                     .toList());
     var response = SearchCustomersResponse.newBuilder().setIncomplete(ids.size() > MAX_RESULTS);
     for (var each : found) {
-      var record = each.getKey().toProto();
+      var record = each.getKey();
       lastEvent(each.getValue(), call).ifPresent(record::setLastEvent);
       response.addCustomers(record);
     }
@@ -82,31 +91,54 @@ record CustomerSearch(ReportSources sources) {
   /** Anybody can give any address, so these are only suggestions. */
   private static Function<KnownUser, Fit> similarTo(String name, CallContext call) {
     var own =
-        KnownUser.withDoubles(
+        KnownUser.withDuplicates(
             ResourceNames.parse(name, "users", "similar_to", call.fields()), call);
     var ids = own.stream().map(KnownUser::userId).collect(Collectors.toSet());
     var emails = own.stream().flatMap(each -> each.emails().stream()).collect(Collectors.toSet());
-    var numbers =
+    var shares = sharesAny(emails, own.stream().flatMap(each -> each.telephones().stream()));
+    var names =
         own.stream()
-            .flatMap(each -> each.telephones().stream())
-            .flatMap(number -> TelephoneQuery.parse(number).stream())
-            .distinct()
-            .limit(MAX_RESULTS)
+            .map(each -> CustomerQuery.wordsOf(each.name()))
+            .filter(words -> !words.isEmpty())
             .toList();
-    var words = CustomerQuery.wordsOf(own.getFirst().user().displayName());
     return other -> {
       if (ids.contains(other.userId())) {
         return Fit.NONE;
       }
-      if (other.emails().stream().anyMatch(emails::contains)
-          || other.telephones().stream()
-              .anyMatch(each -> numbers.stream().anyMatch(number -> number.matches(each)))) {
-        return Fit.EXACT;
-      }
-      return !words.isEmpty() && words.equals(CustomerQuery.wordsOf(other.user().displayName()))
-          ? Fit.WHOLE_WORDS
-          : Fit.NONE;
+      return shares.test(other)
+          ? Fit.EXACT
+          : names.contains(CustomerQuery.wordsOf(other.name())) ? Fit.WHOLE_WORDS : Fit.NONE;
     };
+  }
+
+  /** A name alone is no reason to warn, since many people share one. */
+  private static Function<KnownUser, Fit> sameAs(CustomerRecord given, CallContext call) {
+    var draft = CustomerRpcHandler.parse(given, call);
+    call.check();
+    var shares = sharesAny(Set.of(draft.getEmail()), Stream.of(draft.getTelephone()));
+    var name = CustomerQuery.wordsOf(draft.getDisplayName());
+    var address = CustomerQuery.lettersOf(draft.getPostalAddress());
+    Predicate<KnownUser> livesThere =
+        other ->
+            !address.isEmpty()
+                && name.equals(CustomerQuery.wordsOf(other.name()))
+                && other.postalAddresses().stream()
+                    .map(CustomerQuery::lettersOf)
+                    .anyMatch(address::equals);
+    return other -> shares.or(livesThere).test(other) ? Fit.EXACT : Fit.NONE;
+  }
+
+  private static Predicate<KnownUser> sharesAny(Set<String> emails, Stream<String> telephones) {
+    var numbers =
+        telephones
+            .flatMap(number -> TelephoneQuery.parse(number).stream())
+            .distinct()
+            .limit(MAX_RESULTS)
+            .toList();
+    return other ->
+        other.emails().stream().anyMatch(emails::contains)
+            || other.telephones().stream()
+                .anyMatch(each -> numbers.stream().anyMatch(number -> number.matches(each)));
   }
 
   /** The best first. */

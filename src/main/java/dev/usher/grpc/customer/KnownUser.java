@@ -1,9 +1,8 @@
 package dev.usher.grpc.customer;
 
-import com.google.protobuf.util.Timestamps;
-import dev.usher.api.customer.v1.CustomerRecord;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.AccountDirectoryView.User;
+import dev.usher.directory.Contact;
 import dev.usher.directory.proto.ReceiptBuyer;
 import dev.usher.directory.proto.ReservationContact;
 import dev.usher.grpc.ApiErrors;
@@ -11,8 +10,12 @@ import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
-/** All that the directory has of one user by which staff may know them. Immutable. */
+/**
+ * All that the directory has of one user by which staff may know them, also what is outdated.
+ * Immutable. To reach the user, ask for its {@link Contact}.
+ */
 record KnownUser(User user, List<ReceiptBuyer> receipts, List<ReservationContact> reservations) {
   static KnownUser of(AccountDirectoryView view, User user) {
     return new KnownUser(
@@ -20,14 +23,16 @@ record KnownUser(User user, List<ReceiptBuyer> receipts, List<ReservationContact
   }
 
   /** The user, and then those that are merged into it. Fails with NOT_FOUND, also for staff. */
-  static List<KnownUser> withDoubles(String userId, CallContext call) {
+  static List<KnownUser> withDuplicates(String userId, CallContext call) {
     return call.readDirectory(
             view ->
                 view.user(userId)
                     .filter(User::mayBeCustomer)
                     .map(
                         user ->
-                            view.withDoubles(user).stream().map(each -> of(view, each)).toList()))
+                            view.withDuplicates(user).stream()
+                                .map(each -> of(view, each))
+                                .toList()))
         .orElseThrow(() -> ApiErrors.notFound(ResourceNames.user(userId)));
   }
 
@@ -63,28 +68,14 @@ record KnownUser(User user, List<ReceiptBuyer> receipts, List<ReservationContact
     return texts;
   }
 
-  CustomerRecord.Builder toProto() {
-    var profile = user.account().getProfile();
-    var record =
-        CustomerRecord.newBuilder()
-            .setName(ResourceNames.user(userId()))
-            .setDisplayName(user.displayName())
-            .setEmail(user.email())
-            .setLanguage(user.language())
-            .setPostalAddress(profile.getPostalAddress())
-            .setTelephone(profile.getTelephone())
-            .setNote(profile.getNote())
-            .setAccount(!user.guest())
-            .setHasProfile(user.isCustomer())
-            .setMergedInto(user.mergedInto().isEmpty() ? "" : ResourceNames.user(user.mergedInto()))
-            .setCreateTime(Timestamps.fromMillis(user.createTimeMs()))
-            .setEtag(user.profileEtag());
-    if (!user.isCustomer()) {
-      telephones().stream().findFirst().ifPresent(record::setTelephone);
-      receipts.stream()
-          .findFirst()
-          .ifPresent(row -> record.setPostalAddress(row.getPostalAddress()));
-    }
-    return record;
+  List<String> postalAddresses() {
+    return Stream.concat(
+            Stream.of(user.account().getProfile().getPostalAddress()),
+            receipts.stream().map(ReceiptBuyer::getPostalAddress))
+        .toList();
+  }
+
+  String name() {
+    return user.displayName();
   }
 }

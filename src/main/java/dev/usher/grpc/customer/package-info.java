@@ -1,7 +1,7 @@
 /**
  * Customers as staff see them: the search, one customer's file, merges and erasure. Start with
- * {@link dev.usher.grpc.customer.CustomerRpcHandler}. No buyer's call reads a profile or follows a
- * merge.
+ * {@link dev.usher.grpc.customer.CustomerRpcHandler}. No buyer sees a profile, or anything more
+ * after a merge.
  */
 @NullMarked
 package dev.usher.grpc.customer;

@@ -15,7 +15,6 @@ import dev.usher.booking.exchange.ExchangeOrder;
 import dev.usher.booking.exchange.ExchangeSaga;
 import dev.usher.booking.order.FreeChange;
 import dev.usher.directory.AccountDirectoryView.User;
-import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.environment.Environment;
 import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
@@ -104,25 +103,11 @@ public record ExchangeRpcHandler(
             old.getEventId(),
             view ->
                 view.booking(old.getEventId(), old.getBookingId()).map(BookingRecord::getUserId));
-    var user = call.readDirectory(view -> userId.flatMap(view::user)).orElse(null);
-    if (user == null) {
-      return;
-    }
-    var email = user.addressOf(old.getEventId(), old.getBookingId()).getEmail();
-    // The second holds after a repeated request, whose new booking may have been redirected since.
-    if (email.equals(user.email())
-        || !user.addressOf(next.getEventId(), next.getBookingId())
-            .getEmail()
-            .equals(user.email())) {
-      return;
-    }
-    var command = DirectoryCommand.newBuilder();
-    command
-        .getSetBookingAddressBuilder()
-        .setUserId(user.userId())
-        .setBooking(User.bookingKey(next.getEventId(), next.getBookingId()))
-        .setEmail(email);
-    call.propose("", Bytes.EMPTY, command.build());
+    var from = User.bookingKey(old.getEventId(), old.getBookingId());
+    var to = List.of(User.bookingKey(next.getEventId(), next.getBookingId()));
+    call.readDirectory(view -> userId.flatMap(view::user))
+        .flatMap(user -> user.passAddressOn(from, to))
+        .ifPresent(command -> call.propose("", Bytes.EMPTY, command));
   }
 
   private static ExchangeCommand parseLock(ExchangeTicketsRequest in, CallContext call) {

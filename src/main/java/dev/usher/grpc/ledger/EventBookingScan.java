@@ -124,13 +124,10 @@ public final class EventBookingScan {
   private static EventBooking withBuyer(Booking booking, AccountDirectoryView directory) {
     var message = EventBooking.newBuilder().setBooking(booking);
     var ids = ResourceNames.match(booking.getName(), "events", "bookings").orElseThrow();
+    var userId = booking.getUser().substring(booking.getUser().indexOf('/') + 1);
     directory
-        .user(booking.getUser().substring(booking.getUser().indexOf('/') + 1))
-        .ifPresent(
-            user ->
-                message
-                    .setBuyerDisplayName(user.displayName())
-                    .setBuyerEmail(user.addressOf(ids.getFirst(), ids.getLast()).getEmail()));
+        .contactOf(userId, ids.getFirst(), ids.getLast())
+        .ifPresent(buyer -> message.setBuyerDisplayName(buyer.name()).setBuyerEmail(buyer.email()));
     return message.build();
   }
 

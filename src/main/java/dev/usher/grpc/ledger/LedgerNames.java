@@ -51,7 +51,7 @@ public final class LedgerNames {
   private static Optional<String> ofUser(String name, AccountDirectoryView view) {
     return ResourceNames.match(name, "users")
         .flatMap(ids -> view.user(ids.getFirst()))
-        .map(user -> user.displayName().isEmpty() ? user.email() : user.displayName());
+        .map(AccountDirectoryView.User::staffName);
   }
 
   private static Optional<String> ofTill(String name, AccountDirectoryView view) {

@@ -6,6 +6,7 @@ import dev.usher.api.mail.v1.ResendTicketsRequest;
 import dev.usher.api.mail.v1.ResendTicketsResponse;
 import dev.usher.api.mail.v1.UnreachableBooking;
 import dev.usher.directory.AccountDirectoryView;
+import dev.usher.directory.Contact;
 import dev.usher.error.ErrorReason;
 import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
@@ -52,10 +53,11 @@ final class HolderMails {
     var found = call.read(name.eventId(), view -> view.booking(name.eventId(), name.id()));
     var booking = found.orElseThrow(() -> ApiErrors.notFound(in.getName()));
     requireTickets(booking, in.getName());
-    var buyer = call.readDirectory(view -> view.user(booking.getUserId()));
+    var buyer =
+        call.readDirectory(view -> view.contactOf(booking.getUserId(), name.eventId(), name.id()));
     var email =
         buyer
-            .map(user -> user.addressOf(name.eventId(), name.id()).getEmail())
+            .map(Contact::email)
             .filter(JobMailer::isMailable)
             .orElseThrow(
                 () ->
@@ -162,8 +164,8 @@ final class HolderMails {
                 locks.stream()
                     .filter(
                         lock ->
-                            view.user(lock.getUserId())
-                                .filter(user -> JobMailer.isMailable(user.email()))
+                            view.contactOf(lock.getUserId(), BookingName.ORDERS, lock.getOrderId())
+                                .filter(to -> JobMailer.isMailable(to.email()))
                                 .isPresent())
                     .collect(Collectors.toSet()));
     for (var lock : locks) {
@@ -209,8 +211,10 @@ final class HolderMails {
   private static int reached(AccountDirectoryView view, BookingRecord booking) {
     return (int)
         MailRules.readers(booking).stream()
-            .flatMap(issue -> view.user(TicketHolders.holderOfIssue(booking, issue)).stream())
-            .map(user -> user.addressOf(booking.getEventId(), booking.getBookingId()).getEmail())
+            .map(issue -> TicketHolders.holderOfIssue(booking, issue))
+            .flatMap(
+                id -> view.contactOf(id, booking.getEventId(), booking.getBookingId()).stream())
+            .map(Contact::email)
             .filter(JobMailer::isMailable)
             .count();
   }

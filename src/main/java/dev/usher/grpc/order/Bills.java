@@ -22,8 +22,11 @@ import dev.usher.seats.proto.GiftRecord;
 import dev.usher.seats.proto.OrderPart;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.ticket.BookingName;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /** Finds a customer's bill, and makes and extends its reservations. */
 final class Bills {
@@ -34,8 +37,20 @@ final class Bills {
 
   private Bills() {}
 
-  static CustomerBill ofUser(String userId, CallContext call) {
-    return await(CustomerBill.read(call.seats(), userId, any -> true, call.timeout()));
+  /** The bills of those whose reservations an order pays. */
+  static CustomerBill ofOrder(Basket basket, CallContext call) {
+    var owners = new HashSet<>(Set.of(basket.userId()));
+    basket.wanted().getPartsList().forEach(part -> owners.add(part.getReservedFor()));
+    var anyId =
+        owners.stream().filter(id -> !id.isEmpty() && !id.equals(basket.userId())).findAny();
+    return read(anyId.orElse(basket.userId()), each -> owners.contains(each.getUserId()), call);
+  }
+
+  /** The wanted reservations of this user's customer and all its duplicates. */
+  private static CustomerBill read(
+      String userId, Predicate<BookingRecord> isWanted, CallContext call) {
+    var ids = call.readDirectory(view -> view.idsOfCustomer(userId));
+    return await(CustomerBill.read(call.seats(), ids, isWanted, call.timeout()));
   }
 
   /** Fails with NOT_FOUND unless the bill is the caller's, or the caller is staff. */
@@ -48,21 +63,22 @@ final class Bills {
         call.readDirectory(view -> view.user(userId))
             .filter(found -> OrderReads.isStaff(call) || userId.equals(call.userId()))
             .orElseThrow(() -> ApiErrors.notFound(name));
-    return new Found(ofUser(userId, call), Optional.of(user));
+    boolean isWhole = OrderReads.isStaff(call) && user.mergedInto().isEmpty();
+    return new Found(
+        read(userId, each -> isWhole || each.getUserId().equals(userId), call), Optional.of(user));
   }
 
+  /** Only staff also get the reservations of the same customer's other users. */
   static Found ofAnchor(BookingRecord anchor, CallContext call) {
     var user = call.readDirectory(view -> view.user(anchor.getUserId()));
-    var bill =
-        CustomerBill.read(
-            call.seats(),
-            anchor.getUserId(),
-            each ->
-                user.stream()
+    Predicate<BookingRecord> isWanted =
+        each ->
+            each.getUserId().equals(anchor.getUserId())
+                ? user.stream()
                     .allMatch(
-                        found -> goTogether(found, Exchanges.refOf(each), Exchanges.refOf(anchor))),
-            call.timeout());
-    return new Found(await(bill), user);
+                        found -> goTogether(found, Exchanges.refOf(each), Exchanges.refOf(anchor)))
+                : OrderReads.isStaff(call);
+    return new Found(read(anchor.getUserId(), isWanted, call), user);
   }
 
   /** The booking after which a bill is named. */

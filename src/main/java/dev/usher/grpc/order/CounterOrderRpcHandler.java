@@ -48,7 +48,6 @@ import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -92,9 +91,12 @@ public final class CounterOrderRpcHandler {
 
   private Order quote(QuoteCounterOrderRequest in, CallContext call) {
     var items = parse(in.getItems(), "quote", call);
+    var reservations = reservations(items, call);
+    var userId = reservations.isEmpty() ? call.userId() : reservations.getFirst().getUserId();
+    markThoseOfDuplicates(userId, items, reservations, call);
     var basket =
         items.resolve(
-            firstReservation(items, call).map(BookingRecord::getUserId).orElse(call.userId()),
+            userId,
             Empty.getDefaultInstance(),
             ExpectedAmount.getDefaultInstance(),
             TTL,
@@ -103,28 +105,60 @@ public final class CounterOrderRpcHandler {
     return reads.quote(basket, call);
   }
 
-  /** The order is for its customer. The log refuses the reservations of others. */
-  private static Optional<BookingRecord> firstReservation(BasketRequest items, CallContext call) {
+  private static List<BookingRecord> reservations(BasketRequest items, CallContext call) {
     return items.reservations().stream()
-        .findFirst()
         .map(
             ref ->
                 call.read(
                         ref.getEventId(),
                         view -> view.booking(ref.getEventId(), ref.getBookingId()))
-                    .orElseThrow(() -> ApiErrors.notFound(Exchanges.name(ref))));
+                    .orElseThrow(() -> ApiErrors.notFound(Exchanges.name(ref))))
+        .toList();
   }
 
+  /**
+   * Lets the order of this user pay the reservations of the same customer's other users. The log
+   * refuses those of anybody else.
+   */
+  private static void markThoseOfDuplicates(
+      String userId, BasketRequest items, List<BookingRecord> reservations, CallContext call) {
+    if (reservations.stream().allMatch(each -> each.getUserId().equals(userId))) {
+      return;
+    }
+    var ids = call.readDirectory(view -> view.idsOfCustomer(reservations.getFirst().getUserId()));
+    var owners = reservations.stream().map(BookingRecord::getUserId).iterator();
+    for (var part : items.wanted().getPartsBuilderList()) {
+      var ownerId = part.getReservation() ? owners.next() : userId;
+      if (!ownerId.equals(userId) && ids.contains(ownerId)) {
+        ApiErrors.requireSupported(ClusterFeature.ONE_CONTACT.isOn(call.seats().all()));
+        part.setReservedFor(ownerId);
+      }
+    }
+  }
+
+  /** An order that only pays one user's reservations is that user's. Any other is a new sale. */
   private String customerOf(BasketRequest items, CounterCustomer named, CallContext call) {
-    var reservation = firstReservation(items, call).orElse(null);
-    if (reservation == null) {
+    var reservations = reservations(items, call);
+    if (reservations.isEmpty()) {
       items.wanted().setNoCustomer(named.isNobody());
       return named.resolve(isUnproved, call);
     }
-    var userId = reservation.getUserId();
-    if (!named.isNobody() && !named.userId().equals(userId)) {
-      call.fields().add("customer", "must be left out, or be the user of the reservations");
+    var reservation = reservations.getFirst();
+    var ownerId = reservation.getUserId();
+    var customer = named.orElse(ownerId);
+    if (!call.readDirectory(view -> view.idsOfCustomer(ownerId)).contains(customer.userId())) {
+      call.fields().add("customer", "must be left out, or be the customer of the reservations");
     }
+    call.check();
+    boolean onlyPays =
+        items.wanted().getGiftsCount() == 0
+            && items.wanted().getPartsCount() == reservations.size()
+            && reservations.stream().allMatch(each -> each.getUserId().equals(ownerId));
+    var userId =
+        onlyPays || call.readDirectory(view -> view.user(ownerId)).isEmpty()
+            ? ownerId
+            : customer.resolve(isUnproved, call);
+    markThoseOfDuplicates(userId, items, reservations, call);
     items.wanted().setNoCustomer(reservation.getCounter().getNoCustomer());
     ApiErrors.requireSupported(ClusterFeature.BILLS.isOn(call.seats().all()));
     call.readDirectory(view -> view.user(userId))
@@ -324,11 +358,8 @@ public final class CounterOrderRpcHandler {
     for (int i = 0; i < orders.size(); i++) {
       var order = page.items().get(i);
       var row = response.addOrdersBuilder().setOrder(orders.get(i));
-      view.user(order.record().getUserId())
-          .ifPresent(
-              user ->
-                  row.setCustomerDisplayName(user.displayName())
-                      .setCustomerEmail(user.addressOf(BookingName.ORDERS, order.id()).getEmail()));
+      view.contactOf(order.record().getUserId(), BookingName.ORDERS, order.id())
+          .ifPresent(to -> row.setCustomerDisplayName(to.name()).setCustomerEmail(to.email()));
     }
     return response.build();
   }

@@ -115,7 +115,7 @@ record OrderReads(VoucherLookup vouchers, InstantSource clock) {
       }
     }
     return basket.wanted().getPartsList().stream().anyMatch(OrderPart::getReservation)
-        ? new BillQuote(Bills.ofUser(basket.userId(), call), basket).price(call)
+        ? new BillQuote(Bills.ofOrder(basket, call), basket).price(call)
         : await(OrderQuote.of(basket, saga(call).log()));
   }
 

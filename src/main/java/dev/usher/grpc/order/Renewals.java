@@ -1,8 +1,11 @@
 package dev.usher.grpc.order;
 
+import static dev.usher.environment.Waiting.await;
+
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
 import dev.usher.api.order.v1.Subscriber.Renewal;
 import dev.usher.directory.AccountDirectoryView;
-import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.grpc.CallContext;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.BookingStatus;
@@ -10,10 +13,12 @@ import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.SeriesRecord;
+import dev.usher.seats.proto.TicketLine;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -27,33 +32,67 @@ final class Renewals {
    */
   record Progress(Renewal status, List<BookingRecord> bookings) {}
 
-  private final Map<String, List<BookingRecord>> byUser;
-  private final Map<String, String> userBySeat = new HashMap<>();
+  private final ListMultimap<String, BookingRecord> bySubscriber = ArrayListMultimap.create();
   private final Set<String> available;
-  private final CallContext call;
 
-  private Renewals(
-      Map<String, List<BookingRecord>> byUser, Set<String> available, CallContext call) {
-    this.byUser = byUser;
+  private Renewals(Set<String> available) {
     this.available = available;
-    this.call = call;
-    byUser.forEach(
-        (userId, own) ->
-            Subscriptions.seatsOf(own).forEach(seatId -> userBySeat.put(seatId, userId)));
   }
 
   /**
    * Scans the series' bookings. A held seat counts as available, since an interrupted renewal may
    * hold it.
+   *
+   * @param subscribers the bookings of the earlier series, by user
    */
-  static Renewals read(SeriesRecord series, CallContext call) {
+  static Renewals read(
+      SeriesRecord series, Map<String, List<BookingRecord>> subscribers, CallContext call) {
     var available =
         SeriesHolds.Hall.inAll(
             dates(series, call),
             seat ->
                 isOpenTo(series, seat)
                     || (seat.block().isEmpty() && seat.state() == SeatGroupView.SeatState.HELD));
-    return new Renewals(Subscribers.bookings(series, Renewals::hadSeats, call), available, call);
+    var renewals = new Renewals(available);
+    call.readDirectory(
+        AccountDirectoryView::revision); // so that the stale reads below see every merge
+    var formerBySeat = new HashMap<String, BookingRecord>();
+    subscribers
+        .values()
+        .forEach(
+            own -> Subscriptions.seatsOf(own).forEach(id -> formerBySeat.put(id, own.getFirst())));
+    for (var own : Subscribers.bookings(series, Renewals::hadSeats, call).values()) {
+      for (var booking : own) {
+        renewedBy(booking, formerBySeat, call)
+            .forEach(id -> renewals.bySubscriber.put(id, booking));
+      }
+    }
+    return renewals;
+  }
+
+  /**
+   * The subscribers whose seats the same person has in this booking, or else its own user. A
+   * customer renews for its duplicates, and a guest may come back with an account.
+   */
+  private static List<String> renewedBy(
+      BookingRecord booking, Map<String, BookingRecord> formerBySeat, CallContext call) {
+    var ids =
+        Stream.concat(
+                booking.getSeatIdsList().stream(),
+                booking.getLinesList().stream().map(TicketLine::getSeatId))
+            .map(formerBySeat::get)
+            .filter(Objects::nonNull)
+            .distinct()
+            .filter(
+                former ->
+                    former.getUserId().equals(booking.getUserId())
+                        || await(
+                            call.directory()
+                                .replica()
+                                .readStale(view -> isSamePerson(view, former, booking))))
+            .map(BookingRecord::getUserId)
+            .toList();
+    return ids.isEmpty() ? List.of(booking.getUserId()) : ids;
   }
 
   private static boolean hadSeats(BookingRecord booking) {
@@ -82,9 +121,7 @@ final class Renewals {
    */
   Progress of(String userId, List<String> seatIds) {
     var own =
-        Stream.concat(
-                byUser.getOrDefault(userId, List.of()).stream(),
-                underAnotherUser(userId, seatIds).stream())
+        bySubscriber.get(userId).stream()
             .sorted(
                 Comparator.comparing((BookingRecord each) -> !Reservations.isOpen(each))
                     .thenComparing(each -> !BookingStatus.hasTickets(each)))
@@ -104,20 +141,15 @@ final class Renewals {
         own);
   }
 
-  /** A guest may have bought the same seats with an account, or as another guest at the counter. */
-  private List<BookingRecord> underAnotherUser(String userId, List<String> seatIds) {
-    var buyerId = seatIds.isEmpty() ? userId : userBySeat.getOrDefault(seatIds.getFirst(), userId);
-    return !buyerId.equals(userId)
-            && call.readDirectory(view -> isSamePerson(view, userId, buyerId))
-        ? byUser.getOrDefault(buyerId, List.of())
-        : List.of();
-  }
-
-  private static boolean isSamePerson(AccountDirectoryView view, String oneId, String otherId) {
-    var email = view.user(oneId).map(User::email).filter(address -> !address.isEmpty());
-    var customerId = view.customerOf(oneId).map(User::userId);
-    return (email.isPresent() && email.equals(view.user(otherId).map(User::email)))
-        || (customerId.isPresent()
-            && customerId.equals(view.customerOf(otherId).map(User::userId)));
+  private static boolean isSamePerson(
+      AccountDirectoryView view, BookingRecord one, BookingRecord other) {
+    var first = view.contactOf(one.getUserId(), one.getEventId(), one.getBookingId()).orElse(null);
+    return first != null
+        && view.contactOf(other.getUserId(), other.getEventId(), other.getBookingId())
+            .filter(
+                second ->
+                    second.userId().equals(first.userId())
+                        || (!first.email().isEmpty() && second.email().equals(first.email())))
+            .isPresent();
   }
 }

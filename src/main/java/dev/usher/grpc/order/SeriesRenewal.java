@@ -10,6 +10,7 @@ import dev.usher.api.order.v1.RenewSeriesResponse;
 import dev.usher.auth.Role;
 import dev.usher.booking.ResourceIds;
 import dev.usher.booking.order.Basket;
+import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.error.ErrorReason;
 import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
@@ -18,6 +19,7 @@ import dev.usher.grpc.Paginator;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.catalog.VisibleSeries;
 import dev.usher.grpc.ledger.ScanPool;
+import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
@@ -115,7 +117,7 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
             List.copyOf(subscribers.tailMap(window.after(), false).entrySet()),
             window,
             Map.Entry::getKey);
-    var renewals = scans.run(() -> Renewals.read(series, call));
+    var renewals = scans.run(() -> Renewals.read(series, subscribers, call));
     var candidates =
         page.items().stream()
             .map(
@@ -322,7 +324,9 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
 
   /** A subscriber who is erased cannot be asked, so those seats stay blocked. */
   private Outcome reserve(Candidate subscriber) {
-    if (call.readDirectory(view -> view.user(subscriber.userId())).isEmpty()) {
+    var to =
+        call.readDirectory(view -> Subscribers.recipient(subscriber.bookings(), view)).orElse(null);
+    if (to == null) {
       return new Outcome(false, "");
     }
     var id =
@@ -354,13 +358,14 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
     try {
       // An interrupted call may have locked the holds, which are then refused.
       if (await(OrderReads.saga(call).read(id)).isEmpty()) {
+        passAddressOn(to, subscriber.bookings().getFirst(), terms.build(), call);
         call.proposeAll(
             holds.stream()
                 .map(hold -> SeatCommand.newBuilder().setHoldAtCounter(hold).build())
                 .toList());
       }
       Bills.keep(
-          Basket.ofHolds(id, subscriber.userId(), terms.build(), CounterOrderRpcHandler.TTL), call);
+          Basket.ofHolds(id, to.user().userId(), terms.build(), CounterOrderRpcHandler.TTL), call);
       return new Outcome(true, "");
     } catch (ApiErrors.CallException error) {
       if (isRefusal(error)) {
@@ -370,12 +375,31 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
     }
   }
 
+  /** A subscription that has an address of its own is renewed at that address. */
+  private static void passAddressOn(
+      Subscribers.Recipient to, BookingRecord old, OrderTerms terms, CallContext call) {
+    var next =
+        terms.getPartsList().stream()
+            .map(
+                part ->
+                    User.bookingKey(
+                        part.getBooking().getEventId(), part.getBooking().getBookingId()))
+            .toList();
+    to.user()
+        .passAddressOn(User.bookingKey(old.getEventId(), old.getBookingId()), next)
+        .ifPresent(command -> call.propose("", Bytes.EMPTY, command));
+  }
+
   /** The kind that the seat had, unless the new series has no price for it. */
   private String kindOf(String seatId, List<BookingRecord> bookings) {
     var eventId = series.getEventIds(0);
     return bookings.stream()
         .flatMap(booking -> booking.getLinesList().stream())
-        .filter(line -> line.getSeatId().equals(seatId))
+        .filter(
+            line ->
+                line.getSeatId().equals(seatId)
+                    && !line.getReturned()
+                    && !line.getKindId().isEmpty())
         .map(TicketLine::getKindId)
         .findFirst()
         .filter(

@@ -2,6 +2,9 @@ package dev.usher.grpc.order;
 
 import dev.usher.api.order.v1.ListSubscribersRequest;
 import dev.usher.api.order.v1.ListSubscribersResponse;
+import dev.usher.directory.AccountDirectoryView;
+import dev.usher.directory.AccountDirectoryView.User;
+import dev.usher.directory.Contact;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.Paginator;
 import dev.usher.grpc.ResourceNames;
@@ -55,11 +58,13 @@ final class Subscribers {
             .setUserId(booking.getUserId())
             .setState(booking.getState())
             .addAllSeatIds(booking.getSeatIdsList());
-    booking.getLinesList().stream()
-        .filter(line -> !line.getReturned() && !line.getKindId().isEmpty())
-        .forEach(
-            line ->
-                brief.addLinesBuilder().setSeatId(line.getSeatId()).setKindId(line.getKindId()));
+    for (var line : booking.getLinesList()) {
+      brief
+          .addLinesBuilder()
+          .setSeatId(line.getSeatId())
+          .setKindId(line.getKindId())
+          .setReturned(line.getReturned());
+    }
     return (Reservations.isOpen(booking) ? brief.setCounter(booking.getCounter()) : brief).build();
   }
 
@@ -72,6 +77,31 @@ final class Subscribers {
         .toList();
   }
 
+  /** The user for whom a subscription is renewed, and how the invitation reaches them. */
+  record Recipient(User user, Contact contact) {}
+
+  /**
+   * A merged subscriber renews as its customer. It stays by itself, at the address of its
+   * subscription, if the customer is an account that a stranger may have, or has no address while
+   * the subscription has one. Empty for a subscriber who is erased.
+   *
+   * @param bookings one subscriber's
+   */
+  static Optional<Recipient> recipient(List<BookingRecord> bookings, AccountDirectoryView view) {
+    var first = bookings.getFirst();
+    var user = view.user(first.getUserId()).orElse(null);
+    if (user == null) {
+      return Optional.empty();
+    }
+    var customer = view.customerOf(user.userId()).orElseThrow();
+    var contact = view.recordOf(customer);
+    var own = contact.at(user, first.getEventId(), first.getBookingId());
+    boolean follows =
+        !user.mergedInto().isEmpty()
+            && (contact.isEmailProved() || (customer.guest() && own.email().isEmpty()));
+    return Optional.of(follows ? new Recipient(customer, contact) : new Recipient(user, own));
+  }
+
   static ListSubscribersResponse list(ListSubscribersRequest in, CallContext call) {
     var pages = new Paginator("ListSubscribers " + in.getName(), PAGE_SIZE, PAGE_SIZE);
     var window = pages.window(in.getPageSize(), in.getPageToken(), call.fields());
@@ -80,13 +110,15 @@ final class Subscribers {
     var renewals =
         Optional.of(in.getRenewingSeries())
             .filter(name -> !name.isEmpty())
-            .map(name -> Renewals.read(VisibleSeries.find(name, "renewing_series", call), call));
+            .map(
+                name ->
+                    Renewals.read(VisibleSeries.find(name, "renewing_series", call), all, call));
     var page =
         pages.pageOfNext(
             List.copyOf(all.tailMap(window.after(), false).entrySet()), window, Map.Entry::getKey);
     var users =
         call.readDirectory(
-                view -> page.items().stream().map(own -> view.user(own.getKey())).toList())
+                view -> page.items().stream().map(own -> recipient(own.getValue(), view)).toList())
             .iterator();
     var answer = ListSubscribersResponse.newBuilder().setNextPageToken(page.nextToken());
     for (var own : page.items()) {
@@ -111,12 +143,11 @@ final class Subscribers {
       users
           .next()
           .ifPresent(
-              user ->
+              to ->
                   subscriber
-                      .setDisplayName(user.displayName())
-                      .setAccount(!user.guest())
-                      .setEmail(
-                          user.addressOf(first.getEventId(), first.getBookingId()).getEmail()));
+                      .setDisplayName(to.contact().name())
+                      .setAccount(!to.user().guest())
+                      .setEmail(to.contact().email()));
     }
     return answer.build();
   }

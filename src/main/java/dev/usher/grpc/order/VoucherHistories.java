@@ -54,7 +54,7 @@ final class VoucherHistories {
       entry.setStaffUser(ResourceNames.user(record.getStaffUserId()));
       people
           .user(record.getStaffUserId())
-          .map(user -> user.displayName().isEmpty() ? user.email() : user.displayName())
+          .map(AccountDirectoryView.User::staffName)
           .ifPresent(entry::setStaffDisplayName);
     }
     return entry.build();

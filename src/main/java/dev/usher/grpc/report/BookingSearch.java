@@ -63,7 +63,10 @@ public final class BookingSearch {
     }
   }
 
-  private record Candidate(User user, Fit fit) {}
+  /**
+   * @param names the user's own, and the one under which lists show it after a merge
+   */
+  private record Candidate(User user, String names, Fit fit) {}
 
   private static final Comparator<Candidate> WORST_FIRST =
       Comparator.comparing(Candidate::fit)
@@ -116,8 +119,8 @@ public final class BookingSearch {
     var orders = new OrderSearch(sources, call);
     ResourceNames.match(query, "orders").ifPresent(ids -> orders.addById(ids.getFirst()));
     for (var person : candidates.stream().limit(MAX_PEOPLE).toList()) {
-      hits.addAll(of(person.user(), names, call));
-      orders.addOf(person.user(), names);
+      hits.addAll(of(person, names, call));
+      orders.addOf(person.user(), person.names(), names);
     }
     // Names such as Hoffmann can be read as a number, and one that does not exist is the slowest.
     var number = BookingNumber.parse(query);
@@ -277,20 +280,22 @@ public final class BookingSearch {
   private List<Candidate> candidates(NameQuery query, CallContext call) {
     var directory = sources.directory().replica();
     var best = new PriorityQueue<>(WORST_FIRST);
-    int step = ReportSources.USERS_PER_STEP;
-    var users = read(directory, view -> view.usersAndGuestsAfter("", step), call);
-    while (!users.isEmpty()) {
-      for (var user : users) {
-        var fit = query.fit(user.displayName(), user.email());
+    var step = read(directory, view -> stepAfter("", view), call);
+    while (!step.isEmpty()) {
+      for (var each : step) {
+        var user = each.user();
+        var fit = query.fit(each.names(), user.email());
         for (var address : user.account().getBookingAddressesList()) {
-          fit = Collections.max(List.of(fit, query.fit(user.displayName(), address.getEmail())));
+          fit = Collections.max(List.of(fit, query.fit(each.names(), address.getEmail())));
         }
-        if (fit != Fit.NONE && best.add(new Candidate(user, fit)) && best.size() > MAX_PEOPLE + 1) {
+        if (fit != Fit.NONE
+            && best.add(new Candidate(user, each.names(), fit))
+            && best.size() > MAX_PEOPLE + 1) {
           best.remove();
         }
       }
-      var lastId = users.getLast().userId();
-      users = readAgain(directory, view -> view.usersAndGuestsAfter(lastId, step), call);
+      var lastId = step.getLast().user().userId();
+      step = readAgain(directory, view -> stepAfter(lastId, view), call);
     }
     if (!best.isEmpty()) {
       sources.seats().all().forEach(group -> read(group, SeatGroupView::revision, call));
@@ -298,8 +303,21 @@ public final class BookingSearch {
     return best.stream().sorted(WORST_FIRST.reversed()).toList();
   }
 
+  private static List<Candidate> stepAfter(String userId, AccountDirectoryView view) {
+    var step = new ArrayList<Candidate>();
+    for (var user : view.usersAndGuestsAfter(userId, ReportSources.USERS_PER_STEP)) {
+      var names = user.displayName();
+      if (!user.mergedInto().isEmpty() || (user.isCustomer() && names.isEmpty())) {
+        names += " " + view.contactOf(user.userId()).orElseThrow().name();
+      }
+      step.add(new Candidate(user, names, Fit.NONE));
+    }
+    return step;
+  }
+
   /** Those of the user's bookings whose own address fits. */
-  private List<Hit> of(User user, NameQuery query, CallContext call) {
+  private List<Hit> of(Candidate person, NameQuery query, CallContext call) {
+    var user = person.user();
     var userId = user.userId();
     var newest =
         UserBookingsQuery.newest(
@@ -307,7 +325,7 @@ public final class BookingSearch {
     Function<BookingRecord, Fit> fit =
         booking ->
             query.fit(
-                user.displayName(),
+                person.names(),
                 user.addressOf(booking.getEventId(), booking.getBookingId()).getEmail());
     var hits = new ArrayList<Hit>();
     for (var group : sources.seats().all()) {

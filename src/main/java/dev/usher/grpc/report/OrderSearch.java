@@ -63,7 +63,7 @@ public final class OrderSearch {
   }
 
   /** Those of the user's orders whose own address fits. */
-  void addOf(User user, NameQuery query) {
+  void addOf(User user, String names, NameQuery query) {
     var newest =
         UserBookingsQuery.newest(user.userId(), MAX_RESULTS + 1).atEvent(BookingName.ORDERS);
     var own =
@@ -80,9 +80,7 @@ public final class OrderSearch {
             ended.get().stream().filter(order -> order.record().getUserId().equals(user.userId())))
         .filter(
             order ->
-                query.fit(
-                        user.displayName(),
-                        user.addressOf(BookingName.ORDERS, order.id()).getEmail())
+                query.fit(names, user.addressOf(BookingName.ORDERS, order.id()).getEmail())
                     != NameQuery.Fit.NONE)
         .forEach(order -> hits.putIfAbsent(order, Match.MATCH_BUYER));
   }

@@ -7,6 +7,7 @@ import dev.usher.api.report.v1.Person;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.AccountDirectoryView.User;
+import dev.usher.directory.Contact;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
@@ -80,33 +81,41 @@ public record ReportSources(
   /** Looks up these users. Call it last, so that nobody is named who was erased meanwhile. */
   People people(Collection<String> userIds, CallContext call) {
     List<String> ids = userIds.stream().filter(id -> !id.isEmpty()).distinct().toList();
-    Map<String, User> found = new HashMap<>();
+    Map<String, Known> found = new HashMap<>();
     for (int i = 0; i < ids.size(); i += USERS_PER_STEP) {
       var step = ids.subList(i, Math.min(ids.size(), i + USERS_PER_STEP));
       read(
               directory.replica(),
-              view -> step.stream().flatMap(id -> view.user(id).stream()).toList(),
+              view ->
+                  step.stream()
+                      .flatMap(id -> view.user(id).stream())
+                      .map(user -> new Known(user, view.contactOf(user.userId()).orElseThrow()))
+                      .toList(),
               call)
-          .forEach(user -> found.put(user.userId(), user));
+          .forEach(known -> found.put(known.user().userId(), known));
     }
     return new People(found);
   }
 
-  record People(Map<String, User> users) {
+  record Known(User user, Contact contact) {}
+
+  record People(Map<String, Known> users) {
     /** A user with the address that it has for this booking. Empty for an empty id. */
     Person of(BookingRecord booking, String userId) {
       if (userId.isEmpty()) {
         return Person.getDefaultInstance();
       }
       var person = Person.newBuilder().setUser(ResourceNames.user(userId));
-      var user = users.get(userId);
-      return user == null
-          ? person.setErased(true).build()
-          : person
-              .setDisplayName(user.displayName())
-              .setEmail(user.addressOf(booking.getEventId(), booking.getBookingId()).getEmail())
-              .setGuest(user.isGuestOf(booking.getEventId(), booking.getBookingId()))
-              .build();
+      var known = users.get(userId);
+      if (known == null) {
+        return person.setErased(true).build();
+      }
+      var contact = known.contact().at(known.user(), booking.getEventId(), booking.getBookingId());
+      return person
+          .setDisplayName(contact.name())
+          .setEmail(contact.email())
+          .setGuest(known.user().isGuestOf(booking.getEventId(), booking.getBookingId()))
+          .build();
     }
   }
 }

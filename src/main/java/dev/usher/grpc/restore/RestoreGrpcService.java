@@ -17,7 +17,7 @@ import dev.usher.backup.SalesClosure;
 import dev.usher.backup.copy.ContinuousCopy;
 import dev.usher.backup.copy.CopyStore;
 import dev.usher.booking.audit.PaymentReconciliation;
-import dev.usher.directory.AccountDirectoryView;
+import dev.usher.directory.Contact;
 import dev.usher.environment.Environment;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
@@ -204,8 +204,8 @@ public final class RestoreGrpcService {
   /** A guest who came after the backup is known only to the provider. */
   static LostPayment withBuyer(LostPaymentRecord row, Payment payment, CallContext call) {
     var email =
-        call.readDirectory(view -> view.user(payment.userId()))
-            .map(AccountDirectoryView.User::email)
+        call.readDirectory(view -> view.contactOf(payment.userId()))
+            .map(Contact::email)
             .filter(known -> !known.isEmpty());
     return message(row)
         .setBuyerEmail(email.orElse(payment.label().email()))

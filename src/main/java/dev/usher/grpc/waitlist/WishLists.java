@@ -108,8 +108,8 @@ record WishLists(InstantSource clock) {
       var userId = listed.userIds().get(i);
       var wish = response.getWishesBuilder(i).setUser(ResourceNames.user(userId));
       view.user(userId)
-          .ifPresent(
-              user -> wish.setUserDisplayName(user.displayName()).setUserEmail(user.email()));
+          .map(view::recordOf)
+          .ifPresent(own -> wish.setUserDisplayName(own.name()).setUserEmail(own.email()));
     }
     return response.build();
   }

@@ -164,7 +164,7 @@ public record JobMailer(
         await(
             CustomerBill.read(
                 seats,
-                to.userId(),
+                List.of(to.userId()),
                 each -> to.hasSameAddress(each.getEventId(), each.getBookingId(), address),
                 TIMEOUT));
     if (bill.items().size() < 2 && bill.extras().isEmpty()) {

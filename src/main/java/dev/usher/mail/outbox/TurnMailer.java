@@ -21,7 +21,11 @@ record TurnMailer(SeatGroups seats, JobMailer mailer) {
   /** Empty if its reader gets no mail, or can buy nothing. */
   Optional<Mail> write(Reminder turn) {
     var directory = mailer.directory().replica();
-    var user = mailer.await(directory.readStale(view -> view.user(turn.userId()))).orElse(null);
+    // The turn is the account's own, also if the account is merged into a customer.
+    var user =
+        mailer
+            .await(directory.readStale(view -> view.user(turn.userId()).map(view::recordOf)))
+            .orElse(null);
     if (user == null || !JobMailer.isMailable(user.email())) {
       return Optional.empty();
     }

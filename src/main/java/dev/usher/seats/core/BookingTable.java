@@ -427,6 +427,13 @@ public final class BookingTable {
     }
     if (isNewlySold) {
       addSold(booking.getUserId(), row);
+    } else if (before != null && pendingSince != 0 && !booking.getOrderId().isEmpty()) {
+      // The order of a customer takes over the reservation of a duplicate when it pays it.
+      var formerId = before.booking().getUserId();
+      if (!formerId.equals(booking.getUserId())) {
+        removeSold(formerId, row);
+        addSold(booking.getUserId(), row);
+      }
     }
     settlements.indexPending(Math.max(pendingSince, open.pendingSinceRevision()), key, booking);
   }

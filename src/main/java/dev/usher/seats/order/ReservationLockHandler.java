@@ -55,7 +55,9 @@ record ReservationLockHandler(
         .withBooking(
             key,
             booking -> {
-              if (!booking.getUserId().equals(lock.getUserId()) || !BookingTable.isSold(booking)) {
+              var duplicateId = lock.getPart().getReservedFor();
+              var ownerId = duplicateId.isEmpty() ? lock.getUserId() : duplicateId;
+              if (!booking.getUserId().equals(ownerId) || !BookingTable.isSold(booking)) {
                 return Bookkeeper.notFound(key);
               }
               var event = core.events().get(key.eventId());
@@ -84,7 +86,12 @@ record ReservationLockHandler(
     var unlocked = locked.toBuilder().clearLock();
     var after =
         command.getPaid()
-            ? HoldLockHandler.sell(core.books(), index, timeMs, unlocked, locked.getLock())
+            ? HoldLockHandler.sell(
+                core.books(),
+                index,
+                timeMs,
+                unlocked.setUserId(locked.getLock().getUserId()),
+                locked.getLock())
             : core.books().put(index, timeMs, unlocked);
     return SeatResults.done(
         reservations.lapseIfOverdue(index, timeMs, cancellations.afterLock(index, timeMs, after)));

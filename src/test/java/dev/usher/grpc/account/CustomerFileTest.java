@@ -255,7 +255,7 @@ class CustomerFileTest {
   }
 
   @Test
-  void anErasureTakesTheDoublesAndSaysWhichReceiptsKeepTheirBuyerUntilWhen() {
+  void anErasureTakesTheDuplicatesAndSaysWhichReceiptsKeepTheirBuyerUntilWhen() {
     var guest = shop.visitor().buy(email, event, "b-1").get("user").asText();
     var school = save(Map.of("name", guest, "displayName", "Mr Chips"));
     var invoice = invoice(school, "a-1");

@@ -9,6 +9,8 @@ import dev.usher.api.order.v1.ListSubscribersResponse;
 import dev.usher.api.order.v1.RenewSeriesResponse;
 import dev.usher.api.order.v1.Subscriber;
 import dev.usher.booking.recovery.OrderRecovery;
+import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.grpc.testing.ApiScene;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.Interruption;
@@ -256,6 +258,65 @@ class RenewalStepsTest {
     assertThat(subscribers(scene))
         .map(Subscriber::getRenewal)
         .containsExactlyInAnyOrder(status, Subscriber.Renewal.RENEWAL_NOT_INVITED);
+  }
+
+  @Test
+  void twoMergedSubscribersAreEachInvitedOnceAsTheCustomerThatStays() {
+    var scene = subscribe();
+    scene.put(
+        "$stays",
+        scene.field(
+            "clerk", "SaveCustomer name", "customer { name: '$Bob' display_name: 'Robert' }"));
+    scene.call("clerk", "UpdateContact", "name: '$stays' email: '$email'");
+    scene.call("clerk", "MergeCustomer", "name: '$stays' other: '$Ann'");
+
+    scene.call("clerk", "RenewSeries", FIRST_CALL);
+    var anns =
+        reservations(scene, "$stays").stream()
+            .filter(each -> each.getTotal().getUnits() == 3)
+            .toList();
+    anns.forEach(
+        each ->
+            scene.call(
+                "clerk", "CancelBooking", "name: '" + each.getName() + "' reason: 'Moves away'"));
+    scene.call("clerk", "RenewSeries", RENEW + "renew_end_time { $later }");
+
+    assertThat(anns).hasSize(2).map(Booking::getUser).containsOnly(scene.get("$stays"));
+    assertThat(terms(scene, "$stays")).containsExactly("full5", "full5");
+    assertThat(subscribers(scene))
+        .map(each -> each.getDisplayName() + " " + each.getEmail() + " " + each.getRenewal())
+        .containsExactlyInAnyOrder(
+            scene.fill("Robert $email RENEWAL_OPEN"), scene.fill("Robert $email RENEWAL_ENDED"));
+    scene.mailedToken(scene.get("$email"), "/pay/");
+  }
+
+  /** As a buyer's own correction leaves it, and that of staff in earlier releases. */
+  @Test
+  void aSubscriptionWithAnAddressOfItsOwnIsRenewedAtThatAddress() {
+    var scene = subscribe();
+    scene.call("clerk", "UpdateContact", "name: '$Ann' email: 'wrong$n@example.org'");
+    var ann =
+        subscribers(scene).stream()
+            .filter(each -> each.getDisplayName().equals("Ann"))
+            .findAny()
+            .orElseThrow();
+    var command = DirectoryCommand.newBuilder();
+    command
+        .getSetBookingAddressBuilder()
+        .setUserId(ann.getUser().replace("users/", ""))
+        .setBooking(ann.getBooking().replace("events/", "").replace("/bookings", ""))
+        .setEmail(scene.get("$email"));
+    new AccountDirectoryClient(edge.system)
+        .proposeIdempotent(command.build(), EdgeFixture.TIMEOUT)
+        .toCompletableFuture()
+        .join();
+
+    scene.call("clerk", "RenewSeries", FIRST_CALL);
+
+    scene.mailedToken(scene.get("$email"), "/pay/");
+    assertThat(reservations(scene, "$Ann"))
+        .map(each -> scene.field("clerk", "GetBooking email", "name: '" + each.getName() + "'"))
+        .containsExactly(scene.get("$email"), scene.get("$email"));
   }
 
   @Test

@@ -7,6 +7,7 @@ import dev.usher.house.model.ModelShow.Deadline;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -17,6 +18,7 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -128,11 +130,47 @@ public final class HouseModel {
   }
 
   /** The customer first, then those that are merged into it. */
-  public List<ModelCustomer> withDoubles(ModelCustomer customer) {
+  public List<ModelCustomer> withDuplicates(ModelCustomer customer) {
     return Stream.concat(
             Stream.of(customer),
-            customers().stream().filter(each -> each.mergedInto.equals(Optional.of(customer))))
+            customers().stream()
+                .filter(each -> each.mergedInto.equals(Optional.of(customer)))
+                .sorted(Comparator.comparingInt(each -> each.mergeNumber)))
         .toList();
+  }
+
+  /**
+   * The record whose address gets this one's mail: itself, or the first of its customer with one.
+   */
+  public ModelCustomer mailboxOf(ModelCustomer customer) {
+    return Stream.concat(Stream.of(customer), withDuplicates(customer.root()).stream())
+        .filter(each -> !each.address.isEmpty())
+        .findFirst()
+        .orElse(customer);
+  }
+
+  /** Duplicates fill the empty fields and add their notes. */
+  public ModelCustomer.Profile shownProfile(ModelCustomer customer) {
+    var all = withDuplicates(customer);
+    Function<Function<ModelCustomer.Profile, String>, String> first =
+        field ->
+            all.stream()
+                .map(each -> field.apply(each.profile))
+                .filter(text -> !text.isEmpty())
+                .findFirst()
+                .orElse("");
+    var language = customer.mergedInto.isEmpty() ? mailboxOf(customer).profile.language() : "";
+    return new ModelCustomer.Profile(
+        first.apply(ModelCustomer.Profile::displayName),
+        language.isEmpty() ? customer.profile.language() : language,
+        first.apply(ModelCustomer.Profile::postalAddress),
+        first.apply(ModelCustomer.Profile::telephone),
+        all.stream()
+            .filter(each -> each.equals(customer) || !each.isNoteRemoved)
+            .map(each -> each.profile.note())
+            .filter(note -> !note.isEmpty())
+            .distinct()
+            .collect(Collectors.joining("\n")));
   }
 
   /** All mail to the address must be in that language. */
@@ -151,14 +189,22 @@ public final class HouseModel {
     return erasedUsers.contains(user);
   }
 
-  /** Staff have corrected the address. Bookings that have another one keep it. */
-  public void corrected(ModelCustomer customer, String address) {
-    bookingsOf(customer.user).stream()
-        .filter(booking -> booking.mail.buyer().equals(customer.address))
-        .forEach(booking -> booking.mail.readdress(address));
-    ordersOf(customer.user).forEach(ModelOrder::mailMayBeMissing);
-    customer.address = address;
-    reads(address, customer.profile.language());
+  /** The purchases that a user had at the one address go to the other from now on. */
+  public void readdress(String user, String from, String to) {
+    bookingsAt(user, from).forEach(booking -> booking.mail.readdress(to));
+    ordersOf(user).forEach(order -> order.readdress(from, to));
+  }
+
+  /**
+   * @param user empty for a guest of the counter, who is the only one with this address
+   */
+  public List<ModelBooking> bookingsAt(String user, String address) {
+    return bookings().stream()
+        .filter(
+            each ->
+                (each.user().equals(user) || each.owner().equals(user))
+                    && each.mail.buyer().equals(address))
+        .toList();
   }
 
   public List<ModelOrder> ordersOf(String user) {

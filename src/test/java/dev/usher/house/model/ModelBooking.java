@@ -117,11 +117,6 @@ public final class ModelBooking extends ModelPayer {
         || (!purchase.address.isEmpty() && purchase.address.equals(other.purchase.address));
   }
 
-  /** The address that was given at the sale. */
-  public String firstAddress() {
-    return purchase.address;
-  }
-
   /** Empty unless it is a date of a subscription. */
   public String series() {
     return purchase.series;

@@ -1,5 +1,7 @@
 package dev.usher.house.model;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /** Somebody whom the box office has saved, or whom an import has made a customer. */
@@ -15,6 +17,16 @@ public final class ModelCustomer {
 
   public Profile profile;
   public Optional<ModelCustomer> mergedInto = Optional.empty();
+
+  /** Orders the duplicates of a customer. */
+  public int mergeNumber;
+
+  /** Whether staff have taken this duplicate's note off its customer. */
+  public boolean isNoteRemoved;
+
+  /** The users that got this one's new purchases, in the order of its merges and undos. */
+  public final List<String> buyers = new ArrayList<>();
+
   public boolean isErased;
   public boolean wasCorrected;
 
@@ -28,6 +40,7 @@ public final class ModelCustomer {
     this.user = user;
     this.address = address;
     this.profile = profile;
+    buyers.add(user);
   }
 
   /** The record under which staff see this customer. */
@@ -36,6 +49,6 @@ public final class ModelCustomer {
   }
 
   public boolean isAvailable() {
-    return !isErased && !isChanging;
+    return !isErased && !isChanging && !root().isChanging;
   }
 }

@@ -144,12 +144,14 @@ public final class ModelMail {
 
   /** The model has learned of the booking late, so its mail may have gone to an earlier address. */
   public void mayHaveGoneToBuyersOf(ModelMail older) {
+    older.buyers.forEach(this::mayHaveGoneTo);
+  }
+
+  public void mayHaveGoneTo(String earlier) {
     var now = buyer;
-    for (var earlier : older.buyers) {
-      if (!earlier.equals(now)) {
-        readdress(earlier);
-        readdress(now);
-      }
+    if (!earlier.equals(now)) {
+      readdress(earlier);
+      readdress(now);
     }
   }
 

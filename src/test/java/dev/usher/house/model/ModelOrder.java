@@ -171,6 +171,14 @@ public final class ModelOrder extends ModelPayer {
     quotedMoney = toPay;
   }
 
+  /** A mail that was on its way may reach either address. */
+  void readdress(String from, String to) {
+    if (address.equals(from)) {
+      address = to;
+      mailMayBeMissing();
+    }
+  }
+
   public void redirected(String right) {
     address = right;
     corrections++;

@@ -1,5 +1,6 @@
 package dev.usher.house.model;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -38,15 +39,60 @@ public record ModelSubscribers(HouseModel house, String series) {
     return kinds;
   }
 
+  /** The address of the first date that still has tickets, or else of any. */
+  public String addressOf(String user, List<ModelShow> shows) {
+    return datesOf(user).stream()
+        .min(
+            Comparator.comparing((ModelBooking each) -> !hasTickets(each))
+                .thenComparing(each -> shows.indexOf(each.show)))
+        .orElseThrow()
+        .mail
+        .buyer();
+  }
+
+  /**
+   * The bookings of this series that renew a subscriber's seats. They belong to the subscriber, or
+   * to another user of the same customer or address.
+   */
+  public List<ModelBooking> renewalsOf(String user, ModelSubscribers old) {
+    var subscribers = old.byUser();
+    return house.bookings().stream()
+        .filter(each -> each.series().equals(series))
+        .filter(
+            each -> {
+              var renewed =
+                  subscribers.keySet().stream()
+                      .filter(other -> isSamePerson(subscribers.get(other).getFirst(), each))
+                      .filter(
+                          other ->
+                              each.tickets.stream()
+                                  .anyMatch(ticket -> old.seatsOf(other).containsKey(ticket.seat)))
+                      .toList();
+              return renewed.isEmpty() ? each.owner().equals(user) : renewed.contains(user);
+            })
+        .toList();
+  }
+
+  private boolean isSamePerson(ModelBooking one, ModelBooking other) {
+    var customer = house.customer(one.owner()).map(ModelCustomer::root);
+    return one.owner().equals(other.owner())
+        || (!house.isErased(one.owner())
+            && !house.isErased(other.owner())
+            && ((customer.isPresent()
+                    && customer.equals(house.customer(other.owner()).map(ModelCustomer::root)))
+                || (!one.mail.buyer().isEmpty() && one.mail.buyer().equals(other.mail.buyer()))));
+  }
+
   /**
    * What the list may say of somebody who renews with this series. The model does not know all
    * blocks, so seats that no booking has may be taken too.
    *
-   * @param seats the subscriber's in the earlier series
+   * @param old the earlier series
    * @param shows the dates of this series
    */
-  public Set<String> statesOf(String user, Set<String> seats, List<ModelShow> shows) {
-    var own = datesOf(user);
+  public Set<String> statesOf(String user, ModelSubscribers old, List<ModelShow> shows) {
+    var seats = old.seatsOf(user).keySet();
+    var own = renewalsOf(user, old);
     if (own.stream().anyMatch(ModelBooking::isOpen)) {
       return Set.of("OPEN");
     } else if (!own.isEmpty()) {

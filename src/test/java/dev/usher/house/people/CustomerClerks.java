@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Staff who look after the saved customers, while other errands sell to them. */
 record CustomerClerks(SimulatedHouse house, Patrons patrons, ApiCaller clerk, ApiCaller operator) {
@@ -106,7 +108,7 @@ record CustomerClerks(SimulatedHouse house, Patrons patrons, ApiCaller clerk, Ap
     withCustomer(
         customer ->
             change(
-                List.of(customer),
+                house.model.withDuplicates(customer),
                 () -> {
                   CustomerFile file =
                       clerk.call(GetCustomerRequest.newBuilder().setName(customer.user));
@@ -116,7 +118,7 @@ record CustomerClerks(SimulatedHouse house, Patrons patrons, ApiCaller clerk, Ap
                   var edited =
                       message(profile).setName(customer.user).setEtag(file.getCustomer().getEtag());
                   clerk.call(SaveCustomerRequest.newBuilder().setCustomer(edited));
-                  customer.profile = profile;
+                  edited(customer, profile);
                   clerk.expectRefusal(
                       SaveCustomerRequest.newBuilder().setCustomer(edited.setNote("Too late")),
                       "ETAG_MISMATCH");
@@ -124,38 +126,109 @@ record CustomerClerks(SimulatedHouse house, Patrons patrons, ApiCaller clerk, Ap
                 }));
   }
 
-  /** Once for each customer, since a late copy of an earlier correction would undo a later one. */
+  /** A note that is left as a duplicate has it stays the duplicate's. Any other is taken off. */
+  private void edited(ModelCustomer customer, Profile wanted) {
+    var note = wanted.note();
+    for (var other : house.model.withDuplicates(customer)) {
+      if (other.equals(customer) || other.isNoteRemoved || other.profile.note().isEmpty()) {
+        continue;
+      }
+      other.isNoteRemoved = !other.profile.note().equals(wanted.note());
+      note = other.isNoteRemoved || customer.profile.note().equals(wanted.note()) ? note : "";
+    }
+    customer.profile =
+        new Profile(
+            wanted.displayName(),
+            wanted.language(),
+            wanted.postalAddress(),
+            wanted.telephone(),
+            note);
+  }
+
   void correctAddress() {
     withCustomer(
         customer -> {
-          if (!customer.wasCorrected && !house.model.isRenewing) {
-            changeAlone(List.of(customer), List.of(), () -> correctAddress(customer));
+          var address = patrons.newAddress();
+          correct(
+              customer,
+              address,
+              List.of(),
+              () -> {
+                house
+                    .model
+                    .withDuplicates(customer.root())
+                    .forEach(each -> each.wasCorrected = true);
+                clerk.call(
+                    UpdateContactRequest.newBuilder().setName(customer.user).setEmail(address));
+                house.count(Reached.ADDRESS_OF_A_CUSTOMER_IS_CORRECTED);
+              });
+        });
+  }
+
+  /**
+   * The correction counts for all records of the customer that have the wrong address. There is
+   * none after an UpdateContact, since a late copy of that would undo it.
+   */
+  void correct(ModelCustomer customer, String address, List<ModelBooking> own, Runnable call) {
+    var all = house.model.withDuplicates(customer.root());
+    if (house.model.isRenewing || all.stream().anyMatch(each -> each.wasCorrected)) {
+      return;
+    }
+    readdress(
+        all,
+        own,
+        () -> {
+          var wrong = house.model.mailboxOf(customer).address;
+          call.run();
+          var corrected =
+              all.stream()
+                  .filter(
+                      each ->
+                          each.equals(customer) || (!wrong.isEmpty() && each.address.equals(wrong)))
+                  .toList();
+          corrected.forEach(each -> each.address = address);
+          if (corrected.stream().map(each -> each.profile.language()).distinct().count() == 1) {
+            house.model.reads(address, customer.profile.language());
           }
         });
   }
 
-  private void correctAddress(ModelCustomer customer) {
-    var address = patrons.newAddress();
-    var checks = new ArrayList<Runnable>();
-    for (var booking : house.model.bookingsOf(customer.user)) {
-      if (booking.mail().buyer().equals(customer.address)) {
-        checks.add(house.linksToEnd(booking, customer.address));
-      }
-    }
-    customer.wasCorrected = true;
-    clerk.call(UpdateContactRequest.newBuilder().setName(customer.user).setEmail(address));
-    house.model.corrected(customer, address);
-    checks.forEach(Runnable::run);
-    house.count(Reached.ADDRESS_OF_A_CUSTOMER_IS_CORRECTED);
+  /**
+   * Runs a change after which mail may go to other addresses. Links to the earlier ones must end.
+   */
+  private void readdress(List<ModelCustomer> all, List<ModelBooking> own, Runnable change) {
+    changeAlone(
+        all,
+        own,
+        () -> {
+          var before = all.stream().map(each -> house.model.mailboxOf(each).address).toList();
+          var checks =
+              IntStream.range(0, all.size())
+                  .mapToObj(
+                      i ->
+                          house.model.bookingsAt(all.get(i).user, before.get(i)).stream()
+                              .map(booking -> house.linksToEnd(booking, before.get(i)))
+                              .toList())
+                  .toList();
+          change.run();
+          var due = new ArrayList<Runnable>();
+          for (int i = 0; i < all.size(); i++) {
+            var now = house.model.mailboxOf(all.get(i)).address;
+            if (!now.equals(before.get(i))) {
+              house.model.readdress(all.get(i).user, before.get(i), now);
+              due.addAll(checks.get(i));
+            }
+          }
+          due.forEach(Runnable::run);
+        });
   }
 
   void merge() {
-    withCustomer(this::merge);
+    withCustomer(customer -> merge(customer, List.of()));
   }
 
-  /** Merges a customer without doubles into another, or undoes its merge. */
-  private void merge(ModelCustomer other) {
-    boolean undoes = other.mergedInto.isPresent();
+  /** Merges a customer without duplicates into another, or undoes its merge. */
+  private void merge(ModelCustomer other, List<ModelBooking> own) {
 
     other
         .mergedInto
@@ -168,20 +241,35 @@ record CustomerClerks(SimulatedHouse house, Patrons patrons, ApiCaller clerk, Ap
                                 !each.isErased
                                     && each.mergedInto.isEmpty()
                                     && !each.equals(other))))
-        .filter(any -> house.model.withDoubles(other).size() == 1)
-        .ifPresent(
-            root ->
-                change(
-                    List.of(root, other),
-                    () -> {
-                      clerk.call(
-                          MergeCustomerRequest.newBuilder()
-                              .setName(root.user)
-                              .setOther(other.user)
-                              .setUndo(undoes));
-                      other.mergedInto = Optional.of(root).filter(any -> !undoes);
-                      house.count(Reached.SAVED_CUSTOMERS_ARE_MERGED);
-                    }));
+        .filter(any -> house.model.withDuplicates(other).size() == 1)
+        .ifPresent(root -> merge(root, other, own));
+  }
+
+  private void merge(ModelCustomer root, ModelCustomer other, List<ModelBooking> own) {
+    boolean undoes = other.mergedInto.isPresent();
+    var all =
+        Stream.concat(house.model.withDuplicates(root).stream(), Stream.of(other))
+            .distinct()
+            .toList();
+    Runnable merge =
+        () -> {
+          other.buyers.add(undoes ? other.user : root.user);
+          clerk.call(
+              MergeCustomerRequest.newBuilder()
+                  .setName(root.user)
+                  .setOther(other.user)
+                  .setUndo(undoes));
+          other.mergedInto = Optional.of(root).filter(any -> !undoes);
+          other.mergeNumber = house.nextNumber();
+          other.isNoteRemoved = false;
+          house.count(Reached.SAVED_CUSTOMERS_ARE_MERGED);
+        };
+    if (all.stream().anyMatch(each -> each.address.isEmpty())) {
+      readdress(all, own, merge);
+    } else if (other.root().sales == 0) {
+      // The model could not tell whose purchase a sale that is under way becomes.
+      change(all, merge);
+    }
   }
 
   void erase() {
@@ -189,7 +277,7 @@ record CustomerClerks(SimulatedHouse house, Patrons patrons, ApiCaller clerk, Ap
   }
 
   private void erase(ModelCustomer customer, List<ModelBooking> own) {
-    var all = house.model.withDoubles(customer.root());
+    var all = house.model.withDuplicates(customer.root());
     changeAlone(
         all,
         own,
@@ -217,7 +305,7 @@ record CustomerClerks(SimulatedHouse house, Patrons patrons, ApiCaller clerk, Ap
         .ifPresent(
             customer -> {
               if (house.chance(50)) {
-                merge(customer);
+                merge(customer, reservations);
               } else {
                 erase(customer, reservations);
               }

@@ -42,7 +42,7 @@ record CustomerLists(SimulatedHouse house, ApiCaller clerk) {
       if (customer.isErased) {
         clerk.expectRefusal(GetCustomerRequest.newBuilder().setName(customer.user));
       } else if (customer.mergedInto.isEmpty()) {
-        compareFile(house.model.withDoubles(customer));
+        compareFile(house.model.withDuplicates(customer));
       }
     }
     house
@@ -75,7 +75,10 @@ record CustomerLists(SimulatedHouse house, ApiCaller clerk) {
                 Collectors.toMap(
                     each -> each.user,
                     each ->
-                        List.of(each.address, each.profile, each.equals(root) ? "" : root.user))),
+                        List.of(
+                            each.equals(root) ? house.model.mailboxOf(root).address : each.address,
+                            house.model.shownProfile(each),
+                            each.equals(root) ? "" : root.user))),
         "the records of %s",
         root.user);
     if (house.loop.millis() < ARCHIVE_MS) {
@@ -113,6 +116,7 @@ record CustomerLists(SimulatedHouse house, ApiCaller clerk) {
             .toList(),
         List.of(
             bookings.stream().filter(ModelBooking::isOpen).mapToLong(ModelBooking::total).sum()
+                + extrasOf(bookings)
                 + orders.stream().mapToLong(ModelOrder::unpaid).sum(),
             0L,
             orders.stream().mapToLong(ModelOrder::donation).sum()),
@@ -144,9 +148,24 @@ record CustomerLists(SimulatedHouse house, ApiCaller clerk) {
     }
   }
 
+  /** The gifts and donations that wait with open reservations. */
+  private static long extrasOf(List<ModelBooking> bookings) {
+    return bookings.stream()
+        .filter(ModelBooking::isOpen)
+        .flatMap(each -> each.bill().stream())
+        .distinct()
+        .filter(ModelBill::hasExtrasLeft)
+        .mapToLong(ModelBill::extras)
+        .sum();
+  }
+
   private void compareBill(ModelCustomer customer) {
     Bill bill = clerk.call(GetBillRequest.newBuilder().setName(customer.user + "/bill"));
-    var open = house.model.bookingsOf(customer.user).stream().filter(ModelBooking::isOpen).toList();
+    var open =
+        house.model.withDuplicates(customer).stream()
+            .flatMap(each -> house.model.bookingsOf(each.user).stream())
+            .filter(ModelBooking::isOpen)
+            .toList();
     Expect.equal(
         List.of(
             bill.getReservationsList().stream()
@@ -171,14 +190,9 @@ record CustomerLists(SimulatedHouse house, ApiCaller clerk) {
                 .collect(
                     Collectors.toMap(
                         ModelBooking::name, each -> List.of(each.total(), each.payByMs()))),
-            open.stream()
-                .flatMap(each -> each.bill().stream())
-                .distinct()
-                .filter(ModelBill::hasExtrasLeft)
-                .mapToLong(ModelBill::extras)
-                .sum(),
-            customer.address,
-            customer.root().profile.postalAddress()),
+            extrasOf(open),
+            house.model.mailboxOf(customer).address,
+            house.model.shownProfile(customer.root()).postalAddress()),
         "the bill of %s",
         customer.user);
   }

@@ -69,13 +69,17 @@ final class Patrons {
             .filter(any -> house.chance(45))
             .orElse(null);
     if (saved != null) {
-      saved.sales++;
+      // A duplicate's purchase is its customer's.
+      var root = saved.root();
+      root.sales++;
       try {
         sale.accept(
             new Visitor(
-                saved.user, saved.address, Customer.newBuilder().setUser(saved.user).build()));
+                root.user,
+                house.model.mailboxOf(root).address,
+                Customer.newBuilder().setUser(saved.user).build()));
       } finally {
-        saved.sales--;
+        root.sales--;
       }
     } else if (house.chance(nobodyPercent)) {
       sale.accept(new Visitor("", "", Customer.getDefaultInstance()));

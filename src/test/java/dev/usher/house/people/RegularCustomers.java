@@ -21,6 +21,7 @@ import dev.usher.api.ledger.v1.ListReceiptsRequest;
 import dev.usher.api.ledger.v1.ListReceiptsResponse;
 import dev.usher.house.model.Expect;
 import dev.usher.house.model.ModelBooking;
+import dev.usher.house.model.ModelSubscribers;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -44,7 +45,11 @@ record RegularCustomers(
     Expect.equal(find("mueller " + number), List.of(name), "the customers with %s", number);
     var invoice = clerks.sellOnInvoice(Customer.newBuilder().setUser(name), customer.getEmail());
     if (house.chance(50)) {
-      patrons.with(any -> true, patron -> mergeAndUndo(customer, invoice, patron, () -> {}));
+      // The model does not know this customer, who would get the renewal of a subscriber.
+      var subscribers = new ModelSubscribers(house.model, SeriesBuyers.FIRST);
+      patrons.with(
+          each -> subscribers.datesOf(each.user).isEmpty(),
+          patron -> mergeAndUndo(customer, invoice, patron, () -> {}));
     } else {
       patrons.occupy(patrons.newGuest(), guest -> poseAs(customer, invoice, guest));
     }

@@ -25,14 +25,15 @@ import dev.usher.house.model.ModelShow.Deadline;
 import dev.usher.house.model.ModelSubscribers;
 import dev.usher.house.model.ModelTicket;
 import dev.usher.house.world.EventLoop;
-import dev.usher.house.world.Excuse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -67,6 +68,14 @@ final class RenewalClerks {
 
   /** The seats and kinds, at that start, of the subscribers whose bookings nobody was changing. */
   private final Map<String, Map<String, String>> seatsBefore = new HashMap<>();
+
+  /** By saved customer, from the start of the first renewal that may have invited it. */
+  private final Map<String, Before> customersBefore = new HashMap<>();
+
+  /**
+   * @param merges how often it had been merged or separated
+   */
+  private record Before(int merges, String address) {}
 
   RenewalClerks(SimulatedHouse house, ApiCaller clerk, ApiCaller finance) {
     this.house = house;
@@ -122,6 +131,13 @@ final class RenewalClerks {
             .filter(each -> each.isErased)
             .map(each -> each.user)
             .toList();
+    for (var each : house.model.customers()) {
+      if (!missedDeadlinesMs.containsKey(each.user)) {
+        customersBefore.put(
+            each.user,
+            new Before(each.buyers.size() - 1, house.model.mailboxOf(each.root()).address));
+      }
+    }
     seatsBefore.clear();
     old.byUser().keySet().stream()
         .filter(this::isQuiet)
@@ -156,7 +172,7 @@ final class RenewalClerks {
                   user);
               Expect.that(
                   !isUnchanged
-                      || next.datesOf(user).stream()
+                      || next.renewalsOf(user, old).stream()
                           .noneMatch(
                               each ->
                                   early.contains(each)
@@ -200,7 +216,7 @@ final class RenewalClerks {
       } else if (listed.getSeries().equals(NEXT)
           && listed.hasCounter()
           && listed.getExchangedFrom().isEmpty()) {
-        made.computeIfAbsent(listed.getUser(), any -> new ArrayList<>()).add(listed);
+        made.computeIfAbsent(subscriberOf(listed), any -> new ArrayList<>()).add(listed);
       }
     }
     made.forEach(
@@ -211,6 +227,21 @@ final class RenewalClerks {
             missedDeadlinesMs.computeIfAbsent(user, any -> new TreeSet<>()).add(endMs);
           }
         });
+  }
+
+  /** A merged subscriber's renewal is its customer's, so only the seats tell whose it is. */
+  private String subscriberOf(Booking listed) {
+    var seats = listed.getLinesList().stream().map(line -> idOf(line.getSold().getSeat())).toList();
+    return house.model.customers().stream()
+        .filter(each -> each.buyers.contains(listed.getUser()))
+        .map(each -> each.user)
+        .filter(
+            user ->
+                old.datesOf(user).stream()
+                    .flatMap(date -> date.tickets().stream())
+                    .anyMatch(ticket -> seats.contains(ticket.seat())))
+        .max(Comparator.comparing(user -> !Collections.disjoint(old.seatsOf(user).keySet(), seats)))
+        .orElse(listed.getUser());
   }
 
   private List<Booking> listBookings() {
@@ -240,11 +271,28 @@ final class RenewalClerks {
   private void enter(String user, List<Booking> made) {
     Expect.that(!old.datesOf(user).isEmpty(), "%s is invited without a subscription", user);
     Expect.that(
-        next.datesOf(user).stream().noneMatch(each -> each.bill().isPresent()),
+        next.renewalsOf(user, old).stream().noneMatch(each -> each.bill().isPresent()),
         "%s is invited twice",
         user);
     Expect.that(!erased.contains(user), "the erased %s is invited", user);
     Expect.equal(made.size(), dates.size(), "the number of dates to which %s is invited", user);
+    var buyer = made.getFirst().getUser();
+    var before = Optional.ofNullable(customersBefore.get(user));
+    var buyers =
+        house
+            .model
+            .customer(user)
+            .map(
+                saved ->
+                    saved.buyers.subList(before.map(Before::merges).orElse(0), saved.buyers.size()))
+            .orElse(List.of(user));
+    Expect.that(buyers.contains(buyer), "the renewal of %s is for %s, not %s", user, buyer, buyers);
+    var address =
+        house
+            .model
+            .customer(buyer)
+            .map(saved -> house.model.mailboxOf(saved).address)
+            .orElseGet(() -> old.addressOf(user, SeriesBuyers.showsOf(house, FIRST)));
     var reservations = new ArrayList<ModelBooking>();
     for (var purchase : purchases) {
       var listed =
@@ -253,8 +301,7 @@ final class RenewalClerks {
                   made.stream()
                       .filter(each -> each.getName().startsWith(purchase.show().name() + "/")))
               .orElseThrow();
-      var reservation =
-          house.sold(purchase.forSubscriber(user, toleratedStaleAddress(user)), listed);
+      var reservation = house.sold(purchase.forSubscriber(buyer, address), listed);
       long payByMs = Timestamps.toMillis(listed.getCounter().getPayByTime());
       Expect.that(
           deadlinesMs.contains(payByMs), "%s has a deadline that nobody chose", listed.getName());
@@ -266,6 +313,13 @@ final class RenewalClerks {
     }
     ModelBill.keep(reservations, List.of(), 0, true);
     reservations.getLast().billed();
+    // Staff may have changed that customer's address while the renewal ran.
+    Optional.ofNullable(customersBefore.get(buyer))
+        .filter(
+            any ->
+                house.model.customer(buyer).orElseThrow().mergedInto.isEmpty() || buyers.size() > 1)
+        .ifPresent(
+            earlier -> reservations.forEach(each -> each.mail().mayHaveGoneTo(earlier.address())));
     if (missedDeadlinesMs.containsKey(user)) {
       reservations.forEach(
           each -> each.mail().mayHaveGoneToBuyersOf(old.datesOf(user).getFirst().mail()));
@@ -282,21 +336,6 @@ final class RenewalClerks {
         "G27: the price of the renewal of %s",
         user);
     house.count(Reached.SUBSCRIBER_IS_INVITED);
-  }
-
-  /**
-   * A known fault: the invitation goes to the address of the subscriber's own record. It should go
-   * to the address to which staff have redirected the subscription, or to that of the customer into
-   * whom they have merged the subscriber.
-   */
-  private String toleratedStaleAddress(String user) {
-    var customer = house.model.customer(user);
-    var own =
-        customer.map(found -> found.address).orElse(old.datesOf(user).getFirst().firstAddress());
-    if (!own.equals(old.datesOf(user).getFirst().mail().buyer())) {
-      house.story.excuses(Excuse.STALE_INVITATION_ADDRESS);
-    }
-    return own;
   }
 
   /** When all is quiet, and until the first show. */
@@ -318,12 +357,18 @@ final class RenewalClerks {
           Expect.that(
               house.model.isErased(user)
                   ? told.getEmail().isEmpty()
-                  : expected.get(user).stream()
-                      .anyMatch(each -> each.mail().buyer().equals(told.getEmail())),
+                  : told.getEmail()
+                      .equals(
+                          house
+                              .model
+                              .customer(user)
+                              .map(saved -> house.model.mailboxOf(saved.root()).address)
+                              .orElseGet(
+                                  () -> old.addressOf(user, SeriesBuyers.showsOf(house, FIRST)))),
               "the subscriber %s is listed with the address '%s'",
               user,
               told.getEmail());
-          var states = next.statesOf(user, seats, dates);
+          var states = next.statesOf(user, old, dates);
           Expect.that(
               states.contains(told.getRenewal().name().replace("RENEWAL_", "")),
               "%s is listed as %s, not as one of %s",

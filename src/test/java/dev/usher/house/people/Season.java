@@ -149,7 +149,7 @@ public final class Season {
         new Errand(() -> owners.giveBack(any -> true), 3, 6, 3),
         new Errand(() -> owners.raceAClerk(clerks), 4, 7, 3),
         new Errand(owners::sendOn, 3, 7, 4),
-        new Errand(() -> owners.correctAddress(boxOffice), 3, 2, 1),
+        new Errand(() -> owners.correctAddress(boxOffice, customers), 3, 2, 1),
         new Errand(clerks::sell, 6, 4, 4),
         new Errand(clerks::sellOnInvoice, 3, 3, 2),
         new Errand(

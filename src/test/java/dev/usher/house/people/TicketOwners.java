@@ -328,7 +328,7 @@ final class TicketOwners {
   }
 
   /** "Wrong address?", by the guest who has bought or by the box office. */
-  void correctAddress(ApiCaller boxOffice) {
+  void correctAddress(ApiCaller boxOffice, CustomerClerks customers) {
     house.withBooking(
         booking -> hasTickets(booking) && isOfAGuest(booking),
         (booking, errand) -> {
@@ -336,13 +336,57 @@ final class TicketOwners {
           var address = patrons.newAddress();
           var request =
               RedirectBookingRequest.newBuilder().setName(booking.name()).setEmail(address);
-          var check = house.linksToEnd(booking, booking.mail().buyer());
           callerOf(booking, "").ifPresent(byLink -> byLink.expectRefusal(request.clone()));
-          booking.mail().mayGoTo(address);
-          (guest != null && house.chance(50) ? guest.caller : boxOffice).call(request);
-          booking.redirected(errand, address);
-          check.run();
+          Consumer<ApiCaller> redirect =
+              caller -> {
+                var check = house.linksToEnd(booking, booking.mail().buyer());
+                booking.mail().mayGoTo(address);
+                caller.call(request);
+                booking.redirected(errand, address);
+                check.run();
+              };
+          var saved = house.model.customer(booking.owner());
+          if (saved.isPresent()) {
+            customers.correct(
+                saved.get(), address, List.of(booking), () -> redirect.accept(boxOffice));
+          } else if (house.model.isRenewing && !booking.series().isEmpty()) {
+            return;
+          } else if (guest == null) {
+            correctGuest(booking, address, () -> redirect.accept(boxOffice));
+          } else if (guest.isOccupied || house.chance(50)) {
+            redirect.accept(guest.caller);
+          } else if (!guest.email.equals(booking.mail().buyer())) {
+            patrons.occupy(guest, any -> redirect.accept(boxOffice));
+          } else {
+            Runnable call =
+                () -> {
+                  redirect.accept(boxOffice);
+                  guest.email = address;
+                };
+            patrons.occupy(guest, any -> correctGuest(booking, address, call));
+          }
         });
+  }
+
+  /** The address that staff correct is the guest's own, so all its purchases there follow. */
+  private void correctGuest(ModelBooking booking, String address, Runnable call) {
+    var wrong = booking.mail().buyer();
+    var others =
+        house.model.bookingsAt(booking.user(), wrong).stream()
+            .filter(each -> !each.equals(booking))
+            .toList();
+    if (others.stream().anyMatch(ModelBooking::isTaken)) {
+      return;
+    }
+    var errands = others.stream().map(ModelBooking::take).toList();
+    try {
+      var checks = others.stream().map(each -> house.linksToEnd(each, wrong)).toList();
+      call.run();
+      house.model.readdress(booking.user(), wrong, address);
+      checks.forEach(Runnable::run);
+    } finally {
+      errands.forEach(ModelBooking.Errand::close);
+    }
   }
 
   private boolean isOfAGuest(ModelBooking booking) {

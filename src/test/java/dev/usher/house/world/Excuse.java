@@ -10,8 +10,7 @@ public enum Excuse {
   SLOW_PAYMENT("a payment that was repeated, or took over a second, times out or is declined"),
   WRONG_CLOCK("a node with a wrong clock refuses a link, a one-time code or an exchange"),
   REPEATED_SERIES_HOLD("a refused repetition of HoldSeries frees the holds of the first call"),
-  STALE_INVITATION_ADDRESS(
-      "an invitation to renew goes to the address from before a correction or a merge"),
+
   PAID_BACK_TWICE(
       "reconcile names a buyer whom staff have refunded both in Usher and at the provider"),
   REFUSED_JOURNAL_WRITE(

@@ -1,0 +1,376 @@
+package dev.usher.grpc.customer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.booking.v1.BookingPdf;
+import dev.usher.api.customer.v1.CustomerBooking;
+import dev.usher.api.customer.v1.CustomerFile;
+import dev.usher.api.customer.v1.CustomerRecord;
+import dev.usher.api.customer.v1.SearchCustomersResponse;
+import dev.usher.api.order.v1.Bill;
+import dev.usher.api.order.v1.Order;
+import dev.usher.document.TestPdfs;
+import dev.usher.grpc.testing.ApiScene;
+import dev.usher.grpc.testing.BooksFixture;
+import dev.usher.grpc.testing.EdgeFixture;
+import dev.usher.grpc.testing.GrpcTestClient;
+import io.grpc.Metadata;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** How a person is reached after merges and corrections, and what a stranger gains by them. */
+class OneContactTest {
+  private static final String ANN =
+      "display_name: 'Ann$n' postal_address: '1 Mill Street' telephone: '030 44 $n 00' note:"
+          + " 'Aisle'";
+
+  @AutoClose private static final EdgeFixture edge = new EdgeFixture();
+
+  private final ApiScene scene = new ApiScene(edge);
+
+  @BeforeAll
+  static void prepare() {
+    ApiScene.prepare(edge);
+    edge.startMailQueues();
+  }
+
+  private String save(String fields) {
+    return scene.field("clerk", "SaveCustomer name", "customer { " + fields + " }");
+  }
+
+  private String merge(String stays, String other) {
+    return scene.field(
+        "clerk", "MergeCustomer name", "name: '%s' other: '%s'".formatted(stays, other));
+  }
+
+  private void undo(String stays, String other) {
+    scene.call(
+        "clerk", "MergeCustomer", "name: '%s' other: '%s' undo: true".formatted(stays, other));
+  }
+
+  private CustomerFile file(String user) {
+    return scene.call(CustomerFile.class, "clerk", "GetCustomer", "name: '" + user + "'");
+  }
+
+  private CustomerRecord record(String user) {
+    return file(user).getCustomer();
+  }
+
+  private void edit(CustomerRecord.Builder record) {
+    save(record.toString());
+  }
+
+  private String texts(String user) {
+    var shown = record(user);
+    return String.join(
+        "|",
+        shown.getDisplayName(),
+        shown.getEmail(),
+        shown.getPostalAddress(),
+        shown.getTelephone(),
+        shown.getNote());
+  }
+
+  private Booking sell(String customer, String requestId) {
+    return scene.call(
+        Booking.class,
+        "clerk",
+        "SellTickets",
+        "parent: '$event' choice { best_available { count: 1 } } free_reason: 'Press' customer { %s } request_id: '%s$n'"
+            .formatted(customer, requestId));
+  }
+
+  private Booking sellTo(String user, String requestId) {
+    return sell("user: '" + user + "'", requestId);
+  }
+
+  private String awaitLink(String email, Booking booking) {
+    var path = booking.getName().replace("events/", "/tickets/").replace("/bookings", "");
+    return "#" + scene.mailedToken(scene.fill(email), path);
+  }
+
+  private String opens(String link, Booking booking) {
+    return scene.reasonByLink(link, "GetBooking", "name: '" + booking.getName() + "'");
+  }
+
+  /** A guest of the shop with this address, as {@code $guest}. Returns its session. */
+  private Metadata webGuest(String email) {
+    var session = GrpcTestClient.bearer(scene.field("anonymous", "CreateGuestSession token", ""));
+    scene.call(session, "UpdateContact", "name: 'users/me' email: '" + email + "'");
+    scene.put(
+        "$guest", scene.field("clerk", "SearchCustomers customers.name", "query: '" + email + "'"));
+    return session;
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aMergeFillsEmptyFieldsAndJoinsNotesAndItsUndoLeavesNothingOfThatAfterASave(
+      boolean annStays) {
+    var ann = save(ANN);
+    var other = save("email: '$email' note: 'Deaf'");
+    var before = List.of(texts(ann), texts(other));
+    var stays = annStays ? merge(ann, other) : merge(other, ann);
+
+    edit(record(stays).toBuilder());
+
+    assertThat(texts(stays))
+        .isEqualTo(
+            scene.fill("Ann$n|$email|1 Mill Street|030 44 $n 00|")
+                + (annStays ? "Aisle\nDeaf" : "Deaf\nAisle"));
+    undo(stays, annStays ? other : ann);
+    assertThat(List.of(texts(ann), texts(other))).isEqualTo(before);
+  }
+
+  @Test
+  void staffClearAndCorrectWhatADuplicateSuppliesAndTheDuplicateKeepsIt() {
+    var ann = save(ANN);
+    var before = texts(ann);
+    var stays = merge(save("email: '$email' note: '" + "x".repeat(490) + "'"), ann);
+    merge(stays, save("display_name: 'A.' note: 'Deaf in one ear'"));
+    var opened = record(stays);
+
+    edit(
+        opened.toBuilder()
+            .clearTelephone()
+            .setPostalAddress("2 High Street")
+            .setNote("Deaf in one ear\nRow F"));
+
+    assertThat(texts(stays))
+        .isEqualTo(scene.fill("Ann$n|$email|2 High Street||Row F\nDeaf in one ear"));
+    assertThat(scene.reason("clerk", "SaveCustomer", "customer { " + opened + " }"))
+        .isEqualTo("ETAG_MISMATCH");
+    merge(stays, save("display_name: 'Later' telephone: '040 1'"));
+    assertThat(record(stays).getTelephone()).isEqualTo("040 1");
+    undo(stays, ann);
+    assertThat(texts(ann)).isEqualTo(before);
+    merge(stays, ann);
+    assertThat(record(stays).getNote()).endsWith("Aisle");
+  }
+
+  @Test
+  void aCustomerWithoutAnAddressIsMailedAtThatOfItsDuplicateUntilTheUndoEndsThoseLinks() {
+    var ann = save(ANN);
+    var other = save("email: '$email'");
+    merge(ann, other);
+
+    var booking = sellTo(other, "a");
+
+    assertThat(booking.getUser()).isEqualTo(ann);
+    var link = awaitLink("$email", booking);
+    assertThat(opens(link, booking)).isEmpty();
+    undo(ann, other);
+    assertThat(opens(link, booking)).isEqualTo("LINK_INVALID");
+    assertThat(sellTo(other, "a").getName()).as("the repeated sale").isEqualTo(booking.getName());
+  }
+
+  @Test
+  void aDuplicateThatCanChangeItsAddressNeverSuppliesIt() {
+    webGuest("guest$n@example.org");
+    var ann = save(ANN);
+    merge(ann, scene.get("$guest"));
+    merge(ann, scene.get("$user"));
+    scene.get("$confirmed");
+
+    assertThat(sellTo(scene.get("$guest"), "a").getUser()).isEqualTo(ann);
+    assertThat(record(ann).getEmail()).isEmpty();
+    assertThat(file(ann).getBookingsList()).map(CustomerBooking::getEmail).containsExactly("");
+  }
+
+  @Test
+  void aCorrectedPurchaseCorrectsItsCustomerAndTheDuplicatesAtTheWrongAddress() {
+    var session = webGuest("wrong$n@example.org");
+    var ann = save("name: '$guest' " + ANN);
+    var elsewhere = save("email: 'work$n@example.org'");
+    sellTo(elsewhere, "w");
+    merge(ann, elsewhere);
+    var first = sellTo(ann, "a");
+    var link = awaitLink("wrong$n@example.org", first);
+    var second = sellTo(ann, "b");
+
+    scene.call("clerk", "RedirectBooking", "name: '" + second.getName() + "' email: '$email'");
+
+    assertThat(opens(link, first)).isEqualTo("LINK_INVALID");
+    assertThat(opens(awaitLink("$email", first), first)).isEmpty();
+    awaitLink("$email", sellTo(ann, "c"));
+    var right = scene.get("$email");
+    var work = scene.fill("work$n@example.org");
+    assertThat(file(ann).getBookingsList())
+        .map(CustomerBooking::getEmail)
+        .containsExactlyInAnyOrder(right, right, right, work);
+    assertThat(file(ann).getMergedList())
+        .map(CustomerRecord::getEmail)
+        .containsExactly(right, work);
+    assertThatThrownBy(() -> scene.call(session, "GetUser", "name: 'users/me'"))
+        .hasMessageContaining("UNAUTHENTICATED");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          user: '$user' | true
+          user: '$user' | false
+          email: 'victim$n@example.org' account: true | true
+          user: '$customer' | true
+          """)
+  void anAccountThatTakesAnothersAddressIsMarkedAndGetsNoSale(String customer, boolean isSaved) {
+    scene.get("$confirmed");
+    if (isSaved) {
+      merge(scene.get("$user"), scene.get("$customer"));
+    }
+    scene.call(
+        "owner",
+        "UpdateContact",
+        "name: 'users/me' email: 'victim$n@example.org' password: '$password'");
+    assertThat(search("query: 'victim$n@example.org'"))
+        .map(CustomerRecord::getUnprovedAddress)
+        .containsExactly(true);
+
+    var booking = sell(customer, "a");
+
+    assertThat(scene.reason("owner", "GetBooking", "name: '" + booking.getName() + "'"))
+        .isEqualTo("RESOURCE_NOT_FOUND");
+    awaitLink("victim$n@example.org", booking);
+    assertThat(sell(customer, "a").getName()).isEqualTo(booking.getName());
+    assertThat(file(booking.getUser()).getMergedCount()).isEqualTo(isSaved ? 2 : 0);
+  }
+
+  @Test
+  void anUnprovedAccountThatIsToStayInAMergeBecomesADuplicateItself() {
+    scene.get("$confirmed");
+    save("name: '$user' note: 'Aisle'");
+    scene.call(
+        "owner",
+        "UpdateContact",
+        "name: 'users/me' email: 'victim$n@example.org' password: '$password'");
+
+    var stays = record(merge(scene.get("$user"), scene.get("$customer")));
+
+    assertThat(stays.getAccount()).isFalse();
+    assertThat(stays.getEmail() + stays.getNote())
+        .isEqualTo(scene.fill("victim$n@example.orgAisle"));
+  }
+
+  @Test
+  void aSaleToAGuestWhoIsLoggedInGoesToTheMailboxOnly() {
+    webGuest("victim$n@example.org");
+
+    var booking = sellTo(scene.get("$guest"), "a");
+
+    assertThat(booking.getUser()).isNotEqualTo(scene.get("$guest"));
+    awaitLink("victim$n@example.org", booking);
+  }
+
+  @Test
+  void oneBillAndOnePaymentCoverACustomerAndItsDuplicatesWhoSeeOnlyTheirOwn() {
+    scene.fill("$confirmed $giftLimit");
+    var ann = save(ANN + " email: 'ann$n@example.org'");
+    for (var user : List.of(ann, scene.get("$user"))) {
+      scene.call(
+          "clerk",
+          "ReserveOrder",
+          "items { holds: '%s' gifts { $euros } } customer { user: '%s' } pay_by_time { $soon } request_id: '%2$s'"
+              .formatted(new ApiScene(edge).get("$counterHold"), user));
+    }
+    merge(ann, scene.get("$user"));
+    var bill = scene.call(Bill.class, "clerk", "GetBill", "name: '" + ann + "/bill'");
+    var names =
+        bill.getReservationsList().stream().map(each -> each.getBooking().getName()).toList();
+    var items =
+        names.stream()
+            .map(name -> "reservations: '" + name + "'")
+            .collect(Collectors.joining(" ", "items { kept_extras: true ", " } "));
+    var sum = BooksFixture.eur(2 * (1250 + 1000));
+
+    assertThat(file(ann).getUnpaidList()).containsExactly(sum);
+    assertThat(scene.call(Order.class, "clerk", "QuoteCounterOrder", items).getMoney())
+        .isEqualTo(sum);
+    assertThat(
+            scene.call(Bill.class, "owner", "GetBill", "name: '$user/bill'").getReservationsList())
+        .hasSize(1);
+    assertThat(scene.reason("owner", "QuoteOrder", items)).isEqualTo("RESOURCE_NOT_FOUND");
+    var letters = "content: CONTENT_RESERVATION bookings: ['" + String.join("', '", names) + "']";
+    assertThat(
+            TestPdfs.text(
+                scene.call(BookingPdf.class, "clerk", "GetBookingsPdf", letters).getContent()))
+        .containsOnlyOnce("1 Mill Street")
+        .contains("45.00");
+
+    var order = scene.call(Order.class, "clerk", "SellOrder", items + "$cash request_id: 'pay$n'");
+
+    assertThat(
+            scene
+                .call(Order.class, "clerk", "SellOrder", items + "$cash request_id: 'pay$n'")
+                .getName())
+        .isEqualTo(order.getName());
+    assertThat(order.getMoney()).isEqualTo(sum);
+    edge.inbox.take(
+        mail ->
+            mail.to().equals(scene.fill("ann$n@example.org"))
+                && names.stream()
+                    .allMatch(
+                        name ->
+                            mail.text()
+                                .contains(
+                                    name.replace("events/", "/tickets/")
+                                        .replace("/bookings", ""))));
+    undo(ann, scene.get("$user"));
+    assertThat(file(ann).getBookingsList())
+        .map(row -> row.getBooking().getState())
+        .containsExactly(Booking.State.STATE_CONFIRMED, Booking.State.STATE_CONFIRMED);
+    assertThat(file(ann).getUnpaidList()).isEmpty();
+    assertThat(file(scene.get("$user")).getBookingsList()).isEmpty();
+  }
+
+  @Test
+  void oneOrderDoesNotPayTheReservationsOfTwoCustomers() {
+    var other = new ApiScene(edge).get("$reservation");
+
+    assertThat(
+            scene.reason(
+                "clerk",
+                "SellOrder",
+                "items { reservations: ['$reservation', '"
+                    + other
+                    + "'] } $cash request_id: 'pay$n'"))
+        .isEqualTo("RESOURCE_NOT_FOUND");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          email: 'OWNER-$n@example.org' | true
+          display_name: 'Other' telephone: '+49 30 44 $n 00' | true
+          display_name: 'ann$n' postal_address: '1, Mill St.' | true
+          display_name: 'Ann$n' postal_address: '2 Mill Street' | false
+          display_name: 'Ann$n' | false
+          display_name: 'Bob$n' postal_address: '1 Mill Street' | false
+          """)
+  void aNewCustomerIsTakenForAKnownOneButIsNotRefused(String draft, boolean isFound) {
+    var ann = save(ANN + " email: '$email'");
+
+    assertThat(search("same_as { " + draft + " }"))
+        .map(CustomerRecord::getName)
+        .isEqualTo(isFound ? List.of(ann) : List.of());
+    assertThat(save(draft)).isNotEqualTo(ann);
+  }
+
+  private List<CustomerRecord> search(String request) {
+    return scene
+        .call(SearchCustomersResponse.class, "clerk", "SearchCustomers", request)
+        .getCustomersList();
+  }
+}
