@@ -109,6 +109,8 @@ class ArchitectureTest {
     var ownAccount = in("auth grpc.account").or(named("FaultMail", "WishOwners"));
     // A search also finds a person by what is outdated.
     var searches = named("KnownUser", "BookingSearch", "OrderSearch");
+    // These change what is stored, and so begin with that.
+    var writers = named("AddressRpcHandler", "ReservationUpdate", "ImportedBuyers");
 
     classes()
         .that()
@@ -117,7 +119,7 @@ class ArchitectureTest {
         .accessTargetWhere(readsOne)
         .check(production);
     noClasses()
-        .that(not(in("directory").or(ownAccount).or(searches)))
+        .that(not(in("directory").or(ownAccount).or(searches).or(writers)))
         .should()
         .accessTargetWhere(readsOne)
         .check(production);

@@ -260,6 +260,11 @@ public interface AccountDirectoryView {
       return ContentEtag.of(editable.build());
     }
 
+    /** Whether it has a role other than that of a customer. */
+    public boolean isStaff() {
+      return roles.stream().anyMatch(role -> !role.equals("CUSTOMER"));
+    }
+
     /** Whether it has a profile. */
     public boolean isCustomer() {
       return account.hasProfile();
@@ -306,21 +311,30 @@ public interface AccountDirectoryView {
     }
 
     /** Whether two bookings go to the same address, and their links have ended equally often. */
-    public boolean hasSameAddress(String eventId, String bookingId, BookingAddress other) {
-      var own = addressOf(eventId, bookingId);
+    public boolean hasSameAddress(String one, String another) {
+      var own = BookingAddresses.of(this, one);
+      var other = BookingAddresses.of(this, another);
       return own.getEmail().equals(other.getEmail())
           && own.getLinkVersion() == other.getLinkVersion();
     }
 
+    /** Whether two purchases go to the same address. They are named by {@link #bookingKey}. */
+    public boolean hasSameEmail(String one, String other) {
+      return BookingAddresses.of(this, one)
+          .getEmail()
+          .equals(BookingAddresses.of(this, other).getEmail());
+    }
+
+    /** Whether a purchase goes to the user's own address, as new ones do. */
+    public boolean isAtOwnAddress(String purchase) {
+      return BookingAddresses.of(this, purchase).getEmail().equals(email);
+    }
+
     /**
-     * The command that gives new purchases the address of the one that they follow. Empty if that
-     * is the user's own address, or if the first has been given an address since, as when a request
-     * is repeated. Purchases are named by {@link #bookingKey}.
+     * The command that gives new purchases the address of an earlier one; empty if they have it.
      */
     public Optional<DirectoryCommand> passAddressOn(String from, List<String> to) {
-      var address = BookingAddresses.of(this, from).getEmail();
-      if (address.equals(email)
-          || !BookingAddresses.of(this, to.getFirst()).getEmail().equals(email)) {
+      if (hasSameEmail(from, to.getFirst())) {
         return Optional.empty();
       }
       var command = DirectoryCommand.newBuilder();
@@ -328,7 +342,7 @@ public interface AccountDirectoryView {
           .getSetBookingAddressBuilder()
           .setUserId(userId)
           .setBooking(to.getFirst())
-          .setEmail(address)
+          .setEmail(BookingAddresses.of(this, from).getEmail())
           .addAllParts(to.subList(1, to.size()));
       return Optional.of(command.build());
     }

@@ -117,6 +117,8 @@ public enum ClusterFeature {
    * and one order pays their reservations.
    */
   ONE_CONTACT(ClusterVersion.V8),
+  /** A report of theft ends links in the system group, and a reservation knows when it closed. */
+  ENDED_LINKS(ClusterVersion.V8),
   /** Any booking can have several payments, not only one of the counter. */
   PAYMENT_ROWS(ClusterVersion.V6);
 

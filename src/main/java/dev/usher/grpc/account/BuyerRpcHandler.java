@@ -140,7 +140,7 @@ public final class BuyerRpcHandler {
       links.offerConfirmation(user, call);
     }
     if (byStaff || !user.guest()) {
-      links.offerNewLinks(user.userId(), call);
+      links.offerNewLinks(user.userId(), any -> true, call);
     }
   }
 
@@ -233,7 +233,7 @@ public final class BuyerRpcHandler {
                     replyTo),
             call);
     links.notify(created.user(), AccountMails.Change.PASSWORD, call);
-    links.offerNewLinks(created.user().userId(), call);
+    links.offerNewLinks(created.user().userId(), any -> true, call);
     return withHoldsOfGuest(created, call);
   }
 

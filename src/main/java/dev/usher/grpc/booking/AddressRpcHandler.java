@@ -4,6 +4,7 @@ import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.RedirectBookingRequest;
 import dev.usher.auth.Role;
 import dev.usher.directory.AccountDirectoryView.User;
+import dev.usher.directory.Contact;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.directory.proto.SetBookingAddress;
 import dev.usher.error.ErrorReason;
@@ -13,6 +14,7 @@ import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.account.BuyerRpcHandler;
 import dev.usher.grpc.account.LinkMailer;
+import dev.usher.grpc.account.TheftReports;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.booking.Exchanges;
@@ -46,10 +48,8 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
       return booking;
     }
     var ids = ResourceNames.match(booking.getName(), "events", "bookings").orElseThrow();
-    var buyer = call.readDirectory(view -> view.user(buyerId));
-    var email =
-        buyer.map(user -> user.addressOf(ids.getFirst(), ids.getLast()).getEmail()).orElse("");
-    return booking.toBuilder().setEmail(email).build();
+    var buyer = call.readDirectory(view -> view.contactOf(buyerId, ids.getFirst(), ids.getLast()));
+    return booking.toBuilder().setEmail(buyer.map(Contact::email).orElse("")).build();
   }
 
   Booking redirect(RedirectBookingRequest in, CallContext call) {
@@ -109,6 +109,9 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
       }
       mails.count(call.client(), "tickets", email);
     }
+    if (!address.getEmail().equals(email)) {
+      TheftReports.endLinks(booking, call);
+    }
     var command =
         SetBookingAddress.newBuilder()
             .setUserId(buyer.userId())
@@ -119,10 +122,23 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
           User.bookingKey(part.getBooking().getEventId(), part.getBooking().getBookingId()));
     }
     var fingerprint = Bytes.wrap(RequestIds.sha256(address.getBooking(), email));
-    call.propose(
-        call.requestKey(),
-        fingerprint,
-        DirectoryCommand.newBuilder().setSetBookingAddress(command).build());
+    var change = DirectoryCommand.newBuilder();
+    // A buyer may only send a gift elsewhere, but staff correct the person.
+    if (!call.has(Role.BOX_OFFICE)
+        || !buyer.guest()
+        || !buyer.isAtOwnAddress(address.getBooking())) {
+      call.propose(call.requestKey(), fingerprint, change.setSetBookingAddress(command).build());
+      return;
+    }
+    change.getSetContactBuilder().setUserId(buyer.userId()).setEmail(email).setByStaff(true);
+    call.propose(call.requestKey(), fingerprint, change.build());
+    if (!address.getEmail().equals(email)) {
+      var mailed = command.addParts(address.getBooking()).getPartsList();
+      mails.offerNewLinks(
+          buyer.userId(),
+          each -> !mailed.contains(User.bookingKey(each.getEventId(), each.getBookingId())),
+          call);
+    }
   }
 
   private static void renewParts(User buyer, BookingRecord order, CallContext call) {

@@ -4,7 +4,6 @@ import dev.usher.api.booking.v1.Booking;
 import dev.usher.auth.Role;
 import dev.usher.auth.link.LinkSigner;
 import dev.usher.directory.AccountDirectoryView.User;
-import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.raft.Bytes;
@@ -12,6 +11,7 @@ import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.proto.BookingRecord;
+import java.util.List;
 import java.util.Optional;
 
 /** The link of a reservation, and the way from there to the booking that replaces it. */
@@ -80,7 +80,7 @@ public final class ReservationLinks {
                     .setEventId(ids.getFirst())
                     .setBookingId(ids.getLast())
                     .build())
-        .filter(paying -> addressOf(customer, paying).equals(addressOf(customer, record)))
+        .filter(paying -> customer.hasSameEmail(keyOf(paying), keyOf(record)))
         .ifPresent(
             paying ->
                 counter
@@ -96,21 +96,13 @@ public final class ReservationLinks {
       String eventId,
       String bookingId,
       CallContext call) {
-    var email = addressOf(customer, reservation);
-    var next = customer.addressOf(eventId, bookingId);
-    if (!Reservations.isOpen(reservation) || email.equals(next.getEmail())) {
-      return;
-    }
-    var command = DirectoryCommand.newBuilder();
-    command
-        .getSetBookingAddressBuilder()
-        .setUserId(customer.userId())
-        .setBooking(next.getBooking())
-        .setEmail(email);
-    call.propose("", Bytes.EMPTY, command.build());
+    customer
+        .passAddressOn(keyOf(reservation), List.of(User.bookingKey(eventId, bookingId)))
+        .filter(any -> Reservations.isOpen(reservation))
+        .ifPresent(command -> call.propose("", Bytes.EMPTY, command));
   }
 
-  private static String addressOf(User customer, BookingRecord booking) {
-    return customer.addressOf(booking.getEventId(), booking.getBookingId()).getEmail();
+  private static String keyOf(BookingRecord booking) {
+    return User.bookingKey(booking.getEventId(), booking.getBookingId());
   }
 }

@@ -106,6 +106,8 @@ public record ExchangeRpcHandler(
     var from = User.bookingKey(old.getEventId(), old.getBookingId());
     var to = List.of(User.bookingKey(next.getEventId(), next.getBookingId()));
     call.readDirectory(view -> userId.flatMap(view::user))
+        // After a repeated request the new booking may have been redirected since.
+        .filter(user -> user.isAtOwnAddress(to.getFirst()))
         .flatMap(user -> user.passAddressOn(from, to))
         .ifPresent(command -> call.propose("", Bytes.EMPTY, command));
   }

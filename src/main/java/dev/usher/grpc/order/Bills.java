@@ -5,18 +5,16 @@ import static dev.usher.environment.Waiting.await;
 import dev.usher.booking.order.Basket;
 import dev.usher.booking.order.OrderQuote;
 import dev.usher.directory.AccountDirectoryView.User;
-import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.account.LinkEnds;
 import dev.usher.grpc.booking.BookingRpcHandler;
 import dev.usher.raft.Bytes;
 import dev.usher.seats.CustomerBill;
-import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.proto.BookingRecord;
-import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.ChangeReservation;
 import dev.usher.seats.proto.GiftRecord;
 import dev.usher.seats.proto.OrderPart;
@@ -74,9 +72,7 @@ final class Bills {
     Predicate<BookingRecord> isWanted =
         each ->
             each.getUserId().equals(anchor.getUserId())
-                ? user.stream()
-                    .allMatch(
-                        found -> goTogether(found, Exchanges.refOf(each), Exchanges.refOf(anchor)))
+                ? user.stream().allMatch(found -> isOnBill(found, anchor, each, call))
                 : OrderReads.isStaff(call);
     return new Found(read(anchor.getUserId(), isWanted, call), user);
   }
@@ -100,12 +96,14 @@ final class Bills {
         : "";
   }
 
-  /** Whether one link opens both. */
-  static boolean goTogether(User user, BookingRef one, BookingRef other) {
-    return user.hasSameAddress(
-        one.getEventId(),
-        one.getBookingId(),
-        user.addressOf(other.getEventId(), other.getBookingId()));
+  /** Whether the caller finds a reservation on the bill that is named after the anchor. */
+  static boolean isOnBill(
+      User user, BookingRecord anchor, BookingRecord reservation, CallContext call) {
+    return call.isByLink()
+        ? LinkEnds.opens(user, anchor, reservation)
+        : user.hasSameAddress(
+            User.bookingKey(reservation.getEventId(), reservation.getBookingId()),
+            User.bookingKey(anchor.getEventId(), anchor.getBookingId()));
   }
 
   /**
@@ -113,30 +111,24 @@ final class Bills {
    * reservations.
    */
   static void passAddressOn(User user, BasketRequest items, CallContext call) {
-    var addresses =
+    var parts =
         items.wanted().getPartsList().stream()
             .map(OrderPart::getBooking)
-            .map(part -> user.addressOf(part.getEventId(), part.getBookingId()).getEmail())
-            .distinct()
+            .map(part -> User.bookingKey(part.getEventId(), part.getBookingId()))
             .toList();
-    var ofOrder = user.addressOf(BookingName.ORDERS, items.orderId());
-    if ((addresses.size() == 1 && addresses.getFirst().equals(ofOrder.getEmail()))
+    var order = User.bookingKey(BookingName.ORDERS, items.orderId());
+    if (parts.stream().allMatch(part -> user.hasSameEmail(part, order))
         || await(OrderReads.saga(call).read(items.orderId())).isPresent()) {
       return;
     }
-    if (addresses.size() > 1) {
+    if (!parts.stream().allMatch(part -> user.hasSameEmail(part, parts.getFirst()))) {
       throw ApiErrors.invalidField(
           ErrorReason.FIELD_INVALID,
           "items.reservations",
           "are mailed to different addresses; pay them separately");
     }
-    var command = DirectoryCommand.newBuilder();
-    command
-        .getSetBookingAddressBuilder()
-        .setUserId(user.userId())
-        .setBooking(ofOrder.getBooking())
-        .setEmail(addresses.getFirst());
-    call.propose("", Bytes.EMPTY, command.build());
+    user.passAddressOn(parts.getFirst(), List.of(order))
+        .ifPresent(command -> call.propose("", Bytes.EMPTY, command));
   }
 
   /**

@@ -242,17 +242,19 @@ public record OrderProtoMapper(
       message
           .getGiftsBuilder(i)
           .setVoucher(buyer.isPresent() ? withCode(voucher) : voucher(voucher, nowMs).build())
-          .setReturnable(voucher.isUnused() && Orders.isInGiftReturnPeriod(order, nowMs));
+          .setReturnable(
+              voucher.isUnused()
+                  && showsCode(voucher)
+                  && Orders.isInGiftReturnPeriod(order, nowMs));
     }
   }
 
   /** The order's link leads to a new link of the part only once it has been replaced too. */
   private Optional<String> linkOfPart(User buyer, BookingRecord order, BookingRef part) {
     int ended = Exchanges.find(order, part).map(ExchangeRecord::getEndedLinks).orElse(0);
-    var ofPart = buyer.addressOf(part.getEventId(), part.getBookingId());
-    var ofOrder = buyer.addressOf(order.getEventId(), order.getBookingId());
-    return ofPart.getLinkVersion() == ofOrder.getLinkVersion()
-            && ofPart.getEmail().equals(ofOrder.getEmail())
+    return buyer.hasSameAddress(
+            User.bookingKey(part.getEventId(), part.getBookingId()),
+            User.bookingKey(order.getEventId(), order.getBookingId()))
         ? Optional.of(codes.signer().bookingLink(buyer, part, ended).pathAndFragment())
         : Optional.empty();
   }

@@ -55,13 +55,36 @@ public record JobMailer(
   /** RFC 2606 reserves this domain. The buyers of benchmarks and load tests have it. */
   private static final String NO_MAIL = ".invalid";
 
+  /** The user whose links a mail has, with the address and language of the job's purchase. */
+  record Addressee(User user, String address, String language) {
+    static Optional<Addressee> find(AccountDirectoryView view, String userId, MailJob job) {
+      return view.contactOf(userId, job.getEventId(), job.getBookingId())
+          .map(
+              to ->
+                  new Addressee(
+                      view.user(userId).orElseThrow(),
+                      EmailAddresses.find(to.email()).orElse(to.email()),
+                      to.language()));
+    }
+
+    String userId() {
+      return user.userId();
+    }
+  }
+
+  /** Linearizable. Empty if the user is erased or gets no mail any more. */
+  Optional<Addressee> readAgain(Addressee to, MailJob job) {
+    return await(directory.read(view -> Addressee.find(view, to.userId(), job), TIMEOUT))
+        .filter(now -> isMailable(now.address()));
+  }
+
   /** Whether an address gets mail. */
   public static boolean isMailable(String email) {
     return !email.isEmpty() && !email.endsWith(NO_MAIL);
   }
 
   /** One for each job. Linearizable, so that an erasure or a corrected address counts at once. */
-  List<Optional<User>> recipients(Replica<SeatGroupView> group, List<MailJob> jobs) {
+  List<Optional<Addressee>> recipients(Replica<SeatGroupView> group, List<MailJob> jobs) {
     if (jobs.isEmpty()) {
       return List.of();
     }
@@ -75,8 +98,8 @@ public record JobMailer(
                         i ->
                             userIds
                                 .get(i)
-                                .flatMap(view::user)
-                                .filter(user -> isMailable(addressOf(user, jobs.get(i)))))
+                                .flatMap(id -> Addressee.find(view, id, jobs.get(i)))
+                                .filter(to -> isMailable(to.address())))
                     .toList(),
             TIMEOUT));
   }
@@ -110,7 +133,7 @@ public record JobMailer(
    * @return writes the mail, which is empty if there is nothing left to say
    */
   Supplier<Optional<Mail>> prepare(
-      SeatGroups seats, Replica<SeatGroupView> group, MailJob job, User recipient) {
+      SeatGroups seats, Replica<SeatGroupView> group, MailJob job, Addressee recipient) {
     if (MailRules.isForWish(job)) {
       return prepareForWish(group, job, recipient);
     }
@@ -118,8 +141,7 @@ public record JobMailer(
     if (OrderMailer.writes(job)) {
       var series = await(group.readStale(view -> view.ledger().lastReceipt().getSeries()));
       var writer = orders.prepare(recipient);
-      return () ->
-          writer.get().map(letter -> letter.to(addressOf(recipient, job), id(job, series)));
+      return () -> writer.get().map(letter -> letter.to(recipient.address(), id(job, series)));
     }
     var stored =
         await(
@@ -131,7 +153,7 @@ public record JobMailer(
     var current =
         stored.get().booking().getIssuesCount() == 0
             ? Optional.of(recipient)
-            : await(directory.read(view -> view.user(recipient.userId()), TIMEOUT));
+            : readAgain(recipient, job);
     if (current.isEmpty()) {
       return Optional::empty;
     }
@@ -141,8 +163,7 @@ public record JobMailer(
             ? billLetter(seats, stored.get().booking(), to)
             : Optional.<Letter>empty();
     if (bill.isPresent()) {
-      return () ->
-          bill.map(letter -> letter.to(addressOf(to, job), id(job, stored.get().series())));
+      return () -> bill.map(letter -> letter.to(to.address(), id(job, stored.get().series())));
     }
     var notice = await(group.readStale(view -> view.mail().notice(job.getRevision())));
     var booking = complete(stored.get(), to);
@@ -151,21 +172,26 @@ public record JobMailer(
     return () ->
         letters
             .write(job, notice, other)
-            .map(letter -> letter.to(addressOf(to, job), id(job, stored.get().series())));
+            .map(letter -> letter.to(to.address(), id(job, stored.get().series())));
   }
 
   /** Empty unless the reservation is open, and its customer has more to pay than that. */
-  private Optional<Letter> billLetter(SeatGroups seats, BookingRecord reservation, User to) {
+  private Optional<Letter> billLetter(SeatGroups seats, BookingRecord reservation, Addressee to) {
     if (!Reservations.isOpen(reservation) || !ClusterFeature.BILLS.isOn(seats.all())) {
       return Optional.empty();
     }
-    var address = to.addressOf(reservation.getEventId(), reservation.getBookingId());
+    var key = User.bookingKey(reservation.getEventId(), reservation.getBookingId());
+    var ids = await(directory.replica().readStale(view -> view.idsOfCustomer(to.userId())));
     var bill =
         await(
             CustomerBill.read(
                 seats,
-                List.of(to.userId()),
-                each -> to.hasSameAddress(each.getEventId(), each.getBookingId(), address),
+                ids,
+                each ->
+                    each.getUserId().equals(to.userId())
+                        && to.user()
+                            .hasSameAddress(
+                                User.bookingKey(each.getEventId(), each.getBookingId()), key),
                 TIMEOUT));
     if (bill.items().size() < 2 && bill.extras().isEmpty()) {
       return Optional.empty();
@@ -174,22 +200,22 @@ public record JobMailer(
     var said =
         BillPapers.of(
             bill, reservation, papers, settings, await(papers.letterhead(settings)), to.language());
-    return Optional.of(BillLetter.write(said, signer().billLink(to, reservation)));
+    return Optional.of(BillLetter.write(said, signer().billLink(to.user(), reservation)));
   }
 
   BookingLetters letters(
-      Replica<SeatGroupView> group, BookingPapers booking, User to, RefundParagraphs refunds) {
+      Replica<SeatGroupView> group, BookingPapers booking, Addressee to, RefundParagraphs refunds) {
     var pictureId = booking.event().getPictureId();
     var picture = await(group.readStale(view -> view.picture(pictureId)));
     return new BookingLetters(
         booking,
-        signer().bookingLink(to, booking.booking()),
+        signer().bookingLink(to.user(), booking.booking()),
         printer,
         () -> picture.map(file -> pictures.of(pictureId, file)).orElse(ByteString.EMPTY),
         refunds);
   }
 
-  BookingPapers complete(BookingPapers.Stored stored, User to) {
+  BookingPapers complete(BookingPapers.Stored stored, Addressee to) {
     var booking = stored.booking();
     var parties =
         await(
@@ -210,13 +236,13 @@ public record JobMailer(
         job.getKind() == MailJob.Kind.KIND_SENT
             ? TicketHolders.holderOfIssue(booking, issue)
             : TicketHolders.senderOfIssue(booking, issue);
-    return await(directory.replica().readStale(view -> view.user(userId)))
-        .map(user -> addressOf(user, job))
+    return await(directory.replica().readStale(view -> Addressee.find(view, userId, job)))
+        .map(Addressee::address)
         .orElse("");
   }
 
   private Supplier<Optional<Mail>> prepareForWish(
-      Replica<SeatGroupView> group, MailJob job, User to) {
+      Replica<SeatGroupView> group, MailJob job, Addressee to) {
     var series = await(group.readStale(view -> view.ledger().lastReceipt().getSeries()));
     var house = await(directory.replica().readStale(AccountDirectoryView::house));
     var letterhead = await(papers.letterhead(house));
@@ -226,33 +252,28 @@ public record JobMailer(
       return () ->
           wish.flatMap(
                   found -> found.write(job, letterhead, to.language(), papers.clusterZone(), link))
-              .map(letter -> letter.to(addressOf(to, job), id(job, series)));
+              .map(letter -> letter.to(to.address(), id(job, series)));
     }
     var offer = await(group.readStale(view -> OfferLetter.find(view, job)));
     var link =
-        to.guest()
+        to.user().guest()
             ? wishLink(job, to)
             : "/events/" + job.getEventId() + "/holds/" + job.getBookingId();
     return () ->
         offer
-            .map(found -> found.write(letterhead, to, papers.clusterZone(), link))
-            .map(letter -> letter.to(addressOf(to, job), id(job, series)));
+            .map(found -> found.write(letterhead, to.user(), papers.clusterZone(), link))
+            .map(letter -> letter.to(to.address(), id(job, series)));
   }
 
   /** Opens a wish without a login. Every mail about the wish of a guest needs it. */
-  private String wishLink(MailJob job, User owner) {
-    var wish = new WaitlistTokens.OwnedWish(owner, job.getEventId(), job.getBookingId());
+  private String wishLink(MailJob job, Addressee owner) {
+    var wish = new WaitlistTokens.OwnedWish(owner.user(), job.getEventId(), job.getBookingId());
     return WaitlistTokens.link(job.getEventId(), new WaitlistTokens(signer()).of(wish));
   }
 
   LinkSigner signer() {
     return await(links.get(TIMEOUT))
         .orElseThrow(() -> new IllegalStateException("the secret for links is not ready"));
-  }
-
-  static String addressOf(User user, MailJob job) {
-    var email = user.addressOf(job.getEventId(), job.getBookingId()).getEmail();
-    return EmailAddresses.find(email).orElse(email);
   }
 
   /** A restored cluster gives revisions again, but has a new series. */

@@ -92,9 +92,18 @@ class OneContactTest {
     return sell("user: '" + user + "'", requestId);
   }
 
-  private String awaitLink(String email, Booking booking) {
-    var path = booking.getName().replace("events/", "/tickets/").replace("/bookings", "");
-    return "#" + scene.mailedToken(scene.fill(email), path);
+  private String emailOf(Booking booking) {
+    return scene.field("clerk", "GetBooking email", "name: '" + booking.getName() + "'");
+  }
+
+  private Booking reserve(String user) {
+    var request = "parent: '$event' $choice customer { user: '" + user + "' } request_id: 'r$n'";
+    return scene.call(Booking.class, "clerk", "ReserveTickets", request);
+  }
+
+  private String linkOf(Booking reservation) {
+    return scene.field(
+        "clerk", "GetBooking counter.payment_link", "name: '" + reservation.getName() + "'");
   }
 
   private String opens(String link, Booking booking) {
@@ -161,14 +170,15 @@ class OneContactTest {
     var other = save("email: '$email'");
     merge(ann, other);
 
-    var booking = sellTo(other, "a");
+    var booking = reserve(other);
 
     assertThat(booking.getUser()).isEqualTo(ann);
-    var link = awaitLink("$email", booking);
+    assertThat(emailOf(booking)).isEqualTo(scene.get("$email"));
+    var link = linkOf(booking);
     assertThat(opens(link, booking)).isEmpty();
     undo(ann, other);
     assertThat(opens(link, booking)).isEqualTo("LINK_INVALID");
-    assertThat(sellTo(other, "a").getName()).as("the repeated sale").isEqualTo(booking.getName());
+    assertThat(reserve(other).getName()).as("the repeated sale").isEqualTo(booking.getName());
   }
 
   @Test
@@ -189,17 +199,23 @@ class OneContactTest {
     var session = webGuest("wrong$n@example.org");
     var ann = save("name: '$guest' " + ANN);
     var elsewhere = save("email: 'work$n@example.org'");
-    sellTo(elsewhere, "w");
+    scene.call(
+        "clerk",
+        "SellTickets",
+        "parent: '$event' choice { seats: '$event/seats/A-1' } free_reason: 'Press' customer {"
+            + " user: '"
+            + elsewhere
+            + "' } request_id: 'w$n'");
     merge(ann, elsewhere);
-    var first = sellTo(ann, "a");
-    var link = awaitLink("wrong$n@example.org", first);
+    var first = reserve(ann);
+    var link = linkOf(first);
     var second = sellTo(ann, "b");
 
     scene.call("clerk", "RedirectBooking", "name: '" + second.getName() + "' email: '$email'");
 
     assertThat(opens(link, first)).isEqualTo("LINK_INVALID");
-    assertThat(opens(awaitLink("$email", first), first)).isEmpty();
-    awaitLink("$email", sellTo(ann, "c"));
+    assertThat(opens("#" + scene.mailedToken(scene.get("$email"), "/tickets/"), first)).isEmpty();
+    sellTo(ann, "c");
     var right = scene.get("$email");
     var work = scene.fill("work$n@example.org");
     assertThat(file(ann).getBookingsList())
@@ -240,7 +256,7 @@ class OneContactTest {
 
     assertThat(scene.reason("owner", "GetBooking", "name: '" + booking.getName() + "'"))
         .isEqualTo("RESOURCE_NOT_FOUND");
-    awaitLink("victim$n@example.org", booking);
+    assertThat(emailOf(booking)).isEqualTo(scene.fill("victim$n@example.org"));
     assertThat(sell(customer, "a").getName()).isEqualTo(booking.getName());
     assertThat(file(booking.getUser()).getMergedCount()).isEqualTo(isSaved ? 2 : 0);
   }
@@ -268,7 +284,7 @@ class OneContactTest {
     var booking = sellTo(scene.get("$guest"), "a");
 
     assertThat(booking.getUser()).isNotEqualTo(scene.get("$guest"));
-    awaitLink("victim$n@example.org", booking);
+    assertThat(emailOf(booking)).isEqualTo(scene.fill("victim$n@example.org"));
   }
 
   @Test
@@ -314,16 +330,6 @@ class OneContactTest {
                 .getName())
         .isEqualTo(order.getName());
     assertThat(order.getMoney()).isEqualTo(sum);
-    edge.inbox.take(
-        mail ->
-            mail.to().equals(scene.fill("ann$n@example.org"))
-                && names.stream()
-                    .allMatch(
-                        name ->
-                            mail.text()
-                                .contains(
-                                    name.replace("events/", "/tickets/")
-                                        .replace("/bookings", ""))));
     undo(ann, scene.get("$user"));
     assertThat(file(ann).getBookingsList())
         .map(row -> row.getBooking().getState())

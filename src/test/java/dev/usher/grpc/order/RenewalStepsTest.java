@@ -287,7 +287,6 @@ class RenewalStepsTest {
         .map(each -> each.getDisplayName() + " " + each.getEmail() + " " + each.getRenewal())
         .containsExactlyInAnyOrder(
             scene.fill("Robert $email RENEWAL_OPEN"), scene.fill("Robert $email RENEWAL_ENDED"));
-    scene.mailedToken(scene.get("$email"), "/pay/");
   }
 
   /** As a buyer's own correction leaves it, and that of staff in earlier releases. */
@@ -313,7 +312,6 @@ class RenewalStepsTest {
 
     scene.call("clerk", "RenewSeries", FIRST_CALL);
 
-    scene.mailedToken(scene.get("$email"), "/pay/");
     assertThat(reservations(scene, "$Ann"))
         .map(each -> scene.field("clerk", "GetBooking email", "name: '" + each.getName() + "'"))
         .containsExactly(scene.get("$email"), scene.get("$email"));

@@ -117,6 +117,10 @@ public final class ModelBooking extends ModelPayer {
         || (!purchase.address.isEmpty() && purchase.address.equals(other.purchase.address));
   }
 
+  boolean hasBuyerOf(ModelBooking other) {
+    return hasCustomerOf(other) || (bill.isPresent() && bill.equals(other.bill));
+  }
+
   /** Empty unless it is a date of a subscription. */
   public String series() {
     return purchase.series;
@@ -153,7 +157,7 @@ public final class ModelBooking extends ModelPayer {
     return isReserved() && !seated(purchase.clock.getAsLong()).isEmpty();
   }
 
-  boolean wasReserved() {
+  public boolean wasReserved() {
     return payByMs != Long.MAX_VALUE
         || (!isPaid && purchase.channel == ModelPurchase.Channel.COUNTER);
   }
