@@ -101,7 +101,17 @@ class ReportsIT {
     office.field("Note").fill("Aisle seat");
     office.assertAccessible();
     office.confirm("Save the customer");
+    office.link("Customers").click();
+    office.button("New customer").click();
+    office.field("Telephone").fill("0201 556677");
+    office.button("Save the customer").click();
+    page.getByText("This may be a duplicate.").waitFor();
+    office.assertAccessible();
+    page.locator("dialog .customer-choices button").click();
     office.button("Merge").click();
+    page.locator("dialog dd").last().getByText("Address not confirmed").waitFor();
+    page.getByText("Later sales will not be mailed to " + EMAIL).waitFor();
+    office.button("The other way round").click();
     page.locator("dialog dd").first().getByText(EMAIL).waitFor();
     office.confirm("Merge");
     page.getByText(booking.getNumber()).waitFor();

@@ -221,6 +221,7 @@ class BookingKindsMatrixTest {
 
     /** Returns the name of the plain booking or of the order. */
     private String buy(State state) {
+      scene.get("$confirmed"); // or the counter would sell to a guest with its address
       var later = ACCOUNT + "pay_by_time { $soon }";
       return switch (state) {
         case CARD,

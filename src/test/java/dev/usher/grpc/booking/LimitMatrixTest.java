@@ -456,7 +456,7 @@ class LimitMatrixTest {
                   .choice()
                   .replace("choice", "choices")
                   .replace("$event", "events/old-" + eventId);
-      var customer = "customer { user: '$user' } ";
+      var customer = account();
       return switch (entrance) {
         case HOLD -> call("owner", "CreateHold", hold);
         case BEST_SEATS ->
@@ -552,7 +552,7 @@ class LimitMatrixTest {
         scene.call(buyer(), "UpdateContact", "name: 'users/me' email: '$email'");
       }
       var card = "provider_payment_method: 'pm_card_visa'";
-      var customer = "customer { user: '$user' } ";
+      var customer = account();
       switch (checkout) {
         case ALREADY_PAID -> {}
         case BANKS_PAGE -> approve();
@@ -654,7 +654,13 @@ class LimitMatrixTest {
       return scene.field(
           "clerk",
           "ReserveTickets name",
-          "parent: '$event' request_id: 'r$n' customer { user: '$user' } " + seats.choice());
+          "parent: '$event' request_id: 'r$n' " + account() + seats.choice());
+    }
+
+    /** The counter sells to an account only if its address is proved. */
+    private String account() {
+      scene.get("$confirmed");
+      return "customer { user: '$user' } ";
     }
 
     private String series() {

@@ -93,7 +93,7 @@ class OneContactTest {
   }
 
   private String emailOf(Booking booking) {
-    return scene.field("clerk", "GetBooking email", "name: '" + booking.getName() + "'");
+    return scene.field("clerk", "GetBookingHistory buyer.email", "name: '" + booking.getName() + "'");
   }
 
   private Booking reserve(String user) {

@@ -1,5 +1,6 @@
 package dev.usher.grpc.order;
 
+import org.junit.jupiter.api.BeforeEach;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.api.booking.v1.Booking;
@@ -27,6 +28,12 @@ class BillTermsTest {
   static void prepare() {
     ApiScene.prepare(edge);
     edge.startMailQueues();
+  }
+
+  /** The counter sells to an account only if its address is proved. */
+  @BeforeEach
+  void confirm() {
+    scene.get("$confirmed");
   }
 
   private void hold() {

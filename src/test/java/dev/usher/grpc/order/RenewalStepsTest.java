@@ -313,7 +313,7 @@ class RenewalStepsTest {
     scene.call("clerk", "RenewSeries", FIRST_CALL);
 
     assertThat(reservations(scene, "$Ann"))
-        .map(each -> scene.field("clerk", "GetBooking email", "name: '" + each.getName() + "'"))
+        .map(each -> scene.field("clerk", "GetBookingHistory buyer.email", "name: '" + each.getName() + "'"))
         .containsExactly(scene.get("$email"), scene.get("$email"));
   }
 

@@ -143,7 +143,7 @@ class WhoIsToldTest {
     drain(sender);
 
     assertThat(inbox.take("ann@example.org").text())
-        .contains("/pay/hamlet/" + id(32), "Reservierung");
+        .contains("/tickets/hamlet/" + id(32), "Reservierung");
   }
 
   private void change(String change) {
