@@ -172,7 +172,7 @@ public final class CallContext {
   }
 
   /** Present if the caller is an API key that is limited to events. */
-  Optional<EventScope> eventScope() {
+  public Optional<EventScope> eventScope() {
     return caller
         .flatMap(AuthActorMessages.Principal::apiKey)
         .filter(key -> key.getEventIdsCount() > 0)

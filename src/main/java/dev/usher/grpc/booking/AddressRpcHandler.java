@@ -123,8 +123,9 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
     }
     var fingerprint = Bytes.wrap(RequestIds.sha256(address.getBooking(), email));
     var change = DirectoryCommand.newBuilder();
-    // A buyer may only send a gift elsewhere, but staff correct the person.
+    // Staff correct the person. A buyer may only mean a gift, and a limited key only its events.
     if (!call.has(Role.BOX_OFFICE)
+        || call.eventScope().isPresent()
         || !buyer.guest()
         || !buyer.isAtOwnAddress(address.getBooking())) {
       call.propose(call.requestKey(), fingerprint, change.setSetBookingAddress(command).build());

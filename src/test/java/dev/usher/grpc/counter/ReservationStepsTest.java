@@ -55,7 +55,7 @@ class ReservationStepsTest {
             "ReserveOrder reservations.booking.name",
             "items { holds: '$held' gifts { $euros } } customer { user: '$guest' } pay_by_time {"
                 + " $soon } request_id: 'keep$n'"));
-    scene.call("clerk", "RedirectBooking", "name: '$r' email: 'own@example.org'");
+    edge.giveOwnAddress(scene.get("$guest"), scene.get("$r"), "own@example.org");
     scene.call(
         "clerk",
         "UpdateReservation",

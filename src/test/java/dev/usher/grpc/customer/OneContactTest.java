@@ -11,6 +11,7 @@ import dev.usher.api.customer.v1.CustomerRecord;
 import dev.usher.api.customer.v1.SearchCustomersResponse;
 import dev.usher.api.order.v1.Bill;
 import dev.usher.api.order.v1.Order;
+import dev.usher.auth.Role;
 import dev.usher.document.TestPdfs;
 import dev.usher.grpc.testing.ApiScene;
 import dev.usher.grpc.testing.BooksFixture;
@@ -18,6 +19,7 @@ import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.GrpcTestClient;
 import io.grpc.Metadata;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -93,7 +95,8 @@ class OneContactTest {
   }
 
   private String emailOf(Booking booking) {
-    return scene.field("clerk", "GetBookingHistory buyer.email", "name: '" + booking.getName() + "'");
+    return scene.field(
+        "clerk", "GetBookingHistory buyer.email", "name: '" + booking.getName() + "'");
   }
 
   private Booking reserve(String user) {
@@ -226,6 +229,19 @@ class OneContactTest {
         .containsExactly(right, work);
     assertThatThrownBy(() -> scene.call(session, "GetUser", "name: 'users/me'"))
         .hasMessageContaining("UNAUTHENTICATED");
+  }
+
+  @Test
+  void aKeyThatIsLimitedToEventsCorrectsOnlyTheBooking() {
+    var ann = save(ANN + " email: '$email'");
+    var booking = sellTo(ann, "a");
+    edge.accounts.addKey("key", Set.of(Role.BOX_OFFICE), List.of(scene.get("$eventId")));
+
+    scene.call(
+        "key", "RedirectBooking", "name: '" + booking.getName() + "' email: 'other$n@example.org'");
+
+    assertThat(emailOf(booking)).isEqualTo(scene.fill("other$n@example.org"));
+    assertThat(record(ann).getEmail()).isEqualTo(scene.get("$email"));
   }
 
   @ParameterizedTest

@@ -1,6 +1,5 @@
 package dev.usher.grpc.order;
 
-import org.junit.jupiter.api.BeforeEach;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.api.booking.v1.Booking;
@@ -11,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -146,7 +146,7 @@ class BillTermsTest {
     scene.put("$user", scene.field("clerk", "GetBooking user", "name: '$guestsBooking'"));
     keep();
 
-    scene.call("clerk", "RedirectBooking", "name: '$second' email: 'other$n@example.org'");
+    edge.giveOwnAddress(scene.get("$user"), scene.get("$second"), "other@example.org");
 
     assertThat(names(bill("clerk", "$user"))).hasSize(2);
     assertThat(names(bill("clerk", "$first"))).containsExactly(scene.get("$first"));

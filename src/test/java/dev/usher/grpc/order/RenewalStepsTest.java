@@ -9,8 +9,6 @@ import dev.usher.api.order.v1.ListSubscribersResponse;
 import dev.usher.api.order.v1.RenewSeriesResponse;
 import dev.usher.api.order.v1.Subscriber;
 import dev.usher.booking.recovery.OrderRecovery;
-import dev.usher.directory.AccountDirectoryClient;
-import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.grpc.testing.ApiScene;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.Interruption;
@@ -299,21 +297,15 @@ class RenewalStepsTest {
             .filter(each -> each.getDisplayName().equals("Ann"))
             .findAny()
             .orElseThrow();
-    var command = DirectoryCommand.newBuilder();
-    command
-        .getSetBookingAddressBuilder()
-        .setUserId(ann.getUser().replace("users/", ""))
-        .setBooking(ann.getBooking().replace("events/", "").replace("/bookings", ""))
-        .setEmail(scene.get("$email"));
-    new AccountDirectoryClient(edge.system)
-        .proposeIdempotent(command.build(), EdgeFixture.TIMEOUT)
-        .toCompletableFuture()
-        .join();
+    edge.giveOwnAddress(ann.getUser(), ann.getBooking(), scene.get("$email"));
 
     scene.call("clerk", "RenewSeries", FIRST_CALL);
 
     assertThat(reservations(scene, "$Ann"))
-        .map(each -> scene.field("clerk", "GetBookingHistory buyer.email", "name: '" + each.getName() + "'"))
+        .map(
+            each ->
+                scene.field(
+                    "clerk", "GetBookingHistory buyer.email", "name: '" + each.getName() + "'"))
         .containsExactly(scene.get("$email"), scene.get("$email"));
   }
 

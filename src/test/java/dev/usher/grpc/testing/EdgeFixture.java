@@ -578,6 +578,17 @@ public final class EdgeFixture implements AutoCloseable {
     }
   }
 
+  /** Gives one booking an address apart from its user's, as its buyer can. Takes resource names. */
+  public void giveOwnAddress(String user, String booking, String email) {
+    var command = DirectoryCommand.newBuilder();
+    command
+        .getSetBookingAddressBuilder()
+        .setUserId(user.replace("users/", ""))
+        .setBooking(booking.replace("events/", "").replace("/bookings", ""))
+        .setEmail(email);
+    accounts.propose(command);
+  }
+
   /** The resource name of a good card of this user, which the first call saves. */
   public String savedCard(String userId) {
     return savedCards.computeIfAbsent(
