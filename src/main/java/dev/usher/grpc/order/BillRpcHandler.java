@@ -163,7 +163,11 @@ record BillRpcHandler(OrderReads reads, Predicate<User> isUnproved) {
     // A login address of staff is not for colleagues, unless they have reserved seats for it.
     if (OrderReads.isStaff(call)
         && (!user.isStaff() || user.isCustomer() || !bill.items().isEmpty())) {
-      var own = first.orElse(BookingRecord.getDefaultInstance());
+      // A user's whole bill has the user's own address.
+      var own =
+          first
+              .filter(any -> !name.startsWith(ResourceNames.user(user.userId())))
+              .orElse(BookingRecord.getDefaultInstance());
       call.readDirectory(
               view ->
                   view.contactOf(user.userId())
