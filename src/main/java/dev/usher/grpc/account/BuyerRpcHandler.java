@@ -90,10 +90,10 @@ public final class BuyerRpcHandler {
     return UserMapper.newSession(created);
   }
 
-  private AuthActorMessages.Contact contact(
+  private AuthActorMessages.ContactChange contact(
       String email, String language, String password, boolean byStaff, CallContext call) {
     var kept = bookings.keptBookings(call, byStaff ? "" : email);
-    return new AuthActorMessages.Contact(
+    return new AuthActorMessages.ContactChange(
         email, language, new Secret(password), call.client().ip(), kept);
   }
 
@@ -140,7 +140,7 @@ public final class BuyerRpcHandler {
       links.offerConfirmation(user, call);
     }
     if (byStaff || !user.guest()) {
-      links.offerNewLinks(user.userId(), call);
+      links.offerNewLinks(user.userId(), any -> true, call);
     }
   }
 
@@ -233,7 +233,7 @@ public final class BuyerRpcHandler {
                     replyTo),
             call);
     links.notify(created.user(), AccountMails.Change.PASSWORD, call);
-    links.offerNewLinks(created.user().userId(), call);
+    links.offerNewLinks(created.user().userId(), any -> true, call);
     return withHoldsOfGuest(created, call);
   }
 

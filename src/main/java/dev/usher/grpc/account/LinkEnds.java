@@ -43,9 +43,8 @@ public record LinkEnds(long sinceMs, CallContext call) {
   public static boolean opens(User user, BookingRecord own, BookingRecord other) {
     return Reservations.isMadeBeforeCloseOf(own, other)
         && user.hasSameAddress(
-            other.getEventId(),
-            other.getBookingId(),
-            user.addressOf(own.getEventId(), own.getBookingId()));
+            User.bookingKey(other.getEventId(), other.getBookingId()),
+            User.bookingKey(own.getEventId(), own.getBookingId()));
   }
 
   private boolean hasReservation(User user, BookingRecord own) {

@@ -246,16 +246,29 @@ public final class LinkMailer {
   }
 
   /** Mails the links of the bookings at a user's address, after the earlier ones were ended. */
-  public void offerNewLinks(String userId, CallContext call) {
+  public void offerNewLinks(String userId, Predicate<BookingRecord> isWanted, CallContext call) {
     if (!provesAddresses()) {
       return;
     }
-    offer("links", inBackground(call, signer -> mailNewLinks(userId, signer, call)));
+    offer("links", inBackground(call, signer -> mailNewLinks(userId, isWanted, signer, call)));
   }
 
-  private void mailNewLinks(String userId, LinkSigner signer, CallContext call) {
-    await(directory.read(view -> view.user(userId), TIMEOUT))
-        .ifPresent(user -> mailLinks(user, user.email(), any -> true, signer, call));
+  /** The correction of a guest may have moved other guests of its customer to the same address. */
+  private void mailNewLinks(
+      String userId, Predicate<BookingRecord> isWanted, LinkSigner signer, CallContext call) {
+    var all =
+        await(
+            directory.read(
+                view -> view.customerOf(userId).map(view::withDuplicates).orElse(List.of()),
+                TIMEOUT));
+    for (var user : all.stream().filter(each -> each.userId().equals(userId)).toList()) {
+      all.stream()
+          .filter(
+              each ->
+                  each.equals(user)
+                      || (user.guest() && each.guest() && each.email().equals(user.email())))
+          .forEach(each -> mailLinks(each, user.email(), isWanted, signer, call));
+    }
   }
 
   /** Mails the buyers of these bookings and orders the links that replace the ended ones. */

@@ -106,7 +106,11 @@ public final class TheftReports {
                 .flatMap(
                     id ->
                         isStaff
-                            ? view.customerOf(id).map(view::withDoubles).orElse(List.of()).stream()
+                            ? view
+                                .customerOf(id)
+                                .map(view::withDuplicates)
+                                .orElse(List.of())
+                                .stream()
                             : view.user(id).stream())
                 .distinct()
                 .toList());

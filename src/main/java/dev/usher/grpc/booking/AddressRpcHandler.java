@@ -4,6 +4,7 @@ import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.RedirectBookingRequest;
 import dev.usher.auth.Role;
 import dev.usher.directory.AccountDirectoryView.User;
+import dev.usher.directory.Contact;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.directory.proto.SetBookingAddress;
 import dev.usher.error.ErrorReason;
@@ -47,10 +48,8 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
       return booking;
     }
     var ids = ResourceNames.match(booking.getName(), "events", "bookings").orElseThrow();
-    var buyer = call.readDirectory(view -> view.user(buyerId));
-    var email =
-        buyer.map(user -> user.addressOf(ids.getFirst(), ids.getLast()).getEmail()).orElse("");
-    return booking.toBuilder().setEmail(email).build();
+    var buyer = call.readDirectory(view -> view.contactOf(buyerId, ids.getFirst(), ids.getLast()));
+    return booking.toBuilder().setEmail(buyer.map(Contact::email).orElse("")).build();
   }
 
   Booking redirect(RedirectBookingRequest in, CallContext call) {
@@ -123,10 +122,24 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
           User.bookingKey(part.getBooking().getEventId(), part.getBooking().getBookingId()));
     }
     var fingerprint = Bytes.wrap(RequestIds.sha256(address.getBooking(), email));
-    call.propose(
-        call.requestKey(),
-        fingerprint,
-        DirectoryCommand.newBuilder().setSetBookingAddress(command).build());
+    var change = DirectoryCommand.newBuilder();
+    // Staff correct the person. A buyer may only mean a gift, and a limited key only its events.
+    if (!call.has(Role.BOX_OFFICE)
+        || call.eventScope().isPresent()
+        || !buyer.guest()
+        || !buyer.isAtOwnAddress(address.getBooking())) {
+      call.propose(call.requestKey(), fingerprint, change.setSetBookingAddress(command).build());
+      return;
+    }
+    change.getSetContactBuilder().setUserId(buyer.userId()).setEmail(email).setByStaff(true);
+    call.propose(call.requestKey(), fingerprint, change.build());
+    if (!address.getEmail().equals(email)) {
+      var mailed = command.addParts(address.getBooking()).getPartsList();
+      mails.offerNewLinks(
+          buyer.userId(),
+          each -> !mailed.contains(User.bookingKey(each.getEventId(), each.getBookingId())),
+          call);
+    }
   }
 
   private static void renewParts(User buyer, BookingRecord order, CallContext call) {

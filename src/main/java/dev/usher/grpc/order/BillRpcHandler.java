@@ -24,7 +24,9 @@ import dev.usher.seats.CustomerBill.Item;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.Reservations;
+import dev.usher.seats.proto.BookingRecord;
 import dev.usher.ticket.BookingName;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -107,7 +109,11 @@ record BillRpcHandler(OrderReads reads, Predicate<User> isUnproved) {
       // The first has the earliest start, so a deadline that it takes suits all.
       chosen.forEach(item -> Bills.setDeadline(item.booking(), payByMs, false, call));
     }
-    Bills.mail(chosen.getFirst().booking(), call);
+    // A mail lists only what its link can pay, so each user of a merged customer gets one.
+    var mailed = new HashSet<String>();
+    chosen.stream()
+        .filter(item -> mailed.add(item.booking().getUserId()))
+        .forEach(item -> Bills.mail(item.booking(), call));
     return ApiErrors.readBack(() -> show(in.getName(), Bills.find(in.getName(), call), call));
   }
 
@@ -144,29 +150,36 @@ record BillRpcHandler(OrderReads reads, Predicate<User> isUnproved) {
     if (user == null) {
       return message.build();
     }
-    if (!bill.items().isEmpty() && (owner.isPresent() || call.has(Role.BOX_OFFICE))) {
+    var first =
+        bill.items().stream()
+            .map(Item::booking)
+            .filter(each -> each.getUserId().equals(user.userId()))
+            .findFirst();
+    if (first.isPresent() && (owner.isPresent() || call.has(Role.BOX_OFFICE))) {
       // The link of another reservation would open later ones than the caller's link does.
-      var anchor =
-          call.isByLink() ? Bills.anchor(name, "name", call) : bill.items().getFirst().booking();
+      var anchor = call.isByLink() ? Bills.anchor(name, "name", call) : first.get();
       message.setLink(signer.billLink(user, anchor).pathAndFragment());
     }
     // A login address of staff is not for colleagues, unless they have reserved seats for it.
     if (OrderReads.isStaff(call)
         && (!user.isStaff() || user.isCustomer() || !bill.items().isEmpty())) {
-      message
-          .setDisplayName(user.displayName())
-          .setEmail(user.email())
-          .setPostalAddress(postalAddress(user, call));
+      // A user's whole bill has the user's own address.
+      var own =
+          first
+              .filter(any -> !name.startsWith(ResourceNames.user(user.userId())))
+              .orElse(BookingRecord.getDefaultInstance());
+      call.readDirectory(
+              view ->
+                  view.contactOf(user.userId())
+                      .map(contact -> contact.at(user, own.getEventId(), own.getBookingId())))
+          .ifPresent(
+              to ->
+                  message
+                      .setDisplayName(to.name())
+                      .setEmail(to.email())
+                      .setPostalAddress(to.postalAddress()));
     }
     return message.setUser(ResourceNames.user(user.userId())).build();
-  }
-
-  static String postalAddress(User user, CallContext call) {
-    return call.readDirectory(view -> view.customerOf(user.userId()))
-        .orElse(user)
-        .account()
-        .getProfile()
-        .getPostalAddress();
   }
 
   /** Lets a second tab of the customer's session finish or cancel the payment. */

@@ -5,7 +5,6 @@ import static dev.usher.environment.Waiting.await;
 import dev.usher.booking.order.Basket;
 import dev.usher.booking.order.OrderQuote;
 import dev.usher.directory.AccountDirectoryView.User;
-import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
@@ -21,8 +20,11 @@ import dev.usher.seats.proto.GiftRecord;
 import dev.usher.seats.proto.OrderPart;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.ticket.BookingName;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /** Finds a customer's bill, and makes and extends its reservations. */
 final class Bills {
@@ -33,8 +35,20 @@ final class Bills {
 
   private Bills() {}
 
-  static CustomerBill ofUser(String userId, CallContext call) {
-    return await(CustomerBill.read(call.seats(), userId, any -> true, call.timeout()));
+  /** The bills of those whose reservations an order pays. */
+  static CustomerBill ofOrder(Basket basket, CallContext call) {
+    var owners = new HashSet<>(Set.of(basket.userId()));
+    basket.wanted().getPartsList().forEach(part -> owners.add(part.getReservedFor()));
+    var anyId =
+        owners.stream().filter(id -> !id.isEmpty() && !id.equals(basket.userId())).findAny();
+    return read(anyId.orElse(basket.userId()), each -> owners.contains(each.getUserId()), call);
+  }
+
+  /** The wanted reservations of this user's customer and all its duplicates. */
+  private static CustomerBill read(
+      String userId, Predicate<BookingRecord> isWanted, CallContext call) {
+    var ids = call.readDirectory(view -> view.idsOfCustomer(userId));
+    return await(CustomerBill.read(call.seats(), ids, isWanted, call.timeout()));
   }
 
   /** Fails with NOT_FOUND unless the bill is the caller's, or the caller is staff. */
@@ -47,18 +61,20 @@ final class Bills {
         call.readDirectory(view -> view.user(userId))
             .filter(found -> OrderReads.isStaff(call) || userId.equals(call.userId()))
             .orElseThrow(() -> ApiErrors.notFound(name));
-    return new Found(ofUser(userId, call), Optional.of(user));
+    boolean isWhole = OrderReads.isStaff(call) && user.mergedInto().isEmpty();
+    return new Found(
+        read(userId, each -> isWhole || each.getUserId().equals(userId), call), Optional.of(user));
   }
 
+  /** Only staff also get the reservations of the same customer's other users. */
   static Found ofAnchor(BookingRecord anchor, CallContext call) {
     var user = call.readDirectory(view -> view.user(anchor.getUserId()));
-    var bill =
-        CustomerBill.read(
-            call.seats(),
-            anchor.getUserId(),
-            each -> user.stream().allMatch(found -> isOnBill(found, anchor, each, call)),
-            call.timeout());
-    return new Found(await(bill), user);
+    Predicate<BookingRecord> isWanted =
+        each ->
+            each.getUserId().equals(anchor.getUserId())
+                ? user.stream().allMatch(found -> isOnBill(found, anchor, each, call))
+                : OrderReads.isStaff(call);
+    return new Found(read(anchor.getUserId(), isWanted, call), user);
   }
 
   /** The booking after which a bill is named. */
@@ -86,9 +102,8 @@ final class Bills {
     return call.isByLink()
         ? LinkEnds.opens(user, anchor, reservation)
         : user.hasSameAddress(
-            reservation.getEventId(),
-            reservation.getBookingId(),
-            user.addressOf(anchor.getEventId(), anchor.getBookingId()));
+            User.bookingKey(reservation.getEventId(), reservation.getBookingId()),
+            User.bookingKey(anchor.getEventId(), anchor.getBookingId()));
   }
 
   /**
@@ -96,30 +111,24 @@ final class Bills {
    * reservations.
    */
   static void passAddressOn(User user, BasketRequest items, CallContext call) {
-    var addresses =
+    var parts =
         items.wanted().getPartsList().stream()
             .map(OrderPart::getBooking)
-            .map(part -> user.addressOf(part.getEventId(), part.getBookingId()).getEmail())
-            .distinct()
+            .map(part -> User.bookingKey(part.getEventId(), part.getBookingId()))
             .toList();
-    var ofOrder = user.addressOf(BookingName.ORDERS, items.orderId());
-    if ((addresses.size() == 1 && addresses.getFirst().equals(ofOrder.getEmail()))
+    var order = User.bookingKey(BookingName.ORDERS, items.orderId());
+    if (parts.stream().allMatch(part -> user.hasSameEmail(part, order))
         || await(OrderReads.saga(call).read(items.orderId())).isPresent()) {
       return;
     }
-    if (addresses.size() > 1) {
+    if (!parts.stream().allMatch(part -> user.hasSameEmail(part, parts.getFirst()))) {
       throw ApiErrors.invalidField(
           ErrorReason.FIELD_INVALID,
           "items.reservations",
           "are mailed to different addresses; pay them separately");
     }
-    var command = DirectoryCommand.newBuilder();
-    command
-        .getSetBookingAddressBuilder()
-        .setUserId(user.userId())
-        .setBooking(ofOrder.getBooking())
-        .setEmail(addresses.getFirst());
-    call.propose("", Bytes.EMPTY, command.build());
+    user.passAddressOn(parts.getFirst(), List.of(order))
+        .ifPresent(command -> call.propose("", Bytes.EMPTY, command));
   }
 
   /**

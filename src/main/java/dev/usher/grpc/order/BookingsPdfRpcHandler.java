@@ -7,6 +7,7 @@ import dev.usher.api.booking.v1.GetBookingPdfRequest.Content;
 import dev.usher.api.order.v1.GetBookingsPdfRequest;
 import dev.usher.auth.Role;
 import dev.usher.directory.AccountDirectoryView;
+import dev.usher.directory.Contact;
 import dev.usher.document.BillPapers;
 import dev.usher.document.BookingPapers;
 import dev.usher.document.PapersReader;
@@ -18,8 +19,12 @@ import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.booking.PdfRpcHandler;
+import dev.usher.seats.CustomerBill;
+import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.proto.BookingRef;
 import dev.usher.ticket.BookingName;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.Map;
 
 /**
@@ -98,24 +103,28 @@ record BookingsPdfRpcHandler(PapersReader papers, PdfRpcHandler pdfs, VoucherLoo
     var house = await(papers.letterhead(settings));
     var signer = vouchers.codes(call).signer();
     var letters = new ArrayList<PdfPrinter.AddressedBill>();
+    var printed = new HashSet<BookingRef>();
     for (var name : in.getBookingsList()) {
       var anchor = Bills.anchor(name + BookingName.BILL, "bookings", call);
       var found = Bills.ofAnchor(anchor, call);
-      var user = found.user();
-      if (!found.bill().items().isEmpty()) {
+      var items = found.bill().items().stream().map(CustomerBill.Item::booking).toList();
+      if (printed.addAll(items.stream().map(Exchanges::refOf).toList())) {
+        var to = call.readDirectory(view -> view.contactOf(anchor.getUserId()));
         var language =
-            in.getLanguage().isEmpty()
-                ? user.map(AccountDirectoryView.User::language).orElse("")
-                : in.getLanguage();
+            in.getLanguage().isEmpty() ? to.map(Contact::language).orElse("") : in.getLanguage();
+        // A link pays only one user's reservations, and must not offer another sum than the letter.
+        var payer =
+            found
+                .user()
+                .filter(
+                    user ->
+                        items.stream().allMatch(each -> each.getUserId().equals(user.userId())));
         letters.add(
             new PdfPrinter.AddressedBill(
                 BillPapers.of(found.bill(), anchor, papers, settings, house, language),
-                user.map(
-                        each ->
-                            BookingPapers.join(
-                                "\n", each.displayName(), BillRpcHandler.postalAddress(each, call)))
+                to.map(each -> BookingPapers.join("\n", each.name(), each.postalAddress()))
                     .orElse(""),
-                user.map(each -> signer.billLink(each, anchor).pathAndFragment()).orElse("")));
+                payer.map(each -> signer.billLink(each, anchor).pathAndFragment()).orElse("")));
       }
     }
     if (letters.isEmpty()) {

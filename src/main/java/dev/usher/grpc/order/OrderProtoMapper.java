@@ -252,10 +252,9 @@ public record OrderProtoMapper(
   /** The order's link leads to a new link of the part only once it has been replaced too. */
   private Optional<String> linkOfPart(User buyer, BookingRecord order, BookingRef part) {
     int ended = Exchanges.find(order, part).map(ExchangeRecord::getEndedLinks).orElse(0);
-    var ofPart = buyer.addressOf(part.getEventId(), part.getBookingId());
-    var ofOrder = buyer.addressOf(order.getEventId(), order.getBookingId());
-    return ofPart.getLinkVersion() == ofOrder.getLinkVersion()
-            && ofPart.getEmail().equals(ofOrder.getEmail())
+    return buyer.hasSameAddress(
+            User.bookingKey(part.getEventId(), part.getBookingId()),
+            User.bookingKey(order.getEventId(), order.getBookingId()))
         ? Optional.of(codes.signer().bookingLink(buyer, part, ended).pathAndFragment())
         : Optional.empty();
   }

@@ -20,6 +20,7 @@ import dev.usher.booking.BookingSaga;
 import dev.usher.booking.ResourceIds;
 import dev.usher.booking.order.Basket;
 import dev.usher.directory.AccountDirectoryView.User;
+import dev.usher.directory.Contact;
 import dev.usher.environment.Environment;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
@@ -99,7 +100,11 @@ public final class OrderRpcHandler {
                 user ->
                     user.userId().equals(order.record().getUserId())
                         && !call.principal().sessionId().isEmpty())
-            .map(buyer -> buyer.addressOf(BookingName.ORDERS, order.id()).getEmail())
+            .flatMap(
+                buyer ->
+                    call.readDirectory(
+                        view -> view.contactOf(buyer.userId(), BookingName.ORDERS, order.id())))
+            .map(Contact::email)
             .orElse("");
     var shown = reads.show(order, call).toBuilder().setEmail(email);
     if (order.terms().getDelivered()) {

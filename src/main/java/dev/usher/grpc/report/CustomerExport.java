@@ -116,7 +116,7 @@ record CustomerExport(ReportSources sources, long nowMs, CallContext call) {
       return Optional.empty();
     }
     var contact = view.contactOf(user.userId()).orElseThrow();
-    var users = view.withDoubles(user);
+    var users = view.withDuplicates(user);
     // A consent that a merged user gave for another address does not count for the row's address.
     var newsletter =
         view.consents()

@@ -293,7 +293,7 @@ final class AuthGrpcService {
             replyTo -> new AuthActorMessages.ResetPassword(userId, call.timeout(), replyTo),
             call);
     links.notify(view -> view.user(userId), Change.PASSWORD, call);
-    links.offerNewLinks(userId, call);
+    links.offerNewLinks(userId, any -> true, call);
     return ResetPasswordResponse.newBuilder()
         .setTemporaryPassword(reset.password().value())
         .setExpireTime(Timestamps.fromMillis(reset.expireTimeMs()))

@@ -13,6 +13,7 @@ import dev.usher.document.PapersReader;
 import dev.usher.document.VoucherPaper;
 import dev.usher.document.WithdrawalText;
 import dev.usher.mail.letter.Letter;
+import dev.usher.mail.outbox.JobMailer.Addressee;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.booking.Orders;
@@ -122,7 +123,7 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
   }
 
   /** As {@link JobMailer#prepare}. */
-  Supplier<Optional<Letter>> prepare(User to) {
+  Supplier<Optional<Letter>> prepare(Addressee to) {
     if (job.getForOrder()) {
       var notice = noticeForOrder(to);
       return () -> notice;
@@ -145,7 +146,7 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
     var papers =
         mailer.await(
             OrderPapers.read(order, settings(), to.language(), mailer.papers(), seats, TIMEOUT));
-    var current = mailer.await(mailer.directory().read(view -> view.user(to.userId()), TIMEOUT));
+    var current = mailer.readAgain(to, job);
     if (current.isEmpty()) {
       return Optional::empty;
     }
@@ -172,7 +173,7 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
   }
 
   /** Empty if an order that was open has been paid or has ended since the notice. */
-  private Optional<Letter> noticeForOrder(User to) {
+  private Optional<Letter> noticeForOrder(Addressee to) {
     var order =
         read(BookingName.ORDERS, view -> view.orders().find(job.getBookingId()))
             .filter(found -> found.isOpen() || job.getKind() == MailJob.Kind.KIND_CANCELLED)
@@ -183,7 +184,7 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
     var papers =
         mailer.await(
             OrderPapers.read(order, settings(), to.language(), mailer.papers(), seats, TIMEOUT));
-    var link = mailer.signer().bookingLink(to, order.record()).pathAndFragment();
+    var link = mailer.signer().bookingLink(to.user(), order.record()).pathAndFragment();
     return new OpenOrderLetters(papers, link)
         .write(job, readOwn(view -> view.mail().notice(job.getRevision())));
   }
@@ -191,16 +192,13 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
   /**
    * Codes that were renewed since the recipient was read must not go to the address of that time.
    */
-  private void requireSameAddress(User to) {
-    if (mailer
-        .await(mailer.directory().read(view -> view.user(to.userId()), TIMEOUT))
-        .filter(now -> !JobMailer.addressOf(now, job).equals(JobMailer.addressOf(to, job)))
-        .isPresent()) {
+  private void requireSameAddress(Addressee to) {
+    if (mailer.readAgain(to, job).filter(now -> !now.address().equals(to.address())).isPresent()) {
       throw new IllegalStateException("the address has just changed");
     }
   }
 
-  private OrderLetter.Goods goods(OrderPapers papers, User to) {
+  private OrderLetter.Goods goods(OrderPapers papers, Addressee to) {
     var printable = new HashMap<String, BookingPapers>();
     int room = MAX_PRINTED_TICKETS;
     for (var part : papers.parts()) {
@@ -230,7 +228,7 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
         WithdrawalText.of(settings(), papers.words()));
   }
 
-  private Optional<OrderLetter.OldBooking> old(BookingRef ref, User to) {
+  private Optional<OrderLetter.OldBooking> old(BookingRef ref, Addressee to) {
     return read(
             ref.getEventId(), view -> PapersReader.find(view, ref.getEventId(), ref.getBookingId()))
         .flatMap(
@@ -248,7 +246,7 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
                                 refunds(stored.booking(), to))));
   }
 
-  private Supplier<Optional<Letter>> aboutRefund(User to) {
+  private Supplier<Optional<Letter>> aboutRefund(Addressee to) {
     var booking = readOwn(view -> view.booking(job.getEventId(), job.getBookingId())).orElse(null);
     if (booking == null) {
       return Optional::empty;
@@ -273,23 +271,23 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
     return () -> credit.map(voucher -> letters.credit(voucher, mailer.printer()));
   }
 
-  RefundParagraphs refunds(BookingRecord booking, User to) {
+  RefundParagraphs refunds(BookingRecord booking, Addressee to) {
     return new RefundParagraphs(mailer.await(seats.refundsOf(booking, TIMEOUT)), links(to));
   }
 
-  private Function<BookingRecord, Optional<String>> links(User to) {
+  private Function<BookingRecord, Optional<String>> links(Addressee to) {
     var signer = mailer.signer();
-    var address = to.addressOf(job.getEventId(), job.getBookingId()).getEmail();
+    var key = User.bookingKey(job.getEventId(), job.getBookingId());
     return other ->
-        Optional.of(signer.bookingLink(to, other).pathAndFragment())
+        Optional.of(signer.bookingLink(to.user(), other).pathAndFragment())
             .filter(
                 link ->
-                    to.addressOf(other.getEventId(), other.getBookingId())
-                        .getEmail()
-                        .equals(address));
+                    to.user()
+                        .hasSameEmail(
+                            User.bookingKey(other.getEventId(), other.getBookingId()), key));
   }
 
-  private Optional<VoucherPaper> voucher(String id, Letterhead house, User to) {
+  private Optional<VoucherPaper> voucher(String id, Letterhead house, Addressee to) {
     var codes = new VoucherCodes(mailer.signer());
     return read(BookingName.ORDERS, view -> view.orders().voucher(id))
         .map(VoucherStatus::record)

@@ -259,6 +259,57 @@ class RenewalStepsTest {
   }
 
   @Test
+  void twoMergedSubscribersAreEachInvitedOnceAsTheCustomerThatStays() {
+    var scene = subscribe();
+    scene.put(
+        "$stays",
+        scene.field(
+            "clerk", "SaveCustomer name", "customer { name: '$Bob' display_name: 'Robert' }"));
+    scene.call("clerk", "UpdateContact", "name: '$stays' email: '$email'");
+    scene.call("clerk", "MergeCustomer", "name: '$stays' other: '$Ann'");
+
+    scene.call("clerk", "RenewSeries", FIRST_CALL);
+    var anns =
+        reservations(scene, "$stays").stream()
+            .filter(each -> each.getTotal().getUnits() == 3)
+            .toList();
+    anns.forEach(
+        each ->
+            scene.call(
+                "clerk", "CancelBooking", "name: '" + each.getName() + "' reason: 'Moves away'"));
+    scene.call("clerk", "RenewSeries", RENEW + "renew_end_time { $later }");
+
+    assertThat(anns).hasSize(2).map(Booking::getUser).containsOnly(scene.get("$stays"));
+    assertThat(terms(scene, "$stays")).containsExactly("full5", "full5");
+    assertThat(subscribers(scene))
+        .map(each -> each.getDisplayName() + " " + each.getEmail() + " " + each.getRenewal())
+        .containsExactlyInAnyOrder(
+            scene.fill("Robert $email RENEWAL_OPEN"), scene.fill("Robert $email RENEWAL_ENDED"));
+  }
+
+  /** As a buyer's own correction leaves it, and that of staff in earlier releases. */
+  @Test
+  void aSubscriptionWithAnAddressOfItsOwnIsRenewedAtThatAddress() {
+    var scene = subscribe();
+    scene.call("clerk", "UpdateContact", "name: '$Ann' email: 'wrong$n@example.org'");
+    var ann =
+        subscribers(scene).stream()
+            .filter(each -> each.getDisplayName().equals("Ann"))
+            .findAny()
+            .orElseThrow();
+    edge.giveOwnAddress(ann.getUser(), ann.getBooking(), scene.get("$email"));
+
+    scene.call("clerk", "RenewSeries", FIRST_CALL);
+
+    assertThat(reservations(scene, "$Ann"))
+        .map(
+            each ->
+                scene.field(
+                    "clerk", "GetBookingHistory buyer.email", "name: '" + each.getName() + "'"))
+        .containsExactly(scene.get("$email"), scene.get("$email"));
+  }
+
+  @Test
   void aLargeRenewalBlocksOnItsFirstPageAndReservesForEachSubscriberOnce() {
     var scene = new ApiScene(edge);
     for (var series : List.of("old", "new")) {

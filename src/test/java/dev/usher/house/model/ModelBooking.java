@@ -121,11 +121,6 @@ public final class ModelBooking extends ModelPayer {
     return hasCustomerOf(other) || (bill.isPresent() && bill.equals(other.bill));
   }
 
-  /** The address that was given at the sale. */
-  public String firstAddress() {
-    return purchase.address;
-  }
-
   /** Empty unless it is a date of a subscription. */
   public String series() {
     return purchase.series;

@@ -35,6 +35,8 @@ import dev.usher.api.report.v1.SearchBookingsRequest;
 import dev.usher.api.report.v1.SearchBookingsResponse;
 import dev.usher.auth.Role;
 import dev.usher.booking.recovery.OrderRecovery;
+import dev.usher.directory.proto.DirectoryCommand;
+import dev.usher.directory.proto.SaveCustomer;
 import dev.usher.document.TestPdfs;
 import dev.usher.grpc.testing.GrpcTestClient;
 import dev.usher.grpc.testing.TestAccounts;
@@ -122,6 +124,26 @@ class WhoIsToldTest {
     change(row.getFirst());
 
     assertThat(readMail()).isEqualTo(row.subList(1, row.size()));
+  }
+
+  @Test
+  void aCustomerWithoutAnAddressIsToldAtThatOfItsDuplicateInThatLanguage() {
+    unblock("F-30", "F-32");
+    box.translateIntoGerman();
+    var save = SaveCustomer.newBuilder().setCreate(true);
+    box.propose(
+        DirectoryCommand.newBuilder()
+            .setSaveCustomer(
+                save.clone().setUserId("second").setEmail("ann@example.org").setLanguage("de")));
+    box.propose(
+        DirectoryCommand.newBuilder()
+            .setSaveCustomer(save.setUserId("ann").setDisplayName("Ann").setDoubleId("second")));
+
+    reserve("ann", 32, 0);
+    drain(sender);
+
+    assertThat(inbox.take("ann@example.org").text())
+        .contains("/tickets/hamlet/" + id(32), "Reservierung");
   }
 
   private void change(String change) {
