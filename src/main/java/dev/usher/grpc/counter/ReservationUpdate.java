@@ -148,7 +148,8 @@ record ReservationUpdate(ReservationContact contact, String email, CallContext c
     }
     var address = guest.addressOf(reservation.getEventId(), reservation.getBookingId());
     var command = DirectoryCommand.newBuilder();
-    if (address.getEmail().equals(guest.email())) {
+    // A key that is limited to events must not move the purchases of other events.
+    if (address.getEmail().equals(guest.email()) && call.eventScope().isEmpty()) {
       command.getSetContactBuilder().setUserId(guest.userId()).setEmail(email).setByStaff(true);
     } else {
       if (!address.getEmail().equals(email)) {

@@ -17,11 +17,11 @@ class LoginFindingsTest {
   @AutoClose private final EdgeFixture edge = new EdgeFixture();
 
   /** Only a virtual thread may wait. */
-private static SetupFinding found(Supplier<SetupFinding> check) {
-return EdgeFixture.await(CompletableFuture.supplyAsync(check, Thread::startVirtualThread));
-}
+  private static SetupFinding found(Supplier<SetupFinding> check) {
+    return EdgeFixture.await(CompletableFuture.supplyAsync(check, Thread::startVirtualThread));
+  }
 
-@Test
+  @Test
   void theFirstPasswordAndStaffWithoutASecondFactorAreFoundUntilThatIsMended() {
     ApiScene.prepare(edge);
     var scene = new ApiScene(edge);
@@ -41,7 +41,8 @@ return EdgeFixture.await(CompletableFuture.supplyAsync(check, Thread::startVirtu
         "user { name: '$user' roles: ROLE_CUSTOMER roles: ROLE_FINANCE } update_mask { paths:"
             + " 'roles' }");
     assertThat(found(findings::password)).isEqualTo(Diagnosis.PASSWORD_FIRST.of());
-    assertThat(found(findings::secondFactors)).isEqualTo(Diagnosis.FACTOR_MISSING.of("" + (others + 1)));
+    assertThat(found(findings::secondFactors))
+        .isEqualTo(Diagnosis.FACTOR_MISSING.of("" + (others + 1)));
 
     scene.call(
         "anonymous",

@@ -1,8 +1,8 @@
 package dev.usher.house.people;
 
-import dev.usher.api.auth.v1.SendBookingLinksRequest;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
+import dev.usher.api.auth.v1.SendBookingLinksRequest;
 import dev.usher.api.auth.v1.UpdateContactRequest;
 import dev.usher.api.customer.v1.CustomerFile;
 import dev.usher.api.customer.v1.CustomerRecord;
@@ -13,9 +13,9 @@ import dev.usher.api.customer.v1.GetCustomerRequest;
 import dev.usher.api.customer.v1.MergeCustomerRequest;
 import dev.usher.api.customer.v1.PreviewErasureRequest;
 import dev.usher.api.customer.v1.SaveCustomerRequest;
-import dev.usher.api.order.v1.GetBillRequest;
 import dev.usher.api.imports.v1.ImportCustomerListRequest;
 import dev.usher.api.imports.v1.ImportCustomerListResponse;
+import dev.usher.api.order.v1.GetBillRequest;
 import dev.usher.api.report.v1.ExportReportRequest;
 import dev.usher.api.report.v1.ExportReportResponse;
 import dev.usher.house.model.Expect;
@@ -27,9 +27,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import java.util.regex.Pattern;
 
 /** Staff who look after the saved customers, while other errands sell to them. */
 record CustomerClerks(SimulatedHouse house, Patrons patrons, ApiCaller clerk, ApiCaller operator) {
