@@ -198,7 +198,7 @@ function Buyer({ buyer = {}, booking, telephone, note }) {
   return html`
     <${Card} title=${b.buyer}>
       <div>
-        <strong><bdi>${nameOf(buyer)}</bdi></strong> ${isKnown && html`<${Badge}>${buyer.guest ? b.guest : b.account}<//>`}
+        <strong><bdi>${nameOf(buyer)}</bdi></strong> ${isKnown && html`<${Badge}>${buyer.guest ? (buyer.customer ? b.savedCustomer : b.guest) : b.account}<//>`}
         ${buyer.displayName && html`<p>${buyer.email}</p>`}
         ${telephone && html`<p>${reservationWords.telephone}: <bdi>${telephone}</bdi></p>`}
         ${note?.split('\n').map((line) => html`<p><i><bdi>${line}</bdi></i></p>`)}

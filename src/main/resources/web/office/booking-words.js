@@ -23,6 +23,7 @@ export const b = ownWords({
     unknown: 'No name',
     erased: 'Erased',
     guest: 'Guest',
+    savedCustomer: 'Customer',
     account: 'Account',
     statuses: {
       STATUS_PAYING: 'Payment under way',
@@ -198,6 +199,7 @@ export const b = ownWords({
     unknown: 'Ohne Namen',
     erased: 'Gelöscht',
     guest: 'Gast',
+    savedCustomer: 'Kundschaft',
     account: 'Konto',
     statuses: {
       STATUS_PAYING: 'Zahlung läuft',

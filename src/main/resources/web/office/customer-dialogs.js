@@ -16,6 +16,7 @@ import {
   useDuplicateWarning,
 } from './customer-field.js';
 import { c } from './customer-words.js';
+import { SCAN } from './report-parts.js';
 
 /** @import { CustomerFileJson, CustomerRecordJson as Customer, ErasureJson } from '@api/customer/v1/customer_service_pb.js' */
 
@@ -89,9 +90,29 @@ export function MergeDialog({ customer, other: suggested, onDone, onClose }) {
     <//>`;
 }
 
+/** @param {Props & { other: Customer }} props */
+export function UndoMergeDialog({ customer, other, onDone, onClose }) {
+  const action = async () => {
+    const left = await api(CUSTOMERS, 'MergeCustomer', { name: customer.name, other: other.name, undo: true });
+    notify(c.isUndone);
+    onClose();
+    onDone(left);
+  };
+  return html`
+    <${Confirm} title=${c.undoTitle} label=${c.undo} texts=${c.problems} ...${{ action, onClose }}
+      head=${html`<${CustomerSummary} customer=${other} />`} text=${c.undoText}>
+      <p><b>${c.salesStay}</b> ${c.salesStayText}</p>
+    <//>`;
+}
+
 /** @param {Props} props */
 export function EndLinksDialog({ customer, onDone, onClose }) {
   const once = useRequestId();
+  const similar = useLoaded(
+    () => api(CUSTOMERS, 'SearchCustomers', { similarTo: customer.name }, SCAN),
+    [customer.name],
+  );
+  const others = similar.value?.customers;
   const action = async () => {
     await once({ name: customer.name }, (request) => api(CUSTOMERS, 'EndCustomerLinks', request));
     notify(c.linksEnded);
@@ -100,6 +121,13 @@ export function EndLinksDialog({ customer, onDone, onClose }) {
   return html`
     <${Confirm} title=${c.endLinks} label=${c.endLinks} isDanger texts=${c.problems} ...${{ action, onClose }}
       head=${html`<${CustomerSummary} customer=${customer} />`} text=${c.endLinksText}>
+      ${
+        others &&
+        html`
+        <p role="alert"><b>${c.mergeFirst}</b> ${c.mergeFirstText}</p>
+        ${others.map((/** @type {Customer} */ other) => html`<${CustomerSummary} customer=${other} />`)}`
+      }
+      <p>${customer.email ? c.newLinksByEmail : c.newLinksByLetter}</p>
       <p><b>${c.codesStay}</b> ${c.codesStayText}</p>
       <p>${c.mailboxText}</p>
     <//>`;

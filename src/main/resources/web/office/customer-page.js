@@ -3,7 +3,6 @@ import { UnlessUnanswered } from '../counter/frame.js';
 import { Settle } from '../counter/settle-dialog.js';
 import { beginSale } from '../counter/till.js';
 import { t } from '../counter/words.js';
-import { useAction } from '../shared/action.js';
 import { saveFile } from '../shared/download.js';
 import { html, useLayoutEffect, useState } from '../shared/preact.js';
 import { navigate } from '../shared/router.js';
@@ -18,7 +17,14 @@ import { houseZone, when } from '../staff/words.js';
 import { exactMoney } from './amounts.js';
 import { BookingBadge, bookingColumns, EventName } from './booking-parts.js';
 import { b } from './booking-words.js';
-import { EditDialog, EndLinksDialog, EraseDialog, KeptReceipts, MergeDialog } from './customer-dialogs.js';
+import {
+  EditDialog,
+  EndLinksDialog,
+  EraseDialog,
+  KeptReceipts,
+  MergeDialog,
+  UndoMergeDialog,
+} from './customer-dialogs.js';
 import { CUSTOMERS, CustomerBadges, CustomerSummary, customerPath, nameOfCustomer } from './customer-field.js';
 import { c } from './customer-words.js';
 import { FoundOrders } from './order-parts.js';
@@ -186,13 +192,10 @@ function Vouchers({ vouchers }) {
 }
 
 /** @param {CustomerFileJson & { onDone: (customer: Customer) => void, onMerge: (other?: Customer) => void }} props */
-function Duplicates({ customer: { name } = {}, merged, onDone, onMerge }) {
+function Duplicates({ customer = {}, merged, onDone, onMerge }) {
+  const { name } = customer;
+  const [leaving, setLeaving] = useState(/** @type {Customer | undefined} */ (undefined));
   const similar = useLoaded(() => api(CUSTOMERS, 'SearchCustomers', { similarTo: name }, SCAN), [name]);
-  const undo = useAction(async (/** @type {Customer} */ other) => {
-    const customer = await api(CUSTOMERS, 'MergeCustomer', { name, other: other.name, undo: true });
-    notify(c.isUndone);
-    onDone(customer);
-  });
   const mayMerge = hasRole('BOX_OFFICE');
   /** @type {(label: string, action: (other: Customer) => unknown) => (Column<Customer> | false)[]} */
   const columns = (label, action) => [
@@ -208,8 +211,8 @@ function Duplicates({ customer: { name } = {}, merged, onDone, onMerge }) {
       merged &&
       html`
       <${Card} title=${c.merged}>
-        <${Table} label=${c.merged} rows=${merged} columns=${columns(c.undo, undo.run)} />
-        <${Problem} error=${undo.error} texts=${c.problems} />
+        <${Table} label=${c.merged} rows=${merged} columns=${columns(c.undo, setLeaving)} />
+        ${leaving && html`<${UndoMergeDialog} other=${leaving} ...${{ customer, onDone }} onClose=${() => setLeaving(undefined)} />`}
       <//>`
     }
     <${Card} title=${c.similar} text=${similar.value?.customers && c.similarText}

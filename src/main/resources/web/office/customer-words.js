@@ -74,14 +74,26 @@ export const c = ownWords({
     swap: 'The other way round',
     isMerged: 'Merged.',
     undo: 'Undo',
+    undoTitle: 'Undo the merge',
+    undoText:
+      'This duplicate becomes a person of its own again, with its texts and its purchases from before the merge.',
+    salesStay: 'What was sold, reserved or renewed since the merge stays with this customer.',
+    salesStayText:
+      'If the duplicate’s subscription was renewed since, cancel those reservations here, and repeat “Reserve and invite” for the series.',
     isUndone: 'The merge is undone.',
     endLinks: 'End all links',
     endLinksText:
-      'For stolen or lost mail. Every link in the emails and letters that this customer has got stops working. No email is sent: the customer gets new links in the shop, with “Get your tickets by email”.',
+      'For stolen or lost mail. Every link to a purchase of this customer or its merged duplicates stops working.',
+    mergeFirst: 'These may be the same person.',
+    mergeFirstText:
+      'Their purchases are not on this page, and do not follow a new email address. Merge those that are this person first.',
+    newLinksByEmail: 'No email is sent. The customer gets new links in the shop, with “Get your tickets by email”.',
+    newLinksByLetter: 'This customer has no email address. Print the letter for open reservations again.',
     codesStay: 'The codes in those emails stay valid.',
     codesStayText:
-      'Open each coming booking on this page and choose “Reissue”. Open each voucher, also the gifts of an order, and choose “Replace the code”.',
-    mailboxText: 'If somebody else can still read the mailbox, change the email address first.',
+      'Open each coming booking on this page and choose “Reissue”, with “Give tickets that were sent on back to the buyer” if the thief has sent any on. Open each voucher, also the gifts of an order, and choose “Replace the code”.',
+    mailboxText:
+      'If somebody else can still read the mailbox, change the email address after any merge, and before you end the links.',
     linksEnded: 'The links have ended. The codes of tickets and vouchers are still valid.',
     export: 'Export',
     erase: 'Erase',
@@ -169,14 +181,26 @@ export const c = ownWords({
     swap: 'Andersherum',
     isMerged: 'Zusammengeführt.',
     undo: 'Trennen',
+    undoTitle: 'Wieder trennen',
+    undoText:
+      'Diese Dublette wird wieder eine eigene Person, mit ihren Angaben und ihren Käufen von vor dem Zusammenführen.',
+    salesStay: 'Was seither verkauft, reserviert oder verlängert wurde, bleibt bei dieser Person.',
+    salesStayText:
+      'Wurde das Abonnement der Dublette seither verlängert, stornieren Sie diese Reservierungen hier, und laden Sie bei der Reihe erneut ein.',
     isUndone: 'Wieder getrennt.',
     endLinks: 'Alle Links sperren',
     endLinksText:
-      'Für gestohlene oder verlorene Post. Kein Link in den E-Mails und Briefen an diese Person funktioniert danach noch. Es wird keine E-Mail verschickt: Neue Links gibt es im Shop unter „Karten per E-Mail erhalten“.',
+      'Für gestohlene oder verlorene Post. Kein Link zu einem Kauf dieser Person oder ihrer zusammengeführten Dubletten funktioniert danach noch.',
+    mergeFirst: 'Das ist vielleicht dieselbe Person.',
+    mergeFirstText:
+      'Diese Käufe stehen nicht auf dieser Seite und folgen keiner neuen E-Mail-Adresse. Führen Sie zuerst zusammen, was zu dieser Person gehört.',
+    newLinksByEmail: 'Es wird keine E-Mail verschickt. Neue Links gibt es im Shop unter „Karten per E-Mail erhalten“.',
+    newLinksByLetter: 'Diese Person hat keine E-Mail-Adresse. Drucken Sie den Brief zu offenen Reservierungen neu.',
     codesStay: 'Die Codes in diesen E-Mails bleiben gültig.',
     codesStayText:
-      'Öffnen Sie auf dieser Seite jede kommende Buchung und wählen Sie „Neu ausstellen“. Öffnen Sie jeden Gutschein, auch die einer Bestellung, und wählen Sie „Code ersetzen“.',
-    mailboxText: 'Wenn noch jemand anderes das Postfach lesen kann, ändern Sie zuerst die E-Mail-Adresse.',
+      'Öffnen Sie auf dieser Seite jede kommende Buchung und wählen Sie „Neu ausstellen“; geben Sie dabei Karten zurück, die ein Dieb weitergegeben hat. Öffnen Sie jeden Gutschein, auch die einer Bestellung, und wählen Sie „Code ersetzen“.',
+    mailboxText:
+      'Wenn noch jemand anderes das Postfach lesen kann, ändern Sie die E-Mail-Adresse nach dem Zusammenführen und vor dem Sperren.',
     linksEnded: 'Die Links sind gesperrt. Die Codes der Karten und Gutscheine sind noch gültig.',
     export: 'Exportieren',
     erase: 'Löschen',

@@ -52,6 +52,7 @@ export const t = ownWords({
     text: 'Message',
     recipients: 'Emails to send',
     unreachable: 'Bookings without an email address',
+    untold: 'Bookings that the email about the cancellation may not have reached',
     send: 'Send the message',
     sent: (n = 0) => (n === 1 ? '1 email is on its way.' : `${n} emails are on their way.`),
     cancel: 'Cancel the event',
@@ -103,6 +104,7 @@ export const t = ownWords({
     text: 'Nachricht',
     recipients: 'Zu sendende E-Mails',
     unreachable: 'Buchungen ohne E-Mail-Adresse',
+    untold: 'Buchungen, die die E-Mail zur Absage vielleicht nicht erreicht hat',
     send: 'Nachricht senden',
     sent: (n = 0) => (n === 1 ? '1 E-Mail ist unterwegs.' : `${n} E-Mails sind unterwegs.`),
     cancel: 'Veranstaltung absagen',
@@ -201,8 +203,7 @@ export function StillToTell({ event }) {
   if (error && Object(error).reason !== 'MAIL_UNAVAILABLE') return html`<${Problem} error=${error} retry=${reload} />`;
   const bookings = value?.unreachableBookings;
   return (
-    bookings &&
-    html`<${Card} title="${t.unreachable}: ${number(bookings.length)}"><${CallList} bookings=${bookings} /><//>`
+    bookings && html`<${Card} title="${t.untold}: ${number(bookings.length)}"><${CallList} bookings=${bookings} /><//>`
   );
 }
 

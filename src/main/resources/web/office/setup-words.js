@@ -25,6 +25,10 @@ const FINDINGS = {
     'Der Verkauf auf %s ist geschlossen, weil die laufende Kopie Änderungen enthält, die den Daten dort fehlen. Vermutlich wurde die Festplatte zurückgesetzt, und Plätze würden doppelt verkauft.',
     'Stellen Sie den Knoten mit dem Notfallblatt wieder her: docs/operating/restore.md, „Old data closes a node“.',
   ],
+  SALES_FORKED: [
+    'Der Verkauf ist geschlossen, weil die laufende Kopie Änderungen enthält, die den Daten fehlen. Während die Kopie nicht antwortete, wurde auf diesen alten Daten verkauft; Plätze können doppelt vergeben sein. Solche Verkäufe auf %s.',
+    'Notieren Sie zuerst diese Verkäufe; es sind die neuesten im Journal, und eine Wiederherstellung verwirft sie. Lesen Sie dann docs/operating/restore.md, „Old data closes a node“.',
+  ],
   SALES_REPLACED: [
     'Der Verkauf auf %s ist geschlossen, weil an seiner Stelle ein aus einer Sicherung wiederhergestellter Cluster geöffnet wurde.',
     'Wenn der neue Cluster Ihr Shop ist, schalten Sie diese Maschine ab: systemctl disable --now usher. Lesen Sie sonst docs/operating/restore.md, „Old data closes a node“.',
@@ -130,6 +134,9 @@ const FINDINGS = {
   BACKUP_COPY_SAME_DISK: [
     'Die laufende Kopie liegt auf derselben Platte wie die Daten von %s und geht mit ihr verloren.',
     'Hängen Sie die Freigabe des Ziels ein, und starten Sie den Knoten neu. Oder wählen Sie ein anderes Ziel (docs/operating/backups.md).',
+  ],
+  BACKUP_COPY_STOPPED: [
+    'Der geschlossene Knoten %s schreibt nicht mehr in die laufende Kopie; sie bleibt, wie sie ist.',
   ],
   BACKUP_COPY_UNSEEN: [
     'Die laufende Kopie wurde seit dem Start von %s noch nicht zurückgelesen.',

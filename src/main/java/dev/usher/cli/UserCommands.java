@@ -338,13 +338,22 @@ final class UserCommands {
           reading ->
               credentials.withCode(
                   cli,
-                  code ->
-                      client.call(
-                          AuthServiceGrpc.getChangePasswordMethod(),
-                          request.setPassword(reading).setTotpCode(code).build())));
+                  code -> change(client, request.setPassword(reading).setTotpCode(code).build())));
       return print(
           Empty.getDefaultInstance(),
           () -> "Password of " + request.getEmail() + " changed. Other sessions have ended.");
+    }
+
+    /** The saved session only says which one stays. A reset of the password has ended it. */
+    private static Empty change(UsherClient client, ChangePasswordRequest request) {
+      try {
+        return client.call(AuthServiceGrpc.getChangePasswordMethod(), request);
+      } catch (CallFailedException e) {
+        if (!e.reason().startsWith("SESSION_")) {
+          throw e;
+        }
+        return client.withoutToken().call(AuthServiceGrpc.getChangePasswordMethod(), request);
+      }
     }
 
     private String newPassword() {

@@ -131,7 +131,9 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
       case END_PURCHASE_LINKS -> linkCounts.endPurchase(timeMs, command.getEndPurchaseLinks());
       case SET_BOOKING_ADDRESS -> contacts.setBookingAddress(command.getSetBookingAddress());
       case SET_RECEIPT_BUYER -> receiptBuyers.set(timeMs, command.getSetReceiptBuyer());
-      case SET_RESERVATION_CONTACT -> reservationContacts.set(command.getSetReservationContact());
+      case SET_RESERVATION_CONTACT ->
+          reservationContacts.set(
+              command.getSetReservationContact(), ClusterFeature.ONE_CONTACT.isOn(clusterVersion));
       case SAVE_CUSTOMER -> customers.save(timeMs, command.getSaveCustomer());
       case MERGE_CUSTOMER -> customers.merge(timeMs, command.getMergeCustomer());
       case CONFIRM_EMAIL -> contacts.confirmEmail(command.getConfirmEmail());
@@ -230,6 +232,9 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     }
     if (!leaving.guest()) {
       consents.addressChanged(timeMs, leaving);
+    }
+    if (command.getByStaff() || leaving.isCustomer()) {
+      customers.noteCorrection(timeMs, leaving.userId());
     }
     if (command.getByStaff() && ClusterFeature.ENDED_LINKS.isOn(clusterVersion)) {
       linkCounts.addressCorrected(timeMs, leaving.userId(), leaving.email());

@@ -63,6 +63,26 @@ public interface AccountDirectoryView {
                 contact.with(reservation, receipt.orElse(ReceiptBuyer.getDefaultInstance())));
   }
 
+  /**
+   * Since when a user's mail has gone where it goes now, as far as staff have changed that. A user
+   * without an address may have got one by the last merge.
+   */
+  default long mailboxSinceMs(String userId) {
+    return user(userId)
+        .map(
+            user ->
+                Math.max(
+                    user.account().getCorrectedTimeMillis(),
+                    user.hasEmail()
+                        ? 0
+                        : customerOf(userId)
+                            .orElseThrow()
+                            .account()
+                            .getProfile()
+                            .getEditTimeMillis()))
+        .orElse(0L);
+  }
+
   /** What staff see and edit under this user's id. A duplicate has only its own texts. */
   default Contact recordOf(User user) {
     return Contact.of(withDuplicates(user), this);

@@ -6,6 +6,7 @@ import dev.usher.directory.proto.ReservationContact;
 import dev.usher.directory.proto.SaveCustomer;
 import dev.usher.replica.statemachine.ContentEtag;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -70,7 +71,9 @@ public record Contact(
         note);
   }
 
-  /** Adds what was given for one purchase. Its telephone number is the more recent one. */
+  /**
+   * Adds what was given for one purchase. Either telephone number may be outdated, so both stay.
+   */
   Contact with(ReservationContact reservation, ReceiptBuyer receipt) {
     return new Contact(
         userId,
@@ -79,7 +82,10 @@ public record Contact(
         isEmailProved,
         language,
         either(postalAddress, receipt.getPostalAddress()),
-        either(reservation.getTelephone(), telephone),
+        Stream.of(telephone, reservation.getTelephone())
+            .filter(number -> !number.isEmpty())
+            .distinct()
+            .collect(Collectors.joining(", ")),
         MergedTexts.join(Stream.of(note, reservation.getNote())));
   }
 

@@ -101,6 +101,16 @@ final class CustomerHandler {
     return others.stream().map(User::userId).toList();
   }
 
+  /** Mail from before this time may not have reached the user's customer. */
+  void noteCorrection(long timeMs, String userId) {
+    allOf(get(userId)).stream()
+        .filter(user -> hasOneContact && user.guest())
+        .forEach(
+            user ->
+                users.put(
+                    user.withAccount(user.account().toBuilder().setCorrectedTimeMillis(timeMs))));
+  }
+
   private static Optional<DirectoryResult> check(SaveCustomer command, String email) {
     return ContactHandler.checkGuest(
             command.getUserId(), email, command.getDisplayName(), command.getLanguage())

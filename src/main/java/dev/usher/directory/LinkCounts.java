@@ -79,12 +79,16 @@ public final class LinkCounts {
 
   /**
    * Staff have corrected a user's address, which has ended the links of its bookings there. Ends
-   * the person's pay links too, and all links of the merged users that have the wrong address.
+   * its pay links too, and all links of the merged users that still have the wrong address. A
+   * duplicate at another address keeps its links, since its mail was not misdirected.
    */
   void addressCorrected(long timeMs, String userId, String wrongEmail) {
     for (var user : personOf(userId)) {
-      boolean isMisdirected = !wrongEmail.isEmpty() && user.email().equals(wrongEmail);
-      store(timeMs, user, isMisdirected ? withAllEnded(user) : withEnded(user, List.of()), "");
+      if (!wrongEmail.isEmpty() && user.email().equals(wrongEmail)) {
+        store(timeMs, user, withAllEnded(user), "");
+      } else if (user.userId().equals(userId)) {
+        store(timeMs, user, withEnded(user, List.of()), "");
+      }
     }
   }
 

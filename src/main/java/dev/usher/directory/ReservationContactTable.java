@@ -21,7 +21,10 @@ final class ReservationContactTable {
     this.users = users;
   }
 
-  DirectoryResult set(ReservationContact change) {
+  /**
+   * @param followsMerge whether a name is that of the customer into which the user is merged
+   */
+  DirectoryResult set(ReservationContact change, boolean followsMerge) {
     var problem =
         DirectoryResults.checkId("event_id", change.getEventId())
             .or(() -> DirectoryResults.checkId("booking_id", change.getBookingId()))
@@ -48,8 +51,9 @@ final class ReservationContactTable {
     if (user == null) {
       return DirectoryResults.notFound("users/" + change.getUserId());
     }
-    if (user.guest() && !change.getDisplayName().isEmpty()) {
-      users.put(user.withDisplayName(change.getDisplayName()));
+    var named = followsMerge ? users.find(user.mergedInto()).orElse(user) : user;
+    if (named.guest() && !change.getDisplayName().isEmpty()) {
+      users.put(named.withDisplayName(change.getDisplayName()));
     }
 
     var before = get(change.getEventId(), change.getBookingId());

@@ -58,6 +58,9 @@ public final class AccountMails implements AutoCloseable {
   /** An order with gifts, or a booking or order that has given credit. */
   public record FoundVouchers(String number, String link) implements Found {}
 
+  /** An order that the box office keeps for a later payment. */
+  public record FoundUnpaidOrder(String number, String link) implements Found {}
+
   /** An item of a mail with links. */
   public sealed interface Found {}
 
@@ -180,6 +183,10 @@ public final class AccountMails implements AutoCloseable {
                   letter
                       .subheading(words.say("find.vouchers"))
                       .button(words.say("find.vouchers.button", number), link);
+              case FoundUnpaidOrder(var number, var link) ->
+                  letter
+                      .subheading(words.say("order.open.subject", number))
+                      .button(words.say("order.button"), link);
               case FoundBooking booking ->
                   letter
                       .subheading(words.translated(booking.eventName()))

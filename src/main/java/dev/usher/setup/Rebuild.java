@@ -22,7 +22,7 @@ final class Rebuild implements AutoCloseable {
           """
           this machine has data. To finish an interrupted rebuild, run `usher setup`. To replace the data:
             systemctl stop usher
-            mv /var/lib/usher/data /var/lib/usher/data.old\
+            mv -T --backup=numbered /var/lib/usher/data /var/lib/usher/data.old\
           """);
     }
     this.machine = machine;

@@ -20,6 +20,7 @@ import dev.usher.cli.term.TestTerminal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -107,6 +108,28 @@ class UserCommandsTest {
       var withoutTerminal = cli.run("", login);
       assertThat(withoutTerminal.code()).isEqualTo(ExitCode.AUTH);
       assertThat(withoutTerminal.err()).contains("--code CODE");
+    }
+  }
+
+  @Test
+  void aSessionThatAResetHasEndedDoesNotStopAChangeOfPassword() throws IOException {
+    var calls = new AtomicInteger();
+    try (var node =
+        FakeNode.start(
+            new Answering<>(
+                AuthServiceGrpc.getChangePasswordMethod(),
+                request -> {
+                  if (calls.incrementAndGet() == 1) {
+                    throw FakeNode.error(Code.UNAUTHENTICATED, "SESSION_REVOKED", "Log in.");
+                  }
+                  return Empty.getDefaultInstance();
+                }))) {
+      var command =
+          "user change-password --email ada@example.org --password-file - --new-password-file -";
+      var ran = new TestCli(home, node).run("old one\nnew one\n", command.split(" "));
+
+      assertThat(ran.code()).as(ran.err()).isEqualTo(ExitCode.OK);
+      assertThat(calls).hasValue(2);
     }
   }
 

@@ -93,7 +93,8 @@ class SnapshotIT {
           .contains(booked);
 
       restoredNode = Optional.of(client(config));
-      assertThat(usher(fixture, "reconcile", "--repair").output()).contains("usher cluster open");
+      assertThat(usher(fixture, "reconcile", "--repair").output())
+          .contains("Only an operator can end this");
       assertThat(usher(fixture, "doctor").output()).containsPattern("sales +failed");
       assertThat(usher(fixture, "cluster", "open", "--yes").output())
           .contains("Lost payments: 1", ShortNames.id(lostSeat), "The cluster is open.");

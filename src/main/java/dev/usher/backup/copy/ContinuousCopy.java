@@ -212,6 +212,11 @@ public final class ContinuousCopy implements AutoCloseable {
     return original.closure().state();
   }
 
+  /** How many sales the node made on old data, because the target did not answer in time. */
+  public long salesOnOldData() {
+    return witness.salesOnOldData();
+  }
+
   /** Asks the target now whether this node has to close. Blocks. */
   public void compare() throws IOException {
     witness.compare();

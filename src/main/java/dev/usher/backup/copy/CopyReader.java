@@ -7,7 +7,6 @@ import dev.usher.seats.proto.LedgerRecord;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -80,16 +79,14 @@ public record CopyReader(
         (replay, head, damage) -> new LaterChanges(replay.time(), replay.recordsAfter(timeMs)));
   }
 
-  /** Returns the house's time zone; empty if an earlier release has written all bases. */
-  public Optional<ZoneId> zone(String history) throws IOException {
+  /** Returns the heads of the intact bases of a history and of those before it, newest first. */
+  public List<CopyHead> heads(String history) throws IOException {
+    var heads = new ArrayList<CopyHead>();
     for (var each : store.lineage(history)) {
-      for (var base : bases(store.generationsOf(each), new HashSet<>())) {
-        if (!base.head().getZone().isEmpty()) {
-          return Optional.of(ZoneId.of(base.head().getZone()));
-        }
-      }
+      bases(store.generationsOf(each), new HashSet<>())
+          .forEach(base -> heads.add(base.head().toBuilder().clearFiles().build()));
     }
-    return Optional.empty();
+    return heads;
   }
 
   private <T> T replay(String history, long untilMs, Result<T> result) throws IOException {

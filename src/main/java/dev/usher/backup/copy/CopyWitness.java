@@ -10,6 +10,7 @@ import dev.usher.environment.BackgroundLoop;
 import dev.usher.environment.Environment;
 import dev.usher.environment.Waiting;
 import dev.usher.replica.Replica;
+import dev.usher.seats.proto.LedgerRecord;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -175,6 +176,8 @@ final class CopyWitness implements AutoCloseable {
           copied.stream().filter(e -> e.getGroup().equals(group.group().value())).toList();
       if (!entries.isEmpty()
           && lastEntry(group).filter(last -> lacksAny(entries, last)).isPresent()) {
+        long sales = past.forkTimeMs(copied).stream().map(this::salesSince).sum();
+        change(changed -> changed.setSalesOnOldData(sales));
         closeNode(Verdict.VERDICT_BEHIND);
         return;
       }
@@ -185,6 +188,25 @@ final class CopyWitness implements AutoCloseable {
         original.dataDir().delete(RestoreMarker.UNCHECKED_FILE);
       }
     }
+  }
+
+  private long salesSince(long timeMs) {
+    return original.seats().stream()
+        .map(
+            group ->
+                group.readStale(
+                    view ->
+                        view.ledger()
+                            .range(
+                                view.ledger().firstNumberAt(timeMs), view.ledger().lastNumber())))
+        .flatMap(Waiting::await)
+        .filter(record -> record.getType() == LedgerRecord.Type.TYPE_SALE)
+        .count();
+  }
+
+  /** How many sales the node had made on old data when the target closed it. */
+  long salesOnOldData() {
+    return note().getSalesOnOldData();
   }
 
   private boolean lacksAny(List<CopyEntry> entries, CopyEntry last) {

@@ -4,6 +4,7 @@ import dev.usher.backup.proto.CopyEntry;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /**
@@ -39,6 +40,14 @@ final class OwnPast {
     return entry.getIndex() > last.getIndex()
         || (last.getTerm() != 0 && contradict(entry, last))
         || termStarts().stream().anyMatch(start -> contradict(entry, start));
+  }
+
+  /** Returns the log time at which this log has left the past of these entries, if it is known. */
+  OptionalLong forkTimeMs(List<CopyEntry> entries) {
+    return termStarts().stream()
+        .filter(start -> entries.stream().anyMatch(entry -> contradict(entry, start)))
+        .mapToLong(CopyEntry::getTimeMillis)
+        .min();
   }
 
   /** Whether no log can have both entries. */

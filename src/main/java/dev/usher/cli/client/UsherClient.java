@@ -119,6 +119,11 @@ public final class UsherClient {
   }
 
   /** A client for this session that shares the connections. */
+  public UsherClient withoutToken() {
+    return new UsherClient(
+        channels, clock, deadline, attemptTimeout, Optional.empty(), lastResponsiveNode.get());
+  }
+
   public UsherClient withToken(String sessionToken) {
     return new UsherClient(
         channels,

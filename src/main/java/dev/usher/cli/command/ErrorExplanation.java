@@ -34,7 +34,7 @@ public record ErrorExplanation(
           Map.entry(
               "EVENT_CANCELLED", "Its bookings are refunded. Choose another event: usher events"),
           Map.entry("SALE_PAUSED", "Try again later. Organizers: usher event resume EVENT"),
-          Map.entry("CLOSED_AFTER_RESTORE", "Try again later. Operators: usher doctor"),
+          Map.entry("CLOSED_AFTER_RESTORE", "Only an operator can end this: usher doctor"),
           Map.entry(
               "OLD_CLUSTER_ACTIVE",
               "Stop the old cluster and restore again, or: usher cluster open --force"),

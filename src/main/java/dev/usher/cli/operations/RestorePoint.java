@@ -2,6 +2,7 @@ package dev.usher.cli.operations;
 
 import dev.usher.backup.copy.CopyReader;
 import dev.usher.backup.copy.CopyStore;
+import dev.usher.backup.proto.CopyHead;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.term.Terminal;
 import dev.usher.cli.term.Times;
@@ -28,10 +29,24 @@ record RestorePoint(Terminal terminal, CopyStore store, String history, Path scr
     String loss;
     try (var progress = new FetchProgress(terminal)) {
       var reader = progress.reader(store, scratch);
-      var house = reader.zone(history).orElse(ZoneId.systemDefault());
+      var heads = reader.heads(history);
+      var house =
+          heads.stream()
+              .map(CopyHead::getZone)
+              .filter(zone -> !zone.isEmpty())
+              .findFirst()
+              .map(ZoneId::of)
+              .orElse(ZoneId.systemDefault());
       until =
           Times.instant(
               Times.parse(text, terminal.inputInteractive() ? house : ZoneId.systemDefault()));
+      var oldestMs = heads.stream().mapToLong(CopyHead::getTimeMillis).min();
+      if (oldestMs.isPresent() && oldestMs.getAsLong() > until.toEpochMilli()) {
+        var earliest = Instant.ofEpochSecond(Math.ceilDiv(oldestMs.getAsLong(), 1_000));
+        throw new IOException(
+            "the target has no complete copy from before that time; the earliest time is %s (%s)"
+                .formatted(format(earliest, house), house));
+      }
       terminal
           .err()
           .println("The backup will end at %s (%s).".formatted(format(until, house), house));

@@ -15,6 +15,7 @@ import dev.usher.auth.link.WaitlistTokens;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.AccountDirectoryView.User;
+import dev.usher.directory.Contact;
 import dev.usher.directory.proto.ConsentTick;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
@@ -75,9 +76,18 @@ public final class LinkMailer {
   private static final Logger log = LoggerFactory.getLogger(LinkMailer.class);
 
   /**
-   * @param event empty for a booking or order that is listed for its vouchers
+   * @param event empty for an unpaid order, and for a booking or order that is listed for its
+   *     vouchers
    */
-  private record Upcoming(User user, Optional<SeatGroupView.Event> event, BookingRecord booking) {}
+  private record Upcoming(
+      User user,
+      Optional<SeatGroupView.Event> event,
+      BookingRecord booking,
+      boolean isUnpaidOrder) {
+    Upcoming(User user, Optional<SeatGroupView.Event> event, BookingRecord booking) {
+      this(user, event, booking, false);
+    }
+  }
 
   private final AccountMails mails;
   private final AccountDirectoryClient directory;
@@ -256,19 +266,31 @@ public final class LinkMailer {
   /** The correction of a guest may have moved other guests of its customer to the same address. */
   private void mailNewLinks(
       String userId, Predicate<BookingRecord> isWanted, LinkSigner signer, CallContext call) {
-    var all =
-        await(
-            directory.read(
-                view -> view.customerOf(userId).map(view::withDuplicates).orElse(List.of()),
-                TIMEOUT));
-    for (var user : all.stream().filter(each -> each.userId().equals(userId)).toList()) {
-      all.stream()
-          .filter(
-              each ->
-                  each.equals(user)
-                      || (user.guest() && each.guest() && each.email().equals(user.email())))
-          .forEach(each -> mailLinks(each, user.email(), isWanted, signer, call));
+    Function<AccountDirectoryView, List<User>> atItsAddress =
+        view -> view.user(userId).stream().flatMap(user -> sharingMailbox(user, view)).toList();
+    var users = await(directory.read(atItsAddress, TIMEOUT));
+    if (!users.isEmpty()) {
+      mailLinks(users, users.getFirst().email(), isWanted, signer, call);
     }
+  }
+
+  /** The user, and the guests of its customer that have its address or are mailed at it. */
+  private static Stream<User> sharingMailbox(User user, AccountDirectoryView view) {
+    var others =
+        view.idsOfCustomer(user.userId()).stream()
+            .flatMap(id -> view.user(id).stream())
+            .filter(other -> other.guest() && !other.equals(user))
+            .filter(
+                other ->
+                    other.hasEmail()
+                        ? user.guest() && other.email().equals(user.email())
+                        : mailboxOf(other, view).equals(user.email()));
+    return Stream.concat(Stream.of(user), others);
+  }
+
+  /** Where mail goes about a purchase of this user that has no address of its own. */
+  private static String mailboxOf(User user, AccountDirectoryView view) {
+    return view.contactOf(user.userId(), "", "").map(Contact::email).orElse("");
   }
 
   /** Mails the buyers of these bookings and orders the links that replace the ended ones. */
@@ -281,30 +303,33 @@ public final class LinkMailer {
   private void mailNewLinks(List<BookingRecord> ended, LinkSigner signer, CallContext call) {
     var refs = ended.stream().map(Exchanges::refOf).collect(Collectors.toSet());
     var userIds = ended.stream().map(BookingRecord::getUserId).distinct().toList();
-    var buyers =
-        await(
-            directory.read(
-                view -> userIds.stream().flatMap(id -> view.user(id).stream()).toList(), TIMEOUT));
-    for (var buyer : buyers) {
-      ended.stream()
-          .map(each -> buyer.addressOf(each.getEventId(), each.getBookingId()).getEmail())
-          .distinct()
-          .forEach(
-              email ->
-                  mailLinks(
-                      buyer, email, each -> refs.contains(Exchanges.refOf(each)), signer, call));
+    for (var userId : userIds) {
+      Function<AccountDirectoryView, Stream<String>> addresses =
+          view ->
+              ended.stream()
+                  .filter(each -> each.getUserId().equals(userId))
+                  .flatMap(
+                      each ->
+                          view.contactOf(userId, each.getEventId(), each.getBookingId()).stream())
+                  .map(Contact::email);
+      var buyer = await(directory.read(view -> view.user(userId).stream().toList(), TIMEOUT));
+      for (var email :
+          await(directory.read(addresses.andThen(all -> all.distinct().toList()), TIMEOUT))) {
+        mailLinks(buyer, email, each -> refs.contains(Exchanges.refOf(each)), signer, call);
+      }
     }
   }
 
+  /** One mail for all these users, in the language of the first. */
   private void mailLinks(
-      User user,
+      List<User> users,
       String email,
       Predicate<BookingRecord> isWanted,
       LinkSigner signer,
       CallContext call) {
-    var found = upcoming(List.of(user), email, isWanted);
-    if (!email.isEmpty() && !found.isEmpty() && mayMail(user, email, "links", call)) {
-      var to = new AccountMails.Addressee(mailbox(email), user.language());
+    var found = upcoming(users, email, isWanted);
+    if (!email.isEmpty() && !found.isEmpty() && mayMail(users.getFirst(), email, "links", call)) {
+      var to = new AccountMails.Addressee(mailbox(email), users.getFirst().language());
       var unused = mails.newLinks(to, describe(found, signer));
     }
   }
@@ -374,6 +399,9 @@ public final class LinkMailer {
             Stream.concat(
                     CredentialFormat.account(view, typed).stream(),
                     view.guestsByEmail(email).limit(BookingAccess.MAX_GUESTS))
+                .flatMap(
+                    user ->
+                        user.email().equals(email) ? sharingMailbox(user, view) : Stream.of(user))
                 .filter(user -> !user.account().getDisabled())
                 .distinct()
                 .toList();
@@ -403,7 +431,7 @@ public final class LinkMailer {
                                   order ->
                                       Orders.isPaid(order)
                                           && order.getOrder().getGiftsCount() > 0
-                                          && goesTo(email, user, order))
+                                          && goesTo(email, user, order, Set.of()))
                               .map(
                                   order ->
                                       new GiftOrder(
@@ -418,22 +446,39 @@ public final class LinkMailer {
             }));
   }
 
-  private static boolean goesTo(String email, User user, BookingRecord booking) {
-    var address = user.addressOf(booking.getEventId(), booking.getBookingId());
-    return mailbox(address.getEmail()).equals(mailbox(email));
+  private static boolean goesTo(
+      String email, User user, BookingRecord booking, Set<User> borrowing) {
+    var address = user.addressOf(booking.getEventId(), booking.getBookingId()).getEmail();
+    return address.isEmpty() ? borrowing.contains(user) : mailbox(address).equals(mailbox(email));
   }
 
   /** Those of these users' bookings that go to this address. */
   private List<Upcoming> upcoming(
       List<User> users, String email, Predicate<BookingRecord> isWanted) {
     long fromMs = clock.millis() - AFTER_START.toMillis();
+    var withoutAddress = users.stream().filter(user -> !user.hasEmail()).toList();
+    Set<User> borrowing =
+        withoutAddress.isEmpty()
+            ? Set.of()
+            : await(
+                directory.read(
+                    view ->
+                        withoutAddress.stream()
+                            .filter(user -> mailboxOf(user, view).equals(email))
+                            .collect(Collectors.toSet()),
+                    TIMEOUT));
     return bookings.first(
         users,
         (view, user) ->
-            Stream.concat(upcoming(view, user, fromMs), withVouchers(view, user))
+            Stream.of(
+                    upcoming(view, user, fromMs),
+                    withVouchers(view, user),
+                    unpaidOrders(view, user))
+                .flatMap(found -> found)
                 .filter(
                     found ->
-                        goesTo(email, user, found.booking()) && isWanted.test(found.booking())),
+                        goesTo(email, user, found.booking(), borrowing)
+                            && isWanted.test(found.booking())),
         SOONEST_FIRST,
         AccountMails.MAX_BOOKINGS,
         TIMEOUT);
@@ -468,6 +513,11 @@ public final class LinkMailer {
         .map(each -> new Upcoming(user, Optional.empty(), each));
   }
 
+  private static Stream<Upcoming> unpaidOrders(SeatGroupView view, User user) {
+    return TheftReports.unpaidOrders(view, user)
+        .map(each -> new Upcoming(user, Optional.empty(), each, true));
+  }
+
   private List<AccountMails.Found> describe(List<Upcoming> all, LinkSigner signer) {
     return all.stream().map(found -> describe(found, signer)).toList();
   }
@@ -476,14 +526,17 @@ public final class LinkMailer {
     var number = BookingNumber.of(found.booking().getEventId(), found.booking().getBookingId());
     var link = signer.bookingLink(found.user(), found.booking()).pathAndFragment();
     var event = found.event().orElse(null);
-    return event == null
-        ? new AccountMails.FoundVouchers(number, link)
-        : new AccountMails.FoundBooking(
-            event.displayName(),
-            Instant.ofEpochMilli(event.startTimeMs()).atZone(event.zone(clock.getZone())),
-            event.venueDisplayName(),
-            number,
-            link);
+    if (event == null) {
+      return found.isUnpaidOrder()
+          ? new AccountMails.FoundUnpaidOrder(number, link)
+          : new AccountMails.FoundVouchers(number, link);
+    }
+    return new AccountMails.FoundBooking(
+        event.displayName(),
+        Instant.ofEpochMilli(event.startTimeMs()).atZone(event.zone(clock.getZone())),
+        event.venueDisplayName(),
+        number,
+        link);
   }
 
   /** Checks the limits, and starts the work without waiting for it. */

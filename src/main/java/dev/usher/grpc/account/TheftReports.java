@@ -12,8 +12,10 @@ import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterFeature;
+import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.ExchangeRecord;
@@ -116,11 +118,24 @@ public final class TheftReports {
                 .toList());
   }
 
+  /**
+   * The orders that the counter keeps for a later payment. Their links lead to what is paid then.
+   */
+  static Stream<BookingRecord> unpaidOrders(SeatGroupView view, User user) {
+    return view.orders().openOf(user.userId()).stream()
+        .filter(StoredOrder::waitsAtCounter)
+        .map(StoredOrder::record);
+  }
+
   private static List<BookingRecord> reservationsOf(List<User> users, CallContext call) {
     return call.readAll(
         view ->
             users.stream()
-                .flatMap(user -> view.counter().reservationsOf(user.userId()).stream())
+                .flatMap(
+                    user ->
+                        Stream.concat(
+                            view.counter().reservationsOf(user.userId()).stream(),
+                            unpaidOrders(view, user)))
                 .toList(),
         UserBookingsQuery.Order.OLDEST_FIRST);
   }

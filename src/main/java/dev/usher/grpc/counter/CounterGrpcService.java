@@ -1,23 +1,22 @@
 package dev.usher.grpc.counter;
 
 import dev.usher.api.counter.v1.CounterServiceGrpc;
-import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.RpcRegistry;
+import dev.usher.grpc.account.LinkMailer;
 import dev.usher.grpc.booking.TicketCodeService;
 import dev.usher.replica.ClusterFeature;
 import java.time.Clock;
-import java.util.function.Predicate;
 
 /** Sales by staff, reservations, payouts and shifts. */
 public final class CounterGrpcService {
   private CounterGrpcService() {}
 
   public static void register(
-      RpcRegistry all, Predicate<User> isUnproved, TicketCodeService ticketCodes, Clock clock) {
+      RpcRegistry all, LinkMailer links, TicketCodeService ticketCodes, Clock clock) {
     var log = new CounterLog(ticketCodes);
-    var sales = new CounterSaleRpcHandler(log, isUnproved);
+    var sales = new CounterSaleRpcHandler(log, links::isUnproved);
     var open = new OpenBookingRpcHandler(log, clock);
     var shifts = new ShiftRpcHandler();
     var rpcs = all.requiring(CounterGrpcService::requireCounter);
@@ -26,7 +25,9 @@ public final class CounterGrpcService {
     rpcs.unary(CounterServiceGrpc.getReleaseSeatsMethod(), sales::release);
     rpcs.unary(CounterServiceGrpc.getSellTicketsMethod(), sales::sell);
     rpcs.unary(CounterServiceGrpc.getReserveTicketsMethod(), sales::reserve);
-    rpcs.unary(CounterServiceGrpc.getUpdateReservationMethod(), ReservationUpdate::run);
+    rpcs.unary(
+        CounterServiceGrpc.getUpdateReservationMethod(),
+        (in, call) -> ReservationUpdate.run(in, links, call));
     rpcs.unary(CounterServiceGrpc.getPayBookingMethod(), open::pay);
     rpcs.unary(CounterServiceGrpc.getRecordPayoutMethod(), open::payOut);
     rpcs.unary(CounterServiceGrpc.getListReservationsMethod(), open::reservations);

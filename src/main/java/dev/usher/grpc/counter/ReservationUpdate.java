@@ -12,11 +12,13 @@ import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
 import dev.usher.grpc.account.BuyerRpcHandler;
+import dev.usher.grpc.account.LinkMailer;
 import dev.usher.grpc.account.TheftReports;
 import dev.usher.grpc.booking.BookingProtoMapper;
 import dev.usher.grpc.booking.ReservationLinks;
 import dev.usher.grpc.booking.SeatRequests;
 import dev.usher.raft.Bytes;
+import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.ChangeReservation;
 import dev.usher.seats.proto.SeatCommand;
@@ -32,8 +34,9 @@ import java.util.Set;
  * @param contact without ids
  * @param email empty if it stays
  */
-record ReservationUpdate(ReservationContact contact, String email, CallContext call) {
-  static Booking run(UpdateReservationRequest in, CallContext call) {
+record ReservationUpdate(
+    ReservationContact contact, String email, LinkMailer mails, CallContext call) {
+  static Booking run(UpdateReservationRequest in, LinkMailer mails, CallContext call) {
     var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", call.fields());
     var eventId =
         in.getNewEvent().isEmpty()
@@ -47,6 +50,7 @@ record ReservationUpdate(ReservationContact contact, String email, CallContext c
         new ReservationUpdate(
             parseContact(in, call.fields()),
             in.hasEmail() ? BuyerRpcHandler.email(in.getEmail()) : "",
+            mails,
             call);
     if (moves && update.needsCustomer()) {
       call.fields().add("new_event", "change the contact in a call of its own");
@@ -120,7 +124,9 @@ record ReservationUpdate(ReservationContact contact, String email, CallContext c
                     ErrorReason.FIELD_INVALID,
                     "name",
                     "has no contact to change: its customer is unknown or erased"));
-    if (!customer.guest() && !(email.isEmpty() && contact.getDisplayName().isEmpty())) {
+    var shown = call.readDirectory(view -> view.customerOf(customer.userId())).orElse(customer);
+    if ((!customer.guest() && !email.isEmpty())
+        || (!shown.guest() && !contact.getDisplayName().isEmpty())) {
       throw ApiErrors.invalidField(
           ErrorReason.FIELD_INVALID,
           email.isEmpty() ? "display_name" : "email",
@@ -170,6 +176,13 @@ record ReservationUpdate(ReservationContact contact, String email, CallContext c
     var key = RequestIds.idempotencyKey(call.userId(), "ConfirmReservation", call.requestId());
     try {
       call.propose(key, Bytes.wrap(RequestIds.sha256(email)), command.build());
+      if (command.hasSetContact() && !address.getEmail().equals(email)) {
+        // The confirmation below has the link that pays this user's open reservations.
+        mails.offerNewLinks(
+            guest.userId(),
+            each -> !Reservations.isOpen(each) || !each.getUserId().equals(guest.userId()),
+            call);
+      }
       return propose(key, confirm);
     } catch (ApiErrors.CallException error) {
       if (isTooLate(error)) {

@@ -368,6 +368,14 @@ public final class CustomerListImport {
   private boolean fill(Person person, Line line) {
     var before = person.details;
     var given = line.details().toBuilder().clearUser();
+    if (person.isNew
+        && !before.getNote().isEmpty()
+        && !before.getNote().contains(given.getNote())) {
+      // Both notes are from this file, so neither is the outdated one.
+      given.setNote(before.getNote() + "\n" + given.getNote());
+      person.details = person.details.toBuilder().clearNote().build();
+      return fill(person, new Line(line.number(), given.build(), line.traits(), line.ids()));
+    }
     var note = given.getNote();
     given.setNote(LineFault.beginning(note, MAX_NOTE_LENGTH).strip());
     if (before.getNote().isEmpty() && note.length() > MAX_NOTE_LENGTH) {

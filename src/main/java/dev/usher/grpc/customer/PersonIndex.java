@@ -82,9 +82,16 @@ final class PersonIndex {
           || (!name.isEmpty() && name.equals(other.name) && hasSameHome);
     }
 
-    /** Two lines of one file are two people if their ids, email addresses or names conflict. */
+    /**
+     * Two lines of one file are two people if their ids, email addresses or names conflict. So are
+     * a father and a son with one name and two telephone numbers.
+     */
     private boolean conflictsWith(Traits other) {
-      return differ(id, other.id) || differ(email, other.email) || !fitsName(other);
+      boolean hasSameEmail = !email.isEmpty() && email.equals(other.email);
+      return differ(id, other.id)
+          || differ(email, other.email)
+          || !fitsName(other)
+          || (!hasSameEmail && differ(telephone, other.telephone));
     }
 
     /** "Ann Lee" fits "A. Lee", "Dr Ann Lee" and an empty name, but not "Bob Lee". */

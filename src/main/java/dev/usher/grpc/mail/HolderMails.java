@@ -156,7 +156,8 @@ final class HolderMails {
               .filter(each -> BookingStatus.hasSeats(each) || isCancelledWith(event, each))
               .toList();
       var reached =
-          call.readDirectory(view -> valid.stream().map(each -> reached(view, each)).toList());
+          call.readDirectory(
+              view -> valid.stream().map(each -> reached(view, each, event)).toList());
       for (int i = 0; i < valid.size(); i++) {
         add(valid.get(i), reached.get(i), counts);
       }
@@ -187,14 +188,13 @@ final class HolderMails {
     return event.row().hasCancellation() && MailRules.concerns(notice.build(), booking);
   }
 
-  /** The number that the caller left for this reservation comes before the customer's. */
   private static ContactDetails contactOf(UnreachableBooking booking, AccountDirectoryView view) {
-    var contact =
-        Contacts.of(view, booking.getContact().getUser())
-            .orElse(ContactDetails.getDefaultInstance());
+    var userId = booking.getContact().getUser();
     var name = booking.getName().split("/", -1);
-    var number = view.reservationContact(name[1], name[name.length - 1]).getTelephone();
-    return number.isEmpty() ? contact : contact.toBuilder().setTelephone(number).build();
+    var numbers = view.contactOf(userId, name[1], name[name.length - 1]).map(Contact::telephone);
+    return Contacts.of(view, userId)
+        .map(contact -> contact.toBuilder().setTelephone(numbers.orElseThrow()).build())
+        .orElse(ContactDetails.getDefaultInstance());
   }
 
   private static void addOpenOrders(
@@ -251,11 +251,17 @@ final class HolderMails {
     }
   }
 
-  /** How many of a booking's readers get mail. */
-  private static int reached(AccountDirectoryView view, BookingRecord booking) {
+  /** How many of a booking's readers get mail, or have got that of the event's cancellation. */
+  private static int reached(
+      AccountDirectoryView view, BookingRecord booking, SeatGroupView.Event event) {
+    long toldMs =
+        BookingStatus.hasSeats(booking)
+            ? Long.MAX_VALUE
+            : event.row().getCancellation().getCancelTimeMillis();
     return (int)
         MailRules.readers(booking).stream()
             .map(issue -> TicketHolders.holderOfIssue(booking, issue))
+            .filter(id -> view.mailboxSinceMs(id) <= toldMs)
             .flatMap(
                 id -> view.contactOf(id, booking.getEventId(), booking.getBookingId()).stream())
             .map(Contact::email)

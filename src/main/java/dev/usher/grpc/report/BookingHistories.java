@@ -80,7 +80,8 @@ final class BookingHistories {
               .setMailQueued(
                   record.getNumber() > stored.mailedNumber() && MailRules.job(record).isPresent());
       if (!record.getStaffUserId().isEmpty()) {
-        entry.setStaff(people.of(booking, record.getStaffUserId()));
+        // A login address of staff is not for colleagues.
+        entry.setStaff(people.of(booking, record.getStaffUserId()).toBuilder().clearEmail());
       }
       if (record.getType() == Type.TYPE_TRANSFER || record.getType() == Type.TYPE_REISSUE) {
         entry.setHolder(

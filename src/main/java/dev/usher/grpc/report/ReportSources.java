@@ -114,6 +114,7 @@ public record ReportSources(
       return person
           .setDisplayName(contact.name())
           .setEmail(contact.email())
+          .setCustomer(known.user().isCustomer() || !known.user().mergedInto().isEmpty())
           .setGuest(known.user().isGuestOf(booking.getEventId(), booking.getBookingId()))
           .build();
     }

@@ -159,7 +159,7 @@ final class ServiceHandlers {
     new WithdrawalRpcHandler(deps.mail().accounts(), links, deps.bookings(), clock).register(rpcs);
     new ImportGrpcService(scans, uploads, signers, clock.getZone()).register(rpcs);
     CustomerListImport.register(rpcs, scans, uploads, signers, links::isUnproved);
-    CounterGrpcService.register(rpcs, links::isUnproved, ticketCodes, clock);
+    CounterGrpcService.register(rpcs, links, ticketCodes, clock);
     new ExchangeRpcHandler(deps.bookings(), ticketCodes, environment).register(rpcs);
     new GateGrpcService(deps.seats(), ticketCodes, environment).register(rpcs);
     LedgerGrpcService.register(rpcs, deps.seats(), directory, scans, clock.getZone());

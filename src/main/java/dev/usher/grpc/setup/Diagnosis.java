@@ -24,6 +24,13 @@ public enum Diagnosis {
       "The shop is closed on %s, because the continuous copy has changes that its data lacks. Its"
           + " disk was probably set back, and it would sell seats twice.",
       "Rebuild it from the recovery sheet: docs/operating/restore.md, \"Old data closes a node\"."),
+  SALES_FORKED(
+      STATUS_FAILED,
+      "The shop is closed, because the continuous copy has changes that its data lacks. It has sold"
+          + " on that old data while the copy did not answer, so seats may have two buyers. Such"
+          + " sales on %s.",
+      "Write those sales down first; they are the newest in the office's ledger, and a rebuild"
+          + " drops them. Then read docs/operating/restore.md, \"Old data closes a node\"."),
   SALES_REPLACED(
       STATUS_FAILED,
       "The shop is closed on %s, because a cluster that was restored from a backup has been opened"
@@ -148,6 +155,10 @@ public enum Diagnosis {
       "The continuous copy is on the same disk as the data of %s, and is lost with it.",
       "Mount the target's share, and restart the node. Or choose another target"
           + " (docs/operating/backups.md)."),
+  BACKUP_COPY_STOPPED(
+      STATUS_SKIPPED,
+      "The closed node %s no longer writes to the continuous copy, which stays as it is.",
+      ""),
   BACKUP_COPY_UNSEEN(
       STATUS_WARNING,
       "The continuous copy has not been read back since the start of %s.",

@@ -69,7 +69,7 @@ public record OwnFindings(
     for (var credentials : certificates) {
       credentials.inUse().forEach((file, each) -> judge(file, each).ifPresent(found::add));
     }
-    copy.flatMap(this::judge).ifPresent(found::add);
+    copy.map(this::judge).ifPresent(found::addAll);
     if (isCopyOnOwnDisk.getAsBoolean()) {
       found.add(Diagnosis.BACKUP_COPY_SAME_DISK.of(node.value()));
     }
@@ -84,11 +84,17 @@ public record OwnFindings(
     return found.stream().distinct().toList();
   }
 
-  private Optional<SetupFinding> judge(ContinuousCopy running) {
+  private List<SetupFinding> judge(ContinuousCopy running) {
+    var stopped = Diagnosis.BACKUP_COPY_STOPPED.of(node.value());
     return switch (running.sales()) {
-      case BEHIND -> Optional.of(Diagnosis.SALES_BEHIND.of(node.value()));
-      case REPLACED -> Optional.of(Diagnosis.SALES_REPLACED.of(node.value()));
-      case OPEN, COMPARING, RESTORED -> judgeTarget(running);
+      case BEHIND ->
+          List.of(
+              running.salesOnOldData() == 0
+                  ? Diagnosis.SALES_BEHIND.of(node.value())
+                  : Diagnosis.SALES_FORKED.of(node + ": " + running.salesOnOldData()),
+              stopped);
+      case REPLACED -> List.of(Diagnosis.SALES_REPLACED.of(node.value()), stopped);
+      case OPEN, COMPARING, RESTORED -> judgeTarget(running).stream().toList();
     };
   }
 

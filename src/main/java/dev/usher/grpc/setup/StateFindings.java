@@ -8,8 +8,6 @@ import dev.usher.seats.ledger.LedgerView;
 import dev.usher.seats.proto.LedgerRecord;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -30,9 +28,6 @@ final class StateFindings {
    * this leaves a lead that is gone after two minutes, before anybody could act.
    */
   private static final Duration MAX_LOG_LEAD = Duration.ofMinutes(1);
-
-  private static final DateTimeFormatter MINUTE =
-      DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   /** Those that grow over the years. The others empty themselves, and may be full in a rush. */
   static final Set<String> SEAT_TABLES =
@@ -63,9 +58,13 @@ final class StateFindings {
       return Optional.empty();
     }
     long sinceMs = lastSaleMs.getAsLong();
-    var since = sinceMs == 0 ? "–" : MINUTE.format(Instant.ofEpochMilli(sinceMs));
-    return Optional.of(
-        Diagnosis.CLOCKS_LOG_AHEAD.of(since + " → " + MINUTE.format(Instant.ofEpochMilli(logMs))));
+    var since = sinceMs == 0 ? "–" : nextSecond(sinceMs);
+    return Optional.of(Diagnosis.CLOCKS_LOG_AHEAD.of(since + " → " + nextSecond(logMs)));
+  }
+
+  /** Returns a time that {@code --until} takes as it is, and that keeps what happened then. */
+  private static String nextSecond(long timeMs) {
+    return Instant.ofEpochSecond(Math.ceilDiv(timeMs, 1_000)).toString();
   }
 
   /** The log time of the ledger's last record before {@code clockMs}; 0 if it has none. */

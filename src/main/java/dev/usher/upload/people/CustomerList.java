@@ -1,5 +1,6 @@
 package dev.usher.upload.people;
 
+import static dev.usher.upload.people.PersonColumns.COUNTRY;
 import static dev.usher.upload.people.PersonColumns.EMAIL;
 import static dev.usher.upload.people.PersonColumns.HOME;
 import static dev.usher.upload.people.PersonColumns.HOUSE_NUMBER;
@@ -20,6 +21,7 @@ import dev.usher.upload.table.ImportTable;
 import dev.usher.upload.table.Questions;
 import dev.usher.upload.table.TableColumn;
 import dev.usher.upload.table.TableLine;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -117,6 +119,13 @@ public final class CustomerList {
 
   private OldCustomers.Line.Builder read(TableLine line) {
     var contact = people.read(line).setUser(table.text(line, ID));
+    var title = cleaned(table.text(line, NAME));
+    if (Collections.disjoint(
+            List.of(title.split("[\\s,]+")), List.of(contact.getDisplayName().split("[\\s,]+")))
+        && !title.contains("@")) {
+      // Beside first and last name, a further column of the name is a title.
+      contact.setDisplayName((title + " " + contact.getDisplayName()).strip());
+    }
     var company = cleaned(table.text(line, COMPANY));
     if (contact.getDisplayName().isEmpty()) {
       contact.setDisplayName(company);
@@ -133,7 +142,9 @@ public final class CustomerList {
     var read = OldCustomers.Line.newBuilder().setNumber(line.number()).setContact(contact);
     damage.forEach(
         (index, form) -> {
-          if (form.matcher(line.text(index)).matches()) {
+          boolean isForeignPostcode =
+              !table.text(line, COUNTRY).isEmpty() && line.text(index).matches("\\d{4}");
+          if (form.matcher(line.text(index)).matches() && !isForeignPostcode) {
             read.addDamagedCells(line.text(index));
           }
         });

@@ -341,7 +341,9 @@ class LinkRuleTest {
   /** Changes nothing, unlike an explorer. */
   private boolean opens(String link, String thing) {
     var method =
-        thing.endsWith("/bill") ? "GetBill" : thing.equals("$order") ? "GetOrder" : "GetBooking";
+        thing.endsWith("/bill")
+            ? "GetBill"
+            : thing.matches("\\$order|orders/.*") ? "GetOrder" : "GetBooking";
     var reason = scene.reasonByLink(link, method, "name: '" + thing + "'");
     assertThat(reason).isIn("", "LINK_INVALID");
     return reason.isEmpty();
@@ -403,8 +405,8 @@ class LinkRuleTest {
         "ReissueTicket | name: '$another' seats: '$event/seats/A-2' | $order $first $second",
         "ReplaceVoucherCode | name: '$gift' reason: 'Stolen' | $another",
         "VoidVoucher | name: '$gift' reason: 'Stolen' | $another",
-        "RedirectBooking | name: '$order' email: 'right@example.org' | $another",
-        "RedirectBooking | name: '$second' email: 'right@example.org' | $another",
+        "RedirectBooking | name: '$order' email: 'right@example.org' |",
+        "RedirectBooking | name: '$second' email: 'right@example.org' |",
         "UpdateContact | name: '$buyer' email: 'right@example.org' |",
         "UpdateReservation | name: '$kept' email: 'right@example.org' request_id: 'u' |",
         "EndCustomerLinks | name: '$buyer' |"
@@ -433,6 +435,26 @@ class LinkRuleTest {
     assertThat(alive).containsExactlyInAnyOrder(left == null ? new String[0] : left.split(" ", -1));
     assertThat(thief.reached).isEmpty();
     assertThat(opens(linkOf("$kept/bill"), "$kept/bill")).isTrue();
+  }
+
+  @Test
+  void aReportOfTheftEndsTheLinkOfAnUnpaidOrderAndMailsTheNewOne() {
+    sellToACustomer();
+    var order =
+        scene.field(
+            "clerk",
+            "SellOrder name",
+            "items { gifts { $euros } } customer { user: '$buyer' } pay_by_time { seconds: %d } request_id: 'unpaid$n'"
+                .formatted(edge.first.time() / 1000 + 3_600));
+    outbox.send();
+    var stolen = scene.mailedToken(scene.get("$address"), "/" + order);
+
+    scene.call("clerk", "ReissueTicket", "name: '$another' seats: '$event/seats/A-2'");
+
+    assertThat(opens(stolen, order)).isFalse();
+    edge.awaitValue(
+        () -> mailedTo(scene.get("$address")),
+        links -> links.stream().anyMatch(link -> link.contains(order + "#") && opens(link, order)));
   }
 
   @Test
@@ -544,6 +566,8 @@ class LinkRuleTest {
 
   @Test
   void onlyTheSessionIsGivenTheLinkOfAPaymentThatItHasBegun() {
+    scene.call(
+        "owner", "ConfirmEmail", "token: '" + ApiScene.tokenOf(linkOf("/account/confirm#")) + "'");
     sellToAnAccount();
     var link = linkOf("$kept/bill");
     var paying =

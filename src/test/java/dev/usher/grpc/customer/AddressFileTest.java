@@ -396,7 +396,7 @@ class AddressFileTest {
             "OPERATOR",
             "CreateApiKey secret",
             "api_key { display_name: 'Agent' roles: ROLE_BOX_OFFICE events: '$event' }");
-    var listed = List.of("Ada|040 1|Deich 1|", "Ben|0171 3||");
+    var listed = List.of("Ada|040 1|Deich 1|", "Ben|040 2, 0171 3||");
 
     assertThat(toTell(scene.headersOf("clerk"))).isEqualTo(listed);
     assertThat(toTell(scene.headersOf("ORGANIZER"))).containsExactly("|||", "|||");
@@ -416,6 +416,12 @@ class AddressFileTest {
         },
         List::isEmpty);
     assertThat(toTell(scene.headersOf("clerk"))).isEqualTo(listed);
+    edge.system.setTime(
+        Math.max(edge.system.time(), Math.max(edge.first.time(), edge.second.time())) + 1);
+    scene.call("clerk", "UpdateContact", "name: '$ada' email: 'ada$n@example.org'");
+    assertThat(toTell(scene.headersOf("clerk")))
+        .as("a later address tells nobody")
+        .isEqualTo(listed);
   }
 
   @Test

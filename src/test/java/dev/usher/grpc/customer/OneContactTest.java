@@ -11,6 +11,7 @@ import dev.usher.api.customer.v1.CustomerRecord;
 import dev.usher.api.customer.v1.SearchCustomersResponse;
 import dev.usher.api.order.v1.Bill;
 import dev.usher.api.order.v1.Order;
+import dev.usher.api.report.v1.BookingHistory;
 import dev.usher.auth.Role;
 import dev.usher.document.TestPdfs;
 import dev.usher.grpc.testing.ApiScene;
@@ -182,6 +183,38 @@ class OneContactTest {
     undo(ann, other);
     assertThat(opens(link, booking)).isEqualTo("LINK_INVALID");
     assertThat(reserve(other).getName()).as("the repeated sale").isEqualTo(booking.getName());
+  }
+
+  @Test
+  void aCorrectionOnADuplicatesReservationRenamesTheCustomerAndMailsItsLinksToo() {
+    var ann = save(ANN);
+    var other = save("email: 'wrong$n@example.org'");
+    var own = reserve(ann);
+    var second =
+        scene.field(
+            "clerk",
+            "ReserveTickets name",
+            "parent: '$event' choice { best_available { count: 1 } } customer { user: '%s' } request_id: 'q$n'"
+                .formatted(other));
+    merge(ann, other);
+
+    scene.call(
+        "clerk",
+        "UpdateReservation",
+        "name: '%s' display_name: 'Anne' email: 'right$n@example.org' request_id: 'u$n'"
+            .formatted(second));
+
+    assertThat(List.of(record(ann).getDisplayName(), record(other).getDisplayName()))
+        .containsExactly("Anne", "");
+    var path = "/tickets/" + own.getName().replaceFirst("events/(.*)/bookings", "$1");
+    assertThat(opens(path + "#" + scene.mailedToken(scene.fill("right$n@example.org"), path), own))
+        .isEmpty();
+    assertThat(
+            scene
+                .call(BookingHistory.class, "clerk", "GetBookingHistory", "name: '" + second + "'")
+                .getBuyer()
+                .getCustomer())
+        .isTrue();
   }
 
   @Test

@@ -44,7 +44,7 @@ class StateFindingsTest {
     assertThat(StateFindings.logTime(3 * hourMs + 60_000, 3 * hourMs, lastSale)).isEmpty();
     assertThat(StateFindings.logTime(3 * hourMs + 60_001, 3 * hourMs, lastSale)).isPresent();
     assertThat(StateFindings.logTime(49 * hourMs, 3 * hourMs, lastSale))
-        .hasValue(Diagnosis.CLOCKS_LOG_AHEAD.of("1970-01-01 02:00 UTC → 1970-01-03 01:00 UTC"));
+        .hasValue(Diagnosis.CLOCKS_LOG_AHEAD.of("1970-01-01T02:00:00Z → 1970-01-03T01:00:00Z"));
     assertThat(StateFindings.lastSaleMs(ledger, hourMs / 2)).isZero();
   }
 

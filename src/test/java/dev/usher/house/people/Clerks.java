@@ -16,7 +16,6 @@ import dev.usher.api.booking.v1.ReissueTicketRequest;
 import dev.usher.api.booking.v1.ReturnTicketsRequest;
 import dev.usher.api.booking.v1.Seat;
 import dev.usher.api.booking.v1.TicketPrice;
-import dev.usher.api.counter.v1.Customer;
 import dev.usher.api.counter.v1.HoldSeatsRequest;
 import dev.usher.api.counter.v1.InvoiceTerms;
 import dev.usher.api.counter.v1.ListOpenInvoicesRequest;
@@ -155,20 +154,19 @@ final class Clerks {
   }
 
   void sellOnInvoice() {
-    patrons.atTheCounter(
-        0, visitor -> sellOnInvoice(visitor.customer().toBuilder(), visitor.address()));
+    patrons.atTheCounter(0, visitor -> sellOnInvoice(visitor));
   }
 
-  ModelBooking sellOnInvoice(Customer.Builder customer, String address) {
+  ModelBooking sellOnInvoice(Visitor visitor) {
     var show = house.anyShow();
     var choice = choose(show, house.upTo(4));
-    var purchase = house.model.begin(show, Channel.COUNTER, customer.getUser(), address);
+    var purchase = house.model.begin(show, Channel.COUNTER, visitor.user(), visitor.address());
     maybeUseCode(house, choice, purchase);
     var sale =
         SellTicketsRequest.newBuilder()
             .setParent(show.name())
             .setChoice(choice)
-            .setCustomer(customer)
+            .setCustomer(visitor.customer())
             .setInvoice(SCHOOL);
     var booking = house.sold(purchase, clerk.call(sale));
     booking.invoiced();

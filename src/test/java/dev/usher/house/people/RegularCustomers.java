@@ -43,7 +43,10 @@ record RegularCustomers(
     var name = customer.getName();
     house.hesitate();
     Expect.equal(find("mueller " + number), List.of(name), "the customers with %s", number);
-    var invoice = clerks.sellOnInvoice(Customer.newBuilder().setUser(name), customer.getEmail());
+    var invoice =
+        clerks.sellOnInvoice(
+            new Patrons.Visitor(
+                name, customer.getEmail(), Customer.newBuilder().setUser(name).build()));
     if (house.chance(50)) {
       // The model does not know this customer, who would get the renewal of a subscriber.
       var subscribers = new ModelSubscribers(house.model, SeriesBuyers.FIRST);

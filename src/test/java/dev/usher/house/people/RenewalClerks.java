@@ -302,7 +302,14 @@ final class RenewalClerks {
                       .filter(each -> each.getName().startsWith(purchase.show().name() + "/")))
               .orElseThrow();
       var reservation = house.sold(purchase.forSubscriber(buyer, address), listed);
-      long payByMs = Timestamps.toMillis(listed.getCounter().getPayByTime());
+      // A renewal that the model enters late shows no deadline if it has lapsed or is cancelled.
+      long payByMs =
+          listed.getCounter().hasPayByTime()
+              ? Timestamps.toMillis(listed.getCounter().getPayByTime())
+              : missedDeadlinesMs.getOrDefault(user, Set.of()).stream()
+                  .filter(timeMs -> timeMs <= house.loop.millis())
+                  .reduce(Math::max)
+                  .orElse(endMs);
       Expect.that(
           deadlinesMs.contains(payByMs), "%s has a deadline that nobody chose", listed.getName());
       reservation.kept(payByMs);

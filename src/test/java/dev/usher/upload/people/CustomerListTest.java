@@ -36,6 +36,8 @@ class CustomerListTest {
           Name;Ort;PLZ;Hausnummer;Straße\\Ute Sand;Sylt;25980;7;Au | Ute Sand; Au 7 / 25980 Sylt
           Name,Address 1,Address 2\\Max Fry,Flat 2,4 Mill Lane | Max Fry; Flat 2 / 4 Mill Lane
           Customer number,Name,Phone\\7001,Max Fry,0113 1 | Max Fry; 0113 1
+          Name;Vorname;Nachname\\Dr.;Ute;Sand | Dr. Ute Sand
+          Name;Vorname;Nachname\\Sand, U.;Ute;Sand | Ute Sand
           Kunde;Name;Surname\\K-7001;Max;Fry | Max Fry
           Name;Telefon;Mobil;Bemerkung\\Ute Sand;040 1;0171 2;Loge | Ute Sand; 040 1; Loge / Mobil: 0171 2
           Name;Telefon;Mobil;Sprache\\Ute Sand;-;0171 2;Deutsch | Ute Sand; 0171 2; de
