@@ -35,6 +35,9 @@ class ErrorReasonTest {
   private static final Set<String> NO_REASONS =
       Set.of(
           "POSIX_FILE",
+          // what the signature of a link covers
+          "CONFIRM_EMAIL",
+          "RESET_PASSWORD",
           // annotations in the evaluation dialogues
           "NOTIFY_FAILURE",
           "NOTIFY_SUCCESS",

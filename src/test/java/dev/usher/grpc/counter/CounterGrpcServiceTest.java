@@ -44,7 +44,6 @@ import dev.usher.api.ledger.v1.LedgerService;
 import dev.usher.api.ledger.v1.MoneyMovement;
 import dev.usher.api.ledger.v1.Receipt;
 import dev.usher.directory.AccountDirectoryState;
-import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.testing.ApiError;
 import dev.usher.grpc.testing.BooksFixture;
@@ -211,9 +210,7 @@ class CounterGrpcServiceTest {
 
   @Test
   void anAccountGetsItsBookingOnlyIfStaffAskForThat() {
-    var confirm = DirectoryCommand.newBuilder();
-    confirm.getConfirmEmailBuilder().setUserId(ALICE).setEmail("alice@example.org");
-    books.edge.accounts.propose(confirm);
+    books.edge.accounts.confirmAddress(ALICE);
     var customer = Customer.newBuilder().setEmail("Alice@example.org");
     var ofGuest = sell(sale(FIRST_EVENT, 1).setCustomer(customer));
     var ofAccount = sell(sale(FIRST_EVENT, 1).setCustomer(customer.setAccount(true)));

@@ -258,6 +258,7 @@ class StatedTermsTest {
 
   @Test
   void aReservationIsNotPaidForAnOldDate() {
+    edge.accounts.confirmAddress(ALICE);
     var shown = event(FIRST_EVENT).getStartTime();
     var reserved =
         call(

@@ -68,6 +68,13 @@ public final class TestAccounts {
     propose(command);
   }
 
+  /** Until then the counter takes a buyer with this account's address for somebody else. */
+  public void confirmAddress(String userId) {
+    var command = DirectoryCommand.newBuilder();
+    command.getConfirmEmailBuilder().setUserId(userId).setEmail(userId + "@example.org");
+    propose(command);
+  }
+
   /** Opens a session, which lasts for 90 days of log time. */
   public void logIn(String userId) {
     var command = DirectoryCommand.newBuilder();

@@ -1,6 +1,7 @@
 package dev.usher.house.world;
 
 import com.google.protobuf.Message;
+import dev.usher.api.booking.v1.WatchSeatsRequest;
 import dev.usher.api.policy.v1.Policy;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
@@ -26,7 +27,7 @@ public final class SimulatedPort {
   /** Half of a client's timeout, as at the real port. */
   private static final Duration MAX_WAIT = Duration.ofSeconds(5);
 
-  private static final Duration MAX_STREAM = Duration.ofSeconds(5);
+  private static final Duration MAX_WATCH = Duration.ofSeconds(5);
 
   private final EdgeServices.UnboundServices services;
   private final ActorSystem<?> system;
@@ -53,7 +54,9 @@ public final class SimulatedPort {
     return lines;
   }
 
-  /** A stream gives the list of what it sends in its first seconds. */
+  /**
+   * A stream gives the list of what it sends. A watch has no end, so it is cut after some seconds.
+   */
   public CompletionStage<?> call(MethodPolicy policy, Message request, Metadata metadata) {
     var client = ClientAddress.parse(metadata.getText(ClientAddress.HEADER).orElseThrow());
     var refusal = services.limits().countCall(policy.name(), client);
@@ -61,10 +64,8 @@ public final class SimulatedPort {
       return CompletableFuture.failedStage(ApiErrors.rateLimited(refusal.get()));
     }
     if (policy.method().isServerStreaming()) {
-      return services
-          .rpcs()
-          .open(policy.name(), request, metadata)
-          .takeWithin(MAX_STREAM)
+      var stream = services.rpcs().open(policy.name(), request, metadata);
+      return (request instanceof WatchSeatsRequest ? stream.takeWithin(MAX_WATCH) : stream)
           .runWith(Sink.seq(), system);
     }
     Supplier<CompletionStage<Object>> work =

@@ -225,6 +225,7 @@ class OrderMailTest {
 
   @Test
   void theLargestOrderIsSoldPrintedAndMailed() {
+    edge.accounts.confirmAddress(TestAccounts.ALICE);
     var items = new StringBuilder("gifts { currency_code: 'EUR' units: 5 } ".repeat(10));
     for (int i = 0; i < 32; i++) {
       edge.publish("date-" + i, 1, 100);
