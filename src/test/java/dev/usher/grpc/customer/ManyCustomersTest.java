@@ -80,12 +80,12 @@ class ManyCustomersTest {
       long startNs = System.nanoTime();
       var request =
           ExportReportRequest.newBuilder().setCustomers(Empty.getDefaultInstance()).build();
-      // The test client's own deadline is too short for this on a busy machine.
+      // As with the command line, the call has no deadline.
       var channel = edge.client.with(GrpcTestClient.bearer("clerk"));
-      var patient = CallOptions.DEFAULT.withDeadlineAfter(10, TimeUnit.MINUTES);
+
       var parts =
           ClientCalls.blockingServerStreamingCall(
-              channel, ReportServiceGrpc.getExportReportMethod(), patient, request);
+              channel, ReportServiceGrpc.getExportReportMethod(), CallOptions.DEFAULT, request);
       var firstPart = ByteString.EMPTY;
       long rows = 0;
       long lateMib = 0;
@@ -106,7 +106,10 @@ class ManyCustomersTest {
               .setFile(ImportTicketsCommand.packed(firstPart.toByteArray()));
       var report =
           ClientCalls.blockingUnaryCall(
-              channel, ImportServiceGrpc.getImportCustomerListMethod(), patient, file.build());
+              channel,
+              ImportServiceGrpc.getImportCustomerListMethod(),
+              CallOptions.DEFAULT.withDeadlineAfter(1, TimeUnit.MINUTES),
+              file.build());
       System.out.printf("imported again in %d ms%n", (System.nanoTime() - startNs) / 1_000_000);
       assertThat(report.getKnownCount()).isGreaterThan(49_000);
       assertThat(report.getNewCount() + report.getCompletedCount() + report.getProblemCount())
