@@ -280,6 +280,11 @@ public interface AccountDirectoryView {
       return ContentEtag.of(editable.build());
     }
 
+    /** The account of a program has an address in the reserved domain "invalid". */
+    public boolean isProgram() {
+      return email().endsWith(".invalid");
+    }
+
     /** Whether it has a role other than that of a customer. */
     public boolean isStaff() {
       return roles.stream().anyMatch(role -> !role.equals("CUSTOMER"));

@@ -7,6 +7,7 @@ import com.google.rpc.BadRequest.FieldViolation;
 import com.google.rpc.ErrorInfo;
 import com.google.rpc.RetryInfo;
 import com.google.rpc.Status;
+import dev.usher.backup.SalesClosure;
 import dev.usher.directory.AccountDirectoryOutcome;
 import dev.usher.error.ErrorReason;
 import dev.usher.error.RefusalCodes;
@@ -443,5 +444,29 @@ public final class ApiErrors {
     static int utf8Bytes(String text) {
       return text.getBytes(StandardCharsets.UTF_8).length;
     }
+  }
+
+  /** The answer to a call that a closed node does not serve. */
+  public static RuntimeException closed(SalesClosure.State state) {
+    return switch (state) {
+      case OPEN -> throw new IllegalArgumentException("an open node refuses nothing");
+      case COMPARING ->
+          of(
+              ErrorReason.NOT_READY,
+              "This node has just started, and compares its data with its backup. Try again.");
+      case RESTORED ->
+          of(
+              ErrorReason.CLOSED_AFTER_RESTORE,
+              "This cluster was restored from a backup, and is closed until an operator opens it.");
+      case BEHIND ->
+          of(
+              ErrorReason.CLOSED_AFTER_RESTORE,
+              "This node is closed, because its backup has changes that its data lacks. An operator"
+                  + " has to rebuild it from the recovery sheet.");
+      case REPLACED ->
+          of(
+              ErrorReason.CLOSED_AFTER_RESTORE,
+              "This node is closed for good, because a restored cluster has replaced it.");
+    };
   }
 }

@@ -95,7 +95,7 @@ public final class CallAuthorizer {
     try {
       var sales = backend.sales().get();
       if (sales != SalesClosure.State.OPEN && !ClosedCalls.allows(policy, request)) {
-        throw ClosedCalls.refusal(sales);
+        throw ApiErrors.closed(sales);
       }
       var deadline = deadlineOf(policy, metadata);
       return tracer.trace(

@@ -439,22 +439,15 @@ public final class CustomerListImport {
       save.setEmail(all.getEmail()).setLanguage(all.getLanguage());
       return List.of(DirectoryCommand.newBuilder().setSaveCustomer(save).build());
     }
-    // SaveCustomer replaces all its fields. What a merged user contributes must stay with that
-    // user.
-    var own = user.account().getProfile();
-    save.setUserId(user.userId())
-        .setEtag(user.profileEtag())
-        .setPostalAddress(
-            now.getPostalAddress().isEmpty() ? all.getPostalAddress() : own.getPostalAddress())
-        .setTelephone(now.getTelephone().isEmpty() ? all.getTelephone() : own.getTelephone())
-        .setNote(now.getNote().isEmpty() ? all.getNote() : own.getNote());
+    save.setUserId(user.userId()).setEtag(user.profileEtag());
     // A first email address is no correction, so the links in the customer's letters stay valid.
     var contact =
         SetContact.newBuilder()
             .setUserId(user.userId())
             .setEmail(now.getEmail().isEmpty() ? all.getEmail() : "")
             .setLanguage(now.getLanguage().isEmpty() ? all.getLanguage() : "");
-    var saving = DirectoryCommand.newBuilder().setSaveCustomer(save).build();
+    var saving =
+        DirectoryCommand.newBuilder().setSaveCustomer(view.toStore(user, save.build())).build();
     return contact.getEmail().isEmpty() && contact.getLanguage().isEmpty()
         ? List.of(saving)
         : List.of(saving, DirectoryCommand.newBuilder().setSetContact(contact).build());

@@ -27,7 +27,6 @@ import dev.usher.grpc.Paginator;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.RpcRegistry;
 import dev.usher.grpc.payment.PaymentGrpcService;
-import dev.usher.grpc.policy.ClosedCalls;
 import dev.usher.payment.PaymentProvider;
 import dev.usher.payment.PaymentProvider.Payment;
 import dev.usher.replica.ClusterFeature;
@@ -128,7 +127,7 @@ public final class RestoreGrpcService {
   private void requireNotOutdated() {
     var state = backend.closure().state();
     if (state.isFinal()) {
-      throw ClosedCalls.refusal(state);
+      throw ApiErrors.closed(state);
     }
   }
 

@@ -10,6 +10,7 @@ import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.replica.Replica;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
@@ -32,7 +33,8 @@ public record LoginFindings(
     return shopUri -> {
       var probed = others.run(shopUri);
       var own = List.of(password(), secondFactors());
-      return probed.thenApply(found -> Stream.concat(found.stream(), own.stream()).toList());
+      return CompletableFuture.completedFuture(
+          Stream.concat(await(probed).stream(), own.stream()).toList());
     };
   }
 
@@ -59,11 +61,11 @@ public record LoginFindings(
     return await(directory.readStale(view -> view.usersAndGuestsAfter(userId, USERS_PER_READ)));
   }
 
-  /** A program cannot type a code. Its account has an address in the reserved domain "invalid". */
+  /** A program cannot type a code. */
   private static boolean lacksSecondFactor(User user) {
     return user.isStaff()
         && !user.account().getDisabled()
         && user.account().getTotpSecret().isEmpty()
-        && !user.email().endsWith(".invalid");
+        && !user.isProgram();
   }
 }
