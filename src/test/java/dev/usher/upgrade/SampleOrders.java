@@ -4,12 +4,14 @@ import static dev.usher.grpc.testing.TextClient.euros;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.usher.grpc.testing.TextClient;
 import dev.usher.tools.scenario.Poll;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * The orders, vouchers, subscriptions, invoices and imports of a sample whose release has them. Cy
@@ -194,7 +196,19 @@ final class SampleOrders {
     for (var read : told.required("reads")) {
       var method = read.path("method").asText();
       var now = readerOf(method).call(method, read.path("request").asText());
+      if (method.equals("GetBill") && told.has("duplicate")) {
+        removeDuplicatesSeat(now, told.get("duplicate"), read.path("answer"));
+      }
       ReleaseSample.assertContains(now.at(read.path("part").asText()), corrected(read), method);
+    }
+  }
+
+  /** A merge gives one bill. Release 3eb5a559 left the duplicate's reservation off it. */
+  private static void removeDuplicatesSeat(JsonNode bill, JsonNode duplicate, JsonNode recorded) {
+    Predicate<JsonNode> isDuplicates = each -> each.at("/booking/user").equals(duplicate);
+    assertThat(bill.path("reservations")).filteredOn(isDuplicates).hasSize(1);
+    if (recorded.path("reservations").valueStream().noneMatch(isDuplicates)) {
+      ((ArrayNode) bill.path("reservations")).removeIf(isDuplicates);
     }
   }
 
