@@ -344,7 +344,10 @@ final class UserCommands {
           () -> "Password of " + request.getEmail() + " changed. Other sessions have ended.");
     }
 
-    /** The saved session only says which one stays. A reset of the password has ended it. */
+    /**
+     * Changes the password even if a reset has ended the saved session. The call needs no session;
+     * it only keeps the one that it is given.
+     */
     private static Empty change(UsherClient client, ChangePasswordRequest request) {
       try {
         return client.call(AuthServiceGrpc.getChangePasswordMethod(), request);

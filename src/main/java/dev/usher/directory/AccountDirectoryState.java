@@ -57,7 +57,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
   private final CustomerHandler customers = new CustomerHandler(users, guests);
   private final ContactHandler contacts =
       new ContactHandler(users, guests, sessions, paymentMethods, customers, this::afterErasure);
-  private final LinkCounts linkCounts = new LinkCounts(users, guests, sessions);
+  private final LinkCounts linkCounts = new LinkCounts(users, guests, sessions, customers);
   private final JournalTable journal = new JournalTable();
   private final TicketKeyTable ticketKeys = new TicketKeyTable();
   private final HouseTable house = new HouseTable();

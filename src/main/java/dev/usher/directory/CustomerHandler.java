@@ -28,7 +28,7 @@ final class CustomerHandler {
     this.guests = guests;
   }
 
-  /** From cluster version 8 on. */
+  /** Switches on the rules of cluster version 8, by which a customer has one contact. */
   void keepOneContact() {
     hasOneContact = true;
   }
@@ -69,7 +69,7 @@ final class CustomerHandler {
   }
 
   /** The user's customer, and then its duplicates. */
-  private List<User> allOf(User user) {
+  List<User> allOf(User user) {
     var customer = user.mergedInto().isEmpty() ? user : get(user.mergedInto());
     return Stream.concat(Stream.of(customer), customer.mergedIds().stream().map(this::get))
         .toList();
@@ -101,7 +101,7 @@ final class CustomerHandler {
     return others.stream().map(User::userId).toList();
   }
 
-  /** Mail from before this time may not have reached the user's customer. */
+  /** Records when staff corrected the customer's address. Earlier mail may not have arrived. */
   void noteCorrection(long timeMs, String userId) {
     allOf(get(userId)).stream()
         .filter(user -> hasOneContact && user.guest())

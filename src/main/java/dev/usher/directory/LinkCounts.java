@@ -5,7 +5,6 @@ import dev.usher.directory.proto.DirectoryResult;
 import dev.usher.directory.proto.EndPurchaseLinks;
 import dev.usher.directory.proto.EndedLinks;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -22,8 +21,10 @@ public final class LinkCounts {
   private final UserTable users;
   private final GuestTable guests;
   private final SessionTable sessions;
+  private final CustomerHandler customers;
 
-  LinkCounts(UserTable users, GuestTable guests, SessionTable sessions) {
+  LinkCounts(UserTable users, GuestTable guests, SessionTable sessions, CustomerHandler customers) {
+    this.customers = customers;
     this.users = users;
     this.guests = guests;
     this.sessions = sessions;
@@ -92,13 +93,8 @@ public final class LinkCounts {
     }
   }
 
-  /** The customer that a user is or is merged into, and all users that are merged into that one. */
   private List<User> personOf(String userId) {
-    return users.find(userId).map(user -> users.find(user.mergedInto()).orElse(user)).stream()
-        .flatMap(root -> Stream.concat(Stream.of(root.userId()), root.mergedIds().stream()))
-        .map(users::find)
-        .flatMap(Optional::stream)
-        .toList();
+    return users.find(userId).map(customers::allOf).orElse(List.of());
   }
 
   /** The new count is part of every token, so the other counts can start again. */

@@ -293,7 +293,10 @@ final class CopyWitness implements AutoCloseable {
     closure.closeForGood(state);
   }
 
-  /** A snapshot may remove them from the log before the target answers again. */
+  /**
+   * Saves the first entry of each term, since a snapshot may remove those from the log before the
+   * target answers again.
+   */
   private void saveTermStarts() {
     change(changed -> changed.clearTermStarts().addAllTermStarts(past.termStarts()));
   }

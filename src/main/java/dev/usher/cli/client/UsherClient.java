@@ -118,12 +118,13 @@ public final class UsherClient {
     return new UsherClient(channels, clock, deadline, ATTEMPT_TIMEOUT, Optional.empty(), 0);
   }
 
-  /** A client for this session that shares the connections. */
+  /** Returns a client without a session that shares the connections. */
   public UsherClient withoutToken() {
     return new UsherClient(
         channels, clock, deadline, attemptTimeout, Optional.empty(), lastResponsiveNode.get());
   }
 
+  /** A client for this session that shares the connections. */
   public UsherClient withToken(String sessionToken) {
     return new UsherClient(
         channels,

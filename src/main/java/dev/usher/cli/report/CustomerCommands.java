@@ -4,7 +4,6 @@ import com.google.protobuf.Empty;
 import dev.usher.api.report.v1.ExportReportRequest;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
-import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommandGroup;
 import dev.usher.cli.imports.ImportCustomerListCommand;
 import picocli.CommandLine.Command;
@@ -32,9 +31,7 @@ public final class CustomerCommands {
 
     @Override
     protected int run(UsherClient client) {
-      if (!options.isWanted(common) && common.json()) {
-        throw CliException.usage("the list is CSV or --xlsx; leave out --output json");
-      }
+      options.refuseJson(common);
       var request = ExportReportRequest.newBuilder().setCustomers(Empty.getDefaultInstance());
       return options.export(client, request, cli.terminal());
     }

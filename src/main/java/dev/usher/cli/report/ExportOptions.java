@@ -43,6 +43,13 @@ final class ExportOptions {
     return isCsv || xlsx.isPresent();
   }
 
+  /** A list that exists only as a table cannot be printed as JSON. */
+  void refuseJson(CommonOptions common) {
+    if (!isWanted(common) && common.json()) {
+      throw CliException.usage("the list is CSV or --xlsx; leave out --output json");
+    }
+  }
+
   int export(UsherClient client, ExportReportRequest.Builder request, Terminal terminal) {
     if (xlsx.filter(Files::isDirectory).isPresent()) {
       throw CliException.usage("--xlsx names a directory; add a file name, such as report.xlsx");

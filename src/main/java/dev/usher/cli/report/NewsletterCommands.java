@@ -40,9 +40,7 @@ public final class NewsletterCommands {
 
     @Override
     protected int run(UsherClient client) {
-      if (!options.isWanted(common) && common.json()) {
-        throw CliException.usage("the list is CSV or --xlsx; leave out --output json");
-      }
+      options.refuseJson(common);
       var request = ExportReportRequest.newBuilder().setNewsletter(Empty.getDefaultInstance());
       return options.export(client, request, cli.terminal());
     }

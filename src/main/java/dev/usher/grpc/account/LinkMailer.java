@@ -447,9 +447,11 @@ public final class LinkMailer {
   }
 
   private static boolean goesTo(
-      String email, User user, BookingRecord booking, Set<User> borrowing) {
+      String email, User user, BookingRecord booking, Set<User> atCustomersAddress) {
     var address = user.addressOf(booking.getEventId(), booking.getBookingId()).getEmail();
-    return address.isEmpty() ? borrowing.contains(user) : mailbox(address).equals(mailbox(email));
+    return address.isEmpty()
+        ? atCustomersAddress.contains(user)
+        : mailbox(address).equals(mailbox(email));
   }
 
   /** Those of these users' bookings that go to this address. */
@@ -457,7 +459,7 @@ public final class LinkMailer {
       List<User> users, String email, Predicate<BookingRecord> isWanted) {
     long fromMs = clock.millis() - AFTER_START.toMillis();
     var withoutAddress = users.stream().filter(user -> !user.hasEmail()).toList();
-    Set<User> borrowing =
+    Set<User> atCustomersAddress =
         withoutAddress.isEmpty()
             ? Set.of()
             : await(
@@ -477,7 +479,7 @@ public final class LinkMailer {
                 .flatMap(found -> found)
                 .filter(
                     found ->
-                        goesTo(email, user, found.booking(), borrowing)
+                        goesTo(email, user, found.booking(), atCustomersAddress)
                             && isWanted.test(found.booking())),
         SOONEST_FIRST,
         AccountMails.MAX_BOOKINGS,

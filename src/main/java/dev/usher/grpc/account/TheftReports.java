@@ -29,12 +29,12 @@ import java.util.stream.Stream;
 
 /**
  * Ends the links of a mail that is in the wrong hands. A handler calls this <em>before</em> it
- * replaces a code or an address. So no stolen link ever sees a new code, the mail with the new
- * codes has the new links, and a call that breaks off has ended either all links or none. A
+ * replaces a code or an address. So the links that it ends never see a new code, the mail with the
+ * new codes has the new links, and a call that breaks off has ended either all links or none. A
  * repeated call ends nothing again.
  */
 public final class TheftReports {
-  /** Of the hash of a call's request key, which makes the key of its ended links. */
+  /** This many bytes of a request key's hash make the key of the command that ends links. */
   private static final int KEY_BYTES = 16;
 
   private TheftReports() {}
@@ -105,15 +105,8 @@ public final class TheftReports {
     return call.readDirectory(
         view ->
             readerIds.stream()
-                .flatMap(
-                    id ->
-                        isStaff
-                            ? view
-                                .customerOf(id)
-                                .map(view::withDuplicates)
-                                .orElse(List.of())
-                                .stream()
-                            : view.user(id).stream())
+                .flatMap(id -> isStaff ? view.idsOfCustomer(id).stream() : Stream.of(id))
+                .flatMap(id -> view.user(id).stream())
                 .distinct()
                 .toList());
   }
@@ -142,8 +135,8 @@ public final class TheftReports {
 
   /**
    * The booking with its order, that order's parts, and what they were exchanged for or paid by:
-   * their links lead to each other, or show the same credit. Leaves out those at another address,
-   * whose links the stolen mail does not have.
+   * their links lead to each other, or show the same credit. Leaves out those at another address.
+   * Their links stay valid, even if they show the order's credit.
    */
   private static List<BookingRecord> purchaseOf(
       BookingRecord stolen, User buyer, CallContext call) {

@@ -114,7 +114,7 @@ public record CounterCustomer(String userId, boolean isAccount, CreateRecipient 
     return create(isAccount ? guest : standIn.build(), call);
   }
 
-  /** The same for this user, unless the request names another. */
+  /** Returns this customer, or the given user if the request names nobody. */
   public CounterCustomer orElse(String otherId) {
     return isNobody() ? new CounterCustomer(otherId, false, guest) : this;
   }

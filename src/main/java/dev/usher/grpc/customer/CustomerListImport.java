@@ -81,7 +81,7 @@ public final class CustomerListImport {
 
   private final Set<String> erasedIds = new HashSet<>();
 
-  /** Each with the id that it gets if it has to be made. */
+  /** These people will be saved. Each has the id that it gets if it becomes a new customer. */
   private final Map<Person, String> toSave = new LinkedHashMap<>();
 
   private final List<LineProblem.Builder> problems = new ArrayList<>();

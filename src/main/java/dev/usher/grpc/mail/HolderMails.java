@@ -180,7 +180,9 @@ final class HolderMails {
     return counts.build();
   }
 
-  /** Such a buyer has no seats any more, but may still have to be told. */
+  /**
+   * A booking that was cancelled with its event has no seats, but its buyer may have to be told.
+   */
   private static boolean isCancelledWith(SeatGroupView.Event event, BookingRecord booking) {
     var notice =
         MailNotice.newBuilder().setTimeMillis(event.row().getCancellation().getCancelTimeMillis());

@@ -40,7 +40,10 @@ record CustomerExport(ReportSources sources, long nowMs, CallContext call) {
   /** A seat group ends a read after this many users and bookings, and applies log entries again. */
   private static final int ROWS_PER_READ = 200;
 
-  /** Of one user in one seat group, as on the customer's page. */
+  /**
+   * The export reads this many bookings of one user in each seat group, as the customer's page
+   * does.
+   */
   private static final int MAX_BOOKINGS = 1_000;
 
   /**
@@ -145,7 +148,7 @@ record CustomerExport(ReportSources sources, long nowMs, CallContext call) {
     return byUser;
   }
 
-  /** Those of as many users as fit into one read, and at least of one. */
+  /** Returns the purchases of as many users as fit into one read, and of at least one. */
   private List<Purchases> purchasesOfFirst(List<String> userIds, SeatGroupView view) {
     var found = new ArrayList<Purchases>();
     for (int rows = 0; rows < ROWS_PER_READ && found.size() < userIds.size(); ) {

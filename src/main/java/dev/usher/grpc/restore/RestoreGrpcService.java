@@ -118,7 +118,10 @@ public final class RestoreGrpcService {
     return report;
   }
 
-  /** Grows with the backup's age, so that a second restore of it skips those of the first too. */
+  /**
+   * The gap grows with the backup's age, so that a second restore also skips the voucher numbers
+   * that the first has given out.
+   */
   private int skippedVoucherNumbers(RestoreMarker marker) {
     var age = Duration.ofMillis(environment.millis() - marker.newestMs());
     return MIN_SKIPPED_VOUCHER_NUMBERS + Math.clamp(age.toSeconds() / 10, 0, 10_000_000);
