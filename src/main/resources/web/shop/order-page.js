@@ -10,7 +10,6 @@ import { call, callCached } from '../shared/rpc.js';
 import { askForLogin, user } from '../shared/session.js';
 import { useLoaded, useStore } from '../shared/store.js';
 import { isFree, language, money, price, translated, w, zonedClock } from '../shared/words.js';
-import { FindTickets } from './booking-parts.js';
 import { EventFacts } from './event-facts.js';
 import { restoreExtras } from './extras.js';
 import { refreshReservations, reservations } from './holds.js';
@@ -85,7 +84,7 @@ const Closed = () => html`
     <${Title}>${t.closed}<//>
     <p>${t.closedText}</p>
     <p class="actions"><button class="quiet" onClick=${() => askForLogin()}>${w.logIn}</button></p>
-    <${FindTickets} />
+    <${Lazy} module="booking-parts.js" component="FindTickets" />
   </div>`;
 
 /** @param {{ order: OrderJson, source: Source, isByLink: boolean }} props */
