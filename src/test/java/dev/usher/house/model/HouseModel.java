@@ -202,7 +202,7 @@ public final class HouseModel {
     return bookings().stream()
         .filter(
             each ->
-                (each.user().equals(user) || each.owner().equals(user))
+                (user.isEmpty() || each.user().equals(user) || each.owner().equals(user))
                     && each.mail.buyer().equals(address))
         .toList();
   }

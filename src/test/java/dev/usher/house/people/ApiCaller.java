@@ -67,6 +67,11 @@ final class ApiCaller {
     nextNode = OptionalInt.of(node);
   }
 
+  /** The token of its link; empty for none. */
+  String link() {
+    return link;
+  }
+
   boolean hasToken() {
     return !token.isEmpty();
   }

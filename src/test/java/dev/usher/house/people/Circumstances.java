@@ -45,8 +45,12 @@ final class Circumstances {
   private final Map<ModelShow, SeatHistory> halls = new HashMap<>();
   private final Map<String, Voucher> vouchersByCode = new HashMap<>();
   private final Set<String> badCards = new HashSet<>();
-  private final Set<ModelBooking> withEndedLinks = new HashSet<>();
-  private final Set<String> robbed = new HashSet<>();
+
+  /**
+   * For a booking, or for a user's pay links: every link that was given out from this time on must
+   * work. It is the morning after the last report of theft, when no older mail is on its way.
+   */
+  private final Map<String, Long> linksAreNewMs = new HashMap<>();
 
   /** These four are as of this morning, when all was quiet. */
   private final Map<String, Integer> usesLeft = new HashMap<>();
@@ -86,12 +90,12 @@ final class Circumstances {
   }
 
   void noteEndedLinks(ModelBooking booking) {
-    withEndedLinks.add(booking);
+    linksAreNewMs.put(booking.name(), Long.MAX_VALUE);
   }
 
   /** The pay links of these users have ended. */
   void noteTheft(List<String> users) {
-    robbed.addAll(users);
+    users.forEach(user -> linksAreNewMs.put(user, Long.MAX_VALUE));
   }
 
   void noteEmptyVouchers(Set<String> names) {
@@ -101,6 +105,7 @@ final class Circumstances {
   /** All earlier calls have had their effect, and the model has it. */
   void beginDay() {
     morning = model.nextMoment();
+    linksAreNewMs.replaceAll((name, timeMs) -> Math.min(timeMs, house.loop.millis()));
     model.bookings().stream().filter(ModelBooking::isPaid).forEach(settled::add);
     for (var show : model.shows()) {
       var uses = model.usesOfCodes(show);
@@ -367,20 +372,25 @@ final class Circumstances {
 
   boolean mayHaveAnEndedLink(Call call) {
     var recovered = others(call, "RecoverAccount").map(other -> other.caller.name).toList();
-    return booking(call).anyMatch(withEndedLinks::contains)
-        || booking(call).anyMatch(each -> each.wasReserved() && robbed.contains(each.user()))
+    long givenMs = house.cluster.relay().firstDeliveryMs(call.caller.link()).orElse(call.begunMs);
+    Predicate<String> isOlder = name -> givenMs < linksAreNewMs.getOrDefault(name, 0L);
+    return booking(call)
+            .anyMatch(
+                each ->
+                    isOlder.test(each.name()) || (each.wasReserved() && isOlder.test(each.user())))
         || booking(call)
             .map(each -> house.customers.get(each.user()))
             .anyMatch(buyer -> buyer != null && recovered.contains(buyer.caller.name));
   }
 
+  /** Such a guest has had its one session before it could buy anything that is reported. */
   boolean mayHaveLostTheSessionOfALink(Call call) {
     return house.customers.values().stream()
         .anyMatch(
             each ->
                 each.hasSessionByLink
                     && each.caller.equals(call.caller)
-                    && robbed.contains(each.user));
+                    && linksAreNewMs.containsKey(each.user));
   }
 
   boolean hasABadCard(Call call) {

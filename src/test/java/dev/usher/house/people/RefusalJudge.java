@@ -234,8 +234,11 @@ final class RefusalJudge {
                 .anyMatch(model::mayBeBlocked));
     allow(
         "TOTAL_BELOW_MINIMUM",
-        "PayReservation",
-        call -> known.booking(call).anyMatch(each -> each.total() < ModelOrder.SMALLEST_CHARGE));
+        "PayReservation QuoteOrder CreateOrder",
+        call ->
+            (call.is("PayReservation") || call.has("bill"))
+                && known.booking(call).distinct().mapToLong(ModelBooking::total).sum()
+                    < ModelOrder.SMALLEST_CHARGE);
     var vouchers = ORDERS + "GetVoucherPdf ReturnVoucher VoidVoucher PayOutVoucher";
     allow(
         "VOUCHER_SPENT",

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** A mail relay that keeps what it accepts, and fails on demand. */
 public final class SimulatedRelay {
@@ -27,6 +28,7 @@ public final class SimulatedRelay {
   private final SimulatedProcess process;
   private final Story story;
   private final List<Mail> accepted = new ArrayList<>();
+  private final List<Long> acceptedMs = new ArrayList<>();
   private Trouble trouble = Trouble.DOWN;
   private long troubleEndsMs;
 
@@ -38,6 +40,14 @@ public final class SimulatedRelay {
   /** In order, with repetitions. */
   public List<Mail> accepted() {
     return accepted;
+  }
+
+  /** When the first mail with this text arrived. */
+  public Optional<Long> firstDeliveryMs(String text) {
+    return IntStream.range(0, accepted.size())
+        .filter(i -> accepted.get(i).text().contains(text))
+        .mapToObj(acceptedMs::get)
+        .findFirst();
   }
 
   public void fail(Trouble how, Duration time) {
@@ -73,6 +83,7 @@ public final class SimulatedRelay {
       return new Delivery(Verdict.REFUSED, "550 5.1.1");
     }
     accepted.add(mail);
+    acceptedMs.add(process.millis());
     story.tell(
         "relay", () -> "delivers to " + mail.to() + ": " + mail.subject() + " (" + mail.id() + ")");
     return Delivery.ACCEPTED;
