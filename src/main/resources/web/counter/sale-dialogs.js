@@ -114,13 +114,12 @@ export function FreeDialog(props) {
 
 /** @param {Props} props */
 export function ReserveDialog(props) {
-  const telephone = useStore(caller)?.telephone;
   const { values, field } = useValues({
     note: '',
     payByTime: /** @type {string | undefined} */ (undefined),
   });
   return html`
-    <${SaleDialog} ...${props} title=${t.reserveTitle} label=${t.reserve} total=${props.quote.total} needsName method="ReserveTickets" request=${{ choice: props.choice, telephone, ...values }}>
+    <${SaleDialog} ...${props} title=${t.reserveTitle} label=${t.reserve} total=${props.quote.total} needsName method="ReserveTickets" request=${{ choice: props.choice, ...values }}>
       <${TextField} label=${reservationWords.note} hint=${reservationWords.noteHint} maxlength="500" ...${field('note')} />
       <${TimeField} label=${t.payBy} hint=${t.payByHint} zone=${props.sale.event.timeZone ?? houseZone()} ...${field('payByTime')} />
     <//>`;

@@ -193,7 +193,7 @@ function Tickets({ booking, event }) {
 }
 
 /** @param {Part} props */
-function Buyer({ buyer = {}, booking, telephone, note }) {
+function Buyer({ buyer = {}, booking, buyerTelephone: telephone, note }) {
   const isKnown = buyer.user && !buyer.erased;
   return html`
     <${Card} title=${b.buyer}>

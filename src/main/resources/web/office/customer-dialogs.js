@@ -37,19 +37,21 @@ export function EditDialog({ customer, typed = '', onDone, onClose }) {
     );
     setStored(saved);
     if (name && values.email !== (customer.email ?? '')) {
-      await api('auth.AuthService', 'UpdateContact', { name: saved.name, email: values.email });
+      await api('auth.AuthService', 'UpdateContact', {
+        name: saved.name,
+        email: values.email,
+        removeEmail: !values.email,
+      });
     }
     notify(c.saved);
     onDone(saved);
     onClose();
   };
-  const email = customer.account
-    ? { disabled: true, hint: c.ownEmail }
-    : customer.email && { required: true, hint: c.emailHint };
+  const email = customer.account ? { disabled: true, hint: c.ownEmail } : customer.email && { hint: c.emailHint };
   return html`
     <${Dialog} title=${customer.name ? c.edit : c.add} onClose=${onClose}>
       <${Form} label=${label} texts=${c.problems} action=${action} onCancel=${onClose}>
-        <${CustomerDetails} field=${field} name=${{ required: !stored.email && Boolean(stored.name || !values.email) }} email=${email} />
+        <${CustomerDetails} field=${field} name=${{ required: !values.email || Boolean(stored.name && !stored.email) }} ...${{ email, stored }} />
         <${TextField} label=${c.note} hint=${c.noteHint} rows="3" maxlength=${500 + (customer.note?.length ?? 0)} ...${field('note')} />
         ${warning}
       <//>

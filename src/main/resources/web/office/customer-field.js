@@ -89,12 +89,21 @@ export function draftOf(typed) {
   return { displayName: '', email: '', telephone: '', postalAddress: '', [key]: text };
 }
 
-/** @param {{ field: (name: 'displayName' | 'email' | 'telephone' | 'postalAddress') => object, name?: object, email?: object }} props with more properties for two fields */
-export const CustomerDetails = ({ field, name, email }) => html`
+/**
+ * Takes three digits or more, as the server's `TelephoneNumbers` does, or the text that is stored.
+ *
+ * @param {{ stored?: string, value?: string }} props
+ */
+export const TelephoneField = ({ stored, ...field }) => html`
+  <${TextField} label=${c.telephone} type="tel" maxlength="40" title=${c.needsDigits}
+    pattern=${field.value === stored ? '.*' : '(\\P{Nd}*\\p{Nd}){3}.*'} ...${field} />`;
+
+/** @param {{ field: (name: 'displayName' | 'email' | 'telephone' | 'postalAddress') => object, name?: object, email?: object, stored?: Customer }} props with more properties for two fields */
+export const CustomerDetails = ({ field, name, email, stored }) => html`
   <${TextField} label=${c.name} maxlength="200" ...${name} ...${field('displayName')} />
   <div class="field-row">
     <${TextField} label=${c.email} inputmode="email" ...${email} ...${field('email')} />
-    <${TextField} label=${c.telephone} type="tel" maxlength="40" ...${field('telephone')} />
+    <${TelephoneField} stored=${stored?.telephone} ...${field('telephone')} />
   </div>
   <${TextField} label=${c.address} rows="3" maxlength="300" ...${field('postalAddress')} />`;
 
@@ -213,9 +222,13 @@ export function useDuplicateWarning({ displayName, email, telephone, postalAddre
 function NewCustomer({ typed, save, onCancel }) {
   const { values, field } = useValues(() => draftOf(typed));
   const { isNew, warning, label } = useDuplicateWarning(values, c.chooseKnown, save.run);
-  const submit = useAction(async () => (await isNew()) && save.run({ ...values, language: language.value }));
+  const box = useRef(/** @type {HTMLElement | null} */ (null));
+  const submit = useAction(async () => {
+    const telephone = /** @type {HTMLInputElement} */ (box.current?.querySelector('[name=telephone]'));
+    return telephone.reportValidity() && (await isNew()) && save.run({ ...values, language: language.value });
+  });
   return html`
-    <div class="stack new-customer" role="group" aria-label=${c.add} onKeyDown=${onEnter(submit.run)}>
+    <div class="stack new-customer" ref=${box} role="group" aria-label=${c.add} onKeyDown=${onEnter(submit.run)}>
       <${CustomerDetails} field=${field} name=${{ required: true, pattern: NOTHING, title: c.saveFirst }} />
       ${warning}
       <div class="cluster">

@@ -79,16 +79,18 @@ export const t = ownWords({
       CHANGED: 'The ticket was imported with another seat or price. Return it, then import it again.',
       CANCELLED_SINCE: 'Cancelled in the file, but imported earlier and still valid. Return the ticket.',
       CONTACT_INVALID: 'The postal address or telephone number is too long or garbled, so both are left out.',
-      EMAIL_INVALID: 'This is no email address, so the buyer gets no mail.',
+      EMAIL_INVALID: 'This is no email address, so this person gets no mail.',
       NAME_MISSING: 'The line has neither a name nor an email address.',
       ERASED: 'This person was erased here. Remove the line.',
       VALUE_INVALID: 'The value is invalid, garbled or too long, so it is left out.',
       VALUE_DAMAGED: 'A spreadsheet seems to have dropped a zero, reformatted this number or made it a date.',
+      VALUE_NOTED: 'This is no telephone number, or a second email address, so it goes into the note.',
       VALUE_DIFFERS: 'The customer already has another value, which stays.',
       NOTE_CUT: 'The note has more than 500 characters, so this end is left out.',
       NAME_ONLY: 'The line has only a name. Check that it is a person.',
       SAME_PERSON: 'An earlier line has the same person, so both make one customer.',
-      SIMILAR_PERSON: 'Somebody else has this name or email address. Both are kept; merge them if they are one person.',
+      SIMILAR_PERSON:
+        'Somebody else has this name, email address or telephone number. Both are kept; merge them if they are one person.',
     },
   },
   de: {
@@ -179,12 +181,13 @@ export const t = ownWords({
       VALUE_INVALID: 'Der Wert ist ungültig, fehlerhaft oder zu lang und wird ausgelassen.',
       VALUE_DAMAGED:
         'Eine Tabellenkalkulation hat hier wohl eine Null entfernt, die Zahl verändert oder ein Datum daraus gemacht.',
+      VALUE_NOTED: 'Das ist keine Telefonnummer oder eine zweite E-Mail-Adresse und kommt deshalb in die Notiz.',
       VALUE_DIFFERS: 'Für diese Person ist schon ein anderer Wert gespeichert; er bleibt.',
       NOTE_CUT: 'Die Notiz hat mehr als 500 Zeichen; dieses Ende wird ausgelassen.',
       NAME_ONLY: 'Die Zeile enthält nur einen Namen. Prüfen Sie, ob es eine Person ist.',
       SAME_PERSON: 'Eine frühere Zeile nennt dieselbe Person; beide ergeben einen Eintrag.',
       SIMILAR_PERSON:
-        'Jemand anderes hat diesen Namen oder diese E-Mail-Adresse. Beide bleiben; führen Sie sie zusammen, wenn es eine Person ist.',
+        'Jemand anderes hat diesen Namen, diese E-Mail-Adresse oder diese Telefonnummer. Beide bleiben; führen Sie sie zusammen, wenn es eine Person ist.',
     },
   },
 });

@@ -14,6 +14,7 @@ import { TextField, TimeField, useValues } from '../staff/fields.js';
 import { Card } from '../staff/layout.js';
 import { notify, Problem } from '../staff/notice.js';
 import { houseZone } from '../staff/words.js';
+import { TelephoneField } from './customer-field.js';
 import { t } from './reservation-words.js';
 
 /** @import { BookingJson } from '@api/booking/v1/booking_service_pb.js' */
@@ -38,17 +39,17 @@ export function RestOfBill({ booking: { name, revision } }) {
     <//>`;
 }
 
-/** @param {{ field: (name: 'telephone' | 'note') => object }} props */
-const ContactFields = ({ field }) => html`
-  <${TextField} label=${t.telephone} inputmode="tel" maxlength="40" ...${field('telephone')} />
+/** @param {{ field: (name: 'telephone' | 'note') => object, telephone: string }} props with the stored number */
+const ContactFields = ({ field, telephone }) => html`
+  <${TelephoneField} stored=${telephone} ...${field('telephone')} />
   <${TextField} label=${t.note} hint=${t.noteHint} maxlength="500" rows=${2} ...${field('note')} />`;
 
-/** @param {DialogProps & { telephone?: string, note?: string, reload: () => void }} props */
+/** @param {DialogProps & { buyerTelephone?: string, note?: string, reload: () => void }} props */
 export function ReservationDialog({
   booking: { name, counter = {} },
   buyer = {},
   event,
-  telephone = '',
+  buyerTelephone: telephone = '',
   note = '',
   reload,
   onDone,
@@ -81,7 +82,7 @@ export function ReservationDialog({
     <${Confirm} title=${t.edit} label=${t.save} ...${{ action, onClose }} texts=${counterWords.problems}>
       <${TimeField} label=${counterWords.payBy} required zone=${event?.timeZone ?? houseZone()} ...${field('payByTime')} />
       ${buyer.guest && guest}
-      ${buyer.user && !buyer.erased && html`<${ContactFields} field=${field} />`}
+      ${buyer.user && !buyer.erased && html`<${ContactFields} ...${{ field, telephone }} />`}
     <//>`;
 }
 

@@ -19,6 +19,7 @@ import dev.usher.directory.proto.DoctorReport;
 import dev.usher.directory.proto.EraseUser;
 import dev.usher.directory.proto.ReceiptBuyer;
 import dev.usher.directory.proto.ReservationContact;
+import dev.usher.directory.proto.SaveCustomer;
 import dev.usher.directory.proto.SetContact;
 import dev.usher.directory.proto.SetPassword;
 import dev.usher.directory.proto.UpdateUser;
@@ -53,8 +54,9 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
   private final SessionTable sessions = new SessionTable(users);
   private final PaymentMethodTable paymentMethods = new PaymentMethodTable(users);
   private final ReceiptBuyerTable receiptBuyers = new ReceiptBuyerTable(users);
-  private final ReservationContactTable reservationContacts = new ReservationContactTable(users);
   private final CustomerHandler customers = new CustomerHandler(users, guests);
+  private final ReservationContactTable reservationContacts =
+      new ReservationContactTable(users, customers);
   private final ContactHandler contacts =
       new ContactHandler(users, guests, sessions, paymentMethods, customers, this::afterErasure);
   private final LinkCounts linkCounts = new LinkCounts(users, guests, sessions, customers);
@@ -133,8 +135,10 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
       case SET_RECEIPT_BUYER -> receiptBuyers.set(timeMs, command.getSetReceiptBuyer());
       case SET_RESERVATION_CONTACT ->
           reservationContacts.set(
-              command.getSetReservationContact(), ClusterFeature.ONE_CONTACT.isOn(clusterVersion));
-      case SAVE_CUSTOMER -> customers.save(timeMs, command.getSaveCustomer());
+              timeMs,
+              command.getSetReservationContact(),
+              ClusterFeature.ONE_CONTACT.isOn(clusterVersion));
+      case SAVE_CUSTOMER -> saveCustomer(command.getSaveCustomer());
       case MERGE_CUSTOMER -> customers.merge(timeMs, command.getMergeCustomer());
       case CONFIRM_EMAIL -> contacts.confirmEmail(command.getConfirmEmail());
       case REVIEW_GUESTS -> contacts.review(timeMs, command.getReviewGuests());
@@ -219,12 +223,22 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     return result;
   }
 
+  private DirectoryResult saveCustomer(SaveCustomer command) {
+    var userId = command.getCreate() ? command.getDoubleId() : command.getUserId();
+    var before = view.contactOf(userId).map(Contact::telephone);
+    var result = customers.save(timeMs, command);
+    if (ClusterFeature.ONE_CONTACT.isOn(clusterVersion)
+        && !before.equals(view.contactOf(userId).map(Contact::telephone))) {
+      view.idsOfCustomer(userId).forEach(reservationContacts::outdate);
+    }
+    return result;
+  }
+
   private DirectoryResult setContact(SetContact command) {
     var leaving =
         users
             .find(command.getUserId())
-            .filter(
-                user -> !command.getEmail().isEmpty() && !command.getEmail().equals(user.email()))
+            .filter(user -> contacts.changesEmail(user, command))
             .orElse(null);
     var result = contacts.setContact(command);
     if (leaving == null || !result.hasDone()) {

@@ -54,13 +54,16 @@ public interface AccountDirectoryView {
    * reservation and its receipt add.
    */
   default Optional<Contact> contactOf(String userId, String eventId, String bookingId) {
-    var receipt = receiptBuyer(eventId, bookingId).filter(row -> row.getUserId().equals(userId));
-    var reservation = reservationContact(eventId, bookingId);
-    return contactOf(userId)
-        .map(contact -> contact.at(user(userId).orElseThrow(), eventId, bookingId))
+    var receipt =
+        receiptBuyer(eventId, bookingId)
+            .filter(row -> row.getUserId().equals(userId))
+            .orElse(ReceiptBuyer.getDefaultInstance());
+    return customerOf(userId)
         .map(
-            contact ->
-                contact.with(reservation, receipt.orElse(ReceiptBuyer.getDefaultInstance())));
+            customer ->
+                recordOf(customer)
+                    .at(user(userId).orElseThrow(), eventId, bookingId)
+                    .with(reservationContact(eventId, bookingId), receipt, customer.isCustomer()));
   }
 
   /**

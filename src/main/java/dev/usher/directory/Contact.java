@@ -6,7 +6,6 @@ import dev.usher.directory.proto.ReservationContact;
 import dev.usher.directory.proto.SaveCustomer;
 import dev.usher.replica.statemachine.ContentEtag;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -72,9 +71,11 @@ public record Contact(
   }
 
   /**
-   * Adds what was given for one purchase. Either telephone number may be outdated, so both stay.
+   * Adds what was given for one purchase. It only fills what is empty, except that the number of a
+   * reservation comes first for somebody who is no customer.
    */
-  Contact with(ReservationContact reservation, ReceiptBuyer receipt) {
+  Contact with(ReservationContact reservation, ReceiptBuyer receipt, boolean isCustomer) {
+    var given = givenTelephone(reservation);
     return new Contact(
         userId,
         either(name, receipt.getDisplayName()),
@@ -82,11 +83,13 @@ public record Contact(
         isEmailProved,
         language,
         either(postalAddress, receipt.getPostalAddress()),
-        Stream.of(telephone, reservation.getTelephone())
-            .filter(number -> !number.isEmpty())
-            .distinct()
-            .collect(Collectors.joining(", ")),
+        isCustomer ? either(telephone, given) : either(given, telephone),
         MergedTexts.join(Stream.of(note, reservation.getNote())));
+  }
+
+  /** Empty if the reservation has no number of its own, or staff have corrected that since. */
+  public static String givenTelephone(ReservationContact reservation) {
+    return reservation.getOutdated() ? "" : reservation.getTelephone();
   }
 
   /** Changes with each text that staff can edit. */

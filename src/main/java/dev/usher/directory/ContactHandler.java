@@ -128,20 +128,31 @@ final class ContactHandler {
     return DirectoryResults.done();
   }
 
+  boolean changesEmail(User user, SetContact command) {
+    return command.getEmail().isEmpty()
+        ? command.getRemoveEmail() && command.getByStaff() && !customers.mailboxOf(user).isEmpty()
+        : !command.getEmail().equals(user.email());
+  }
+
   DirectoryResult setContact(SetContact command) {
     var found =
         users.find(command.getUserId()).filter(user -> user.guest() || !command.getByStaff());
     if (found.isEmpty()) {
       return DirectoryResults.notFound("users/" + command.getUserId());
     }
-    var user = found.get();
-    var email = command.getEmail().isEmpty() ? user.email() : command.getEmail();
-    boolean isNew = !email.equals(user.email());
+    boolean isNew = changesEmail(found.get(), command);
+    var email = isNew ? command.getEmail() : found.get().email();
+    var user = isNew ? customers.named(found.get(), email) : found.get();
     var problem = UserTable.checkLanguage(command.getLanguage());
     if (isNew) {
       problem =
           problem
-              .or(() -> UserTable.checkEmail(email))
+              .or(
+                  () ->
+                      email.isEmpty()
+                          ? DirectoryResults.malformedIf(
+                              user.displayName().isEmpty(), "display_name: missing")
+                          : UserTable.checkEmail(email))
               .or(() -> guests.addresses().checkKeep(user, command.getKeptBookingsList()));
     }
     if (isNew && !user.guest()) {

@@ -76,7 +76,7 @@ final class CustomerHandler {
   }
 
   /** Where mail goes about the purchases of a user that have no address of their own. */
-  private String mailboxOf(User user) {
+  String mailboxOf(User user) {
     return user.hasEmail() ? user.email() : provedMailbox(allOf(user)).map(User::email).orElse("");
   }
 
@@ -96,9 +96,23 @@ final class CustomerHandler {
                         && !wrong.equals(email)
                         && mailboxOf(other).equals(wrong))
             .toList();
-    others.forEach(
-        other -> users.put(BookingAddresses.endLinks(other, other.hasEmail() ? email : "")));
+    for (var other : others) {
+      users.put(BookingAddresses.endLinks(named(other, email), other.hasEmail() ? email : ""));
+    }
     return others.stream().map(User::userId).toList();
+  }
+
+  /**
+   * A guest with neither an address nor a name would be erased. So one without a name that loses
+   * its address gets the name of its customer, if that has one.
+   */
+  User named(User guest, String newEmail) {
+    return Stream.concat(Stream.of(guest), allOf(guest).stream())
+        .map(User::displayName)
+        .filter(name -> newEmail.isEmpty() && !name.isEmpty())
+        .findFirst()
+        .map(guest::withDisplayName)
+        .orElse(guest);
   }
 
   /** Records when staff corrected the customer's address. Earlier mail may not have arrived. */
@@ -163,6 +177,24 @@ final class CustomerHandler {
     removed.addAll(command.getRemovedTextsList());
     account.getProfileBuilder().clearRemovedTexts().addAllRemovedTexts(removed);
     users.put(user.withDisplayName(command.getDisplayName()).withAccount(account));
+  }
+
+  /** An empty number also removes those that the customer's duplicates supply. */
+  void setTelephone(long timeMs, String customerId, String number) {
+    var customer = get(customerId);
+    var profile = customer.account().getProfile();
+    var command =
+        SaveCustomer.newBuilder()
+            .setDisplayName(customer.displayName())
+            .setPostalAddress(profile.getPostalAddress())
+            .setTelephone(number)
+            .setNote(profile.getNote());
+    if (number.isEmpty()) {
+      customer
+          .mergedIds()
+          .forEach(id -> command.addRemovedTexts(MergedTexts.Field.TELEPHONE.key(id)));
+    }
+    write(timeMs, customer, command.build());
   }
 
   DirectoryResult merge(long timeMs, MergeCustomer command) {

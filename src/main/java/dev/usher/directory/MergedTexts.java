@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 /**
  * The texts of a customer and its duplicates. A merge copies nothing: the duplicates fill what the
  * customer leaves empty and add their notes when they are read, so an undo takes all of that away.
+ * The log depends on the rule for the telephone number.
  */
 final class MergedTexts {
   /** These names are stored in {@code CustomerProfile.removed_texts}. */
@@ -19,7 +20,11 @@ final class MergedTexts {
     NAME,
     POSTAL_ADDRESS,
     TELEPHONE,
-    NOTE
+    NOTE;
+
+    String key(String userId) {
+      return this + "/" + userId;
+    }
   }
 
   private final List<User> users;
@@ -60,7 +65,7 @@ final class MergedTexts {
 
   private String text(Field field, User user) {
     var profile = user.account().getProfile();
-    if (removed.contains(key(field, user))) {
+    if (removed.contains(field.key(user.userId()))) {
       return "";
     }
     return switch (field) {
@@ -79,10 +84,6 @@ final class MergedTexts {
         .orElse("");
   }
 
-  private static String key(Field field, User user) {
-    return field + "/" + user.userId();
-  }
-
   /** See {@link AccountDirectoryView#toStore}. */
   SaveCustomer toStore(SaveCustomer wanted) {
     var command = wanted.toBuilder();
@@ -96,7 +97,7 @@ final class MergedTexts {
 
   private String toStore(Field field, String wanted, SaveCustomer.Builder command) {
     if (wanted.isEmpty()) {
-      duplicates(field, command).forEach(user -> command.addRemovedTexts(key(field, user)));
+      duplicates(field, command).forEach(user -> command.addRemovedTexts(field.key(user.userId())));
     }
     return !command.getCreate() && users.size() > 1 && wanted.equals(first(field))
         ? text(field, users.getFirst())
@@ -112,7 +113,7 @@ final class MergedTexts {
       if (lines.containsAll(note)) {
         theirs.addAll(note);
       } else {
-        command.addRemovedTexts(key(Field.NOTE, user));
+        command.addRemovedTexts(Field.NOTE.key(user.userId()));
       }
     }
     if (!command.getCreate()) {

@@ -14,17 +14,19 @@ import java.util.List;
  */
 final class ReservationContactTable {
   private final UserTable users;
+  private final CustomerHandler customers;
   private final LinkedHashMap<String, ReservationContact> byBooking = new LinkedHashMap<>();
   private final SetMultimap<String, String> bookingsByUser = HashMultimap.create();
 
-  ReservationContactTable(UserTable users) {
+  ReservationContactTable(UserTable users, CustomerHandler customers) {
     this.users = users;
+    this.customers = customers;
   }
 
   /**
    * @param followsMerge whether a name is that of the customer into which the user is merged
    */
-  DirectoryResult set(ReservationContact change, boolean followsMerge) {
+  DirectoryResult set(long timeMs, ReservationContact change, boolean followsMerge) {
     var problem =
         DirectoryResults.checkId("event_id", change.getEventId())
             .or(() -> DirectoryResults.checkId("booking_id", change.getBookingId()))
@@ -56,8 +58,18 @@ final class ReservationContactTable {
       users.put(named.withDisplayName(change.getDisplayName()));
     }
 
+    var taken = change.toBuilder().clearDisplayName().clearCorrectsCustomer();
+    if (change.getCorrectsCustomer() && named.isCustomer()) {
+      customers.setTelephone(timeMs, named.userId(), change.getTelephone());
+      customers.allOf(named).forEach(each -> outdate(each.userId()));
+      taken.clearTelephone();
+    }
     var before = get(change.getEventId(), change.getBookingId());
-    var after = before.toBuilder().mergeFrom(change).clearDisplayName().build();
+    var after =
+        before.toBuilder()
+            .setOutdated(before.getOutdated() && !taken.hasTelephone())
+            .mergeFrom(taken.build())
+            .build();
     remove(before);
     if (!after.getTelephone().isEmpty() || !after.getNote().isEmpty()) {
       put(after);
@@ -66,6 +78,11 @@ final class ReservationContactTable {
       remove(byBooking.firstEntry().getValue());
     }
     return DirectoryResults.done();
+  }
+
+  /** The numbers stay, because a duplicate has its own again after an undo. */
+  void outdate(String userId) {
+    of(userId).forEach(row -> put(row.toBuilder().setOutdated(true).build()));
   }
 
   void put(ReservationContact contact) {

@@ -125,7 +125,8 @@ public final class RandomDirectoryCommands {
               c ->
                   c.getSetContactBuilder()
                       .setUserId(userId)
-                      .setEmail(newId + "@example.com")
+                      .setEmail(number % 3 == 0 ? "" : newId + "@example.com")
+                      .setRemoveEmail(number % 3 == 0)
                       .setByStaff(random.nextInt(4) == 0)
                       .addKeptBookings(booking())
                       .setCredentialsVersion(version));
@@ -145,6 +146,7 @@ public final class RandomDirectoryCommands {
                       .setBookingId("b" + random.nextInt(3))
                       .setUserId(userId)
                       .setDisplayName(random.nextBoolean() ? "" : "Caller " + number)
+                      .setCorrectsCustomer(number % 2 == 0)
                       .setTelephone(random.nextInt(4) == 0 ? "" : "030 " + number));
       case SET_RECEIPT_BUYER ->
           command(

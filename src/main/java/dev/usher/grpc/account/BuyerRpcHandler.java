@@ -14,6 +14,7 @@ import dev.usher.auth.AuthActorMessages.Secret;
 import dev.usher.auth.Role;
 import dev.usher.directory.AccountDirectoryLimits;
 import dev.usher.directory.AccountDirectoryView;
+import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.error.ErrorReason;
 import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
@@ -22,6 +23,8 @@ import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
 import dev.usher.grpc.limit.CallLimiter;
 import dev.usher.mail.AccountMails;
+import dev.usher.raft.Bytes;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.proto.AdoptHolds;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.text.EmailAddresses;
@@ -103,6 +106,9 @@ public final class BuyerRpcHandler {
     call.fields().limited("password", in.getPassword(), MAX_PASSWORD_LENGTH);
     var email = in.getEmail().isEmpty() ? "" : email(in.getEmail());
     boolean byStaff = !userId.equals(call.userId());
+    if (in.getRemoveEmail()) {
+      removeEmail(userId, byStaff && email.isEmpty(), call);
+    }
     boolean needsPassword =
         !byStaff
             && !call.isGuest()
@@ -130,6 +136,27 @@ public final class BuyerRpcHandler {
       mailNewAddress(changed.user(), byStaff, call);
     }
     return UserMapper.user(changed.user());
+  }
+
+  private static void removeEmail(String userId, boolean isAllowed, CallContext call) {
+    var user =
+        call.readDirectory(view -> view.user(userId))
+            .filter(found -> found.mayBeCustomer() || userId.equals(call.userId()))
+            .orElseThrow(() -> ApiErrors.notFound(ResourceNames.user(userId)));
+    if (!user.guest()) {
+      call.fields().add("remove_email", "the address of an account is its login, so it must stay");
+    } else if (!isAllowed) {
+      call.fields().add("remove_email", "is only for staff, and not with email");
+    } else if (call.readDirectory(view -> view.contactOf(userId))
+        .filter(contact -> contact.name().isEmpty())
+        .isPresent()) {
+      call.fields().add("remove_email", "a customer needs a name or an address; save a name first");
+    }
+    call.check();
+    ApiErrors.requireSupported(ClusterFeature.ONE_CONTACT.isOn(call.directory().replica()));
+    var command = DirectoryCommand.newBuilder();
+    command.getSetContactBuilder().setUserId(userId).setByStaff(true).setRemoveEmail(true);
+    call.propose("", Bytes.EMPTY, command.build());
   }
 
   private void mailNewAddress(AccountDirectoryView.User user, boolean byStaff, CallContext call) {

@@ -55,12 +55,13 @@ public record CounterCustomer(String userId, boolean isAccount, CreateRecipient 
   }
 
   /**
-   * The booking's user id: that of a new guest, or of the named user's customer. Fails with
-   * NOT_FOUND for an unknown one.
+   * The booking's user id: that of a new guest, or of the named user. Fails with NOT_FOUND for an
+   * unknown one.
    *
    * <p>An account with an unproved address, or a guest who is logged in, may be a stranger who has
    * typed somebody else's address. A new guest with that address stands in for such a user: the
-   * tickets go to the mailbox, and an account shows them once it has confirmed the address.
+   * tickets go to the mailbox, and an account shows them once it has confirmed the address. If
+   * staff have merged such a user, its customer stands in.
    */
   public String resolve(Predicate<User> isUnproved, CallContext call) {
     if (!isAccount && userId.isEmpty()) {
@@ -74,9 +75,7 @@ public record CounterCustomer(String userId, boolean isAccount, CreateRecipient 
                     view.user(guest.getUserId())
                         .or(
                             () ->
-                                isAccount
-                                    ? view.userByEmail(guest.getEmail())
-                                    : view.customerOf(userId))
+                                isAccount ? view.userByEmail(guest.getEmail()) : view.user(userId))
                         .map(
                             user ->
                                 new Named(
@@ -89,6 +88,11 @@ public record CounterCustomer(String userId, boolean isAccount, CreateRecipient 
     var contact = named.contact();
     if (isAccount && user.guest() && !user.isCustomer()) {
       return create(guest, call); // refuses a request id that had another address
+    }
+    if (!isAccount
+        && !user.mergedInto().isEmpty()
+        && (user.guest() ? named.isLoggedIn() : isUnproved.test(user))) {
+      return of(user.mergedInto()).resolve(isUnproved, call);
     }
     if (!(user.guest() ? named.isLoggedIn() && user.hasEmail() : isUnproved.test(user))) {
       return user.userId();
@@ -114,9 +118,9 @@ public record CounterCustomer(String userId, boolean isAccount, CreateRecipient 
     return create(isAccount ? guest : standIn.build(), call);
   }
 
-  /** Returns this customer, or the given user if the request names nobody. */
-  public CounterCustomer orElse(String otherId) {
-    return isNobody() ? new CounterCustomer(otherId, false, guest) : this;
+  /** The same request for another user. */
+  public CounterCustomer of(String otherId) {
+    return new CounterCustomer(otherId, false, guest);
   }
 
   private static String create(CreateRecipient guest, CallContext call) {

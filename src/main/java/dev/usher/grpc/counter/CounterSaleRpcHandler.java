@@ -132,9 +132,11 @@ record CounterSaleRpcHandler(CounterLog log, Predicate<User> isUnproved) {
     if (in.hasPayByTime()) {
       sale.setPayByMillis(ReservationFields.deadlineMs(in.getPayByTime(), call.fields()));
     }
+    var telephone = ReservationFields.telephone(in.getTelephone(), customer.userId(), call);
     var contact =
         ReservationContact.newBuilder()
-            .setTelephone(ReservationFields.telephone(in.getTelephone(), call.fields()))
+            .setTelephone(telephone)
+            .setCorrectsCustomer(!telephone.isEmpty() && ReservationFields.correctsCustomer(call))
             .setNote(ReservationFields.note(in.getNote(), call.fields()))
             .build();
     if (!ReservationFields.isEmpty(contact)) {
@@ -171,7 +173,7 @@ record CounterSaleRpcHandler(CounterLog log, Predicate<User> isUnproved) {
       SellTickets.Builder sale, CounterCustomer customer, CallContext call) {
     sale.setSeats(SeatRequests.spell(sale.getSeats().toBuilder(), call));
     var userId = customer.resolve(isUnproved, call);
-    // The digest has the named user, whose customer may be another when the request is repeated.
+    // The digest has the named user, whose stand-in may be another when the request is repeated.
     sale.setUserId(customer.userId().isEmpty() ? userId : customer.userId())
         .setNoCustomer(customer.isNobody());
     return SeatCommand.newBuilder().setSellTickets(withDigest(sale).setUserId(userId));

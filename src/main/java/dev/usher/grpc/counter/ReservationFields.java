@@ -1,20 +1,23 @@
 package dev.usher.grpc.counter;
 
+import static dev.usher.text.TelephoneNumbers.MIN_DIGITS;
+
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.Timestamps;
 import dev.usher.directory.AccountDirectoryLimits;
+import dev.usher.directory.Contact;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.directory.proto.ReservationContact;
 import dev.usher.error.ViolationCode;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.Violations;
 import dev.usher.raft.Bytes;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.proto.SellTickets;
+import dev.usher.text.TelephoneNumbers;
 
 /** Reads what ReserveTickets and UpdateReservation have in common. */
 public final class ReservationFields {
-  private static final int MIN_DIGITS = 3;
-
   private ReservationFields() {}
 
   /** Never 0, which stands for the default. */
@@ -26,17 +29,30 @@ public final class ReservationFields {
     return Math.max(1, Timestamps.toMillis(time));
   }
 
-  static String telephone(String typed, Violations violations) {
-    var number =
-        violations.optionalName("telephone", typed, AccountDirectoryLimits.MAX_TELEPHONE_LENGTH);
-    if (!number.isEmpty() && number.codePoints().filter(Character::isDigit).count() < MIN_DIGITS) {
-      violations.add(
-          "telephone",
-          "must have at least " + MIN_DIGITS + " digits",
-          ViolationCode.TOO_SHORT,
-          MIN_DIGITS);
+  /**
+   * @param userId may be empty. What is stored for this user is taken, even if it is no number.
+   */
+  static String telephone(String typed, String userId, CallContext call) {
+    var text =
+        call.fields().optionalName("telephone", typed, AccountDirectoryLimits.MAX_TELEPHONE_LENGTH);
+    if (TelephoneNumbers.isWords(text)
+        && !text.equals(
+            call.readDirectory(
+                view -> view.contactOf(userId).map(Contact::telephone).orElse("")))) {
+      call.fields()
+          .add(
+              "telephone",
+              "must have at least " + MIN_DIGITS + " digits",
+              ViolationCode.TOO_SHORT,
+              MIN_DIGITS);
     }
-    return number;
+    return text;
+  }
+
+  /** A key that is limited to events must not change what other events show. */
+  static boolean correctsCustomer(CallContext call) {
+    return call.eventScope().isEmpty()
+        && ClusterFeature.ONE_CONTACT.isOn(call.directory().replica());
   }
 
   static String note(String typed, Violations violations) {

@@ -48,7 +48,7 @@ record ReservationUpdate(
         in.hasChoice() || moves ? SeatRequests.ofSale(eventId, in.getChoice(), "", call) : null;
     var update =
         new ReservationUpdate(
-            parseContact(in, call.fields()),
+            parseContact(in, call),
             in.hasEmail() ? BuyerRpcHandler.email(in.getEmail()) : "",
             mails,
             call);
@@ -86,15 +86,15 @@ record ReservationUpdate(
     return change;
   }
 
-  private static ReservationContact parseContact(
-      UpdateReservationRequest in, Violations violations) {
+  private static ReservationContact parseContact(UpdateReservationRequest in, CallContext call) {
+    var violations = call.fields();
     var contact = ReservationContact.newBuilder();
     if (in.hasDisplayName()) {
       contact.setDisplayName(
           violations.name("display_name", in.getDisplayName(), CounterCustomer.MAX_NAME_LENGTH));
     }
     if (in.hasTelephone()) {
-      contact.setTelephone(ReservationFields.telephone(in.getTelephone(), violations));
+      contact.setTelephone(ReservationFields.telephone(in.getTelephone(), "", call));
     }
     if (in.hasNote()) {
       contact.setNote(ReservationFields.note(in.getNote(), violations));
@@ -141,11 +141,12 @@ record ReservationUpdate(
             .setEventId(reservation.getEventId())
             .setBookingId(reservation.getBookingId())
             .setUserId(reservation.getUserId());
-    var command = DirectoryCommand.newBuilder().setSetReservationContact(row).build();
+    var command = DirectoryCommand.newBuilder().setSetReservationContact(row);
+    var digest = RequestIds.sha256(HexFormat.of().formatHex(command.build().toByteArray()), email);
+    // The digest leaves this out, since a request may be repeated after an upgrade.
+    row.setCorrectsCustomer(contact.hasTelephone() && ReservationFields.correctsCustomer(call));
     call.propose(
-        call.requestKey(),
-        Bytes.wrap(RequestIds.sha256(HexFormat.of().formatHex(command.toByteArray()), email)),
-        command);
+        call.requestKey(), Bytes.wrap(digest), command.setSetReservationContact(row).build());
   }
 
   private BookingRecord readdress(User guest, BookingRecord reservation) {

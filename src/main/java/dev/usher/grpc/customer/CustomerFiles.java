@@ -185,9 +185,13 @@ record CustomerFiles(ReportSources sources, CustomerRpcHandler records) {
             .setBuyerPostalAddress(receipt.getPostalAddress());
       }
     }
+    message.setTelephone(contact.telephone());
     for (var noted : row.owner().reservations()) {
       if (noted.getEventId().equals(eventId) && noted.getBookingId().equals(id)) {
-        message.setTelephone(noted.getTelephone()).setNote(noted.getNote());
+        var given = Contact.givenTelephone(noted);
+        message
+            .setTelephone(given.isEmpty() ? contact.telephone() : given)
+            .setNote(noted.getNote());
       }
     }
     return message

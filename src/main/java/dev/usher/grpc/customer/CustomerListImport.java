@@ -28,7 +28,6 @@ import dev.usher.grpc.Violations;
 import dev.usher.grpc.account.BuyerRpcHandler;
 import dev.usher.grpc.catalog.UploadCalls;
 import dev.usher.grpc.customer.PersonIndex.Person;
-import dev.usher.grpc.customer.PersonIndex.Traits;
 import dev.usher.grpc.imports.ImportedBuyers;
 import dev.usher.grpc.imports.LineFault;
 import dev.usher.grpc.ledger.ReceiptBuyers;
@@ -124,7 +123,7 @@ public final class CustomerListImport {
   private ImportCustomerListResponse run(
       ImportCustomerListRequest in, OldCustomers file, LinkSigner signer) {
     var lines = file.getLinesList().stream().flatMap(line -> check(line, signer).stream()).toList();
-    findByName(lines);
+    findByTraits(lines);
     Lists.partition(lines, LINES_PER_READ).forEach(this::findByIdAndEmail);
     lines.forEach(this::place);
     int faultyCount = (int) problems.stream().filter(problem -> !problem.getWarning()).count();
@@ -152,6 +151,7 @@ public final class CustomerListImport {
     var given = line.getContact();
     line.getDamagedCellsList()
         .forEach(cell -> problems.add(LineFault.VALUE_DAMAGED.at(number, cell)));
+    line.getNotedCellsList().forEach(cell -> problems.add(LineFault.VALUE_NOTED.at(number, cell)));
     var name = given.getDisplayName().replaceAll("[\\s\\h]+", " ");
     var email = given.getEmail();
     var details =
@@ -188,16 +188,16 @@ public final class CustomerListImport {
               number, (given.getPostalAddress() + " " + given.getTelephone()).strip()));
       return Optional.empty();
     }
-    var traits = Traits.of(details);
+    var traits = Traits.of(details.toBuilder().setUser(given.getUser() + line.getMark()).build());
     // A pseudonym, since an id stays in the ledger after its customer is erased.
     var key =
         String.join(
             "\n",
             traits.id(),
             traits.email(),
-            String.join(" ", traits.name()),
+            String.join(" ", traits.fullName()),
             String.join(" ", traits.home()),
-            traits.telephone());
+            String.join(" ", traits.telephones()));
     var newId = ResourceIds.recipientId("", "customers", signer.pseudonym(key));
     var namedId = given.getUser().replaceFirst("^users/", "");
     return Optional.of(
@@ -217,10 +217,12 @@ public final class CustomerListImport {
     }
   }
 
-  /** Reads all people in steps, and keeps those whose name is in the file. */
-  private void findByName(List<Line> lines) {
-    var names = lines.stream().map(line -> line.traits().name()).collect(Collectors.toSet());
-    names.remove(List.<String>of());
+  /** Reads all people in steps, and keeps those who share something with a line. */
+  private void findByTraits(List<Line> lines) {
+    var keys =
+        lines.stream()
+            .flatMap(line -> PersonIndex.keys(line.traits()).stream())
+            .collect(Collectors.toSet());
     for (var lastId = ""; ; ) {
       var afterId = lastId;
       var step =
@@ -236,7 +238,9 @@ public final class CustomerListImport {
           .flatMap(
               each ->
                   each.getValue().filter(person -> person.userId.equals(each.getKey())).stream())
-          .filter(person -> names.contains(CustomerQuery.wordsOf(person.details.getDisplayName())))
+          .filter(
+              person ->
+                  PersonIndex.keys(Traits.of(person.details)).stream().anyMatch(keys::contains))
           .forEach(this::remember);
       lastId = step.getLast().getKey();
       ScanPool.requireWanted(call);
@@ -266,7 +270,7 @@ public final class CustomerListImport {
           unknownIds.add(line.ids().get(i));
         } else {
           people.put(line.ids().get(i), person);
-          person.claim = Objects.requireNonNullElse(person.claim, line.traits());
+          person.claim(line.traits());
         }
       }
       for (var each : found.byEmail()) {
@@ -302,11 +306,14 @@ public final class CustomerListImport {
   private Optional<Person> stored(AccountDirectoryView view, String userId) {
     return view.customerOf(userId)
         .filter(User::mayBeCustomer)
-        .flatMap(
-            user ->
-                view.contactOf(userId)
-                    .map(Contacts::withNote)
-                    .map(details -> new Person(user.userId(), false, takesProfile(user), details)));
+        .map(
+            user -> {
+              var details = Contacts.withNote(view.recordOf(user));
+              var person = new Person(user.userId(), false, takesProfile(user), details);
+              person.hasLostEmail =
+                  details.getEmail().isEmpty() && user.account().getCorrectedTimeMillis() > 0;
+              return person;
+            });
   }
 
   /** A stranger may hold the session of a guest or of an unproved account. */
@@ -359,7 +366,7 @@ public final class CustomerListImport {
     if (person.line == 0) {
       person.line = line.number();
     }
-    person.claim = Objects.requireNonNullElse(person.claim, line.traits());
+    person.claim(line.traits());
     people.put(newId, person);
     index.add(line.traits(), person);
   }
@@ -368,6 +375,9 @@ public final class CustomerListImport {
   private boolean fill(Person person, Line line) {
     var before = person.details;
     var given = line.details().toBuilder().clearUser();
+    if (person.hasLostEmail) {
+      given.clearEmail();
+    }
     if (person.isNew
         && !before.getNote().isEmpty()
         && !before.getNote().contains(given.getNote())) {
@@ -401,7 +411,7 @@ public final class CustomerListImport {
         || switch (field) {
           case ContactDetails.DISPLAY_NAME_FIELD_NUMBER,
               ContactDetails.POSTAL_ADDRESS_FIELD_NUMBER ->
-              PersonIndex.wordsOfAddress(kept).equals(PersonIndex.wordsOfAddress(given));
+              Traits.wordsOfAddress(kept).equals(Traits.wordsOfAddress(given));
           case ContactDetails.TELEPHONE_FIELD_NUMBER ->
               TelephoneQuery.parse(given).filter(number -> number.matches(kept)).isPresent();
           case ContactDetails.NOTE_FIELD_NUMBER -> kept.contains(given);

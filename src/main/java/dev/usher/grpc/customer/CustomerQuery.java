@@ -90,13 +90,6 @@ final class CustomerQuery {
     return Splitter.on(' ').omitEmptyStrings().splitToStream(folded).sorted().toList();
   }
 
-  /** A postal address without spaces and punctuation, and with "str" for "straße" and "street". */
-  static String lettersOf(String address) {
-    var folded = new StringBuilder();
-    fold(address, folded);
-    return folded.toString().replaceAll("(strasse|street|st) ", "str").replace(" ", "");
-  }
-
   /** Appends the words in lower case, without accents and the e of an umlaut, each with a space. */
   private static void fold(String text, StringBuilder out) {
     char last = ' ';

@@ -8,6 +8,7 @@ import dev.usher.api.customer.v1.CustomerRecord;
 import dev.usher.api.customer.v1.SearchCustomersRequest;
 import dev.usher.api.customer.v1.SearchCustomersResponse;
 import dev.usher.api.ledger.v1.RecordedEvent;
+import dev.usher.api.table.v1.ContactDetails;
 import dev.usher.directory.AccountDirectoryLimits;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.AccountDirectoryView.User;
@@ -17,17 +18,13 @@ import dev.usher.grpc.customer.CustomerQuery.Fit;
 import dev.usher.grpc.ledger.ScanPool;
 import dev.usher.grpc.report.BookingSearch;
 import dev.usher.grpc.report.ReportSources;
-import dev.usher.grpc.report.TelephoneQuery;
 import dev.usher.seats.UserBookingsQuery;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Finds customers by reading all users. The group only copies the references of a step, and the
@@ -36,6 +33,9 @@ import java.util.stream.Stream;
 record CustomerSearch(ReportSources sources, CustomerRpcHandler records) {
   static final int MAX_RESULTS = 20;
   private static final int USERS_PER_STEP = 1_000;
+
+  /** Bounds the work for a customer with many duplicates or addresses. */
+  private static final int MAX_COMPARED = 20;
 
   /** Enough for one result more than is shown, even if each has all its duplicates among them. */
   private static final int MAX_HITS =
@@ -94,20 +94,14 @@ record CustomerSearch(ReportSources sources, CustomerRpcHandler records) {
         KnownUser.withDuplicates(
             ResourceNames.parse(name, "users", "similar_to", call.fields()), call);
     var ids = own.stream().map(KnownUser::userId).collect(Collectors.toSet());
-    var emails = own.stream().flatMap(each -> each.emails().stream()).collect(Collectors.toSet());
-    var shares = sharesAny(emails, own.stream().flatMap(each -> each.telephones().stream()));
-    var names =
-        own.stream()
-            .map(each -> CustomerQuery.wordsOf(each.name()))
-            .filter(words -> !words.isEmpty())
-            .toList();
+    var traits = own.stream().flatMap(KnownUser::traits).distinct().limit(MAX_COMPARED).toList();
     return other -> {
-      if (ids.contains(other.userId())) {
-        return Fit.NONE;
-      }
-      return shares.test(other)
+      var theirs = ids.contains(other.userId()) ? List.<Traits>of() : other.traits().toList();
+      return traits.stream().anyMatch(each -> theirs.stream().anyMatch(each::resembles))
           ? Fit.EXACT
-          : names.contains(CustomerQuery.wordsOf(other.name())) ? Fit.WHOLE_WORDS : Fit.NONE;
+          : traits.stream().anyMatch(each -> theirs.stream().anyMatch(each::sharesName))
+              ? Fit.WHOLE_WORDS
+              : Fit.NONE;
     };
   }
 
@@ -115,30 +109,15 @@ record CustomerSearch(ReportSources sources, CustomerRpcHandler records) {
   private static Function<KnownUser, Fit> sameAs(CustomerRecord given, CallContext call) {
     var draft = CustomerRpcHandler.parse(given, call);
     call.check();
-    var shares = sharesAny(Set.of(draft.getEmail()), Stream.of(draft.getTelephone()));
-    var name = CustomerQuery.wordsOf(draft.getDisplayName());
-    var address = CustomerQuery.lettersOf(draft.getPostalAddress());
-    Predicate<KnownUser> livesThere =
-        other ->
-            !address.isEmpty()
-                && name.equals(CustomerQuery.wordsOf(other.name()))
-                && other.postalAddresses().stream()
-                    .map(CustomerQuery::lettersOf)
-                    .anyMatch(address::equals);
-    return other -> shares.or(livesThere).test(other) ? Fit.EXACT : Fit.NONE;
-  }
-
-  private static Predicate<KnownUser> sharesAny(Set<String> emails, Stream<String> telephones) {
-    var numbers =
-        telephones
-            .flatMap(number -> TelephoneQuery.parse(number).stream())
-            .distinct()
-            .limit(MAX_RESULTS)
-            .toList();
-    return other ->
-        other.emails().stream().anyMatch(emails::contains)
-            || other.telephones().stream()
-                .anyMatch(each -> numbers.stream().anyMatch(number -> number.matches(each)));
+    var traits =
+        Traits.of(
+            ContactDetails.newBuilder()
+                .setDisplayName(draft.getDisplayName())
+                .setEmail(draft.getEmail())
+                .setPostalAddress(draft.getPostalAddress())
+                .setTelephone(draft.getTelephone())
+                .build());
+    return other -> other.traits().anyMatch(traits::resembles) ? Fit.EXACT : Fit.NONE;
   }
 
   /** The best first. */

@@ -1,5 +1,6 @@
 package dev.usher.grpc.customer;
 
+import dev.usher.api.table.v1.ContactDetails;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.directory.Contact;
@@ -9,6 +10,7 @@ import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -68,14 +70,19 @@ record KnownUser(User user, List<ReceiptBuyer> receipts, List<ReservationContact
     return texts;
   }
 
-  List<String> postalAddresses() {
-    return Stream.concat(
-            Stream.of(user.account().getProfile().getPostalAddress()),
-            receipts.stream().map(ReceiptBuyer::getPostalAddress))
-        .toList();
-  }
-
-  String name() {
-    return user.displayName();
+  /** The first has the user's own texts. Each further one adds an email or postal address. */
+  Stream<Traits> traits() {
+    var profile = user.account().getProfile();
+    var own =
+        ContactDetails.newBuilder()
+            .setDisplayName(user.displayName())
+            .setEmail(user.email())
+            .setPostalAddress(profile.getPostalAddress())
+            .setTelephone(String.join(",", telephones()))
+            .setNote(profile.getNote());
+    var all = new LinkedHashSet<>(List.of(own.build()));
+    emails().forEach(email -> all.add(own.setEmail(email).build()));
+    receipts.forEach(each -> all.add(own.setPostalAddress(each.getPostalAddress()).build()));
+    return all.stream().map(Traits::of);
   }
 }

@@ -2,6 +2,7 @@ package dev.usher.grpc.customer;
 
 import dev.usher.api.table.v1.ContactDetails;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -10,19 +11,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/**
- * Finds the person whom a line of a customer list means. That is somebody with the line's email
- * address and a name that fits, or with its name and its postal address or telephone number. A name
- * alone, or an email address with another name, is only similar. For one thread.
- */
+/** Finds the person whom a line of a customer list means, by its {@link Traits}. For one thread. */
 final class PersonIndex {
   /** Bounds the work for a line if thousands share its name or email address. */
   static final int MAX_PER_KEY = 50;
-
-  /** So many last digits are the same in each spelling of a telephone number. */
-  private static final int LOCAL_DIGITS = 7;
 
   /** Somebody whom the house knows, or whom an earlier line adds. */
   static final class Person {
@@ -35,8 +28,11 @@ final class PersonIndex {
     /** What the house has, with the empty fields that lines have filled. */
     ContactDetails details;
 
-    /** The first line that means this person. */
-    @Nullable Traits claim;
+    /** The first lines that mean this person. */
+    private final List<Traits> claims = new ArrayList<>(1);
+
+    /** An old file must not bring back an email address that staff have removed. */
+    boolean hasLostEmail;
 
     /** The number of the first line that has been counted for this person; 0 before. */
     int line;
@@ -47,56 +43,11 @@ final class PersonIndex {
       this.takesProfile = takesProfile;
       this.details = details;
     }
-  }
 
-  /** What tells people apart, whatever its spelling. */
-  record Traits(String id, String email, List<String> name, List<String> home, String telephone) {
-    static Traits of(ContactDetails contact) {
-      var digits = contact.getTelephone().replaceAll("\\D", "");
-      return new Traits(
-          contact.getUser(),
-          contact.getEmail(),
-          CustomerQuery.wordsOf(contact.getDisplayName()),
-          wordsOfAddress(contact.getPostalAddress()),
-          digits.substring(Math.max(0, digits.length() - LOCAL_DIGITS)));
-    }
-
-    /** The narrowest keys come first. */
-    private List<List<?>> keys() {
-      return Stream.<List<?>>of(
-              List.of(name, email),
-              List.of(name, home),
-              List.of(name, telephone),
-              List.of(email),
-              List.of(name))
-          .filter(key -> !key.contains("") && !key.contains(List.of()))
-          .toList();
-    }
-
-    private boolean isSame(Traits other) {
-      boolean hasSameHome =
-          isPartOf(home, other.home)
-              || isPartOf(other.home, home)
-              || (!telephone.isEmpty() && telephone.equals(other.telephone));
-      return (!email.isEmpty() && email.equals(other.email) && fitsName(other))
-          || (!name.isEmpty() && name.equals(other.name) && hasSameHome);
-    }
-
-    /**
-     * Two lines of one file are two people if their ids, email addresses or names conflict. So are
-     * a father and a son with one name and two telephone numbers.
-     */
-    private boolean conflictsWith(Traits other) {
-      boolean hasSameEmail = !email.isEmpty() && email.equals(other.email);
-      return differ(id, other.id)
-          || differ(email, other.email)
-          || !fitsName(other)
-          || (!hasSameEmail && differ(telephone, other.telephone));
-    }
-
-    /** "Ann Lee" fits "A. Lee", "Dr Ann Lee" and an empty name, but not "Bob Lee". */
-    private boolean fitsName(Traits other) {
-      return abridges(name, other.name) || abridges(other.name, name);
+    void claim(Traits line) {
+      if (claims.size() < MAX_PER_KEY && !claims.contains(line)) {
+        claims.add(line);
+      }
     }
   }
 
@@ -106,7 +57,7 @@ final class PersonIndex {
 
   /** Makes a person known by these traits too. */
   void add(Traits traits, Person person) {
-    for (var key : traits.keys()) {
+    for (var key : keys(traits)) {
       var found = entries.computeIfAbsent(key, first -> new ArrayDeque<>(1));
       if (person.takesProfile) {
         found.addFirst(new Entry(traits, person));
@@ -124,44 +75,31 @@ final class PersonIndex {
     return near(line)
         .filter(entry -> line.isSame(entry.traits()))
         .map(Entry::person)
-        .filter(person -> person.claim == null || !line.conflictsWith(person.claim))
+        .filter(person -> person.claims.stream().noneMatch(line::conflictsWith))
         .min(Comparator.comparing(person -> !person.takesProfile));
   }
 
-  /** Somebody with the line's name or email address. */
+  /** Somebody who resembles the line, or has its name. */
   Optional<Person> similar(Traits line) {
-    return near(line).map(Entry::person).findFirst();
+    return near(line)
+        .filter(entry -> line.resembles(entry.traits()) || line.sharesName(entry.traits()))
+        .map(Entry::person)
+        .findFirst();
   }
 
   private Stream<Entry> near(Traits line) {
-    return line.keys().stream().map(entries::get).filter(Objects::nonNull).flatMap(Deque::stream);
+    return keys(line).stream().map(entries::get).filter(Objects::nonNull).flatMap(Deque::stream);
   }
 
-  /** "Hauptstraße 12a" has the words of "Hauptstr. 12 a". */
-  static List<String> wordsOfAddress(String address) {
-    return CustomerQuery.wordsOf(address.replaceAll("(?<=\\d)(?=\\p{L})|(?<=\\p{L})(?=\\d)", " "))
-        .stream()
-        .map(word -> word.replace("strasse", "str").replace("street", "st").replace("road", "rd"))
-        .sorted()
-        .toList();
-  }
-
-  /** One address may lack the country. A town alone is no address. */
-  private static boolean isPartOf(List<String> part, List<String> whole) {
-    return part.size() > 2 && whole.containsAll(part);
-  }
-
-  private static boolean differ(String one, String other) {
-    return !one.isEmpty() && !other.isEmpty() && !one.equals(other);
-  }
-
-  private static boolean abridges(List<String> part, List<String> whole) {
-    var rest = whole.stream().filter(word -> !part.contains(word)).toList();
-    return part.stream()
-        .allMatch(
-            word ->
-                whole.contains(word)
-                    || (word.length() == 1
-                        && rest.stream().anyMatch(each -> each.startsWith(word))));
+  /** The narrowest keys come first. */
+  static List<List<?>> keys(Traits of) {
+    var keys = new ArrayList<List<?>>();
+    keys.add(List.of(of.name(), of.email()));
+    keys.add(List.of(of.name(), of.home()));
+    of.telephones().forEach(number -> keys.add(List.of(of.name(), number)));
+    keys.addAll(List.of(List.of(of.email()), List.of(of.name()), List.of(of.home())));
+    of.telephones().forEach(number -> keys.add(List.of(number)));
+    keys.removeIf(key -> key.contains("") || key.contains(List.of()));
+    return keys;
   }
 }

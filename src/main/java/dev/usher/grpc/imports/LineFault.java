@@ -39,19 +39,20 @@ public enum LineFault {
           + " Usher"),
   CONTACT_INVALID(
       "the postal address or telephone number is too long or garbled, so both are left out"),
-  EMAIL_INVALID("this is no email address, so the buyer gets no mail"),
+  EMAIL_INVALID("this is no email address, so this person gets no mail"),
   NAME_MISSING("the line has neither a name nor an email address"),
   ERASED("this person was erased in Usher; remove the line"),
   VALUE_INVALID("the value is invalid, garbled or too long, so it is left out"),
   VALUE_DAMAGED(
       "a spreadsheet seems to have dropped a zero, reformatted this number or made it a date"),
+  VALUE_NOTED("this is no telephone number, or a second email address, so it goes into the note"),
   VALUE_DIFFERS("the customer already has another value, which stays"),
   NOTE_CUT("the note has more than " + MAX_NOTE_LENGTH + " characters, so this end is left out"),
   NAME_ONLY("the line has only a name; check that it is a person"),
   SAME_PERSON("an earlier line has the same person, so both make one customer"),
   SIMILAR_PERSON(
-      "somebody else has this name or email address, and both are kept; merge them if they are one"
-          + " person");
+      "somebody else has this name, email address or telephone number, and both are kept; merge"
+          + " them if they are one person");
 
   private static final Set<LineFault> WARNINGS =
       EnumSet.of(
@@ -61,6 +62,7 @@ public enum LineFault {
           EMAIL_INVALID,
           VALUE_INVALID,
           VALUE_DAMAGED,
+          VALUE_NOTED,
           VALUE_DIFFERS,
           NOTE_CUT,
           NAME_ONLY,

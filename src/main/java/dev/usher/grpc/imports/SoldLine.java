@@ -17,7 +17,7 @@ record SoldLine(SoldTicket source, OldTicket ticket, String order, SaveCustomer 
   }
 
   boolean hasProfile() {
-    return !buyer.getPostalAddress().isEmpty() || !buyer.getTelephone().isEmpty();
+    return !(buyer.getPostalAddress() + buyer.getTelephone() + buyer.getNote()).isEmpty();
   }
 
   /** Equal for the lines of one booking. */

@@ -17,6 +17,7 @@ import dev.usher.text.Characters;
 import dev.usher.text.EmailAddresses;
 import dev.usher.text.InvalidTextException;
 import dev.usher.text.Names;
+import dev.usher.text.TelephoneNumbers;
 import dev.usher.ticket.OldCode;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -191,6 +192,10 @@ final class SoldLineReader {
     try {
       fields.check();
       buyer.setPostalAddress(address).setTelephone(telephone);
+      if (TelephoneNumbers.isWords(telephone)) {
+        problems.accept(LineFault.VALUE_NOTED.at(in, telephone));
+        buyer.clearTelephone().setNote(telephone);
+      }
     } catch (ApiErrors.CallException e) {
       problems.accept(
           LineFault.CONTACT_INVALID.at(

@@ -145,15 +145,19 @@ public final class CounterOrderRpcHandler {
     }
     var reservation = reservations.getFirst();
     var ownerId = reservation.getUserId();
-    var customer = named.orElse(ownerId);
-    if (!call.readDirectory(view -> view.idsOfCustomer(ownerId)).contains(customer.userId())) {
+    var namedId = named.isNobody() ? ownerId : named.userId();
+    var ids = call.readDirectory(view -> view.idsOfCustomer(ownerId));
+    if (!ids.contains(namedId)) {
       call.fields().add("customer", "must be left out, or be the customer of the reservations");
     }
     call.check();
+    boolean hasOneOwner = reservations.stream().allMatch(each -> each.getUserId().equals(ownerId));
+    // A duplicate must not get what another user has reserved.
+    var customer = named.of(hasOneOwner && namedId.equals(ownerId) ? ownerId : ids.getFirst());
     boolean onlyPays =
         items.wanted().getGiftsCount() == 0
             && items.wanted().getPartsCount() == reservations.size()
-            && reservations.stream().allMatch(each -> each.getUserId().equals(ownerId));
+            && hasOneOwner;
     var userId =
         onlyPays || call.readDirectory(view -> view.user(ownerId)).isEmpty()
             ? ownerId

@@ -6,8 +6,10 @@ import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.ledger.v1.RecordedEvent;
 import dev.usher.api.report.v1.BookingHistory;
 import dev.usher.api.report.v1.GetBookingHistoryRequest;
+import dev.usher.directory.Contact;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
+import dev.usher.grpc.Contacts;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.booking.BookingProtoMapper;
 import dev.usher.grpc.booking.PartRefunds;
@@ -58,15 +60,22 @@ final class BookingHistories {
     userIds.add(buyerOf(booking));
     stored.records().forEach(record -> userIds.add(record.getStaffUserId()));
     var people = sources.people(userIds, call);
-    var contact =
+    var id = Reservations.contactId(booking);
+    var directory = sources.directory().replica();
+    var noted =
+        ReportSources.read(directory, view -> view.reservationContact(name.eventId(), id), call);
+    var given = Contact.givenTelephone(noted);
+    var telephone =
         ReportSources.read(
-            sources.directory().replica(),
-            view -> view.reservationContact(name.eventId(), Reservations.contactId(booking)),
-            call);
+                directory, view -> view.contactOf(booking.getUserId(), name.eventId(), id), call)
+            .filter(contact -> Contacts.areVisibleTo(call))
+            .map(Contact::telephone)
+            .orElse(given);
     var history =
         BookingHistory.newBuilder()
-            .setTelephone(contact.getTelephone())
-            .setNote(contact.getNote())
+            .setTelephone(given.isEmpty() ? telephone : given)
+            .setBuyerTelephone(telephone)
+            .setNote(noted.getNote())
             .setBooking(PartRefunds.add(stored.message(), call))
             .setBuyer(people.of(booking, buyerOf(booking)));
     if (!Orders.isOrder(name.eventId())) {

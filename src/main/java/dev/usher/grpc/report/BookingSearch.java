@@ -36,6 +36,7 @@ import java.util.PriorityQueue;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Finds bookings by whatever a caller on the telephone or at the counter can give. */
 public final class BookingSearch {
@@ -65,8 +66,9 @@ public final class BookingSearch {
 
   /**
    * @param names the user's own, and the one under which lists show it after a merge
+   * @param hasNumber whether the query is the telephone number of the user's customer
    */
-  private record Candidate(User user, String names, Fit fit) {}
+  private record Candidate(User user, String names, boolean hasNumber, Fit fit) {}
 
   private static final Comparator<Candidate> WORST_FIRST =
       Comparator.comparing(Candidate::fit)
@@ -112,9 +114,10 @@ public final class BookingSearch {
     }
     hits.addAll(byName(query, call));
     hits.addAll(byReceipt(query, call));
-    TelephoneQuery.parse(query).ifPresent(number -> hits.addAll(byTelephone(number, call)));
+    var telephone = TelephoneQuery.parse(query);
+    telephone.ifPresent(number -> hits.addAll(byTelephone(number, call)));
     var names = new NameQuery(query);
-    var candidates = candidates(names, call);
+    var candidates = candidates(names, telephone.orElse(null), call);
     boolean hasMorePeople = candidates.size() > MAX_PEOPLE;
     var orders = new OrderSearch(sources, call);
     ResourceNames.match(query, "orders").ifPresent(ids -> orders.addById(ids.getFirst()));
@@ -277,25 +280,26 @@ public final class BookingSearch {
   }
 
   /** The best first, and one more than {@link #MAX_PEOPLE} if there are that many. */
-  private List<Candidate> candidates(NameQuery query, CallContext call) {
+  private List<Candidate> candidates(
+      NameQuery query, @Nullable TelephoneQuery number, CallContext call) {
     var directory = sources.directory().replica();
     var best = new PriorityQueue<>(WORST_FIRST);
-    var step = read(directory, view -> stepAfter("", view), call);
+    var step = read(directory, view -> stepAfter("", number, view), call);
     while (!step.isEmpty()) {
       for (var each : step) {
         var user = each.user();
-        var fit = query.fit(each.names(), user.email());
+        var fit = each.hasNumber() ? Fit.WHOLE_WORDS : query.fit(each.names(), user.email());
         for (var address : user.account().getBookingAddressesList()) {
           fit = Collections.max(List.of(fit, query.fit(each.names(), address.getEmail())));
         }
         if (fit != Fit.NONE
-            && best.add(new Candidate(user, each.names(), fit))
+            && best.add(new Candidate(user, each.names(), each.hasNumber(), fit))
             && best.size() > MAX_PEOPLE + 1) {
           best.remove();
         }
       }
       var lastId = step.getLast().user().userId();
-      step = readAgain(directory, view -> stepAfter(lastId, view), call);
+      step = readAgain(directory, view -> stepAfter(lastId, number, view), call);
     }
     if (!best.isEmpty()) {
       sources.seats().all().forEach(group -> read(group, SeatGroupView::revision, call));
@@ -303,14 +307,19 @@ public final class BookingSearch {
     return best.stream().sorted(WORST_FIRST.reversed()).toList();
   }
 
-  private static List<Candidate> stepAfter(String userId, AccountDirectoryView view) {
+  private static List<Candidate> stepAfter(
+      String userId, @Nullable TelephoneQuery number, AccountDirectoryView view) {
     var step = new ArrayList<Candidate>();
     for (var user : view.usersAndGuestsAfter(userId, ReportSources.USERS_PER_STEP)) {
       var names = user.displayName();
       if (!user.mergedInto().isEmpty() || (user.isCustomer() && names.isEmpty())) {
         names += " " + view.contactOf(user.userId()).orElseThrow().name();
       }
-      step.add(new Candidate(user, names, Fit.NONE));
+      boolean hasNumber =
+          number != null
+              && (user.isCustomer() || !user.mergedInto().isEmpty())
+              && number.matches(view.contactOf(user.userId()).orElseThrow().telephone());
+      step.add(new Candidate(user, names, hasNumber, Fit.NONE));
     }
     return step;
   }
@@ -324,9 +333,12 @@ public final class BookingSearch {
             userId, MAX_RESULTS + 1 + user.account().getBookingAddressesCount());
     Function<BookingRecord, Fit> fit =
         booking ->
-            query.fit(
-                person.names(),
-                user.addressOf(booking.getEventId(), booking.getBookingId()).getEmail());
+            person.hasNumber()
+                ? Fit.WHOLE_WORDS
+                : query.fit(
+                    person.names(),
+                    user.addressOf(booking.getEventId(), booking.getBookingId()).getEmail());
+    var match = person.hasNumber() ? Match.MATCH_TELEPHONE : Match.MATCH_BUYER;
     var hits = new ArrayList<Hit>();
     for (var group : sources.seats().all()) {
       hits.addAll(
@@ -335,7 +347,7 @@ public final class BookingSearch {
               view ->
                   Stream.concat(
                           view.bookingsOf(newest).stream()
-                              .map(own -> hit(view, own, Match.MATCH_BUYER, fit.apply(own), "")),
+                              .map(own -> hit(view, own, match, fit.apply(own), "")),
                           view.bookingsSentTo(userId).stream()
                               .map(
                                   sent ->

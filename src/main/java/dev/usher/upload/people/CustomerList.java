@@ -15,12 +15,14 @@ import static dev.usher.upload.table.TableColumn.optional;
 
 import dev.usher.text.EmailAddresses;
 import dev.usher.text.InvalidTextException;
+import dev.usher.text.TelephoneNumbers;
 import dev.usher.upload.proto.OldCustomers;
 import dev.usher.upload.proto.UploadJob;
 import dev.usher.upload.table.ImportTable;
 import dev.usher.upload.table.Questions;
 import dev.usher.upload.table.TableColumn;
 import dev.usher.upload.table.TableLine;
+import dev.usher.upload.table.WordList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +33,7 @@ import java.util.stream.Stream;
 
 /** Reads a table with one line for each customer, also one that Usher has exported. */
 public final class CustomerList {
-  /** Usher's export has this column. The number that another system gave a customer is not read. */
+  /** Usher's export has this column. */
   private static final TableColumn ID = optional("id", "usher id");
 
   private static final TableColumn COMPANY =
@@ -41,6 +43,16 @@ public final class CustomerList {
 
   private static final List<TableColumn> FIELDS =
       Stream.of(NAMING, HOME, List.of(LANGUAGE, COMPANY, NOTE)).flatMap(List::stream).toList();
+
+  /** These columns tell the lines of a file apart, also if they are not saved. */
+  private static final WordList MARK =
+      new WordList(
+          "customer number, customer no, customer id, member number, member no, kundennummer,"
+              + " kundennr, kunden nr, mitgliedsnummer, title, salutation, anrede");
+
+  /** What stands between two email addresses. */
+  private static final Pattern NEXT_ADDRESS =
+      Pattern.compile("(?<=@[^\\s@,;/|]{1,253})[\\s,;/|]++((or|and|oder|und|&)\\s+)?(?=[^@]+@)");
 
   /** The apostrophe by which a CSV file keeps a spreadsheet from seeing a formula or a number. */
   private static final Pattern GUARD =
@@ -60,6 +72,7 @@ public final class CustomerList {
 
   private final ImportTable table;
   private final PersonColumns people;
+  private final List<Integer> marks;
 
   /** By column: the form of a cell that a spreadsheet seems to have changed. */
   private final Map<Integer, Pattern> damage = new TreeMap<>();
@@ -67,6 +80,10 @@ public final class CustomerList {
   private CustomerList(ImportTable table, Questions questions) {
     this.table = table;
     people = new PersonColumns(table, questions, this::cleaned);
+    marks =
+        table.filledColumns().stream()
+            .filter(index -> MARK.is(WordList.plain(table.heading(index))))
+            .toList();
     for (int index : table.indexes(HOUSE_NUMBER)) {
       damage.put(index, Pattern.compile(FORMATTED + "|" + DATE));
     }
@@ -94,7 +111,8 @@ public final class CustomerList {
       throw new InvalidTextException("has no lines below its headings");
     }
     if (!table.has(EMAIL)) {
-      table.findByValues(EMAIL, text -> EmailAddresses.find(text).isPresent());
+      table.findByValues(
+          EMAIL, text -> EmailAddresses.find(NEXT_ADDRESS.split(text, 2)[0]).isPresent());
     }
     int count = table.lines().size();
     table.removeTotals(EMAIL, STREET);
@@ -132,14 +150,30 @@ public final class CustomerList {
     } else if (!company.equals(contact.getDisplayName())) {
       contact.setPostalAddress((company + "\n" + contact.getPostalAddress()).strip());
     }
-    // A customer has one telephone number, so the others go into the note.
+    var read = OldCustomers.Line.newBuilder().setNumber(line.number());
+    people.texts(line, TELEPHONE).filter(TelephoneNumbers::isWords).forEach(read::addNotedCells);
+    if (TelephoneNumbers.isWords(contact.getTelephone())) {
+      contact.clearTelephone();
+    }
+    // A customer has one telephone number and one email address, so the others go into the note.
     var notes =
         Stream.of(NOTE, TELEPHONE)
             .flatMap(column -> table.indexes(column).stream().sorted())
             .map(index -> note(line, index, contact.getTelephone()))
-            .filter(text -> !text.isEmpty());
-    contact.setNote(notes.collect(Collectors.joining("\n")));
-    var read = OldCustomers.Line.newBuilder().setNumber(line.number()).setContact(contact);
+            .filter(text -> !text.isEmpty())
+            .collect(Collectors.joining("\n"));
+    var emails = NEXT_ADDRESS.split(contact.getEmail(), 2);
+    if (emails.length > 1 && EmailAddresses.find(contact.getEmail()).isEmpty()) {
+      contact.setEmail(emails[0]);
+      read.addNotedCells(emails[1]);
+      notes = (notes + "\n" + emails[1]).strip();
+    }
+    read.setContact(contact.setNote(notes))
+        .setMark(
+            marks.stream()
+                .map(index -> WordList.plain(cleaned(line.text(index))))
+                .collect(Collectors.joining(" "))
+                .strip());
     damage.forEach(
         (index, form) -> {
           boolean isForeignPostcode =

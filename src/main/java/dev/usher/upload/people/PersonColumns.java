@@ -4,6 +4,7 @@ import static dev.usher.upload.table.TableColumn.optional;
 
 import dev.usher.api.table.v1.ContactDetails;
 import dev.usher.text.EmailAddresses;
+import dev.usher.text.TelephoneNumbers;
 import dev.usher.upload.table.ImportTable;
 import dev.usher.upload.table.Questions;
 import dev.usher.upload.table.TableColumn;
@@ -117,14 +118,15 @@ public final class PersonColumns {
     return heading -> list.indexIn(WordList.plain(heading)) == 0;
   }
 
-  /** Of several telephone numbers, the contact has the first. */
+  /** Of several telephone numbers, the contact has the first. Words count only without one. */
   public ContactDetails.Builder read(TableLine line) {
     var language = text(line, LANGUAGE);
     return ContactDetails.newBuilder()
         .setDisplayName(name(line))
         .setEmail(email(line))
         .setPostalAddress(postalAddress(line))
-        .setTelephone(texts(line, TELEPHONE).findFirst().orElse(""))
+        .setTelephone(
+            texts(line, TELEPHONE).min(Comparator.comparing(TelephoneNumbers::isWords)).orElse(""))
         .setLanguage(
             TAG.matcher(language).matches()
                 ? language

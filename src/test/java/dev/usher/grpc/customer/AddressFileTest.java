@@ -137,7 +137,10 @@ class AddressFileTest {
           Ida Jörg$n;;Uferstraße 5, 24937 Flensburg              | 1/0/0 SIMILAR_PERSON
           Ida Jörg$n;;Flensburg                                  | 1/0/0 SIMILAR_PERSON
           Ida Jörg$n                                             | 1/0/0 SIMILAR_PERSON NAME_ONLY
-          Ole Jörg$n;;Uferstr. 3a 24937 Flensburg;0461 5550123   | 1/0/0
+          Ole Jörg$n;;Uferstr. 3a 24937 Flensburg;0461 5550123   | 1/0/0 SIMILAR_PERSON
+          Dr Ida Jörg$n;;Ufer Str. 3a 24937 Flensburg            | 0/0/1 VALUE_DIFFERS
+          I. Jörg$n;;Uferstr. 3a 24937 Flensburg                 | 1/0/0 SIMILAR_PERSON
+          Ida Jörg$n;;;0171 4440 / 0461 5550123                  | 0/0/1 VALUE_DIFFERS
           """)
   void aLineIsACustomerOfTheHouseOnlyIfMoreThanANameOrAnAddressAgrees(String line, String outcome) {
     var contact = "Ida Jörg|ida@example.org|Uferstraße 3 A\n24937 Flensburg|0461/5550123";
@@ -151,6 +154,80 @@ class AddressFileTest {
     assertThat(exported("name email postal_address telephone"))
         .contains(contact)
         .hasSize(outcome.startsWith("1") ? 2 : 1);
+  }
+
+  /** A backslash divides the lines, which all have one postal address. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          Customer no. | J Orr$n;;71\\J Orr$n;;72                          | 2/0/0 SIMILAR_PERSON
+          Customer no. | J Orr$n;;71\\J Orr$n;;71                          | 1/0/1 SAME_PERSON
+          Title        | J Orr$n;;Mr\\J Orr$n;;Mrs                         | 2/0/0 SIMILAR_PERSON
+          Note         | Mr J Orr$n\\Mrs J Orr$n                           | 2/0/0 SIMILAR_PERSON
+          Note         | J Orr$n\\J Orr$n                                  | 1/0/1 SAME_PERSON
+          Note         | J Orr$n\\J Orr$n;a$n@x.org\\J Orr$n;b$n@x.org     | 2/0/1 SAME_PERSON SIMILAR_PERSON
+          Note         | J Orr$n;a$n@x.org\\Jo Orr$n;a$n@x.org\\Jim Orr$n;a$n@x.org | 2/0/1 SAME_PERSON VALUE_DIFFERS SIMILAR_PERSON
+          """)
+  void aCoupleStaysTwoPeopleIfTheFileTellsThemApart(String heading, String lines, String outcome) {
+    var text = "Address;Name;Email;" + heading + ("\\" + lines).replace("\\", "\n4 Elm Road;");
+    var request = file("").setFile(ByteString.copyFromUtf8(scene.fill(text)));
+
+    assertThat(outcome(send(request, "clerk"))).isEqualTo(outcome);
+
+    assertThat(outcome(send(request, "clerk"))).startsWith("0/0/");
+    assertThat(exported("name")).hasSize(outcome.charAt(0) - '0');
+  }
+
+  @Test
+  void whatGoesIntoTheNoteIsReportedAndASecondNumberThereShowsADuplicate() {
+    var text =
+        "Name;Email;Phone;Tel;Mobile\n"
+            + "Una Rex$n;a$n@x.org, b$n@x.org;secret;040 6;0171 987 $n 6";
+
+    assertThat(outcome(send(file("").setFile(ByteString.copyFromUtf8(scene.fill(text))), "clerk")))
+        .isEqualTo("1/0/0 VALUE_NOTED VALUE_NOTED");
+
+    assertThat(
+            scene.field(
+                "clerk",
+                "SearchCustomers customers.email",
+                "same_as { telephone: '+49 171 987 $n 6' }"))
+        .isEqualTo(scene.fill("a$n@x.org"));
+  }
+
+  @Test
+  void aRepeatedImportDoesNotBringBackARemovedAddress() {
+    imported("Eli Dorn$n;eli$n@example.org");
+    var user = exported("usher_id").getFirst();
+    scene.call("clerk", "UpdateContact", "name: '" + user + "' remove_email: true");
+
+    assertThat(imported("Eli Dorn$n;eli$n@example.org")).isEqualTo("0/0/1");
+    assertThat(exported("name email")).containsExactly("Eli Dorn|");
+  }
+
+  @Test
+  void aSubscribersWordsInPlaceOfANumberGoIntoTheNote() {
+    scene.put("$elsewhere", new ApiScene(edge).get("$event"));
+    scene.put(
+        "$series",
+        scene.field(
+            "ORGANIZER",
+            "SaveSeries name",
+            scene
+                .fill("series { name: 'series/s$n' $seriesTerms }")
+                .replace("choice_count: 1", "")));
+
+    var report =
+        scene.call(
+            "OPERATOR",
+            "ImportTickets",
+            "parent: '$series' tickets { place: 'A-9' display_name: 'Lu$n' telephone: 'secret'"
+                + " price: '5' }");
+
+    assertThat(report.toString()).contains("VALUE_NOTED");
+    assertThat(exported("telephone note")).containsExactly("|secret");
   }
 
   @Test
@@ -396,7 +473,7 @@ class AddressFileTest {
             "OPERATOR",
             "CreateApiKey secret",
             "api_key { display_name: 'Agent' roles: ROLE_BOX_OFFICE events: '$event' }");
-    var listed = List.of("Ada|040 1|Deich 1|", "Ben|040 2, 0171 3||");
+    var listed = List.of("Ada|040 1|Deich 1|", "Ben|0171 3||");
 
     assertThat(toTell(scene.headersOf("clerk"))).isEqualTo(listed);
     assertThat(toTell(scene.headersOf("ORGANIZER"))).containsExactly("|||", "|||");
@@ -405,7 +482,7 @@ class AddressFileTest {
     door.getDoorListBuilder().setName(scene.get("$event"));
     assertThat(rows(door))
         .map(row -> row.get("name") + row.get("telephone"))
-        .containsExactly("Ada040 1", "Ben040 2");
+        .containsExactly("Ada040 1", "Ben0171 3");
 
     scene.call("ORGANIZER", "CancelEvent", "name: '$event' reason: 'Illness'");
     edge.awaitValue(

@@ -174,15 +174,14 @@ class OneContactTest {
     var other = save("email: '$email'");
     merge(ann, other);
 
-    var booking = reserve(other);
+    var booking = reserve(ann);
 
-    assertThat(booking.getUser()).isEqualTo(ann);
     assertThat(emailOf(booking)).isEqualTo(scene.get("$email"));
     var link = linkOf(booking);
     assertThat(opens(link, booking)).isEmpty();
     undo(ann, other);
     assertThat(opens(link, booking)).isEqualTo("LINK_INVALID");
-    assertThat(reserve(other).getName()).as("the repeated sale").isEqualTo(booking.getName());
+    assertThat(reserve(ann).getName()).as("the repeated sale").isEqualTo(booking.getName());
   }
 
   @Test
@@ -215,6 +214,129 @@ class OneContactTest {
                 .getBuyer()
                 .getCustomer())
         .isTrue();
+  }
+
+  @Test
+  void aSaleToAMergedAccountIsInThatAccountsListAndOnTheCustomersPage() {
+    scene.get("$confirmed");
+    var ann = merge(save(ANN), scene.get("$user"));
+
+    var booking = sellTo(scene.get("$user"), "a");
+
+    assertThat(scene.field("owner", "ListBookings bookings.name", "parent: 'events/-'"))
+        .isEqualTo(booking.getName());
+    assertThat(file(ann).getBookingsList())
+        .map(row -> row.getBooking().getName())
+        .containsExactly(booking.getName());
+  }
+
+  private String reserveWith(String caller, String customer, String telephone, String requestId) {
+    return scene.field(
+        caller,
+        "ReserveTickets name",
+        "parent: '$event' choice { best_available { count: 1 } } customer { %s } telephone: '%s' request_id: '%s$n'"
+            .formatted(customer, telephone, requestId));
+  }
+
+  /** The number that a script reads back, and the number that pages show. */
+  private String numbers(String caller, String booking) {
+    var history =
+        scene.call(BookingHistory.class, caller, "GetBookingHistory", "name: '" + booking + "'");
+    return history.getTelephone() + "|" + history.getBuyerTelephone();
+  }
+
+  private void correct(String booking, String change, String requestId) {
+    scene.call(
+        "clerk",
+        "UpdateReservation",
+        "name: '%s' %s request_id: '%s$n'".formatted(booking, change, requestId));
+  }
+
+  @Test
+  void aNumberThatIsTypedAtAReservationOrOnTheCustomersPageCountsEverywhere() {
+    var ann = save(ANN);
+    var first = reserveWith("clerk", "user: '" + ann + "'", "040 111", "a");
+    assertThat(record(ann).getTelephone()).isEqualTo("040 111");
+    var second = reserveWith("clerk", "user: '" + ann + "'", "", "b");
+    assertThat(numbers("clerk", second)).isEqualTo("040 111|040 111");
+
+    correct(second, "telephone: '040 222' display_name: 'Anne'", "u");
+
+    assertThat(texts(ann)).isEqualTo("Anne||1 Mill Street|040 222|Aisle");
+    assertThat(numbers("clerk", first)).isEqualTo("040 222|040 222");
+    edit(record(ann).toBuilder().setTelephone(scene.fill("089 7654 $n 9")));
+    assertThat(file(ann).getBookingsList())
+        .map(CustomerBooking::getTelephone)
+        .containsOnly(scene.fill("089 7654 $n 9"));
+    assertThat(scene.call("clerk", "SearchBookings", "query: '089 7654 $n 9'").toString())
+        .contains(first, second, "MATCH_TELEPHONE");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 040 222", "false, 040 222", "true, ''", "false, ''"})
+  void aReservationKeepsItsOwnNumberForScriptsUntilTheCustomersIsCorrected(
+      boolean onThePage, String right) {
+    var booking = reserveWith("clerk", "display_name: 'A.'", "040 111", "a");
+    var guest = scene.field("clerk", "GetBooking user", "name: '" + booking + "'");
+    var ann = merge(save("display_name: 'Ann' telephone: '030 999'"), guest);
+    edit(record(ann).toBuilder().setNote("Aisle"));
+    assertThat(numbers("clerk", booking)).isEqualTo("040 111|030 999");
+
+    if (onThePage) {
+      edit(record(ann).toBuilder().setTelephone(right));
+    } else {
+      correct(booking, "telephone: '" + right + "'", "u");
+    }
+
+    assertThat(record(ann).getTelephone()).isEqualTo(right);
+    assertThat(numbers("clerk", booking)).isEqualTo(right + "|" + right);
+    undo(ann, guest);
+    assertThat(numbers("clerk", booking)).isEqualTo("040 111|040 111");
+  }
+
+  @Test
+  void wordsThatAreStoredAsANumberBlockNoReservation() {
+    var ann = "user: '" + save("display_name: 'Ann' telephone: 'ex-directory'") + "'";
+
+    assertThat(numbers("clerk", reserveWith("clerk", ann, "ex-directory", "a")))
+        .isEqualTo("ex-directory|ex-directory");
+    assertThatThrownBy(() -> reserveWith("clerk", ann, "none", "b")).hasMessageContaining("digits");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"email: '$email'", ""})
+  void aRemovedAddressEndsItsLinksAlsoIfADuplicateHasSuppliedIt(String ownAddress) {
+    var ann = save(ANN + " " + ownAddress);
+    var other = save("email: '$email'");
+    merge(ann, other);
+    var booking = reserve(ann);
+    var link = linkOf(booking);
+
+    scene.call("clerk", "UpdateContact", "name: '" + ann + "' remove_email: true");
+
+    assertThat(record(ann).getEmail() + emailOf(booking)).isEmpty();
+    assertThat(opens(link, booking)).isEqualTo("LINK_INVALID");
+    assertThat(
+            scene.field(
+                "clerk",
+                "MessageHolders unreachable_bookings.contact.user",
+                "name: '$event' subject: 'Off' text: 'Off' validate_only: true"))
+        .isEqualTo(ann);
+    undo(ann, other);
+    assertThat(texts(other)).as("a guest needs a name to stay").isEqualTo(scene.fill("Ann$n||||"));
+  }
+
+  @Test
+  void theAddressOfAnAccountOrOfSomebodyWithoutANameIsNotRemoved() {
+    var session = webGuest("guest$n@example.org");
+    var remove = "remove_email: true name: ";
+
+    assertThatThrownBy(() -> scene.call("clerk", "UpdateContact", remove + "'$user'"))
+        .hasMessageContaining("its login");
+    assertThatThrownBy(() -> scene.call("clerk", "UpdateContact", remove + "'$guest'"))
+        .hasMessageContaining("save a name first");
+    assertThatThrownBy(() -> scene.call(session, "UpdateContact", remove + "'users/me'"))
+        .hasMessageContaining("only for staff");
   }
 
   @Test
@@ -265,8 +387,8 @@ class OneContactTest {
   }
 
   @Test
-  void aKeyThatIsLimitedToEventsCorrectsOnlyTheBooking() {
-    var ann = save(ANN + " email: '$email'");
+  void aKeyThatIsLimitedToEventsCorrectsOnlyTheBookingAndReadsOnlyItsNumber() {
+    var ann = save("display_name: 'Ann' telephone: '030 999' email: '$email'");
     var booking = sellTo(ann, "a");
     edge.accounts.addKey("key", Set.of(Role.BOX_OFFICE), List.of(scene.get("$eventId")));
 
@@ -275,6 +397,11 @@ class OneContactTest {
 
     assertThat(emailOf(booking)).isEqualTo(scene.fill("other$n@example.org"));
     assertThat(record(ann).getEmail()).isEqualTo(scene.get("$email"));
+    var reservation = reserveWith("key", "user: '" + ann + "'", "040 111", "b");
+    assertThat(numbers("key", reservation)).isEqualTo("040 111|040 111");
+    assertThat(numbers("clerk", reservation)).isEqualTo("040 111|030 999");
+    correct(reservation, "telephone: '040 222'", "u");
+    assertThat(numbers("key", reservation)).isEqualTo("|");
   }
 
   @ParameterizedTest
@@ -286,7 +413,6 @@ class OneContactTest {
           user: '$user' | true
           user: '$user' | false
           email: 'victim$n@example.org' account: true | true
-          user: '$customer' | true
           """)
   void anAccountThatTakesAnothersAddressIsMarkedAndGetsNoSale(String customer, boolean isSaved) {
     scene.get("$confirmed");
@@ -410,6 +536,8 @@ class OneContactTest {
           email: 'OWNER-$n@example.org' | true
           display_name: 'Other' telephone: '+49 30 44 $n 00' | true
           display_name: 'ann$n' postal_address: '1, Mill St.' | true
+          display_name: 'Dr Ann$n' postal_address: '1 Mill St' | true
+          display_name: 'Other' telephone: '0171 5550 / 030 44 $n 00' | true
           display_name: 'Ann$n' postal_address: '2 Mill Street' | false
           display_name: 'Ann$n' | false
           display_name: 'Bob$n' postal_address: '1 Mill Street' | false

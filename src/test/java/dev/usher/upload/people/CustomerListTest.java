@@ -41,6 +41,10 @@ class CustomerListTest {
           Kunde;Name;Surname\\K-7001;Max;Fry | Max Fry
           Name;Telefon;Mobil;Bemerkung\\Ute Sand;040 1;0171 2;Loge | Ute Sand; 040 1; Loge / Mobil: 0171 2
           Name;Telefon;Mobil;Sprache\\Ute Sand;-;0171 2;Deutsch | Ute Sand; 0171 2; de
+          Name,Phone,Mobile\\Max Fry,ex-directory,0171 2 | Max Fry; 0171 2; Phone: ex-directory
+          Name,Phone\\Max Fry,ex-directory | Max Fry; Phone: ex-directory
+          Name,Email\\Max Fry,a@example.org / b@example.org | Max Fry; a@example.org; b@example.org
+          Name;Kontakt\\Max Fry;a@example.org oder b@example.org | Max Fry; a@example.org; b@example.org
           Firma;Name;Ort\\Chor Sylt;Ute Sand;Sylt | Ute Sand; Chor Sylt / Sylt
           Firma;Name;Kontakt\\Chor Sylt;NULL;chor@example.org | Chor Sylt; chor@example.org
           Our friends\\Name,Phone\\Max Fry,0113 1\\Total,1 | Max Fry; 0113 1

@@ -1,0 +1,137 @@
+package dev.usher.grpc.customer;
+
+import dev.usher.api.table.v1.ContactDetails;
+import dev.usher.text.TelephoneNumbers;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * What tells people apart, whatever its spelling. A new customer and an imported line both get a
+ * warning if they {@link #resembles resemble} somebody. An import joins only those that are {@link
+ * #isSame the same}.
+ *
+ * @param id of a user, or the customer number and title that a file has; may be empty
+ * @param name the words of the name without its titles
+ * @param telephones the last digits of each number, also of those that an import has noted
+ */
+record Traits(
+    String id,
+    String email,
+    List<String> fullName,
+    List<String> name,
+    List<String> home,
+    List<String> telephones) {
+  /** So many last digits are the same in each spelling of a telephone number. */
+  private static final int LOCAL_DIGITS = 7;
+
+  private static final Set<String> TITLES =
+      Set.copyOf(CustomerQuery.wordsOf("mr mrs ms miss mx dr prof rev sir herr frau med dipl ing"));
+
+  private static final Pattern NEXT_NUMBER = Pattern.compile("[^\\d\\h()/.-]|/\\h*(?=0)");
+  private static final Pattern NOTED_NUMBER = Pattern.compile("(?m): ([+0(][\\d ()/-]+)$");
+  private static final Pattern NO_DIGIT = Pattern.compile("\\D");
+
+  /** The places before "Straße", and between a digit and a letter. */
+  private static final Pattern NEXT_WORD =
+      Pattern.compile("(?i)(?<=\\d)(?=\\p{L})|(?<=\\p{L})(?=\\d|str(a(ss|ß)e)?\\b)");
+
+  static Traits of(ContactDetails contact) {
+    var name = CustomerQuery.wordsOf(contact.getDisplayName());
+    return new Traits(
+        contact.getUser(),
+        contact.getEmail(),
+        name,
+        name.stream().filter(word -> !TITLES.contains(word)).toList(),
+        wordsOfAddress(contact.getPostalAddress()),
+        Stream.concat(
+                NEXT_NUMBER.splitAsStream(contact.getTelephone()),
+                NOTED_NUMBER.matcher(contact.getNote()).results().map(found -> found.group(1)))
+            .filter(TelephoneNumbers::isNumber)
+            .map(number -> NO_DIGIT.matcher(number).replaceAll(""))
+            .map(digits -> digits.substring(Math.max(0, digits.length() - LOCAL_DIGITS)))
+            .toList());
+  }
+
+  /** Both have one email address, one telephone number, or one home and names that fit. */
+  boolean resembles(Traits other) {
+    return sharesEmail(other)
+        || sharesTelephone(other)
+        || (!name.isEmpty()
+            && !other.name.isEmpty()
+            && fit(name, other.name)
+            && (sharesHome(other) || (!home.isEmpty() && home.equals(other.home))));
+  }
+
+  /** The names fit, and both have one email address, or one name and one home or number. */
+  boolean isSame(Traits other) {
+    return fit(fullName, other.fullName)
+        && (sharesEmail(other)
+            || (sharesName(other) && (sharesHome(other) || sharesTelephone(other))));
+  }
+
+  /**
+   * Two lines of one file are two people if their ids, email addresses or names conflict. So are a
+   * father and a son with one name and two telephone numbers.
+   */
+  boolean conflictsWith(Traits other) {
+    boolean bothHaveNumbers = !telephones.isEmpty() && !other.telephones.isEmpty();
+    return differ(id, other.id)
+        || differ(email, other.email)
+        || !fit(fullName, other.fullName)
+        || (bothHaveNumbers && !sharesTelephone(other) && !sharesEmail(other));
+  }
+
+  boolean sharesName(Traits other) {
+    return !name.isEmpty() && name.equals(other.name);
+  }
+
+  private boolean sharesEmail(Traits other) {
+    return !email.isEmpty() && email.equals(other.email);
+  }
+
+  private boolean sharesTelephone(Traits other) {
+    return !Collections.disjoint(telephones, other.telephones);
+  }
+
+  /** One address may lack the country. A town alone is no address. */
+  private boolean sharesHome(Traits other) {
+    return Math.min(home.size(), other.home.size()) > 2
+        && (home.containsAll(other.home) || other.home.containsAll(home));
+  }
+
+  /** "Hauptstraße 12a" has the words of "Haupt Str. 12 a". */
+  static List<String> wordsOfAddress(String address) {
+    return CustomerQuery.wordsOf(NEXT_WORD.matcher(address).replaceAll(" ")).stream()
+        .map(
+            word ->
+                switch (word) {
+                  case "strasse", "str", "street" -> "st";
+                  case "road" -> "rd";
+                  default -> word;
+                })
+        .sorted()
+        .toList();
+  }
+
+  private static boolean differ(String one, String other) {
+    return !one.isEmpty() && !other.isEmpty() && !one.equals(other);
+  }
+
+  /** "Ann Lee" fits "A. Lee", "Dr Ann Lee" and an empty name, but not "Bob Lee". */
+  private static boolean fit(List<String> name, List<String> other) {
+    return abridges(name, other) || abridges(other, name);
+  }
+
+  private static boolean abridges(List<String> part, List<String> whole) {
+    return part.stream()
+        .allMatch(
+            word ->
+                whole.contains(word)
+                    || (word.length() == 1
+                        && whole.stream()
+                            .anyMatch(each -> each.startsWith(word) && !part.contains(each))));
+  }
+}
