@@ -205,16 +205,18 @@ final class Clerks {
     var purchase = house.model.begin(show, Channel.COUNTER, visitor.user(), visitor.address());
     maybeUseCode(house, choice, purchase);
     var payBy = house.in(house.chance(50) ? Duration.ofSeconds(30) : Duration.ofHours(30));
+    // A saved customer has a number already.
+    var telephone = visitor.user().isEmpty() ? TelephoneOrders.NUMBER : "";
     Booking reserved =
         clerk.call(
             ReserveTicketsRequest.newBuilder()
                 .setParent(show.name())
                 .setChoice(choice)
                 .setCustomer(visitor.customer())
-                .setTelephone(TelephoneOrders.NUMBER)
+                .setTelephone(telephone)
                 .setPayByTime(payBy));
     var booking = house.sold(purchase, reserved);
-    booking.telephone = TelephoneOrders.NUMBER;
+    booking.telephone = telephone;
     booking.reserved(Timestamps.toMillis(payBy));
   }
 

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
 import dev.usher.api.auth.v1.SendBookingLinksRequest;
 import dev.usher.api.auth.v1.UpdateContactRequest;
+import dev.usher.api.counter.v1.UpdateReservationRequest;
 import dev.usher.api.customer.v1.CustomerFile;
 import dev.usher.api.customer.v1.CustomerRecord;
 import dev.usher.api.customer.v1.EndCustomerLinksRequest;
@@ -181,10 +182,34 @@ record CustomerClerks(SimulatedHouse house, Patrons patrons, ApiCaller clerk, Ap
             note);
   }
 
+  /** A number that is corrected on a reservation is the customer's. */
+  void correctTelephone() {
+    house.withBooking(
+        each -> each.isOpen() && house.model.customer(each.user()).isPresent(),
+        (booking, errand) -> {
+          var root = house.model.customer(booking.user()).orElseThrow().root();
+          var number = newProfile(house, "", "").telephone();
+          change(
+              house.model.withDuplicates(root),
+              () -> {
+                clerk.call(
+                    UpdateReservationRequest.newBuilder()
+                        .setName(booking.name())
+                        .setTelephone(number));
+                var old = root.profile;
+                root.profile =
+                    new Profile(
+                        old.displayName(), old.language(), old.postalAddress(), number, old.note());
+                house.count(Reached.NUMBER_OF_A_CUSTOMER_IS_CORRECTED);
+              });
+        });
+  }
+
+  /** Sometimes the address is removed. */
   void correctAddress() {
     withCustomer(
         customer -> {
-          var address = patrons.newAddress();
+          var address = house.chance(25) && !customer.address.isEmpty() ? "" : patrons.newAddress();
           correct(
               customer,
               address,
@@ -195,8 +220,14 @@ record CustomerClerks(SimulatedHouse house, Patrons patrons, ApiCaller clerk, Ap
                     .withDuplicates(customer.root())
                     .forEach(each -> each.wasCorrected = true);
                 clerk.call(
-                    UpdateContactRequest.newBuilder().setName(customer.user).setEmail(address));
-                house.count(Reached.ADDRESS_OF_A_CUSTOMER_IS_CORRECTED);
+                    UpdateContactRequest.newBuilder()
+                        .setName(customer.user)
+                        .setEmail(address)
+                        .setRemoveEmail(address.isEmpty()));
+                house.count(
+                    address.isEmpty()
+                        ? Reached.ADDRESS_OF_A_CUSTOMER_IS_REMOVED
+                        : Reached.ADDRESS_OF_A_CUSTOMER_IS_CORRECTED);
               });
         });
   }

@@ -108,7 +108,10 @@ record CustomerLists(SimulatedHouse house, ApiCaller clerk) {
           .ifPresent(
               open ->
                   Expect.equal(
-                      row.getTelephone(), open.telephone, "the number of %s", open.name()));
+                      row.getTelephone(),
+                      file.getCustomer().getTelephone(),
+                      "the number of %s",
+                      open.name()));
     }
     Expect.equal(
         Stream.of(file.getUnpaidList(), file.getOwedList(), file.getDonatedList())

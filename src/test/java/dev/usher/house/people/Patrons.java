@@ -69,14 +69,13 @@ final class Patrons {
             .filter(any -> house.chance(45))
             .orElse(null);
     if (saved != null) {
-      // A duplicate's purchase is its customer's.
       var root = saved.root();
       root.sales++;
       try {
         sale.accept(
             new Visitor(
-                root.user,
-                house.model.mailboxOf(root).address,
+                saved.user,
+                house.model.mailboxOf(saved).address,
                 Customer.newBuilder().setUser(saved.user).build()));
       } finally {
         root.sales--;

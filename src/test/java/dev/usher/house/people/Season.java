@@ -109,6 +109,7 @@ public final class Season {
         new Errand(customers::save, 1, 1, 0),
         new Errand(customers::importAndExport, 1, 1, 0),
         new Errand(customers::edit, 1, 1, 1),
+        new Errand(customers::correctTelephone, 1, 2, 1),
         new Errand(customers::correctAddress, 1, 2, 1),
         new Errand(customers::endLinks, 2, 2, 2),
         new Errand(customers::merge, 2, 2, 1),

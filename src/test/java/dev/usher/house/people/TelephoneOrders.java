@@ -136,11 +136,14 @@ record TelephoneOrders(
     var next = house.sold(purchase, moved);
     old.movedTo(next);
     next.reserved(Timestamps.toMillis(request.getPayByTime()));
-    var telephone = house.model.isErased(old.user()) ? "" : old.telephone;
     try (var errand = next.take()) {
       BookingHistory history =
           clerk.call(GetBookingHistoryRequest.newBuilder().setName(moved.getName()));
-      Expect.equal(history.getTelephone(), telephone, "the number of %s", moved.getName());
+      Expect.equal(
+          history.getTelephone(),
+          old.user().isEmpty() ? old.telephone : history.getBuyerTelephone(),
+          "the number of %s",
+          moved.getName());
     }
     house.count(Reached.RESERVATION_IS_MOVED);
   }
