@@ -173,7 +173,9 @@ export function ResendDialog({ booking, buyer = {}, onDone, onClose }) {
   const action = async () => {
     const { email = '' } = await (values.email === buyer.email
       ? once({ name: booking.name }, (request) => api('mail.MailService', 'ResendTickets', request))
-      : once({ name: booking.name, ...values }, (request) => api(BOOKINGS, 'RedirectBooking', request)));
+      : once({ name: booking.name, ...values, correctGuest: true }, (request) =>
+          api(BOOKINGS, 'RedirectBooking', request),
+        ));
     onDone(b.resent(email));
   };
   return html`

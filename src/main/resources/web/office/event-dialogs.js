@@ -42,6 +42,7 @@ export const t = ownWords({
     openOrders: 'Open orders with seats here, which a cancellation ends',
     release: (label = '') => `Release of “${label}” stays`,
     tellYourself: 'Tell these customers yourself',
+    unlisted: 'Further bookings that do not fit into this list',
     askBoxOffice: 'The box office sees their names and telephone numbers at this event.',
     booking: 'Booking',
     moved: (time = '') => `Moved to ${time}.`,
@@ -93,6 +94,7 @@ export const t = ownWords({
     openOrders: 'Offene Bestellungen mit Plätzen hier, die eine Absage beendet',
     release: (label = '') => `Freigabe von „${label}“ bleibt`,
     tellYourself: 'Bitte selbst benachrichtigen',
+    unlisted: 'Weitere Buchungen, die nicht in diese Liste passen',
     askBoxOffice: 'Die Kasse sieht Namen und Telefonnummern bei dieser Veranstaltung.',
     booking: 'Buchung',
     moved: (time = '') => `Verlegt auf ${time}.`,
@@ -187,13 +189,17 @@ function CallList({ bookings }) {
     <${Table} label=${t.tellYourself} rows=${rows} columns=${shown} />`;
 }
 
+/** @param {{ count?: number }} props */
+const Unlisted = ({ count }) => count && html`<${Note} tone="question" title="${t.unlisted}: ${number(count)}" />`;
+
 /** @param {{ audience: ReturnType<typeof useAudience> }} props */
 function Unreachable({ audience: { value, error } }) {
   if (error) return html`<${Problem} error=${error} texts=${t.problems} />`;
-  const { unreachableCount, unreachableBookings, openOrders } = value ?? {};
+  const { unreachableCount, unreachableBookings, unlistedCount, openOrders } = value ?? {};
   return html`
     ${openOrders && html`<p>${t.openOrders}:${links(openOrders)}</p>`}
     ${unreachableCount && html`<${Note} tone="question" title="${t.unreachable}: ${number(unreachableCount)}" />`}
+    <${Unlisted} count=${unlistedCount} />
     ${unreachableBookings && html`<${CallList} bookings=${unreachableBookings} />`}`;
 }
 
@@ -201,9 +207,10 @@ function Unreachable({ audience: { value, error } }) {
 export function StillToTell({ event }) {
   const { value, error, reload } = useAudience(event);
   if (error && Object(error).reason !== 'MAIL_UNAVAILABLE') return html`<${Problem} error=${error} retry=${reload} />`;
-  const bookings = value?.unreachableBookings;
+  const { unreachableBookings: bookings, unlistedCount } = value ?? {};
   return (
-    bookings && html`<${Card} title="${t.untold}: ${number(bookings.length)}"><${CallList} bookings=${bookings} /><//>`
+    bookings &&
+    html`<${Card} title="${t.untold}: ${number(bookings.length + (unlistedCount ?? 0))}"><${Unlisted} count=${unlistedCount} /><${CallList} bookings=${bookings} /><//>`
   );
 }
 

@@ -7,6 +7,7 @@ import { html, useRef, useState } from '../shared/preact.js';
 import { call } from '../shared/rpc.js';
 import { useLoaded } from '../shared/store.js';
 import { dateAndTime, describeSeats, isFree, money, price, shortDate, sum, translated, w } from '../shared/words.js';
+import { FindTickets } from './booking-parts.js';
 import { useLinkToken } from './link-token.js';
 
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
@@ -92,8 +93,9 @@ export function BillPayment({ booking, link, onChange }) {
   // A typed card stays while the bill is read again.
   const last = useRef(loaded.value);
   last.current = loaded.value ?? last.current;
+  const hasEnded = Object(loaded.error).reason === 'LINK_INVALID';
   if (loaded.error)
-    return html`<${Refusal} error=${loaded.error} retry=${Object(loaded.error).reason !== 'LINK_INVALID' && loaded.reload} />`;
+    return html`<${Refusal} error=${loaded.error} retry=${!hasEnded && loaded.reload} />${hasEnded && html`<${FindTickets} />`}`;
   if (!last.current) return html`<${Waiting} lines=${4} />`;
   const { groups, extras } = last.current;
 

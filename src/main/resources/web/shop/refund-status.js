@@ -12,6 +12,7 @@ export const refundWords = ownWords({
     toOldBooking: (amount = '') => `${amount} went back to the booking of your old tickets.`,
     collect: (amount = '') => `You can collect ${amount} at the box office.`,
     settled: (amount = '') => `The box office has settled a refund of ${amount}.`,
+    toPayer: (amount = '') => `Whoever paid gets ${amount} as credit, at their own email address.`,
     takeVoucher: 'Take a voucher instead',
     planned: {
       card: (amount = '') => `${amount} goes back to your card.`,
@@ -29,6 +30,7 @@ export const refundWords = ownWords({
     toOldBooking: (amount = '') => `${amount} gingen an die Buchung Ihrer alten Karten zurück.`,
     collect: (amount = '') => `${amount} können Sie an der Theaterkasse abholen.`,
     settled: (amount = '') => `Eine Erstattung von ${amount} hat die Theaterkasse erledigt.`,
+    toPayer: (amount = '') => `Wer bezahlt hat, erhält ${amount} als Guthaben an die eigene E-Mail-Adresse.`,
     takeVoucher: 'Stattdessen einen Gutschein nehmen',
     planned: {
       card: (amount = '') => `${amount} gehen auf Ihre Karte zurück.`,
@@ -44,23 +46,25 @@ export const refundWords = ownWords({
 });
 
 /** @type {(refund: RefundJson, amount: string) => string} */
-function sentence({ state, method, wayToPay, spentVoucher }, amount) {
+function sentence({ state, method, wayToPay, spentVoucher, payerElsewhere }, amount) {
   if (state === 'STATE_PENDING') return w.refundPending(amount);
   if (state === 'STATE_FAILED') return w.refundFailed(amount);
   if (state === 'STATE_AT_COUNTER') return refundWords.collect(amount);
   if (state === 'STATE_WRITTEN_OFF') return refundWords.settled(amount);
   if (method === 'card') return wayToPay ? refundWords.through(amount, wayName(wayToPay)) : w.refunded(amount);
-  if (method === 'voucher') return (spentVoucher ? refundWords.toSpentVoucher : w.toVoucher)(amount);
+  if (method === 'voucher')
+    return (spentVoucher ? refundWords.toSpentVoucher : payerElsewhere ? refundWords.toPayer : w.toVoucher)(amount);
   return (method === 'exchange' ? refundWords.toOldBooking : refundWords.settled)(amount);
 }
 
 /** @type {typeof sentence} */
-function plannedSentence({ state, method, wayToPay, spentVoucher }, amount) {
+function plannedSentence({ state, method, wayToPay, spentVoucher, payerElsewhere }, amount) {
   const { planned } = refundWords;
   if (state === 'STATE_FAILED') return planned.owed(amount);
   if (state === 'STATE_AT_COUNTER') return refundWords.collect(amount);
   if (method === 'card') return wayToPay ? planned.through(amount, wayName(wayToPay)) : planned.card(amount);
-  if (method === 'voucher') return (spentVoucher ? planned.spentVoucher : planned.credit)(amount);
+  if (method === 'voucher')
+    return (spentVoucher ? planned.spentVoucher : payerElsewhere ? refundWords.toPayer : planned.credit)(amount);
   return planned.asPaid(amount);
 }
 

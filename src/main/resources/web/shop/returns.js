@@ -98,7 +98,7 @@ function Giving({ isOffered, quote: readQuote, giveBack, refresh, words }) {
         ${!isFree(credit?.keptFee) && `${w.feeKept(money(credit?.keptFee))} `}${words.text}
       </p>
       <p class="shares" aria-live="polite">${describeShares(credit?.shares).join(' ')}</p>
-      ${credit?.creditPossible && voucher}
+      ${credit?.creditPossible && !credit.shares?.some((share) => share.payerElsewhere) && voucher}
       <p class="actions">
         <button class="quiet" disabled=${confirm.isBusy || ask.isBusy} onClick=${confirm.run}>${words.yes}</button>
         <button class="link" onClick=${() => setCredit(null)}>${words.no}</button>

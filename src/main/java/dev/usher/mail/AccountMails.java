@@ -61,6 +61,11 @@ public final class AccountMails implements AutoCloseable {
   /** An order that the box office keeps for a later payment. */
   public record FoundUnpaidOrder(String number, String link) implements Found {}
 
+  /**
+   * A booking or order that is listed only by its number, such as one with a refund that is owed.
+   */
+  public record FoundPurchase(boolean isOrder, String number, String link) implements Found {}
+
   /** An item of a mail with links. */
   public sealed interface Found {}
 
@@ -187,6 +192,10 @@ public final class AccountMails implements AutoCloseable {
                   letter
                       .subheading(words.say("order.open.subject", number))
                       .button(words.say("order.button"), link);
+              case FoundPurchase(var isOrder, var number, var link) ->
+                  letter
+                      .subheading(words.say(isOrder ? "receipt.order" : "booking") + " " + number)
+                      .button(words.say(isOrder ? "order.button" : "booking.button"), link);
               case FoundBooking booking ->
                   letter
                       .subheading(words.translated(booking.eventName()))

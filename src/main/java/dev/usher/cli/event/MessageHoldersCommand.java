@@ -108,7 +108,10 @@ final class MessageHoldersCommand extends ApiCommand {
             : "\nBookings without an address: " + counts.getUnreachableCount())
         + counts.getUnreachableBookingsList().stream()
             .map(booking -> "\n  " + line(booking))
-            .collect(Collectors.joining());
+            .collect(Collectors.joining())
+        + (counts.getUnlistedCount() == 0
+            ? ""
+            : "\nFurther bookings that do not fit into this list: " + counts.getUnlistedCount());
   }
 
   private static String line(UnreachableBooking booking) {

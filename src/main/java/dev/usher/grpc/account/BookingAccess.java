@@ -137,6 +137,20 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory, 
         .orElse(call);
   }
 
+  /**
+   * Whether a caller who has opened one purchase also sees the money of another that has paid for
+   * it. Credit belongs to whoever paid, so a link or an address reaches only what is mailed to the
+   * same address. {@link TheftReports} ends exactly those links when a code is replaced.
+   */
+  public static boolean reachesPayer(BookingRef opened, BookingRef payer, CallContext call) {
+    return !call.isByLink()
+        || call.user()
+            .orElseThrow()
+            .hasSameEmail(
+                User.bookingKey(opened.getEventId(), opened.getBookingId()),
+                User.bookingKey(payer.getEventId(), payer.getBookingId()));
+  }
+
   private static CallContext as(User user, CallContext call) {
     return call.withCaller(
         new Principal(user.userId(), "", Set.of(Role.CUSTOMER)), Optional.of(user));

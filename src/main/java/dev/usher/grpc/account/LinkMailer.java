@@ -27,18 +27,22 @@ import dev.usher.mail.AccountMails;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
+import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.RefundTrail;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRef;
 import dev.usher.text.EmailAddresses;
 import dev.usher.ticket.BookingName;
 import dev.usher.ticket.BookingNumber;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -75,17 +79,22 @@ public final class LinkMailer {
       CompletableFuture.completedStage(Empty.getDefaultInstance());
   private static final Logger log = LoggerFactory.getLogger(LinkMailer.class);
 
+  /** Why a mail lists a booking or order. */
+  private enum Reason {
+    SHOW,
+    VOUCHERS,
+    UNPAID_ORDER,
+    /** Money is owed, or the link of an order with several shows has ended. */
+    OTHER
+  }
+
   /**
-   * @param event empty for an unpaid order, and for a booking or order that is listed for its
-   *     vouchers
+   * @param event only with {@link Reason#SHOW}
    */
   private record Upcoming(
-      User user,
-      Optional<SeatGroupView.Event> event,
-      BookingRecord booking,
-      boolean isUnpaidOrder) {
-    Upcoming(User user, Optional<SeatGroupView.Event> event, BookingRecord booking) {
-      this(user, event, booking, false);
+      User user, Optional<SeatGroupView.Event> event, BookingRecord booking, Reason reason) {
+    Upcoming(User user, BookingRecord booking, Reason reason) {
+      this(user, Optional.empty(), booking, reason);
     }
   }
 
@@ -270,7 +279,7 @@ public final class LinkMailer {
         view -> view.user(userId).stream().flatMap(user -> sharingMailbox(user, view)).toList();
     var users = await(directory.read(atItsAddress, TIMEOUT));
     if (!users.isEmpty()) {
-      mailLinks(users, users.getFirst().email(), isWanted, signer, call);
+      mailLinks(users, users.getFirst().email(), isWanted, Set.of(), signer, call);
     }
   }
 
@@ -295,12 +304,60 @@ public final class LinkMailer {
 
   /** Mails the buyers of these bookings and orders the links that replace the ended ones. */
   public void offerNewLinks(List<BookingRecord> ended, CallContext call) {
+    offerNewLinksExceptAt("", ended, call);
+  }
+
+  /** The same without those at an address that gets all its new links in another mail. */
+  public void offerNewLinksExceptAt(String email, List<BookingRecord> ended, CallContext call) {
     if (!ended.isEmpty()) {
-      offer("links", inBackground(call, signer -> mailNewLinks(ended, signer, call)));
+      offer("links", inBackground(call, signer -> mailNewLinks(ended, email, signer, call)));
     }
   }
 
-  private void mailNewLinks(List<BookingRecord> ended, LinkSigner signer, CallContext call) {
+  /**
+   * The same without the links that a reissue mails itself: that of its booking, and those in the
+   * mail of the booking's order.
+   */
+  public void offerNewLinksAfterReissue(
+      BookingRecord reissued, List<BookingRecord> ended, CallContext call) {
+    if (!ended.isEmpty()) {
+      offer(
+          "links",
+          inBackground(call, signer -> mailNewLinks(unmailed(reissued, ended), "", signer, call)));
+    }
+  }
+
+  private List<BookingRecord> unmailed(BookingRecord reissued, List<BookingRecord> ended) {
+    var left = new ArrayList<>(ended);
+    boolean isBuyers = left.removeIf(each -> keyOf(each).equals(keyOf(reissued)));
+    if (!isBuyers || !Orders.isPart(reissued)) {
+      return left;
+    }
+    var orderId = reissued.getOrderId();
+    var group = bookings.seats().groupOf(BookingName.ORDERS);
+    var order =
+        await(group.read(view -> view.booking(BookingName.ORDERS, orderId), TIMEOUT)).orElse(null);
+    var buyer = await(directory.read(view -> view.user(reissued.getUserId()), TIMEOUT));
+    if (order == null || buyer.isEmpty()) {
+      return left;
+    }
+    if (Orders.isMailedAsItsPart(order.getOrder())) {
+      left.add(order); // A reissue ends its link also if it goes to another address.
+    } else {
+      left.removeIf(
+          each ->
+              (Orders.isPartOf(each, orderId) || keyOf(each).equals(keyOf(order)))
+                  && buyer.get().hasSameEmail(keyOf(each), keyOf(order)));
+    }
+    return left;
+  }
+
+  private static String keyOf(BookingRecord booking) {
+    return User.bookingKey(booking.getEventId(), booking.getBookingId());
+  }
+
+  private void mailNewLinks(
+      List<BookingRecord> ended, String exceptAt, LinkSigner signer, CallContext call) {
     var refs = ended.stream().map(Exchanges::refOf).collect(Collectors.toSet());
     var userIds = ended.stream().map(BookingRecord::getUserId).distinct().toList();
     for (var userId : userIds) {
@@ -315,7 +372,9 @@ public final class LinkMailer {
       var buyer = await(directory.read(view -> view.user(userId).stream().toList(), TIMEOUT));
       for (var email :
           await(directory.read(addresses.andThen(all -> all.distinct().toList()), TIMEOUT))) {
-        mailLinks(buyer, email, each -> refs.contains(Exchanges.refOf(each)), signer, call);
+        if (!email.equals(exceptAt)) {
+          mailLinks(buyer, email, each -> refs.contains(Exchanges.refOf(each)), refs, signer, call);
+        }
       }
     }
   }
@@ -325,9 +384,10 @@ public final class LinkMailer {
       List<User> users,
       String email,
       Predicate<BookingRecord> isWanted,
+      Set<BookingRef> ended,
       LinkSigner signer,
       CallContext call) {
-    var found = upcoming(users, email, isWanted);
+    var found = upcoming(users, email, isWanted, ended);
     if (!email.isEmpty() && !found.isEmpty() && mayMail(users.getFirst(), email, "links", call)) {
       var to = new AccountMails.Addressee(mailbox(email), users.getFirst().language());
       var unused = mails.newLinks(to, describe(found, signer));
@@ -383,7 +443,7 @@ public final class LinkMailer {
         inBackground(
             call,
             signer -> {
-              var found = upcoming(owners(in.getEmail(), email), email, any -> true);
+              var found = upcoming(owners(in.getEmail(), email), email, any -> true, Set.of());
               if (!found.isEmpty()) {
                 var to =
                     new AccountMails.Addressee(
@@ -456,7 +516,7 @@ public final class LinkMailer {
 
   /** Those of these users' bookings that go to this address. */
   private List<Upcoming> upcoming(
-      List<User> users, String email, Predicate<BookingRecord> isWanted) {
+      List<User> users, String email, Predicate<BookingRecord> isWanted, Set<BookingRef> ended) {
     long fromMs = clock.millis() - AFTER_START.toMillis();
     var withoutAddress = users.stream().filter(user -> !user.hasEmail()).toList();
     Set<User> atCustomersAddress =
@@ -472,11 +532,7 @@ public final class LinkMailer {
     return bookings.first(
         users,
         (view, user) ->
-            Stream.of(
-                    upcoming(view, user, fromMs),
-                    withVouchers(view, user),
-                    unpaidOrders(view, user))
-                .flatMap(found -> found)
+            purchases(view, user, fromMs, ended)
                 .filter(
                     found ->
                         goesTo(email, user, found.booking(), atCustomersAddress)
@@ -498,26 +554,47 @@ public final class LinkMailer {
                 view
                     .event(booking.getEventId())
                     .filter(event -> event.startTimeMs() >= fromMs)
-                    .map(event -> new Upcoming(user, Optional.of(event), booking))
+                    .map(event -> new Upcoming(user, Optional.of(event), booking, Reason.SHOW))
                     .stream());
   }
 
-  private static Stream<Upcoming> withVouchers(SeatGroupView view, User user) {
+  /**
+   * Lists a purchase for its vouchers, and for another reason only if it has no coming show.
+   *
+   * @param ended purchases whose links have just ended
+   */
+  private static Stream<Upcoming> purchases(
+      SeatGroupView view, User user, long fromMs, Set<BookingRef> ended) {
+    var found = new ArrayList<>(upcoming(view, user, fromMs).toList());
+    TheftReports.unpaidOrders(view, user)
+        .forEach(each -> found.add(new Upcoming(user, each, Reason.UNPAID_ORDER)));
+    var listed =
+        found.stream().map(each -> Exchanges.refOf(each.booking())).collect(Collectors.toSet());
     var newest = UserBookingsQuery.newest(user.userId(), MAX_BOOKINGS_PER_USER);
-    return Stream.of(newest, newest.atEvent(BookingName.ORDERS))
-        .flatMap(query -> view.bookingsOf(query).stream())
-        .filter(
-            each ->
-                Orders.giftsMinor(each) > 0
-                    || RefundTrail.alone(each)
-                            .sum(share -> share.destination() == RefundTrail.Destination.CREDIT)
-                        > 0)
-        .map(each -> new Upcoming(user, Optional.empty(), each));
+    for (var query : List.of(newest, newest.atEvent(BookingName.ORDERS))) {
+      for (var each : view.bookingsOf(query)) {
+        var ref = Exchanges.refOf(each);
+        boolean isEndedOrder = ended.contains(ref) && each.getOrder().getPartsCount() > 1;
+        if (hasVouchers(each)) {
+          found.add(new Upcoming(user, each, Reason.VOUCHERS));
+        } else if ((isEndedOrder || hasDebt(each)) && !listed.contains(ref)) {
+          found.add(new Upcoming(user, each, Reason.OTHER));
+        }
+      }
+    }
+    return found.stream();
   }
 
-  private static Stream<Upcoming> unpaidOrders(SeatGroupView view, User user) {
-    return TheftReports.unpaidOrders(view, user)
-        .map(each -> new Upcoming(user, Optional.empty(), each, true));
+  private static boolean hasVouchers(BookingRecord booking) {
+    return Orders.giftsMinor(booking) > 0
+        || RefundTrail.alone(booking)
+                .sum(share -> share.destination() == RefundTrail.Destination.CREDIT)
+            > 0;
+  }
+
+  /** Whether either side owes money. */
+  private static boolean hasDebt(BookingRecord booking) {
+    return BookingMoney.due(booking) > 0 || Invoices.open(booking) > 0;
   }
 
   private List<AccountMails.Found> describe(List<Upcoming> all, LinkSigner signer) {
@@ -525,20 +602,23 @@ public final class LinkMailer {
   }
 
   private AccountMails.Found describe(Upcoming found, LinkSigner signer) {
-    var number = BookingNumber.of(found.booking().getEventId(), found.booking().getBookingId());
+    var eventId = found.booking().getEventId();
+    var number = BookingNumber.of(eventId, found.booking().getBookingId());
     var link = signer.bookingLink(found.user(), found.booking()).pathAndFragment();
-    var event = found.event().orElse(null);
-    if (event == null) {
-      return found.isUnpaidOrder()
-          ? new AccountMails.FoundUnpaidOrder(number, link)
-          : new AccountMails.FoundVouchers(number, link);
-    }
-    return new AccountMails.FoundBooking(
-        event.displayName(),
-        Instant.ofEpochMilli(event.startTimeMs()).atZone(event.zone(clock.getZone())),
-        event.venueDisplayName(),
-        number,
-        link);
+    return switch (found.reason()) {
+      case SHOW -> {
+        var event = found.event().orElseThrow();
+        yield new AccountMails.FoundBooking(
+            event.displayName(),
+            Instant.ofEpochMilli(event.startTimeMs()).atZone(event.zone(clock.getZone())),
+            event.venueDisplayName(),
+            number,
+            link);
+      }
+      case VOUCHERS -> new AccountMails.FoundVouchers(number, link);
+      case UNPAID_ORDER -> new AccountMails.FoundUnpaidOrder(number, link);
+      case OTHER -> new AccountMails.FoundPurchase(Orders.isOrder(eventId), number, link);
+    };
   }
 
   /** Checks the limits, and starts the work without waiting for it. */

@@ -135,8 +135,8 @@ public final class TheftReports {
 
   /**
    * The booking with its order, that order's parts, and what they were exchanged for or paid by:
-   * their links lead to each other, or show the same credit. Leaves out those at another address.
-   * Their links stay valid, even if they show the order's credit.
+   * their links lead to each other, or show the same credit. Leaves out those at another address,
+   * whose links reach neither ({@link BookingAccess#reachesPayer}).
    */
   private static List<BookingRecord> purchaseOf(
       BookingRecord stolen, User buyer, CallContext call) {

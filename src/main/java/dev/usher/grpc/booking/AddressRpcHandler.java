@@ -6,7 +6,6 @@ import dev.usher.auth.Role;
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.directory.Contact;
 import dev.usher.directory.proto.DirectoryCommand;
-import dev.usher.directory.proto.SetBookingAddress;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
@@ -23,11 +22,13 @@ import dev.usher.seats.booking.RefundTrail;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.GiftRecord;
+import dev.usher.seats.proto.OrderPart;
 import dev.usher.seats.proto.RedirectTickets;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.ticket.BookingName;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -71,7 +72,7 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
                             && each.getAttemptEndValue() == 0)
             .filter(each -> call.has(Role.BOX_OFFICE) || each.getUserId().equals(call.userId()))
             .orElseThrow(() -> ApiErrors.notFound(in.getName()));
-    setAddress(buyerOf(booking, call), booking, email, call);
+    setAddress(buyerOf(booking, call), booking, email, in.getCorrectGuest(), call);
     var buyer = buyerOf(booking, call); // with the new address
     renewParts(buyer, booking, call);
     renewVouchers(buyer, booking, call);
@@ -93,7 +94,9 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
     return buyer.get();
   }
 
-  private void setAddress(User buyer, BookingRecord booking, String email, CallContext call) {
+  /** Mails the new links of all that loses its link, except of this booking and its parts. */
+  private void setAddress(
+      User buyer, BookingRecord booking, String email, boolean correctsGuest, CallContext call) {
     var address = buyer.addressOf(booking.getEventId(), booking.getBookingId());
     if (!call.has(Role.BOX_OFFICE)) {
       if (address.getLinkVersion() >= MAX_CORRECTIONS_BY_BUYER
@@ -109,36 +112,43 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
       }
       mails.count(call.client(), "tickets", email);
     }
-    if (!address.getEmail().equals(email)) {
-      TheftReports.endLinks(booking, call);
-    }
-    var command =
-        SetBookingAddress.newBuilder()
-            .setUserId(buyer.userId())
-            .setBooking(address.getBooking())
-            .setEmail(email);
-    for (var part : booking.getOrder().getPartsList()) {
-      command.addParts(
-          User.bookingKey(part.getBooking().getEventId(), part.getBooking().getBookingId()));
+    boolean isNew = !address.getEmail().equals(email);
+    var ended = isNew ? TheftReports.endLinks(booking, call) : List.<BookingRecord>of();
+    var parts = booking.getOrder().getPartsList().stream().map(OrderPart::getBooking).toList();
+    Predicate<BookingRecord> isOther =
+        Predicate.not(
+            each ->
+                Exchanges.refOf(each).equals(Exchanges.refOf(booking))
+                    || parts.contains(Exchanges.refOf(each)));
+    // A buyer may only mean a gift, and a limited key only its events.
+    boolean movesGuest =
+        correctsGuest
+            && call.has(Role.BOX_OFFICE)
+            && call.eventScope().isEmpty()
+            && buyer.guest()
+            && buyer.isAtOwnAddress(address.getBooking());
+    var change = DirectoryCommand.newBuilder();
+    if (movesGuest) {
+      change.getSetContactBuilder().setUserId(buyer.userId()).setEmail(email).setByStaff(true);
+    } else {
+      change
+          .getSetBookingAddressBuilder()
+          .setUserId(buyer.userId())
+          .setBooking(address.getBooking())
+          .setEmail(email)
+          .addAllParts(
+              parts.stream()
+                  .map(part -> User.bookingKey(part.getEventId(), part.getBookingId()))
+                  .toList());
     }
     var fingerprint = Bytes.wrap(RequestIds.sha256(address.getBooking(), email));
-    var change = DirectoryCommand.newBuilder();
-    // Staff correct the person. A buyer may only mean a gift, and a limited key only its events.
-    if (!call.has(Role.BOX_OFFICE)
-        || call.eventScope().isPresent()
-        || !buyer.guest()
-        || !buyer.isAtOwnAddress(address.getBooking())) {
-      call.propose(call.requestKey(), fingerprint, change.setSetBookingAddress(command).build());
-      return;
-    }
-    change.getSetContactBuilder().setUserId(buyer.userId()).setEmail(email).setByStaff(true);
     call.propose(call.requestKey(), fingerprint, change.build());
-    if (!address.getEmail().equals(email)) {
-      var mailed = command.addParts(address.getBooking()).getPartsList();
-      mails.offerNewLinks(
-          buyer.userId(),
-          each -> !mailed.contains(User.bookingKey(each.getEventId(), each.getBookingId())),
-          call);
+    var others = ended.stream().filter(isOther).toList();
+    if (isNew && movesGuest) {
+      mails.offerNewLinks(buyer.userId(), isOther, call);
+      mails.offerNewLinksExceptAt(email, others, call);
+    } else {
+      mails.offerNewLinks(others, call);
     }
   }
 

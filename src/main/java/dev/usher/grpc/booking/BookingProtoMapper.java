@@ -49,6 +49,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Converts seats, holds and bookings to messages of the public API. */
 public final class BookingProtoMapper {
@@ -327,13 +328,16 @@ public final class BookingProtoMapper {
       message.clearUser();
     }
     withReversals(message, record);
-    return Orders.isPart(record) ? withOrderRefunds(message, RefundTrail.alone(record)) : message;
+    return Orders.isPart(record)
+        ? withOrderRefunds(message, RefundTrail.alone(record), BookingProtoMapper::share)
+        : message;
   }
 
-  static Booking.Builder withOrderRefunds(Booking.Builder part, RefundTrail trail) {
+  static Booking.Builder withOrderRefunds(
+      Booking.Builder part, RefundTrail trail, Function<RefundTrail.Share, Refund> shown) {
     var currency = trail.booking().getCurrency();
     part.clearOrderRefunds().clearRefundPending();
-    trail.all().forEach(share -> part.addOrderRefunds(share(share)));
+    trail.all().forEach(share -> part.addOrderRefunds(shown.apply(share)));
     if (trail.dueMinor() > 0) {
       part.setRefundPending(MoneyCodec.toProto(trail.dueMinor(), currency));
     }

@@ -139,7 +139,9 @@ public final class CreditRpcHandler {
     if (validateOnly) {
       var planned = preview(name, command, call);
       var credit = credit(planned);
-      shares(planned, call).forEach(share -> credit.addShares(BookingProtoMapper.share(share)));
+      shares(planned, call)
+          .forEach(
+              share -> credit.addShares(PartRefunds.describe(share, planned.getBooking(), call)));
       var asItIs = call.readStale(name.eventId(), view -> view.booking(name.eventId(), name.id()));
       return new Outcome(asItIs.orElseThrow(), credit);
     }

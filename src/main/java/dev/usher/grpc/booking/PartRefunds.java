@@ -7,10 +7,14 @@ import static dev.usher.environment.Waiting.awaitOrElse;
 import com.google.common.collect.Lists;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.ListBookingsResponse;
+import dev.usher.api.booking.v1.Refund;
 import dev.usher.booking.tender.SeatSteps;
 import dev.usher.grpc.CallContext;
+import dev.usher.grpc.account.BookingAccess;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.RefundTrail;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.ticket.BookingName;
 import java.util.ArrayList;
@@ -33,10 +37,20 @@ public final class PartRefunds {
     try {
       var part = await(log.read(name.eventId(), name.bookingId())).orElseThrow();
       var trail = await(call.seats().refundsOf(asShown(part, booking), log.timeout()));
-      return BookingProtoMapper.withOrderRefunds(booking.toBuilder(), trail).build();
+      return BookingProtoMapper.withOrderRefunds(
+              booking.toBuilder(), trail, share -> describe(share, part, call))
+          .build();
     } catch (RuntimeException unread) {
       return booking;
     }
+  }
+
+  /** A share of a refund, as the caller who has opened this booking sees it. */
+  static Refund describe(RefundTrail.Share share, BookingRecord opened, CallContext call) {
+    var payer = Exchanges.refOf(share.payer());
+    return BookingProtoMapper.share(share).toBuilder()
+        .setPayerElsewhere(!BookingAccess.reachesPayer(Exchanges.refOf(opened), payer, call))
+        .build();
   }
 
   static ListBookingsResponse add(ListBookingsResponse page, CallContext call) {
@@ -71,7 +85,9 @@ public final class PartRefunds {
       messages.add(
           booking.getOrderRefundsCount() == 0
               ? booking
-              : BookingProtoMapper.withOrderRefunds(booking.toBuilder(), trails.get(i)).build());
+              : BookingProtoMapper.withOrderRefunds(
+                      booking.toBuilder(), trails.get(i), BookingProtoMapper::share)
+                  .build());
     }
     return messages;
   }

@@ -6,6 +6,7 @@ import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.SoleOrder;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
+import dev.usher.grpc.account.BookingAccess;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Orders;
@@ -20,7 +21,7 @@ final class SoleOrders {
   /** Never fails: tickets open without their order. */
   static Booking add(Booking booking, CallContext call) {
     var order = BookingName.parse(booking.getOrder());
-    if (order.isEmpty()) {
+    if (order.isEmpty() || !reachesOrder(booking, order.get().bookingId(), call)) {
       return booking;
     }
     var currency = booking.getTotal().getCurrencyCode();
@@ -37,6 +38,12 @@ final class SoleOrders {
     return awaitOrElse(read, Optional.<SoleOrder>empty())
         .map(sole -> booking.toBuilder().setSoleOrder(sole).build())
         .orElse(booking);
+  }
+
+  private static boolean reachesOrder(Booking part, String orderId, CallContext call) {
+    var name = BookingName.parse(part.getName()).orElseThrow();
+    return BookingAccess.reachesPayer(
+        Exchanges.ref(name.eventId(), name.bookingId()), Orders.ref(orderId), call);
   }
 
   private static SoleOrder describe(OrderTerms terms, String currency, SeatGroupView view) {

@@ -22,7 +22,6 @@ import dev.usher.grpc.account.LinkMailer;
 import dev.usher.grpc.account.TheftReports;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterFeature;
-import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.ReissueTickets;
@@ -106,39 +105,32 @@ record TransferRpcHandler(LinkMailer mails, BuyerRules buyers) {
     requireVersion(name.eventId(), call);
     // A reissue that is refused ends no link. A repeated one may be refused only in the preview.
     var preview = call.read(name.eventId(), view -> view.previewReissue(command.build()));
+    List<BookingRecord> ended = List.of();
     if (preview.hasDone()) {
-      endLinks(preview.getDone().getBooking(), command.build(), call);
+      ended = endLinks(preview.getDone().getBooking(), command.build(), call);
     }
     var done = call.propose(SeatCommand.newBuilder().setReissueTickets(command).build());
     if (!preview.hasDone()) {
-      endLinks(done.getBooking(), command.build(), call);
+      ended = endLinks(done.getBooking(), command.build(), call);
     }
     // Recovery makes this step if it is not made in time.
-    var ended =
+    var passed =
         new PassOnRecovery(call.seats(), call.timeout().dividedBy(4))
             .endLinkOfOrder(done.getBooking());
-    awaitOrElse(ended, done.getBooking());
+    awaitOrElse(passed, done.getBooking());
+    mails.offerNewLinksAfterReissue(done.getBooking(), ended, call);
     return HolderViews.of(done.getBooking(), call.userId(), true).orElseThrow();
   }
 
-  /** The reissue itself mails the new links of the booking, its order and that order's parts. */
-  private void endLinks(BookingRecord booking, ReissueTickets command, CallContext call) {
+  private static List<BookingRecord> endLinks(
+      BookingRecord booking, ReissueTickets command, CallContext call) {
     var holders =
         command.getToBuyer()
             ? List.of(booking.getUserId())
             : command.getSeatIdsList().stream()
                 .map(id -> TicketHolders.holderOf(booking, id))
                 .toList();
-    var others =
-        TheftReports.endLinks(booking, holders, call).stream()
-            .filter(each -> !each.getBookingId().equals(booking.getBookingId()))
-            .filter(
-                each ->
-                    !Orders.isPart(booking)
-                        || !List.of(each.getBookingId(), each.getOrderId())
-                            .contains(booking.getOrderId()))
-            .toList();
-    mails.offerNewLinks(others, call);
+    return TheftReports.endLinks(booking, holders, call);
   }
 
   /** Sorted, so that a repeated request may name them in another order. */

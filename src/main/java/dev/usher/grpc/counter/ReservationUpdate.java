@@ -23,6 +23,7 @@ import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.ChangeReservation;
 import dev.usher.seats.proto.SeatCommand;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -154,12 +155,13 @@ record ReservationUpdate(
     }
     var address = guest.addressOf(reservation.getEventId(), reservation.getBookingId());
     var command = DirectoryCommand.newBuilder();
+    List<BookingRecord> ended = List.of();
     // A key that is limited to events must not move the purchases of other events.
     if (address.getEmail().equals(guest.email()) && call.eventScope().isEmpty()) {
       command.getSetContactBuilder().setUserId(guest.userId()).setEmail(email).setByStaff(true);
     } else {
       if (!address.getEmail().equals(email)) {
-        TheftReports.endLinks(reservation, call);
+        ended = TheftReports.endLinks(reservation, call);
       }
       command
           .getSetBookingAddressBuilder()
@@ -183,6 +185,11 @@ record ReservationUpdate(
             each -> !Reservations.isOpen(each) || !each.getUserId().equals(guest.userId()),
             call);
       }
+      mails.offerNewLinks(
+          ended.stream()
+              .filter(each -> !each.getBookingId().equals(reservation.getBookingId()))
+              .toList(),
+          call);
       return propose(key, confirm);
     } catch (ApiErrors.CallException error) {
       if (isTooLate(error)) {

@@ -1,6 +1,7 @@
 package dev.usher.grpc.mail;
 
 import com.google.common.collect.Lists;
+import com.google.protobuf.CodedOutputStream;
 import dev.usher.api.mail.v1.MessageHoldersRequest;
 import dev.usher.api.mail.v1.MessageHoldersResponse;
 import dev.usher.api.mail.v1.ResendTicketsRequest;
@@ -39,12 +40,19 @@ import dev.usher.ticket.BookingNumber;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** Queues the mails that staff ask for. */
 final class HolderMails {
   private static final int BOOKINGS_PER_READ = 500;
   private static final int MAX_LISTED = 100;
+
+  /**
+   * A client of gRPC takes messages of 4 MiB. The largest event has 20,000 bookings, and a row has
+   * about 250 bytes, or 3,000 with the longest texts.
+   */
+  private static final int MAX_LIST_BYTES = 3 << 20;
 
   ResendTicketsResponse resend(ResendTicketsRequest in, CallContext call) {
     var name = ResourceNames.parseBookingOrOrder(in.getName(), "name", call.fields());
@@ -165,16 +173,35 @@ final class HolderMails {
     if (ClusterFeature.BILLS.isOn(call.seats().all())) {
       addOpenOrders(eventId, counts, call);
     }
-    for (var some :
-        Lists.partition(counts.getUnreachableBookingsBuilderList(), BOOKINGS_PER_READ)) {
-      if (Contacts.areVisibleTo(call)) {
-        var listed = some.stream().map(UnreachableBooking.Builder::build).toList();
-        var found =
-            call.readDirectory(view -> listed.stream().map(each -> contactOf(each, view)).toList())
-                .iterator();
-        some.forEach(each -> each.setContact(found.next()));
-      } else {
-        some.forEach(UnreachableBooking.Builder::clearContact);
+    return fitted(counts, some -> withContacts(some, call));
+  }
+
+  private static List<UnreachableBooking> withContacts(
+      List<UnreachableBooking> some, CallContext call) {
+    return Contacts.areVisibleTo(call)
+        ? call.readDirectory(
+            view ->
+                some.stream()
+                    .map(each -> each.toBuilder().setContact(contactOf(each, view)).build())
+                    .toList())
+        : some.stream().map(each -> each.toBuilder().clearContact().build()).toList();
+  }
+
+  /** Completes the unreachable bookings until the answer is full, and counts the others. */
+  static MessageHoldersResponse fitted(
+      MessageHoldersResponse.Builder counts, UnaryOperator<List<UnreachableBooking>> complete) {
+    var all = List.copyOf(counts.getUnreachableBookingsList());
+    counts.clearUnreachableBookings();
+    int room = MAX_LIST_BYTES;
+    for (var some : Lists.partition(all, BOOKINGS_PER_READ)) {
+      for (var row : complete.apply(some)) {
+        room -=
+            CodedOutputStream.computeMessageSize(
+                MessageHoldersResponse.UNREACHABLE_BOOKINGS_FIELD_NUMBER, row);
+        if (room < 0) {
+          return counts.setUnlistedCount(all.size() - counts.getUnreachableBookingsCount()).build();
+        }
+        counts.addUnreachableBookings(row);
       }
     }
     return counts.build();

@@ -12,6 +12,7 @@ import dev.usher.booking.tender.SeatSteps;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.account.BookingAccess;
 import dev.usher.grpc.booking.BookingRpcHandler;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.Exchanges;
@@ -46,7 +47,10 @@ record OrderReads(VoucherLookup vouchers, InstantSource clock) {
         .orElseThrow(() -> ApiErrors.notFound(name));
   }
 
-  /** The vouchers that came out of a booking or order, also through what has paid for it. */
+  /**
+   * The vouchers that came out of a booking or order, also through what has paid for it if the
+   * caller reaches that.
+   */
   static Predicate<VoucherStatus> givenBy(String name, String field, CallContext call) {
     var source = ResourceNames.parseBookingOrOrder(name, field, call.fields());
     var booking =
@@ -58,8 +62,10 @@ record OrderReads(VoucherLookup vouchers, InstantSource clock) {
             .filter(share -> share.destination() == RefundTrail.Destination.CREDIT)
             .map(share -> share.refund().getVoucherId())
             .toList();
+    var opened = Exchanges.ref(source.eventId(), source.id());
     return each ->
-        credit.contains(each.record().getVoucherId())
+        (credit.contains(each.record().getVoucherId())
+                && BookingAccess.reachesPayer(opened, each.record().getSource(), call))
             || Exchanges.name(each.record().getSource()).equals(name);
   }
 

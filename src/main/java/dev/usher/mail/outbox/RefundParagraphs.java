@@ -3,11 +3,13 @@ package dev.usher.mail.outbox;
 import dev.usher.document.Wording;
 import dev.usher.mail.letter.Letter;
 import dev.usher.seats.booking.BookingPayments;
+import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.FailedRefunds;
 import dev.usher.seats.booking.RefundTrail;
 import dev.usher.seats.booking.RefundTrail.Destination;
 import dev.usher.seats.booking.RefundTrail.Share;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.ticket.WayToPay;
 import java.util.List;
@@ -40,21 +42,40 @@ record RefundParagraphs(RefundTrail trail, Function<BookingRecord, Optional<Stri
     return letter;
   }
 
-  private static String sentence(Wording words, Share share) {
+  private String sentence(Wording words, Share share) {
     var way = BookingPayments.way(share.payer());
     var key =
         switch (share.destination()) {
           case PROVIDER -> way == WayToPay.CARD ? "refund.card" : "refund.way";
           case SPENT_VOUCHER -> "refund.voucher";
-          case CREDIT -> "refund.credit";
+          case CREDIT ->
+              isElsewhere(Exchanges.refOf(share.payer()))
+                  ? "refund.credit.elsewhere"
+                  : "refund.credit";
           case COUNTER -> "refund.counter";
           case OWED ->
               FailedRefunds.isForLowBalance(share.refund()) ? "refund.delayed" : "refund.owed";
           case SETTLED -> "refund.settled";
-          case ORDER -> share.refund().getAsCredit() ? "refund.any-voucher" : "refund.order";
+          case ORDER -> keyOfUnknown(share);
           case OLD_TICKETS -> "refund.exchange";
         };
     return words.say(
         key, words.money(share.minor(), share.payer().getCurrency()), way.displayName());
+  }
+
+  /** The order has not taken over this share yet. */
+  private String keyOfUnknown(Share share) {
+    if (isElsewhere(Exchanges.payer(share.payer()))) {
+      return "refund.order.elsewhere";
+    }
+    return share.refund().getAsCredit() ? "refund.any-voucher" : "refund.order";
+  }
+
+  private boolean isElsewhere(BookingRef payer) {
+    var ids =
+        BookingRecord.newBuilder()
+            .setEventId(payer.getEventId())
+            .setBookingId(payer.getBookingId());
+    return links.apply(ids.build()).isEmpty();
   }
 }

@@ -70,6 +70,11 @@ public final class Orders {
         : Optional.empty();
   }
 
+  /** Whether an order's mail is just that of its only booking, and so lacks the order's link. */
+  public static boolean isMailedAsItsPart(OrderTermsOrBuilder terms) {
+    return terms.getPartsCount() == 1 && terms.getGiftsCount() == 0;
+  }
+
   public static long ticketsMinor(OrderTermsOrBuilder terms) {
     return terms.getPartsList().stream().mapToLong(OrderPart::getAmountMinor).sum();
   }

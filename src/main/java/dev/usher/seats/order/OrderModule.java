@@ -52,7 +52,9 @@ public record OrderModule(OrderView view) {
         new ImportedVouchers(vouchers)::takeBack);
     on.command(CommandCase.CHANGE_VOUCHER, SeatCommand::getChangeVoucher, vouchers::change);
     on.command(
-        CommandCase.PASS_ON, SeatCommand::getPassOn, new PassOnHandler(core.books(), mail)::apply);
+        CommandCase.PASS_ON,
+        SeatCommand::getPassOn,
+        new PassOnHandler(core.books(), mail, core.version())::apply);
     var series = new SeriesTable(core.tables());
     on.command(CommandCase.SET_SERIES, SeatCommand::getSetSeries, series::set);
     return new OrderModule(new OrderReader(table, vouchers, locks, reserved, series));

@@ -1,9 +1,12 @@
 package dev.usher.seats.order;
 
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Orders;
 import dev.usher.seats.core.BookingTable;
 import dev.usher.seats.core.Bookkeeper;
+import dev.usher.seats.core.GroupVersion;
 import dev.usher.seats.core.SeatResourceName.ResourceKey;
 import dev.usher.seats.core.SeatResults;
 import dev.usher.seats.outbox.MailRules;
@@ -19,7 +22,7 @@ import java.util.List;
  * Takes over what has happened to another booking: a payer's dispute, or the reissue of an order's
  * part. Each step only raises a number, so one that is repeated or overtaken changes nothing.
  */
-record PassOnHandler(Bookkeeper books, MailTables mail) {
+record PassOnHandler(Bookkeeper books, MailTables mail, GroupVersion version) {
 
   SeatResult apply(long index, long timeMs, PassOn command) {
     var key =
@@ -76,7 +79,7 @@ record PassOnHandler(Bookkeeper books, MailTables mail) {
     return books.put(index, timeMs, changed);
   }
 
-  /** The mail has the order's new link. */
+  /** Mails the order's new link, unless that mail would only repeat the one about the reissue. */
   private BookingRecord endLink(
       long index, long timeMs, BookingRecord order, PassOn.EndedLinks ended) {
     var part = Exchanges.find(order, ended.getPart()).orElse(null);
@@ -88,7 +91,9 @@ record PassOnHandler(Bookkeeper books, MailTables mail) {
         .getExchangesBuilder(order.getExchangesList().indexOf(part))
         .setEndedLinks(ended.getCount());
     var stored = books.put(index, timeMs, changed);
-    if (!order.getOrder().getNoCustomer()) {
+    boolean isRepetition =
+        version.has(ClusterFeature.ENDED_LINKS) && Orders.isMailedAsItsPart(order.getOrder());
+    if (!order.getOrder().getNoCustomer() && !isRepetition) {
       mail.queueAll(timeMs, List.of(MailRules.tickets(stored)));
     }
     return stored;

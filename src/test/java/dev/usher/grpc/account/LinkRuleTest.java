@@ -3,6 +3,7 @@ package dev.usher.grpc.account;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.api.order.v1.Bill;
+import dev.usher.api.order.v1.ListCreditResponse;
 import dev.usher.api.order.v1.Order;
 import dev.usher.auth.link.LinkKind;
 import dev.usher.auth.link.LinkSigner;
@@ -261,6 +262,7 @@ class LinkRuleTest {
   private final class Explorer {
     final Set<String> reached = new TreeSet<>();
     final Set<String> links = new HashSet<>();
+    final List<String> answers = new ArrayList<>();
     private final ArrayDeque<String> untried = new ArrayDeque<>();
 
     Explorer follow(List<String> given) {
@@ -316,6 +318,7 @@ class LinkRuleTest {
       try {
         var answer =
             scene.call(headers, methodOf(line), line.substring(line.indexOf(' '))).toString();
+        answers.add(answer);
         LINK.matcher(answer).results().forEach(found -> add(found.group(1)));
         return Optional.of(answer);
       } catch (StatusRuntimeException e) {
@@ -343,7 +346,7 @@ class LinkRuleTest {
     var method =
         thing.endsWith("/bill")
             ? "GetBill"
-            : thing.matches("\\$order|orders/.*") ? "GetOrder" : "GetBooking";
+            : scene.fill(thing).startsWith("orders/") ? "GetOrder" : "GetBooking";
     var reason = scene.reasonByLink(link, method, "name: '" + thing + "'");
     assertThat(reason).isIn("", "LINK_INVALID");
     return reason.isEmpty();
@@ -405,8 +408,10 @@ class LinkRuleTest {
         "ReissueTicket | name: '$another' seats: '$event/seats/A-2' | $order $first $second",
         "ReplaceVoucherCode | name: '$gift' reason: 'Stolen' | $another",
         "VoidVoucher | name: '$gift' reason: 'Stolen' | $another",
-        "RedirectBooking | name: '$order' email: 'right@example.org' |",
-        "RedirectBooking | name: '$second' email: 'right@example.org' |",
+        "RedirectBooking | name: '$order' email: 'right@example.org' | $another",
+        "RedirectBooking | name: '$order' email: 'right@example.org' correct_guest: true |",
+        "RedirectBooking | name: '$second' email: 'right@example.org' | $another",
+        "RedirectBooking | name: '$second' email: 'right@example.org' correct_guest: true |",
         "UpdateContact | name: '$buyer' email: 'right@example.org' |",
         "UpdateReservation | name: '$kept' email: 'right@example.org' request_id: 'u' |",
         "EndCustomerLinks | name: '$buyer' |"
@@ -472,6 +477,166 @@ class LinkRuleTest {
     assertThat(opens(ofReservation, "$kept")).isTrue();
     assertThat(List.of("$order", "$first", "$second"))
         .allMatch(thing -> opens(linkOf(thing), thing));
+  }
+
+  /** Returns the link that the other address gets. */
+  private String redirect(String thing, String address) {
+    scene.call("clerk", "RedirectBooking", "name: '%s' email: '%s'".formatted(thing, address));
+    return awaitLink(address, thing);
+  }
+
+  private String awaitLink(String address, String thing) {
+    return edge.awaitValue(
+            () ->
+                mailedTo(address).stream()
+                    .filter(link -> leadsTo(link, thing) && !link.contains("/pay/"))
+                    .filter(link -> opens(link, thing))
+                    .findFirst(),
+            Optional::isPresent)
+        .orElseThrow();
+  }
+
+  private String byLink(String link, String method, String request) {
+    return scene.call(headersOf(link), method, request).toString();
+  }
+
+  /** Sells the order $only, whose one part is $onlyPart. */
+  private void sellOneShow() {
+    var hold =
+        scene.field(
+            "clerk", "HoldSeats name", "parent: '$event' choice { seats: '$event/seats/A-4' }");
+    var order =
+        scene.call(
+            Order.class,
+            "clerk",
+            "SellOrder",
+            "items { holds: '%s' } $to $cash request_id: 'only'".formatted(hold));
+    scene.put("$only", order.getName()).put("$onlyPart", order.getParts(0).getBooking());
+    outbox.send();
+  }
+
+  @Test
+  void aPartAtAnotherAddressReachesNoCreditOfItsOrderAndIsToldWhoGetsIt() throws IOException {
+    sellToACustomer();
+    var link = redirect("$first", "friend@example.org");
+    var giveBack = "name: '$first' as_credit: true ";
+    assertThat(byLink(link, "ReturnTickets", giveBack + "validate_only: true"))
+        .contains("payer_elsewhere: true");
+    byLink(link, "ReturnTickets", giveBack + "request_id: 'back'");
+    var ofOrder = awaitLink(scene.get("$address"), "$order");
+    var listed = scene.call(headersOf(ofOrder), "ListCredit", "name: '$order'");
+    var credit = ListCreditResponse.parseFrom(listed.toByteString()).getVouchers(0);
+    var code = credit.getCode();
+    scene.put("$credit", credit.getName());
+    outbox.send();
+
+    assertThat(edge.inbox.to(scene.get("$address"))).anyMatch(mail -> mail.text().contains(code));
+    assertThat(edge.inbox.to("friend@example.org"))
+        .map(mail -> mail.text().replaceAll("\\s+", " "))
+        .anyMatch(text -> text.contains("Whoever paid gets"))
+        .noneMatch(text -> text.contains(code) || text.contains("You get"))
+        .noneMatch(text -> text.contains(scene.get("$address")));
+    assertThat(byLink(link, "GetBooking", "name: '$first'")).contains("payer_elsewhere: true");
+
+    var replaced =
+        scene.field("clerk", "ReplaceVoucherCode code", "name: '$credit' reason: 'Stolen'");
+
+    assertThat(byLink(link, "ListCredit", "name: '$first'")).isEmpty();
+    assertThat(scene.reasonByLink(link, "GetVoucherPdf", "source: '$first' name: '$credit'"))
+        .isEqualTo("RESOURCE_NOT_FOUND");
+    var friend = new Explorer().follow(mailedTo("friend@example.org"));
+    assertThat(friend.reached).containsExactly("$first");
+    assertThat(friend.answers).noneMatch(answer -> answer.contains(replaced));
+    assertThat(byLink(awaitLink(scene.get("$address"), "$order"), "ListCredit", "name: '$order'"))
+        .contains(replaced);
+  }
+
+  @Test
+  void aPartShowsTheCreditOfItsOrderUntilTheyGoToDifferentAddresses() {
+    sellToACustomer();
+    sellOneShow();
+    var link = linkOf("$onlyPart");
+    byLink(link, "ReturnTickets", "name: '$onlyPart' as_credit: true request_id: 'back'");
+    assertThat(byLink(link, "ListCredit", "name: '$onlyPart'")).contains("code:");
+    assertThat(byLink(link, "GetBooking", "name: '$onlyPart'"))
+        .contains("sole_order")
+        .doesNotContain("payer_elsewhere");
+
+    scene.call("clerk", "RedirectBooking", "name: '$onlyPart' email: '$email'");
+    scene.get("$confirmed");
+
+    var ofAccount = scene.call("owner", "GetBooking", "name: '$onlyPart'").toString();
+    assertThat(ofAccount).contains("payer_elsewhere: true").doesNotContain("sole_order");
+    assertThat(scene.call("owner", "ListCredit", "name: '$onlyPart'").toString()).isEmpty();
+  }
+
+  @Test
+  void aRedirectedPartLeavesTheRestAtItsAddressAndMailsItsNewLinks() {
+    sellToACustomer();
+    var ofAnother = linkOf("$another");
+    var order =
+        scene.call(
+            Order.class,
+            "clerk",
+            "SellOrder",
+            "items { %s } $to $cash request_id: 'plain'".formatted(holds("A-4")));
+    scene
+        .put("$plain", order.getName())
+        .put("$moved", order.getParts(0).getBooking())
+        .put("$left", order.getParts(1).getBooking());
+    outbox.send();
+
+    redirect("$moved", "friend@example.org");
+
+    assertThat(opens(ofAnother, "$another")).isTrue();
+    for (var thing : List.of("$plain", "$left", "$kept", "$keptToo")) {
+      assertThat(opens(awaitLink(scene.get("$address"), thing), thing)).isTrue();
+    }
+    assertThat(mailedTo(scene.get("$address"))).noneMatch(link -> opens(link, "$moved"));
+    assertThat(mailedTo("friend@example.org")).allMatch(link -> leadsTo(link, "$moved"));
+  }
+
+  @Test
+  void aReissueMailsTheNewLinkOfAnotherPartThatTheOrdersMailLeavesOut() {
+    sellToACustomer();
+    redirect("$first", "friend@example.org");
+    var stolen = redirect("$second", "friend@example.org");
+
+    scene.call("clerk", "ReissueTicket", "name: '$first' seats: '$event/seats/A-1'");
+
+    assertThat(awaitLink("friend@example.org", "$second")).isNotEqualTo(stolen);
+  }
+
+  @Test
+  void aReissueOfAnOrderOfOneShowMailsItsTicketsOnce() {
+    sellToACustomer();
+    sellOneShow();
+    var before = edge.inbox.to(scene.get("$address"));
+
+    scene.call("clerk", "ReissueTicket", "name: '$onlyPart' seats: '$event/seats/A-4'");
+
+    var link = awaitLink(scene.get("$address"), "$onlyPart");
+    assertThat(edge.inbox.to(scene.get("$address")))
+        .filteredOn(mail -> !before.contains(mail) && mail.text().contains(link))
+        .singleElement()
+        .matches(mail -> mail.subject().startsWith("Your new tickets"));
+  }
+
+  @Test
+  void aCustomerWhoseLinksHaveEndedFindsWhatMoneyIsOwedFor() {
+    sellToACustomer();
+    sellOneShow();
+    for (var thing : List.of("$another", "$onlyPart")) {
+      scene.call("clerk", "CancelBooking", "name: '" + thing + "' reason: 'Ill'");
+    }
+    scene.call("clerk", "EndCustomerLinks", "name: '$buyer'");
+
+    scene.call("anonymous", "SendBookingLinks", "email: '$address'");
+
+    var found = edge.inbox.take(mail -> mail.subject().startsWith("Your tickets at"));
+    for (var thing : List.of("$another", "$only")) {
+      assertThat(TestInbox.links(found.text())).as(thing).anyMatch(link -> opens(link, thing));
+    }
   }
 
   @Test

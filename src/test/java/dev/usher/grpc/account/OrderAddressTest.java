@@ -72,6 +72,10 @@ class OrderAddressTest {
     var order = buy(anna);
     buyer.ok(
         "booking/RedirectBooking", Map.of("name", order.at("/parts/0/booking"), "email", other));
+    var newLinks =
+        shop.edge.inbox.take(
+            mail -> mail.to().equals(anna) && mail.subject().startsWith("New links"));
+    assertThat(newLinks.text()).contains("/orders/").doesNotContain("/tickets/");
     assertThat(orderMail(anna))
         .contains("another email address")
         .doesNotContain("/tickets/", "tickets are attached", "in the attached PDF");

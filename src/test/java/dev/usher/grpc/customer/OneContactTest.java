@@ -247,7 +247,10 @@ class OneContactTest {
     var link = linkOf(first);
     var second = sellTo(ann, "b");
 
-    scene.call("clerk", "RedirectBooking", "name: '" + second.getName() + "' email: '$email'");
+    scene.call(
+        "clerk",
+        "RedirectBooking",
+        "name: '" + second.getName() + "' email: '$email' correct_guest: true");
 
     assertThat(opens(link, first)).isEqualTo("LINK_INVALID");
     assertThat(opens("#" + scene.mailedToken(scene.get("$email"), "/tickets/"), first)).isEmpty();
@@ -265,13 +268,28 @@ class OneContactTest {
   }
 
   @Test
+  void aScriptThatRedirectsOneBookingLeavesTheGuestAndItsOtherBookings() {
+    var ann = save(ANN + " email: '$email'");
+    var moved = sellTo(ann, "a");
+    var left = sellTo(ann, "b");
+
+    scene.call(
+        "clerk", "RedirectBooking", "name: '" + moved.getName() + "' email: 'other$n@example.org'");
+
+    assertThat(emailOf(moved)).isEqualTo(scene.fill("other$n@example.org"));
+    assertThat(List.of(emailOf(left), record(ann).getEmail())).containsOnly(scene.get("$email"));
+  }
+
+  @Test
   void aKeyThatIsLimitedToEventsCorrectsOnlyTheBooking() {
     var ann = save(ANN + " email: '$email'");
     var booking = sellTo(ann, "a");
     edge.accounts.addKey("key", Set.of(Role.BOX_OFFICE), List.of(scene.get("$eventId")));
 
     scene.call(
-        "key", "RedirectBooking", "name: '" + booking.getName() + "' email: 'other$n@example.org'");
+        "key",
+        "RedirectBooking",
+        "name: '" + booking.getName() + "' email: 'other$n@example.org' correct_guest: true");
 
     assertThat(emailOf(booking)).isEqualTo(scene.fill("other$n@example.org"));
     assertThat(record(ann).getEmail()).isEqualTo(scene.get("$email"));
