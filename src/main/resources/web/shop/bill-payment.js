@@ -92,8 +92,9 @@ export function BillPayment({ booking, link, onChange }) {
   // A typed card stays while the bill is read again.
   const last = useRef(loaded.value);
   last.current = loaded.value ?? last.current;
+  const hasEnded = Object(loaded.error).reason === 'LINK_INVALID';
   if (loaded.error)
-    return html`<${Refusal} error=${loaded.error} retry=${Object(loaded.error).reason !== 'LINK_INVALID' && loaded.reload} />`;
+    return html`<${Refusal} error=${loaded.error} retry=${!hasEnded && loaded.reload} />${hasEnded && html`<${Lazy} module="booking-parts.js" component="FindTickets" />`}`;
   if (!last.current) return html`<${Waiting} lines=${4} />`;
   const { groups, extras } = last.current;
 

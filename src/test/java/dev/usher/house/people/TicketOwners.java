@@ -346,7 +346,11 @@ final class TicketOwners {
       CustomerClerks customers) {
     var guest = house.customers.get(booking.user());
     var address = patrons.newAddress();
-    var request = RedirectBookingRequest.newBuilder().setName(booking.name()).setEmail(address);
+    var request =
+        RedirectBookingRequest.newBuilder()
+            .setName(booking.name())
+            .setEmail(address)
+            .setCorrectGuest(true);
     callerOf(booking, "").ifPresent(byLink -> byLink.expectRefusal(request.clone()));
     Consumer<ApiCaller> redirect =
         caller -> {
