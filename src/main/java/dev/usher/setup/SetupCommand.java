@@ -206,13 +206,14 @@ public final class SetupCommand implements Callable<Integer>, UsherCli.ForOperat
     }
     var prompter = new Prompter(cli.terminal(), flags, asksAgain);
     var sheetBefore = files.sheet();
+    boolean hasCopied = !files.isNew() && files.hasCopy() && machine.hasData();
     boolean isFirst = files.isNew() || !services.hasCertificate();
     services.askForConsent(prompter);
     new Interview(machine, files, prompter).run(providerUrl);
 
     installPrograms();
     addWebhook(files).ifPresent(cli.terminal().err()::println);
-    start(files, save(files));
+    start(files, save(files), sheetBefore.filter(sheet -> hasCopied));
     runChecks(files, List.of("payment", "check"), List.of("doctor"));
     printResult(files, isFirst, isFirst || !files.sheet().equals(sheetBefore));
   }
@@ -234,7 +235,7 @@ public final class SetupCommand implements Callable<Integer>, UsherCli.ForOperat
       save(files);
       rebuild.restoreData(files);
     }
-    start(files, true);
+    start(files, true, Optional.empty());
     runChecks(files, List.of("cluster", "open", "--dry-run"));
     print(
         files,
@@ -282,7 +283,11 @@ public final class SetupCommand implements Callable<Integer>, UsherCli.ForOperat
     return files.save(system.getTotalMemorySize(), Instant.now());
   }
 
-  private void start(NodeFiles files, boolean restart) throws IOException {
+  /**
+   * @param copiedTo the sheet with which the node has run until now
+   */
+  private void start(NodeFiles files, boolean restart, Optional<RecoverySheet> copiedTo)
+      throws IOException {
     files
         .targetOnOwnDisk()
         .map(
@@ -294,6 +299,8 @@ public final class SetupCommand implements Callable<Integer>, UsherCli.ForOperat
         .ifPresent(this::progress);
     progress(restart ? "Starting the node" : "The node's files are up to date");
     services.startNode(files, restart);
+    var now = files.sheet().filter(sheet -> files.hasCopy());
+    copiedTo.flatMap(old -> OldTarget.leave(old, now)).ifPresent(this::progress);
     progress("Setting up HTTPS");
     services.startProxy(files);
   }

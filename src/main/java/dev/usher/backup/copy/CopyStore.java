@@ -3,6 +3,8 @@ package dev.usher.backup.copy;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.usher.backup.proto.CopyBatch;
+import dev.usher.backup.proto.CopyEntry;
+import dev.usher.backup.proto.CopyMove;
 import dev.usher.backup.proto.CopySuccession;
 import dev.usher.environment.Environment;
 import java.io.IOException;
@@ -53,6 +55,7 @@ public final class CopyStore {
   private static final int TAG_BYTES = 16;
   private static final Pattern HISTORY = Pattern.compile("[0-9a-f-]{36}");
   private static final String SUCCESSION = ".replaces";
+  private static final String MOVE = ".moved";
 
   /** The generations of this many days always stay, however old they are. */
   private static final int MIN_KEPT_DAYS = 7;
@@ -88,7 +91,7 @@ public final class CopyStore {
    * @return a note for the operator, if the bucket's lock has kept the object
    */
   public Optional<String> probe() throws IOException {
-    var target = objects instanceof BucketStore bucket ? bucket.hurried() : objects;
+    var target = hurried();
     var name = "probe-" + HexFormat.of().toHexDigits(random.nextLong());
     var content = name.getBytes(UTF_8);
     try {
@@ -102,6 +105,10 @@ public final class CopyStore {
     } catch (AccessDeniedException e) {
       throw new IOException(describe(e), e);
     }
+  }
+
+  private ObjectStore hurried() {
+    return objects instanceof BucketStore bucket ? bucket.hurried() : objects;
   }
 
   private static Optional<String> deleteProbe(ObjectStore target, String name) throws IOException {
@@ -130,6 +137,10 @@ public final class CopyStore {
   }
 
   void put(String name, byte[] content) throws IOException {
+    objects.put(name, seal(name, content));
+  }
+
+  private byte[] seal(String name, byte[] content) {
     var header = new byte[HEADER_BYTES];
     random.nextBytes(header);
     header[0] = FORMAT;
@@ -140,7 +151,7 @@ public final class CopyStore {
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("every JDK has AES-GCM", e);
     }
-    objects.put(name, sealed);
+    return sealed;
   }
 
   byte[] get(String name) throws IOException {
@@ -214,6 +225,57 @@ public final class CopyStore {
     put(
         history + SUCCESSION,
         CopySuccession.newBuilder().addAllReplaced(replaced).build().toByteArray());
+  }
+
+  /**
+   * Notes here that a cluster copies to another target, so that a disk from before still closes.
+   * Fails within seconds.
+   *
+   * @param successor the store at the new target
+   * @return the name of the note; empty if the new target has no entries yet
+   */
+  public Optional<String> noteMove(String target, CopyStore successor) throws IOException {
+    var generations = successor.generations();
+    if (generations.isEmpty()) {
+      return Optional.empty();
+    }
+    var newest = generations.getLast();
+    var last = new TreeMap<String, CopyEntry>();
+    successor
+        .readableBatch(newest, successor.lastLogNumber(newest))
+        .orElse(CopyBatch.getDefaultInstance())
+        .getEntriesList()
+        .forEach(entry -> last.put(entry.getGroup(), entry.toBuilder().clearContent().build()));
+    if (last.isEmpty()) {
+      return Optional.empty();
+    }
+    var name = newest.history() + MOVE;
+    var move = CopyMove.newBuilder().setTarget(target).addAllEntries(last.values()).build();
+    hurried().put(name, seal(name, move.toByteArray()));
+    return Optional.of(name);
+  }
+
+  /** Has no entries unless the history's copy has moved away from here. */
+  CopyMove moveOf(String history) throws IOException {
+    return CopyMove.parseFrom(findReadable(history + MOVE).orElse(new byte[0]));
+  }
+
+  /**
+   * A sentence for the operator, if the history's copy moved to another target between the times.
+   */
+  public Optional<String> moveBetween(String history, Instant from, long untilMs)
+      throws IOException {
+    var move = moveOf(history);
+    return move.getEntriesList().stream()
+        .map(CopyEntry::getTimeMillis)
+        .filter(timeMs -> timeMs > from.toEpochMilli() && timeMs <= untilMs)
+        .findAny()
+        .map(
+            any ->
+                "this sheet is out of date, because the copy has moved to "
+                    + move.getTarget()
+                    + ". Use the newer sheet, or give this one that target and its credentials; the"
+                    + " key is the same");
   }
 
   /** Returns every other history that has written anything with this key. */

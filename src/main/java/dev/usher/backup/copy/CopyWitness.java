@@ -161,11 +161,12 @@ final class CopyWitness implements AutoCloseable {
     }
     boolean isUnchecked = original.dataDir().get(RestoreMarker.UNCHECKED_FILE).isPresent();
     var watched = new ArrayList<Generation>();
+    var copied = new ArrayList<CopyEntry>();
     for (var each : isUnchecked ? store.latestHistories() : List.of(history)) {
       watched.addAll(newestOfEachNode(each));
+      copied.addAll(store.moveOf(each).getEntriesList());
     }
     tails.keySet().retainAll(Set.copyOf(watched));
-    var copied = new ArrayList<CopyEntry>();
     for (var generation : watched) {
       copied.addAll(readTail(generation).entries().values());
     }

@@ -184,6 +184,10 @@ public final class BackupCommands {
         generation = reader.newest(history);
         time = reader.check(generation);
       }
+      var move = store.moveBetween(history, time, Long.MAX_VALUE);
+      if (move.isPresent()) {
+        throw new IOException(move.get());
+      }
       print(
           Map.of("generation", generation.toString(), "time", time.toString()),
           "The copy can be restored. Its last change is from " + Times.exact(time) + ".");

@@ -40,8 +40,12 @@ public record Checkup(
         new ArrayList<>(NodeFindings.of(reports, environment.monotonicMillis() - startMs));
     var problems = new ArrayList<>(own.problems());
     if (isClosed.getAsBoolean()) {
-      // The stored reports are those of the lost cluster.
-      problems.add(Diagnosis.SALES_CLOSED.of());
+      // The stored reports are those of the lost cluster. A node that is closed for good cannot
+      // open.
+      var closed = Diagnosis.SALES_CLOSED.of();
+      if (problems.stream().noneMatch(one -> one.getSubject().equals(closed.getSubject()))) {
+        problems.add(closed);
+      }
     } else {
       reports.stream()
           .filter(other -> other.status().isPresent() && !other.node().equals(own.node()))

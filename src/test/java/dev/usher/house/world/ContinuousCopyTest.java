@@ -568,6 +568,37 @@ class ContinuousCopyTest {
   }
 
   @Test
+  void aTargetThatTheCopyHasLeftClosesOlderDisksAndWarnsOfTheOldSheet() {
+    play(
+        () -> {
+          changeAndWait();
+          var setBack = snapshotOfTheDisk();
+          var old = target;
+          target = new SimulatedTarget(scratch);
+          assertThat(old.bucket.store().noteMove("/new", target.bucket.store())).isEmpty();
+          bootAndExpect(OPEN);
+          // This stands for the entry with which a real leader begins its term.
+          changeAndWait();
+          assertThat(old.bucket.store().noteMove("/new", target.bucket.store())).isPresent();
+          var afterTheMove = snapshotOfTheDisk();
+          target = old;
+
+          assertThat(restore(Long.MAX_VALUE).fetched().damage())
+              .singleElement()
+              .asString()
+              .contains("has moved to /new");
+          setBack.run();
+          seatGroup.padTo(seatGroup.lastIndex() + 9);
+          bootAndExpect(BEHIND);
+
+          // A node that has the later entries may go on with the old target, or come back to it.
+          afterTheMove.run();
+          bootAndExpect(OPEN);
+          assertThat(restore(Long.MAX_VALUE).fetched().damage()).isEmpty();
+        });
+  }
+
+  @Test
   void aTargetThatIsDownStopsNoSaleAndClosesTheNodeLaterEvenAfterASnapshot() {
     play(
         () -> {

@@ -1,0 +1,62 @@
+package dev.usher.setup;
+
+import dev.usher.backup.copy.CopyStore;
+import dev.usher.backup.copy.RecoverySheet;
+import dev.usher.environment.Environment;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * The target that a node's copy has left. Older snapshots of the disk still ask that target whether
+ * they may sell, and the printed sheet still leads there.
+ */
+final class OldTarget {
+  private static final Duration MAX_WAIT = Duration.ofMinutes(2);
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+
+  private OldTarget() {}
+
+  /**
+   * Notes the move at the old target. Call it after the node has restarted.
+   *
+   * @param now empty if the node has no copy any more
+   * @return what the operator has to know; empty if the target is the same
+   */
+  static Optional<String> leave(RecoverySheet old, Optional<RecoverySheet> now) {
+    if (now.filter(sheet -> sheet.target().equals(old.target())).isPresent()) {
+      return Optional.empty();
+    }
+    try {
+      noteMove(old, now.orElseThrow(() -> new IOException("there is no new target")));
+      return Optional.of(
+          "%s now closes older snapshots of this machine. Keep it for as long as you keep those."
+              .formatted(old.target()));
+    } catch (IOException | RuntimeException e) {
+      return Optional.of(
+          """
+          Warning: %s does not know that the copy has left it: %s. An older snapshot of this machine would sell \
+          seats twice, and the old recovery sheet gives old data. Delete those snapshots, and destroy that sheet.\
+          """
+              .formatted(old.target(), CopyStore.describe(e)));
+    }
+  }
+
+  private static void noteMove(RecoverySheet old, RecoverySheet now) throws IOException {
+    var environment = Environment.system();
+    var store = new CopyStore(old);
+    var successor = new CopyStore(now);
+    long endMs = environment.monotonicMillis() + MAX_WAIT.toMillis();
+    Optional<String> note;
+    while ((note = store.noteMove(now.target(), successor)).isEmpty()) {
+      if (environment.monotonicMillis() > endMs) {
+        throw new IOException("the node has not written to the new target yet");
+      }
+      environment.sleep(POLL_INTERVAL);
+    }
+    if (old.isDirectory()) {
+      Machine.run("chown", "usher:", Path.of(old.target(), note.get()).toString());
+    }
+  }
+}
