@@ -186,7 +186,7 @@ export function ResendDialog({ booking, buyer = {}, onDone, onClose }) {
 }
 
 /** @param {DialogProps} props */
-export function ReissueDialog({ booking, onDone, onClose }) {
+export function ReissueDialog({ booking, buyer = {}, onDone, onClose }) {
   const once = useRequestId();
   const { values, field } = useValues({ seats: unusedSeats(booking), toBuyer: false });
   const action = async () => {
@@ -198,7 +198,7 @@ export function ReissueDialog({ booking, onDone, onClose }) {
       <${Form} label=${b.reissueTitle} action=${action} disabled=${values.seats.length === 0} onCancel=${onClose} texts=${b.problems}>
         <p>${b.reissueText}</p>
         <${TicketChoice} booking=${booking} seats=${unusedSeats(booking)} ...${field('seats')} />
-        ${booking.tickets?.some(({ transferred }) => transferred) && html`<${CheckField} label=${b.toBuyer} ...${field('toBuyer')} />`}
+        ${booking.tickets?.some(({ transferred }) => transferred) && html`<${CheckField} label=${b.toBuyer(buyer.displayName || buyer.email)} ...${field('toBuyer')} />`}
       <//>
     <//>`;
 }

@@ -57,7 +57,9 @@ function Entry({ booking, record = {}, staff, holder, mailQueued }) {
     ...(booking.order && { refund_made: o.passedOn }),
   };
   const linkText = isOrder(record.exchangeBooking) ? o.show : isOrder(booking.name) ? b.partOfOrder : b.otherOfExchange;
-  const actors = { buyer: b.byBuyer, staff: b.byStaff, event_cancellation: b.byCancellation };
+  // The ledger calls a friend who sends a ticket on the buyer, too.
+  const buyer = type === 'transfer' ? b.byHolder : b.byBuyer;
+  const actors = { buyer, staff: b.byStaff, event_cancellation: b.byCancellation };
   const facts = [
     when(record.createTime, houseZone()),
     staff && actor === 'staff' ? b.by(nameOf(staff)) : Reflect.get(actors, actor),

@@ -130,6 +130,7 @@ export function EndLinksDialog({ customer, onDone, onClose }) {
         ${others.map((/** @type {Customer} */ other) => html`<${CustomerSummary} customer=${other} />`)}`
       }
       <p>${customer.email ? c.newLinksByEmail : c.newLinksByLetter}</p>
+      <p><b>${c.loggedOut}</b> ${c.loggedOutText}</p>
       <p><b>${c.codesStay}</b> ${c.codesStayText}</p>
       <p>${c.mailboxText}</p>
     <//>`;

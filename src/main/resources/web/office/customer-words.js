@@ -90,9 +90,12 @@ export const c = ownWords({
       'Their purchases are not on this page, and do not follow a new email address. Merge those that are this person first.',
     newLinksByEmail: 'No email is sent. The customer gets new links in the shop, with “Get your tickets by email”.',
     newLinksByLetter: 'This customer has no email address. Print the letter for open reservations again.',
+    loggedOut: 'An account of this customer, or with the same address, is logged out.',
+    loggedOutText:
+      'Its address is no longer confirmed. A thief may know the password, so the owner should ask for a reset link at the shop’s login, and set a new one.',
     codesStay: 'The codes in those emails stay valid.',
     codesStayText:
-      'Open each coming booking on this page and choose “Reissue”, with “Give tickets that were sent on back to the buyer” if the thief has sent any on. Open each voucher, also the gifts of an order, and choose “Replace the code”.',
+      'Open each coming booking on this page and choose “Reissue”, with “Give tickets that were sent on back to the buyer” if the thief has sent any on and this customer is the buyer. Open each voucher, also the gifts of an order, and choose “Replace the code”.',
     mailboxText:
       'If somebody else can still read the mailbox, change the email address after any merge, and before you end the links.',
     linksEnded: 'The links have ended. The codes of tickets and vouchers are still valid.',
@@ -199,9 +202,12 @@ export const c = ownWords({
       'Diese Käufe stehen nicht auf dieser Seite und folgen keiner neuen E-Mail-Adresse. Führen Sie zuerst zusammen, was zu dieser Person gehört.',
     newLinksByEmail: 'Es wird keine E-Mail verschickt. Neue Links gibt es im Shop unter „Karten per E-Mail erhalten“.',
     newLinksByLetter: 'Diese Person hat keine E-Mail-Adresse. Drucken Sie den Brief zu offenen Reservierungen neu.',
+    loggedOut: 'Ein Konto dieser Person oder mit derselben Adresse wird abgemeldet.',
+    loggedOutText:
+      'Seine Adresse gilt nicht mehr als bestätigt. Ein Dieb kennt vielleicht das Passwort. Die Person sollte deshalb bei der Anmeldung im Shop einen Link anfordern und damit ein neues setzen.',
     codesStay: 'Die Codes in diesen E-Mails bleiben gültig.',
     codesStayText:
-      'Öffnen Sie auf dieser Seite jede kommende Buchung und wählen Sie „Neu ausstellen“; geben Sie dabei Karten zurück, die ein Dieb weitergegeben hat. Öffnen Sie jeden Gutschein, auch die einer Bestellung, und wählen Sie „Code ersetzen“.',
+      'Öffnen Sie auf dieser Seite jede kommende Buchung und wählen Sie „Neu ausstellen“; geben Sie dabei Karten zurück, die ein Dieb weitergegeben hat, sofern diese Person sie gekauft hat. Öffnen Sie jeden Gutschein, auch die einer Bestellung, und wählen Sie „Code ersetzen“.',
     mailboxText:
       'Wenn noch jemand anderes das Postfach lesen kann, ändern Sie die E-Mail-Adresse nach dem Zusammenführen und vor dem Sperren.',
     linksEnded: 'Die Links sind gesperrt. Die Codes der Karten und Gutscheine sind noch gültig.',

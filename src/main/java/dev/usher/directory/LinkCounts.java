@@ -49,7 +49,20 @@ public final class LinkCounts {
     var atSameAddress = person.stream().map(User::email).distinct().flatMap(this::usersAt);
     var all = Stream.concat(person.stream(), atSameAddress).distinct().toList();
     all.forEach(user -> store(timeMs, user, withAllEnded(user), ""));
+    all.stream()
+        .filter(user -> !user.guest() && !user.isStaff() && !user.isProgram())
+        .forEach(user -> distrust(user.userId()));
     return DirectoryResults.done();
+  }
+
+  /**
+   * Whoever read the mailbox may have made this account or reset its password, so the account must
+   * prove its address again. It gets no date for a review, and is therefore not erased for that.
+   */
+  private void distrust(String userId) {
+    var user = users.find(userId).orElseThrow();
+    users.put(user.withAccount(user.account().toBuilder().clearEmailConfirmed().clearByOperator()));
+    sessions.endAll(userId, "");
   }
 
   private Stream<User> usersAt(String email) {

@@ -66,6 +66,14 @@ public final class AccountMails implements AutoCloseable {
    */
   public record FoundPurchase(boolean isOrder, String number, String link) implements Found {}
 
+  /**
+   * An open wish on a waiting list.
+   *
+   * @param start in the venue's zone
+   */
+  public record FoundWish(String eventName, ZonedDateTime start, boolean hasOffer, String link)
+      implements Found {}
+
   /** An item of a mail with links. */
   public sealed interface Found {}
 
@@ -181,7 +189,9 @@ public final class AccountMails implements AutoCloseable {
           if (listed.isEmpty()) {
             return letter.paragraph(words.say("find.none"));
           }
-          letter.paragraph(words.say(kind + ".text"));
+          if (!listed.stream().allMatch(FoundWish.class::isInstance)) {
+            letter.paragraph(words.say(kind + ".text"));
+          }
           for (var found : listed) {
             switch (found) {
               case FoundVouchers(var number, var link) ->
@@ -196,6 +206,14 @@ public final class AccountMails implements AutoCloseable {
                   letter
                       .subheading(words.say(isOrder ? "receipt.order" : "booking") + " " + number)
                       .button(words.say(isOrder ? "order.button" : "booking.button"), link);
+              case FoundWish(var eventName, var start, var hasOffer, var link) ->
+                  letter
+                      .subheading(
+                          words.say(
+                              hasOffer ? "offer.heading" : "wish.heading",
+                              words.translated(eventName)))
+                      .paragraph(words.dayAndTime(start))
+                      .button(words.say(hasOffer ? "offer.button" : "wish.button"), link);
               case FoundBooking booking ->
                   letter
                       .subheading(words.translated(booking.eventName()))

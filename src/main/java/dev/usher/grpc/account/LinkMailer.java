@@ -36,6 +36,7 @@ import dev.usher.seats.booking.RefundTrail;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
+import dev.usher.seats.proto.WishRecord;
 import dev.usher.text.EmailAddresses;
 import dev.usher.ticket.BookingName;
 import dev.usher.ticket.BookingNumber;
@@ -388,10 +389,21 @@ public final class LinkMailer {
       LinkSigner signer,
       CallContext call) {
     var found = upcoming(users, email, isWanted, ended);
-    if (!email.isEmpty() && !found.isEmpty() && mayMail(users.getFirst(), email, "links", call)) {
+    var wishes = openWishes(users, email, signer);
+    // An account finds its wishes by its login, so they alone are no reason for a mail.
+    boolean isNeeded =
+        !found.isEmpty() || (!wishes.isEmpty() && users.stream().anyMatch(User::guest));
+    if (!email.isEmpty()
+        && isNeeded
+        && (isByStaff(call) || mayMail(users.getFirst(), email, "links", call))) {
       var to = new AccountMails.Addressee(mailbox(email), users.getFirst().language());
-      var unused = mails.newLinks(to, describe(found, signer));
+      var unused = mails.newLinks(to, describe(wishes, found, signer));
     }
+  }
+
+  /** Staff promise the new links when they end the old ones, so no limit holds that mail back. */
+  private static boolean isByStaff(CallContext call) {
+    return call.has(Role.BOX_OFFICE) || call.has(Role.FINANCE) || call.has(Role.OPERATOR);
   }
 
   /**
@@ -443,12 +455,15 @@ public final class LinkMailer {
         inBackground(
             call,
             signer -> {
-              var found = upcoming(owners(in.getEmail(), email), email, any -> true, Set.of());
-              if (!found.isEmpty()) {
+              var users = owners(in.getEmail(), email);
+              var found = upcoming(users, email, any -> true, Set.of());
+              var wishes = openWishes(users, email, signer);
+              if (!found.isEmpty() || !wishes.isEmpty()) {
+                var reader = found.isEmpty() ? users.getFirst() : found.getFirst().user();
                 var to =
                     new AccountMails.Addressee(
-                        email, language.isEmpty() ? found.getFirst().user().language() : language);
-                var unused = mails.findMyTickets(to, describe(found, signer));
+                        email, language.isEmpty() ? reader.language() : language);
+                var unused = mails.findMyTickets(to, describe(wishes, found, signer));
               }
             }));
   }
@@ -597,8 +612,42 @@ public final class LinkMailer {
     return BookingMoney.due(booking) > 0 || Invoices.open(booking) > 0;
   }
 
-  private List<AccountMails.Found> describe(List<Upcoming> all, LinkSigner signer) {
-    return all.stream().map(found -> describe(found, signer)).toList();
+  /** The link of a wish can give its guest's session, so it goes only to the user's own address. */
+  private List<AccountMails.FoundWish> openWishes(
+      List<User> users, String email, LinkSigner signer) {
+    return bookings.first(
+        users.stream().filter(user -> mailbox(user.email()).equals(mailbox(email))).toList(),
+        (view, user) ->
+            view.waitlist().ofUser(user.userId()).stream()
+                .flatMap(wish -> describeIfOpen(wish, user, view, signer).stream()),
+        Comparator.comparing(AccountMails.FoundWish::start),
+        AccountMails.MAX_BOOKINGS,
+        TIMEOUT);
+  }
+
+  private Optional<AccountMails.FoundWish> describeIfOpen(
+      WishRecord wish, User owner, SeatGroupView view, LinkSigner signer) {
+    var eventId = wish.getEventId();
+    boolean hasOffer = view.hold(eventId, wish.getWishId()).isPresent();
+    if (!hasOffer && wish.getState() != WishRecord.State.STATE_WAITING) {
+      return Optional.empty();
+    }
+    var owned = new WaitlistTokens.OwnedWish(owner, eventId, wish.getWishId());
+    return view.event(eventId)
+        .map(
+            event ->
+                new AccountMails.FoundWish(
+                    event.displayName(),
+                    Instant.ofEpochMilli(event.startTimeMs()).atZone(event.zone(clock.getZone())),
+                    hasOffer,
+                    WaitlistTokens.link(eventId, new WaitlistTokens(signer).of(owned))));
+  }
+
+  /** The wishes come first, because an offer runs out soon. */
+  private List<AccountMails.Found> describe(
+      List<AccountMails.FoundWish> wishes, List<Upcoming> all, LinkSigner signer) {
+    return Stream.concat(wishes.stream(), all.stream().map(found -> describe(found, signer)))
+        .toList();
   }
 
   private AccountMails.Found describe(Upcoming found, LinkSigner signer) {

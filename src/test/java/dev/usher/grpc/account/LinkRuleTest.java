@@ -702,6 +702,95 @@ class LinkRuleTest {
   }
 
   @Test
+  void anAccountAtTheCustomersAddressIsLoggedOutAndReachesNothingUntilItsOwnerResetsIt() {
+    keep("$buyer", "SaveCustomer name", "customer { display_name: 'Erna' email: '$email' }");
+    scene.put("$address", scene.get("$email"));
+    sell();
+    scene.get("$confirmed");
+    assertThat(scene.reason("owner", "GetBooking", "name: '$another'")).isEmpty();
+
+    scene.call("clerk", "EndCustomerLinks", "name: '$buyer'");
+
+    assertThat(scene.reason("owner", "GetUser", "name: 'users/me'")).startsWith("SESSION_");
+    var login = "email: '$email' password: '$password'";
+    scene.put("$token", scene.field("anonymous", "CreateSession token", login));
+    assertThat(scene.reason("owner", "GetBooking", "name: '$another'"))
+        .isEqualTo("RESOURCE_NOT_FOUND");
+    var id = scene.get("$user").substring("users/".length());
+    var account =
+        EdgeFixture.await(edge.system.readStale(view -> view.user(id)).toCompletableFuture())
+            .orElseThrow();
+    assertThat(account.isUnproved()).isTrue();
+    assertThat(account.account().getReviewMillis()).as("time of its erasure").isZero();
+
+    scene.call("anonymous", "SendPasswordLink", "email: '$email'");
+    var reset = scene.mailedToken(scene.get("$email"), "/account/reset#");
+    var recover = "token: '%s' new_password: 'another long password'".formatted(reset);
+    scene.put("$token", scene.field("anonymous", "RecoverAccount token", recover));
+    assertThat(scene.reason("owner", "GetBooking", "name: '$another'")).isEmpty();
+  }
+
+  @Test
+  void staffAtTheCustomersAddressStayLoggedInAndConfirmed() {
+    scene.get("$confirmed");
+    keep("$buyer", "SaveCustomer name", "customer { display_name: 'Erna' email: '$email' }");
+    scene.call("clerk", "MergeCustomer", "name: '$buyer' other: '$user'");
+    scene.call(
+        "OPERATOR",
+        "UpdateUser",
+        "user { name: '$user' roles: [ROLE_CUSTOMER, ROLE_GATE] } update_mask { paths: 'roles' }");
+    var login = "email: '$email' password: '$password'";
+    scene.put("$token", scene.field("anonymous", "CreateSession token", login));
+
+    scene.call("clerk", "EndCustomerLinks", "name: '$buyer'");
+
+    assertThat(scene.call("owner", "GetUser", "name: 'users/me'").toString())
+        .contains("email_confirmed: true");
+  }
+
+  @Test
+  void everyReportByStaffMailsTheNewLinksHoweverManyThereAreInAnHour() {
+    sellToACustomer();
+
+    for (int report = 0; report < 7; report++) {
+      scene.call(
+          "clerk",
+          "ReissueTicket",
+          "name: '$another' seats: '$event/seats/A-2' request_id: 'r%d'".formatted(report));
+
+      var mail = edge.inbox.take(each -> each.subject().startsWith("New links"));
+      assertThat(TestInbox.links(mail.text())).anyMatch(link -> opens(link, "$kept"));
+    }
+  }
+
+  @Test
+  void aGuestGetsTheLinkOfItsWishAfterACorrectionAndOfItsOfferOnRequest() {
+    scene.put("$waiting", "users/" + scene.get("$wishToken").replaceFirst("\\..*", ""));
+
+    scene.call("clerk", "UpdateContact", "name: '$waiting' email: 'right@example.org'");
+
+    var corrected = wishTokenIn("New links", "You are on the waiting list");
+    assertThat(scene.reason("anonymous", "OpenWaitlistLink", corrected)).isEmpty();
+
+    scene.get("$offer");
+    scene.call("clerk", "EndCustomerLinks", "name: '$waiting'");
+    scene.call("anonymous", "SendBookingLinks", "email: 'right@example.org'");
+
+    var found = wishTokenIn("Your tickets at", "It is your turn");
+    assertThat(scene.reason("anonymous", "OpenWaitlistLink", corrected)).isEqualTo("LINK_INVALID");
+    assertThat(scene.reason("anonymous", "CreateOfferSession", found)).isEmpty();
+  }
+
+  /** Returns a request with the token of the one wish in a mail. */
+  private String wishTokenIn(String subject, String heading) {
+    var text = edge.inbox.take(mail -> mail.subject().startsWith(subject)).text();
+    assertThat(text).containsIgnoringCase(heading);
+    var links = TestInbox.links(text).stream().filter(link -> link.contains("/waitlist#")).toList();
+    assertThat(links).hasSize(1);
+    return "token: '" + ApiScene.tokenOf(links.getFirst()) + "'";
+  }
+
+  @Test
   void aPayLinkOpensWhatWasReservedWhileItsReservationWasOpenAndEndsWithThat() {
     sellToACustomer();
     var link = linkOf("$kept/bill");
