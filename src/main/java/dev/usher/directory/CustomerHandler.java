@@ -81,8 +81,10 @@ final class CustomerHandler {
   }
 
   /**
-   * Staff are about to correct this user's address. The other guests of its customer whose mail
-   * goes to the same wrong address follow, and their links end. Returns their ids.
+   * Staff are about to correct this user's address. If it is the customer itself, all guests among
+   * its duplicates follow. If it is a duplicate, only the guests whose mail goes to the same wrong
+   * address do. A first address moves nobody. Ends the links of those that follow, and returns
+   * their ids.
    */
   List<String> correctWith(User user, String email) {
     var wrong = mailboxOf(user);
@@ -94,7 +96,7 @@ final class CustomerHandler {
                     hasOneContact
                         && !wrong.isEmpty()
                         && !wrong.equals(email)
-                        && mailboxOf(other).equals(wrong))
+                        && (user.mergedInto().isEmpty() || mailboxOf(other).equals(wrong)))
             .toList();
     for (var other : others) {
       users.put(BookingAddresses.endLinks(named(other, email), other.hasEmail() ? email : ""));

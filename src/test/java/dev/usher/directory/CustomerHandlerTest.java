@@ -8,6 +8,8 @@ import dev.usher.error.ErrorReason;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CustomerHandlerTest {
   private final AccountDirectoryStateFixture state = new AccountDirectoryStateFixture();
@@ -79,6 +81,40 @@ class CustomerHandlerTest {
     state.done(merge("a", "b", true));
     assertThat(together("a")).containsExactly("a");
     assertThat(together("web")).containsExactly("b", "web");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "8, new, third@example.org, third@example.org third@example.org third@example.org",
+    "8, new, '', '  '",
+    "8, old, third@example.org, new@example.org third@example.org work@example.org",
+    "7, new, third@example.org, third@example.org old@example.org work@example.org"
+  })
+  void allGuestsFollowTheAddressOfTheCustomerButNotThatOfADuplicate(
+      int version, String corrected, String email, String addresses) {
+    var house = new AccountDirectoryStateFixture(version);
+    var ids = List.of("new", "old", "work");
+    for (var id : ids) {
+      var command = save(id, true, "");
+      command.getSaveCustomerBuilder().setEmail(id + "@example.org");
+      house.done(command);
+    }
+    List.of("old", "work", "ann").forEach(id -> house.done(merge("new", id, false)));
+    var account = house.view().user("ann").orElseThrow();
+
+    var correction = DirectoryCommand.newBuilder();
+    correction
+        .getSetContactBuilder()
+        .setUserId(corrected)
+        .setEmail(email)
+        .setRemoveEmail(email.isEmpty())
+        .setByStaff(true);
+    house.done(correction);
+
+    assertThat(ids)
+        .map(id -> house.view().user(id).orElseThrow().email())
+        .containsExactly(addresses.split(" ", -1));
+    assertThat(house.view().user("ann")).contains(account);
   }
 
   @Test

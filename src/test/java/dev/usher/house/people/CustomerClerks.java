@@ -233,8 +233,9 @@ record CustomerClerks(SimulatedHouse house, Patrons patrons, ApiCaller clerk, Ap
   }
 
   /**
-   * The correction counts for all records of the customer that have the wrong address. There is
-   * none after an UpdateContact, since a late copy of that would undo it.
+   * The correction of a duplicate counts for all records that have the wrong address, and that of
+   * the customer itself for all that have any. There is none after an UpdateContact, since a late
+   * copy of that would undo it.
    */
   void correct(ModelCustomer customer, String address, List<ModelBooking> own, Runnable call) {
     var all = house.model.withDuplicates(customer.root());
@@ -252,7 +253,9 @@ record CustomerClerks(SimulatedHouse house, Patrons patrons, ApiCaller clerk, Ap
               all.stream()
                   .filter(
                       each ->
-                          each.equals(customer) || (!wrong.isEmpty() && each.address.equals(wrong)))
+                          each.equals(customer)
+                              || (!each.address.isEmpty()
+                                  && (customer.mergedInto.isEmpty() || each.address.equals(wrong))))
                   .toList();
           corrected.forEach(each -> each.address = address);
           if (corrected.stream().map(each -> each.profile.language()).distinct().count() == 1) {
