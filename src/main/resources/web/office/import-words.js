@@ -84,7 +84,7 @@ export const t = ownWords({
       ERASED: 'This person was erased here. Remove the line.',
       VALUE_INVALID: 'The value is invalid, garbled or too long, so it is left out.',
       VALUE_DAMAGED: 'A spreadsheet seems to have dropped a zero, reformatted this number or made it a date.',
-      VALUE_NOTED: 'This is no telephone number, or a second email address, so it goes into the note.',
+      VALUE_NOTED: 'This is no single telephone number, or a second email address, so it goes into the note.',
       VALUE_DIFFERS: 'The customer already has another value, which stays.',
       NOTE_CUT: 'The note has more than 500 characters, so this end is left out.',
       NAME_ONLY: 'The line has only a name. Check that it is a person.',
@@ -181,7 +181,7 @@ export const t = ownWords({
       VALUE_INVALID: 'Der Wert ist ungültig, fehlerhaft oder zu lang und wird ausgelassen.',
       VALUE_DAMAGED:
         'Eine Tabellenkalkulation hat hier wohl eine Null entfernt, die Zahl verändert oder ein Datum daraus gemacht.',
-      VALUE_NOTED: 'Das ist keine Telefonnummer oder eine zweite E-Mail-Adresse und kommt deshalb in die Notiz.',
+      VALUE_NOTED: 'Das ist keine einzelne Telefonnummer oder eine zweite E-Mail-Adresse und kommt deshalb in die Notiz.',
       VALUE_DIFFERS: 'Für diese Person ist schon ein anderer Wert gespeichert; er bleibt.',
       NOTE_CUT: 'Die Notiz hat mehr als 500 Zeichen; dieses Ende wird ausgelassen.',
       NAME_ONLY: 'Die Zeile enthält nur einen Namen. Prüfen Sie, ob es eine Person ist.',

@@ -15,9 +15,11 @@ export function Navigation() {
   useEffect(() => path.subscribe(() => setOpen(false)), []);
   const rows = site.pages.filter(maySee);
   const links = rows.filter(({ nav }) => nav);
+  // The import of customers belongs to their entry of the menu.
+  const here = path.value.replace('/import/customers', '/customers');
   const current = links
     .map((row) => row.path ?? '')
-    .filter((start) => `${path.value}/`.startsWith(`${start}/`))
+    .filter((start) => `${here}/`.startsWith(`${start}/`))
     .sort()
     .at(-1);
   /** @param {[string, string]} group */

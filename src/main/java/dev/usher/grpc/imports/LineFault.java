@@ -45,7 +45,8 @@ public enum LineFault {
   VALUE_INVALID("the value is invalid, garbled or too long, so it is left out"),
   VALUE_DAMAGED(
       "a spreadsheet seems to have dropped a zero, reformatted this number or made it a date"),
-  VALUE_NOTED("this is no telephone number, or a second email address, so it goes into the note"),
+  VALUE_NOTED(
+      "this is no single telephone number, or a second email address, so it goes into the note"),
   VALUE_DIFFERS("the customer already has another value, which stays"),
   NOTE_CUT("the note has more than " + MAX_NOTE_LENGTH + " characters, so this end is left out"),
   NAME_ONLY("the line has only a name; check that it is a person"),

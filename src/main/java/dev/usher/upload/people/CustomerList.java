@@ -1,5 +1,6 @@
 package dev.usher.upload.people;
 
+import static dev.usher.directory.AccountDirectoryLimits.MAX_TELEPHONE_LENGTH;
 import static dev.usher.upload.people.PersonColumns.COUNTRY;
 import static dev.usher.upload.people.PersonColumns.EMAIL;
 import static dev.usher.upload.people.PersonColumns.HOME;
@@ -27,6 +28,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -45,10 +47,18 @@ public final class CustomerList {
       Stream.of(NAMING, HOME, List.of(LANGUAGE, COMPANY, NOTE)).flatMap(List::stream).toList();
 
   /** These columns tell the lines of a file apart, also if they are not saved. */
+  private static final WordList TITLE = new WordList("title, salutation, anrede");
+
+  /** So does a column whose heading ends in one of these words, unless a field reads it. */
   private static final WordList MARK =
-      new WordList(
-          "customer number, customer no, customer id, member number, member no, kundennummer,"
-              + " kundennr, kunden nr, mitgliedsnummer, title, salutation, anrede");
+      new WordList("*number, *nummer, *nr, no, num, id, identifier, ref, reference, urn");
+
+  /** The place between two words of a heading such as "PatronID". */
+  private static final Pattern NEXT_WORD = Pattern.compile("(?<=\\p{Ll})(?=\\p{Lu})");
+
+  /** One telephone number among words and other numbers. A slash may follow its area code. */
+  private static final Pattern ONE_NUMBER =
+      Pattern.compile("[+(]{0,2}\\d([\\d ().-]{1,8}/)?[\\d ().-]{4,}\\d");
 
   /** What stands between two email addresses. */
   private static final Pattern NEXT_ADDRESS =
@@ -80,10 +90,7 @@ public final class CustomerList {
   private CustomerList(ImportTable table, Questions questions) {
     this.table = table;
     people = new PersonColumns(table, questions, this::cleaned);
-    marks =
-        table.filledColumns().stream()
-            .filter(index -> MARK.is(WordList.plain(table.heading(index))))
-            .toList();
+    marks = table.filledColumns().stream().filter(this::isMark).toList();
     for (int index : table.indexes(HOUSE_NUMBER)) {
       damage.put(index, Pattern.compile(FORMATTED + "|" + DATE));
     }
@@ -135,6 +142,16 @@ public final class CustomerList {
     return result.build();
   }
 
+  /** A number counts also if it is saved in the note. */
+  private boolean isMark(int index) {
+    var heading = WordList.plain(NEXT_WORD.matcher(table.heading(index)).replaceAll(" "));
+    boolean isRead =
+        Stream.concat(FIELDS.stream(), Stream.of(ID))
+            .anyMatch(field -> !field.equals(NOTE) && table.indexes(field).contains(index));
+    var lastWord = heading.substring(heading.lastIndexOf(' ') + 1);
+    return TITLE.is(heading) || (!isRead && (MARK.is(lastWord) || lastWord.endsWith("#")));
+  }
+
   private OldCustomers.Line.Builder read(TableLine line) {
     var contact = people.read(line).setUser(table.text(line, ID));
     var title = cleaned(table.text(line, NAME));
@@ -154,6 +171,10 @@ public final class CustomerList {
     people.texts(line, TELEPHONE).filter(TelephoneNumbers::isWords).forEach(read::addNotedCells);
     if (TelephoneNumbers.isWords(contact.getTelephone())) {
       contact.clearTelephone();
+    } else if (!fits(contact.getTelephone())) {
+      read.addNotedCells(contact.getTelephone());
+      contact.setTelephone(
+          people.texts(line, TELEPHONE).flatMap(CustomerList::numbers).findFirst().orElse(""));
     }
     // A customer has one telephone number and one email address, so the others go into the note.
     var notes =
@@ -183,6 +204,17 @@ public final class CustomerList {
           }
         });
     return read;
+  }
+
+  /** The cell if it is a telephone number that fits, and else such numbers in it. */
+  private static Stream<String> numbers(String cell) {
+    var parts =
+        fits(cell) ? Stream.of(cell) : ONE_NUMBER.matcher(cell).results().map(MatchResult::group);
+    return parts.filter(part -> fits(part) && TelephoneNumbers.isNumber(part));
+  }
+
+  private static boolean fits(String telephone) {
+    return telephone.codePointCount(0, telephone.length()) <= MAX_TELEPHONE_LENGTH;
   }
 
   /** A text from a column that is not headed as a note begins with its heading. */

@@ -279,10 +279,17 @@ class AddressFileTest {
 
   @Test
   void aFaultyLineStopsTheImportUnlessItIsSkippedAndADryRunSavesNobody() {
-    var lines = "Pia Lenz$n;pia@;;" + "0".repeat(41) + ";" + "x".repeat(501) + "\n;;Hof 2;040 123";
+    var lines =
+        "Pia Lenz$n;pia@;"
+            + "y".repeat(900)
+            + ";"
+            + "0".repeat(41)
+            + ";"
+            + "x".repeat(501)
+            + "\n;;Hof 2;040 123";
 
     assertThat(imported(lines))
-        .isEqualTo("1/0/0 NAME_MISSING VALUE_INVALID EMAIL_INVALID NAME_ONLY NOTE_CUT");
+        .isEqualTo("1/0/0 NAME_MISSING VALUE_NOTED VALUE_INVALID EMAIL_INVALID NAME_ONLY NOTE_CUT");
     send(file(lines).setSkipFaulty(true).setValidateOnly(true), "clerk");
     assertThat(exported("name")).isEmpty();
 

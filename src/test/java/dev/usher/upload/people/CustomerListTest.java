@@ -43,6 +43,9 @@ class CustomerListTest {
           Name;Telefon;Mobil;Sprache\\Ute Sand;-;0171 2;Deutsch | Ute Sand; 0171 2; de
           Name,Phone,Mobile\\Max Fry,ex-directory,0171 2 | Max Fry; 0171 2; Phone: ex-directory
           Name,Phone\\Max Fry,ex-directory | Max Fry; Phone: ex-directory
+          Name,Phone\\Max Fry,01482 100015 (day) / 01482 100016 (evenings after six) | Max Fry; 01482 100015; Phone: 01482 100015 (day) / 01482 100016 (evenings after six)
+          Name,Phone\\Max Fry,030/1234567 / 030/1234568 / 030/1234569 / 030/12 | Max Fry; 030/1234567; Phone: 030/1234567 / 030/1234568 / 030/1234569 / 030/12
+          Name,Phone,Mobile\\Max Fry,ask for room 214 at the desk of the care home,0171 2 | Max Fry; 0171 2; Phone: ask for room 214 at the desk of the care home
           Name,Email\\Max Fry,a@example.org / b@example.org | Max Fry; a@example.org; b@example.org
           Name;Kontakt\\Max Fry;a@example.org oder b@example.org | Max Fry; a@example.org; b@example.org
           Firma;Name;Ort\\Chor Sylt;Ute Sand;Sylt | Ute Sand; Chor Sylt / Sylt
@@ -53,6 +56,28 @@ class CustomerListTest {
     assertThat(CustomerList.read(job(file).build()).getLinesList())
         .map(CustomerListTest::text)
         .containsExactly(contact);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Cust No, 1015",
+    "Patron ID, 1015",
+    "PatronID, 1015",
+    "Account No., 1015",
+    "Kd-Nr, 1015",
+    "Mitgliedsnummer, 1015",
+    "Member #, 1015",
+    "ID, 1015",
+    "Paid, ''",
+    "No of visits, ''",
+    "House no, ''",
+    "Telefonnummer, ''",
+    "usher_id, ''"
+  })
+  void aNumberThatIsNoFieldTellsLinesApart(String heading, String mark) {
+    var file = heading + ",Name,Address\\1015,John Smith,12 Mill Lane";
+
+    assertThat(CustomerList.read(job(file).build()).getLines(0).getMark()).isEqualTo(mark);
   }
 
   @Test
