@@ -10,8 +10,14 @@ import { toCsv } from '../staff/csv.js';
 
 /** The import of customers knows these headings. */
 export const contactWords = ownWords({
-  en: { displayName: 'Name', postalAddress: 'Postal address', telephone: 'Telephone', language: 'Language' },
-  de: { displayName: 'Name', postalAddress: 'Anschrift', telephone: 'Telefon', language: 'Sprache' },
+  en: {
+    displayName: 'Name',
+    email: 'Email',
+    postalAddress: 'Postal address',
+    telephone: 'Telephone',
+    language: 'Language',
+  },
+  de: { displayName: 'Name', email: 'E-Mail', postalAddress: 'Anschrift', telephone: 'Telefon', language: 'Sprache' },
 });
 
 const FIELDS = /** @type {const} */ (['postalAddress', 'telephone', 'language']);

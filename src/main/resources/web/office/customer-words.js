@@ -26,7 +26,8 @@ export const c = ownWords({
     edit: 'Edit',
     name: 'Name',
     email: 'Email',
-    emailHint: 'A new address ends the links in earlier mails, and gets new ones. An empty field ends them too.',
+    emailHint:
+      'A new address ends the links in earlier mails, and gets new ones. An empty field ends them too. Both also count for merged duplicates, except accounts.',
     ownEmail: 'This address is the login of an account. Only its owner can change it, and nobody can remove it.',
     telephone: 'Telephone',
     needsDigits: 'A telephone number has at least three digits. Put words into the note.',
@@ -135,7 +136,7 @@ export const c = ownWords({
     name: 'Name',
     email: 'E-Mail',
     emailHint:
-      'Eine neue Adresse beendet die Links in früheren E-Mails und erhält neue. Auch ein leeres Feld beendet sie.',
+      'Eine neue Adresse beendet die Links in früheren E-Mails und erhält neue. Auch ein leeres Feld beendet sie. Beides gilt auch für zusammengeführte Dubletten, außer für Konten.',
     ownEmail: 'Mit dieser Adresse meldet sich ein Konto an. Ändern kann sie nur, wem es gehört, und entfernen niemand.',
     telephone: 'Telefon',
     needsDigits: 'Eine Telefonnummer hat mindestens drei Ziffern. Anmerkungen gehören in die Notiz.',

@@ -42,6 +42,7 @@ export const t = ownWords({
     openOrders: 'Open orders with seats here, which a cancellation ends',
     release: (label = '') => `Release of “${label}” stays`,
     tellYourself: 'Tell these customers yourself',
+    withDuplicates: 'The list includes bookings of merged duplicates whose email does not go to the customer’s address.',
     unlisted: 'Further bookings that do not fit into this list',
     askBoxOffice: 'The box office sees their names and telephone numbers at this event.',
     booking: 'Booking',
@@ -53,7 +54,7 @@ export const t = ownWords({
     text: 'Message',
     recipients: 'Emails to send',
     unreachable: 'Bookings without an email address',
-    untold: 'Bookings that the email about the cancellation may not have reached',
+    untold: 'Bookings whose customer may have missed the email about the cancellation',
     send: 'Send the message',
     sent: (n = 0) => (n === 1 ? '1 email is on its way.' : `${n} emails are on their way.`),
     cancel: 'Cancel the event',
@@ -94,6 +95,8 @@ export const t = ownWords({
     openOrders: 'Offene Bestellungen mit Plätzen hier, die eine Absage beendet',
     release: (label = '') => `Freigabe von „${label}“ bleibt`,
     tellYourself: 'Bitte selbst benachrichtigen',
+    withDuplicates:
+      'Die Liste enthält auch Buchungen zusammengeführter Dubletten, deren E-Mail nicht an die Adresse der Person geht.',
     unlisted: 'Weitere Buchungen, die nicht in diese Liste passen',
     askBoxOffice: 'Die Kasse sieht Namen und Telefonnummern bei dieser Veranstaltung.',
     booking: 'Buchung',
@@ -106,7 +109,7 @@ export const t = ownWords({
     text: 'Nachricht',
     recipients: 'Zu sendende E-Mails',
     unreachable: 'Buchungen ohne E-Mail-Adresse',
-    untold: 'Buchungen, die die E-Mail zur Absage vielleicht nicht erreicht hat',
+    untold: 'Buchungen, deren Kundschaft die E-Mail zur Absage vielleicht nicht erhalten hat',
     send: 'Nachricht senden',
     sent: (n = 0) => (n === 1 ? '1 E-Mail ist unterwegs.' : `${n} E-Mails sind unterwegs.`),
     cancel: 'Veranstaltung absagen',
@@ -178,6 +181,7 @@ function CallList({ bookings }) {
   const saved = [
     { title: t.booking, cell: (booking) => booking.number },
     { title: contactWords.displayName, cell: nameOf },
+    { title: contactWords.email, cell: ({ contact }) => contact?.email },
   ];
   /** @type {Column<Unreached>[]} */
   const shown = [
@@ -186,7 +190,8 @@ function CallList({ bookings }) {
   ];
   return html`
     <div><button type="button" class="quiet" onClick=${() => savePeople('customers-to-tell.csv', saved, rows)}><${Icon} name="download" />CSV</button></div>
-    <${Table} label=${t.tellYourself} rows=${rows} columns=${shown} />`;
+    <${Table} label=${t.tellYourself} rows=${rows} columns=${shown} />
+    <p class="hint">${t.withDuplicates}</p>`;
 }
 
 /** @param {{ count?: number }} props */

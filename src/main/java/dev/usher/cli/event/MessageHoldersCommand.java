@@ -106,6 +106,7 @@ final class MessageHoldersCommand extends ApiCommand {
         + (counts.getUnreachableCount() == 0
             ? ""
             : "\nBookings without an address: " + counts.getUnreachableCount())
+        + (counts.getUnreachableBookingsCount() == 0 ? "" : "\nTo tell by hand:")
         + counts.getUnreachableBookingsList().stream()
             .map(booking -> "\n  " + line(booking))
             .collect(Collectors.joining())
@@ -122,7 +123,8 @@ final class MessageHoldersCommand extends ApiCommand {
             booking.getName(),
             contact.getDisplayName(),
             contact.getTelephone(),
-            address)
+            address,
+            contact.getEmail())
         .filter(text -> !text.isEmpty())
         .map(Table::oneLine)
         .collect(Collectors.joining("  "));

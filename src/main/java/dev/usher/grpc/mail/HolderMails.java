@@ -41,7 +41,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 
 /** Queues the mails that staff ask for. */
 final class HolderMails {
@@ -53,6 +52,12 @@ final class HolderMails {
    * about 250 bytes, or 3,000 with the longest texts.
    */
   private static final int MAX_LIST_BYTES = 3 << 20;
+
+  /**
+   * @param count how many of a purchase's readers get mail
+   * @param passesCustomer whether the buyer's mail may not reach its customer
+   */
+  private record Reach(int count, boolean passesCustomer) {}
 
   ResendTicketsResponse resend(ResendTicketsRequest in, CallContext call) {
     var name = ResourceNames.parseBookingOrOrder(in.getName(), "name", call.fields());
@@ -164,8 +169,7 @@ final class HolderMails {
               .filter(each -> BookingStatus.hasSeats(each) || isCancelledWith(event, each))
               .toList();
       var reached =
-          call.readDirectory(
-              view -> valid.stream().map(each -> reached(view, each, event)).toList());
+          call.readDirectory(view -> valid.stream().map(each -> reach(view, each, event)).toList());
       for (int i = 0; i < valid.size(); i++) {
         add(valid.get(i), reached.get(i), counts);
       }
@@ -233,13 +237,11 @@ final class HolderMails {
         call.readDirectory(
             view ->
                 locks.stream()
-                    .filter(
-                        lock ->
-                            view.contactOf(lock.getUserId(), BookingName.ORDERS, lock.getOrderId())
-                                .filter(to -> JobMailer.isMailable(to.email()))
-                                .isPresent())
-                    .collect(Collectors.toSet()));
-    for (var lock : locks) {
+                    .map(lock -> reachOfOrder(view, lock.getUserId(), lock.getOrderId()))
+                    .toList());
+    for (int i = 0; i < locks.size(); i++) {
+      var lock = locks.get(i);
+      var reach = reached.get(i);
       var order =
           UnreachableBooking.newBuilder()
               .setName(Orders.name(lock.getOrderId()))
@@ -247,12 +249,11 @@ final class HolderMails {
       if (counts.getOpenOrdersCount() < MAX_LISTED) {
         counts.addOpenOrders(order);
       }
-      if (reached.contains(lock)) {
-        counts.setRecipientCount(counts.getRecipientCount() + 1);
-        continue;
-      }
-      counts.setUnreachableCount(counts.getUnreachableCount() + 1);
-      if (!lock.getNoCustomer()) {
+      int missed = 1 - reach.count();
+      counts
+          .setRecipientCount(counts.getRecipientCount() + reach.count())
+          .setUnreachableCount(counts.getUnreachableCount() + missed);
+      if ((missed > 0 || reach.passesCustomer()) && !lock.getNoCustomer()) {
         counts.addUnreachableBookings(
             order.setContact(ContactDetails.newBuilder().setUser(lock.getUserId())));
       }
@@ -260,14 +261,14 @@ final class HolderMails {
   }
 
   private static void add(
-      BookingRecord booking, int reached, MessageHoldersResponse.Builder counts) {
-    int missed = MailRules.readers(booking).size() - reached;
+      BookingRecord booking, Reach reach, MessageHoldersResponse.Builder counts) {
+    int missed = MailRules.readers(booking).size() - reach.count();
     if (BookingStatus.hasSeats(booking)) {
       counts
-          .setRecipientCount(counts.getRecipientCount() + reached)
+          .setRecipientCount(counts.getRecipientCount() + reach.count())
           .setUnreachableCount(counts.getUnreachableCount() + missed);
     }
-    if (missed > 0 && !booking.getCounter().getNoCustomer()) {
+    if ((missed > 0 || reach.passesCustomer()) && !booking.getCounter().getNoCustomer()) {
       counts
           .addUnreachableBookingsBuilder()
           .setContact(ContactDetails.newBuilder().setUser(booking.getUserId()))
@@ -280,14 +281,14 @@ final class HolderMails {
     }
   }
 
-  /** How many of a booking's readers get mail, or have got that of the event's cancellation. */
-  private static int reached(
+  /** Counts the readers who get mail, or have got that of the event's cancellation. */
+  private static Reach reach(
       AccountDirectoryView view, BookingRecord booking, SeatGroupView.Event event) {
     long toldMs =
         BookingStatus.hasSeats(booking)
             ? Long.MAX_VALUE
             : event.row().getCancellation().getCancelTimeMillis();
-    return (int)
+    long count =
         MailRules.readers(booking).stream()
             .map(issue -> TicketHolders.holderOfIssue(booking, issue))
             .filter(id -> view.mailboxSinceMs(id) <= toldMs)
@@ -296,6 +297,25 @@ final class HolderMails {
             .map(Contact::email)
             .filter(JobMailer::isMailable)
             .count();
+    return new Reach(
+        (int) count,
+        passesCustomer(view, booking.getUserId(), booking.getEventId(), booking.getBookingId()));
+  }
+
+  private static Reach reachOfOrder(AccountDirectoryView view, String buyerId, String orderId) {
+    var email = view.contactOf(buyerId, BookingName.ORDERS, orderId).map(Contact::email);
+    return new Reach(
+        email.filter(JobMailer::isMailable).isPresent() ? 1 : 0,
+        passesCustomer(view, buyerId, BookingName.ORDERS, orderId));
+  }
+
+  /** Whether the buyer is a duplicate, and the mail goes to another address than its customer's. */
+  private static boolean passesCustomer(
+      AccountDirectoryView view, String buyerId, String eventId, String bookingId) {
+    return view.user(buyerId).filter(buyer -> !buyer.mergedInto().isEmpty()).isPresent()
+        && !view.contactOf(buyerId, eventId, bookingId)
+            .map(Contact::email)
+            .equals(view.contactOf(buyerId).map(Contact::email));
   }
 
   private static void propose(Replica<SeatGroupView> group, MailCommand command, CallContext call) {

@@ -9,6 +9,7 @@ import dev.usher.api.customer.v1.CustomerBooking;
 import dev.usher.api.customer.v1.CustomerFile;
 import dev.usher.api.customer.v1.CustomerRecord;
 import dev.usher.api.customer.v1.SearchCustomersResponse;
+import dev.usher.api.mail.v1.MessageHoldersResponse;
 import dev.usher.api.order.v1.Bill;
 import dev.usher.api.order.v1.Order;
 import dev.usher.api.report.v1.BookingHistory;
@@ -327,6 +328,34 @@ class OneContactTest {
   }
 
   @Test
+  void aDuplicatesBookingAtAnotherAddressIsToBeToldByHandUntilItFollowsTheCustomer() {
+    var old = save("display_name: 'Una' email: 'old$n@example.org'");
+    var booking = reserve(old);
+    var link = linkOf(booking);
+    var una = merge(save("display_name: 'Una' email: 'new$n@example.org'"), old);
+    sellTo(una, "a");
+
+    var before = audience();
+    scene.call("clerk", "UpdateContact", "name: '" + una + "' email: 'third$n@example.org'");
+
+    assertThat(before.getUnreachableBookingsList())
+        .map(row -> row.getName() + " " + row.getContact().getEmail())
+        .containsExactly(booking.getName() + scene.fill(" new$n@example.org"));
+    assertThat(List.of(before.getRecipientCount(), before.getUnreachableCount()))
+        .containsExactly(2, 0);
+    assertThat(audience().getUnreachableBookingsList()).isEmpty();
+    assertThat(opens(link, booking)).isEqualTo("LINK_INVALID");
+    var path = "/tickets/" + booking.getName().replaceFirst("events/(.*)/bookings", "$1");
+    var token = scene.mailedToken(scene.fill("third$n@example.org"), path);
+    assertThat(opens(path + "#" + token, booking)).isEmpty();
+  }
+
+  private MessageHoldersResponse audience() {
+    var request = "name: '$event' subject: 'Off' text: 'Off' validate_only: true";
+    return scene.call(MessageHoldersResponse.class, "clerk", "MessageHolders", request);
+  }
+
+  @Test
   void theAddressOfAnAccountOrOfSomebodyWithoutANameIsNotRemoved() {
     var session = webGuest("guest$n@example.org");
     var remove = "remove_email: true name: ";
@@ -353,7 +382,7 @@ class OneContactTest {
   }
 
   @Test
-  void aCorrectedPurchaseCorrectsItsCustomerAndTheDuplicatesAtTheWrongAddress() {
+  void aCorrectedPurchaseCorrectsItsCustomerAndAllItsDuplicates() {
     var session = webGuest("wrong$n@example.org");
     var ann = save("name: '$guest' " + ANN);
     var elsewhere = save("email: 'work$n@example.org'");
@@ -375,16 +404,16 @@ class OneContactTest {
         "name: '" + second.getName() + "' email: '$email' correct_guest: true");
 
     assertThat(opens(link, first)).isEqualTo("LINK_INVALID");
-    assertThat(opens("#" + scene.mailedToken(scene.get("$email"), "/tickets/"), first)).isEmpty();
+    var path = "/tickets/" + first.getName().replaceFirst("events/(.*)/bookings", "$1");
+    assertThat(opens(path + "#" + scene.mailedToken(scene.get("$email"), path), first)).isEmpty();
     sellTo(ann, "c");
     var right = scene.get("$email");
-    var work = scene.fill("work$n@example.org");
     assertThat(file(ann).getBookingsList())
         .map(CustomerBooking::getEmail)
-        .containsExactlyInAnyOrder(right, right, right, work);
+        .containsExactly(right, right, right, right);
     assertThat(file(ann).getMergedList())
         .map(CustomerRecord::getEmail)
-        .containsExactly(right, work);
+        .containsExactly(right, right);
     assertThatThrownBy(() -> scene.call(session, "GetUser", "name: 'users/me'"))
         .hasMessageContaining("UNAUTHENTICATED");
   }
