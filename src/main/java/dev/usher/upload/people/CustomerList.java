@@ -46,10 +46,10 @@ public final class CustomerList {
   private static final List<TableColumn> FIELDS =
       Stream.of(NAMING, HOME, List.of(LANGUAGE, COMPANY, NOTE)).flatMap(List::stream).toList();
 
-  /** These columns tell the lines of a file apart, also if they are not saved. */
+  /** A title tells the lines of a file apart, also if it is not saved. */
   private static final WordList TITLE = new WordList("title, salutation, anrede");
 
-  /** So does a column whose heading ends in one of these words, unless a field reads it. */
+  /** A column tells lines apart if its heading ends in one of these, and no field reads it. */
   private static final WordList MARK =
       new WordList("*number, *nummer, *nr, no, num, id, identifier, ref, reference, urn");
 
