@@ -3,9 +3,13 @@ package dev.usher.house;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.house.people.SimulatedStage;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 
 /** A quick look at the simulator of the house. {@link HouseSimulationTest} plays more. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class OneSeasonTest {
   /** The cost of a seed changes with the errands. Choose another if this one exceeds the budget. */
   @Test
@@ -15,7 +19,9 @@ class OneSeasonTest {
     assertThat(run.failure()).withFailMessage(run::report).isEmpty();
   }
 
+  /** Runs first, so that the season does not also pay for loading classes and fonts. */
   @Test
+  @Order(1)
   void theStoryOfOrdersAddsUp() {
     SimulatedStage.playOrderStory();
   }
