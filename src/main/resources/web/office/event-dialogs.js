@@ -42,7 +42,8 @@ export const t = ownWords({
     openOrders: 'Open orders with seats here, which a cancellation ends',
     release: (label = '') => `Release of “${label}” stays`,
     tellYourself: 'Tell these customers yourself',
-    withDuplicates: 'The list includes bookings of merged duplicates whose email does not go to the customer’s address.',
+    withDuplicates:
+      'The list includes bookings of merged duplicates whose email does not go to the customer’s address.',
     unlisted: 'Further bookings that do not fit into this list',
     askBoxOffice: 'The box office sees their names and telephone numbers at this event.',
     booking: 'Booking',

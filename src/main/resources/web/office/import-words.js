@@ -181,7 +181,8 @@ export const t = ownWords({
       VALUE_INVALID: 'Der Wert ist ungültig, fehlerhaft oder zu lang und wird ausgelassen.',
       VALUE_DAMAGED:
         'Eine Tabellenkalkulation hat hier wohl eine Null entfernt, die Zahl verändert oder ein Datum daraus gemacht.',
-      VALUE_NOTED: 'Das ist keine einzelne Telefonnummer oder eine zweite E-Mail-Adresse und kommt deshalb in die Notiz.',
+      VALUE_NOTED:
+        'Das ist keine einzelne Telefonnummer oder eine zweite E-Mail-Adresse und kommt deshalb in die Notiz.',
       VALUE_DIFFERS: 'Für diese Person ist schon ein anderer Wert gespeichert; er bleibt.',
       NOTE_CUT: 'Die Notiz hat mehr als 500 Zeichen; dieses Ende wird ausgelassen.',
       NAME_ONLY: 'Die Zeile enthält nur einen Namen. Prüfen Sie, ob es eine Person ist.',

@@ -19,7 +19,6 @@ import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * Makes a backup from a copy, or proves that it could. Writes nothing to the target.
@@ -68,11 +67,7 @@ public record CopyReader(
         untilMs,
         (replay, head, damage) -> {
           replay.save(backup);
-          var move = store.moveBetween(history, replay.time(), untilMs);
-          return new Fetched(
-              replay.time(),
-              head.getFilesMap(),
-              Stream.concat(damage.stream(), move.stream()).toList());
+          return new Fetched(replay.time(), head.getFilesMap(), damage);
         });
   }
 

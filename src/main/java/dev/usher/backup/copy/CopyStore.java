@@ -260,15 +260,12 @@ public final class CopyStore {
     return CopyMove.parseFrom(findReadable(history + MOVE).orElse(new byte[0]));
   }
 
-  /**
-   * A sentence for the operator, if the history's copy moved to another target between the times.
-   */
-  public Optional<String> moveBetween(String history, Instant from, long untilMs)
-      throws IOException {
+  /** A sentence for the operator, if the copy has moved to another target after this time. */
+  public Optional<String> moveAfter(String history, Instant time) throws IOException {
     var move = moveOf(history);
     return move.getEntriesList().stream()
         .map(CopyEntry::getTimeMillis)
-        .filter(timeMs -> timeMs > from.toEpochMilli() && timeMs <= untilMs)
+        .filter(timeMs -> timeMs > time.toEpochMilli())
         .findAny()
         .map(
             any ->

@@ -3,6 +3,7 @@ package dev.usher.cli.operations;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.usher.backup.BackupWriter;
 import dev.usher.backup.copy.CopyReader;
 import dev.usher.backup.copy.CopyStore;
 import dev.usher.backup.copy.Generation;
@@ -184,7 +185,7 @@ public final class BackupCommands {
         generation = reader.newest(history);
         time = reader.check(generation);
       }
-      var move = store.moveBetween(history, time, Long.MAX_VALUE);
+      var move = store.moveAfter(history, time);
       if (move.isPresent()) {
         throw new IOException(move.get());
       }
@@ -265,6 +266,15 @@ public final class BackupCommands {
       try (var progress = new FetchProgress(cli.terminal())) {
         fetched = progress.reader(store, scratch).fetch(chosen, untilMs, backup);
       }
+      var move = store.moveAfter(chosen, fetched.time());
+      if (move.isPresent() && history.isEmpty()) {
+        BackupWriter.delete(backup);
+        throw new IOException(
+            move.get()
+                + ". To take the old copy and lose all since the move, add --history "
+                + chosen);
+      }
+      move.ifPresent(text -> cli.terminal().err().println("Warning: " + text));
       if (files.isPresent()) {
         writeFiles(fetched, files.get());
       }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import dev.usher.backup.SavedSnapshot;
 import dev.usher.backup.proto.CopyBatch;
+import dev.usher.cli.TestCli;
+import dev.usher.cli.command.ExitCode;
 import dev.usher.raft.Bytes;
 import dev.usher.raft.GroupId;
 import dev.usher.raft.LogEntry;
@@ -216,5 +218,33 @@ class CopyReaderTest {
     assertThat(store.generations().getFirst().began())
         .isEqualTo(first.plus(Duration.ofDays(firstLeft - 1)));
     assertThat(bucket.objects()).hasSize(12 * (days - firstLeft + 1));
+  }
+
+  @Test
+  void aSheetWhoseCopyHasMovedIsRefusedUnlessItsHistoryIsNamed() throws IOException {
+    write("a5-5");
+    var successor = bucket.copy();
+    bucket.objects().clear();
+    write("a2-3");
+    store.noteMove("/new", successor.store());
+    var directory = Files.createDirectory(scratch.resolve("old"));
+    for (var object : bucket.objects().entrySet()) {
+      new DirectoryStore(directory).put(object.getKey(), object.getValue());
+    }
+    var text = new RecoverySheet(directory.toString(), "", "", "", MemoryBucket.KEY).text();
+    var sheet = "--sheet=" + Files.writeString(scratch.resolve("sheet.txt"), text);
+    var backup = scratch.resolve("fetched");
+    var cli = new TestCli(scratch);
+
+    var refused = cli.run("", "backup", "fetch", backup.toString(), sheet);
+
+    assertThat(refused.code()).isEqualTo(ExitCode.FAILED);
+    assertThat(refused.err()).contains("has moved to /new", "--history " + OWN);
+    assertThat(backup).doesNotExist();
+
+    var taken = cli.run("", "backup", "fetch", backup.toString(), sheet, "--history=" + OWN);
+
+    assertThat(taken.code()).as(taken.err()).isZero();
+    assertThat(taken.err()).contains("has moved to /new");
   }
 }

@@ -254,6 +254,10 @@ class ContinuousCopyTest {
         fetched);
   }
 
+  private Optional<String> moveAfterTheLastChange() throws IOException {
+    return target.bucket.store().moveAfter(HISTORY, restore(Long.MAX_VALUE).fetched().time());
+  }
+
   private List<Generation> generations() throws IOException {
     return target.bucket.store().generations();
   }
@@ -583,10 +587,7 @@ class ContinuousCopyTest {
           var afterTheMove = snapshotOfTheDisk();
           target = old;
 
-          assertThat(restore(Long.MAX_VALUE).fetched().damage())
-              .singleElement()
-              .asString()
-              .contains("has moved to /new");
+          assertThat(moveAfterTheLastChange()).get().asString().contains("has moved to /new");
           setBack.run();
           seatGroup.padTo(seatGroup.lastIndex() + 9);
           bootAndExpect(BEHIND);
@@ -594,7 +595,7 @@ class ContinuousCopyTest {
           // A node that has the later entries may go on with the old target, or come back to it.
           afterTheMove.run();
           bootAndExpect(OPEN);
-          assertThat(restore(Long.MAX_VALUE).fetched().damage()).isEmpty();
+          assertThat(moveAfterTheLastChange()).isEmpty();
         });
   }
 
