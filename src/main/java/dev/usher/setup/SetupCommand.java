@@ -133,7 +133,8 @@ public final class SetupCommand implements Callable<Integer>, UsherCli.ForOperat
       names = "--history",
       paramLabel = "ID",
       description =
-          "With --restore, take the copy of an earlier cluster than the one that was opened last.")
+          "With --restore, take the copy of an earlier cluster than the one that was opened last,"
+              + " or a copy that has moved to another target.")
   String history = "";
 
   @Mixin final CommonOptions common = new CommonOptions();

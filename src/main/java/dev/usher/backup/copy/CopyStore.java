@@ -228,8 +228,8 @@ public final class CopyStore {
   }
 
   /**
-   * Notes here that a cluster copies to another target, so that a disk from before still closes.
-   * Fails within seconds.
+   * Notes at this target that the cluster copies to another one, so that an older disk still
+   * closes. The write fails within seconds if this target is down.
    *
    * @param successor the store at the new target
    * @return the name of the note; empty if the new target has no entries yet
@@ -255,12 +255,12 @@ public final class CopyStore {
     return Optional.of(name);
   }
 
-  /** Has no entries unless the history's copy has moved away from here. */
+  /** Returns the note of a move, which has no entries if the copy has never left this target. */
   CopyMove moveOf(String history) throws IOException {
     return CopyMove.parseFrom(findReadable(history + MOVE).orElse(new byte[0]));
   }
 
-  /** A sentence for the operator, if the copy has moved to another target after this time. */
+  /** Returns a sentence for the operator if the copy has moved away after this time. */
   public Optional<String> moveAfter(String history, Instant time) throws IOException {
     var move = moveOf(history);
     return move.getEntriesList().stream()

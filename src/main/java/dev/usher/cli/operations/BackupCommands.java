@@ -227,7 +227,8 @@ public final class BackupCommands {
         paramLabel = "ID",
         description =
             "Take the copy of an earlier cluster. Each restore begins a history, and the default is"
-                + " the one that was opened last.",
+                + " the one that was opened last. Naming a history also accepts a copy that has"
+                + " moved to another target.",
         order = 3)
     Optional<String> history = Optional.empty();
 
@@ -271,7 +272,7 @@ public final class BackupCommands {
         BackupWriter.delete(backup);
         throw new IOException(
             move.get()
-                + ". To take the old copy and lose all since the move, add --history "
+                + ". To take the old copy and lose all changes since the move, add --history "
                 + chosen);
       }
       move.ifPresent(text -> cli.terminal().err().println("Warning: " + text));

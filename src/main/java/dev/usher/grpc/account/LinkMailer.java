@@ -1,6 +1,8 @@
 package dev.usher.grpc.account;
 
 import static dev.usher.environment.Waiting.await;
+import static dev.usher.grpc.account.LinkFinder.TIMEOUT;
+import static dev.usher.grpc.account.LinkFinder.mailbox;
 
 import com.google.protobuf.Empty;
 import dev.usher.api.auth.v1.SendBookingLinksRequest;
@@ -26,25 +28,14 @@ import dev.usher.grpc.limit.GuestLimiter;
 import dev.usher.mail.AccountMails;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
-import dev.usher.seats.UserBookingsQuery;
-import dev.usher.seats.booking.BookingMoney;
-import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Exchanges;
-import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
-import dev.usher.seats.booking.RefundTrail;
-import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
-import dev.usher.seats.proto.WishRecord;
-import dev.usher.text.EmailAddresses;
 import dev.usher.ticket.BookingName;
-import dev.usher.ticket.BookingNumber;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -65,43 +56,15 @@ import org.slf4j.LoggerFactory;
  * address is known.
  */
 public final class LinkMailer {
-  private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final int MAX_LOOKUPS = 256;
-  private static final int MAX_BOOKINGS_PER_USER = 500;
-
-  /** Latecomers look for their tickets after the start. */
-  private static final Duration AFTER_START = Duration.ofHours(12);
-
-  private static final Comparator<Upcoming> SOONEST_FIRST =
-      Comparator.<Upcoming>comparingLong(
-              found -> found.event().map(SeatGroupView.Event::startTimeMs).orElse(Long.MAX_VALUE))
-          .thenComparing(found -> found.booking().getBookingId());
   private static final CompletionStage<Empty> ACCEPTED =
       CompletableFuture.completedStage(Empty.getDefaultInstance());
   private static final Logger log = LoggerFactory.getLogger(LinkMailer.class);
 
-  /** Why a mail lists a booking or order. */
-  private enum Reason {
-    SHOW,
-    VOUCHERS,
-    UNPAID_ORDER,
-    /** Money is owed, or the link of an order with several shows has ended. */
-    OTHER
-  }
-
-  /**
-   * @param event only with {@link Reason#SHOW}
-   */
-  private record Upcoming(
-      User user, Optional<SeatGroupView.Event> event, BookingRecord booking, Reason reason) {
-    Upcoming(User user, BookingRecord booking, Reason reason) {
-      this(user, Optional.empty(), booking, reason);
-    }
-  }
-
   private final AccountMails mails;
   private final AccountDirectoryClient directory;
   private final BookingAccess bookings;
+  private final LinkFinder finder;
   private final LinkSigners signers;
   private final GuestLimiter limits;
   private final Clock clock;
@@ -119,6 +82,7 @@ public final class LinkMailer {
     this.mails = mails;
     this.directory = bookings.directory();
     this.bookings = bookings;
+    this.finder = new LinkFinder(bookings, clock);
     this.signers = signers;
     this.limits = limits;
     this.clock = clock;
@@ -277,30 +241,14 @@ public final class LinkMailer {
   private void mailNewLinks(
       String userId, Predicate<BookingRecord> isWanted, LinkSigner signer, CallContext call) {
     Function<AccountDirectoryView, List<User>> atItsAddress =
-        view -> view.user(userId).stream().flatMap(user -> sharingMailbox(user, view)).toList();
+        view ->
+            view.user(userId).stream()
+                .flatMap(user -> LinkFinder.sharingMailbox(user, view))
+                .toList();
     var users = await(directory.read(atItsAddress, TIMEOUT));
     if (!users.isEmpty()) {
       mailLinks(users, users.getFirst().email(), isWanted, Set.of(), signer, call);
     }
-  }
-
-  /** The user, and the guests of its customer that have its address or are mailed at it. */
-  private static Stream<User> sharingMailbox(User user, AccountDirectoryView view) {
-    var others =
-        view.idsOfCustomer(user.userId()).stream()
-            .flatMap(id -> view.user(id).stream())
-            .filter(other -> other.guest() && !other.equals(user))
-            .filter(
-                other ->
-                    other.hasEmail()
-                        ? user.guest() && other.email().equals(user.email())
-                        : mailboxOf(other, view).equals(user.email()));
-    return Stream.concat(Stream.of(user), others);
-  }
-
-  /** Where mail goes about a purchase of this user that has no address of its own. */
-  private static String mailboxOf(User user, AccountDirectoryView view) {
-    return view.contactOf(user.userId(), "", "").map(Contact::email).orElse("");
   }
 
   /** Mails the buyers of these bookings and orders the links that replace the ended ones. */
@@ -308,7 +256,7 @@ public final class LinkMailer {
     offerNewLinksExceptAt("", ended, call);
   }
 
-  /** The same without those at an address that gets all its new links in another mail. */
+  /** Mails new links, except to an address that gets all its new links in another mail. */
   public void offerNewLinksExceptAt(String email, List<BookingRecord> ended, CallContext call) {
     if (!ended.isEmpty()) {
       offer("links", inBackground(call, signer -> mailNewLinks(ended, email, signer, call)));
@@ -316,8 +264,8 @@ public final class LinkMailer {
   }
 
   /**
-   * The same without the links that a reissue mails itself: that of its booking, and those in the
-   * mail of the booking's order.
+   * Mails new links, except those that a reissue mails itself: that of its booking, and those in
+   * the mail of the booking's order.
    */
   public void offerNewLinksAfterReissue(
       BookingRecord reissued, List<BookingRecord> ended, CallContext call) {
@@ -380,7 +328,7 @@ public final class LinkMailer {
     }
   }
 
-  /** One mail for all these users, in the language of the first. */
+  /** Sends one mail for all these users, in the language of the first. */
   private void mailLinks(
       List<User> users,
       String email,
@@ -388,8 +336,8 @@ public final class LinkMailer {
       Set<BookingRef> ended,
       LinkSigner signer,
       CallContext call) {
-    var found = upcoming(users, email, isWanted, ended);
-    var wishes = openWishes(users, email, signer);
+    var found = finder.purchasesAt(users, email, isWanted, ended);
+    var wishes = finder.openWishes(users, email, signer);
     // An account finds its wishes by its login, so they alone are no reason for a mail.
     boolean isNeeded =
         !found.isEmpty() || (!wishes.isEmpty() && users.stream().anyMatch(User::guest));
@@ -397,7 +345,7 @@ public final class LinkMailer {
         && isNeeded
         && (isByStaff(call) || mayMail(users.getFirst(), email, "links", call))) {
       var to = new AccountMails.Addressee(mailbox(email), users.getFirst().language());
-      var unused = mails.newLinks(to, describe(wishes, found, signer));
+      var unused = mails.newLinks(to, finder.describe(wishes, found, signer));
     }
   }
 
@@ -455,32 +403,17 @@ public final class LinkMailer {
         inBackground(
             call,
             signer -> {
-              var users = owners(in.getEmail(), email);
-              var found = upcoming(users, email, any -> true, Set.of());
-              var wishes = openWishes(users, email, signer);
+              var users = finder.owners(in.getEmail(), email);
+              var found = finder.purchasesAt(users, email, any -> true, Set.of());
+              var wishes = finder.openWishes(users, email, signer);
               if (!found.isEmpty() || !wishes.isEmpty()) {
                 var reader = found.isEmpty() ? users.getFirst() : found.getFirst().user();
                 var to =
                     new AccountMails.Addressee(
                         email, language.isEmpty() ? reader.language() : language);
-                var unused = mails.findMyTickets(to, describe(wishes, found, signer));
+                var unused = mails.findMyTickets(to, finder.describe(wishes, found, signer));
               }
             }));
-  }
-
-  private List<User> owners(String typed, String email) {
-    Function<AccountDirectoryView, List<User>> owners =
-        view ->
-            Stream.concat(
-                    CredentialFormat.account(view, typed).stream(),
-                    view.guestsByEmail(email).limit(BookingAccess.MAX_GUESTS))
-                .flatMap(
-                    user ->
-                        user.email().equals(email) ? sharingMailbox(user, view) : Stream.of(user))
-                .filter(user -> !user.account().getDisabled())
-                .distinct()
-                .toList();
-    return await(directory.read(owners, TIMEOUT));
   }
 
   /** An order that has bought gift vouchers. */
@@ -493,181 +426,11 @@ public final class LinkMailer {
         inBackground(
             call,
             signer -> {
-              var found =
-                  bookings.first(
-                      owners(email, email),
-                      (view, user) ->
-                          view
-                              .bookingsOf(
-                                  UserBookingsQuery.newestOrders(
-                                      user.userId(), MAX_BOOKINGS_PER_USER))
-                              .stream()
-                              .filter(
-                                  order ->
-                                      Orders.isPaid(order)
-                                          && order.getOrder().getGiftsCount() > 0
-                                          && goesTo(email, user, order, Set.of()))
-                              .map(
-                                  order ->
-                                      new GiftOrder(
-                                          order,
-                                          signer.bookingLink(user, order).pathAndFragment())),
-                      Comparator.comparingLong(each -> -each.order().getCreateTimeMillis()),
-                      AccountMails.MAX_BOOKINGS,
-                      TIMEOUT);
+              var found = finder.giftOrders(email, signer);
               if (!found.isEmpty()) {
                 work.accept(found);
               }
             }));
-  }
-
-  private static boolean goesTo(
-      String email, User user, BookingRecord booking, Set<User> atCustomersAddress) {
-    var address = user.addressOf(booking.getEventId(), booking.getBookingId()).getEmail();
-    return address.isEmpty()
-        ? atCustomersAddress.contains(user)
-        : mailbox(address).equals(mailbox(email));
-  }
-
-  /** Those of these users' bookings that go to this address. */
-  private List<Upcoming> upcoming(
-      List<User> users, String email, Predicate<BookingRecord> isWanted, Set<BookingRef> ended) {
-    long fromMs = clock.millis() - AFTER_START.toMillis();
-    var withoutAddress = users.stream().filter(user -> !user.hasEmail()).toList();
-    Set<User> atCustomersAddress =
-        withoutAddress.isEmpty()
-            ? Set.of()
-            : await(
-                directory.read(
-                    view ->
-                        withoutAddress.stream()
-                            .filter(user -> mailboxOf(user, view).equals(email))
-                            .collect(Collectors.toSet()),
-                    TIMEOUT));
-    return bookings.first(
-        users,
-        (view, user) ->
-            purchases(view, user, fromMs, ended)
-                .filter(
-                    found ->
-                        goesTo(email, user, found.booking(), atCustomersAddress)
-                            && isWanted.test(found.booking())),
-        SOONEST_FIRST,
-        AccountMails.MAX_BOOKINGS,
-        TIMEOUT);
-  }
-
-  private static Stream<Upcoming> upcoming(SeatGroupView view, User user, long fromMs) {
-    var userId = user.userId();
-    return Stream.concat(
-            view.bookingsOf(UserBookingsQuery.newest(userId, MAX_BOOKINGS_PER_USER)).stream(),
-            view.bookingsSentTo(userId).stream()
-                .filter(booking -> !TicketHolders.seatsOf(booking, userId).isEmpty()))
-        .filter(BookingStatus::hasSeats)
-        .flatMap(
-            booking ->
-                view
-                    .event(booking.getEventId())
-                    .filter(event -> event.startTimeMs() >= fromMs)
-                    .map(event -> new Upcoming(user, Optional.of(event), booking, Reason.SHOW))
-                    .stream());
-  }
-
-  /**
-   * Lists a purchase for its vouchers, and for another reason only if it has no coming show.
-   *
-   * @param ended purchases whose links have just ended
-   */
-  private static Stream<Upcoming> purchases(
-      SeatGroupView view, User user, long fromMs, Set<BookingRef> ended) {
-    var found = new ArrayList<>(upcoming(view, user, fromMs).toList());
-    TheftReports.unpaidOrders(view, user)
-        .forEach(each -> found.add(new Upcoming(user, each, Reason.UNPAID_ORDER)));
-    var listed =
-        found.stream().map(each -> Exchanges.refOf(each.booking())).collect(Collectors.toSet());
-    var newest = UserBookingsQuery.newest(user.userId(), MAX_BOOKINGS_PER_USER);
-    for (var query : List.of(newest, newest.atEvent(BookingName.ORDERS))) {
-      for (var each : view.bookingsOf(query)) {
-        var ref = Exchanges.refOf(each);
-        boolean isEndedOrder = ended.contains(ref) && each.getOrder().getPartsCount() > 1;
-        if (hasVouchers(each)) {
-          found.add(new Upcoming(user, each, Reason.VOUCHERS));
-        } else if ((isEndedOrder || hasDebt(each)) && !listed.contains(ref)) {
-          found.add(new Upcoming(user, each, Reason.OTHER));
-        }
-      }
-    }
-    return found.stream();
-  }
-
-  private static boolean hasVouchers(BookingRecord booking) {
-    return Orders.giftsMinor(booking) > 0
-        || RefundTrail.alone(booking)
-                .sum(share -> share.destination() == RefundTrail.Destination.CREDIT)
-            > 0;
-  }
-
-  /** Whether either side owes money. */
-  private static boolean hasDebt(BookingRecord booking) {
-    return BookingMoney.due(booking) > 0 || Invoices.open(booking) > 0;
-  }
-
-  /** The link of a wish can give its guest's session, so it goes only to the user's own address. */
-  private List<AccountMails.FoundWish> openWishes(
-      List<User> users, String email, LinkSigner signer) {
-    return bookings.first(
-        users.stream().filter(user -> mailbox(user.email()).equals(mailbox(email))).toList(),
-        (view, user) ->
-            view.waitlist().ofUser(user.userId()).stream()
-                .flatMap(wish -> describeIfOpen(wish, user, view, signer).stream()),
-        Comparator.comparing(AccountMails.FoundWish::start),
-        AccountMails.MAX_BOOKINGS,
-        TIMEOUT);
-  }
-
-  private Optional<AccountMails.FoundWish> describeIfOpen(
-      WishRecord wish, User owner, SeatGroupView view, LinkSigner signer) {
-    var eventId = wish.getEventId();
-    boolean hasOffer = view.hold(eventId, wish.getWishId()).isPresent();
-    if (!hasOffer && wish.getState() != WishRecord.State.STATE_WAITING) {
-      return Optional.empty();
-    }
-    var owned = new WaitlistTokens.OwnedWish(owner, eventId, wish.getWishId());
-    return view.event(eventId)
-        .map(
-            event ->
-                new AccountMails.FoundWish(
-                    event.displayName(),
-                    Instant.ofEpochMilli(event.startTimeMs()).atZone(event.zone(clock.getZone())),
-                    hasOffer,
-                    WaitlistTokens.link(eventId, new WaitlistTokens(signer).of(owned))));
-  }
-
-  /** The wishes come first, because an offer runs out soon. */
-  private List<AccountMails.Found> describe(
-      List<AccountMails.FoundWish> wishes, List<Upcoming> all, LinkSigner signer) {
-    return Stream.concat(wishes.stream(), all.stream().map(found -> describe(found, signer)))
-        .toList();
-  }
-
-  private AccountMails.Found describe(Upcoming found, LinkSigner signer) {
-    var eventId = found.booking().getEventId();
-    var number = BookingNumber.of(eventId, found.booking().getBookingId());
-    var link = signer.bookingLink(found.user(), found.booking()).pathAndFragment();
-    return switch (found.reason()) {
-      case SHOW -> {
-        var event = found.event().orElseThrow();
-        yield new AccountMails.FoundBooking(
-            event.displayName(),
-            Instant.ofEpochMilli(event.startTimeMs()).atZone(event.zone(clock.getZone())),
-            event.venueDisplayName(),
-            number,
-            link);
-      }
-      case VOUCHERS -> new AccountMails.FoundVouchers(number, link);
-      case UNPAID_ORDER -> new AccountMails.FoundUnpaidOrder(number, link);
-      case OTHER -> new AccountMails.FoundPurchase(Orders.isOrder(eventId), number, link);
-    };
   }
 
   /** Checks the limits, and starts the work without waiting for it. */
@@ -721,11 +484,6 @@ public final class LinkMailer {
   private static AccountMails.Addressee addressee(User user, String language) {
     return new AccountMails.Addressee(
         mailbox(user.email()), language.isEmpty() ? user.language() : language);
-  }
-
-  /** Releases stored addresses with brackets and invisible characters, which no relay takes. */
-  private static String mailbox(String stored) {
-    return EmailAddresses.find(stored).orElse(stored);
   }
 
   private static String language(String typed) {

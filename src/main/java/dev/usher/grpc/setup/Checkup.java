@@ -40,8 +40,8 @@ public record Checkup(
         new ArrayList<>(NodeFindings.of(reports, environment.monotonicMillis() - startMs));
     var problems = new ArrayList<>(own.problems());
     if (isClosed.getAsBoolean()) {
-      // The stored reports are those of the lost cluster. A node that is closed for good cannot
-      // open.
+      // The stored reports are those of the lost cluster.
+      // The advice to open is wrong for a node that the copy has closed for good.
       var closed = Diagnosis.SALES_CLOSED.of();
       if (problems.stream().noneMatch(one -> one.getSubject().equals(closed.getSubject()))) {
         problems.add(closed);

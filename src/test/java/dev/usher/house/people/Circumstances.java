@@ -383,7 +383,7 @@ final class Circumstances {
             .anyMatch(buyer -> buyer != null && recovered.contains(buyer.caller.name));
   }
 
-  /** Such a guest has had its one session before it could buy anything that is reported. */
+  /** A waiting list's guest gets its only session before it buys, and so before any report. */
   boolean mayHaveLostTheSessionOfALink(Call call) {
     return house.customers.values().stream()
         .anyMatch(

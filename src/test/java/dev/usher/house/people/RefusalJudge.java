@@ -237,6 +237,7 @@ final class RefusalJudge {
         "PayReservation QuoteOrder CreateOrder",
         call ->
             (call.is("PayReservation") || call.has("bill"))
+                && known.booking(call).findAny().isPresent()
                 && known.booking(call).distinct().mapToLong(ModelBooking::total).sum()
                     < ModelOrder.SMALLEST_CHARGE);
     var vouchers = ORDERS + "GetVoucherPdf ReturnVoucher VoidVoucher PayOutVoucher";

@@ -139,9 +139,10 @@ record TelephoneOrders(
     try (var errand = next.take()) {
       BookingHistory history =
           clerk.call(GetBookingHistoryRequest.newBuilder().setName(moved.getName()));
+      var number = old.user().isEmpty() ? old.telephone : history.getBuyerTelephone();
       Expect.equal(
           history.getTelephone(),
-          old.user().isEmpty() ? old.telephone : history.getBuyerTelephone(),
+          house.model.isErased(old.user()) ? "" : number,
           "the number of %s",
           moved.getName());
     }

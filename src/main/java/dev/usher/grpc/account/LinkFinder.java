@@ -1,0 +1,287 @@
+package dev.usher.grpc.account;
+
+import static dev.usher.environment.Waiting.await;
+
+import dev.usher.auth.CredentialFormat;
+import dev.usher.auth.link.LinkSigner;
+import dev.usher.auth.link.WaitlistTokens;
+import dev.usher.directory.AccountDirectoryView;
+import dev.usher.directory.AccountDirectoryView.User;
+import dev.usher.directory.Contact;
+import dev.usher.grpc.account.LinkMailer.GiftOrder;
+import dev.usher.mail.AccountMails;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.UserBookingsQuery;
+import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Invoices;
+import dev.usher.seats.booking.Orders;
+import dev.usher.seats.booking.RefundTrail;
+import dev.usher.seats.booking.TicketHolders;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRef;
+import dev.usher.seats.proto.WishRecord;
+import dev.usher.text.EmailAddresses;
+import dev.usher.ticket.BookingName;
+import dev.usher.ticket.BookingNumber;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Finds what a mail with links lists for an address: its purchases and its open wishes. Its calls
+ * block.
+ *
+ * @param clock in the zone of venues that have none of their own
+ */
+record LinkFinder(BookingAccess bookings, Clock clock) {
+  static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final int MAX_BOOKINGS_PER_USER = 500;
+
+  /** Latecomers look for their tickets after the start. */
+  private static final Duration AFTER_START = Duration.ofHours(12);
+
+  private static final Comparator<Listed> SOONEST_FIRST =
+      Comparator.<Listed>comparingLong(
+              found -> found.event().map(SeatGroupView.Event::startTimeMs).orElse(Long.MAX_VALUE))
+          .thenComparing(found -> found.booking().getBookingId());
+
+  /** Why a mail lists a booking or order. */
+  enum Reason {
+    SHOW,
+    VOUCHERS,
+    UNPAID_ORDER,
+    /** Money is owed, or the link of an order with several shows has ended. */
+    OTHER
+  }
+
+  /**
+   * @param event only with {@link Reason#SHOW}
+   */
+  record Listed(
+      User user, Optional<SeatGroupView.Event> event, BookingRecord booking, Reason reason) {
+    Listed(User user, BookingRecord booking, Reason reason) {
+      this(user, Optional.empty(), booking, reason);
+    }
+  }
+
+  List<User> owners(String typed, String email) {
+    Function<AccountDirectoryView, List<User>> owners =
+        view ->
+            Stream.concat(
+                    CredentialFormat.account(view, typed).stream(),
+                    view.guestsByEmail(email).limit(BookingAccess.MAX_GUESTS))
+                .flatMap(
+                    user ->
+                        user.email().equals(email) ? sharingMailbox(user, view) : Stream.of(user))
+                .filter(user -> !user.account().getDisabled())
+                .distinct()
+                .toList();
+    return await(bookings.directory().read(owners, TIMEOUT));
+  }
+
+  /** The user, and the guests of its customer that have its address or are mailed at it. */
+  static Stream<User> sharingMailbox(User user, AccountDirectoryView view) {
+    var others =
+        view.idsOfCustomer(user.userId()).stream()
+            .flatMap(id -> view.user(id).stream())
+            .filter(other -> other.guest() && !other.equals(user))
+            .filter(
+                other ->
+                    other.hasEmail()
+                        ? user.guest() && other.email().equals(user.email())
+                        : mailboxOf(other, view).equals(user.email()));
+    return Stream.concat(Stream.of(user), others);
+  }
+
+  /** Where mail goes about a purchase of this user that has no address of its own. */
+  private static String mailboxOf(User user, AccountDirectoryView view) {
+    return view.contactOf(user.userId(), "", "").map(Contact::email).orElse("");
+  }
+
+  /** Returns the newest orders with gifts that go to this address. */
+  List<GiftOrder> giftOrders(String email, LinkSigner signer) {
+    return bookings.first(
+        owners(email, email),
+        (view, user) ->
+            view
+                .bookingsOf(UserBookingsQuery.newestOrders(user.userId(), MAX_BOOKINGS_PER_USER))
+                .stream()
+                .filter(
+                    order ->
+                        Orders.isPaid(order)
+                            && order.getOrder().getGiftsCount() > 0
+                            && goesTo(email, user, order, Set.of()))
+                .map(
+                    order ->
+                        new GiftOrder(order, signer.bookingLink(user, order).pathAndFragment())),
+        Comparator.comparingLong(each -> -each.order().getCreateTimeMillis()),
+        AccountMails.MAX_BOOKINGS,
+        TIMEOUT);
+  }
+
+  private static boolean goesTo(
+      String email, User user, BookingRecord booking, Set<User> atCustomersAddress) {
+    var address = user.addressOf(booking.getEventId(), booking.getBookingId()).getEmail();
+    return address.isEmpty()
+        ? atCustomersAddress.contains(user)
+        : mailbox(address).equals(mailbox(email));
+  }
+
+  /** Those of these users' bookings that go to this address. */
+  List<Listed> purchasesAt(
+      List<User> users, String email, Predicate<BookingRecord> isWanted, Set<BookingRef> ended) {
+    long fromMs = clock.millis() - AFTER_START.toMillis();
+    var withoutAddress = users.stream().filter(user -> !user.hasEmail()).toList();
+    Set<User> atCustomersAddress =
+        withoutAddress.isEmpty()
+            ? Set.of()
+            : await(
+                bookings
+                    .directory()
+                    .read(
+                        view ->
+                            withoutAddress.stream()
+                                .filter(user -> mailboxOf(user, view).equals(email))
+                                .collect(Collectors.toSet()),
+                        TIMEOUT));
+    return bookings.first(
+        users,
+        (view, user) ->
+            purchases(view, user, fromMs, ended)
+                .filter(
+                    found ->
+                        goesTo(email, user, found.booking(), atCustomersAddress)
+                            && isWanted.test(found.booking())),
+        SOONEST_FIRST,
+        AccountMails.MAX_BOOKINGS,
+        TIMEOUT);
+  }
+
+  private static Stream<Listed> upcoming(SeatGroupView view, User user, long fromMs) {
+    var userId = user.userId();
+    return Stream.concat(
+            view.bookingsOf(UserBookingsQuery.newest(userId, MAX_BOOKINGS_PER_USER)).stream(),
+            view.bookingsSentTo(userId).stream()
+                .filter(booking -> !TicketHolders.seatsOf(booking, userId).isEmpty()))
+        .filter(BookingStatus::hasSeats)
+        .flatMap(
+            booking ->
+                view
+                    .event(booking.getEventId())
+                    .filter(event -> event.startTimeMs() >= fromMs)
+                    .map(event -> new Listed(user, Optional.of(event), booking, Reason.SHOW))
+                    .stream());
+  }
+
+  /**
+   * Lists a purchase for its vouchers, and for another reason only if it has no coming show.
+   *
+   * @param ended purchases whose links have just ended
+   */
+  private static Stream<Listed> purchases(
+      SeatGroupView view, User user, long fromMs, Set<BookingRef> ended) {
+    var found = new ArrayList<>(upcoming(view, user, fromMs).toList());
+    TheftReports.unpaidOrders(view, user)
+        .forEach(each -> found.add(new Listed(user, each, Reason.UNPAID_ORDER)));
+    var listed =
+        found.stream().map(each -> Exchanges.refOf(each.booking())).collect(Collectors.toSet());
+    var newest = UserBookingsQuery.newest(user.userId(), MAX_BOOKINGS_PER_USER);
+    for (var query : List.of(newest, newest.atEvent(BookingName.ORDERS))) {
+      for (var each : view.bookingsOf(query)) {
+        var ref = Exchanges.refOf(each);
+        boolean isEndedOrder = ended.contains(ref) && each.getOrder().getPartsCount() > 1;
+        if (hasVouchers(each)) {
+          found.add(new Listed(user, each, Reason.VOUCHERS));
+        } else if ((isEndedOrder || hasDebt(each)) && !listed.contains(ref)) {
+          found.add(new Listed(user, each, Reason.OTHER));
+        }
+      }
+    }
+    return found.stream();
+  }
+
+  private static boolean hasVouchers(BookingRecord booking) {
+    return Orders.giftsMinor(booking) > 0
+        || RefundTrail.alone(booking)
+                .sum(share -> share.destination() == RefundTrail.Destination.CREDIT)
+            > 0;
+  }
+
+  /** Whether either side owes money. */
+  private static boolean hasDebt(BookingRecord booking) {
+    return BookingMoney.due(booking) > 0 || Invoices.open(booking) > 0;
+  }
+
+  /** The link of a wish can give its guest's session, so it goes only to the user's own address. */
+  List<AccountMails.FoundWish> openWishes(List<User> users, String email, LinkSigner signer) {
+    return bookings.first(
+        users.stream().filter(user -> mailbox(user.email()).equals(mailbox(email))).toList(),
+        (view, user) ->
+            view.waitlist().ofUser(user.userId()).stream()
+                .flatMap(wish -> describeIfOpen(wish, user, view, signer).stream()),
+        Comparator.comparing(AccountMails.FoundWish::start),
+        AccountMails.MAX_BOOKINGS,
+        TIMEOUT);
+  }
+
+  private Optional<AccountMails.FoundWish> describeIfOpen(
+      WishRecord wish, User owner, SeatGroupView view, LinkSigner signer) {
+    var eventId = wish.getEventId();
+    boolean hasOffer = view.hold(eventId, wish.getWishId()).isPresent();
+    if (!hasOffer && wish.getState() != WishRecord.State.STATE_WAITING) {
+      return Optional.empty();
+    }
+    var owned = new WaitlistTokens.OwnedWish(owner, eventId, wish.getWishId());
+    return view.event(eventId)
+        .map(
+            event ->
+                new AccountMails.FoundWish(
+                    event.displayName(),
+                    Instant.ofEpochMilli(event.startTimeMs()).atZone(event.zone(clock.getZone())),
+                    hasOffer,
+                    WaitlistTokens.link(eventId, new WaitlistTokens(signer).of(owned))));
+  }
+
+  /** The wishes come first, because an offer runs out soon. */
+  List<AccountMails.Found> describe(
+      List<AccountMails.FoundWish> wishes, List<Listed> all, LinkSigner signer) {
+    return Stream.concat(wishes.stream(), all.stream().map(found -> describe(found, signer)))
+        .toList();
+  }
+
+  private AccountMails.Found describe(Listed found, LinkSigner signer) {
+    var eventId = found.booking().getEventId();
+    var number = BookingNumber.of(eventId, found.booking().getBookingId());
+    var link = signer.bookingLink(found.user(), found.booking()).pathAndFragment();
+    return switch (found.reason()) {
+      case SHOW -> {
+        var event = found.event().orElseThrow();
+        yield new AccountMails.FoundBooking(
+            event.displayName(),
+            Instant.ofEpochMilli(event.startTimeMs()).atZone(event.zone(clock.getZone())),
+            event.venueDisplayName(),
+            number,
+            link);
+      }
+      case VOUCHERS -> new AccountMails.FoundVouchers(number, link);
+      case UNPAID_ORDER -> new AccountMails.FoundUnpaidOrder(number, link);
+      case OTHER -> new AccountMails.FoundPurchase(Orders.isOrder(eventId), number, link);
+    };
+  }
+
+  /** Releases stored addresses with brackets and invisible characters, which no relay takes. */
+  static String mailbox(String stored) {
+    return EmailAddresses.find(stored).orElse(stored);
+  }
+}
