@@ -121,6 +121,8 @@ public enum ClusterFeature {
   ONE_CONTACT(ClusterVersion.V8),
   /** A report of theft ends links in the system group, and a reservation knows when it closed. */
   ENDED_LINKS(ClusterVersion.V8),
+  /** One order changes or ends all dates of a subscription, and a reserved date keeps its share. */
+  REBOOKINGS(ClusterVersion.V8),
   /** Any booking can have several payments, not only one of the counter. */
   PAYMENT_ROWS(ClusterVersion.V6);
 

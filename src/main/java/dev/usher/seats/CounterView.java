@@ -17,6 +17,9 @@ public interface CounterView {
    */
   SeatResult quote(CreateHold seats, long revision, long nowMs);
 
+  /** The same if some seats that are taken count as free. */
+  SeatResult quote(CreateHold seats, List<String> ownSeatIds, long revision, long nowMs);
+
   /** The reservations that are not paid yet. */
   List<BookingRecord> reservations(Page page);
 

@@ -70,7 +70,7 @@ final class SubscriptionPrice {
     for (var ticket : dates.getFirst().tickets()) {
       var price = Subscriptions.priceOf(series, ticket.category(), ticket.kindId());
       if (price.isEmpty()) {
-        return Optional.of(notSold(ticket));
+        return Optional.of(Subscriptions.notSold(ticket.seatId(), ticket.category(), ticket.kindId()));
       }
       share(price.get().getPriceMinor(), subscription.getPricesMinorCount(), dates);
       subscription.addPricesMinor(price.get().getPriceMinor());
@@ -109,18 +109,5 @@ final class SubscriptionPrice {
           .setListedMinor(ticket.listedMinor())
           .setAmountMinor(minor);
     }
-  }
-
-  private static Refusal notSold(Ticket ticket) {
-    var kind = ticket.kindId().isEmpty() ? TicketPrice.FULL : ticket.kindId();
-    return BookingRefusals.of(
-        ErrorReason.KIND_NOT_SOLD.name(),
-        "The series has no price for the kind '" + kind + "' in " + ticket.category() + ".",
-        "kind",
-        kind,
-        "seat",
-        ticket.seatId(),
-        "category",
-        ticket.category());
   }
 }

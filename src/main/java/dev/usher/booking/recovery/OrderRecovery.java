@@ -137,6 +137,10 @@ public record OrderRecovery(SeatGroups seats) implements RecoveryTask<OrderRecov
   }
 
   private static CompletionStage<?> end(Item item, StoredOrder order, OrderSaga saga) {
+    if (Orders.isRebooking(order.terms())) {
+      // Its mail comes with the last date, so the dates end in their order.
+      return saga.finish(order);
+    }
     return switch (item) {
       case Undelivered paid -> saga.finish(order);
       case LockedHold hold -> saga.endLock(order, hold.part());

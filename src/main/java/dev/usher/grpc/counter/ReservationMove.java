@@ -1,5 +1,7 @@
 package dev.usher.grpc.counter;
 
+import dev.usher.replica.ClusterFeature;
+import dev.usher.booking.order.FreeChange;
 import dev.usher.booking.ResourceIds;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
@@ -38,9 +40,41 @@ record ReservationMove(BookingRecord old, ChangeReservation change, CallContext 
     boolean isRepeated = call.read(eventId, view -> view.booking(eventId, bookingId).isPresent());
     if (!isRepeated) {
       prepare(sale);
+      if (!old.getSeriesId().isEmpty() && isInSameCurrency(eventId) && ClusterFeature.REBOOKINGS.isOn(call.seats().all())) {
+        sale = asDateOfSubscription(sale.toBuilder()).build();
+      }
     }
     var done = call.propose("", SeatCommand.newBuilder().setSellTickets(sale).build());
     return finish(done.getBooking());
+  }
+
+  /**
+   * The new date stays in the subscription and keeps its deadline. It costs what it would cost in an
+   * exchange after paying.
+   */
+  private SellTickets.Builder asDateOfSubscription(SellTickets.Builder sale) {
+    var seats = sale.getSeats();
+    var eventId = seats.getEventId();
+    var quote =
+        call.read(eventId, view -> view.counter().quote(seats, view.revision(), view.timeMs()));
+    if (quote.hasRefusal()) {
+      throw ApiErrors.refusal(quote.getRefusal());
+    }
+    var hold = quote.getDone().getHold();
+    var change =
+        call.readStale(old.getEventId(), view -> new FreeChange(old, Reservations.lines(old), view));
+    sale.addAllShares(
+        change.take(
+            call.readStale(eventId, view -> FreeChange.tickets(eventId, hold.getLinesList(), view))));
+    if (seats.hasBest()) {
+      sale.getSeatsBuilder().clearBest().addAllSeatIds(hold.getSeatIdsList());
+    }
+    long deadlineMs = old.getCounter().getPayByMillis();
+    if (sale.getPayByMillis() == 0
+        && deadlineMs < call.readStale(eventId, view -> view.event(eventId)).orElseThrow().startTimeMs()) {
+      sale.setPayByMillis(deadlineMs);
+    }
+    return sale.setSeriesId(old.getSeriesId());
   }
 
   private boolean isInSameCurrency(String eventId) {

@@ -1,6 +1,7 @@
 package dev.usher.grpc.order;
 
 import static dev.usher.environment.Waiting.await;
+import dev.usher.api.booking.v1.SeatMap;
 
 import com.google.protobuf.ByteString;
 import com.google.rpc.Code;
@@ -57,7 +58,7 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
   private static final int MAX_BOOKINGS = 100;
 
   /** The series, and the seats that it keeps for the caller. */
-  private record Offer(SeriesRecord series, List<String> kept) {
+  record Offer(SeriesRecord series, List<String> kept) {
     boolean has(SeatGroupView.Seat seat) {
       boolean isOpen =
           seat.block().isEmpty()
@@ -128,17 +129,10 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
     var eventIds = chosen(in.getEventsList(), offer.series(), call);
     var halls = eventIds.stream().map(id -> Hall.read(id, call)).toList();
     var open = Hall.inAll(halls, offer::has);
-    var taken = new BitSet();
-    halls.getFirst().seats().stream()
-        .filter(seat -> !open.contains(seat.seatId()))
-        .forEach(seat -> taken.set(seat.position()));
     var answer =
         SeriesSeats.newBuilder()
+            .setMap(halls.getFirst().mapOf(open))
             .addAllKeptSeatIds(offer.kept().stream().filter(open::contains).toList());
-    answer
-        .getMapBuilder()
-        .setSeatingPlan(ResourceNames.seatingPlan(halls.getFirst().planId()))
-        .setBooked(ByteString.copyFrom(taken.toByteArray()));
     if (call.user().isPresent()) {
       reservationIn(offer.series(), halls, call).ifPresent(answer::setReservation);
     }
@@ -193,6 +187,18 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
                               view.seatMap(eventId)
                                   .map(map -> new Hall(event, map.planId(), view.seats(eventId)))));
       return found.orElseThrow(() -> ApiErrors.notFound(ResourceNames.event(eventId)));
+    }
+
+    /** Shows all other seats as booked. */
+    SeatMap mapOf(Set<String> openIds) {
+      var taken = new BitSet();
+      seats.stream()
+          .filter(seat -> !openIds.contains(seat.seatId()))
+          .forEach(seat -> taken.set(seat.position()));
+      return SeatMap.newBuilder()
+          .setSeatingPlan(ResourceNames.seatingPlan(planId))
+          .setBooked(ByteString.copyFrom(taken.toByteArray()))
+          .build();
     }
 
     /** The ids of the seats that fit at every date. */

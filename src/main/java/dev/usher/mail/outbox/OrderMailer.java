@@ -43,7 +43,7 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
   /**
    * Of all parts together; as many as the largest booking has. The others have only their links.
    */
-  private static final int MAX_PRINTED_TICKETS = 100;
+  static final int MAX_PRINTED_TICKETS = 100;
 
   /** For a step that the request itself makes at once. The mails behind this one wait too. */
   private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -55,7 +55,7 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
     return Orders.isOrder(job.getEventId())
         || job.getForOrder()
         || job.getKind() == MailJob.Kind.KIND_CREDIT
-        || job.getKind() == MailJob.Kind.KIND_OWED;
+        || job.getKind() == MailJob.Kind.KIND_OWED || job.getKind() == MailJob.Kind.KIND_SUBSCRIPTION;
   }
 
   /**
@@ -66,7 +66,8 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
     var sinceMs =
         switch (job.getKind()) {
           case KIND_REFUND, KIND_CANCELLED -> refundUnderWaySinceMs();
-          case KIND_RESERVATION ->
+          case KIND_SUBSCRIPTION -> new SubscriptionMailer(this).refundUnderWaySinceMs();
+ case KIND_RESERVATION ->
               Orders.isOrder(job.getEventId())
                   ? lockUnderWaySinceMs()
                   : keepingUnderWaySinceMs(nowMs);
@@ -124,6 +125,9 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
 
   /** As {@link JobMailer#prepare}. */
   Supplier<Optional<Letter>> prepare(Addressee to) {
+    if (job.getKind() == MailJob.Kind.KIND_SUBSCRIPTION) {
+      return new SubscriptionMailer(this).prepare(to);
+    }
     if (job.getForOrder()) {
       var notice = noticeForOrder(to);
       return () -> notice;
@@ -192,7 +196,7 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
   /**
    * Codes that were renewed since the recipient was read must not go to the address of that time.
    */
-  private void requireSameAddress(Addressee to) {
+  void requireSameAddress(Addressee to) {
     if (mailer.readAgain(to, job).filter(now -> !now.address().equals(to.address())).isPresent()) {
       throw new IllegalStateException("the address has just changed");
     }
@@ -275,7 +279,7 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
     return new RefundParagraphs(mailer.await(seats.refundsOf(booking, TIMEOUT)), links(to));
   }
 
-  private Function<BookingRecord, Optional<String>> links(Addressee to) {
+  Function<BookingRecord, Optional<String>> links(Addressee to) {
     var signer = mailer.signer();
     var key = User.bookingKey(job.getEventId(), job.getBookingId());
     return other ->
@@ -315,7 +319,7 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
     return mailer.await(mailer.directory().replica().readStale(AccountDirectoryView::house));
   }
 
-  private <T> T read(String eventId, Function<SeatGroupView, T> query) {
+  <T> T read(String eventId, Function<SeatGroupView, T> query) {
     return mailer.await(seats.groupOf(eventId).read(query, TIMEOUT));
   }
 

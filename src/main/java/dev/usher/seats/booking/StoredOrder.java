@@ -61,7 +61,7 @@ public record StoredOrder(
   }
 
   public boolean waitsAtCounter() {
-    return isOpen() && !terms().getStaffUserId().isEmpty();
+    return isOpen() && !terms().getStaffUserId().isEmpty() && !Orders.isRebooking(terms());
   }
 
   /** Open, or committed with its capture pending. Its locks and its claims on vouchers stay. */

@@ -1,5 +1,12 @@
 package dev.usher.seats.booking;
 
+import dev.usher.replica.statemachine.ContentEtag;
+import java.util.HexFormat;
+import dev.usher.seats.proto.Rebooking;
+import dev.usher.seats.proto.SeatShare;
+import dev.usher.replica.statemachine.StateDigest;
+import dev.usher.seats.ledger.TicketLines;
+import dev.usher.seats.price.TicketPrice;
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.HoldRecord;
@@ -97,10 +104,15 @@ public final class Subscriptions {
 
   /** The lines of a part's booking. Those of a subscription have their share, and no fee. */
   public static List<TicketLine> linesOf(OrderPart part, HoldRecord hold) {
-    return hold.getLinesList().stream()
+    return withShares(hold.getLinesList(), part.getSharesList());
+  }
+
+  /** The lines that have a share get it as their price, and no fee. */
+  public static List<TicketLine> withShares(List<TicketLine> lines, List<SeatShare> shares) {
+    return lines.stream()
         .map(
             line ->
-                part.getSharesList().stream()
+                shares.stream()
                     .filter(share -> share.getSeatId().equals(line.getSeatId()))
                     .findFirst()
                     .map(
@@ -138,6 +150,17 @@ public final class Subscriptions {
         .build();
   }
 
+  public static Refusal notSold(String seatId, String category, String kindId) {
+    var kind = kindId.isEmpty() ? TicketPrice.FULL : kindId;
+    return Refusal.newBuilder()
+        .setReason(ErrorReason.KIND_NOT_SOLD.name())
+        .setMessage("The series has no price for the kind '" + kind + "' in " + category + ".")
+        .addDetails(RefusalDetail.newBuilder().setKey("kind").setValue(kind))
+        .addDetails(RefusalDetail.newBuilder().setKey("seat").setValue(seatId))
+        .addDetails(RefusalDetail.newBuilder().setKey("category").setValue(category))
+        .build();
+  }
+
   public static Refusal notAloneReserved(String seriesId) {
     return incomplete(seriesId, "is paid by one order with all its reserved dates");
   }
@@ -145,4 +168,50 @@ public final class Subscriptions {
   public static Refusal notAlone(HoldRecord hold) {
     return incomplete(hold.getSeriesId(), "is ordered as it was held, with all its dates");
   }
+
+
+  /**
+   * What the dates of one subscription have in common: they were reserved together, or one user has
+   * bought them. Empty for any other booking.
+   */
+  public static String keyOf(BookingRecord booking) {
+    if (booking.getSeriesId().isEmpty()) {
+      return "";
+    }
+    boolean isUnsold = booking.getCounter().hasKeeping() && !booking.getInLedger();
+    var digest =
+        new StateDigest()
+            .add(booking.getSeriesId())
+            .add(booking.getUserId())
+            .add(isUnsold ? booking.getCounter().getKeeping().getId() : "")
+            .finish();
+    return HexFormat.of().formatHex(digest.unsafeArray(), 0, 12);
+  }
+
+  /** What is to be paid when these tickets replace those of a booking. A reservation pays later. */
+  public static long surcharge(BookingRecord old, List<TicketLine> lines) {
+    return Reservations.isOpen(old)
+        ? 0
+        : Math.max(0, TicketLines.left(lines) - TicketLines.left(Reservations.lines(old)));
+  }
+
+  /** Replaces the seats, kinds and prices of a booking. */
+  public static BookingRecord.Builder withTickets(
+      BookingRecord.Builder booking, Rebooking change, int priceList) {
+    var lines = change.getLinesList();
+    booking.clearSeatIds().clearKindIds().clearLines().addAllLines(lines);
+    lines.forEach(line -> booking.addSeatIds(line.getSeatId()));
+    if (lines.stream().anyMatch(line -> !line.getKindId().isEmpty())) {
+      lines.forEach(line -> booking.addKindIds(line.getKindId()));
+    }
+    return booking.setPriceList(priceList).setTotalMinor(TicketLines.left(lines));
+  }
+
+  public static Refusal changedMeanwhile() {
+    return Refusal.newBuilder()
+        .setReason(ErrorReason.ETAG_MISMATCH.name())
+        .setMessage(ContentEtag.mismatch("The subscription"))
+        .build();
+  }
+
 }

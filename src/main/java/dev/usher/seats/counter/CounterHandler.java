@@ -1,5 +1,6 @@
 package dev.usher.seats.counter;
 
+import dev.usher.seats.booking.Subscriptions;
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.CounterView;
 import dev.usher.seats.booking.BookingMoney;
@@ -176,7 +177,7 @@ final class CounterHandler implements CounterView {
       long index, long timeMs, CommitBooking order, HoldRecord hold, SellTickets command) {
     var lines =
         command.getFreeReason().isEmpty()
-            ? hold.getLinesList()
+            ? Subscriptions.withShares(hold.getLinesList(), command.getSharesList())
             : hold.getLinesList().stream().map(CounterMoney::givenAway).toList();
     var booking =
         BookingTable.newRecord(index, timeMs, order)
@@ -187,6 +188,8 @@ final class CounterHandler implements CounterView {
             .addAllLines(lines)
             .setTotalMinor(TicketLines.left(lines))
             .setCurrency(hold.getCurrency())
+            .setSeriesId(command.getSeriesId())
+            .setNoReturn(!command.getSeriesId().isEmpty())
             .setCounter(CounterTerms.newBuilder().setNoCustomer(command.getNoCustomer()));
     if (command.hasKeeping()) {
       booking.getCounterBuilder().setKeeping(command.getKeeping());
@@ -315,6 +318,12 @@ final class CounterHandler implements CounterView {
   @Override
   public SeatResult quote(CreateHold choice, long revision, long nowMs) {
     return seats.ofSale(revision, nowMs, choice);
+  }
+
+  @Override
+  public SeatResult quote(CreateHold choice, List<String> ownSeatIds, long revision, long nowMs) {
+    var own = BookingRecord.newBuilder().addAllSeatIds(ownSeatIds).build();
+    return seats.quote(revision, nowMs, choice, own);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.usher.seats.counter;
 
+import dev.usher.seats.proto.CreateHold;
 import dev.usher.seats.CounterView;
 import dev.usher.seats.catalog.EventUpdateHandler;
 import dev.usher.seats.core.EntryHandlers;
@@ -12,7 +13,7 @@ import dev.usher.seats.proto.SeatCommand.CommandCase;
 import dev.usher.seats.sale.BookingRejections;
 
 /** Sales, reservations, invoices and payouts at the counter. */
-public record CounterModule(CounterView counter, TillMoney till, ReservationHandler reservations) {
+public record CounterModule(CounterView counter, TillMoney till, ReservationHandler reservations, EntryHandlers.Handler<CreateHold> holdSeats) {
   public static CounterModule declare(
       SeatCore core,
       EntryHandlers on,
@@ -57,6 +58,6 @@ public record CounterModule(CounterView counter, TillMoney till, ReservationHand
         CommandCase.REPLACE_RESERVATION, SeatCommand::getReplaceReservation, reservations::replace);
     on.step(Stage.LAPSE_RESERVATIONS, counter::lapse, timeMs -> counter.nextDeadlineMs());
     updates.afterMove(reservations::followStart);
-    return new CounterModule(counter, counter.till(), reservations);
+    return new CounterModule(counter, counter.till(), reservations, counter::hold);
   }
 }

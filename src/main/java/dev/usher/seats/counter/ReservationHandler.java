@@ -1,5 +1,8 @@
 package dev.usher.seats.counter;
 
+import dev.usher.seats.proto.BookingRecordOrBuilder;
+import dev.usher.seats.proto.Rebooking;
+import dev.usher.seats.booking.Subscriptions;
 import dev.usher.error.ErrorReason;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.CounterView;
@@ -183,11 +186,14 @@ public final class ReservationHandler {
     return found.hasRefusal()
             || found.getDone().getHold().getPromo().getId() != booking.getPromoId()
         ? found
-        : SeatResults.done(withPromisedPrices(found.getDone().getHold(), booking));
+        : withPromisedPrices(found.getDone().getHold(), booking);
   }
 
-  /** Each old ticket passes its price to a new one of its category and kind. */
-  private HoldRecord withPromisedPrices(HoldRecord today, BookingRecord booking) {
+  /**
+   * Each old ticket passes its price to a new one of its category and kind. A subscription's ticket
+   * does not become a single ticket.
+   */
+  private SeatResult withPromisedPrices(HoldRecord today, BookingRecord booking) {
     var event = events.get(booking.getEventId());
     Function<TicketLine, List<String>> terms =
         line -> List.of(line.getKindId(), event.categoryOf(line.getSeatId(), today.getPriceList()));
@@ -195,11 +201,22 @@ public final class ReservationHandler {
         Reservations.lines(booking).stream()
             .collect(Collectors.groupingBy(terms, Collectors.toCollection(ArrayDeque::new)));
     var hold = today.toBuilder().clearLines();
+    boolean hasNewPrice = false;
     for (var line : today.getLinesList()) {
       var old = promised.getOrDefault(terms.apply(line), new ArrayDeque<>()).poll();
+      hasNewPrice |= old == null;
       hold.addLines(old == null ? line : old.toBuilder().setSeatId(line.getSeatId()).build());
     }
-    return hold.setTotalMinor(TicketLines.left(hold.getLinesList())).build();
+    if (hasNewPrice
+        && !booking.getSeriesId().isEmpty()
+        && promised.values().stream().anyMatch(unused -> !unused.isEmpty())
+        && version.has(ClusterFeature.REBOOKINGS)) {
+      return SeatResults.refused(
+          Subscriptions.incomplete(
+              booking.getSeriesId(),
+              "has one category and kind at all dates; change the whole subscription"));
+    }
+    return SeatResults.done(hold.setTotalMinor(TicketLines.left(hold.getLinesList())).build());
   }
 
   SeatResult change(long index, long timeMs, ChangeReservation command) {
@@ -229,12 +246,22 @@ public final class ReservationHandler {
     return SeatResults.done(command.getConfirm() ? confirm(timeMs, stored) : stored);
   }
 
-  private void reseat(long index, BookingRecord.Builder booking, HoldRecord next) {
+  /** Gives a date of a subscription its new tickets. The seats that it lacks must be free. */
+  public BookingRecord.Builder reseat(long index, BookingRecord booking, Rebooking change) {
+    int priceList = events.get(booking.getEventId()).priceList().getNumber();
+    var changed = Subscriptions.withTickets(booking.toBuilder(), change, priceList);
+    swapSeats(index, booking, changed.getSeatIdsList());
+    return changed;
+  }
+
+  private void swapSeats(long index, BookingRecordOrBuilder booking, List<String> next) {
     var inventory = events.get(booking.getEventId()).seats();
-    inventory.free(
-        without(booking.getSeatIdsList(), next.getSeatIdsList()), booking.getBookingId(), index);
-    inventory.book(
-        without(next.getSeatIdsList(), booking.getSeatIdsList()), booking.getBookingId(), index);
+    inventory.free(without(booking.getSeatIdsList(), next), booking.getBookingId(), index);
+    inventory.book(without(next, booking.getSeatIdsList()), booking.getBookingId(), index);
+  }
+
+  private void reseat(long index, BookingRecord.Builder booking, HoldRecord next) {
+    swapSeats(index, booking, next.getSeatIdsList());
     // Only the newest list is sure to have all these kinds and categories.
     booking.setPriceList(next.getPriceList()).setTotalMinor(next.getTotalMinor());
     booking.clearSeatIds().addAllSeatIds(next.getSeatIdsList());

@@ -123,7 +123,7 @@ public final class BlockHandler {
     return (addsSeats ? row.setBlockTimeMillis(timeMs) : row).build();
   }
 
-  SeatResult unblock(long index, UnblockSeats command) {
+  public SeatResult unblock(long index, UnblockSeats command) {
     var event = events.find(command.getEventId()).orElse(null);
     if (event == null) {
       return eventNotFound(command.getEventId());

@@ -60,8 +60,7 @@ final class OrderChecks {
     return areDistinct(
             terms.getPartsList(),
             part ->
-                part.getReservation()
-                    ? Exchanges.name(part.getBooking())
+                part.getReservation() || part.hasRebooking() ? Exchanges.name(part.getBooking())
                     : part.getBooking().getEventId(),
             Orders.MAX_PARTS)
         && areDistinct(terms.getGiftsList(), GiftRecord::getVoucherId, Orders.MAX_GIFTS)
@@ -78,7 +77,7 @@ final class OrderChecks {
         && !terms.getStaffUserId().isEmpty()
         && terms.getPrepaidCount() == 0
         && terms.getPartsList().stream().noneMatch(OrderPart::getReservation)
-        && keeping.getPayByMillis() > 0
+        && (keeping.getPayByMillis() > 0 || Orders.isRebooking(terms))
         && keeping.getGiftsMinorCount() <= Orders.MAX_GIFTS
         && keeping.getGiftsMinorList().stream().allMatch(minor -> isAmount(minor, 1))
         && isAmount(keeping.getDonationMinor(), 0);

@@ -1,5 +1,8 @@
 package dev.usher.seats.order;
 
+import dev.usher.seats.ExchangeView;
+import dev.usher.seats.hold.HoldModule;
+import dev.usher.seats.refund.RefundModule;
 import dev.usher.seats.OrderView;
 import dev.usher.seats.RestoreView;
 import dev.usher.seats.core.EntryHandlers;
@@ -21,16 +24,17 @@ public record OrderModule(OrderView view) {
   public static OrderModule declare(
       SeatCore core,
       EntryHandlers on,
-      HoldHandler holds,
-      SaleModule sale,
-      EventCancellationHandler cancellations,
+      HoldModule hold, SaleModule sale, RefundModule refunds, ExchangeView exchanges,
       CounterModule counter,
       MailTables mail,
       RestoreView restores) {
+    var holds = hold.holds();
+    var cancellations = refunds.cancellations();
     var table = new OrderTable(core, sale);
     var vouchers = new VoucherTable(core, table, counter.till(), restores);
     var locks = new HoldLockHandler(core, holds, sale, counter.reservations(), cancellations);
     var reserved = new ReservationLockHandler(core, counter.reservations(), cancellations);
+    var rebookings = new RebookingHandler(core, hold, refunds, exchanges, counter, mail);
     var orders = new OrderHandler(table, vouchers, sale, core, counter.till(), mail);
     cancellations.waitFor(counter.reservations()::hasLocks);
     on.command(
@@ -41,7 +45,7 @@ public record OrderModule(OrderView view) {
                 (index, timeMs, command) ->
                     SeatCommandChecks.ids("order_id", command.getOrderId())
                         .map(SeatResults::refused)
-                        .orElseGet(() -> apply(index, timeMs, command, orders, locks, reserved))));
+                        .orElseGet(() -> apply(index, timeMs, command, orders, locks, reserved, rebookings))));
     on.command(
         CommandCase.ISSUE_VOUCHERS,
         SeatCommand::getIssueVouchers,
@@ -57,7 +61,7 @@ public record OrderModule(OrderView view) {
         new PassOnHandler(core.books(), mail, core.version())::apply);
     var series = new SeriesTable(core.tables());
     on.command(CommandCase.SET_SERIES, SeatCommand::getSetSeries, series::set);
-    return new OrderModule(new OrderReader(table, vouchers, locks, reserved, series));
+    return new OrderModule(new OrderReader(table, vouchers, locks, reserved, rebookings, series));
   }
 
   private static SeatResult apply(
@@ -66,8 +70,14 @@ public record OrderModule(OrderView view) {
       OrderCommand command,
       OrderHandler orders,
       HoldLockHandler locks,
-      ReservationLockHandler reserved) {
+      ReservationLockHandler reserved, RebookingHandler rebookings) {
     var id = command.getOrderId();
+    if (command.getLock().getPart().hasRebooking()) {
+      return rebookings.lock(index, timeMs, command.getLock());
+    }
+    if (command.getEndLock().getPart().hasRebooking()) {
+      return rebookings.end(index, timeMs, id, command.getEndLock());
+    }
     return switch (command.getCommandCase()) {
       case OPEN -> orders.open(index, timeMs, id, command.getOpen());
       case REFUSE -> orders.refuse(index, timeMs, id, command.getRefuse());

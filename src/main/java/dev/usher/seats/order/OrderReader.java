@@ -26,7 +26,7 @@ record OrderReader(
     OrderTable orders,
     VoucherTable vouchers,
     HoldLockHandler holds,
-    ReservationLockHandler reserved,
+    ReservationLockHandler reserved, RebookingHandler rebookings,
     SeriesTable series)
     implements OrderView {
   @Override
@@ -104,6 +104,9 @@ record OrderReader(
 
   @Override
   public SeatResult previewLock(HoldLock lock, long revision, long nowMs) {
+    if (lock.getPart().hasRebooking()) {
+      return rebookings.preview(nowMs, lock);
+    }
     return lock.getPart().getReservation()
         ? reserved.preview(nowMs, lock)
         : holds.preview(revision, nowMs, lock);

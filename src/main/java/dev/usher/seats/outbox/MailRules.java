@@ -61,8 +61,8 @@ public final class MailRules {
 
   private static boolean isToldByOrder(LedgerRecord record) {
     return switch (record.getType()) {
-      case TYPE_SALE -> !record.getOrderId().isEmpty();
-      case TYPE_RETURN -> isExchangeWithOrder(record);
+      case TYPE_SALE -> !record.getOrderId().isEmpty() || record.getRebooked();
+      case TYPE_RETURN -> isExchangeWithOrder(record) || record.getRebooked();
       default -> false;
     };
   }
@@ -116,6 +116,9 @@ public final class MailRules {
    */
   public static List<MailJob> toFormerHolders(
       LedgerRecord record, BookingRecord before, BookingRecord after) {
+    if (record.getRebooked()) {
+      return withdrawn(record, before, line -> line.getCount() < 0);
+    }
     if (record.getActor() == LedgerRecord.Actor.ACTOR_EVENT_CANCELLATION || isToldByOrder(record)) {
       return List.of();
     }
@@ -165,6 +168,14 @@ public final class MailRules {
   /** For an open order that the cancellation of one of its events has ended. */
   public static MailJob cancelledOrder(BookingRecord order) {
     return confirmation(order).toBuilder().setKind(Kind.KIND_CANCELLED).setForOrder(true).build();
+  }
+
+  /** For the last date of a subscription that an order has changed or ended. */
+  public static MailJob rebooking(BookingRecord date, String orderId) {
+    return confirmation(date).toBuilder()
+        .setKind(Kind.KIND_SUBSCRIPTION)
+        .setRebookingId(orderId)
+        .build();
   }
 
   public static MailJob tickets(BookingRecord booking) {

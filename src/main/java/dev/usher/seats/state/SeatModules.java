@@ -63,7 +63,7 @@ final class SeatModules {
     imports = ImportModule.declare(core, handlers);
     order =
         OrderModule.declare(
-            core, handlers, holds, sale, refund.cancellations(), counter, outbox.mail(), restore);
+            core, handlers, hold, sale, refund, exchange.view(), counter, outbox.mail(), restore);
     handlers.step(EntryHandlers.Stage.ARCHIVE, this::archive);
     handlers.requireComplete();
   }

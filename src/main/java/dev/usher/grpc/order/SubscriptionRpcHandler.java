@@ -1,0 +1,305 @@
+package dev.usher.grpc.order;
+
+import static dev.usher.environment.Waiting.await;
+import static dev.usher.environment.Waiting.awaitAll;
+import dev.usher.grpc.ApiErrors;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import dev.usher.booking.BookingCoordinator;
+import dev.usher.booking.BookingOrder;
+import dev.usher.seats.booking.BookingPayments;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRef;
+import dev.usher.booking.BookingRefusals;
+import dev.usher.grpc.booking.BookingRpcHandler;
+import com.google.protobuf.ByteString;
+import dev.usher.raft.Bytes;
+import dev.usher.grpc.CallContext;
+import dev.usher.api.order.v1.ChangeSubscriptionRequest;
+import dev.usher.replica.ClusterFeature;
+import java.util.Comparator;
+import dev.usher.replica.statemachine.ContentEtag;
+import dev.usher.seats.booking.CounterMoney;
+import dev.usher.seats.proto.CreateHold;
+import java.time.Duration;
+import dev.usher.environment.Environment;
+import dev.usher.error.ErrorReason;
+import dev.usher.seats.booking.Exchanges;
+import java.util.HashMap;
+import java.util.HexFormat;
+import dev.usher.seats.proto.HoldLock;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import dev.usher.grpc.MoneyCodec;
+import dev.usher.seats.proto.OpenOrder;
+import dev.usher.seats.proto.OrderPart;
+import dev.usher.seats.booking.Orders;
+import dev.usher.grpc.RequestIds;
+import dev.usher.seats.booking.Reservations;
+import dev.usher.booking.ResourceIds;
+import dev.usher.grpc.RpcRegistry;
+import dev.usher.seats.SeatLimits;
+import dev.usher.grpc.booking.SeatRequests;
+import dev.usher.api.order.v1.SeriesServiceGrpc;
+import dev.usher.api.order.v1.SubscriptionChange;
+import dev.usher.seats.booking.Subscriptions;
+import dev.usher.seats.proto.TicketLine;
+import dev.usher.seats.ledger.TicketLines;
+import dev.usher.grpc.counter.TillPayment;
+import com.google.type.Money;
+import dev.usher.directory.AccountDirectoryView.User;
+
+/**
+ * Shows, changes and declines a subscription. One order without money locks all dates and then
+ * changes them, so recovery finishes or undoes a call that breaks off.
+ */
+public record SubscriptionRpcHandler(BookingCoordinator bookings, Environment environment) {
+  /** How long the dates stay locked if a call breaks off before its decision. */
+  private static final Duration TTL = Duration.ofMinutes(1);
+
+  public void register(RpcRegistry all) {
+    all.expensive(
+        SeriesServiceGrpc.getGetSubscriptionMethod(),
+        (in, call) -> HeldSubscription.read(in.getName(), call).toProto(call));
+    var rpcs =
+        all.requiring(
+            call -> ApiErrors.requireSupported(ClusterFeature.REBOOKINGS.isOn(call.seats().all())));
+    rpcs.unary(SeriesServiceGrpc.getChangeSubscriptionMethod(), this::change);
+    rpcs.unary(
+        SeriesServiceGrpc.getDeclineSubscriptionMethod(),
+        (in, call) ->
+            change(
+                ChangeSubscriptionRequest.newBuilder()
+                    .setName(in.getName())
+                    .setEtag(in.getEtag())
+                    .setRequestId(in.getRequestId())
+                    .build(),
+                true,
+                call));
+  }
+
+  private SubscriptionChange change(ChangeSubscriptionRequest in, CallContext call) {
+    return change(in, false, call);
+  }
+
+  private SubscriptionChange change(
+      ChangeSubscriptionRequest in, boolean declines, CallContext call) {
+    if (!in.getValidateOnly()) {
+      call.fields().required("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH);
+    }
+    var held = HeldSubscription.read(in.getName(), call);
+    var id = ResourceIds.orderId(call.userId(), "subscription/" + in.getRequestId());
+    var saga = OrderReads.saga(call);
+    var digest = RequestIds.sha256(HexFormat.of().formatHex(in.toByteArray()));
+    var order = OpenOrder.newBuilder().setUserId(call.userId()).setTtlMillis(TTL.toMillis());
+    var terms = order.getTermsBuilder().setStaffUserId(call.userId());
+    terms.setRequestDigest(ByteString.copyFrom(digest, 0, SeatLimits.MAX_ORDER_DIGEST_BYTES));
+    terms.getKeepingBuilder().setId(id);
+    // A repeated call sends only its digest, and goes on with the order of the first.
+    if (in.getValidateOnly() || await(saga.read(id)).isEmpty()) {
+      var changes = plan(in, declines, held, call);
+      var parts = parts(id, changes, call);
+      var sums = sums(held, changes);
+      if (in.getValidateOnly()) {
+        return sums;
+      }
+      requireExpected(in.getExpectedTotal(), sums.getNewTotal(), call);
+      if (parts.isEmpty()) {
+        return outcome(held, call);
+      }
+      pay(in, changes, parts, call);
+      parts.getLast().getRebookingBuilder().setMails(true);
+      parts.forEach(terms::addParts);
+      order.setCurrency(held.currency());
+      passAddressesOn(held.bookings().getFirst().getUserId(), parts, call);
+    }
+    var decided = await(saga.keep(await(saga.begin(id, order.build()))));
+    await(saga.finish(decided));
+    if (!decided.terms().getKept()) {
+      throw ApiErrors.refusal(BookingRpcHandler.markedFinal(decided.refusal().orElseThrow()));
+    }
+    return ApiErrors.readBack(
+        () -> {
+          refund(decided.terms().getPartsList(), call);
+          return outcome(HeldSubscription.read(in.getName(), call), call);
+        });
+  }
+
+  private static SubscriptionChange outcome(HeldSubscription held, CallContext call) {
+    return SubscriptionChange.newBuilder().setSubscription(held.toProto(call)).build();
+  }
+
+  private static Map<BookingRecord, List<TicketLine>> plan(
+      ChangeSubscriptionRequest in, boolean declines, HeldSubscription held, CallContext call) {
+    if (held.dates().isEmpty()) {
+      throw ApiErrors.of(
+          ErrorReason.NOT_RESERVED,
+          "The subscription of " + in.getName() + " has no date to come; it has ended or was paid.",
+          Map.of("name", in.getName()));
+    }
+    if (ContentEtag.isStale(in.getEtag(), held.etag())) {
+      throw ApiErrors.refusal(Subscriptions.changedMeanwhile());
+    }
+    if (declines) {
+      var ended = new LinkedHashMap<BookingRecord, List<TicketLine>>();
+      held.bookings().forEach(booking -> ended.put(booking, List.of()));
+      return ended;
+    }
+    var choice = in.getChoice();
+    var wanted = CreateHold.newBuilder().setEventId(held.dates().getFirst().event().eventId());
+    SeatRequests.parse(choice, "choice.seats", wanted, call.fields());
+    if (!choice.getPromoCode().isEmpty()
+        || choice.getStandingCount() > 0
+        || (choice.hasBestAvailable() && held.series().getSameSeat())) {
+      call.fields()
+          .add(
+              "choice",
+              "must have no promo code and no standing places, and must name its seats if those"
+                  + " stay the same");
+    }
+    call.check();
+    return SubscriptionPlan.of(held, SeatRequests.spell(wanted, call), call);
+  }
+
+  /** The bookings that end come first, so that the mail of the last part has all that is left. */
+  private static List<OrderPart.Builder> parts(
+      String orderId, Map<BookingRecord, List<TicketLine>> changes, CallContext call) {
+    if (changes.size() > Orders.MAX_PARTS) {
+      throw ApiErrors.invalidField(
+          ErrorReason.FIELD_INVALID,
+          "name",
+          "is a subscription of more than "
+              + Orders.MAX_PARTS
+              + " bookings; return or exchange them one by one");
+    }
+    var parts = new ArrayList<OrderPart.Builder>();
+    changes.forEach(
+        (booking, lines) -> {
+          var key = orderId + "/" + booking.getBookingId();
+          var part =
+              OrderPart.newBuilder()
+                  .setBooking(Exchanges.refOf(booking))
+                  .setHoldId(ResourceIds.holdId(call.userId(), key));
+          var change =
+              part.getRebookingBuilder()
+                  .setRevision(booking.getRevision())
+                  .addAllLines(lines)
+                  .setStaffUserId(call.userId());
+          if (!lines.isEmpty() && !Reservations.isOpen(booking)) {
+            change.setNewBookingId(ResourceIds.partId(key, booking.getEventId()));
+          }
+          requireLockable(orderId, part.build(), call);
+          parts.add(part);
+        });
+    parts.sort(Comparator.comparing(part -> part.getRebooking().getLinesCount() > 0));
+    return parts;
+  }
+
+  private static void requireLockable(String orderId, OrderPart part, CallContext call) {
+    var eventId = part.getBooking().getEventId();
+    var lock =
+        HoldLock.newBuilder().setOrderId(orderId).setPart(part).setStaffUserId(call.userId()).build();
+    var found =
+        call.readStale(
+            eventId, view -> view.orders().previewLock(lock, view.revision(), view.timeMs()));
+    if (found.hasRefusal()) {
+      throw SubscriptionPlan.refusal(eventId, found.getRefusal());
+    }
+  }
+
+  private static SubscriptionChange sums(
+      HeldSubscription held, Map<BookingRecord, List<TicketLine>> changes) {
+    long total = held.totalMinor();
+    long payment = 0;
+    long refund = 0;
+    for (var change : changes.entrySet()) {
+      var old = change.getKey();
+      long more = TicketLines.left(change.getValue()) - TicketLines.left(Reservations.lines(old));
+      total += more;
+      payment += Subscriptions.surcharge(old, change.getValue());
+      refund += Reservations.isOpen(old) ? 0 : Math.max(0, -more);
+    }
+    var currency = held.currency();
+    return SubscriptionChange.newBuilder()
+        .setNewTotal(MoneyCodec.toProto(total, currency))
+        .setPayment(MoneyCodec.toProto(payment, currency))
+        .setRefund(MoneyCodec.toProto(refund, currency))
+        .build();
+  }
+
+  private static void requireExpected(Money expected, Money total, CallContext call) {
+    if (!expected.equals(Money.getDefaultInstance()) && !expected.equals(total)) {
+      var actual = MoneyCodec.parse(total, "expected_total", call.fields()).orElseThrow();
+      throw ApiErrors.refusal(
+          BookingRefusals.priceChanged(new BookingOrder.Price(actual.minor(), actual.currency())));
+    }
+  }
+
+  /** Each date takes its own surcharge out of the one payment. */
+  private static void pay(
+      ChangeSubscriptionRequest in,
+      Map<BookingRecord, List<TicketLine>> changes,
+      List<OrderPart.Builder> parts,
+      CallContext call) {
+    var dues = new HashMap<BookingRef, Long>();
+    changes.forEach(
+        (old, lines) -> dues.put(Exchanges.refOf(old), Subscriptions.surcharge(old, lines)));
+    long totalMinor = dues.values().stream().mapToLong(Long::longValue).sum();
+    if (totalMinor == 0) {
+      return;
+    }
+    if (!in.hasTender()) {
+      throw ApiErrors.of(
+          ErrorReason.EXCHANGE_UNPAID,
+          "The new tickets cost more than the old ones; take the difference at a till.",
+          Map.of("name", in.getName()));
+    }
+    var till = TillPayment.parse(in.getTender(), call.fields());
+    if (till.cashPart().minor() > totalMinor) {
+      call.fields().add("tender.cash_part", "must not be more than the payment");
+    }
+    call.check();
+    var shift = till.findShift(call);
+    var left = new ArrayDeque<>(CounterMoney.completed(till.payments(), totalMinor));
+    for (var part : parts) {
+      var change = part.getRebookingBuilder().setShift(shift);
+      for (long due = dues.getOrDefault(part.getBooking(), 0L); due > 0; ) {
+        var money = left.remove();
+        long minor = Math.min(due, money.getAmountMinor());
+        change.addPayments(money.toBuilder().setAmountMinor(minor));
+        if (minor < money.getAmountMinor()) {
+          left.push(money.toBuilder().setAmountMinor(money.getAmountMinor() - minor).build());
+        }
+        due -= minor;
+      }
+    }
+  }
+
+  /** A new booking goes to the address of the one that it replaces. */
+  private static void passAddressesOn(
+      String userId, List<OrderPart.Builder> parts, CallContext call) {
+    var user = call.readDirectory(view -> view.user(userId));
+    for (var part : parts) {
+      var old = part.getBooking();
+      var next = User.bookingKey(old.getEventId(), part.getRebooking().getNewBookingId());
+      user.filter(any -> !part.getRebooking().getNewBookingId().isEmpty())
+          .flatMap(
+              found ->
+                  found.passAddressOn(
+                      User.bookingKey(old.getEventId(), old.getBookingId()), List.of(next)))
+          .ifPresent(command -> call.propose("", Bytes.EMPTY, command));
+    }
+  }
+
+  /** Tries the refunds once, and leaves them to recovery if that takes long. */
+  private void refund(List<OrderPart> parts, CallContext call) {
+    var refunds =
+        parts.stream()
+            .flatMap(part -> call.readBooking(part.getBooking()).stream())
+            .filter(BookingPayments::awaitsRefund)
+            .map(old -> environment.orElseAfter(bookings.refund(old), call.timeout().dividedBy(2), old))
+            .toList();
+    awaitAll(refunds);
+  }
+}

@@ -1,0 +1,172 @@
+package dev.usher.mail.outbox;
+
+import static dev.usher.mail.outbox.BookingLetters.PDF;
+import dev.usher.ticket.BookingName;
+import dev.usher.document.BookingPapers;
+import dev.usher.seats.booking.BookingPayments;
+import com.google.protobuf.ByteString;
+import java.util.stream.Collectors;
+import java.util.function.Function;
+import dev.usher.mail.letter.Letter;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import dev.usher.seats.proto.OrderPart;
+import dev.usher.document.PapersReader;
+import dev.usher.document.pdf.PdfPrinter;
+import dev.usher.seats.booking.RefundTrail;
+import dev.usher.seats.proto.SeriesRecord;
+import java.util.stream.Stream;
+import java.util.function.Supplier;
+import dev.usher.document.Wording;
+import dev.usher.document.pdf.PdfPrinter.Paper;
+import static dev.usher.mail.outbox.JobMailer.TIMEOUT;
+import dev.usher.mail.outbox.JobMailer.Addressee;
+import dev.usher.seats.booking.RefundTrail.Share;
+
+/**
+ * Writes the one mail about a subscription that has ended, or whose paid tickets were replaced. Its
+ * calls block, and throw if a group cannot be reached.
+ */
+record SubscriptionMailer(OrderMailer orders) {
+  private List<OrderPart> parts() {
+    var id = orders.job().getRebookingId();
+    return orders
+        .read(BookingName.ORDERS, view -> view.orders().find(id))
+        .map(order -> order.terms().getPartsList())
+        .orElse(List.of());
+  }
+
+  private Optional<BookingPapers.Stored> find(String eventId, String bookingId) {
+    return orders.read(eventId, view -> PapersReader.find(view, eventId, bookingId));
+  }
+
+  private List<BookingPapers.Stored> oldBookings(List<OrderPart> parts) {
+    return parts.stream()
+        .map(OrderPart::getBooking)
+        .flatMap(old -> find(old.getEventId(), old.getBookingId()).stream())
+        .toList();
+  }
+
+  private RefundTrail trailOf(BookingPapers.Stored old) {
+    return orders.mailer().await(orders.seats().refundsOf(old.booking(), TIMEOUT));
+  }
+
+  /** Since when a refund of one of the dates waits for its order to take it over. */
+  OptionalLong refundUnderWaySinceMs() {
+    return oldBookings(parts()).stream()
+        .flatMapToLong(old -> trailOf(old).underWaySinceMs().stream())
+        .max();
+  }
+
+  Supplier<Optional<Letter>> prepare(Addressee to) {
+    var parts = parts();
+    var links = orders.links(to);
+    Function<List<BookingPapers.Stored>, List<BookingPapers>> complete =
+        all ->
+            all.stream()
+                .filter(each -> links.apply(each.booking()).isPresent())
+                .map(each -> orders.mailer().complete(each, to))
+                .toList();
+    var old = complete.apply(oldBookings(parts));
+    var next =
+        complete.apply(
+            parts.stream()
+                .flatMap(
+                    part ->
+                        find(part.getBooking().getEventId(), part.getRebooking().getNewBookingId())
+                            .stream())
+                .toList());
+    if (old.isEmpty()) {
+      return Optional::empty;
+    }
+    orders.requireSameAddress(to);
+    var seriesId = old.getFirst().booking().getSeriesId();
+    var name =
+        orders
+            .read(BookingName.ORDERS, view -> view.orders().series(seriesId))
+            .map(SeriesRecord::getDisplayName)
+            .orElse(seriesId);
+    var refunded = refunded(old);
+    var refunds = new RefundParagraphs(RefundTrail.alone(old.getFirst().booking()), links);
+    return () -> Optional.of(write(name, old, next, refunded, refunds));
+  }
+
+  /** The refunds of all dates, with one share for each place that the money goes to. */
+  private List<Share> refunded(List<BookingPapers> old) {
+    var sums = new LinkedHashMap<List<?>, Share>();
+    for (var date : old) {
+      var trail = trailOf(date.stored());
+      date.stored().records().stream()
+          .filter(record -> record.getRebooked() && record.hasRefund())
+          .flatMap(record -> trail.of(record).stream())
+          .forEach(
+              share ->
+                  sums.merge(
+                      List.of(share.destination(), BookingPayments.way(share.payer())),
+                      share,
+                      (sum, more) ->
+                          new Share(sum.payer(), sum.refund(), sum.minor() + more.minor())));
+    }
+    return List.copyOf(sums.values());
+  }
+
+  private Letter write(
+      String name,
+      List<BookingPapers> old,
+      List<BookingPapers> next,
+      List<Share> refunded,
+      RefundParagraphs refunds) {
+    var words = old.getFirst().words();
+    var key = next.isEmpty() ? "subscription.ended" : "subscription.changed";
+    var subject = words.say(key + ".subject", Wording.isolated(name));
+    var letter =
+        new Letter(old.getFirst().house(), words, subject)
+            .heading(subject)
+            .paragraph(words.say(key + ".text"));
+    if (!refunded.isEmpty()) {
+      refunds.addTo(letter, words, refunded);
+    }
+    if (next.isEmpty()) {
+      letter.paragraph(
+          old.stream()
+              .map(date -> date.event().getDisplayName() + ", " + words.dayAndTime(date.start()))
+              .collect(Collectors.joining("\n")));
+    } else {
+      addTickets(letter, next, refunds);
+    }
+    if (old.stream().anyMatch(date -> !date.receipts().isEmpty())) {
+      letter
+          .note(words.say("subscription.credit-notes"))
+          .attach(words.say("file.credit-notes") + ".pdf", PDF, print(old, false));
+    }
+    return letter;
+  }
+
+  private void addTickets(Letter letter, List<BookingPapers> dates, RefundParagraphs refunds) {
+    var words = dates.getFirst().words();
+    for (var date : dates) {
+      var seats = date.tickets().stream().map(line -> date.seatName(line.getSeatId()));
+      letter
+          .subheading(date.event().getDisplayName())
+          .paragraph(
+              Stream.concat(Stream.of(words.dayAndTime(date.start())), seats)
+                  .collect(Collectors.joining("\n")))
+          .button(
+              words.say("find.button", date.number()),
+              refunds.links().apply(date.booking()).orElseThrow());
+    }
+    int count = dates.stream().mapToInt(date -> date.tickets().size()).sum();
+    if (count > 0 && count <= OrderMailer.MAX_PRINTED_TICKETS) {
+      letter
+          .note(words.say("order.part.attached"))
+          .attach(PdfPrinter.fileName(dates.getFirst(), true), PDF, print(dates, true));
+    }
+    letter.note(words.say("order.private"));
+  }
+
+  private ByteString print(List<BookingPapers> dates, boolean withTickets) {
+    return orders.mailer().printer().printAll(dates, withTickets, Paper.A4);
+  }
+}

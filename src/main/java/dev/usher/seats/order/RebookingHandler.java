@@ -1,0 +1,332 @@
+package dev.usher.seats.order;
+
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.core.Bookkeeper;
+import dev.usher.seats.counter.CounterModule;
+import dev.usher.seats.proto.CreateHold;
+import dev.usher.seats.proto.EndHoldLock;
+import dev.usher.seats.proto.ExchangeCommand;
+import dev.usher.seats.refund.ExchangeLocks;
+import dev.usher.seats.ExchangeView;
+import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.proto.HoldLock;
+import dev.usher.seats.hold.HoldModule;
+import dev.usher.seats.proto.LedgerRecord;
+import java.util.List;
+import dev.usher.seats.outbox.MailRules;
+import dev.usher.seats.outbox.MailTables;
+import dev.usher.seats.proto.MoneyMovement;
+import java.util.Optional;
+import dev.usher.seats.proto.OrderPart;
+import dev.usher.seats.booking.Orders;
+import dev.usher.seats.proto.Rebooking;
+import dev.usher.seats.refund.RefundModule;
+import dev.usher.seats.proto.Refusal;
+import dev.usher.seats.booking.Reservations;
+import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.core.SeatCommandChecks;
+import dev.usher.seats.core.SeatCore;
+import dev.usher.seats.proto.SeatResult;
+import dev.usher.seats.core.SeatResults;
+import dev.usher.seats.proto.StaffAction;
+import dev.usher.seats.booking.Subscriptions;
+import dev.usher.seats.proto.TicketLine;
+import dev.usher.seats.ledger.TicketLines;
+import dev.usher.seats.proto.UnblockSeats;
+import dev.usher.seats.proto.MoneyMovement.Method;
+
+/**
+ * Changes one date of a subscription for the order that changes them all (G24). The lock sets the
+ * date's tickets aside and holds the seats that it lacks, so the end of the lock needs no check.
+ *
+ * <pre>
+ *   reserved → locked → reserved with other tickets, or cancelled   the order is kept
+ *   paid     → locked → exchanged for a new booking, or cancelled   the order is kept
+ *              locked → as before                                   it has ended
+ * </pre>
+ */
+record RebookingHandler(
+    SeatCore core,
+    HoldModule holds,
+    RefundModule refunds,
+    ExchangeView exchanges,
+    CounterModule counter,
+    MailTables mail) {
+
+  SeatResult lock(long index, long timeMs, HoldLock lock) {
+    return core.books()
+        .withBooking(
+            ReservationLockHandler.keyOf(lock.getPart()),
+            booking -> {
+              if (isLockedBy(lock.getOrderId(), booking)) {
+                return SeatResults.done(booking);
+              }
+              return check(timeMs, lock, booking)
+                  .or(() -> checkTill(lock.getPart(), booking))
+                  .or(() -> holdFurtherSeats(index, timeMs, lock, booking))
+                  .map(SeatResults::refused)
+                  .orElseGet(() -> SeatResults.done(setAside(index, timeMs, lock, booking)));
+            });
+  }
+
+  /** Checks the old tickets, but neither the new seats nor the till. */
+  SeatResult preview(long timeMs, HoldLock lock) {
+    return core.books()
+        .withBooking(
+            ReservationLockHandler.keyOf(lock.getPart()),
+            booking ->
+                check(timeMs, lock, booking)
+                    .map(SeatResults::refused)
+                    .orElseGet(() -> SeatResults.done(booking)));
+  }
+
+  private static boolean isLockedBy(String orderId, BookingRecord booking) {
+    return booking.getLock().getOrderId().equals(orderId)
+        || Exchanges.find(booking, Orders.ref(orderId)).isPresent();
+  }
+
+  private Optional<Refusal> check(long timeMs, HoldLock lock, BookingRecord booking) {
+    var change = lock.getPart().getRebooking();
+    if (booking.getRevision() != change.getRevision()) {
+      return Optional.of(Subscriptions.changedMeanwhile());
+    }
+    return SeatCommandChecks.ids("order_id", lock.getOrderId())
+        .or(() -> core.events().get(booking.getEventId()).checkNotCancelled())
+        .or(
+            () ->
+                Reservations.isOpen(booking)
+                    ? Reservations.checkUnlocked(booking)
+                    : checkPaidTickets(timeMs, lock, booking));
+  }
+
+  /** Tickets that end must allow a return, and tickets that are replaced an exchange. */
+  private Optional<Refusal> checkPaidTickets(long timeMs, HoldLock lock, BookingRecord booking) {
+    if (refunds.cancellations().locks().isFull()) {
+      return Optional.of(SeatResults.groupFull("exchanges under way", ExchangeLocks.MAX_LOCKS));
+    }
+    var giveBack = SeatCommand.newBuilder();
+    giveBack
+        .getReturnTicketsBuilder()
+        .setEventId(booking.getEventId())
+        .setBookingId(booking.getBookingId())
+        .setStaff(StaffAction.getDefaultInstance());
+    var exchange = ExchangeCommand.newBuilder().setBooking(Exchanges.refOf(booking));
+    exchange
+        .getLockBuilder()
+        .setNewBooking(Orders.ref(lock.getOrderId()))
+        .setStaffUserId(lock.getStaffUserId());
+    var tried =
+        lock.getPart().getRebooking().getLinesCount() == 0
+            ? refunds.credits().preview(timeMs, giveBack.build())
+            : exchanges.previewLock(exchange.build(), timeMs);
+    return Optional.of(tried).filter(SeatResult::hasRefusal).map(SeatResult::getRefusal);
+  }
+
+  private Optional<Refusal> checkTill(OrderPart part, BookingRecord booking) {
+    var change = part.getRebooking();
+    long dueMinor = Subscriptions.surcharge(booking, change.getLinesList());
+    return dueMinor == 0 && change.getPaymentsCount() == 0
+        ? Optional.empty()
+        : counter
+            .till()
+            .check(dueMinor, booking.getCurrency(), change.getPaymentsList(), change.getShift());
+  }
+
+  private Optional<Refusal> holdFurtherSeats(
+      long index, long timeMs, HoldLock lock, BookingRecord booking) {
+    var further =
+        CreateHold.newBuilder()
+            .setEventId(booking.getEventId())
+            .setHoldId(lock.getPart().getHoldId())
+            .setUserId(lock.getStaffUserId());
+    lock.getPart().getRebooking().getLinesList().stream()
+        .filter(line -> !booking.getSeatIdsList().contains(line.getSeatId()))
+        .forEach(line -> further.addSeatIds(line.getSeatId()).addKindIds(line.getKindId()));
+    if (further.getSeatIdsCount() == 0) {
+      return Optional.empty();
+    }
+    var held = counter.holdSeats().apply(index, timeMs, further.build());
+    if (held.hasRefusal()) {
+      return Optional.of(held.getRefusal());
+    }
+    holds.holds().table().put(held.getDone().getHold().toBuilder().setLock(lock).build());
+    return Optional.empty();
+  }
+
+  private BookingRecord setAside(long index, long timeMs, HoldLock lock, BookingRecord booking) {
+    var locked = booking.toBuilder();
+    if (Reservations.isOpen(booking)) {
+      locked.setLock(lock);
+    } else {
+      var order = Orders.ref(lock.getOrderId());
+      refunds.cancellations().locks().add(Exchanges.refOf(booking), order, timeMs);
+      locked
+          .addExchangesBuilder()
+          .setNewBooking(order)
+          .addAllSeatIds(booking.getSeatIdsList())
+          .setLocked(true)
+          .setValueMinor(TicketLines.left(Reservations.lines(booking)))
+          .setStaffUserId(lock.getStaffUserId());
+    }
+    return core.books().put(index, timeMs, locked);
+  }
+
+  /** Without the lock it changes nothing. */
+  SeatResult end(long index, long timeMs, String orderId, EndHoldLock command) {
+    var part = command.getPart();
+    var locked =
+        core.bookings()
+            .find(ReservationLockHandler.keyOf(part))
+            .filter(booking -> isLockedBy(orderId, booking))
+            .orElse(null);
+    releaseFurtherSeats(index, timeMs, orderId, part);
+    if (locked == null) {
+      return SeatResults.done();
+    }
+    var booking = unlock(orderId, locked);
+    var after =
+        command.getKept()
+            ? rebook(index, timeMs, orderId, booking, part.getRebooking())
+            : core.books().put(index, timeMs, booking.toBuilder());
+    return SeatResults.done(
+        counter
+            .reservations()
+            .lapseIfOverdue(
+                index, timeMs, refunds.cancellations().afterLock(index, timeMs, after)));
+  }
+
+  private void releaseFurtherSeats(long index, long timeMs, String orderId, OrderPart part) {
+    var key = HoldLockHandler.keyOf(part);
+    var table = holds.holds().table();
+    table
+        .find(key)
+        .filter(hold -> hold.getLock().getOrderId().equals(orderId))
+        .ifPresent(
+            hold -> {
+              core.events().get(key.eventId()).seats().free(hold.getSeatIdsList(), key.id(), index);
+              table.remove(key);
+              refunds.cancellations().afterRelease(index, timeMs, key.eventId());
+            });
+  }
+
+  private BookingRecord unlock(String orderId, BookingRecord locked) {
+    var order = Orders.ref(orderId);
+    refunds.cancellations().locks().remove(Exchanges.refOf(locked), order);
+    return locked.toBuilder()
+        .clearLock()
+        .clearExchanges()
+        .addAllExchanges(
+            locked.getExchangesList().stream()
+                .filter(each -> !each.getNewBooking().equals(order))
+                .toList())
+        .build();
+  }
+
+  private BookingRecord rebook(
+      long index, long timeMs, String orderId, BookingRecord booking, Rebooking change) {
+    BookingRecord after;
+    if (change.getLinesCount() == 0) {
+      after = giveUp(index, timeMs, booking, cause(change));
+    } else if (Reservations.isOpen(booking)) {
+      after =
+          core.books().put(index, timeMs, counter.reservations().reseat(index, booking, change));
+    } else {
+      after = exchange(index, timeMs, booking, change);
+    }
+    unblockWhatIsGivenUp(index, booking, change);
+    if (change.getMails() && !booking.getCounter().getNoCustomer()) {
+      mail.queueAll(
+          timeMs,
+          List.of(
+              Reservations.isOpen(after)
+                  ? MailRules.confirmation(after)
+                  : MailRules.rebooking(after, orderId)));
+    }
+    return after;
+  }
+
+  private static LedgerRecord.Builder cause(Rebooking change) {
+    return OrderHandler.by(change.getStaffUserId()).setRebooked(true);
+  }
+
+  private BookingRecord giveUp(
+      long index, long timeMs, BookingRecord booking, LedgerRecord.Builder cause) {
+    return refunds
+        .credits()
+        .returnExchanged(index, timeMs, booking, booking.getSeatIdsList(), cause, false);
+  }
+
+  /** Both sides are in one entry, so the new booking can take seats of the old one. */
+  private BookingRecord exchange(long index, long timeMs, BookingRecord old, Rebooking change) {
+    var next = Exchanges.ref(old.getEventId(), change.getNewBookingId());
+    long valueMinor = TicketLines.left(Reservations.lines(old));
+    long carriedMinor = Math.min(valueMinor, TicketLines.left(change.getLinesList()));
+    var given = old.toBuilder();
+    given
+        .addExchangesBuilder()
+        .setNewBooking(next)
+        .addAllSeatIds(old.getSeatIdsList())
+        .setValueMinor(valueMinor)
+        .setCarriedMinor(carriedMinor)
+        .setStaffUserId(change.getStaffUserId());
+    var returned =
+        Bookkeeper.addMoney(cause(change), Method.METHOD_EXCHANGE, -carriedMinor, "")
+            .setExchangeBooking(Exchanges.name(next));
+    giveUp(index, timeMs, given.build(), returned);
+
+    var event = core.events().get(old.getEventId());
+    var draft =
+        Subscriptions.withTickets(BookingRecord.newBuilder(), change, event.priceList().getNumber())
+            .setEventId(next.getEventId())
+            .setBookingId(next.getBookingId())
+            .setUserId(old.getUserId())
+            .setCurrency(old.getCurrency())
+            .setCreateTimeMillis(timeMs)
+            .setSeriesId(old.getSeriesId())
+            .setNoReturn(true);
+    draft
+        .getCounterBuilder()
+        .setNoCustomer(old.getCounter().getNoCustomer())
+        .getOriginBuilder()
+        .setOldBooking(Exchanges.refOf(old));
+    event.seats().book(draft.getSeatIdsList(), next.getBookingId(), index);
+    var sale = cause(change);
+    var payments =
+        Bookkeeper.addMoney(LedgerRecord.newBuilder(), Method.METHOD_EXCHANGE, carriedMinor, "")
+            .addAllMoney(takeSurcharge(change, sale));
+    return core.books().sell(index, timeMs, draft, payments.getMoneyList(), sale);
+  }
+
+  /** A shift that was closed since the lock keeps its sums, and lists this money after its count. */
+  private List<MoneyMovement> takeSurcharge(Rebooking change, LedgerRecord.Builder sale) {
+    var shift = change.getShift();
+    var shifts = counter.till().shifts();
+    if (change.getPaymentsCount() == 0 || shifts.isOpen(shift)) {
+      return shifts.count(shift, change.getPaymentsList());
+    }
+    sale.setAfterClose(true);
+    return change.getPaymentsList().stream()
+        .map(
+            money ->
+                money.toBuilder()
+                    .setTillId(shift.getTillId())
+                    .setShiftNumber(shift.getNumber())
+                    .build())
+        .toList();
+  }
+
+  /** A renewal keeps no seat for a subscriber who has given it up. */
+  private void unblockWhatIsGivenUp(long index, BookingRecord old, Rebooking change) {
+    var event = core.events().get(old.getEventId());
+    var label = Subscriptions.renewalBlock(old.getSeriesId());
+    var kept = change.getLinesList().stream().map(TicketLine::getSeatId).toList();
+    var unblock = UnblockSeats.newBuilder().setEventId(event.id()).setLabel(label);
+    old.getSeatIdsList().stream()
+        .filter(id -> !kept.contains(id))
+        .filter(id -> event.seats().blockOf(event.plan().requirePosition(id)).equals(label))
+        .forEach(unblock.getSelectionBuilder()::addSeatIds);
+    if (unblock.getSelection().getSeatIdsCount() > 0) {
+      holds.blocks().unblock(index, unblock.build());
+    }
+  }
+}
