@@ -3,7 +3,10 @@ package dev.usher.seats;
 import dev.usher.seats.plan.StandingAreas;
 import java.time.Duration;
 
-/** Limits of a seat group. A command above a limit is refused. */
+/**
+ * Limits and defaults of a seat group. A command above a limit is refused. Old logs replay by these
+ * values, so a new value needs a {@code ClusterFeature}.
+ */
 public final class SeatLimits {
   /** Standing places count as seats. */
   public static final int MAX_SEATS_PER_PLAN = StandingAreas.MAX_PLACES;

@@ -9,10 +9,16 @@ import dev.usher.replica.ProposalOutcome;
 import dev.usher.replica.statemachine.LocalReplica;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.state.SeatGroupState;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import org.junit.jupiter.api.Test;
 
 class CommandDeclarationsTest {
+  private static final Path FROZEN =
+      Path.of("src/test/resources/dev/usher/seats/frozen-values.txt");
+
   private final SeatCommand.Builder command = SeatCommand.newBuilder();
 
   @Test
@@ -49,5 +55,27 @@ class CommandDeclarationsTest {
     assertThat(SeatCommandOptions.isIdempotent(command.build())).isTrue();
     command.getMailBuilder().getQueueTicketsBuilder();
     assertThat(SeatCommandOptions.isIdempotent(command.build())).isFalse();
+  }
+
+  @Test
+  void theValuesByWhichOldLogsReplayStayAsTheyAre() throws Exception {
+    var frozen = Files.readAllLines(FROZEN).stream().filter(row -> row.matches("\\w.*")).toList();
+    var changed = new ArrayList<String>();
+    for (var row : frozen) {
+      var words = row.split(" ", -1);
+      var field = Class.forName("dev.usher." + words[0]).getDeclaredField(words[1]);
+      field.setAccessible(true);
+      if (!String.valueOf(field.get(null)).equals(words[2])) {
+        changed.add(row + " has become " + field.get(null));
+      }
+    }
+
+    assertThat(frozen).isNotEmpty();
+    assertThat(changed)
+        .as(
+            "These values are frozen, because apply reads them: with another value, a node that"
+                + " replays an old log decides differently than its peers did. Keep the old value"
+                + " for old entries, and use the new one only behind a ClusterFeature")
+        .isEmpty();
   }
 }

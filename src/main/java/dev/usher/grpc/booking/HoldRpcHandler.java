@@ -21,17 +21,15 @@ import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView.HoldStatus;
+import dev.usher.seats.SeatLimits;
 import dev.usher.seats.proto.CreateHold;
 import dev.usher.seats.proto.DeleteHold;
 import dev.usher.seats.proto.ExtendHold;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.UpdateHold;
-import java.time.Duration;
 
 /** Creates, changes and reads the caller's holds. */
 record HoldRpcHandler(BuyerRules buyers) {
-  private static final Duration DEFAULT_HOLD_TTL = Duration.ofMinutes(15);
-
   Hold get(GetHoldRequest in, CallContext call) {
     var name = ResourceNames.parseEventResource(in.getName(), "holds", "name", call.fields());
     var status =
@@ -95,7 +93,7 @@ record HoldRpcHandler(BuyerRules buyers) {
   private static long parseTtl(
       boolean given, com.google.protobuf.Duration ttl, Violations violations) {
     if (!given) {
-      return DEFAULT_HOLD_TTL.toMillis();
+      return SeatLimits.DEFAULT_HOLD_TTL.toMillis();
     }
     if (!Durations.isValid(ttl) || Durations.toMillis(ttl) < 1) {
       violations.add("ttl", "must be at least 1 ms");

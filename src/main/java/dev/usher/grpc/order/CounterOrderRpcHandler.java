@@ -33,7 +33,6 @@ import dev.usher.grpc.counter.ReservationFields;
 import dev.usher.grpc.counter.TillPayment;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
-import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.StoredOrder;
@@ -56,7 +55,7 @@ import org.jspecify.annotations.Nullable;
 /** The orders that staff sell. */
 public final class CounterOrderRpcHandler {
   /** How long a sale that was interrupted waits for its repeated request. */
-  static final Duration TTL = SeatLimits.DEFAULT_HOLD_TTL;
+  static final Duration TTL = Orders.TILL_SALE_TTL;
 
   private static final Paginator PAGES = new Paginator("ListOpenOrders", 100, 200);
 

@@ -28,6 +28,12 @@ public final class Orders {
   /** How long an order of the counter can wait for its payment. */
   public static final Duration MAX_TTL = Duration.ofDays(90);
 
+  /**
+   * How long a sale at the till waits for its repeated request. Frozen: the log tells such a sale
+   * from an order that is paid later by exactly this lifetime.
+   */
+  public static final Duration TILL_SALE_TTL = Duration.ofMinutes(15);
+
   /** Of such orders, so that they leave room for the unfinished payments of buyers. */
   public static final int MAX_WAITING = 5_000;
 

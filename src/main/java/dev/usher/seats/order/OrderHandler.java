@@ -143,17 +143,14 @@ record OrderHandler(
     return current(id);
   }
 
-  /**
-   * Whether its customer was asked to pay it later. A sale at the till waits only as long as a
-   * hold.
-   */
+  /** Whether its customer was asked to pay it later, unlike in a sale at the till. */
   private static boolean wasPromised(PaymentAttempt open) {
     var terms = open.getTerms();
     return !terms.getStaffUserId().isEmpty()
         && !terms.getNoCustomer()
         && terms.getPartsCount() > 0
         && open.getExpireTimeMillis()
-            != open.getCreateTimeMillis() + SeatLimits.DEFAULT_HOLD_TTL.toMillis();
+            != open.getCreateTimeMillis() + Orders.TILL_SALE_TTL.toMillis();
   }
 
   SeatResult keep(long index, long timeMs, String id) {
