@@ -15,6 +15,7 @@ import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.OrderPart;
+import dev.usher.seats.proto.TicketLine;
 import dev.usher.ticket.BookingName;
 import dev.usher.ticket.BookingNumber;
 import dev.usher.ticket.WayToPay;
@@ -28,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 
 /**
  * What the mail and the confirmation of an order both say.
@@ -125,11 +127,12 @@ public record OrderPapers(
   /** Time, place, price and seats, line by line. */
   public String describe(BookingPapers part) {
     var booking = part.booking();
+    var lines = booking.getLinesList().stream().filter(line -> !line.getReturned()).toList();
+    // A long list shrinks to the kinds that need proof.
     var seats =
-        booking.getLinesList().stream()
-            .filter(line -> !line.getReturned())
-            .map(line -> part.seatName(line.getSeatId()))
-            .toList();
+        lines.size() > MAX_LISTED_SEATS
+            ? lines.stream().filter(TicketLine::getNeedsProof).map(this::kind).distinct()
+            : lines.stream().map(line -> join(" · ", part.seatName(line.getSeatId()), kind(line)));
     return join(
         "\n",
         words.dayAndTime(part.start()),
@@ -141,7 +144,14 @@ public record OrderPapers(
                 : words.count("reservation.seats", booking.getLinesCount()),
             money(booking.getTotalMinor()),
             Orders.isPart(booking) ? words.say("booking") + " " + part.number() : ""),
-        seats.size() > MAX_LISTED_SEATS ? "" : String.join("\n", seats));
+        seats.collect(Collectors.joining("\n")));
+  }
+
+  private String kind(TicketLine line) {
+    return join(
+        " · ",
+        words.translated(line.getKindDisplayName()),
+        line.getNeedsProof() ? words.say("ticket.proof") : "");
   }
 
   /** Why the buyer has fewer tickets than were ordered; otherwise empty. */

@@ -21,6 +21,7 @@ import dev.usher.api.booking.v1.Hold;
 import dev.usher.api.booking.v1.ListBookingsResponse;
 import dev.usher.api.booking.v1.Refund;
 import dev.usher.api.booking.v1.ReturnTicketsResponse;
+import dev.usher.api.catalog.v1.Event;
 import dev.usher.api.house.v1.House;
 import dev.usher.api.ledger.v1.ListEventBookingsResponse;
 import dev.usher.api.order.v1.CancelOrderRequest;
@@ -117,6 +118,28 @@ class OrderMailTest {
             .setItems(items(alice.hold(SECOND_EVENT, 1, 2)))
             .setWayToPay("ideal")
             .setRequestId("r"));
+  }
+
+  @Test
+  void theMailOfSeveralShowsMarksReducedTicketsAndAsksForProof() {
+    var event = Event.newBuilder().setName("events/" + FIRST_EVENT);
+    event
+        .addTicketKindsBuilder()
+        .setKindId("student")
+        .setDisplayName("Student")
+        .setNeedsProof(true)
+        .addPricesBuilder()
+        .setCategory("stalls")
+        .setPrice(eur(900));
+    books.update(event);
+    var hold = alice.hold(FIRST_EVENT, 1, 2);
+    call(Hold.class, ALICE, "UpdateHold", "name: '" + hold + "' kind_ids: ['full', 'student']");
+
+    alice.buy(items(hold, alice.hold(SECOND_EVENT, 1)));
+
+    assertThat(mail("tickets").text())
+        .containsOnlyOnce("2 · Student · Please bring proof for this price.")
+        .containsOnlyOnce("proof");
   }
 
   @Test
