@@ -62,7 +62,7 @@ public final class WebFiles {
           "staff/all.css",
           List.of("staff/", "office/", "counter/", "gate/"));
   private static final Pattern FOR_READERS =
-      Pattern.compile("(?ms)^ */\\*\\*.*?\\*/|^ *// [^\n]*|^ +");
+      Pattern.compile("(?ms)^ */\\*\\*.*?\\*/|/\\*\\* @type \\{[^\n]*?\\*/ ?|^ *// [^\n]*|^ +");
   private static final int HASH_LENGTH = 16;
 
   /** Read and compressed once for the process. */
