@@ -154,14 +154,14 @@ function Choosing({ sale, promo, held }) {
         <${StandingAreas} sale=${sale} standing=${standing} placesLeft=${placesLeft} onCount=${countPlaces} />
         <${Waitlist} sale=${sale} unmet=${unmet} />
         ${isProblem && html`<${Problem} sale=${sale} problem=${problem} onTake=${(seats) => choose(seats, seats)} />`}
-        <${Choice} sale=${sale} chosen=${chosen} standing=${standing} count=${count} old=${replaces || joins ? held : undefined} joins=${joins} promo=${promo}
-          isReserving=${isReserving} onRemove=${toggle} onRemoveArea=${(area) => countPlaces(area, 0)} onLost=${lose} />
       </section>
       ${
         hasSeats &&
         html`<${Hall} sale=${sale} chosen=${chosen} standing=${standing} own=${own} focus=${focus} onToggle=${toggle}
           onAddPlace=${(area) => countPlaces(area, (standing[area.areaId] ?? 0) + 1)} />`
       }
+      <${Choice} sale=${sale} chosen=${chosen} standing=${standing} count=${count} old=${replaces || joins ? held : undefined} joins=${joins} promo=${promo}
+        isReserving=${isReserving} onRemove=${toggle} onRemoveArea=${(area) => countPlaces(area, 0)} onLost=${lose} />
       ${asked && html`<${WheelchairQuestion} space=${nameOf(asked[0])} withCompanion=${asked.length > 1} onAnswer=${answer} />`}
     </div>`;
 }

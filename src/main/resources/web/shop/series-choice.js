@@ -150,9 +150,9 @@ export function SeriesChoice({ series, dates, Hall, onHold, atCounter, theirs, i
         ${showsMap && html`<p class="hint">${t.chooseSeats}</p>`}
         ${seats.error && html`<${Refusal} error=${seats.error} retry=${seats.reload} />`}
         ${hold.error && html`<${RefusedDate} error=${hold.error} dates=${dates} />`}
-        ${lines.length > 0 && summary}
       </section>
       ${showsMap && (sale ? html`<${Hall} ...${PLAIN_HALL} sale=${sale} chosen=${chosen} focus=${focus} onToggle=${toggle} />` : !seats.error && html`<${Waiting} />`)}
+      ${lines.length > 0 && summary}
     </div>`;
 }
 

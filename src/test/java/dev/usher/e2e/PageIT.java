@@ -89,6 +89,9 @@ class PageIT {
     press(page, "Balcony");
     press(page, "Row C");
     press(page, "Seat ");
+    var reserveOrFooter = page.locator(".choice .primary:focus, footer :focus");
+    tabTo(page, () -> reserveOrFooter.count() > 0, "Reserve or the footer");
+    assertThat(reserveOrFooter).containsText("Reserve 1 seat");
     press(page, "Reserve 1 seat");
     typeInto(page, "email", newEmail());
     var form = page.frameLocator(".card-form[aria-busy=false]");
