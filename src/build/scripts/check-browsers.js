@@ -26,6 +26,8 @@ const POLYFILLED = 'at findLast hasOwn requestSubmit roundRect timeout toReverse
 /** `resize` is also a method of ours, and zxing tests for `Symbol.dispose`. */
 const HARMLESS = ['resize', 'dispose'];
 
+const STORAGE = ['localStorage', 'sessionStorage'];
+
 /** A page works without these, and is a little plainer. */
 const OPTIONAL_CSS = {
   allowProperties:
@@ -37,7 +39,7 @@ const OPTIONAL_CSS = {
 };
 
 /** Each must be refused, so that an update of the tools cannot turn the check off unseen. */
-const TOO_NEW = {
+const REFUSED = {
   js: [
     'AbortSignal.any([])',
     'Object.groupBy([], String)',
@@ -50,6 +52,8 @@ const TOO_NEW = {
     '/(?<=a)b/',
     '/a/v',
     'class A { static {} }',
+    'localStorage.clear()',
+    'window.sessionStorage',
   ],
   css: [
     'a { color: light-dark(red, blue) }',
@@ -103,7 +107,10 @@ const scripts = {
     'no-restricted-globals': [
       'error',
       {
-        globals: [...new Set([...newOwners, ...newIn('Window')])].filter(isMissing).map((name) => ({ name, message })),
+        globals: [
+          ...[...new Set([...newOwners, ...newIn('Window')])].filter(isMissing).map((name) => ({ name, message })),
+          ...STORAGE.map((name) => ({ name, message: 'It throws where site data is blocked: use shared/storage.js.' })),
+        ],
         checkGlobalObject: true,
       },
     ],
@@ -144,7 +151,7 @@ const eslint = new ESLint({
   overrideConfigFile: true,
   overrideConfig: [{ ignores: ['!**/node_modules/'] }, scripts, notice, styles],
 });
-for (const [kind, samples] of Object.entries(TOO_NEW)) {
+for (const [kind, samples] of Object.entries(REFUSED)) {
   for (const sample of samples) {
     const [{ errorCount }] = await eslint.lintText(sample, { filePath: `sample.${kind}` });
     if (errorCount === 0) throw new Error(`The check of browsers lets this pass: ${sample}`);

@@ -3,6 +3,7 @@
 import { useAction } from '../shared/action.js';
 import { fromBase64, savePdf } from '../shared/download.js';
 import { html } from '../shared/preact.js';
+import { deviceStorage } from '../shared/storage.js';
 import { Store, useStore } from '../shared/store.js';
 import { language } from '../shared/words.js';
 import { api } from '../staff/api.js';
@@ -15,7 +16,7 @@ import { t } from './words.js';
 const PAPER_KEY = 'usher-paper';
 const LOAD_MS = 15_000;
 
-const chosenPaper = new Store(/** @type {Paper | ''} */ (localStorage.getItem(PAPER_KEY) ?? ''));
+const chosenPaper = new Store(/** @type {Paper | ''} */ (deviceStorage.getItem(PAPER_KEY) ?? ''));
 
 /** @type {HTMLIFrameElement | undefined} stays until the next print, since a page cannot tell when one has ended */
 let lastFrame;
@@ -69,7 +70,7 @@ export function PrintButton({ booking: { name, state } = {}, all, hasKey = true 
   });
   /** @param {typeof paper} next */
   const choose = (next) => {
-    localStorage.setItem(PAPER_KEY, next);
+    deviceStorage.setItem(PAPER_KEY, next);
     chosenPaper.set(next);
   };
   return html`

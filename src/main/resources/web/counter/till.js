@@ -1,6 +1,7 @@
 /** The till of this browser, and the calls that move money. */
 import { lastPart, newRequestId } from '../shared/ids.js';
 import { navigate } from '../shared/router.js';
+import { deviceStorage, tabStorage } from '../shared/storage.js';
 import { Store, useLoaded } from '../shared/store.js';
 import { sum } from '../shared/words.js';
 import { api, staff } from '../staff/api.js';
@@ -32,10 +33,10 @@ export const tillOf = ({ name = '' }) => name.split('/')[1];
 /** @param {ShiftJson} shift */
 export const numberOf = ({ name = '' }) => Number(lastPart(name));
 
-export const ownTill = () => localStorage.getItem(TILL_KEY) ?? '';
+export const ownTill = () => deviceStorage.getItem(TILL_KEY) ?? '';
 
 /** @param {string} till */
-export const chooseTill = (till) => localStorage.setItem(TILL_KEY, till);
+export const chooseTill = (till) => deviceStorage.setItem(TILL_KEY, till);
 
 /** As it was typed, or else the words of its id. @param {ShiftJson} shift */
 export const nameOfTill = (shift) =>
@@ -67,9 +68,9 @@ function keptInTab(name) {
   const key = () => `usher-counter-${name}-${staff.value?.name}`;
   return {
     /** @returns {Value | null} */
-    get: () => JSON.parse(sessionStorage.getItem(key()) ?? 'null'),
+    get: () => JSON.parse(tabStorage.getItem(key()) ?? 'null'),
     /** @param {Value | null} value */
-    set: (value) => (value ? sessionStorage.setItem(key(), JSON.stringify(value)) : sessionStorage.removeItem(key())),
+    set: (value) => (value ? tabStorage.setItem(key(), JSON.stringify(value)) : tabStorage.removeItem(key())),
   };
 }
 

@@ -1,5 +1,6 @@
 /** How this device is set up, and its calls. */
 import { call } from '../shared/rpc.js';
+import { deviceStorage } from '../shared/storage.js';
 import { Store } from '../shared/store.js';
 
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
@@ -19,12 +20,12 @@ const KEY = 'usher.gate';
 export const MAX_GATE_LENGTH = 40;
 
 /** @type {Store<Device>} */
-export const device = new Store(JSON.parse(localStorage.getItem(KEY) ?? '{}'));
+export const device = new Store(JSON.parse(deviceStorage.getItem(KEY) ?? '{}'));
 
 /** @param {Device} changes */
 export function setUp(changes) {
   device.set({ ...device.value, ...changes });
-  localStorage.setItem(KEY, JSON.stringify(device.value));
+  deviceStorage.setItem(KEY, JSON.stringify(device.value));
 }
 
 /** @param {EventJson} event */

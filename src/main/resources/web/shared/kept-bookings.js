@@ -1,4 +1,5 @@
 /** The bookings that were opened on this device, as the server last sent them. */
+import { deviceStorage, siteData } from './storage.js';
 
 /** @import { BookingJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
@@ -21,7 +22,7 @@ const KEEP_AFTER_START_MS = 30 * 86_400_000;
 export function keptBookings() {
   try {
     /** @type {BookingCopy[]} */
-    const all = JSON.parse(localStorage.getItem(KEY) ?? '[]');
+    const all = JSON.parse(deviceStorage.getItem(KEY) ?? '[]');
     return all.filter(({ event }) => Date.parse(event.startTime ?? '') + KEEP_AFTER_START_MS > Date.now());
   } catch {
     return [];
@@ -43,7 +44,7 @@ function allBut({ booking: { name, received }, token }) {
  * Makes room by dropping the copies that were opened longest ago.
  *
  * @param {BookingCopy} copy
- * @returns {boolean} false if the browser has no room; an older copy is then gone too
+ * @returns {boolean} false if the browser keeps nothing, or has no room; an older copy is then gone too
  */
 export function keepBooking(copy) {
   let size = 0;
@@ -52,8 +53,8 @@ export function keepBooking(copy) {
     return size <= MAX_CHARACTERS;
   });
   try {
-    localStorage.setItem(KEY, JSON.stringify(fitting));
-    return fitting.length > 0;
+    deviceStorage.setItem(KEY, JSON.stringify(fitting));
+    return fitting.length > 0 && !siteData.isBlocked;
   } catch {
     forgetBooking(copy);
     return false;
@@ -61,6 +62,6 @@ export function keepBooking(copy) {
 }
 
 /** @param {BookingCopy} copy */
-export const forgetBooking = (copy) => localStorage.setItem(KEY, JSON.stringify(allBut(copy)));
+export const forgetBooking = (copy) => deviceStorage.setItem(KEY, JSON.stringify(allBut(copy)));
 
-export const forgetBookings = () => localStorage.removeItem(KEY);
+export const forgetBookings = () => deviceStorage.removeItem(KEY);

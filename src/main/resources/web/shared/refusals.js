@@ -5,9 +5,9 @@
  *   const { title, text } = explain(error);
  */
 import { isScriptError } from './rpc.js';
-import { SessionDeclined } from './session.js';
+import { CookiesBlocked, SessionDeclined } from './session.js';
 import { wayName } from './way-names.js';
-import { language, w } from './words.js';
+import { w } from './words.js';
 
 export function explain(error) {
   if (isScriptError(error)) return w.pageFault;
@@ -19,7 +19,7 @@ export function explain(error) {
   if (metadata.limit === 'guestDeclines') return w.guestDeclines;
   if (metadata.limit === 'guestSeats') return w.guestSeats;
   if (error instanceof SessionDeclined) return w.refusals.unauthenticated;
-  // The server's message is English.
+  if (error instanceof CookiesBlocked) return w.needsCookies;
   const { title, text } = w.refusals.other;
-  return w.refusals[reason] ?? w.refusals[code] ?? { title, text: (language.value === 'en' && error.message) || text };
+  return w.refusals[reason] ?? w.refusals[code] ?? { title, text: error.message ? w.serverSays(error.message) : text };
 }

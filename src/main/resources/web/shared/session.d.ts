@@ -6,6 +6,7 @@ export const user: Store<UserJson | null>;
 export const pendingLogin: Store<object | null>;
 export function hasSession(): boolean;
 export class SessionDeclined extends Error {}
+export class CookiesBlocked extends Error {}
 export function isAccount(person: UserJson | null): boolean;
 export function sendsMail(): Promise<boolean>;
 export function setUser(person: UserJson | null): void;

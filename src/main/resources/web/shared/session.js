@@ -11,8 +11,9 @@ import { loadConfig } from './config.js';
 import { newRequestId } from './ids.js';
 import { forgetBookings } from './kept-bookings.js';
 import { call } from './rpc.js';
+import { deviceStorage, siteData } from './storage.js';
 import { Store } from './store.js';
-import { language } from './words.js';
+import { language, w } from './words.js';
 
 /** Tells this device that asking for the user is worth a call, and its other tabs that the user has changed. */
 const KEY = 'usher.logged-in';
@@ -24,6 +25,12 @@ export const user = new Store(null);
 export const pendingLogin = new Store(null);
 
 export class SessionDeclined extends Error {}
+
+export class CookiesBlocked extends Error {}
+
+function requireCookies() {
+  if (siteData.isBlocked) throw new CookiesBlocked(w.needsCookies.text);
+}
 
 export const isAccount = (person) => Boolean(person && !person.guest);
 
@@ -38,13 +45,13 @@ let changes = 0;
 /** @param person null after the session has ended */
 export function setUser(person) {
   changes++;
-  if (person) localStorage.setItem(KEY, `${person.name} ${isAccount(person)}`);
-  else localStorage.removeItem(KEY);
+  if (person) deviceStorage.setItem(KEY, `${person.name} ${isAccount(person)}`);
+  else deviceStorage.removeItem(KEY);
   user.set(person);
 }
 
 export async function loadUser() {
-  if (!localStorage.getItem(KEY)) return;
+  if (!deviceStorage.getItem(KEY)) return;
   const before = changes;
   try {
     const person = await call(AUTH, 'GetUser', { name: 'users/me' });
@@ -72,11 +79,13 @@ export async function requireUser() {
  * @param totpCode of the authenticator app, for accounts with a second factor
  */
 export async function logIn(email, password, totpCode) {
+  requireCookies();
   setUser((await call(AUTH, 'CreateSession', { email, password, totpCode })).user);
 }
 
 /** A guest becomes the account, with its holds and bookings. */
 export async function signUp(displayName, email, password) {
+  requireCookies();
   if (!user.value?.guest && !(await sendsMail())) {
     // Also works during an upgrade, when SignUp does not yet.
     await call(AUTH, 'CreateUser', { user: { email, displayName }, password, requestId: newRequestId() });
@@ -125,7 +134,7 @@ export function askForLogin({ why, mode } = {}) {
   return pendingLogin.value.end;
 }
 
-export const hasSession = () => Boolean(user.value || localStorage.getItem(KEY));
+export const hasSession = () => Boolean(user.value || deviceStorage.getItem(KEY));
 
 async function requireLogin(why) {
   if (!(await askForLogin({ why }))) throw new SessionDeclined();
@@ -152,6 +161,7 @@ export async function withSession(action) {
  * reached, and says so there.
  */
 export async function withBuyer(action) {
+  requireCookies();
   for (let attempt = 0; ; attempt++) {
     // A browser that refuses cookies loses each new session.
     if (!hasSession()) await (attempt < 2 ? becomeGuest() : requireLogin());

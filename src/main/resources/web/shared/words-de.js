@@ -14,6 +14,8 @@ export const de = {
   notFoundText: 'Vielleicht ist der Link falsch geschrieben, oder sein Ziel steht nicht mehr im Programm.',
   notLoaded: 'Diese Seite konnte nicht geladen werden',
   pageFault: { title: 'Diese Seite hat einen Fehler', text: 'Bitte laden Sie sie neu, oder nutzen Sie einen anderen Browser.' },
+  needsCookies: { title: 'Dafür sind Cookies nötig', text: 'Bitte erlauben Sie Cookies für diese Seite und laden Sie sie neu.' },
+  serverSays: (message) => `Der Grund, auf Englisch: ${message}`,
   inLine: (place) => `Gerade ist der Andrang groß. Sie sind Nummer ${place} in der Schlange; die Seite geht von selbst weiter.`,
   connectionLost: 'Die Verbindung ist unterbrochen. Wir suchen eine andere; Ihre Auswahl bleibt erhalten.',
   connectionMoved: 'Ein anderer Server hat übernommen.',

@@ -14,6 +14,8 @@ export const en = {
   notFoundText: 'The link may be mistyped, or what it led to is no longer in our programme.',
   notLoaded: 'This page could not be loaded',
   pageFault: { title: 'This page has a fault', text: 'Please reload it, or try another browser.' },
+  needsCookies: { title: 'This needs cookies', text: 'Please allow cookies for this site, and reload the page.' },
+  serverSays: (message) => message,
   inLine: (place) => `Many people are here at once. You are number ${place} in line, and this page goes on by itself.`,
   connectionLost: 'The connection is interrupted. We are looking for another one; nothing you have chosen is lost.',
   connectionMoved: 'Another server has taken over.',

@@ -6,6 +6,7 @@
  * `w` has the texts of the current language. A language is a file like words-en.js, and is loaded when it is chosen: a
  * page waits for `wordsLoaded` before it shows anything.
  */
+import { deviceStorage } from './storage.js';
 import { Store } from './store.js';
 import { translated } from './translated.js';
 
@@ -15,7 +16,7 @@ export const LANGUAGES = { en: { languageName: 'English' }, de: { languageName: 
 const KEY = 'usher.language';
 
 export const language = new Store(
-  [localStorage.getItem(KEY), ...navigator.languages.map((tag) => tag.split('-')[0]), document.documentElement.lang, 'en'].find((code) =>
+  [deviceStorage.getItem(KEY), ...navigator.languages.map((tag) => tag.split('-')[0]), document.documentElement.lang, 'en'].find((code) =>
     Object.hasOwn(LANGUAGES, code ?? ''),
   ),
 );
@@ -39,7 +40,7 @@ let chosen = '';
 
 export async function setLanguage(code) {
   chosen = code;
-  localStorage.setItem(KEY, code);
+  deviceStorage.setItem(KEY, code);
   const words = await loadWords(code);
   if (code !== chosen) return;
   Object.assign(w, words[code]);

@@ -5,6 +5,7 @@ import { Lazy } from '../shared/page-loader.js';
 import { Note, Refusal, Title, Waiting } from '../shared/parts.js';
 import { html, useRef, useState } from '../shared/preact.js';
 import { call } from '../shared/rpc.js';
+import { tabStorage } from '../shared/storage.js';
 import { useLoaded } from '../shared/store.js';
 import { dateAndTime, describeSeats, isFree, money, price, shortDate, sum, translated, w } from '../shared/words.js';
 import { useLinkToken } from './link-token.js';
@@ -145,7 +146,7 @@ function Group({ group, box }) {
   );
   const title = html`<bdi>${translated(seriesDisplayName || event.displayName)}</bdi>`;
   const orderLink = group
-    .map((line) => line.orderLink ?? sessionStorage.getItem(`usher.payment.${line.booking?.counter?.payingOrder}`))
+    .map((line) => line.orderLink ?? tabStorage.getItem(`usher.payment.${line.booking?.counter?.payingOrder}`))
     .find(Boolean);
   const dateOf = (/** @type {Line} */ { event }) =>
     seriesDisplayName

@@ -3,6 +3,7 @@ import { hasSeats } from '../shared/booking-status.js';
 import { useEffect, useMemo, useState } from '../shared/preact.js';
 import { navigate, path } from '../shared/router.js';
 import { user } from '../shared/session.js';
+import { tabStorage } from '../shared/storage.js';
 import { Store, useStore } from '../shared/store.js';
 import { eventOf, listBookings, reservations, UNREAD } from './holds.js';
 
@@ -24,11 +25,11 @@ const KEY = 'usher.choice';
  *
  * @type {Store<Choice | null>}
  */
-const choice = new Store(JSON.parse(sessionStorage.getItem(KEY) ?? 'null'));
+const choice = new Store(JSON.parse(tabStorage.getItem(KEY) ?? 'null'));
 
 /** @param {Choice | null} next */
 export function setChoice(next) {
-  sessionStorage.setItem(KEY, JSON.stringify(next));
+  tabStorage.setItem(KEY, JSON.stringify(next));
   choice.set(next);
 }
 

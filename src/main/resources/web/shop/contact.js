@@ -4,6 +4,7 @@ import { html, useState } from '../shared/preact.js';
 import { call } from '../shared/rpc.js';
 import { askForLogin, isAccount, setUser, user, withSession } from '../shared/session.js';
 import { site } from '../shared/site.js';
+import { tabStorage } from '../shared/storage.js';
 import { useStore } from '../shared/store.js';
 import { language, w } from '../shared/words.js';
 import { t } from './checkout-words.js';
@@ -14,14 +15,14 @@ const KEY = 'usher.email';
 
 export function useContact() {
   const person = useStore(user);
-  const [typed, setTyped] = useState(() => sessionStorage.getItem(KEY));
+  const [typed, setTyped] = useState(() => tabStorage.getItem(KEY));
   const email = typed ?? person?.email ?? '';
   return {
     person,
     email,
     /** @param {string} text */
     type(text) {
-      sessionStorage.setItem(KEY, text);
+      tabStorage.setItem(KEY, text);
       setTyped(text);
     },
     /**
@@ -46,7 +47,7 @@ export function useContact() {
           () => {},
         );
       }
-      sessionStorage.removeItem(KEY);
+      tabStorage.removeItem(KEY);
       return user.value?.email;
     },
   };

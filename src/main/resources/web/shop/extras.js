@@ -1,5 +1,6 @@
 /** What this tab adds to the buyer's holds at the checkout: vouchers, a donation, or old tickets that pay. */
 import { user } from '../shared/session.js';
+import { tabStorage } from '../shared/storage.js';
 import { Store, useStore } from '../shared/store.js';
 
 /**
@@ -13,11 +14,11 @@ import { Store, useStore } from '../shared/store.js';
 const KEY = 'usher.extras';
 
 /** @type {Store<Extras>} */
-const stored = new Store(JSON.parse(sessionStorage.getItem(KEY) ?? '{}'));
+const stored = new Store(JSON.parse(tabStorage.getItem(KEY) ?? '{}'));
 
 /** @param {Extras} next */
 function store(next) {
-  sessionStorage.setItem(KEY, JSON.stringify(next));
+  tabStorage.setItem(KEY, JSON.stringify(next));
   stored.set(next);
 }
 

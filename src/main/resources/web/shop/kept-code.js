@@ -1,17 +1,18 @@
 /** The promo code of this tab. A link to any page of the shop can bring one: `?code=SPRING`. */
 import { call } from '../shared/rpc.js';
+import { tabStorage } from '../shared/storage.js';
 import { Store, useLoaded, useStore } from '../shared/store.js';
 
 const KEY = 'usher.code';
 
-export const promoCode = new Store(sessionStorage.getItem(KEY) ?? '');
+export const promoCode = new Store(tabStorage.getItem(KEY) ?? '');
 
 /** @type {{ code: string, events: Promise<Set<string> | undefined> } | undefined} */
 let lastAsked;
 
 /** @param {string} code empty for none */
 export function setPromoCode(code) {
-  sessionStorage.setItem(KEY, code);
+  tabStorage.setItem(KEY, code);
   lastAsked = undefined;
   promoCode.set(code);
 }

@@ -8,6 +8,7 @@ import { explain } from '../shared/refusals.js';
 import { navigate } from '../shared/router.js';
 import { call, callCached } from '../shared/rpc.js';
 import { askForLogin, user } from '../shared/session.js';
+import { tabStorage } from '../shared/storage.js';
 import { useLoaded, useStore } from '../shared/store.js';
 import { isFree, language, money, price, translated, w, zonedClock } from '../shared/words.js';
 import { EventFacts } from './event-facts.js';
@@ -95,7 +96,7 @@ function Order({ order, source, isByLink }) {
     if (stage === 'ended') restoreExtras(source.name);
     refreshReservations();
   }, [stage]);
-  const bill = sessionStorage.getItem(`usher.bill.${source.name}`);
+  const bill = tabStorage.getItem(`usher.bill.${source.name}`);
   const isHeld = useStore(reservations).some(({ name }) => parts.some(({ hold }) => hold === name)) || Boolean(bill);
   const checkout = bill ?? (parts.length === 1 ? `/${parts[0].hold}` : '/basket');
   const cancel = async () => {

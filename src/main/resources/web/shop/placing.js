@@ -9,6 +9,7 @@ import { useLayoutEffect, useRef, useState } from '../shared/preact.js';
 import { navigate } from '../shared/router.js';
 import { CallError, call } from '../shared/rpc.js';
 import { requireUser, SessionDeclined, user } from '../shared/session.js';
+import { tabStorage } from '../shared/storage.js';
 import { changeExtras } from './extras.js';
 import { isOutcome, ONE_ATTEMPT, RESEND_MS } from './purchase.js';
 
@@ -34,13 +35,13 @@ const RESUME_MS = 15 * 60_000;
 export function usePlacing(refresh, billLink) {
   const [key] = useState(`usher.placing.${location.pathname}`);
   const [state, setState] = useState(() => {
-    const sent = JSON.parse(sessionStorage.getItem(key) ?? 'null');
+    const sent = JSON.parse(tabStorage.getItem(key) ?? 'null');
     return /** @type {PlacingState} */ (sent?.timeMs > Date.now() - RESUME_MS ? { sent, isResumed: true } : {});
   });
   const { sent } = state;
   /** @param {Error} [refusal] */
   const end = async (refusal) => {
-    sessionStorage.removeItem(key);
+    tabStorage.removeItem(key);
     await refresh?.();
     setState({ refusal });
   };
@@ -56,11 +57,11 @@ export function usePlacing(refresh, billLink) {
           ...ONE_ATTEMPT,
           link: billLink,
         });
-        sessionStorage.removeItem(key);
+        tabStorage.removeItem(key);
         if (parts) changeExtras({ order: name });
-        if (billLink) sessionStorage.setItem(`usher.bill.${name}`, location.pathname + location.hash);
+        if (billLink) tabStorage.setItem(`usher.bill.${name}`, location.pathname + location.hash);
         // The bill does not give a link the way to a payment, so the tab that has begun it keeps that.
-        if (billLink && link) sessionStorage.setItem(`usher.payment.${name}`, link);
+        if (billLink && link) tabStorage.setItem(`usher.payment.${name}`, link);
         // An account's link would outlive its session in the history.
         if (isShown) navigate(((billLink || user.value?.guest) && link) || `/${name}`, { replace: true });
       } catch (failure) {
@@ -84,7 +85,7 @@ export function usePlacing(refresh, billLink) {
     place(order) {
       const request = { ...order, requestId: newRequestId(), interactive: true };
       const next = { request, buyer: user.value?.name, timeMs: Date.now() };
-      sessionStorage.setItem(key, JSON.stringify(next));
+      tabStorage.setItem(key, JSON.stringify(next));
       setState({ sent: next });
     },
     forgetRefusal: () => setState({}),

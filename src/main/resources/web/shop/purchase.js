@@ -11,6 +11,7 @@ import { isUnfinished, statusOf } from '../shared/booking-status.js';
 import { newRequestId } from '../shared/ids.js';
 import { CallError, call } from '../shared/rpc.js';
 import { SessionDeclined, withSession } from '../shared/session.js';
+import { tabStorage } from '../shared/storage.js';
 import { Store } from '../shared/store.js';
 import { cancelPayment, eventOf, readHold, releaseHold, timeLeftMs } from './holds.js';
 
@@ -61,7 +62,7 @@ export class Purchase extends Store {
     super({});
     this.#name = name;
     this.#storageKey = `usher.order.${name}`;
-    this.#order = JSON.parse(sessionStorage.getItem(this.#storageKey) ?? 'null');
+    this.#order = JSON.parse(tabStorage.getItem(this.#storageKey) ?? 'null');
     document.addEventListener('visibilitychange', () => document.hidden || this.refresh(), {
       signal: this.#closed.signal,
     });
@@ -87,7 +88,7 @@ export class Purchase extends Store {
       ...method,
     };
     this.#order = order;
-    sessionStorage.setItem(this.#storageKey, JSON.stringify(order));
+    tabStorage.setItem(this.#storageKey, JSON.stringify(order));
     this.#update({ isOrdering: true, refusal: undefined });
     this.#send(order);
     this.#pollLater();
@@ -198,7 +199,7 @@ export class Purchase extends Store {
   #forgetOrder() {
     this.#order = null;
     this.#resendAtMs = 0;
-    sessionStorage.removeItem(this.#storageKey);
+    tabStorage.removeItem(this.#storageKey);
   }
 
   /** @param {PurchaseState} change */

@@ -1,15 +1,17 @@
 /** Where a purchase goes on when its buyer comes back from the bank in this browser. */
+import { deviceStorage, tabStorage } from '../shared/storage.js';
+
 const KEY = 'usher.way-back';
 
 /** @param {string} purchase the name of the booking or order that this page pays */
 export function keepWayBack(purchase) {
   // A bank's app may open a new tab, but the secret of a link stays in this one.
-  const storage = location.hash ? sessionStorage : localStorage;
+  const storage = location.hash ? tabStorage : deviceStorage;
   storage.setItem(KEY, JSON.stringify({ purchase, address: location.href }));
 }
 
 /** @type {(purchase: string) => string | undefined} */
 export const wayBack = (purchase) =>
-  [sessionStorage, localStorage]
+  [tabStorage, deviceStorage]
     .map((storage) => JSON.parse(storage.getItem(KEY) ?? '{}'))
     .find((kept) => kept.purchase === purchase)?.address;

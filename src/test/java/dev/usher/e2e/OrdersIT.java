@@ -40,6 +40,21 @@ import org.junit.jupiter.api.Test;
 /** A guest's basket, vouchers and exchange, on a phone; and a subscription. */
 @OnOneNode
 class OrdersIT {
+  /** As Chrome translates: each text gives way to two nested elements, here in capitals. */
+  private static final String TRANSLATE =
+      """
+      () => {
+        const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+        const texts = [];
+        while (walker.nextNode()) texts.push(walker.currentNode);
+        for (const text of texts.filter((each) => each.data.trim() && !each.parentNode.closest('font'))) {
+          const font = document.createElement('font');
+          font.appendChild(document.createElement('font')).append(text.data.toUpperCase());
+          text.replaceWith(font);
+        }
+      }\
+      """;
+
   private static String first = "";
   private static String second = "";
   private static long ticketMinor;
@@ -149,6 +164,31 @@ class OrdersIT {
     reloadAt(tab, "Emails about this order go to " + right);
     tab.getByText("See the tickets").last().click();
     reloadAt(tab, "Enjoy The Magic Flute");
+  }
+
+  @Test
+  void aTranslatedCheckoutChargesTheSumOnItsButton() {
+    var tab = guest.reserve(first);
+    var button = tab.locator("button.primary", new Page.LocatorOptions().setHasText("Pay €"));
+    tab.getByText("Add a donation").click();
+    BrowserBuyer.enterCard(tab, GOOD_CARD);
+    tab.evaluate(TRANSLATE);
+    assertThat(button.innerText()).isEqualTo("PAY " + euros(2 * ticketMinor));
+    var countdown = tab.locator(".countdown b");
+    var timeLeft = countdown.innerText();
+    tab.waitForCondition(() -> !countdown.innerText().equals(timeLeft));
+
+    for (int donation : List.of(5, 0, 10)) {
+      tab.getByLabel("Donation in EUR").fill(String.valueOf(donation));
+      var sum = euros(2 * ticketMinor + 100L * donation);
+      tab.waitForCondition(() -> button.isEnabled() && button.innerText().equals("Pay " + sum));
+      tab.evaluate(TRANSLATE);
+      assertThat(button.innerText()).isEqualTo("PAY " + sum);
+    }
+    button.click();
+
+    tab.locator(".ticket").first().waitFor();
+    assertThat(charges()).containsExactly(2 * ticketMinor + 1000);
   }
 
   @Test

@@ -162,6 +162,29 @@ class TicketsIT {
   }
 
   @Test
+  void withSiteDataBlockedTicketsAndProgrammeOpenAndReservingAsksForCookies() {
+    var email = newEmail();
+    book(email, "j-1");
+    var tab = open("/", new Browser.NewContextOptions());
+    tab.addInitScript(
+        """
+        for (const name of ['localStorage', 'sessionStorage', 'caches']) {
+          Object.defineProperty(window, name, { get() { throw new DOMException('', 'SecurityError'); } });
+        }\
+        """);
+
+    tab.navigate(site() + mailedLink(email, "tickets"));
+    assertThat(tab.locator(".qr")).hasCount(1);
+    tab.locator(".brand").click();
+    tab.locator("main a[href^='/events/']").first().waitFor();
+    tab.navigate(site() + "/" + event);
+    click(tab, "Find the best seats");
+    click(tab, "Reserve 2 seats");
+
+    tab.getByText("Please allow cookies for this site").waitFor();
+  }
+
+  @Test
   void ticketsThatWereOpenedOnceOpenWithoutANetwork() throws IOException {
     var email = newEmail();
     book(email, "k-6");
