@@ -2,28 +2,29 @@
 import { ownWords } from '../shared/own-words.js';
 import { Note } from '../shared/parts.js';
 import { html, useState } from '../shared/preact.js';
-import { sum } from '../shared/words.js';
+import { useLoaded } from '../shared/store.js';
 import { api, hasRole } from '../staff/api.js';
 import { Confirm } from '../staff/dialog.js';
 import { exactMoney } from './amounts.js';
 import { b } from './booking-words.js';
 
 /** @import { BookingJson } from '@api/booking/v1/booking_service_pb.js' */
-/** @import { HistoryEntryJson } from '@api/report/v1/report_service_pb.js' */
 /** @import { Money } from '../shared/words.js' */
 
 export const f = ownWords({
   en: {
     failed: 'A refund has failed',
-    failedText: 'Finance can send the refund again. Or pay the buyer another way, and finance records that.',
+    canResend: 'Finance can send the refund again once the balance is topped up.',
+    cannotResend: 'This refund cannot be sent again.',
+    otherWay: 'To pay the buyer another way, use a transfer or cash, and have finance record that.',
     resend: 'Send again',
     resendAll: 'Send failed refunds again',
     resendText:
-      'The money goes back the way it came. If a buyer has been paid outside Usher and the provider, record that first.',
+      'Top up your balance first. The money goes back the way it came. If a buyer has been paid outside Usher and the provider, record that first.',
     amount: 'To be refunded',
     resent: 'Sent to the payment provider again.',
     reasons: {
-      lowBalance: 'Your balance at the payment provider was too low. Top it up first.',
+      lowBalance: 'Your balance at the payment provider was too low.',
       card: 'The card has expired, or is cancelled or blocked.',
       declined: 'The buyer’s bank has declined it.',
       disputed: 'The payment was disputed meanwhile.',
@@ -34,21 +35,24 @@ export const f = ownWords({
     problems: {
       SETTLEMENT_NOT_PENDING: [
         'Nothing can be sent again',
-        'It is under way already, was begun at the provider, or the payment is too old.',
+        'It is under way already, or the provider cannot make it. Reload the page.',
       ],
     },
   },
   de: {
     failed: 'Eine Erstattung ist gescheitert',
-    failedText: 'Die Buchhaltung kann erneut senden. Oder Sie zahlen anders aus, und die Buchhaltung vermerkt das.',
+    canResend: 'Die Buchhaltung kann erneut senden, sobald das Guthaben aufgefüllt ist.',
+    cannotResend: 'Diese Erstattung lässt sich nicht erneut senden.',
+    otherWay:
+      'Um anders auszuzahlen, überweisen Sie oder zahlen Sie bar, und lassen Sie die Buchhaltung das vermerken.',
     resend: 'Erneut senden',
     resendAll: 'Gescheiterte Erstattungen erneut senden',
     resendText:
-      'Das Geld geht auf dem Weg der Zahlung zurück. Wurde jemand an Usher und dem Zahlungsdienst vorbei ausgezahlt, vermerken Sie das zuerst.',
+      'Füllen Sie zuerst Ihr Guthaben auf. Das Geld geht auf dem Weg der Zahlung zurück. Wurde jemand an Usher und dem Zahlungsdienst vorbei ausgezahlt, vermerken Sie das zuerst.',
     amount: 'Zu erstatten',
     resent: 'Erneut an den Zahlungsdienst gesendet.',
     reasons: {
-      lowBalance: 'Ihr Guthaben beim Zahlungsdienst hat nicht gereicht. Füllen Sie es zuerst auf.',
+      lowBalance: 'Ihr Guthaben beim Zahlungsdienst hat nicht gereicht.',
       card: 'Die Zahlungskarte ist abgelaufen, gekündigt oder gesperrt.',
       declined: 'Die Bank des Empfängers hat abgelehnt.',
       disputed: 'Die Zahlung wurde inzwischen angefochten.',
@@ -59,7 +63,7 @@ export const f = ownWords({
     problems: {
       SETTLEMENT_NOT_PENDING: [
         'Nichts lässt sich erneut senden',
-        'Die Erstattung läuft schon, wurde beim Zahlungsdienst begonnen, oder die Zahlung ist zu alt.',
+        'Die Erstattung läuft schon, oder der Zahlungsdienst kann sie nicht ausführen. Laden Sie die Seite neu.',
       ],
     },
   },
@@ -87,23 +91,25 @@ export function failureText(code) {
 /**
  * @param {object} props
  * @param {Pick<BookingJson, 'name' | 'refunds'>} props.payer a booking or an order
- * @param {HistoryEntryJson[]} [props.entries]
  * @param {(() => void) | false} props.onWriteOff false for a part, whose order has the refund
  * @param {(notice: string) => void} props.onDone
  */
-export function FailedRefund({ payer: { name, refunds = [] }, entries = [], onWriteOff, onDone }) {
-  const failed = refunds.filter(({ state }) => state === 'STATE_FAILED');
-  const reason = entries.findLast(({ record }) => record?.type === 'refund_failed')?.record?.reason;
-  const amounts = [sum(failed.map(({ amount }) => amount ?? {}))];
+export function FailedRefund({ payer: { name, refunds }, onWriteOff, onDone }) {
+  const { value: history } = useLoaded(
+    () => api('report.ReportService', 'GetBookingHistory', { name }),
+    [name, JSON.stringify(refunds)],
+  );
+  const { failureReasons = [], resendable } = history ?? {};
+  const prospect = history && onWriteOff && (resendable ? f.canResend : f.cannotResend);
   return html`
     <${Note} title=${f.failed}>
-      <p>${reason && failureText(reason)} ${f.failedText}</p>
+      <p>${failureReasons.map(failureText).join(' ')} ${prospect} ${f.otherWay}</p>
       ${
         hasRole('FINANCE') &&
         onWriteOff &&
         html`
         <div class="cluster">
-          ${failed.length > 0 && html`<${ResendButton} label=${f.resend} request=${{ booking: name }} amounts=${amounts} onDone=${onDone} />`}
+          ${resendable && html`<${ResendButton} label=${f.resend} request=${{ booking: name }} amounts=${[resendable]} onDone=${onDone} />`}
           <button class="quiet" onClick=${onWriteOff}>${b.writeOff}</button>
         </div>`
       }

@@ -81,7 +81,7 @@ const balance = (amount) =>
 
 /** @param {{ statement: CurrencyStatementJson, request: GetStatementRequestJson }} props */
 function Balances({ statement, request }) {
-  const { accounts = [], currencyCode, turnover, balances, openDisputes, pendingRefunds } = statement;
+  const { accounts = [], currencyCode, turnover, balances, openDisputes, pendingRefunds, expiredVouchers } = statement;
   /** @type {Row[]} */
   const rows = accounts.flatMap((whole) =>
     whole.parts?.length === 1
@@ -123,6 +123,7 @@ function Balances({ statement, request }) {
         <${Table} label="${t.statement}, ${currencyCode}" rows=${rows} columns=${columns} />
         ${!isFree(openDisputes) && html`<p>${t.openDisputes}: <b>${exactMoney(openDisputes)}</b></p>`}
         ${!isFree(pendingRefunds) && html`<p>${t.pendingRefunds}: <b>${exactMoney(pendingRefunds)}</b></p>`}
+        ${!isFree(expiredVouchers) && html`<p>${t.expiredVouchers}: <b>${exactMoney(expiredVouchers)}</b></p>`}
         <p class="hint">${t.transit}</p>
       <//>
     </div>`;

@@ -17,10 +17,12 @@ export const t = ownWords({
     eachSide: 'Each side',
     openDisputes: 'Open disputes, already deducted by the provider',
     pendingRefunds: 'Refunds under way, already deducted by the provider',
+    expiredVouchers: 'Expired, and still counted in Vouchers',
     transit:
       'Provider, cash, terminal and transfers are transit accounts, added up since the first day. Clear them from your bank statements.',
     numbers: 'Account numbers',
-    numbersText: 'From your chart of accounts. A part without a number has that of its account.',
+    numbersText:
+      'From your chart of accounts. A part without a number has that of its account. With a number for Deferred sales, advance sales are posted against that account instead of Sales, as DATEV needs.',
     badNumber: 'Use digits and letters, without spaces.',
     saved: 'The account numbers are saved.',
     accounts: {
@@ -35,6 +37,7 @@ export const t = ownWords({
       advance_sales: 'Advance sales',
       vat: 'VAT',
       sales: 'Sales',
+      deferred_sales: 'Deferred sales',
       donations: 'Donations',
       voided: 'Voided vouchers',
       given_away: 'Vouchers given away',
@@ -60,10 +63,12 @@ export const t = ownWords({
     eachSide: 'Je Seite',
     openDisputes: 'Offene Rückbuchungen, vom Anbieter schon abgezogen',
     pendingRefunds: 'Laufende Erstattungen, vom Anbieter schon abgezogen',
+    expiredVouchers: 'Abgelaufen und noch in Gutscheine enthalten',
     transit:
       'Anbieter, Kasse, Terminal und Überweisungen sind Geldtransitkonten, seit dem ersten Tag aufsummiert. Gleichen Sie sie mit Ihren Kontoauszügen aus.',
     numbers: 'Kontonummern',
-    numbersText: 'Aus Ihrem Kontenplan. Ein Unterkonto ohne Nummer hat die seines Kontos.',
+    numbersText:
+      'Aus Ihrem Kontenplan. Ein Unterkonto ohne Nummer hat die seines Kontos. Hat Erlösabgrenzung eine Nummer, wird der Vorverkauf gegen dieses Konto statt gegen Erlöse gebucht, wie DATEV es braucht.',
     badNumber: 'Verwenden Sie Ziffern und Buchstaben, ohne Leerzeichen.',
     saved: 'Die Kontonummern sind gespeichert.',
     accounts: {
@@ -78,6 +83,7 @@ export const t = ownWords({
       advance_sales: 'Vorverkauf',
       vat: 'Umsatzsteuer',
       sales: 'Erlöse',
+      deferred_sales: 'Erlösabgrenzung',
       donations: 'Spenden',
       voided: 'Entwertete Gutscheine',
       given_away: 'Verschenkte Gutscheine',

@@ -121,6 +121,10 @@ public enum ClusterFeature {
   ONE_CONTACT(ClusterVersion.V8),
   /** A report of theft ends links in the system group, and a reservation knows when it closed. */
   ENDED_LINKS(ClusterVersion.V8),
+  /** A buyer is not mailed when the provider refuses a refund that was sent again. */
+  QUIET_RESENDS(ClusterVersion.V8),
+  /** The house's account numbers can name Deferred sales, which older nodes cannot read. */
+  DEFERRED_SALES(ClusterVersion.V8),
   /** Any booking can have several payments, not only one of the counter. */
   PAYMENT_ROWS(ClusterVersion.V6);
 

@@ -13,6 +13,7 @@ import dev.usher.seats.proto.TicketLine;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Stream;
 
@@ -74,6 +75,9 @@ public interface OrderView {
 
   /** The balances above 0, by currency. */
   SortedMap<String, LongSummaryStatistics> openVouchers();
+
+  /** The vouchers whose present expiry is not after this time, also those without a balance. */
+  Set<String> expiredVoucherIds(long timeMs);
 
   Optional<SeriesRecord> series(String seriesId);
 

@@ -11,7 +11,11 @@ import dev.usher.booking.tender.ReversalRecorder;
 import dev.usher.cli.local.SandboxClient;
 import dev.usher.payment.sandbox.SandboxFixture;
 import dev.usher.seats.SeatGroups;
+import dev.usher.seats.booking.FailedRefunds;
+import dev.usher.seats.core.GroupVersion;
+import dev.usher.seats.outbox.MailRules;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.state.SeatGroupState;
@@ -224,5 +228,46 @@ class NumberedRefundsTest {
 
     assertThat(refundedAtProvider()).isEqualTo(PRICE);
     assertThat(booking().getRefundedMinor()).isEqualTo(PRICE);
+  }
+
+  @Test
+  void aCardThatHasReturnedARefundGetsNoOtherAndBothKeepItsReason() throws Exception {
+    var paymentId = failForLowBalance("low-balance-error").getPaymentId();
+    settle(giveBack("a-2"));
+    assertThat(FailedRefunds.resendable(booking(), fixture.nowMs.get())).hasSize(1);
+    dashboard.finishRefund(paymentId, "failed");
+    await(new ReversalRecorder(sandbox.provider, fixture.backend.steps()).record(paymentId));
+    assertThat(FailedRefunds.resendable(booking(), fixture.nowMs.get())).isEmpty();
+
+    // Older releases have proposed this, and their logs must replay.
+    settle(resend(4));
+
+    assertThat(FailedRefunds.of(booking()))
+        .extracting(RefundRecord::getNumber, RefundRecord::getFailureReason)
+        .containsExactly(tuple(3, "balance_insufficient"), tuple(5, "invalid_request_error"));
+    assertThat(FailedRefunds.reasons(booking())).containsExactly("expired_or_canceled_card");
+    assertThat(refundedAtProvider()).isZero();
+  }
+
+  @Test
+  void aResendThatIsRefusedKeepsTheFirstReasonAndMailsNobody() throws Exception {
+    failForLowBalance("low-balance");
+    var resent = resend(3);
+    dashboard.enableFault("refund-too-old", Map.of());
+    int mailCount = waitingMailCount();
+
+    settle(resent);
+
+    assertThat(FailedRefunds.reasons(booking())).containsExactly("insufficient_funds");
+    assertThat(FailedRefunds.resendable(booking(), fixture.nowMs.get())).isEmpty();
+    assertThat(waitingMailCount()).isEqualTo(mailCount);
+    var failure = LedgerRecord.newBuilder().setType(LedgerRecord.Type.TYPE_REFUND_FAILED).build();
+    assertThat(MailRules.aboutFailure(failure, resent, booking(), new GroupVersion()))
+        .as("in an old log")
+        .hasSize(1);
+  }
+
+  private int waitingMailCount() {
+    return await(fixture.seatLog.readStale(view -> view.mail().waitingCount()));
   }
 }

@@ -175,7 +175,7 @@ class ProviderReversalsTest {
 
   @Test
   void aRefundThatFailsAfter45DaysIsFoundWithoutAnEventBehindPagesOfOthers() throws Exception {
-    dashboard.enableFault("refund-pending", Map.of("millis", "3600000", "times", "1"));
+    dashboard.enableFault("low-balance", Map.of("millis", "3600000", "times", "1"));
     node.cancel("ann", "r1");
     var other = sandbox.authorized("other");
     await(sandbox.provider.capture(other, "other"));
@@ -262,6 +262,7 @@ class ProviderReversalsTest {
 
   @Test
   void aBookingThatWasPaidBackTwiceIsReportedUntilFinanceHasSeenIt() throws Exception {
+    dashboard.enableFault("low-balance", Map.of("millis", "3600000", "times", "1"));
     node.cancel("ann", "r1");
     announced(dashboard.finishRefund(payment, "failed"));
     writeOff();

@@ -227,7 +227,7 @@ public record CardTender(
       return CompletableFuture.completedFuture(Optional.of(booking));
     }
     if (due(booking).isEmpty()) {
-      return pending(booking, "the refund has failed; send it again, or write it off");
+      return pending(booking, "the refund has failed; see usher settlement list");
     }
     if (BookingMoney.has(booking, ReversalRecord.State.STATE_DISPUTE_OPEN)) {
       return pending(booking, "the payment is disputed; the refund waits for the decision");

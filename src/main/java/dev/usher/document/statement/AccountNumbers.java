@@ -24,7 +24,7 @@ public record AccountNumbers(Map<String, String> byId) {
       Pattern.compile(
           Stream.of(Kind.values()).map(Kind::id).collect(Collectors.joining("|"))
               + "|provider:(?:payments|refunds|disputes)|cash:[a-z0-9-]+"
-              + "|(?:sales|advance_sales|vat):"
+              + "|(?:sales|advance_sales|deferred_sales|vat):"
               + RATE);
 
   private static final Pattern NUMBER = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N}.:_/-]{0,39}");
@@ -57,6 +57,16 @@ public record AccountNumbers(Map<String, String> byId) {
   /** A part without a number has that of its account. Empty if there is none. */
   public String of(LedgerAccount account) {
     return byId.getOrDefault(account.id(), byId.getOrDefault(account.kind().id(), ""));
+  }
+
+  /**
+   * The other side of Advance sales: Deferred sales if that account or one of its parts has a
+   * number, and otherwise Sales.
+   */
+  public Kind deferring() {
+    return byId.keySet().stream().anyMatch(id -> id.startsWith(Kind.DEFERRED_SALES.id()))
+        ? Kind.DEFERRED_SALES
+        : Kind.SALES;
   }
 
   /** As it is stored. */

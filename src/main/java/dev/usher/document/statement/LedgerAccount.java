@@ -31,6 +31,7 @@ public record LedgerAccount(Kind kind, String part) implements Comparable<Ledger
     ADVANCE_SALES,
     VAT,
     SALES,
+    DEFERRED_SALES,
     DONATIONS,
     VOIDED,
     GIVEN_AWAY,
@@ -48,7 +49,7 @@ public record LedgerAccount(Kind kind, String part) implements Comparable<Ledger
     }
 
     public boolean hasRates() {
-      return this == SALES || this == ADVANCE_SALES || this == VAT;
+      return this == SALES || this == DEFERRED_SALES || this == ADVANCE_SALES || this == VAT;
     }
   }
 

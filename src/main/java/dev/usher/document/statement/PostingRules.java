@@ -39,6 +39,7 @@ public final class PostingRules {
   }
 
   private final ZoneId zone;
+  private final Kind deferring;
   private final Consumer<Posting> postings;
   private final Map<String, Show> shows = new HashMap<>();
 
@@ -46,10 +47,12 @@ public final class PostingRules {
   private final Map<String, Long> bookingBalances = new HashMap<>();
 
   /**
+   * @param deferring see {@link AccountNumbers#deferring}
    * @param postings gets them in no order of days
    */
-  public PostingRules(ZoneId zone, Consumer<Posting> postings) {
+  public PostingRules(ZoneId zone, Kind deferring, Consumer<Posting> postings) {
     this.zone = zone;
+    this.deferring = deferring;
     this.postings = postings;
   }
 
@@ -183,7 +186,7 @@ public final class PostingRules {
 
   private void defer(Show show, LocalDate day, LedgerAccount sales, long netMinor) {
     post(
-        new Posting.Key(day, show.currency, sales, sales.as(Kind.ADVANCE_SALES)),
+        new Posting.Key(day, show.currency, sales.as(deferring), sales.as(Kind.ADVANCE_SALES)),
         new Amount(netMinor, 0));
   }
 

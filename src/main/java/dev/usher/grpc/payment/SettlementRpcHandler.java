@@ -184,8 +184,9 @@ public final class SettlementRpcHandler {
       throw ApiErrors.of(
           ErrorReason.SETTLEMENT_NOT_PENDING,
           in.getBooking()
-              + " has no failed refund that the provider can still make. That of a part is its"
-              + " order's; see usher settlement list.",
+              + " has no failed refund that the provider can still make. Pay the buyer another"
+              + " way, and write the refund off. The refund of a part is its order's; see usher"
+              + " settlement list.",
           Map.of("name", in.getBooking()));
     }
     return refunds;

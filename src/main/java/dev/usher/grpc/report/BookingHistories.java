@@ -10,12 +10,14 @@ import dev.usher.directory.Contact;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.Contacts;
+import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.booking.BookingProtoMapper;
 import dev.usher.grpc.booking.PartRefunds;
 import dev.usher.grpc.ledger.LedgerMapper;
 import dev.usher.grpc.order.OrderProtoMapper;
 import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.booking.FailedRefunds;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.TicketHolders;
@@ -24,6 +26,8 @@ import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.LedgerRecord.Type;
 import dev.usher.seats.proto.MailCursor;
+import dev.usher.seats.proto.RefundRecord;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -43,9 +47,11 @@ final class BookingHistories {
       long mailedNumber) {}
 
   private final ReportSources sources;
+  private final InstantSource clock;
 
-  BookingHistories(ReportSources sources) {
+  BookingHistories(ReportSources sources, InstantSource clock) {
     this.sources = sources;
+    this.clock = clock;
   }
 
   BookingHistory history(GetBookingHistoryRequest in, CallContext call) {
@@ -77,7 +83,13 @@ final class BookingHistories {
             .setBuyerTelephone(telephone)
             .setNote(noted.getNote())
             .setBooking(PartRefunds.add(stored.message(), call))
-            .setBuyer(people.of(booking, buyerOf(booking)));
+            .setBuyer(people.of(booking, buyerOf(booking)))
+            .addAllFailureReasons(FailedRefunds.reasons(booking));
+    FailedRefunds.resendable(booking, clock.millis()).stream()
+        .map(RefundRecord::getAmountMinor)
+        .reduce(Long::sum)
+        .ifPresent(
+            minor -> history.setResendable(MoneyCodec.toProto(minor, booking.getCurrency())));
     if (!Orders.isOrder(name.eventId())) {
       history.setEvent(stored.event());
     }

@@ -185,17 +185,10 @@ final class OwedReports {
           .setKind(item.kind())
           .setAmount(MoneyCodec.toProto(item.minor(), booking.getCurrency()))
           .addAllFailureReasons(
-              item.kind() == Kind.KIND_RETURNED_BY_BANK ? reasons(booking) : List.of());
+              item.kind() == Kind.KIND_RETURNED_BY_BANK
+                  ? FailedRefunds.reasons(booking)
+                  : List.of());
     }
-  }
-
-  private static List<String> reasons(BookingRecord booking) {
-    return Stream.concat(
-            FailedRefunds.of(booking).stream().map(refund -> FailedRefunds.reason(booking, refund)),
-            Stream.of(FailedRefunds.reasonOfStaffRefund(booking)))
-        .filter(reason -> !reason.isEmpty())
-        .distinct()
-        .toList();
   }
 
   private static String name(BookingRecord booking) {

@@ -32,7 +32,8 @@ public final class ReportGrpcService {
         (in, call) -> lookUps.run(() -> search.search(in, call)));
     rpcs.unary(
         ReportServiceGrpc.getGetBookingHistoryMethod(),
-        (in, call) -> lookUps.run(() -> new BookingHistories(sources).history(in, call)));
+        (in, call) ->
+            lookUps.run(() -> new BookingHistories(sources, environment).history(in, call)));
     rpcs.unary(
         ReportServiceGrpc.getGetSalesReportMethod(),
         (in, call) -> scans.run(() -> new SalesReports(sources).report(in, call)));

@@ -33,6 +33,7 @@ final class StatementTable {
   private final Map<LedgerAccount, Sums> byAccount = new HashMap<>();
   private final Map<String, Long> openDisputes = new HashMap<>();
   private final Map<String, Long> pendingRefunds = new HashMap<>();
+  private long expiredMinor;
 
   StatementTable(String currency) {
     this.currency = currency;
@@ -77,6 +78,11 @@ final class StatementTable {
     }
   }
 
+  /** Adds a change of the balance of a voucher that has expired by the end of the period. */
+  void addExpired(long minor) {
+    expiredMinor += minor;
+  }
+
   /**
    * @param names of tills
    */
@@ -104,6 +110,7 @@ final class StatementTable {
         .setBalances(MoneyCodec.toProto(balances, currency))
         .setOpenDisputes(MoneyCodec.toProto(sum(openDisputes), currency))
         .setPendingRefunds(MoneyCodec.toProto(sum(pendingRefunds), currency))
+        .setExpiredVouchers(MoneyCodec.toProto(expiredMinor, currency))
         .build();
   }
 

@@ -22,6 +22,7 @@ import dev.usher.grpc.CallContext;
 import dev.usher.grpc.Violations;
 import dev.usher.grpc.report.SalesQuery.Days;
 import dev.usher.seats.proto.LedgerRecord;
+import dev.usher.ticket.BookingName;
 import java.time.InstantSource;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -95,6 +96,12 @@ record Statements(ReportSources sources, InstantSource clock) {
     var tables = new TreeMap<String, StatementTable>();
     Function<String, StatementTable> table =
         currency -> tables.computeIfAbsent(currency, StatementTable::new);
+    long endMs = scope.days().endMs(scope.zone());
+    var expired =
+        read(
+            sources.seats().groupOf(BookingName.ORDERS),
+            view -> view.orders().expiredVoucherIds(endMs),
+            call);
     var ends =
         scan(
             scope,
@@ -105,6 +112,11 @@ record Statements(ReportSources sources, InstantSource clock) {
             record -> {
               if (record.hasRefund()) {
                 table.apply(record.getEvent().getCurrency()).follow(record);
+              }
+              if (record.getVoucherChangeMinor() != 0 && expired.contains(record.getBookingId())) {
+                table
+                    .apply(record.getEvent().getCurrency())
+                    .addExpired(record.getVoucherChangeMinor());
               }
             },
             call);
@@ -129,7 +141,7 @@ record Statements(ReportSources sources, InstantSource clock) {
       var name = group.group().value();
       long last = read(group, view -> view.ledger().lastNumber(), call);
       long end = SalesQuery.end(scope.ends(), name, last);
-      var rules = new PostingRules(scope.zone(), postings);
+      var rules = new PostingRules(scope.zone(), scope.numbers().deferring(), postings);
       SalesReports.forEach(
           readAgain(
               group,

@@ -29,6 +29,10 @@ final class RefundsAndDisputes {
       Decision.refuse(
           StripeApiError.state("balance_insufficient", "The balance is too low for this refund."));
 
+  /** The error has no code, since none is known of Stripe's. */
+  private static final Decision FAILED_BEFORE =
+      Decision.refuse(StripeApiError.state("", "An earlier refund to this card has failed."));
+
   private final Function<String, String> newId;
 
   /**
@@ -76,6 +80,10 @@ final class RefundsAndDisputes {
       return Decision.refuse(
           StripeApiError.state(
               "amount_too_large", "The refund is greater than the unrefunded amount."));
+    }
+    if (StripeRules.redirect(intent.type()).isEmpty()
+        && ledger.refundsOf(intent.id()).anyMatch(each -> each.failed() && !each.lowBalance())) {
+      return FAILED_BEFORE;
     }
     boolean pending =
         lowBalance

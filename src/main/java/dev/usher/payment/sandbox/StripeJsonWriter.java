@@ -123,6 +123,9 @@ final class StripeJsonWriter {
   private static ObjectNode error(StripeApiError error) {
     var node = node();
     node.put("type", error.type()).put("code", error.code()).put("message", error.message());
+    if (error.code().isEmpty()) {
+      node.remove("code");
+    }
     if (error.declineCode() != null) {
       node.put("decline_code", error.declineCode());
     }

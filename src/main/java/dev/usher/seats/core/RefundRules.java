@@ -153,7 +153,7 @@ public final class RefundRules {
     asCredit(booking, timeMs, first);
   }
 
-  /** Replaces one of {@link FailedRefunds#resendable} with one that is due, and returns that. */
+  /** Replaces one of {@link FailedRefunds#replaceable} with one that is due, and returns that. */
   static RefundRecord resend(BookingRecord.Builder booking, long timeMs, int number) {
     var failed = find(booking, number).orElseThrow().setState(State.STATE_REPLACED);
     var due = RefundRecord.newBuilder().setState(State.STATE_DUE).setUnchecked(true);

@@ -38,7 +38,7 @@ public record ResendHandler(Bookkeeper books) {
 
   private BookingRecord resend(
       long index, long timeMs, BookingRecord booking, int number, StaffAction staff) {
-    if (FailedRefunds.resendable(booking, timeMs).stream()
+    if (FailedRefunds.replaceable(booking, timeMs).stream()
         .noneMatch(refund -> refund.getNumber() == number)) {
       return booking;
     }

@@ -14,11 +14,14 @@ import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.SeriesRecord;
 import dev.usher.seats.proto.TicketLine;
+import dev.usher.seats.proto.VoucherRecord;
 import dev.usher.ticket.BookingName;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Answers the queries about orders and vouchers. */
@@ -157,6 +160,15 @@ record OrderReader(
   @Override
   public SortedMap<String, LongSummaryStatistics> openVouchers() {
     return vouchers.open();
+  }
+
+  @Override
+  public Set<String> expiredVoucherIds(long timeMs) {
+    return vouchers
+        .all()
+        .filter(voucher -> new VoucherStatus(voucher, 0, false).isExpired(timeMs))
+        .map(VoucherRecord::getVoucherId)
+        .collect(Collectors.toSet());
   }
 
   @Override

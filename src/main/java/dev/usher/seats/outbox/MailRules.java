@@ -1,9 +1,11 @@
 package dev.usher.seats.outbox;
 
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.FailedRefunds;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.TicketHolders;
+import dev.usher.seats.core.GroupVersion;
 import dev.usher.seats.plan.PlanCorrections;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.LedgerLine;
@@ -76,7 +78,7 @@ public final class MailRules {
    * older cursors have counted no mail for such records.
    */
   public static List<MailJob> aboutFailure(
-      LedgerRecord record, BookingRecord before, BookingRecord after) {
+      LedgerRecord record, BookingRecord before, BookingRecord after, GroupVersion version) {
     boolean isNews =
         switch (record.getType()) {
           case TYPE_REFUND_FAILED -> true;
@@ -85,14 +87,16 @@ public final class MailRules {
           case TYPE_HAND_BACK -> !after.hasOrder() && !isExchangeWithOrder(record);
           default -> false;
         };
-    return isNews && failedCount(after) > failedCount(before)
+    return isNews && failedCount(after, version) > failedCount(before, version)
         ? List.of(job(Kind.KIND_OWED, record))
         : List.of();
   }
 
-  /** Without those that were sent again while the balance was still too low. */
-  private static long failedCount(BookingRecord booking) {
+  /** Leaves out the refunds that were sent again, and were refused or met a low balance again. */
+  private static long failedCount(BookingRecord booking, GroupVersion version) {
+    boolean isQuiet = version.has(ClusterFeature.QUIET_RESENDS);
     return FailedRefunds.of(booking).stream()
+        .filter(failed -> !(isQuiet && FailedRefunds.isRefusedAgain(booking, failed)))
         .filter(
             failed ->
                 booking.getRefundsList().stream()

@@ -21,7 +21,7 @@ public record OutboxModule(MailTables mail, WebhookCursors webhooks) {
         .afterRecord(
             (timeMs, record, before, after) -> {
               mail.queueAll(timeMs, MailRules.toFormerHolders(record, before, after));
-              mail.queueAll(timeMs, MailRules.aboutFailure(record, before, after));
+              mail.queueAll(timeMs, MailRules.aboutFailure(record, before, after, core.version()));
             });
     return new OutboxModule(mail, webhooks);
   }

@@ -39,7 +39,7 @@ class PostingRulesTest {
   /** The postings of a period that ends with this day. */
   private static List<Posting> post(List<LedgerRecord> records, int lastDay) {
     var postings = new ArrayList<Posting>();
-    var rules = new PostingRules(ZoneOffset.UTC, postings::add);
+    var rules = new PostingRules(ZoneOffset.UTC, LedgerAccount.Kind.SALES, postings::add);
     records.stream().filter(each -> each.getTimeMillis() <= lastDay * DAY_MS).forEach(rules::add);
     rules.finish(LocalDate.ofEpochDay(lastDay));
     return postings;

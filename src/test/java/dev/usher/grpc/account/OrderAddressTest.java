@@ -261,6 +261,8 @@ class OrderAddressTest {
     var owed = finance.ok("report/GetOwedReport", Map.of());
     assertThat(owed.at("/items/0/failureReasons/0").asText()).isEqualTo("insufficient_funds");
     assertThat(owed.at("/totals/0/resendable")).isEqualTo(owed.at("/items/0/amount"));
+    assertThat(finance.ok("report/GetBookingHistory", Map.of("name", name)).get("resendable"))
+        .isEqualTo(owed.at("/items/0/amount"));
     assertThat(finance.reason("payment/ResendRefunds", Map.of())).isNotEmpty();
     assertThat(finance.ok("payment/ResendRefunds", Map.of("all", true)).path("resentCount").asInt())
         .isOne();

@@ -12,6 +12,7 @@ import com.google.type.Money;
 import dev.usher.api.catalog.v1.CancelEventResponse;
 import dev.usher.api.order.v1.Order;
 import dev.usher.api.report.v1.AccountBalance;
+import dev.usher.api.report.v1.BookingHistory;
 import dev.usher.api.report.v1.CurrencyStatement;
 import dev.usher.api.report.v1.ExportReportResponse;
 import dev.usher.api.report.v1.SalesReport;
@@ -26,6 +27,7 @@ import dev.usher.seats.proto.ReversalRecord;
 import dev.usher.text.MoneyDecimals;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -46,6 +48,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A house in Berlin, with 7 % VAT. Lear on 20 December costs 32.10, Tosca on 15 January 53.50, and
@@ -55,6 +58,7 @@ class StatementTest {
   private static final String DECEMBER = "days { first_day: '2090-12-01' last_day: '2090-12-31' }";
   private static final String JANUARY = "days { first_day: '2091-01-01' last_day: '2091-01-31' }";
   private static final String SCHOOL = "$school customer { display_name: 'School' }";
+  private static final Path GUIDE = Path.of("docs/guides/statement.md");
   private static final Path RULES = Path.of("conf/postings.rules");
 
   @AutoClose private final EdgeFixture edge = new EdgeFixture();
@@ -448,6 +452,12 @@ class StatementTest {
     assertThat(closing(DECEMBER)).isEmpty();
     TestReversals.failLastRefund(edge, booking, "expired_or_canceled_card");
     assertThat(closing(DECEMBER)).containsExactly("provider 32.10", "owed -32.10");
+    var history =
+        call(BookingHistory.class, "FINANCE", "GetBookingHistory", "name: '" + booking + "'");
+    assertThat(history.getFailureReasonsList()).containsExactly("expired_or_canceled_card");
+    assertThat(history.hasResendable()).isFalse();
+    assertThat(refusal("FINANCE", "ResendRefunds", "booking: '" + booking + "'").reason())
+        .isEqualTo("SETTLEMENT_NOT_PENDING");
     scene.call("FINANCE", "WriteOffSettlement", "booking: '" + booking + "' reason: 'Transferred'");
     assertThat(closing(DECEMBER)).containsExactly("provider 32.10", "paid_outside -32.10");
   }
@@ -474,6 +484,23 @@ class StatementTest {
             tuple("EUR", List.of("cash 32.10", "vouchers -42.10", "given_away 10.00")));
     assertThat(balances(statement(JANUARY).getCurrencies(1), AccountBalance::getClosing))
         .containsExactly("cash 32.10", "transfers -32.10", "voided -10.00", "given_away 10.00");
+  }
+
+  @Test
+  void aVoucherThatHasExpiredIsNotedUntilItIsVoidedOrExtended() {
+    var until = " expire_time { seconds: " + Instant.parse("2090-12-24T00:00:00Z").getEpochSecond();
+    keep("$raffle", "IssueVoucher name", "amount { $euros } reason: 'Raffle'" + until + " }");
+    keep("$prize", "IssueVoucher name", "amount " + eur("7") + " reason: 'Prize'" + until + " }");
+    keep("$gift", "IssueVoucher name", "amount " + eur("50") + " reason: 'Thanks'");
+    setTime("2091-01-02T10:00:00Z");
+    act("FINANCE", "VoidVoucher", "name: '$raffle' reason: 'Expired'");
+
+    assertThat(Stream.of("days { last_day: '2090-12-23' }", DECEMBER, JANUARY))
+        .map(days -> text(statement(days).getCurrencies(0).getExpiredVouchers()))
+        .containsExactly("0.00", "17.00", "7.00");
+
+    scene.call("clerk", "ExtendVoucher", "name: '$prize' reason: 'Ill'");
+    assertThat(text(statement(JANUARY).getCurrencies(0).getExpiredVouchers())).isEqualTo("0.00");
   }
 
   @Test
@@ -560,18 +587,57 @@ class StatementTest {
   }
 
   @Test
-  void theGuideShowsTheRulesForHledger() throws IOException {
-    assertThat(Files.readString(Path.of("docs/guides/statement.md")))
-        .contains(Files.readString(RULES));
+  void withTheGuidesNumbersDatevsAutomaticVatIsThatOfTheStatement() throws IOException {
+    playDecemberAndJanuary();
+    setNumbers("sales:7=8300");
+    assertThat(automaticVat(DECEMBER)).isEqualTo("25.16");
+
+    setNumbers(numbersOfTheGuide());
+
+    assertThat(automaticVat(DECEMBER)).isEqualTo("60.48");
+    assertThat(automaticVat(JANUARY)).isEqualTo("0.00");
+    assertThat(closing(DECEMBER))
+        .contains("advance_sales -540.00", "vat -60.48", "sales -864.00", "deferred_sales 540.00");
+    assertThat(closing(JANUARY)).contains("sales -864.00").noneMatch(row -> row.contains("_sales"));
+  }
+
+  private void setNumbers(String numbers) {
+    scene.call("FINANCE", "UpdateHouse", "house { account_numbers: '" + numbers + "' }");
+  }
+
+  private static String numbersOfTheGuide() throws IOException {
+    return Files.readAllLines(GUIDE).stream()
+        .filter(line -> line.matches(" {4}[a-z_:0-9]+=\\d.*"))
+        .collect(Collectors.joining());
+  }
+
+  /** DATEV takes 7 % VAT out of the gross amount of every row that touches account 8300. */
+  private String automaticVat(String days) throws IOException {
+    var vat = BigDecimal.ZERO;
+    for (var row : rows(export("postings { " + days + " }"))) {
+      var inside =
+          new BigDecimal(row.get("gross"))
+              .multiply(BigDecimal.valueOf(7))
+              .divide(BigDecimal.valueOf(107), 2, RoundingMode.HALF_UP);
+      if ("8300".equals(row.get("credit"))) {
+        vat = vat.add(inside);
+      } else if ("8300".equals(row.get("debit"))) {
+        vat = vat.subtract(inside);
+      }
+    }
+    return vat.setScale(2, RoundingMode.UNNECESSARY).toPlainString();
   }
 
   @Test
+  void theGuideShowsTheRulesForHledger() throws IOException {
+    assertThat(Files.readString(GUIDE)).contains(Files.readString(RULES));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", " deferred_sales=8000"})
   @Tag("slow")
-  void hledgerArrivesAtTheSameBalances(@TempDir Path directory) throws Exception {
-    scene.call(
-        "FINANCE",
-        "UpdateHouse",
-        "house { account_numbers: 'cash:foyer=1010 sales:7=8300 vat=1771 customers=10000' }");
+  void hledgerArrivesAtTheSameBalances(String more, @TempDir Path directory) throws Exception {
+    setNumbers("cash:foyer=1010 sales:7=8300 vat=1771 customers=10000" + more);
     scene.call(
         "FINANCE", "ImportVouchers", "file: 'code,balance\\nOLD-CODE-1,1.5' currency_code: 'KWD'");
     playDecemberAndJanuary();

@@ -7,6 +7,7 @@ import com.google.type.Money;
 import dev.usher.api.counter.v1.ListOpenInvoicesRequest;
 import dev.usher.api.counter.v1.ListOpenInvoicesResponse;
 import dev.usher.api.report.v1.AccountBalance;
+import dev.usher.api.report.v1.CurrencyStatement;
 import dev.usher.api.report.v1.DayRange;
 import dev.usher.api.report.v1.ExportReportRequest;
 import dev.usher.api.report.v1.ExportReportResponse;
@@ -125,11 +126,18 @@ public final class Bookkeepers {
         - figures.get("vat_" + ModelShow.FEE_VAT_PERCENT);
   }
 
+  /** The note on expired vouchers is no posting, and changes when a refund renews a voucher. */
+  private static List<CurrencyStatement> posted(Statement statement) {
+    return statement.getCurrenciesList().stream()
+        .map(each -> each.toBuilder().clearExpiredVouchers().build())
+        .toList();
+  }
+
   /** The last statement stands, and it and the days since add up to the whole. */
   private void comparePeriods(Statement whole) {
     var lastDay = LocalDate.parse(last.getDays().getLastDay());
     Statement earlier = finance.call(upTo(lastDay));
-    Expect.equal(earlier.getCurrenciesList(), last.getCurrenciesList(), "the closed period");
+    Expect.equal(posted(earlier), posted(last), "the closed period");
     var since = upTo(today());
     since.getDaysBuilder().setFirstDay(lastDay.plusDays(1).toString());
     Statement later = finance.call(since);

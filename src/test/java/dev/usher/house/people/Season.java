@@ -370,7 +370,7 @@ public final class Season {
       if (hours == 1) {
         reports.compareOwed();
       }
-      var unfinished = unfinishedWork(hours <= MAX_EVENING_HOURS / 2);
+      var unfinished = unfinishedWork();
       if (unfinished.isEmpty()) {
         break;
       }
@@ -393,7 +393,7 @@ public final class Season {
   }
 
   /** Staff do their part of it. */
-  private Optional<String> unfinishedWork(boolean isEarly) {
+  private Optional<String> unfinishedWork() {
     if (!orderBook.catchUp()) {
       return Optional.of("orders are undecided");
     }
@@ -402,7 +402,7 @@ public final class Season {
     restores.settleLostPayments();
     var refunds = house.cluster.provider().list("/v1/refunds");
     statements.recordTheRest();
-    var settlements = treasurers.settle(isEarly);
+    var settlements = treasurers.settle();
     if (clerks.payOut()) {
       return Optional.of("payouts are due");
     }

@@ -23,6 +23,7 @@ import dev.usher.api.payment.v1.Payment;
 import dev.usher.api.payment.v1.PaymentMethod;
 import dev.usher.api.payment.v1.PendingSettlement;
 import dev.usher.api.payment.v1.ResendRefundsRequest;
+import dev.usher.api.payment.v1.ResendRefundsResponse;
 import dev.usher.api.payment.v1.WriteOffSettlementRequest;
 import dev.usher.api.report.v1.GetSalesReportRequest;
 import dev.usher.api.report.v1.GetSalesReportRequest.Grouping;
@@ -132,7 +133,7 @@ final class Treasurers {
   }
 
   /** Deals with what only a person can settle. Returns all that was pending. */
-  List<PendingSettlement> settle(boolean isEarly) {
+  List<PendingSettlement> settle() {
     ListPendingSettlementsResponse pending =
         finance.call(ListPendingSettlementsRequest.newBuilder());
     var byBooking =
@@ -143,7 +144,7 @@ final class Treasurers {
     byBooking.forEach(
         (name, entries) -> {
           if (entries.stream().allMatch(Treasurers::needsAPerson)
-              && !resends(name, entries, isEarly)
+              && !resends(name, entries)
               && !(entries.getFirst().getRefundFailed() && house.chance(40) && takesCredit(name))) {
             finance.call(
                 WriteOffSettlementRequest.newBuilder()
@@ -165,21 +166,12 @@ final class Treasurers {
     return pending.getSettlementsList();
   }
 
-  /**
-   * Always after a low balance. Now and then also to a card that has refused the money, but only
-   * early in the evening: each try takes two hours, and the house must come to rest.
-   */
-  private boolean resends(String name, List<PendingSettlement> entries, boolean isEarly) {
-    var failed =
-        entries.stream()
-            .filter(PendingSettlement::getResendable)
-            .filter(
-                entry ->
-                    entry.getFailureReason().contains("insufficient")
-                        || (house.chance(20) && isEarly))
-            .toList();
+  /** Only a refund that a low balance has stopped may be offered for sending again. */
+  private boolean resends(String name, List<PendingSettlement> entries) {
+    var failed = entries.stream().filter(PendingSettlement::getResendable).toList();
     for (var entry : failed) {
-      Expect.that(!entry.getFailureReason().isEmpty(), "%s has failed without a reason", entry);
+      Expect.that(
+          entry.getFailureReason().contains("insufficient"), "%s cannot be sent again", entry);
       finance.call(
           ResendRefundsRequest.newBuilder()
               .setBooking(name)
@@ -197,7 +189,10 @@ final class Treasurers {
     atProvider("/usher/faults", "name=" + fault + "&times=" + house.upTo(3));
     credit();
     house.sleep(Duration.ofSeconds(house.upTo(8)));
-    finance.call(ResendRefundsRequest.newBuilder().setAll(true));
+    ResendRefundsResponse resent = finance.call(ResendRefundsRequest.newBuilder().setAll(true));
+    if (resent.getResentCount() > 0) {
+      house.count(Reached.FAILED_REFUND_IS_SENT_AGAIN);
+    }
   }
 
   private boolean takesCredit(String name) {
