@@ -123,6 +123,10 @@ public enum ClusterFeature {
   ENDED_LINKS(ClusterVersion.V8),
   /** One order changes or ends all dates of a subscription, and a reserved date keeps its share. */
   REBOOKINGS(ClusterVersion.V8),
+  /** A buyer is not mailed when the provider refuses a refund that was sent again. */
+  QUIET_RESENDS(ClusterVersion.V8),
+  /** The house's account numbers can name Deferred sales, which older nodes cannot read. */
+  DEFERRED_SALES(ClusterVersion.V8),
   /** Any booking can have several payments, not only one of the counter. */
   PAYMENT_ROWS(ClusterVersion.V6);
 
