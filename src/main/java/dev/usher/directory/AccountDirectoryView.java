@@ -353,6 +353,11 @@ public interface AccountDirectoryView {
           .equals(BookingAddresses.of(this, other).getEmail());
     }
 
+    /** Whether a purchase has no address, neither its own nor the user's. */
+    public boolean hasNoEmailFor(String eventId, String bookingId) {
+      return addressOf(eventId, bookingId).getEmail().isEmpty();
+    }
+
     /** Whether a purchase goes to the user's own address, as new ones do. */
     public boolean isAtOwnAddress(String purchase) {
       return BookingAddresses.of(this, purchase).getEmail().equals(email);

@@ -165,7 +165,7 @@ public enum ErrorReason {
   BANK_TRANSFER_REFUSED(Code.FAILED_PRECONDITION),
   /** The correction does not fit the booking; name. */
   CORRECTION_REFUSED(Code.FAILED_PRECONDITION),
-  /** The booking is owed nothing at the counter, or the voucher has no credit; name. */
+  /** The booking is owed nothing at the counter, or the voucher has no credit to pay out; name. */
   NO_PAYOUT_DUE(Code.FAILED_PRECONDITION),
   /** The till has a shift that is not closed. */
   SHIFT_OPEN(Code.FAILED_PRECONDITION),

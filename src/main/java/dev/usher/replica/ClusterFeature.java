@@ -121,6 +121,13 @@ public enum ClusterFeature {
   ONE_CONTACT(ClusterVersion.V8),
   /** A report of theft ends links in the system group, and a reservation knows when it closed. */
   ENDED_LINKS(ClusterVersion.V8),
+  /**
+   * An exchange marks its new tickets, and the credit that it makes of tickets that cannot be
+   * returned. An order knows the pay link that has made it.
+   */
+  EXCHANGE_MARKS(ClusterVersion.V8),
+  /** An unpaid reservation gets a reminder before its deadline. */
+  PAYMENT_REMINDERS(ClusterVersion.V8),
   /** Any booking can have several payments, not only one of the counter. */
   PAYMENT_ROWS(ClusterVersion.V6);
 

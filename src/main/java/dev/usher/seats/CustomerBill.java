@@ -1,6 +1,7 @@
 package dev.usher.seats;
 
 import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.plan.PlanHistory;
 import dev.usher.seats.proto.BookingRecord;
@@ -30,6 +31,9 @@ public record CustomerBill(List<Item> items, List<Extras> extras, Map<String, St
 
   /** Of a user's orders, only the newest are asked which extras they have bought. */
   private static final int ORDERS_READ = 100;
+
+  /** Of a user's closed reservations, only those among the newest bookings of a group are found. */
+  private static final int BOOKINGS_READ = 100;
 
   private static final Comparator<Item> BY_START =
       Comparator.<Item>comparingLong(item -> item.event().getStartTimeMillis())
@@ -119,6 +123,25 @@ public record CustomerBill(List<Item> items, List<Extras> extras, Map<String, St
         extras,
         ofOrders.series().stream()
             .collect(Collectors.toMap(SeriesRecord::getSeriesId, SeriesRecord::getDisplayName)));
+  }
+
+  /** A user's open reservations and the recent closed ones, by the start of their events. */
+  public static CompletionStage<List<BookingStatus>> reservationsOf(
+      SeatGroups seats, String userId, Duration timeout) {
+    return seats.readAll(
+        view ->
+            Stream.concat(
+                    view.counter().reservationsOf(userId).stream(),
+                    view.bookingsOf(UserBookingsQuery.newest(userId, BOOKINGS_READ)).stream()
+                        .filter(
+                            each ->
+                                each.getCounter().getPayByMillis() != 0
+                                    && !Reservations.isOpen(each)))
+                .map(view::status)
+                .toList(),
+        Comparator.<BookingStatus>comparingLong(each -> each.event().getStartTimeMillis())
+            .thenComparing(BookingStatus::booking, UserBookingsQuery.Order.OLDEST_FIRST),
+        timeout);
   }
 
   /** Its id if the series is deleted. */

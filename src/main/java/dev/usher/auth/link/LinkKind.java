@@ -29,11 +29,12 @@ public enum LinkKind {
 
   /**
    * Scope: shows and pays the user's reservations at one address that were made before the link's
-   * own reservation was paid or ended. It gets the {@link #ORDER} link of only a payment that it
-   * has begun. End: with the last of those reservations; for the lifetime after that it can only
-   * repeat its payment. Version: the address, and every theft that was reported of the person.
+   * own reservation was paid or ended. It says what has become of them, and gets the {@link #ORDER}
+   * link of only the payments that it has made. End: the lifetime after the last of those
+   * reservations, or later with the link of such an order. Version: the address, and every theft
+   * that was reported of the person.
    */
-  PAY("BILL", Duration.ofDays(1)),
+  PAY("BILL", Duration.ofDays(30)),
 
   /** Scope: confirms an account's address. End: the lifetime. Version: the address. */
   CONFIRM_EMAIL("CONFIRM_EMAIL", Duration.ofDays(7)),

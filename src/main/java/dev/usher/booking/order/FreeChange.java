@@ -2,12 +2,15 @@ package dev.usher.booking.order;
 
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.ReturnRight;
+import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.EventRecord;
 import dev.usher.seats.proto.SeatShare;
 import dev.usher.seats.proto.TicketLine;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /**
  * A subscriber changes to another night of the same production for nothing: a new ticket costs what
@@ -23,11 +26,20 @@ public final class FreeChange {
 
   /**
    * @param lines those that the old booking gives
+   * @param switchedOff {@link Subscriptions#withoutFreeChange}
    */
-  public FreeChange(BookingRecord old, List<TicketLine> lines, SeatGroupView view) {
+  public FreeChange(
+      BookingRecord old, List<TicketLine> lines, Set<String> switchedOff, SeatGroupView view) {
     var event = view.event(old.getEventId()).orElseThrow().row();
-    boolean applies = old.getNoReturn() && ReturnRight.changesFreely(event);
+    boolean applies = applies(old, event, switchedOff);
     unused = new ArrayList<>(applies ? tickets(old.getEventId(), lines, view) : List.of());
+  }
+
+  /** Tickets whose series is deleted or unknown keep the free change. */
+  public static boolean applies(BookingRecord old, EventRecord event, Set<String> switchedOff) {
+    return old.getNoReturn()
+        && ReturnRight.changesFreely(event)
+        && !switchedOff.contains(Subscriptions.seriesOf(old));
   }
 
   public static List<Ticket> tickets(String eventId, List<TicketLine> lines, SeatGroupView view) {

@@ -5,6 +5,7 @@ import dev.usher.booking.BookingRefusals;
 import dev.usher.booking.tender.SeatSteps;
 import dev.usher.error.ErrorReason;
 import dev.usher.payment.stripe.StripeCurrency;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -43,6 +45,7 @@ public final class OrderQuote {
   private record Single(OrderPart.Builder part, HoldRecord hold, List<FreeChange.Ticket> tickets) {}
 
   private final List<Single> singles = new ArrayList<>();
+  private Set<String> withoutFreeChange = Set.of();
 
   private OrderQuote(Basket basket) {
     this.basket = basket;
@@ -68,9 +71,14 @@ public final class OrderQuote {
                     ? held
                     : orRead(held, log, BookingName.ORDERS, quote::priceSubscriptions));
     if (wanted.hasOldTickets()) {
+      boolean marks = ClusterFeature.EXCHANGE_MARKS.isOn(log.seats().all());
+      refusal = orRead(refusal, log, BookingName.ORDERS, quote::readSwitches);
       refusal =
           orRead(
-              refusal, log, wanted.getOldTickets().getBooking().getEventId(), quote::spendTickets);
+              refusal,
+              log,
+              wanted.getOldTickets().getBooking().getEventId(),
+              view -> quote.spendTickets(view, marks));
     }
     for (var id : basket.voucherIds()) {
       var before = refusal;
@@ -153,7 +161,12 @@ public final class OrderQuote {
                     + "; pay them separately."));
   }
 
-  private Optional<Refusal> spendTickets(SeatGroupView view) {
+  private Optional<Refusal> readSwitches(SeatGroupView view) {
+    withoutFreeChange = Subscriptions.withoutFreeChange(view);
+    return Optional.empty();
+  }
+
+  private Optional<Refusal> spendTickets(SeatGroupView view, boolean marks) {
     var found =
         view.exchanges()
             .previewLock(
@@ -173,7 +186,11 @@ public final class OrderQuote {
     terms
         .getPartsBuilderList()
         .forEach(part -> part.setNoReturn(part.getNoReturn() || old.getNoReturn()));
-    var change = new FreeChange(old, Exchanges.lines(old, exchange), view);
+    for (var part : marks ? terms.getPartsBuilderList() : List.<OrderPart.Builder>of()) {
+      part.getExchangedBuilder()
+          .setSeriesId(part.getSeriesId().isEmpty() ? Subscriptions.seriesOf(old) : "");
+    }
+    var change = new FreeChange(old, Exchanges.lines(old, exchange), withoutFreeChange, view);
     for (var single : singles) {
       var part = single.part().addAllShares(change.take(single.tickets()));
       part.setAmountMinor(TicketLines.left(Subscriptions.linesOf(part.build(), single.hold())));

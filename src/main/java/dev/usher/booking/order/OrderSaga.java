@@ -219,11 +219,12 @@ public record OrderSaga(SeatSteps log) {
   }
 
   static ExchangeCommand lockOfTickets(String orderId, String userId, OrderTerms terms) {
+    var ownerId = terms.getOldTickets().getOwnerId();
     var lock =
         LockTickets.newBuilder()
             .setNewBooking(Orders.ref(orderId))
             .addAllSeatIds(terms.getOldTickets().getSeatIdsList())
-            .setUserId(userId);
+            .setUserId(ownerId.isEmpty() ? userId : ownerId);
     return ExchangeCommand.newBuilder()
         .setBooking(terms.getOldTickets().getBooking())
         .setLock(lock)

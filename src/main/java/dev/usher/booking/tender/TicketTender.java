@@ -83,10 +83,11 @@ public record TicketTender(SeatSteps log) implements Tender<ExchangeCommand, Boo
           .getIssueVouchersBuilder()
           .addVouchers(
               VoucherStatus.draft(
-                  booking,
-                  refund.getVoucherId(),
-                  refund.getAmountMinor(),
-                  VoucherRecord.Origin.ORIGIN_CREDIT));
+                      booking,
+                      refund.getVoucherId(),
+                      refund.getAmountMinor(),
+                      VoucherRecord.Origin.ORIGIN_CREDIT)
+                  .setNoPayout(refund.getNoPayout()));
       var issued =
           booking.hasOrder()
               ? refunded

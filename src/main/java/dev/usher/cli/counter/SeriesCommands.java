@@ -128,6 +128,12 @@ public final class SeriesCommands {
     @Option(names = "--published", negatable = true, description = "Sell it in the shop too.")
     Optional<Boolean> published = Optional.empty();
 
+    @Option(
+        names = "--free-change",
+        negatable = true,
+        description = "Another night of a production costs nothing more (the default).")
+    Optional<Boolean> freeChange = Optional.empty();
+
     @Override
     protected int run(UsherClient client) {
       var series =
@@ -142,6 +148,7 @@ public final class SeriesCommands {
       sameSeat.ifPresent(series::setSameSeat);
       block.ifPresent(series::setBlock);
       published.ifPresent(series::setPublished);
+      freeChange.ifPresent(series::setFreeChange);
       if (!events.isEmpty()) {
         series.clearEvents();
         events.forEach(typed -> series.addEvents(CatalogLookup.event(client, typed)));

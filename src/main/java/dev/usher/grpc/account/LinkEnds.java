@@ -5,16 +5,21 @@ import static dev.usher.environment.Waiting.await;
 import dev.usher.auth.link.LinkKind;
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.grpc.CallContext;
+import dev.usher.seats.CustomerBill;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Invoices;
+import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.RefundTrail;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.GiftRecord;
 import dev.usher.seats.proto.VoucherRecord;
 import dev.usher.ticket.BookingName;
+import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -24,8 +29,8 @@ import java.util.stream.Stream;
  * @param sinceMs a link has ended if nothing in it has been of use since this time
  */
 public record LinkEnds(long sinceMs, CallContext call) {
-  /** Of a user's closed reservations, only those among the newest bookings keep a pay link. */
-  private static final int BOOKINGS_READ = 100;
+  /** Of a user's orders, only the newest are asked which link has made them. */
+  private static final int ORDERS_READ = 100;
 
   /**
    * @param booking with only its ids while its payment is unfinished
@@ -36,6 +41,8 @@ public record LinkEnds(long sinceMs, CallContext call) {
     var ends = new LinkEnds(Math.max(nowMs, logMs) - kind.lifetime().toMillis(), call);
     return kind == LinkKind.PAY
         ? !ends.hasReservation(user, booking)
+            && ordersPaidBy(booking, call).stream()
+                .allMatch(order -> hasEnded(LinkKind.ORDER, user, order, nowMs, call))
         : !booking.getUserId().isEmpty() && !ends.isOfUse(booking);
   }
 
@@ -51,18 +58,19 @@ public record LinkEnds(long sinceMs, CallContext call) {
     if (Reservations.closeTimeMs(own) >= sinceMs) {
       return true;
     }
-    var newest = UserBookingsQuery.newest(user.userId(), BOOKINGS_READ);
-    return call
-        .readAll(
-            view ->
-                Stream.concat(
-                        view.counter().reservationsOf(user.userId()).stream(),
-                        view.bookingsOf(newest).stream())
-                    .toList(),
-            newest.order())
-        .stream()
-        .filter(each -> each.getCounter().getPayByMillis() != 0 && opens(user, own, each))
-        .anyMatch(each -> Reservations.closeTimeMs(each) >= sinceMs);
+    return await(CustomerBill.reservationsOf(call.seats(), user.userId(), call.timeout())).stream()
+        .map(BookingStatus::booking)
+        .anyMatch(each -> opens(user, own, each) && Reservations.closeTimeMs(each) >= sinceMs);
+  }
+
+  /** The paid orders that the pay link of this reservation has made. */
+  public static List<BookingRecord> ordersPaidBy(BookingRecord own, CallContext call) {
+    var newest = UserBookingsQuery.newestOrders(own.getUserId(), ORDERS_READ);
+    return call.read(BookingName.ORDERS, view -> view.bookingsOf(newest)).stream()
+        .filter(
+            order ->
+                Orders.isPaid(order) && order.getOrder().getPayLink().equals(Exchanges.refOf(own)))
+        .toList();
   }
 
   private boolean isOfUse(BookingRecord booking) {

@@ -136,7 +136,8 @@ public final class TheftReports {
   /**
    * The booking with its order, that order's parts, and what they were exchanged for or paid by:
    * their links lead to each other, or show the same credit. Leaves out those at another address,
-   * whose links reach neither ({@link BookingAccess#reachesPayer}).
+   * whose links reach neither ({@link BookingAccess#reachesPayer}). An order may lead to parts
+   * without any address, so those count.
    */
   private static List<BookingRecord> purchaseOf(
       BookingRecord stolen, User buyer, CallContext call) {
@@ -156,6 +157,8 @@ public final class TheftReports {
         .filter(
             each ->
                 found.size() > LinkCounts.MAX_BOOKINGS
+                    || email.isEmpty()
+                    || buyer.hasNoEmailFor(each.getEventId(), each.getBookingId())
                     || buyer
                         .addressOf(each.getEventId(), each.getBookingId())
                         .getEmail()

@@ -286,7 +286,7 @@ public final class BookingProtoMapper {
             .setCreateTime(Timestamps.fromMillis(record.getCreateTimeMillis()))
             .setHold(holdName(eventId, record.getHoldId()))
             .setPromoCode(record.getPromoSpelling())
-            .setSeries(Subscriptions.name(record.getSeriesId()))
+            .setSeries(Subscriptions.name(Subscriptions.seriesOf(record)))
             .setWayToPay(record.getWayToPay())
             .setRevision(record.getRevision());
     record.getSeatIdsList().forEach(id -> message.addSeats(ResourceNames.seat(eventId, id)));

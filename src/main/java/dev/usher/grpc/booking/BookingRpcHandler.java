@@ -31,10 +31,12 @@ import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.UserBookingsQuery;
+import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.RefusalDetail;
+import dev.usher.ticket.BookingName;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
@@ -321,6 +323,14 @@ public final class BookingRpcHandler {
             .booking()
             .filter(each -> each.getUser().equals(caller) || each.getReceived() || isStaff(call))
             .orElseThrow(() -> ApiErrors.notFound(in.getName()));
+    if (booking.getReturnTerms().getFreeChange()
+        && call.readStale(BookingName.ORDERS, Subscriptions::withoutFreeChange)
+            .contains(Subscriptions.seriesOf(found.record().orElseThrow()))) {
+      booking =
+          booking.toBuilder()
+              .setReturnTerms(booking.getReturnTerms().toBuilder().clearFreeChange())
+              .build();
+    }
     booking = buyers.withLink(booking, found.record(), call);
     booking = ReservationLinks.add(booking, found.record(), buyers, call);
     booking = ticketCodes.sign(booking, call.timeout());

@@ -35,18 +35,20 @@ import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.exchange.ExchangePrice;
 import dev.usher.seats.exchange.ExchangeSale;
 import dev.usher.seats.proto.BookingRecord;
-import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.Done;
 import dev.usher.seats.proto.ExchangeCommand;
+import dev.usher.seats.proto.ExchangeOffer;
 import dev.usher.seats.proto.MoveTickets;
 import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.SellTickets;
 import dev.usher.seats.proto.TicketLine;
+import dev.usher.ticket.BookingName;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
@@ -74,7 +76,8 @@ public record ExchangeRpcHandler(
             .map(paid -> TillPayment.parse(paid.getTender(), call.fields()));
     call.check();
     payment.ifPresent(paid -> terms.addAllPayments(paid.payments()).setShift(paid.findShift(call)));
-    terms.getExchangeBuilder().setNoReturn(isExchangeOnly(lock.getBooking(), call));
+    call.readBooking(lock.getBooking())
+        .ifPresent(old -> passTermsOn(old, terms.getExchangeBuilder(), call));
     var spelled = SeatRequests.spell(terms.getSeats().toBuilder(), call);
     var order = new ExchangeOrder(lock, terms.setSeats(spelled).build());
     if (in.getValidateOnly()) {
@@ -84,12 +87,17 @@ public record ExchangeRpcHandler(
     return run(order, call);
   }
 
-  /** Its new tickets are too, or an exchange and a return would do what a return may not. */
-  private static boolean isExchangeOnly(BookingRef old, CallContext call) {
-    return ClusterFeature.PASSING_ON.isOn(call.seats().all())
-        && call.read(old.getEventId(), view -> view.booking(old.getEventId(), old.getBookingId()))
-            .filter(BookingRecord::getNoReturn)
-            .isPresent();
+  /**
+   * The new tickets keep the series of the old ones. They cannot be returned if the old ones
+   * cannot, or an exchange and a return would do what a return may not.
+   */
+  private static void passTermsOn(
+      BookingRecord old, ExchangeOffer.Builder offer, CallContext call) {
+    offer.setNoReturn(old.getNoReturn() && ClusterFeature.PASSING_ON.isOn(call.seats().all()));
+    var seriesId = Subscriptions.seriesOf(old);
+    if (!seriesId.isEmpty() && ClusterFeature.EXCHANGE_MARKS.isOn(call.seats().all())) {
+      offer.getMarkBuilder().setSeriesId(seriesId);
+    }
   }
 
   /**
@@ -202,7 +210,9 @@ public record ExchangeRpcHandler(
       String eventId,
       ExchangePrice price,
       CallContext call) {
-    var change = call.readStale(old.getEventId(), view -> new FreeChange(old, given, view));
+    var switchedOff = call.read(BookingName.ORDERS, Subscriptions::withoutFreeChange);
+    var change =
+        call.readStale(old.getEventId(), view -> new FreeChange(old, given, switchedOff, view));
     var wanted = call.readStale(eventId, view -> FreeChange.tickets(eventId, price.lines(), view));
     return wanted.size() == given.size() && change.take(wanted).size() == given.size();
   }

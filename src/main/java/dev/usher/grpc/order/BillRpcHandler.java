@@ -1,6 +1,10 @@
 package dev.usher.grpc.order;
 
+import static dev.usher.environment.Waiting.await;
+
+import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.order.v1.Bill;
+import dev.usher.api.order.v1.Bill.Closed.Outcome;
 import dev.usher.api.order.v1.GetBillRequest;
 import dev.usher.api.order.v1.ReserveOrderRequest;
 import dev.usher.api.order.v1.UpdateBillRequest;
@@ -15,13 +19,17 @@ import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.account.LinkEnds;
 import dev.usher.grpc.booking.BookingProtoMapper;
 import dev.usher.grpc.counter.CounterCustomer;
 import dev.usher.grpc.counter.ReservationFields;
 import dev.usher.grpc.counter.TillPayment;
 import dev.usher.replica.ClusterFeature;
+import dev.usher.seats.CustomerBill;
 import dev.usher.seats.CustomerBill.Item;
+import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.proto.BookingRecord;
@@ -129,6 +137,7 @@ record BillRpcHandler(OrderReads reads, Predicate<User> isUnproved) {
           .addAllSeats(OrderProtoMapper.seats(item.booking(), item.event(), item.seats()))
           .setSeriesDisplayName(bill.seriesName(item.booking().getSeriesId()))
           .setKeeping(item.keeping().getId())
+          .setRenewal(item.keeping().getRenewal())
           .setOrderLink(
               owner
                   .filter(any -> !call.isByLink())
@@ -149,6 +158,9 @@ record BillRpcHandler(OrderReads reads, Predicate<User> isUnproved) {
     var user = found.user().orElse(null);
     if (user == null) {
       return message.build();
+    }
+    if (owner.isPresent() && name.startsWith("events/")) {
+      addClosed(message, Bills.anchor(name, "name", call), bill, signer, call);
     }
     var first =
         bill.items().stream()
@@ -180,6 +192,51 @@ record BillRpcHandler(OrderReads reads, Predicate<User> isUnproved) {
                       .setPostalAddress(to.postalAddress()));
     }
     return message.setUser(ResourceNames.user(user.userId())).build();
+  }
+
+  /** Says where the tickets go, and what has become of the reservations that are no longer open. */
+  private static void addClosed(
+      Bill.Builder message,
+      BookingRecord anchor,
+      CustomerBill bill,
+      LinkSigner signer,
+      CallContext call) {
+    var user = call.user().orElseThrow();
+    var email = Bills.emailOf(user.userId(), Exchanges.refOf(anchor), call);
+    // A link may have been passed on, so it does not reveal the address.
+    message.setMaskedEmail(email.replaceFirst("^(.).*@", "$1…@"));
+    var orders = LinkEnds.ordersPaidBy(anchor, call);
+    for (var each :
+        await(CustomerBill.reservationsOf(call.seats(), user.userId(), call.timeout()))) {
+      var booking = each.booking();
+      if (each.status() == Booking.Status.STATUS_RESERVED
+          || Reservations.closeTimeMs(booking) < anchor.getCreateTimeMillis()
+          || !Bills.isOnBill(user, anchor, booking, call)) {
+        continue;
+      }
+      var closed =
+          message
+              .addClosedBuilder()
+              .setEvent(ResourceNames.event(booking.getEventId()))
+              .setOutcome(outcomeOf(each))
+              .setSeriesDisplayName(bill.seriesName(booking.getSeriesId()))
+              .setKeeping(booking.getCounter().getKeeping().getId());
+      orders.stream()
+          .filter(order -> Orders.isPartOf(booking, order.getBookingId()))
+          .filter(order -> email.isEmpty() || email.equals(Bills.emailOf(user.userId(), Exchanges.refOf(order), call)))
+          .forEach(order -> closed.setOrderLink(signer.bookingLink(user, order).pathAndFragment()));
+    }
+  }
+
+  private static Outcome outcomeOf(BookingStatus closed) {
+    var booking = closed.booking();
+    return switch (closed.status()) {
+      case STATUS_LAPSED -> Outcome.OUTCOME_LAPSED;
+      case STATUS_REPLACED ->
+          Reservations.paidBy(booking).isPresent() ? Outcome.OUTCOME_PAID : Outcome.OUTCOME_MOVED;
+      case STATUS_CANCELLED, STATUS_EVENT_CANCELLED, STATUS_NOT_PAID -> Outcome.OUTCOME_CANCELLED;
+      default -> Invoices.open(booking) > 0 ? Outcome.OUTCOME_INVOICED : Outcome.OUTCOME_PAID;
+    };
   }
 
   /** Lets a second tab of the customer's session finish or cancel the payment. */

@@ -5,16 +5,20 @@ import static dev.usher.environment.Waiting.await;
 import dev.usher.booking.order.Basket;
 import dev.usher.booking.order.OrderQuote;
 import dev.usher.directory.AccountDirectoryView.User;
+import dev.usher.directory.Contact;
+import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.account.BuyerRpcHandler;
 import dev.usher.grpc.account.LinkEnds;
 import dev.usher.grpc.booking.BookingRpcHandler;
 import dev.usher.raft.Bytes;
 import dev.usher.seats.CustomerBill;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.ChangeReservation;
 import dev.usher.seats.proto.GiftRecord;
 import dev.usher.seats.proto.OrderPart;
@@ -129,6 +133,38 @@ final class Bills {
     }
     user.passAddressOn(parts.getFirst(), List.of(order))
         .ifPresent(command -> call.propose("", Bytes.EMPTY, command));
+  }
+
+  /**
+   * Gives a new order the address that its payer has typed. Only the order gets it: a link that
+   * could give one to the customer or to a reservation would get tickets that it has not paid for.
+   *
+   * @param typed empty for none
+   */
+  static void giveAddress(String typed, Basket basket, CallContext call) {
+    if (typed.isEmpty() || await(OrderReads.saga(call).read(basket.orderId())).isPresent()) {
+      return;
+    }
+    var link = basket.wanted().getPayLink();
+    if (!basket.wanted().hasPayLink() || !emailOf(call.userId(), link, call).isEmpty()) {
+      throw ApiErrors.invalidField(
+          ErrorReason.FIELD_INVALID, "email", "is only for the link of a bill without an address");
+    }
+    var command = DirectoryCommand.newBuilder();
+    command
+        .getSetBookingAddressBuilder()
+        .setUserId(call.userId())
+        .setBooking(User.bookingKey(BookingName.ORDERS, basket.orderId()))
+        .setEmail(BuyerRpcHandler.email(typed));
+    call.propose("", Bytes.EMPTY, command.build());
+  }
+
+  /** Where the mail about a booking goes; empty for nowhere. */
+  static String emailOf(String userId, BookingRef booking, CallContext call) {
+    return call.readDirectory(
+            view -> view.contactOf(userId, booking.getEventId(), booking.getBookingId()))
+        .map(Contact::email)
+        .orElse("");
   }
 
   /**

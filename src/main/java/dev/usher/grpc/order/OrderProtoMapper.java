@@ -59,6 +59,7 @@ public record OrderProtoMapper(
             .setExpired(status.isExpired(nowMs))
             .setBlocked(status.isBlocked())
             .setTakenBack(record.getTakenBack())
+            .setNoPayout(record.getNoPayout())
             .setCreateTime(Timestamps.fromMillis(record.getCreateTimeMillis()));
     return record.getExpireTimeMillis() == 0
         ? message
@@ -253,8 +254,10 @@ public record OrderProtoMapper(
   private Optional<String> linkOfPart(User buyer, BookingRecord order, BookingRef part) {
     int ended = Exchanges.find(order, part).map(ExchangeRecord::getEndedLinks).orElse(0);
     return buyer.hasSameAddress(
-            User.bookingKey(part.getEventId(), part.getBookingId()),
-            User.bookingKey(order.getEventId(), order.getBookingId()))
+                User.bookingKey(part.getEventId(), part.getBookingId()),
+                User.bookingKey(order.getEventId(), order.getBookingId()))
+            || (order.getOrder().hasPayLink()
+                && buyer.hasNoEmailFor(part.getEventId(), part.getBookingId()))
         ? Optional.of(codes.signer().bookingLink(buyer, part, ended).pathAndFragment())
         : Optional.empty();
   }

@@ -14,11 +14,13 @@ import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.account.BookingAccess;
 import dev.usher.grpc.booking.BookingRpcHandler;
+import dev.usher.grpc.booking.TicketKinds;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.RefundTrail;
 import dev.usher.seats.booking.ReturnRight;
 import dev.usher.seats.booking.StoredOrder;
+import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.booking.VoucherStatus;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.OpenOrder;
@@ -131,11 +133,21 @@ record OrderReads(VoucherLookup vouchers, InstantSource clock) {
       throw ApiErrors.refusal(priced.getRefusal());
     }
     var quote = read(call, mapper -> mapper.quote(priced.getTerms(), priced.getCurrency()));
+    var switchedOff = call.readStale(BookingName.ORDERS, Subscriptions::withoutFreeChange);
     for (int i = 0; i < quote.getPartsCount(); i++) {
       var part = priced.getTerms().getParts(i);
+      var eventId = part.getBooking().getEventId();
       // Pricing has just read this group linearizably.
-      var right = call.readStale(part.getBooking().getEventId(), view -> returnRight(part, view));
-      quote.getPartsBuilder(i).setReturnTerms(right.toProto());
+      var right = call.readStale(eventId, view -> returnRight(part, view));
+      var shown = quote.getPartsBuilder(i).setReturnTerms(right.toProto());
+      if (switchedOff.contains(part.getSeriesId())
+          || switchedOff.contains(part.getExchanged().getSeriesId())) {
+        shown.getReturnTermsBuilder().clearFreeChange();
+      }
+      for (var line : call.readStale(eventId, view -> view.orders().linesOf(part))) {
+        shown.addTicketPrices(
+            TicketKinds.toProto(eventId, priced.getCurrency(), Subscriptions.lineOf(part, line)));
+      }
     }
     return quote.build();
   }

@@ -13,6 +13,7 @@ import dev.usher.api.order.v1.Order;
 import dev.usher.api.order.v1.OrderItems;
 import dev.usher.api.order.v1.OrderServiceGrpc;
 import dev.usher.api.order.v1.QuoteOrderRequest;
+import dev.usher.api.order.v1.SeriesServiceGrpc;
 import dev.usher.booking.BookingCoordinator;
 import dev.usher.booking.BookingOrder;
 import dev.usher.booking.BookingRefusals;
@@ -31,6 +32,7 @@ import dev.usher.grpc.RpcRegistry;
 import dev.usher.grpc.booking.BuyerRules;
 import dev.usher.grpc.payment.PaymentChoice;
 import dev.usher.payment.HouseWays;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.booking.BookingStatus;
@@ -90,6 +92,9 @@ public final class OrderRpcHandler {
     rpcs.unary(OrderServiceGrpc.getListCreditMethod(), vouchers::listCredit);
     rpcs.unary(OrderServiceGrpc.getTakeCreditMethod(), vouchers::takeCredit);
     rpcs.unary(OrderServiceGrpc.getReturnVoucherMethod(), vouchers::returnGift);
+    var nights = new NightChanges(buyers, reads, this::create);
+    rpcs.expensive(SeriesServiceGrpc.getListNightsMethod(), nights::list);
+    rpcs.unary(SeriesServiceGrpc.getChangeNightMethod(), nights::change);
   }
 
   private Order get(GetOrderRequest in, CallContext call) {
@@ -149,11 +154,19 @@ public final class OrderRpcHandler {
   }
 
   /** The link of a bill must reach nothing else that its user has. */
-  private static BasketRequest parse(OrderItems in, String bill, String id, CallContext call) {
+  private BasketRequest parse(OrderItems in, String bill, String id, CallContext call) {
     var items = BasketRequest.parse(in, id, call.fields());
     if (in.getReservationsCount() > 0
         && (in.getHoldsCount() > 0 || items.wanted().hasOldTickets())) {
       call.fields().add("items.reservations", "are paid without holds and old tickets");
+    }
+    if (items.wanted().hasOldTickets()) {
+      // An account also pays with the tickets that it reaches by its confirmed address.
+      var ownerId = await(buyers.access().identify(call, "", in.getExchange())).userId();
+      items
+          .wanted()
+          .getOldTicketsBuilder()
+          .setOwnerId(ownerId.equals(call.userId()) ? "" : ownerId);
     }
     if (bill.isEmpty()) {
       return items;
@@ -163,6 +176,9 @@ public final class OrderRpcHandler {
           .add("items", "must have reservations of the bill, and no gifts but the kept ones");
     }
     var anchor = Bills.anchor(bill, "bill", call);
+    if (call.isByLink() && ClusterFeature.EXCHANGE_MARKS.isOn(call.seats().all())) {
+      items.wanted().setPayLink(Exchanges.refOf(anchor));
+    }
     for (var reservation : items.reservations()) {
       if (call.readBooking(reservation)
           .filter(found -> Bills.isOnBill(call.user().orElseThrow(), anchor, found, call))
@@ -233,7 +249,15 @@ public final class OrderRpcHandler {
     if (!items.reservations().isEmpty()) {
       Bills.passAddressOn(call.user().orElseThrow(), items, call);
     }
-    var result = buyers.order(how, payment.order(), call, () -> place(basket, payment, call));
+    var result =
+        buyers.order(
+            how,
+            payment.order(),
+            call,
+            () -> {
+              Bills.giveAddress(in.getEmail(), basket, call);
+              return place(basket, payment, call);
+            });
     var order = answer(id, result, call);
     return call.isByLink() ? ApiErrors.readBack(() -> withNewAddress(id, call)) : order;
   }

@@ -38,6 +38,7 @@ final class SeriesMapper {
             .setSameSeat(series.getSameSeat())
             .setBlock(forStaff ? series.getBlock() : "")
             .setPublished(series.getPublished())
+            .setFreeChange(!series.getNoFreeChange())
             .setEtag(Long.toString(series.getRevision()))
             .setRenewedSeries(Subscriptions.name(series.getRenewedSeriesId()));
     for (var price : series.getPricesList()) {

@@ -39,7 +39,8 @@ final class Subscribers {
       for (var page = page(eventId, "", call);
           !page.isEmpty();
           page = page(eventId, page.getLast().getBookingId(), call)) {
-        for (var booking : page) {
+        for (var stored : page) {
+          var booking = Subscriptions.asSubscribed(stored);
           if (booking.getSeriesId().equals(series.getSeriesId()) && isWanted.test(booking)) {
             byUser
                 .computeIfAbsent(booking.getUserId(), id -> new ArrayList<>())

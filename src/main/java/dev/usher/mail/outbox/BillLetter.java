@@ -4,15 +4,20 @@ import dev.usher.auth.link.BookingLink;
 import dev.usher.document.BillPapers;
 import dev.usher.mail.letter.Letter;
 
-/** Writes the one mail about several reservations, which for a renewal is the invitation. */
+/**
+ * Writes the one mail about several reservations, which for a renewal is the invitation, and the
+ * reminder of a bill.
+ */
 final class BillLetter {
   private BillLetter() {}
 
-  static Letter write(BillPapers papers, BookingLink link) {
+  static Letter write(BillPapers papers, BookingLink link, boolean isReminder) {
     var words = papers.words();
+    var title = isReminder ? words.say("bill.reminder", papers.title()) : papers.title();
     var letter =
-        new Letter(papers.house(), words, papers.title())
-            .heading(papers.title())
+        new Letter(papers.house(), words, title)
+            .heading(title)
+            .paragraph(isReminder ? words.say("bill.reminder.text") : "")
             .paragraph(papers.introduction())
             .paragraph(papers.request())
             .button(words.say("reservation.button"), link.pathAndFragment());

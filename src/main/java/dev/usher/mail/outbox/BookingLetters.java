@@ -87,7 +87,13 @@ final class BookingLetters {
       case KIND_SENT -> Optional.of(sent(job.getIssue(), otherParty));
       case KIND_WITHDRAWN -> Optional.of(withdrawn());
       case KIND_REISSUE -> newCodes("reissue", "");
-      case KIND_CREDIT, KIND_OWED, KIND_OFFER, KIND_WISH, KIND_UNSPECIFIED, UNRECOGNIZED ->
+      case KIND_REMINDER,
+          KIND_CREDIT,
+          KIND_OWED,
+          KIND_OFFER,
+          KIND_WISH,
+          KIND_UNSPECIFIED,
+          UNRECOGNIZED ->
           Optional.empty();
     };
   }

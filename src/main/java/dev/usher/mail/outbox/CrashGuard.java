@@ -14,6 +14,9 @@ import org.slf4j.LoggerFactory;
  * Keeps a mail that kills its node from killing every next leader. Such a mail is in the batch that
  * a new leader finds unsent. So that leader is careful at first: its batches have one mail, whose
  * beginning it records. A leader that has caught up records nothing more than its batches.
+ *
+ * <p>The beginning of a reminder is always recorded, and a reminder that was begun is not sent
+ * again.
  */
 final class CrashGuard {
   /** A mail that was begun so often without an outcome is quarantined. */
@@ -70,10 +73,14 @@ final class CrashGuard {
   }
 
   MailOutcome run(MailJob job, Attempt attempt) throws RelayException {
-    if (!isCareful()) {
+    boolean isOnce = job.getKind() == MailJob.Kind.KIND_REMINDER;
+    if (!isCareful() && !isOnce) {
       return attempt.run();
     }
     int count = withdrawn.getJob().equals(job) ? withdrawn.getCount() : timesBegun.applyAsInt(job);
+    if (isOnce && count > 0) {
+      return OutboxSender.outcome(job, MailOutcome.Result.RESULT_NO_RECIPIENT, "");
+    }
     if (count >= MAX_BEGUN) {
       log.error(
           "mail={} booking={} quarantined: nodes died while sending it",
@@ -83,10 +90,12 @@ final class CrashGuard {
     }
     var begun = BegunMail.newBuilder().setJob(job);
     try {
-      log.info(
-          "mail begins after a change of leader: mail={} booking={}",
-          job.getKind(),
-          job.getBookingId());
+      if (isCareful()) {
+        log.info(
+            "mail begins after a change of leader: mail={} booking={}",
+            job.getKind(),
+            job.getBookingId());
+      }
       record.accept(begun.setCount(count + 1).build());
       withdrawn = BegunMail.getDefaultInstance();
       return attempt.run();

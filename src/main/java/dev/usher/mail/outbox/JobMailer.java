@@ -20,6 +20,9 @@ import dev.usher.replica.Replica;
 import dev.usher.seats.CustomerBill;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
+import dev.usher.seats.UserBookingsQuery;
+import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.TicketHolders;
@@ -31,6 +34,7 @@ import dev.usher.seats.proto.MailJob;
 import dev.usher.seats.proto.WishRecord;
 import dev.usher.text.EmailAddresses;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -158,11 +162,13 @@ public record JobMailer(
       return Optional::empty;
     }
     var to = current.get();
+    boolean isReminder = job.getKind() == MailJob.Kind.KIND_REMINDER;
     var bill =
         job.getKind() == MailJob.Kind.KIND_RESERVATION
-            ? billLetter(seats, stored.get().booking(), to)
+                || (isReminder && remindsOfBill(seats, stored.get().booking(), to))
+            ? billLetter(seats, stored.get().booking(), to, isReminder)
             : Optional.<Letter>empty();
-    if (bill.isPresent()) {
+    if (bill.isPresent() || isReminder) {
       return () -> bill.map(letter -> letter.to(to.address(), id(job, stored.get().series())));
     }
     var notice = await(group.readStale(view -> view.mail().notice(job.getRevision())));
@@ -175,8 +181,35 @@ public record JobMailer(
             .map(letter -> letter.to(to.address(), id(job, stored.get().series())));
   }
 
-  /** Empty unless the reservation is open, and its customer has more to pay than that. */
-  private Optional<Letter> billLetter(SeatGroups seats, BookingRecord reservation, Addressee to) {
+  /**
+   * Whether this reservation's reminder is the one of its bill. Each reservation has a job, and the
+   * groups send theirs at different times. So the choice is among those that were open when this
+   * one became due, whatever has become of them since: the one that was due first speaks for all.
+   */
+  private boolean remindsOfBill(SeatGroups seats, BookingRecord reservation, Addressee to) {
+    long dueMs = Reservations.remindMs(reservation);
+    var key = User.bookingKey(reservation.getEventId(), reservation.getBookingId());
+    return await(CustomerBill.reservationsOf(seats, to.userId(), TIMEOUT)).stream()
+        .map(BookingStatus::booking)
+        .filter(each -> Reservations.remindMs(each) != 0 && Reservations.closeTimeMs(each) >= dueMs)
+        .filter(
+            each ->
+                to.user()
+                    .hasSameAddress(User.bookingKey(each.getEventId(), each.getBookingId()), key))
+        .min(
+            Comparator.comparingLong(Reservations::remindMs)
+                .thenComparing(UserBookingsQuery.Order.OLDEST_FIRST))
+        .filter(first -> Exchanges.refOf(first).equals(Exchanges.refOf(reservation)))
+        .filter(first -> Reservations.checkOpen(first).isEmpty())
+        .isPresent();
+  }
+
+  /**
+   * Empty unless the reservation is open. A confirmation is also empty if the customer has nothing
+   * else to pay, since a single reservation has a mail of its own.
+   */
+  private Optional<Letter> billLetter(
+      SeatGroups seats, BookingRecord reservation, Addressee to, boolean isReminder) {
     if (!Reservations.isOpen(reservation) || !ClusterFeature.BILLS.isOn(seats.all())) {
       return Optional.empty();
     }
@@ -193,14 +226,15 @@ public record JobMailer(
                             .hasSameAddress(
                                 User.bookingKey(each.getEventId(), each.getBookingId()), key),
                 TIMEOUT));
-    if (bill.items().size() < 2 && bill.extras().isEmpty()) {
+    if (bill.items().size() < (isReminder ? 1 : 2) && bill.extras().isEmpty()) {
       return Optional.empty();
     }
     var settings = await(directory.replica().readStale(AccountDirectoryView::house));
     var said =
         BillPapers.of(
             bill, reservation, papers, settings, await(papers.letterhead(settings)), to.language());
-    return Optional.of(BillLetter.write(said, signer().billLink(to.user(), reservation)));
+    return Optional.of(
+        BillLetter.write(said, signer().billLink(to.user(), reservation), isReminder));
   }
 
   BookingLetters letters(

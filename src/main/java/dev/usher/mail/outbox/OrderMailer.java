@@ -283,8 +283,12 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
             .filter(
                 link ->
                     to.user()
-                        .hasSameEmail(
-                            User.bookingKey(other.getEventId(), other.getBookingId()), key));
+                            .hasSameEmail(
+                                User.bookingKey(other.getEventId(), other.getBookingId()), key)
+                        // The payer by a pay link can give an address to an order whose parts have
+                        // none.
+                        || (Orders.isPartOf(other, job.getBookingId())
+                            && to.user().hasNoEmailFor(other.getEventId(), other.getBookingId())));
   }
 
   private Optional<VoucherPaper> voucher(String id, Letterhead house, Addressee to) {

@@ -10,12 +10,28 @@ import dev.usher.seats.proto.PromoTerms;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.RefusalDetail;
 import dev.usher.seats.proto.TicketLine;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /** What the counter and the online sale both need to know of a reservation. */
 public final class Reservations {
+  /** A reminder leaves time for a bank transfer. */
+  private static final Duration REMINDER_BEFORE_DEADLINE = Duration.ofDays(3);
+
+  /** A shorter reservation gets no reminder, since its confirmation is still fresh. */
+  private static final Duration MIN_LIFE_FOR_REMINDER = Duration.ofDays(6);
+
   private Reservations() {}
+
+  /** When a reservation is due for its reminder if it is still open; 0 for never. */
+  public static long remindMs(BookingRecord reservation) {
+    long payByMs = reservation.getCounter().getPayByMillis();
+    return payByMs - reservation.getCreateTimeMillis() < MIN_LIFE_FOR_REMINDER.toMillis()
+            || reservation.getCounter().getNoCustomer()
+        ? 0
+        : payByMs - REMINDER_BEFORE_DEADLINE.toMillis();
+  }
 
   public static boolean isOpen(BookingRecord booking) {
     return booking.getState() == BookingRecord.State.STATE_RESERVED;

@@ -1,6 +1,7 @@
 package dev.usher.seats.booking;
 
 import dev.usher.error.ErrorReason;
+import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.OrderPart;
@@ -17,6 +18,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -95,32 +97,71 @@ public final class Subscriptions {
     return Arrays.stream(shares).boxed().toList();
   }
 
+  /** The series of a subscription's date, or of the date that a booking was exchanged for. */
+  public static String seriesOf(BookingRecord booking) {
+    return booking.getLinesList().stream()
+        .map(line -> line.getExchanged().getSeriesId())
+        .filter(id -> !id.isEmpty())
+        .findFirst()
+        .orElse(booking.getSeriesId());
+  }
+
+  /** The ids of the series that have switched the free change off. Reads the first group. */
+  public static Set<String> withoutFreeChange(SeatGroupView view) {
+    return view.orders().allSeries().stream()
+        .filter(SeriesRecord::getNoFreeChange)
+        .map(SeriesRecord::getSeriesId)
+        .collect(Collectors.toSet());
+  }
+
   /** The lines of a part's booking. Those of a subscription have their share, and no fee. */
   public static List<TicketLine> linesOf(OrderPart part, HoldRecord hold) {
-    return hold.getLinesList().stream()
-        .map(
-            line ->
-                part.getSharesList().stream()
-                    .filter(share -> share.getSeatId().equals(line.getSeatId()))
-                    .findFirst()
-                    .map(
-                        share ->
-                            line.toBuilder()
-                                .setPriceMinor(share.getAmountMinor())
-                                .clearFeeMinor()
-                                .build())
-                    .orElse(line))
-        .toList();
+    return hold.getLinesList().stream().map(line -> lineOf(part, line)).toList();
+  }
+
+  public static TicketLine lineOf(OrderPart part, TicketLine held) {
+    var line = held.toBuilder();
+    part.getSharesList().stream()
+        .filter(share -> share.getSeatId().equals(held.getSeatId()))
+        .findFirst()
+        .ifPresent(share -> line.setPriceMinor(share.getAmountMinor()).clearFeeMinor());
+    return (part.hasExchanged() ? line.setExchanged(part.getExchanged()) : line).build();
+  }
+
+  /**
+   * A date as it counts for a renewal: with the tickets that were exchanged for another event. So a
+   * subscriber who changes every night is still one, and keeps the seats.
+   */
+  public static BookingRecord asSubscribed(BookingRecord date) {
+    var changed =
+        date.getExchangesList().stream()
+            .filter(each -> !each.getNewBooking().getEventId().equals(date.getEventId()))
+            .flatMap(each -> each.getSeatIdsList().stream())
+            .toList();
+    if (changed.isEmpty()) {
+      return date;
+    }
+    var whole = date.toBuilder().setState(BookingRecord.State.STATE_CONFIRMED).clearSeatIds();
+    for (var line : whole.getLinesBuilderList()) {
+      if (!line.getReturned() || changed.contains(line.getSeatId())) {
+        whole.addSeatIds(line.clearReturned().getSeatId());
+      }
+    }
+    return whole.build();
   }
 
   /**
    * The seats of one subscriber: those that it has at more than half of the dates at which it still
-   * has any. So an exchanged or cancelled date changes nothing, nor does a seat for one evening.
+   * has any. So a cancelled date changes nothing, nor does a seat for one evening.
    *
    * @param bookings the subscriber's, of one series
    */
   public static List<String> seatsOf(List<BookingRecord> bookings) {
-    var valid = bookings.stream().filter(BookingStatus::hasTickets).toList();
+    var valid =
+        bookings.stream()
+            .map(Subscriptions::asSubscribed)
+            .filter(BookingStatus::hasTickets)
+            .toList();
     long dates = valid.stream().map(BookingRecord::getEventId).distinct().count();
     var seats =
         valid.stream()

@@ -78,6 +78,13 @@ public record VoucherStatus(VoucherRecord record, long reservedMinor, boolean is
       return Optional.of(
           refusal(ErrorReason.NO_PAYOUT_DUE, "is empty, or is no credit; pay nothing out"));
     }
+    if (record.getNoPayout()) {
+      return Optional.of(
+          refusal(
+              ErrorReason.NO_PAYOUT_DUE,
+              "has credit from an exchange of subscription tickets, which cannot be returned; it"
+                  + " only pays for tickets"));
+    }
     // Credit is owed also after its last day.
     return check(record.getBalanceMinor(), record.getCurrency(), 0);
   }

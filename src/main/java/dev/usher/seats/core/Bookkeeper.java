@@ -183,6 +183,8 @@ public final class Bookkeeper {
     }
     if (booking.getCounter().hasOrigin() || booking.getOrder().hasOldTickets()) {
       cause.setExchangeBooking(Exchanges.name(Exchanges.oldBooking(booking)));
+    } else if (booking.getLinesList().stream().anyMatch(TicketLine::hasExchanged)) {
+      cause.setExchangeBooking(Orders.name(booking.getOrderId()));
     }
     return put(index, timeMs, booking, paid.setState(State.STATE_CONFIRMED), List.of(cause));
   }
@@ -202,6 +204,11 @@ public final class Bookkeeper {
       addMoney(record, Method.METHOD_VOUCHER, -gift.getAmountMinor(), gift.getVoucherId());
     }
     record.setDonationMinor(terms.getDonationMinor());
+  }
+
+  /** Whether an exchange marks the credit that it makes of tickets that cannot be returned. */
+  public boolean marksCredit() {
+    return version.has(ClusterFeature.EXCHANGE_MARKS);
   }
 
   /** Stores a change that the ledger does not record. */
@@ -294,7 +301,7 @@ public final class Bookkeeper {
         && record.getLinesList().stream().anyMatch(LedgerLine::hasTicket)) {
       record
           .setChannel(booking.hasCounter() ? Channel.CHANNEL_COUNTER : Channel.CHANNEL_ONLINE)
-          // An exchange passes on only that the tickets cannot be returned.
+          // An exchange before cluster version 8 passed on only that there is no return.
           .setSubscription(!booking.getSeriesId().isEmpty() || booking.getNoReturn());
     }
     if (!booking.getWayToPay().isEmpty()) {

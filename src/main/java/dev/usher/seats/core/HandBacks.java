@@ -26,6 +26,9 @@ public final class HandBacks {
         .setHandedBackMinor(exchange.getHandedBackMinor() + minor);
     int first = payer.getRefundsCount();
     var record = makeDue(payer, timeMs, minor, command.getAsCredit());
+    if (command.getNoPayout()) {
+      RefundRules.forbidPayout(payer, first);
+    }
     if (payer.hasOrder() || Orders.isOrder(command.getNewBooking().getEventId())) {
       payer.getRefundsBuilderList().stream()
           .skip(first)

@@ -142,6 +142,11 @@ public final class RefundRules {
     balance(booking, timeMs, 0);
   }
 
+  /** Marks the refunds from this position on as credit that is never paid out. */
+  public static void forbidPayout(BookingRecord.Builder booking, int first) {
+    booking.getRefundsBuilderList().stream().skip(first).forEach(each -> each.setNoPayout(true));
+  }
+
   /** Replaces all {@link BookingMoney#creditable} refunds with one voucher. */
   public static void takeCredit(BookingRecord.Builder booking, long timeMs) {
     for (var owed : BookingMoney.creditable(booking)) {

@@ -71,7 +71,7 @@ final class CounterHandler implements CounterView {
     this.rejections = rejections;
     this.books = core.books();
     this.seats = new CounterSeats(events, holds, core.version());
-    this.items = new CounterItems(core.tables());
+    this.items = new CounterItems(core.tables(), core.version());
     this.shifts = new ShiftTotalsTable(core.tables());
     this.checks = new MoneyChecks(shifts);
     this.invoices = new InvoiceHandler(books, items);

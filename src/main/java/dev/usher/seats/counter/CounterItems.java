@@ -1,8 +1,11 @@
 package dev.usher.seats.counter;
 
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.CounterView;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Invoices;
+import dev.usher.seats.booking.Reservations;
+import dev.usher.seats.core.GroupVersion;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CounterItem;
 import dev.usher.seats.table.RowTable;
@@ -45,12 +48,21 @@ public final class CounterItems {
   private final RowTable<String, CounterItem>.Sums<String> locksByEvent;
   private final RowTable<String, CounterItem>.Index<Boolean> byLock;
   private final RowTable<String, CounterItem>.Deadlines deadlines;
+  private final RowTable<String, CounterItem>.Deadlines reminders;
+  private final GroupVersion version;
   private final RowTable<String, CounterItem> payouts;
   private final RowTable<String, CounterItem> invoices;
 
-  public CounterItems(Tables tables) {
+  public CounterItems(Tables tables, GroupVersion version) {
+    this.version = version;
     reservations = declare(tables, "reservations", MAX_RESERVATIONS);
     deadlines = reservations.deadlines(item -> item.getLocked() ? NEVER : item.getPayByMillis());
+    reminders =
+        reservations.deadlines(
+            item ->
+                item.getRemindMillis() == 0 || item.getReminded() || item.getLocked()
+                    ? NEVER
+                    : item.getRemindMillis());
     byLock = reservations.index(CounterItem::getLocked);
     locksByEvent = reservations.sums(CounterItem::getEventId, item -> item.getLocked() ? 1 : 0);
     payouts = declare(tables, "payouts_due", MAX_PAYOUTS_DUE);
@@ -97,6 +109,10 @@ public final class CounterItems {
       invoices.remove(key);
     }
     if (booking.getState() == BookingRecord.State.STATE_RESERVED) {
+      if (version.has(ClusterFeature.PAYMENT_REMINDERS)) {
+        item.setRemindMillis(Reservations.remindMs(booking))
+            .setReminded(reservations.find(key).filter(CounterItem::getReminded).isPresent());
+      }
       reservations.put(
           item.setPayByMillis(booking.getCounter().getPayByMillis())
               .setLocked(booking.hasLock())
@@ -130,6 +146,17 @@ public final class CounterItems {
   /** The reservation with the earliest deadline, if that has come. */
   public Optional<CounterItem> firstOverdue(long timeMs) {
     return deadlines.firstDue(timeMs);
+  }
+
+  /** Returns a reservation whose reminder is due, and notes that it has had it. */
+  Optional<CounterItem> takeReminder(long timeMs) {
+    var due = reminders.firstDue(timeMs);
+    due.ifPresent(item -> reservations.put(item.toBuilder().setReminded(true).build()));
+    return due;
+  }
+
+  OptionalLong nextReminderMs() {
+    return reminders.nextMs().stream().filter(ms -> ms != NEVER).findAny();
   }
 
   public OptionalLong nextDeadlineMs() {

@@ -56,6 +56,10 @@ public record CounterModule(CounterView counter, TillMoney till, ReservationHand
     on.command(
         CommandCase.REPLACE_RESERVATION, SeatCommand::getReplaceReservation, reservations::replace);
     on.step(Stage.LAPSE_RESERVATIONS, counter::lapse, timeMs -> counter.nextDeadlineMs());
+    on.step(
+        Stage.REMIND_OF_RESERVATIONS,
+        reservations::remind,
+        timeMs -> reservations.nextReminderMs());
     updates.afterMove(reservations::followStart);
     return new CounterModule(counter, counter.till(), reservations);
   }

@@ -22,6 +22,7 @@ import dev.usher.seats.proto.CreateHold;
 import dev.usher.seats.proto.HoldLock;
 import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.Keeping;
+import dev.usher.seats.proto.MailJob;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.ReplaceReservation;
 import dev.usher.seats.proto.SeatResult;
@@ -29,12 +30,16 @@ import dev.usher.seats.proto.TicketLine;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Makes and changes reservations. They are not in the ledger, so it queues their mail itself. */
 public final class ReservationHandler {
+  /** Reminders wait while this many mails do, so that those of a large renewal all find room. */
+  private static final int MAX_MAILS_BEFORE_REMINDERS = 1_000;
+
   private final EventTable events;
   private final BookingTable bookings;
   private final Bookkeeper books;
@@ -137,6 +142,26 @@ public final class ReservationHandler {
     var lapsed = Reservations.ended(due);
     lapsed.getCounterBuilder().setLapsed(true);
     return books.put(index, timeMs, lapsed);
+  }
+
+  /** Queues some of the reminders that are due. The mailer sends one for a whole bill. */
+  void remind(long index, long timeMs) {
+    for (int i = 0; i < CounterItems.MAX_LAPSED_PER_ENTRY && hasRoomForReminders(); i++) {
+      var due = items.takeReminder(timeMs).map(this::booking).orElse(null);
+      if (due == null) {
+        return;
+      }
+      var job = MailRules.confirmation(due).toBuilder().setKind(MailJob.Kind.KIND_REMINDER);
+      mail.queueAll(timeMs, List.of(job.setRevision(index).build()));
+    }
+  }
+
+  OptionalLong nextReminderMs() {
+    return hasRoomForReminders() ? items.nextReminderMs() : OptionalLong.empty();
+  }
+
+  private boolean hasRoomForReminders() {
+    return mail.takesJobs() && mail.waitingCount() < MAX_MAILS_BEFORE_REMINDERS;
   }
 
   /** The locks that orders have on reservations. */

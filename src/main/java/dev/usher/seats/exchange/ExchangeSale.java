@@ -88,6 +88,9 @@ public final class ExchangeSale {
   public void reprice(BookingRecord.Builder booking) {
     booking.clearLines().addAllLines(price.lines()).setTotalMinor(price.totalMinor());
     booking.setNoReturn(offer.getNoReturn());
+    if (offer.hasMark()) {
+      booking.getLinesBuilderList().forEach(line -> line.setExchanged(offer.getMark()));
+    }
     if (keepsDiscounts) {
       booking.setPromoSpelling(offer.getPromoSpelling());
     }

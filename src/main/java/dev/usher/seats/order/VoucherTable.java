@@ -203,6 +203,11 @@ final class VoucherTable {
                           money.getReference(),
                           -money.getAmountMinor(),
                           isRefund ? Origin.ORIGIN_CREDIT : Origin.ORIGIN_GIFT));
+      if (order.getRefundsList().stream()
+          .anyMatch(
+              each -> each.getNoPayout() && each.getVoucherId().equals(money.getReference()))) {
+        voucher.setNoPayout(true);
+      }
       if (isRefund && isVoided(voucher)) {
         replaceCode(
             record.getRevision(),

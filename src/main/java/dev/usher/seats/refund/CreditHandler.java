@@ -157,8 +157,15 @@ public final class CreditHandler {
       List<String> seatIds,
       LedgerRecord.Builder record,
       boolean asCredit) {
+    var plan = plan(timeMs, booking, returning(seatIds, false), record, asCredit);
+    var after = plan.after().toBuilder();
+    if (asCredit && booking.getNoReturn() && books.marksCredit()) {
+      RefundRules.forbidPayout(after, booking.getRefundsCount());
+    }
     return execute(
-        index, timeMs, plan(timeMs, booking, returning(seatIds, false), record, asCredit));
+        index,
+        timeMs,
+        new Plan(booking, after.build(), plan.freed(), plan.record(), plan.summary()));
   }
 
   /** What keeps the buyer, but not staff, from exchanging tickets. */
