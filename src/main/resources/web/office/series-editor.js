@@ -33,7 +33,7 @@ const pricesAt = ({ prices, ticketKinds = [] }) =>
 /** @param {{ id?: string }} props */
 export function EditSeriesPage({ id }) {
   const state = useLoaded(async () => {
-    const { series, dates } = id ? await loadSeries(id) : { series: { sameSeat: true }, dates: [] };
+    const { series, dates } = id ? await loadSeries(id) : { series: { sameSeat: true, freeChange: true }, dates: [] };
     const coming = await listEvents({ startsFrom: new Date(serverNow()).toISOString() });
     return {
       series,
@@ -104,6 +104,7 @@ function Editor({ series, events }) {
         <${CheckList} label=${labels.events} options=${options} ...${field('events')} value=${names} />
         <${NumberField} label=${labels.choiceCount} hint=${t.choiceHint} max=${names.length} ...${field('choiceCount')} />
         <${CheckField} label=${labels.sameSeat} hint=${t.sameSeatHint} ...${field('sameSeat')} />
+        <${CheckField} label=${labels.freeChange} hint=${t.freeChangeHint} ...${field('freeChange')} />
       <//>
       <${Card} title=${labels.prices} text=${t.pricesHint}>
         ${[...new Set(sold.map(({ kindId }) => kindId))].map((id) => html`<div class="field-row" key=${id}>${sold.filter(({ kindId }) => kindId === id).map(priceField)}</div>`)}

@@ -12,6 +12,7 @@ export const t = ownWords({
       events: 'Dates',
       choiceCount: 'Dates that a buyer chooses',
       sameSeat: 'The same seat at each date',
+      freeChange: 'Free change of night',
       prices: 'Prices',
       saleStartTime: 'Online sale from',
       saleEndTime: 'Online sale until',
@@ -24,6 +25,8 @@ export const t = ownWords({
     findDate: 'Find a date',
     choiceHint: 'Leave it empty for all.',
     sameSeatHint: 'Needs one venue. Otherwise buyers get the best seats at each date, and cannot renew.',
+    freeChangeHint:
+      'Another night of a production costs nothing more, even a dearer one. Also applies to subscriptions that are sold.',
     pricesHint: 'For one seat at all its dates. What has no price is not sold.',
     blockHint: 'The name of a block whose seats subscribers can take too.',
     publishedHint: 'Otherwise only the counter sells it.',
@@ -77,6 +80,7 @@ export const t = ownWords({
       events: 'Termine',
       choiceCount: 'Zahl der Termine zur Wahl',
       sameSeat: 'An jedem Termin derselbe Platz',
+      freeChange: 'Kostenloser Termintausch',
       prices: 'Preise',
       saleStartTime: 'Online-Verkauf ab',
       saleEndTime: 'Online-Verkauf bis',
@@ -89,6 +93,8 @@ export const t = ownWords({
     findDate: 'Termin suchen',
     choiceHint: 'Leer lassen für alle.',
     sameSeatHint: 'Nur in einer Spielstätte. Sonst gibt es jeweils die besten Plätze und keine Verlängerung.',
+    freeChangeHint:
+      'Ein anderer Termin einer Produktion kostet nichts extra, auch kein teurerer. Gilt auch für verkaufte Abos.',
     pricesHint: 'Für einen Platz an allen seinen Terminen. Was keinen Preis hat, wird nicht verkauft.',
     blockHint: 'Der Name einer Sperre, deren Plätze auch im Abo zu haben sind.',
     publishedHint: 'Sonst verkauft sie nur die Kasse.',

@@ -54,7 +54,7 @@ const badgeOf = ({ blocked, expired, takenBack }) =>
     : (blocked || expired) && html`<${Badge} tone=${blocked ? 'bad' : 'warn'}>${blocked ? v.blocked : v.expired}<//>`;
 
 /** @param {VoucherJson} voucher */
-const isCredit = ({ origin, balance }) => origin === 'credit' && !isFree(balance);
+const isCredit = ({ origin, balance, noPayout }) => origin === 'credit' && !isFree(balance) && !noPayout;
 
 /** @param {() => void} reload */
 function useDialog(reload) {
@@ -127,7 +127,7 @@ export function VoucherPage({ id }) {
       ${hasRole('FINANCE') && !isFree(voucher.balance) && html`<button class="quiet" onClick=${() => dialog.open('void')}>${v.void}</button>`}
     <//>
     <div class="stack">
-      <${Card} title="${v.balance}: ${exactMoney(voucher.balance)}">
+      <${Card} title="${v.balance}: ${exactMoney(voucher.balance)}" text=${voucher.noPayout && v.noPayout}>
         <${Facts} rows=${[
           [v.reserved, !isFree(voucher.reserved) && exactMoney(voucher.reserved)],
           [v.until, untilOf(voucher)],

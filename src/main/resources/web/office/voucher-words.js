@@ -29,6 +29,8 @@ export const v = ownWords({
     voidText: 'Its balance is lost, and nothing is paid out. This cannot be undone.',
     transfer: 'Pay out by bank transfer',
     transferText: 'Record it once the whole balance has been sent. The voucher is then empty.',
+    noPayout:
+      'This credit is not paid out: it comes from an exchange of subscription tickets, which cannot be returned.',
     payOutText: 'Its owner gets the whole balance. The voucher is then empty.',
     import: 'Import',
     importText: 'A table from another system, as CSV or Excel: code, balance, and the last day if there is one.',
@@ -92,6 +94,8 @@ export const v = ownWords({
     voidText: 'Das Guthaben verfällt, nichts wird ausgezahlt. Das lässt sich nicht rückgängig machen.',
     transfer: 'Per Überweisung auszahlen',
     transferText: 'Erfassen Sie die Auszahlung, sobald das ganze Guthaben überwiesen ist. Der Gutschein ist dann leer.',
+    noPayout:
+      'Dieses Guthaben wird nicht ausgezahlt: Es stammt aus dem Umtausch von Abo-Karten, die sich nicht zurückgeben lassen.',
     payOutText: 'Das ganze Guthaben wird ausgezahlt. Der Gutschein ist dann leer.',
     import: 'Importieren',
     importText:

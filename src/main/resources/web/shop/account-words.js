@@ -52,6 +52,7 @@ export const t = ownWords({
     confirmLogIn:
       'Please log in to the account with this address. If you did not create it, you need not do anything; or choose a new password, which makes it yours.',
     toAccount: 'Go to your account',
+    toExchange: 'Go on with your exchange',
     reset: 'Choose a new password',
     resetText: 'You are then logged in here, and logged out on all other devices.',
     resetDone: 'Your new password is set',
@@ -108,6 +109,7 @@ export const t = ownWords({
     confirmLogIn:
       'Bitte melden Sie sich bei dem Konto mit dieser Adresse an. Wenn Sie es nicht angelegt haben, brauchen Sie nichts zu tun; mit einem neuen Passwort übernehmen Sie es.',
     toAccount: 'Zu Ihrem Konto',
+    toExchange: 'Weiter zum Umtausch',
     reset: 'Neues Passwort wählen',
     resetText: 'Danach sind Sie hier angemeldet und auf allen anderen Geräten abgemeldet.',
     resetDone: 'Ihr neues Passwort gilt',

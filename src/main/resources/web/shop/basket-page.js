@@ -13,10 +13,11 @@ import { t } from './checkout-words.js';
 import { changeSeats } from './choice.js';
 import { EventFacts, useNewDate } from './event-facts.js';
 import { refreshReservations, releaseHolds, reservations, UNREAD } from './holds.js';
-import { OrderForm, RefusedOrder, ResumedOrder } from './order-form.js';
+import { asQuoted, OrderForm, RefusedOrder, ResumedOrder } from './order-form.js';
 import { useBeforeOrder, usePlacing } from './placing.js';
 import { HeldCode, HeldTickets } from './ticket-kinds.js';
 
+/** @import { OrderJson } from '@api/order/v1/order_service_pb.js' */
 /** @import { Item } from './basket-items.js' */
 
 export function BasketPage() {
@@ -31,6 +32,7 @@ export function BasketPage() {
   const holds = useBeforeOrder(useStore(reservations), placing);
   const { items, error, reload } = useItems(holds);
   useNewDate(items?.flatMap(({ parts }) => parts.map(({ sale }) => sale)) ?? [], [placing.refusal]);
+  const [quote, setQuote] = useState(/** @type {OrderJson | undefined} */ (undefined));
   // So that no hold leaves the total unnoticed.
   const [seen] = useState(/** @type {Map<string | undefined, Item>} */ (new Map()));
   const remove = useAction(async (/** @type {Item} */ { name, parts }) => {
@@ -71,12 +73,12 @@ export function BasketPage() {
       <${Countdown} holds=${held} onExtended=${refreshReservations} />
       ${notes}
       <section class="order">
-        ${ordered.map((item) => html`<${item.quote ? Subscription : BasketPart} key=${item.name} ...${item} isLocked=${isLocked} onRemove=${() => remove.run(item)} />`)}
+        ${ordered.map((item) => html`<${item.quote ? Subscription : BasketPart} key=${item.name} ...${item} hold=${asQuoted(item.hold, quote)} isLocked=${isLocked} onRemove=${() => remove.run(item)} />`)}
         ${remove.error && html`<${Refusal} error=${remove.error} />`}
-        <p class="total"><span>${w.total}</span><b>${price(sum(held.map(({ total = {} }) => total)))}</b></p>
+        <p class="total"><span>${w.total}</span><b>${price(sum(held.map((hold) => asQuoted(hold, quote).total ?? {})))}</b></p>
         <${AddPerformance} holds=${held} />
       </section>
-      <${OrderForm} placing=${placing} holds=${held} events=${parts.map(({ sale }) => sale.event)} />
+      <${OrderForm} placing=${placing} holds=${held} events=${parts.map(({ sale }) => sale.event)} onQuote=${setQuote} />
     </div>`;
 }
 

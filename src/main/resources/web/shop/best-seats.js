@@ -8,6 +8,7 @@ import { Refusal } from '../shared/parts.js';
 import { WHEELCHAIR } from '../shared/plan.js';
 import { call } from '../shared/rpc.js';
 import { describeSeats, isFree, money, price, sum, w } from '../shared/words.js';
+import { oldKinds } from './extras.js';
 import { priceWith } from './promo-code.js';
 
 /** Offers that others have taken are replaced no sooner, because all open pages ask at once. */
@@ -36,15 +37,23 @@ export async function findOffers(sale, { count, upTo, together = true, accessibl
 }
 
 export function BestSeats({ sale, limit, chosen, isQuiet, promo, onFound, onUnmet }) {
-  const [wish, setWish] = useState({ count: Math.min(2, limit), upTo: '', together: true, accessible: false });
+  // Companions' seats have a price of their own, but nobody can ask for it.
+  const prices = sale.prices.filter(({ isForAll }) => isForAll);
+  // An exchange starts with the number and the category of its old tickets.
+  const traded = oldKinds();
+  const oldCategory = traded[0]?.category;
+  const [wish, setWish] = useState({
+    count: Math.min(traded.length || 2, limit),
+    upTo: prices.slice(1).find(({ categories }) => categories.includes(oldCategory))?.categories[0] ?? '',
+    together: true,
+    accessible: false,
+  });
   /** The offers, and the seats of earlier ones for the same wish. */
   const [{ offers, except, hint, error }, setFound] = useState({ offers: [], except: [] });
   const asked = useRef(0);
   const list = useRef(null);
   const picked = offers.findIndex(({ seats }) => String(seats) === String(chosen));
   const { count, upTo, together, accessible } = wish;
-  // Companions' seats have a price of their own, but nobody can ask for it.
-  const prices = sale.prices.filter(({ isForAll }) => isForAll);
 
   const ask = async (next, shown) => {
     const turn = ++asked.current;
@@ -59,7 +68,8 @@ export function BestSeats({ sale, limit, chosen, isQuiet, promo, onFound, onUnme
       onUnmet(found.length === 0 ? next : undefined);
       // Stays with the price that the buyer has picked.
       const same = picked > 0 && found.find(({ seats }) => sale.plan.kind[seats[0]] === sale.plan.kind[chosen[0]]);
-      if (found.length > 0) onFound((same || found[0]).seats);
+      const asBefore = picked < 0 && found.find(({ seats }) => sale.plan.seats[seats[0]].category === oldCategory);
+      if (found.length > 0) onFound((same || asBefore || found[0]).seats);
       else if (picked >= 0) onFound([]);
       if (offers.length === 0) requestAnimationFrame(() => reveal(list.current));
     } catch (failure) {

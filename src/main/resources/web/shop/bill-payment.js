@@ -1,26 +1,54 @@
-/** What the box office has reserved for a customer, and its payment as one order. */
+/** The one page for all that a customer has reserved: its payment as one order, and what has become of the rest. */
+import { Field } from '../shared/field.js';
 import { bookingName } from '../shared/ids.js';
 import { ownWords } from '../shared/own-words.js';
 import { Lazy } from '../shared/page-loader.js';
 import { Note, Refusal, Title, Waiting } from '../shared/parts.js';
 import { html, useRef, useState } from '../shared/preact.js';
 import { call } from '../shared/rpc.js';
+import { sendsMail } from '../shared/session.js';
 import { useLoaded } from '../shared/store.js';
-import { dateAndTime, describeSeats, isFree, money, price, shortDate, sum, translated, w } from '../shared/words.js';
+import {
+  dateAndTime,
+  describeSeats,
+  isFree,
+  money,
+  price,
+  shortDate,
+  sum,
+  translated,
+  w,
+  zonedClock,
+} from '../shared/words.js';
 import { useLinkToken } from './link-token.js';
 
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
-/** @import { Bill_ReservationJson } from '@api/order/v1/order_service_pb.js' */
+/** @import { Bill_ClosedJson, Bill_ReservationJson } from '@api/order/v1/order_service_pb.js' */
 
 /** @typedef {Bill_ReservationJson & { name: string, event: EventJson }} Line */
+/** @typedef {Omit<Bill_ClosedJson, 'event'> & { event: EventJson }} Closed */
 
 const MAX_PARTS = 32;
 
 const t = ownWords({
   en: {
     title: 'Your reservations',
-    nothing:
-      'Nothing is left to pay here. If you have paid, your tickets have come by email. Otherwise please ask the box office.',
+    renew: 'Renew your subscription',
+    renewText: 'We have kept your seats for the new season. To renew, pay for them here.',
+    nothing: 'Nothing is left to pay here.',
+    goTo: (email = '') => `Your tickets go to ${email}, and are shown here once you have paid.`,
+    shownHere: 'Once you have paid, your tickets are shown here, and this link opens them again.',
+    email: 'Email address (optional)',
+    emailHint: 'We mail you the tickets, and nothing else.',
+    mailedTo: (email = '') => `Your tickets were sent to ${email}.`,
+    atCounter: 'The box office has your tickets.',
+    outcomes: {
+      OUTCOME_PAID: 'Paid.',
+      OUTCOME_INVOICED: 'Please pay the invoice by bank transfer.',
+      OUTCOME_LAPSED: 'The reservation was not paid in time, and has lapsed. The box office can help you.',
+      OUTCOME_CANCELLED: 'Cancelled.',
+      OUTCOME_MOVED: 'Moved to another date.',
+    },
     payBy: (time = '') => `To pay by ${time}`,
     gift: 'Gift voucher',
     giftTerms: 'You can withdraw from a gift voucher within 14 days. The instructions and a form come with it.',
@@ -30,8 +58,23 @@ const t = ownWords({
   },
   de: {
     title: 'Ihre Reservierungen',
-    nothing:
-      'Hier ist nichts mehr zu zahlen. Wenn Sie bezahlt haben, sind Ihre Karten per E-Mail gekommen. Fragen Sie sonst bitte an der Theaterkasse.',
+    renew: 'Verlängern Sie Ihr Abonnement',
+    renewText: 'Wir haben Ihre Plätze für die neue Spielzeit reserviert. Um zu verlängern, bezahlen Sie sie hier.',
+    nothing: 'Hier ist nichts mehr zu zahlen.',
+    goTo: (email = '') => `Ihre Karten gehen an ${email} und erscheinen nach der Zahlung auch hier.`,
+    shownHere: 'Nach der Zahlung erscheinen Ihre Karten hier, und dieser Link öffnet sie wieder.',
+    email: 'E-Mail-Adresse (freiwillig)',
+    emailHint: 'Wir schicken Ihnen die Karten und sonst nichts.',
+    mailedTo: (email = '') => `Ihre Karten gingen an ${email}.`,
+    atCounter: 'Ihre Karten erhalten Sie von der Theaterkasse.',
+    outcomes: {
+      OUTCOME_PAID: 'Bezahlt.',
+      OUTCOME_INVOICED: 'Bitte überweisen Sie den Betrag der Rechnung.',
+      OUTCOME_LAPSED:
+        'Die Reservierung wurde nicht rechtzeitig bezahlt und ist verfallen. Die Theaterkasse hilft Ihnen weiter.',
+      OUTCOME_CANCELLED: 'Storniert.',
+      OUTCOME_MOVED: 'Auf einen anderen Termin verlegt.',
+    },
     payBy: (time = '') => `Zu zahlen bis ${time}`,
     gift: 'Geschenkgutschein',
     giftTerms:
@@ -45,25 +88,46 @@ const t = ownWords({
 /** The page of a mailed or printed link. @param {{ id: string, booking: string }} props */
 export function BillPage({ id, booking }) {
   const link = useLinkToken();
-  return html`<div class="narrow"><${Title}>${t.title}<//><${BillPayment} key=${link} booking=${bookingName(id, booking)} link=${link} /></div>`;
+  return html`<div class="narrow"><${Bill} key=${link} name="${bookingName(id, booking)}/bill" link=${link} /></div>`;
 }
 
-/** @type {(name: string, link: string) => Promise<{ groups: Line[][], extras: import('@api/order/v1/order_service_pb.js').Bill_ExtrasJson[] }>} a subscription is one group */
+/** @type {<Item>(items: Item[], keyOf: (item: Item) => unknown) => Item[][]} */
+const grouped = (items, keyOf) =>
+  [...new Set(items.map(keyOf))].map((key) => items.filter((item) => keyOf(item) === key));
+
+/** A subscription is one group. @param {string} name @param {string} link */
 async function load(name, link) {
-  const { reservations = [], extras = [] } = await call('order.OrderService', 'GetBill', { name }, { link });
-  const lines = await Promise.all(
-    reservations.map(async (each) => {
-      const name = each.booking?.name ?? '';
-      return {
+  const bill = await call('order.OrderService', 'GetBill', { name }, { link });
+  const { reservations = [], closed = [], extras = [], maskedEmail } = bill;
+  const eventOf = (name = '') => call('catalog.CatalogService', 'GetEvent', { name: name.split('/bookings/')[0] });
+  const [lines, over, hasMail] = await Promise.all([
+    Promise.all(
+      reservations.map(async (each) => ({
         ...each,
-        name,
-        event: await call('catalog.CatalogService', 'GetEvent', { name: name.split('/bookings/')[0] }),
-      };
-    }),
-  );
-  const keyOf = (/** @type {Line} */ line) =>
-    line.booking?.series ? `${line.booking.series} ${line.keeping}` : line.name;
-  return { groups: [...new Set(lines.map(keyOf))].map((key) => lines.filter((line) => keyOf(line) === key)), extras };
+        name: each.booking?.name ?? '',
+        event: await eventOf(each.booking?.name),
+      })),
+    ),
+    // An event may have been hidden since its reservation has ended.
+    Promise.all(
+      closed.map((each) =>
+        eventOf(each.event).then(
+          (event) => [{ ...each, event }],
+          () => [],
+        ),
+      ),
+    ),
+    sendsMail(),
+  ]);
+  return {
+    groups: grouped(lines, (line) => (line.booking?.series ? `${line.booking.series} ${line.keeping}` : line)),
+    closed: grouped(over.flat(), (each) =>
+      each.seriesDisplayName ? [each.seriesDisplayName, each.keeping, each.outcome, each.orderLink].join() : each,
+    ),
+    extras,
+    mailedTo: hasMail ? maskedEmail : undefined,
+    asksForEmail: hasMail && !maskedEmail,
+  };
 }
 
 /** @param {Line[]} lines */
@@ -83,20 +147,21 @@ function together(groups) {
   return taken;
 }
 
-/** @param {{ booking: string, link: string, onChange?: () => unknown }} props the bill of that reservation, with the token of its link */
-export function BillPayment({ booking, link, onChange }) {
-  const name = `${booking}/bill`;
+/** @param {{ name: string, link: string }} props the bill, and the token of its link */
+function Bill({ name, link }) {
   const loaded = useLoaded(() => load(name, link), []);
-  const refresh = async () => [loaded.reload(), onChange?.()];
+  const refresh = async () => loaded.reload();
+  const [email, setEmail] = useState('');
   const [leftOut, setLeftOut] = useState(/** @type {string[]} */ ([]));
   // A typed card stays while the bill is read again.
   const last = useRef(loaded.value);
   last.current = loaded.value ?? last.current;
   const hasEnded = Object(loaded.error).reason === 'LINK_INVALID';
   if (loaded.error)
-    return html`<${Refusal} error=${loaded.error} retry=${!hasEnded && loaded.reload} />${hasEnded && html`<${Lazy} module="booking-parts.js" component="FindTickets" />`}`;
+    return html`<${Title}>${t.title}<//><${Refusal} error=${loaded.error} retry=${!hasEnded && loaded.reload} />${hasEnded && html`<${Lazy} module="booking-parts.js" component="FindTickets" />`}`;
   if (!last.current) return html`<${Waiting} lines=${4} />`;
-  const { groups, extras } = last.current;
+  const { groups, closed, extras, mailedTo, asksForEmail } = last.current;
+  const isRenewal = groups.some(([first]) => first.renewal);
 
   const chosen = together(groups.filter((group) => !isLocked(group) && !leftOut.includes(group[0].name)));
   const lines = chosen.flat();
@@ -112,24 +177,55 @@ export function BillPayment({ booking, link, onChange }) {
   const box = (key, isOn, isOff) => html`
     <input type="checkbox" checked=${isOn} disabled=${isOff}
       onChange=${() => setLeftOut(isOn ? [...leftOut, key] : leftOut.filter((each) => each !== key))} />`;
-  const holds = lines.map(({ booking: { counter, lines = [] } = {} }) => ({
-    total: counter?.paymentDue,
-    ticketPrices: lines.flatMap(({ returned, sold = {} }) => (returned ? [] : sold)),
-  }));
+  const holds = lines.map(({ booking }) => ({ total: booking?.counter?.paymentDue }));
   const events = [...new Map(lines.map(({ event }) => [event.name, event])).values()];
   const more = { holds: [], reservations: lines.map((line) => line.name), keptExtras };
   const list = (isSent = false) =>
     groups.length === 0
-      ? html`<div><p>${t.nothing}</p><p class="actions"><a class="button quiet" href="/find-tickets">${w.myTickets}</a></p></div>`
+      ? html`<p>${t.nothing}</p>`
       : html`
+      ${isRenewal && html`<p>${t.renewText}</p>`}
       <section class="order">
         ${groups.map((group) => html`<${Group} key=${group[0].name} group=${group} box=${groups.length > 1 && box(group[0].name, chosen.includes(group), isSent || isLocked(group))} />`)}
         ${offered.length > 0 && html`<label class="check">${box('extras', keptExtras, isSent)} ${offered.map(({ label, amount }) => `${label} ${money(amount)}`).join(', ')}</label>`}
         ${chosen.length < groups.length && html`<p class="hint">${t.rest}</p>`}
-      </section>`;
+      </section>
+      <p>${mailedTo ? t.goTo(mailedTo) : t.shownHere}</p>
+      ${
+        asksForEmail &&
+        html`<${Field} name="email" type="email" label=${t.email} hint=${t.emailHint} required=${false} autocomplete="email"
+          disabled=${isSent} value=${email} onInput=${(/** @type {{ target: HTMLInputElement }} */ { target }) => setEmail(target.value)} />`
+      }`;
   const giftTerms = keptExtras && offered.some(({ label }) => label === t.gift) ? `\n${t.giftTerms}` : '';
   const form = lines.length > 0 ? { holds, events, more, giftTerms } : undefined;
-  return html`<${Lazy} module="bill-checkout.js" component="BillCheckout" props=${{ bill: { name, link }, refresh, form, list }} />`;
+  const bill = { name, link, email: (asksForEmail && email.trim()) || undefined };
+  return html`
+    <${Title}>${isRenewal ? t.renew : t.title}<//>
+    <${Lazy} module="bill-checkout.js" component="BillCheckout" props=${{ bill, refresh, form, list }} />
+    ${closed.length > 0 && html`<section class="order">${closed.map((group) => html`<${Outcome} group=${group} mailedTo=${mailedTo} />`)}</section>`}`;
+}
+
+/** @param {{ event: EventJson, seriesDisplayName?: string }} line */
+function dateOf({ event: { displayName, startTime = '', timeZone, venueDisplayName }, seriesDisplayName }) {
+  const time = seriesDisplayName
+    ? `${translated(displayName)}, ${shortDate(startTime, timeZone)}, ${zonedClock(startTime, timeZone)}`
+    : dateAndTime(startTime, timeZone);
+  return `${time} · ${translated(venueDisplayName)}`;
+}
+
+/** @param {{ group: Closed[], mailedTo?: string }} props reservations that are no longer open */
+function Outcome({ group, mailedTo }) {
+  const [{ event, seriesDisplayName, outcome = '', orderLink }] = group;
+  const hasTickets = outcome === 'OUTCOME_PAID' || outcome === 'OUTCOME_INVOICED';
+  const where = hasTickets && !orderLink && (mailedTo ? t.mailedTo(mailedTo) : t.atCounter);
+  return html`
+    <div class="basket-part">
+      <h2><bdi>${translated(seriesDisplayName || event.displayName)}</bdi></h2>
+      <ul class="facts">${group.map((each) => html`<li>${dateOf(each)}</li>`)}</ul>
+      <p>${Reflect.get(t.outcomes, outcome)} ${where}</p>
+      ${orderLink && html`<a class="button primary" href=${orderLink}>${w.seeTickets}</a>`}
+      ${where && mailedTo && html`<${Lazy} module="booking-parts.js" component="FindTickets" />`}
+    </div>`;
 }
 
 /** @param {{ group: Line[], box: unknown }} props */
@@ -147,10 +243,6 @@ function Group({ group, box }) {
   const orderLink = group
     .map((line) => line.orderLink ?? sessionStorage.getItem(`usher.payment.${line.booking?.counter?.payingOrder}`))
     .find(Boolean);
-  const dateOf = (/** @type {Line} */ { event }) =>
-    seriesDisplayName
-      ? `${translated(event.displayName)}, ${shortDate(event.startTime ?? '', event.timeZone)}`
-      : dateAndTime(event.startTime ?? '', event.timeZone);
   return html`
     <div class="basket-part">
       <h2>${box ? html`<label class="check">${box} ${title}</label>` : title}</h2>

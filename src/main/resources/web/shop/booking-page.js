@@ -11,7 +11,6 @@ import { cancelPayment } from './holds.js';
 import { useLinkToken } from './link-token.js';
 import { keptBookings } from '../shared/kept-bookings.js';
 import { Refusal, Title, Waiting } from '../shared/parts.js';
-import { Lazy } from '../shared/page-loader.js';
 import { counterWords, UnfinishedPayment } from './payment-status.js';
 import { CancelBooking, ReturnTicket } from './returns.js';
 import { navigate } from '../shared/router.js';
@@ -61,7 +60,10 @@ function Booking(props) {
   const status = statusOf(booking, event);
   // The hold also says how the payment ended if it never becomes a booking.
   const checkout = isUnfinished(booking) && booking.hold;
-  const onward = checkout ? `/${checkout}` : status === 'STATUS_REPLACED' && booking.counter.onlinePayment?.link;
+  const bill = status === 'STATUS_RESERVED' && isLive && booking.counter.billLink;
+  const replacement = status === 'STATUS_REPLACED' && booking.counter.onlinePayment?.link;
+  // A subscription is paid only whole, so its reserved dates have no pages of their own.
+  const onward = checkout ? `/${checkout}` : (booking.series && bill) || replacement;
   useEffect(() => {
     if (onward) navigate(onward, { replace: true });
   }, [onward]);
@@ -97,7 +99,7 @@ function Booking(props) {
       <${MailFacts} booking=${booking} source=${source} isLive=${isLive} />
     </header>
     <${MovedNote} event=${event} terms=${booking.returnTerms} />
-    ${status === 'STATUS_RESERVED' && booking.counter.billLink && html`<${Lazy} module="bill-payment.js" component="BillPayment" props=${{ booking: booking.name, link: booking.counter.billLink.split('#')[1], onChange: source.refresh }} />`}
+    ${bill && html`<p class="actions no-print"><a class="button primary" href=${bill}>${counterWords.payOnline}</a></p>`}
     <${Downloads} ...${props} />
     ${status === 'STATUS_CHARGING' && html`<${Waiting} lines=${3} />`}
     <ul class="tickets">
@@ -109,14 +111,14 @@ function Booking(props) {
         </li>`,
       )}
     </ul>
-    ${isLive && can(booking, 'ACTION_EXCHANGE_ONLINE') && html`<${Exchange} booking=${booking} />`}
+    ${isLive && can(booking, 'ACTION_EXCHANGE_ONLINE') && html`<${Exchange} booking=${booking} hasMail=${hasMail} />`}
     ${isLive && status !== 'STATUS_CHARGING' && html`<${CancelBooking} key=${booking.revision} booking=${booking} source=${source} />`}`;
 }
 
-/** An exchange needs the buyer's session. A guest has one only in the browser that has bought. */
-const Exchange = ({ booking }) =>
-  useStore(user)?.name === booking.user || booking.buyerHasAccount
-    ? html`<p class="actions no-print"><a class="button quiet" href="/${booking.name}/exchange">${t.exchange}</a></p>`
+/** An exchange needs the buyer's session, or an account that has confirmed the booking's address by mail. */
+const Exchange = ({ booking, hasMail }) =>
+  useStore(user)?.name === booking.user || booking.buyerHasAccount || hasMail
+    ? html`<p class="actions no-print"><a class="button quiet" href="/${booking.name}/exchange">${booking.returnTerms?.freeChange ? t.changeNight : t.exchange}</a></p>`
     : html`<p class="hint no-print">${t.exchangeAtCounter}</p>`;
 
 const isUnspent = ({ redeemTime, transferred }) => !redeemTime && !transferred;

@@ -8,6 +8,7 @@ import { eventOf, listPurchases, reservations } from './holds.js';
 import { lastPart } from '../shared/ids.js';
 import { keptBookings } from '../shared/kept-bookings.js';
 import { Refusal, Title, Waiting } from '../shared/parts.js';
+import { listSeries } from '../shared/series.js';
 import { askForLogin, user } from '../shared/session.js';
 import { isScriptError } from '../shared/rpc.js';
 import { useLoaded, useStore } from '../shared/store.js';
@@ -101,8 +102,26 @@ const Rows = ({ title, rows }) =>
   html`
   <section>
     <h2>${title}</h2>
-    <ul class="programme">${rows.map((row) => html`<li key=${addressOf(row)}><${BookingLink} ...${row} /></li>`)}</ul>
+    <ul class="programme">${entriesOf(rows).map((dates) => html`<li key=${addressOf(dates[0])}><${dates[0].booking.series ? Subscription : BookingLink} ...${dates[0]} dates=${dates} /></li>`)}</ul>
   </section>`;
+
+/** The dates of a subscription are one entry, in the place of the first. */
+function entriesOf(rows) {
+  const keyOf = ({ booking }) => booking.series && `${booking.series} ${statusOf(booking) === 'STATUS_RESERVED'}`;
+  return rows
+    .map((row) => (keyOf(row) ? rows.filter((other) => keyOf(other) === keyOf(row)) : [row]))
+    .filter(([first], i) => first === rows[i]);
+}
+
+/** The title is missing without a network, and while the series is not published. */
+function Subscription({ booking, dates }) {
+  const series = useLoaded(() => listSeries(), []).value?.find(({ name }) => name === booking.series);
+  return html`
+    <details open class="subscription">
+      <summary>${w.subscription} <b><bdi>${translated(series?.displayName)}</bdi></b></summary>
+      <ul class="programme">${dates.map((row) => html`<li key=${addressOf(row)}><${BookingLink} ...${row} /></li>`)}</ul>
+    </details>`;
+}
 
 const progressOf = (booking) =>
   ({ STATUS_PAYING: w.paymentUnfinished, STATUS_RESERVED: counterWords.reserved })[statusOf(booking)] ??

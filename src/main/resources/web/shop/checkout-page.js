@@ -17,7 +17,7 @@ import { t } from './checkout-words.js';
 import { EventFacts, shownStarts, useNewDate, useSale } from './event-facts.js';
 import { refreshReservations, timeLeftMs, useTimeLeft } from './holds.js';
 import { setPromoCode } from './kept-code.js';
-import { OrderForm, ResumedOrder } from './order-form.js';
+import { asQuoted, OrderForm, ResumedOrder } from './order-form.js';
 import { RefusedPayment, UnansweredOrder, UnfinishedPayment } from './payment-status.js';
 import { useBeforeOrder, usePlacing } from './placing.js';
 import { Purchase } from './purchase.js';
@@ -25,6 +25,7 @@ import { HeldCode, HeldTickets } from './ticket-kinds.js';
 
 /** @import { HoldJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
+/** @import { OrderJson } from '@api/order/v1/order_service_pb.js' */
 /** @import { Sale } from '../shared/sale.js' */
 /** @import { Placing } from './placing.js' */
 /** @import { Method, PurchaseState } from './purchase.js' */
@@ -72,7 +73,8 @@ export function CheckoutPage({ id, hold: holdId }) {
 
 /** @param {{ sale: Sale, state: PurchaseState & { hold: HoldJson }, purchase: Purchase, placing: Placing }} props */
 function Checkout({ sale, state, purchase, placing }) {
-  const { hold } = state;
+  const [quote, setQuote] = useState(/** @type {OrderJson | undefined} */ (undefined));
+  const hold = asQuoted(state.hold, quote);
   useNewDate([sale], [state.refusal ?? hold.lastRefusal, placing.refusal]);
   const giveBack = useAction(async () => {
     const after = await purchase.giveBack();
@@ -81,7 +83,7 @@ function Checkout({ sale, state, purchase, placing }) {
   const isLocked = Boolean(hold.booking || state.isOrdering || placing.sent);
   return html`
     <${Title}>${hold.offer ? t.yourOffer : w.yourSeatsAreReserved}<//>
-    <${Countdown} holds=${[hold]} onExtended=${() => purchase.refresh()} />
+    <${Countdown} holds=${[state.hold]} onExtended=${() => purchase.refresh()} />
     <section class="order">
       <h2>${translated(sale.event.displayName)}</h2>
       <${EventFacts} event=${sale.event} />
@@ -90,7 +92,7 @@ function Checkout({ sale, state, purchase, placing }) {
       <p class="total"><span>${w.total}</span><b>${price(hold.total)}</b></p>
       <${AddPerformance} holds=${[hold]} />
     </section>
-    <${Payment} event=${sale.event} purchase=${purchase} placing=${placing} ...${state} />
+    <${Payment} event=${sale.event} purchase=${purchase} placing=${placing} onQuote=${setQuote} ...${state} />
     ${giveBack.error && html`<${Refusal} error=${giveBack.error} />`}
     ${
       hold.offer
@@ -99,8 +101,18 @@ function Checkout({ sale, state, purchase, placing }) {
     }`;
 }
 
-/** @param {PurchaseState & { event: EventJson, hold: HoldJson, purchase: Purchase, placing: Placing }} props */
-function Payment({ placing, event, purchase, hold, isOrdering, answer, obstacle, refusal = hold.lastRefusal }) {
+/** @param {PurchaseState & { event: EventJson, hold: HoldJson, purchase: Purchase, placing: Placing, onQuote: (quote?: OrderJson) => void }} props */
+function Payment({
+  placing,
+  onQuote,
+  event,
+  purchase,
+  hold,
+  isOrdering,
+  answer,
+  obstacle,
+  refusal = hold.lastRefusal,
+}) {
   const payment = hold.booking ?? answer;
   const payAnotherWay = () => purchase.payAnotherWay();
   if (payment) {
@@ -110,7 +122,7 @@ function Payment({ placing, event, purchase, hold, isOrdering, answer, obstacle,
   const lastAttempt = html`
     ${isOrdering && obstacle && html`<${UnansweredOrder} obstacle=${obstacle} onCancel=${payAnotherWay} />`}
     ${!isOrdering && !obstacle && refusal && html`<${RefusedPayment} refusal=${refusal} event=${event} />`}`;
-  return html`<${OrderForm} placing=${placing} holds=${[hold]} events=${[event]} isBooking=${isOrdering} onBook=${book}>${lastAttempt}<//>`;
+  return html`<${OrderForm} placing=${placing} holds=${[hold]} events=${[event]} isBooking=${isOrdering} onBook=${book} onQuote=${onQuote}>${lastAttempt}<//>`;
 }
 
 /** @param {HoldJson} hold */

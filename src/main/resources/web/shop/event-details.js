@@ -3,6 +3,7 @@ import { html } from '../shared/preact.js';
 import { callCached, serverNow } from '../shared/rpc.js';
 import { useLoaded } from '../shared/store.js';
 import { dateAndTime, isFree, list, money, nanos, number, price, translated, w } from '../shared/words.js';
+import { useExtras } from './extras.js';
 import { paidPrices } from './programme.js';
 import { t } from './programme-words.js';
 import { returnRule } from './return-rule.js';
@@ -72,8 +73,11 @@ export function Prices({ event }) {
 
 /** @param {{ event: EventJson }} props */
 export function Returns({ event }) {
+  const terms = useExtras().exchange?.isExchangeOnly
+    ? { rule: /** @type {const} */ ('RULE_EXCHANGE_ONLY') }
+    : undefined;
   if (event.saleState === 'SALE_STATE_ENDED') return null;
-  return html`<section><h2>${t.returns}</h2><p>${returnRule(event)}</p></section>`;
+  return html`<section><h2>${t.returns}</h2><p>${returnRule(event, terms)}</p></section>`;
 }
 
 /** @param {{ name: string }} props the venue's */

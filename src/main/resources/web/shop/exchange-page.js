@@ -1,17 +1,20 @@
-/** The first step of an exchange: which tickets are to pay for new ones. The checkout does the rest. */
+/** A subscriber's change of night, and the first step of any other exchange: which tickets are to pay for new ones. */
+import { useAction } from '../shared/action.js';
 import { can } from '../shared/booking-status.js';
 import { bookingName, lastPart } from '../shared/ids.js';
 import { Refusal, Title, Waiting } from '../shared/parts.js';
-import { html, useState } from '../shared/preact.js';
+import { html, useEffect, useState } from '../shared/preact.js';
 import { navigate } from '../shared/router.js';
 import { call } from '../shared/rpc.js';
-import { askForLogin, user } from '../shared/session.js';
+import { askForLogin, isAccount, loadUser, user } from '../shared/session.js';
 import { useLoaded, useStore } from '../shared/store.js';
 import { describeSeats, translated, w } from '../shared/words.js';
 import { EventFacts } from './event-facts.js';
 import { changeExtras } from './extras.js';
+import { Nights } from './night-change.js';
 import { t } from './order-words.js';
 import { t as programmeWords } from './programme-words.js';
+import { keepWayBack } from './way-back.js';
 
 /** @import { BookingJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
@@ -22,30 +25,67 @@ export function ExchangePage({ id, booking: bookingId }) {
     Promise.all([
       call('booking.BookingService', 'GetBooking', { name: bookingName(id, bookingId), includeSeats: true }),
       call('catalog.CatalogService', 'GetEvent', { name: `events/${id}` }),
-      call('auth.AuthService', 'GetUser', { name: 'users/me' }),
     ]);
-  const { value, error, reload } = useLoaded(load, [useStore(user)?.name]);
-  const [booking, event, reader] = value ?? [];
+  const reader = useStore(user);
+  const { value, error, reload } = useLoaded(load, [reader?.name, reader?.emailConfirmed]);
+  const [isOrdinary, setOrdinary] = useState(false);
+  const [booking, event] = value ?? [];
+  const isFree = booking?.returnTerms?.freeChange && !isOrdinary;
   let content = html`<${error ? Refusal : Waiting} error=${error} retry=${reload} />`;
-  if (['unauthenticated', 'not_found'].includes(error?.code ?? '') || booking?.user !== reader?.name) {
-    content = html`
-      <p>${t.exchangeNeedsBuyer}</p>
-      <p class="actions"><button class="quiet" onClick=${() => askForLogin()}>${w.logIn}</button></p>`;
-  } else if (booking) {
-    content = can(booking, 'ACTION_EXCHANGE_ONLINE')
-      ? html`<${OldTickets} booking=${booking} event=${event} />`
-      : html`<p>${t.noExchange}</p>`;
+  if (['unauthenticated', 'not_found'].includes(error?.code ?? '')) content = html`<${Entry} />`;
+  else if (booking && !can(booking, 'ACTION_EXCHANGE_ONLINE')) content = html`<p>${t.noExchange}</p>`;
+  else if (booking && event) {
+    content = isFree
+      ? html`
+      <div><h2><bdi>${translated(event.displayName)}</bdi></h2><${EventFacts} event=${event} /></div>
+      <${Nights} name=${booking.name} from=${event} />
+      <p class="aside"><button class="link" onClick=${() => setOrdinary(true)}>${t.otherExchange}</button></p>`
+      : html`<${OldTickets} booking=${booking} event=${event} />`;
   }
-  return html`<div class="narrow"><${Title}>${t.exchange}<//>${content}</div>`;
+  return html`<div class="narrow"><${Title}>${isFree ? t.changeNight : t.exchange}<//>${content}</div>`;
+}
+
+/** What somebody has to do whose session does not reach the booking. The page goes on once it does. */
+function Entry() {
+  const reader = useStore(user);
+  const { email = '', emailConfirmed } = reader ?? {};
+  const isUnconfirmed = isAccount(reader) && !emailConfirmed;
+  const [isSent, setSent] = useState(false);
+  const send = useAction(() => call('auth.AuthService', 'SendConfirmationLink', {}).then(() => setSent(true)));
+  // The mailed link opens in another tab, which leads back here.
+  useEffect(() => {
+    if (!isUnconfirmed) return;
+    keepWayBack(email);
+    const refresh = () => document.hidden || loadUser();
+    document.addEventListener('visibilitychange', refresh);
+    return () => document.removeEventListener('visibilitychange', refresh);
+  }, [isUnconfirmed]);
+  if (isUnconfirmed) {
+    return html`
+      <p>${t.confirmFirst(email)}</p>
+      ${send.error && html`<${Refusal} error=${send.error} />`}
+      <p class="actions"><button class="quiet" disabled=${send.isBusy || isSent} onClick=${send.run}>${isSent ? t.linkSent : t.sendLink}</button></p>`;
+  }
+  return html`
+    <p>${isAccount(reader) && t.otherAccount(email)} ${t.exchangeNeedsBuyer}</p>
+    <p class="actions">
+      <button class="primary" onClick=${() => askForLogin()}>${w.logIn}</button>
+      <button class="quiet" onClick=${() => askForLogin({ mode: 'signUp' })}>${w.signUp}</button>
+    </p>`;
 }
 
 /** @param {{ booking: BookingJson, event: EventJson }} props */
-function OldTickets({ booking: { name = '', tickets = [], returnTerms }, event }) {
+function OldTickets({ booking: { name = '', tickets = [], lines = [], returnTerms }, event }) {
   const unspent = tickets.filter(({ redeemTime, transferred }) => !redeemTime && !transferred);
   const [chosen, setChosen] = useState(unspent);
+  const isExchangeOnly = returnTerms?.rule === 'RULE_EXCHANGE_ONLY';
   const begin = () => {
     const seats = chosen.map((ticket) => `${event.name}/seats/${lastPart(ticket.name)}`);
-    changeExtras({ exchange: { booking: name, seats, title: event.displayName } });
+    const kinds = chosen.map(({ seat }, i) => ({
+      category: seat?.category,
+      kindId: lines.find(({ sold }) => sold?.seat === seats[i])?.sold?.kindId,
+    }));
+    changeExtras({ exchange: { booking: name, seats, kinds, isExchangeOnly, title: event.displayName } });
     navigate(event.run ? `/productions/${event.run}` : '/');
   };
   const boxes = unspent.map((ticket) => {
@@ -55,8 +95,7 @@ function OldTickets({ booking: { name = '', tickets = [], returnTerms }, event }
       <label class="check"><input type="checkbox" checked=${isChosen} onChange=${toggle} /> ${describeSeats([ticket.seat ?? {}])}</label>`;
   });
   return html`
-    ${returnTerms?.freeChange && html`<p><strong>${programmeWords.freeChange}</strong></p>`}
-    <p>${t.exchangeText}</p>
+    <p>${t.exchangeText} ${isExchangeOnly && t.creditStays} ${returnTerms?.freeChange && programmeWords.freeChange}</p>
     <section class="order">
       <h2><bdi>${translated(event.displayName)}</bdi></h2>
       <${EventFacts} event=${event} />

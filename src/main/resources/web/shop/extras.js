@@ -6,8 +6,17 @@ import { Store, useStore } from '../shared/store.js';
  * @typedef {object} Extras
  * @property {{ code: string, name?: string, balance?: import('../shared/words.js').Money }[]} [vouchers]
  * @property {string} [donation] as typed
- * @property {{ booking: string, seats: string[], title?: string }} [exchange]
+ * @property {Exchange} [exchange]
  * @property {string} [order] has taken them; they count again if it ends unpaid
+ */
+
+/**
+ * @typedef {object} Exchange
+ * @property {string} booking
+ * @property {string[]} seats
+ * @property {{ category?: string, kindId?: string }[]} [kinds] one for each seat; the new tickets start with them
+ * @property {boolean} [isExchangeOnly] the new tickets cannot be returned either
+ * @property {string} [title]
  */
 
 const KEY = 'usher.extras';
@@ -25,6 +34,8 @@ function store(next) {
 const untaken = (extras) => (extras.order ? {} : extras);
 
 export const useExtras = () => untaken(useStore(stored));
+
+export const oldKinds = () => untaken(stored.value).exchange?.kinds ?? [];
 
 /** @param {Extras} change */
 export const changeExtras = (change) => store({ ...untaken(stored.value), ...change });

@@ -3,11 +3,12 @@ import { Field } from '../shared/field.js';
 import { Refusal, Title, Waiting } from '../shared/parts.js';
 import { html, useEffect, useState } from '../shared/preact.js';
 import { CallError, call } from '../shared/rpc.js';
-import { askForLogin, loadUser, setUser } from '../shared/session.js';
+import { askForLogin, loadUser, setUser, user } from '../shared/session.js';
 import { useLoaded } from '../shared/store.js';
 import { language, w } from '../shared/words.js';
 import { AccountForm } from './account-form.js';
 import { t } from './account-words.js';
+import { wayBack } from './way-back.js';
 
 const AUTH = 'auth.AuthService';
 
@@ -61,7 +62,9 @@ export function ConfirmPage() {
     return true;
   }, [token]);
   const toAccount = html`<a class="button primary" href="/account">${t.toAccount}</a>`;
-  if (value) return html`<${Notice} title=${t.confirmDone}>${toAccount}<//>`;
+  const exchange = value && user.value?.email && wayBack(user.value.email);
+  const onward = exchange ? html`<a class="button primary" href=${exchange}>${t.toExchange}</a>` : toAccount;
+  if (value) return html`<${Notice} title=${t.confirmDone}>${onward}<//>`;
   if (error instanceof CallError && (error.reason === 'ACCOUNT_REQUIRED' || error.code === 'unauthenticated')) {
     return html`
       <${Notice} title=${t.confirm} text=${t.confirmLogIn}>

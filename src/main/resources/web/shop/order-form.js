@@ -1,6 +1,6 @@
 /** The payment of holds or a gift as one order, with the sums that the server quotes. */
 import { Note, Title, Waiting } from '../shared/parts.js';
-import { html, useRef } from '../shared/preact.js';
+import { html, useLayoutEffect, useRef } from '../shared/preact.js';
 import { explain } from '../shared/refusals.js';
 import { call } from '../shared/rpc.js';
 import { user, withSession } from '../shared/session.js';
@@ -23,7 +23,7 @@ import { readAmount } from './typed-amount.js';
 /** @import { Placing } from './placing.js' */
 /** @import { Method } from './purchase.js' */
 
-/** @typedef {{ name: string, link: string }} Bill */
+/** @typedef {{ name: string, link: string, email?: string }} Bill `email` is for a bill without an address */
 
 /** @type {(items: OrderItemsJson, bill?: Bill) => Promise<OrderJson>} */
 const quoteOf = (items, bill) =>
@@ -35,11 +35,14 @@ const quoteOf = (items, bill) =>
 export const performanceName = ({ displayName, startTime = '', timeZone }) =>
   `${translated(displayName)}, ${shortDate(startTime, timeZone)}`;
 
-/** A subscription has no fee, and of its holds' VAT only the rates apply. @param {HoldJson[]} holds */
-function feesAndVat(holds) {
-  return holds.flatMap(({ series, ticketPrices = [] }) =>
-    series ? ticketPrices.map(({ price, vat }) => ({ price, vat: { percent: vat?.percent } })) : ticketPrices,
-  );
+/** A hold with the prices that it has in an order. @type {(hold: HoldJson, quote?: OrderJson) => HoldJson} */
+export function asQuoted(hold, quote) {
+  const { amount = hold.total, ticketPrices = [] } = quote?.parts?.find((part) => part.hold === hold.name) ?? {};
+  const priced = hold.ticketPrices?.map((own) => ({
+    ...own,
+    price: ticketPrices.find(({ seat }) => seat === own.seat)?.price ?? own.price,
+  }));
+  return { ...hold, total: amount, ticketPrices: priced };
 }
 
 /** @type {(events: EventJson[], parts?: Order_PartJson[]) => string} without `parts`, for single tickets */
@@ -64,6 +67,7 @@ function returnRules(events, parts) {
  * @param {string} [props.giftTerms] follows the rules for returning tickets
  * @param {Wording} [props.wording]
  * @param {(method: Method) => void} [props.onBook] pays a single hold without an order, where that is enough
+ * @param {(quote?: OrderJson) => void} [props.onQuote] a single hold that needs no order has no quote
  * @param {boolean} [props.isBooking] that payment is under way
  * @param {unknown} [props.children] what is known about it
  */
@@ -76,6 +80,7 @@ export function OrderForm({
   giftTerms = '',
   wording,
   onBook,
+  onQuote,
   isBooking,
   children,
 }) {
@@ -96,13 +101,19 @@ export function OrderForm({
     ...more,
   };
   const isPlain = onBook && !exchange && !items.donation && vouchers.length === 0;
-  const inputs = [JSON.stringify([items, listed]), useStore(user)?.name, placing.refusal];
+  const inputs = [
+    JSON.stringify([items, listed, holds.map(({ ticketPrices }) => ticketPrices)]),
+    useStore(user)?.name,
+    placing.refusal,
+  ];
   const loaded = useLoaded(async () => (isPlain ? undefined : quoteOf(items, bill)), inputs);
   // The last sums stay while the next load, and with them a typed card.
   const last = useRef(/** @type {OrderJson | undefined} */ (undefined));
   last.current = isPlain || loaded.error ? undefined : (loaded.value ?? last.current);
   const quote = last.current;
   const due = quote?.money ?? listed;
+  useLayoutEffect(() => onQuote?.(quote), [quote]);
+  const ticketPrices = (isPlain ? holds : (quote?.parts ?? [])).flatMap((each) => each.ticketPrices ?? []);
 
   /** @type {(method: Method, paysFirst?: boolean) => void} */
   const pay = (method, paysFirst) => {
@@ -113,6 +124,7 @@ export function OrderForm({
       placing.place({
         items,
         bill: bill?.name,
+        email: bill?.email,
         expectedMoney: due,
         expectedStartTimes: shownStarts(events),
         ...method,
@@ -134,7 +146,7 @@ export function OrderForm({
   };
   const refusal = loaded.error ?? placing.refusal;
   return html`
-    <${PaymentForm} hold=${{ total: due, ticketPrices: feesAndVat(holds) }}
+    <${PaymentForm} hold=${{ total: due, ticketPrices }}
       wording=${words} extras=${(takesVouchers || takesDonation || exchange) && extras} mayPayFirst isByLink=${Boolean(bill)} isOrdering=${isOrdering}
       isUnpriced=${!donation || !(isPlain || loaded.value)} onPay=${pay}>
       <${Unanswered} placing=${placing} />

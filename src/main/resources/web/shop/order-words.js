@@ -99,7 +99,14 @@ export const t = ownWords({
       'These tickets pay for new ones, and stay valid until you confirm. If the new ones cost more, you pay the difference; if less, you get the rest as credit.',
     chooseNew: 'Choose new seats',
     exchangeNeedsBuyer:
-      'Log in to the account that bought the tickets. If you bought as a guest, use the browser in which you did, or ask the box office.',
+      'To exchange tickets, log in with the email address that they were sent to, or create an account with that address. The box office can also exchange them.',
+    otherAccount: (email = '') => `These tickets do not belong to ${email}.`,
+    confirmFirst: (email = '') => `Please open the link that we sent to ${email}. You then come back here.`,
+    sendLink: 'Send the link again',
+    linkSent: 'The link is on its way',
+    changeNight: 'Change to another night',
+    otherExchange: 'Choose seats yourself, or another production',
+    creditStays: 'Credit from subscription tickets is not paid out.',
     noExchange: 'These tickets cannot be exchanged online now. The box office can help you.',
   },
   de: {
@@ -201,7 +208,15 @@ export const t = ownWords({
       'Diese Karten werden auf neue angerechnet und gelten, bis Sie bestätigen. Kosten die neuen mehr, zahlen Sie die Differenz; kosten sie weniger, wird der Rest Ihr Guthaben.',
     chooseNew: 'Neue Plätze wählen',
     exchangeNeedsBuyer:
-      'Melden Sie sich mit dem Konto an, das die Karten gekauft hat. Als Gast nehmen Sie den Browser des Kaufs, oder fragen Sie an der Theaterkasse.',
+      'Melden Sie sich für den Umtausch mit der E-Mail-Adresse an, an die die Karten gingen, oder legen Sie mit dieser Adresse ein Konto an. Auch die Theaterkasse tauscht sie um.',
+    otherAccount: (email = '') => `Diese Karten gehören nicht zu ${email}.`,
+    confirmFirst: (email = '') =>
+      `Bitte öffnen Sie den Link, den wir an ${email} geschickt haben. Danach geht es hier weiter.`,
+    sendLink: 'Link noch einmal senden',
+    linkSent: 'Der Link ist unterwegs',
+    changeNight: 'Termin tauschen',
+    otherExchange: 'Plätze selbst wählen, oder eine andere Produktion',
+    creditStays: 'Guthaben aus Abo-Karten wird nicht ausgezahlt.',
     noExchange: 'Diese Karten lassen sich jetzt nicht online umtauschen. Die Theaterkasse hilft Ihnen weiter.',
   },
 });

@@ -18,7 +18,8 @@ export const counterWords = ownWords({
     replaced: 'Reservation replaced',
     replacedText: 'Another booking has taken the place of this reservation. There is nothing to pay here.',
     payHere: (amount = '', time = '') =>
-      `Your seats are reserved until ${time}. Please pay ${amount} here or at the box office.`,
+      `Your seats are reserved until ${time}. They cost ${amount}, online or at the box office.`,
+    payOnline: 'Pay online',
     invoiceName: 'Invoice',
     payThere: (amount = '', time = '') =>
       `Please pay ${amount} at the box office by ${time}. You get your tickets there.`,
@@ -32,7 +33,8 @@ export const counterWords = ownWords({
     replaced: 'Reservierung ersetzt',
     replacedText: 'Eine andere Buchung ist an die Stelle dieser Reservierung getreten. Hier ist nichts zu zahlen.',
     payHere: (amount = '', time = '') =>
-      `Ihre Plätze sind bis ${time} reserviert. Bitte zahlen Sie ${amount} hier oder an der Theaterkasse.`,
+      `Ihre Plätze sind bis ${time} reserviert. Sie kosten ${amount}, online oder an der Theaterkasse.`,
+    payOnline: 'Online bezahlen',
     invoiceName: 'Rechnung',
     payThere: (amount = '', time = '') =>
       `Bitte zahlen Sie ${amount} bis ${time} an der Theaterkasse. Dort erhalten Sie Ihre Karten.`,

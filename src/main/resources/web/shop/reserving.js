@@ -3,6 +3,7 @@ import { newRequestId } from '../shared/ids.js';
 import { call } from '../shared/rpc.js';
 import { withBuyer } from '../shared/session.js';
 import { setChoice } from './choice.js';
+import { oldKinds } from './extras.js';
 import { releaseHold } from './holds.js';
 
 /** @import { HoldJson } from '@api/booking/v1/booking_service_pb.js' */
@@ -16,6 +17,29 @@ import { releaseHold } from './holds.js';
  * @property {string} requestId
  */
 
+/**
+ * Gives the seats without a kind those of the tickets that are traded in, where the event sells them.
+ *
+ * @type {(sale: Sale, names: string[], kept: (string | undefined)[]) => string[]}
+ */
+function withTradedKinds(sale, names, kept) {
+  const left = [...oldKinds()];
+  /** @param {(old: (typeof left)[number]) => unknown} fits */
+  const take = (fits) => {
+    const found = left.findIndex(fits);
+    return found < 0 ? undefined : left.splice(found, 1)[0].kindId;
+  };
+  for (const kindId of kept) if (kindId) take((old) => old.kindId === kindId);
+  return sale.seatsOf(names).map(({ category }, i) => {
+    const isSold = (/** @type {(typeof left)[number]} */ { kindId }) =>
+      kindId === 'full' ||
+      sale.event.ticketKinds?.some(
+        (kind) => kind.kindId === kindId && !kind.staffOnly && kind.prices?.some((each) => each.category === category),
+      );
+    return kept[i] ?? take((old) => old.category === category && isSold(old)) ?? take(isSold) ?? 'full';
+  });
+}
+
 /** @type {(sale: Sale, reservation: Reservation) => Promise<HoldJson>} */
 function createHold(sale, { seats, old, promoCode = old?.promoCode, requestId }) {
   const areaOf = (name = '') => sale.seatsOf([name])[0]?.standingArea;
@@ -23,10 +47,12 @@ function createHold(sale, { seats, old, promoCode = old?.promoCode, requestId })
   const areas = [...new Set(seats.map(areaOf).filter(Boolean))];
   const places = areas.map((area) => seats.filter((name) => areaOf(name) === area));
   const tickets = [...(old?.ticketPrices ?? [])];
-  const kindIds = [...numbered, ...places.flat()].map((name) => {
+  const names = [...numbered, ...places.flat()];
+  const kept = names.map((name) => {
     const same = tickets.findIndex(({ seat }) => (areaOf(seat) || seat) === (areaOf(name) || name));
-    return (same >= 0 && tickets.splice(same, 1)[0].kindId) || 'full';
+    return same >= 0 ? tickets.splice(same, 1)[0].kindId : undefined;
   });
+  const kindIds = withTradedKinds(sale, names, kept);
   return call('booking.BookingService', 'CreateHold', {
     parent: sale.name,
     hold: { seats: numbered },

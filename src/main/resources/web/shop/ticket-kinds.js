@@ -92,7 +92,6 @@ export function Included({ hold: { total, ticketPrices = [] } }) {
   const vats = [...new Set(taxes.map(({ percent }) => Number(percent ?? 0)))].map((rate) => {
     const atRate = taxes.filter(({ percent }) => Number(percent ?? 0) === rate);
     const amounts = atRate.flatMap(({ amount }) => amount ?? []);
-    if (amounts.length < atRate.length) return rate > 0 && t.vatRate(number(rate));
     return rate > 0 && t.vat(number(rate), money({ ...sum(amounts), currencyCode: total?.currencyCode }));
   });
   const sentences = [isFree(fees) ? t.noFees : w.includesFees(money(fees)), ...vats];

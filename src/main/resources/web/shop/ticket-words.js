@@ -89,6 +89,7 @@ export const t = ownWords({
     elsewhereText: 'The link in our email opens your tickets. We can send it again.',
     noneHere: 'There are no tickets on this device',
     exchange: 'Exchange for another date',
+    changeNight: 'Change to another night',
     exchangedOnline: (/** @type {number} */ count) =>
       `You have exchanged ${count === 1 ? 'a ticket' : `${count} tickets`} of this booking.`,
     exchangeAtCounter: 'To exchange these tickets for another date, please ask the box office.',
@@ -191,6 +192,7 @@ export const t = ownWords({
     elsewhereText: 'Der Link in unserer E-Mail öffnet Ihre Karten. Wir können ihn noch einmal senden.',
     noneHere: 'Auf diesem Gerät sind keine Karten',
     exchange: 'In einen anderen Termin umtauschen',
+    changeNight: 'Termin tauschen',
     exchangedOnline: (count) =>
       `Sie haben ${count === 1 ? 'eine Karte' : `${count} Karten`} dieser Buchung umgetauscht.`,
     exchangeAtCounter: 'Für einen Umtausch auf einen anderen Termin wenden Sie sich bitte an die Theaterkasse.',

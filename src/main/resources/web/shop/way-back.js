@@ -1,7 +1,7 @@
-/** Where a purchase goes on when its buyer comes back from the bank in this browser. */
+/** Where a buyer goes on who comes back to this browser from the bank, or from confirming an address. */
 const KEY = 'usher.way-back';
 
-/** @param {string} purchase the name of the booking or order that this page pays */
+/** @param {string} purchase the name of the booking or order that this page pays, or the address that it waits for */
 export function keepWayBack(purchase) {
   // A bank's app may open a new tab, but the secret of a link stays in this one.
   const storage = location.hash ? sessionStorage : localStorage;

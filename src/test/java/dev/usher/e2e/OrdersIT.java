@@ -263,7 +263,7 @@ class OrdersIT {
       assertThat(tab.locator(".basket-part").innerText()).contains("autumn", "seat 5", "€19.99");
       assertThat(tab.locator(".conditions").innerText()).contains("no statutory right");
       tab.getByText("can be exchanged, but not returned").waitFor();
-      tab.getByText("Includes VAT at 7%.").waitFor();
+      tab.getByText("VAT at 7%.").waitFor();
       pay(tab, GOOD_CARD);
       tab.getByText("See the tickets").first().click();
       tab.locator("b.booking-number").waitFor();

@@ -223,7 +223,10 @@ record BillRpcHandler(OrderReads reads, Predicate<User> isUnproved) {
               .setKeeping(booking.getCounter().getKeeping().getId());
       orders.stream()
           .filter(order -> Orders.isPartOf(booking, order.getBookingId()))
-          .filter(order -> email.isEmpty() || email.equals(Bills.emailOf(user.userId(), Exchanges.refOf(order), call)))
+          .filter(
+              order ->
+                  email.isEmpty()
+                      || email.equals(Bills.emailOf(user.userId(), Exchanges.refOf(order), call)))
           .forEach(order -> closed.setOrderLink(signer.bookingLink(user, order).pathAndFragment()));
     }
   }

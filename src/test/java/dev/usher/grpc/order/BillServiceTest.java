@@ -22,10 +22,15 @@ import dev.usher.grpc.CallAuthorizer;
 import dev.usher.grpc.testing.ApiScene;
 import dev.usher.grpc.testing.BooksFixture;
 import dev.usher.grpc.testing.EdgeFixture;
+import dev.usher.mail.outbox.TestOutbox;
+import dev.usher.mail.transport.Mail;
+import dev.usher.seats.SeatGroups;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.StoredOrder;
+import dev.usher.seats.proto.DeleteHold;
 import dev.usher.seats.proto.OpenOrder;
 import dev.usher.seats.proto.OrderTerms;
+import dev.usher.seats.proto.SeatCommand;
 import dev.usher.ticket.BookingName;
 import java.time.Duration;
 import java.util.Comparator;
@@ -47,6 +52,11 @@ class BillServiceTest {
   private static final String KEEP =
       "items { holds: '$counterHold' holds: '$otherHold' gifts { $euros } donation { $euros } }"
           + " customer { display_name: 'Erna' } pay_by_time { $soon } request_id: 'keep'";
+  private static final String WITH_ADDRESS =
+      KEEP.replace("'Erna'", "'Erna' email: 'erna@example.org'");
+  private static final String PAY_FIRST =
+      "bill: '$first/bill' items { reservations: '$first' } provider_payment_method: 'pm_card_visa'"
+          + " request_id: 'a'";
   private static final String BOTH = "reservations: '$first' reservations: '$second'";
   private String link = "";
 
@@ -490,5 +500,118 @@ class BillServiceTest {
 
     assertThat(TestPdfs.text(pdf.getContent()))
         .contains("Your invoices", "School", "Total: €25.00");
+  }
+
+  private Bill billByLink() {
+    return byLink(Bill.getDefaultInstance(), "GetBill", "name: '$first/bill'");
+  }
+
+  private void pass(Duration time) {
+    scene.advanceTime(time);
+    // Log time moves only with an entry.
+    var entry = SeatCommand.newBuilder().setDeleteHold(DeleteHold.getDefaultInstance()).build();
+    for (var group : scene.edge.seats.all()) {
+      EdgeFixture.await(
+          SeatGroups.propose(group, "", entry, EdgeFixture.TIMEOUT).toCompletableFuture());
+    }
+  }
+
+  private List<String> mailsTo(String address) {
+    return scene.edge.inbox.to(address).stream().map(Mail::subject).toList();
+  }
+
+  @Test
+  void aLinkSaysWhatBecameOfEachReservationAndLeadsOnlyToWhatItHasPaid() {
+    keep(KEEP);
+    var order = byLink(Order.getDefaultInstance(), "CreateOrder", PAY_FIRST);
+    scene.call(
+        Order.class,
+        "clerk",
+        "SellOrder",
+        "items { reservations: '$second' } $cash request_id: 'c'");
+    pass(Duration.ofDays(60));
+
+    assertThat(billByLink().getClosedList())
+        .map(each -> each.getOutcome() + " " + each.getOrderLink())
+        .containsExactlyInAnyOrder("OUTCOME_PAID " + order.getLink(), "OUTCOME_PAID ");
+  }
+
+  @Test
+  void aLinkSaysWhatHasLapsedOrIsCancelled() {
+    keep(WITH_ADDRESS);
+    scene.things.call("clerk", "CancelBooking", "name: '$first' reason: 'Ill'");
+    pass(Duration.ofDays(10));
+
+    assertThat(billByLink().getMaskedEmail()).isEqualTo("e…@example.org");
+    assertThat(billByLink().getClosedList())
+        .map(Bill.Closed::getOutcome)
+        .containsExactlyInAnyOrder(
+            Bill.Closed.Outcome.OUTCOME_CANCELLED, Bill.Closed.Outcome.OUTCOME_LAPSED);
+  }
+
+  @Test
+  void anAddressThatThePayerGivesGetsThePaidTicketsAndIsNotTheCustomers() {
+    var outbox = new TestOutbox(scene.edge);
+    keep(KEEP);
+
+    var order =
+        byLink(Order.getDefaultInstance(), "CreateOrder", PAY_FIRST + " email: 'eve@example.org'");
+    scene.call(
+        Order.class,
+        "clerk",
+        "SellOrder",
+        "items { reservations: '$second' } $cash request_id: 'c'");
+    outbox.send();
+
+    assertThat(scene.edge.inbox.to("eve@example.org"))
+        .singleElement()
+        .extracting(Mail::text)
+        .asString()
+        .contains(order.getParts(0).getLink());
+    assertThat(order.getParts(0).getLink()).startsWith("/tickets/");
+    assertThat(billByLink().getMaskedEmail()).isEmpty();
+    assertThat(billByLink().getClosedList())
+        .map(Bill.Closed::getOrderLink)
+        .contains(order.getLink());
+  }
+
+  @Test
+  void aLinkCannotSendTheTicketsOfABillWithAnAddressElsewhere() {
+    keep(WITH_ADDRESS);
+
+    assertThat(refusalByLink("CreateOrder", PAY_FIRST + " email: 'eve@example.org'"))
+        .isEqualTo("FIELD_INVALID");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"7, '', 1", "7, $first, 1", "7, $first $second, 0", "5, '', 0"})
+  void aLongBillGetsOneReminderUnlessItIsPaid(int days, String paid, int reminders) {
+    var outbox = new TestOutbox(scene.edge);
+    long payBy = scene.edge.first.time() / 1000 + Duration.ofDays(days).toSeconds();
+    keep(WITH_ADDRESS.replace("$soon", "seconds: " + payBy));
+    for (var each : paid.isEmpty() ? new String[0] : paid.split(" ", -1)) {
+      scene.things.call(
+          "clerk",
+          "SellOrder",
+          "items { reservations: '%s' } $cash request_id: '%s'".formatted(each, each.substring(1)));
+    }
+
+    for (int day = 1; day <= days; day++) {
+      pass(Duration.ofDays(1));
+      outbox.send();
+      assertThat(mailsTo("erna@example.org"))
+          .filteredOn(subject -> subject.startsWith("Reminder"))
+          .hasSize(day < days - 3 ? 0 : reminders);
+    }
+  }
+
+  @Test
+  void findingTicketsByEmailFindsOpenReservations() {
+    keep(WITH_ADDRESS);
+
+    scene.things.call("anonymous", "SendBookingLinks", "email: 'erna@example.org'");
+
+    assertThat(scene.edge.inbox.take("erna@example.org").text())
+        .contains(booking("$first").getNumber(), booking("$second").getNumber());
   }
 }

@@ -1,19 +1,34 @@
 package dev.usher.grpc.order;
 
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.ticket.BookingName;
+import dev.usher.grpc.testing.EdgeFixture;
+import dev.usher.booking.tender.SeatSteps;
+import dev.usher.booking.tender.TicketTender;
 import static dev.usher.grpc.testing.BooksFixture.eur;
 import static dev.usher.grpc.testing.OrderFixture.items;
 import static dev.usher.grpc.testing.TestAccounts.ALICE;
 import static dev.usher.grpc.testing.TestAccounts.BOX_OFFICE;
 import static dev.usher.grpc.testing.TestAccounts.ORGANIZER;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.Internal;
 import com.google.protobuf.Message;
+import com.google.protobuf.TextFormat;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.Hold;
+import dev.usher.api.booking.v1.TicketPrice;
 import dev.usher.api.exchange.v1.ExchangeTicketsResponse;
+import dev.usher.api.ledger.v1.LedgerSummary;
+import dev.usher.api.order.v1.ListCreditResponse;
+import dev.usher.api.order.v1.ListNightsResponse;
+import dev.usher.api.order.v1.ListSeriesResponse;
+import dev.usher.api.order.v1.ListSubscribersResponse;
+import dev.usher.api.order.v1.Night;
 import dev.usher.api.order.v1.Order;
 import dev.usher.api.order.v1.Series;
+import dev.usher.api.order.v1.Subscriber;
 import dev.usher.grpc.testing.ApiScene;
 import dev.usher.grpc.testing.BooksFixture;
 import dev.usher.grpc.testing.OrderFixture;
@@ -30,8 +45,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A subscriber has paid 15.00 for a seat in the stalls, which alone costs 25.00. */
 class FreeChangeTest {
   @AutoClose private final BooksFixture books = new BooksFixture();
+  private final ApiScene scene = prepare(books);
   private final OrderFixture alice = new OrderFixture(books, ALICE);
   private Booking date;
+
+  private static ApiScene prepare(BooksFixture books) {
+    ApiScene.prepare(books.edge);
+    return new ApiScene(books.edge);
+  }
 
   @BeforeEach
   void subscribe() {
@@ -149,5 +170,191 @@ class FreeChangeTest {
     assertThat(atCounter(single, "lear-2", "a-2", "validate_only: true").getSums().getFreeChange())
         .isFalse();
     assertThat(change(single, "lear-2", "a-2").getParts(0).getFreeChangeCount()).isZero();
+  }
+
+  private Night night(String caller, String booking, String eventId) {
+    return scene
+        .call(ListNightsResponse.class, caller, "ListNights", "name: '" + booking + "'")
+        .getNightsList()
+        .stream()
+        .filter(each -> each.getEvent().equals("events/" + eventId))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static List<String> seatIds(Night night) {
+    return night.getTicketsList().stream().map(each -> each.getSeat().getSeatId()).toList();
+  }
+
+  private Booking booking(String name) {
+    return scene.call(Booking.class, "clerk", "GetBooking", "name: '" + name + "'");
+  }
+
+  /** Takes the offer twice under one request id. */
+  private Booking changeNight(String booking, String eventId) {
+    var request =
+        "name: '%s' night { %s } request_id: '%s'"
+            .formatted(
+                booking,
+                TextFormat.printer().printToString(night("owner", booking, eventId)),
+                eventId);
+    var order = scene.call(Order.class, "owner", "ChangeNight", request);
+    assertThat(scene.call(Order.class, "owner", "ChangeNight", request)).isEqualTo(order);
+    assertThat(List.of(order.getMoney(), order.getSurplus())).containsOnly(eur(0));
+    return booking(order.getParts(0).getBooking());
+  }
+
+  /** Sells a subscription of the seat a-3 to a guest with the address of the scene's account. */
+  private List<String> subscribeAtTheCounter() {
+    var held =
+        scene.call(
+            Order.class,
+            "clerk",
+            "HoldSeries",
+            "name: 'series/two' at_counter: true choices { seats: 'events/lear-1/seats/a-3' }");
+    var sale =
+        "items { holds: ['%s', '%s'] } customer { email: '$email' } $cash request_id: 'sub'"
+            .formatted(held.getParts(0).getHold(), held.getParts(1).getHold());
+    return scene.call(Order.class, "clerk", "SellOrder", sale).getPartsList().stream()
+        .map(Order.Part::getBooking)
+        .toList();
+  }
+
+  private void saveSeries(String more) {
+    var saved = call(ListSeriesResponse.class, ORGANIZER, "ListSeries", "").getSeries(0);
+    call(
+        Series.class,
+        ORGANIZER,
+        "SaveSeries",
+        "series { %s %s }"
+            .formatted(
+                TextFormat.printer().printToString(saved.toBuilder().clearFreeChange()), more));
+  }
+
+  @Test
+  void aNightOffersTheSameSeatOrElseTheBestOfItsCategoryOrNone() {
+    var name = subscribeAtTheCounter().getFirst();
+    scene.get("$confirmed");
+    assertThat(seatIds(night("owner", name, "lear-2"))).containsExactly("a-3");
+
+    call(
+        Hold.class,
+        ALICE,
+        "CreateHold",
+        "parent: 'events/lear-2' hold { %s }".formatted(seats("lear-2", "a-3")));
+    scene.call(
+        "ORGANIZER",
+        "BlockSeats",
+        "parent: 'events/lear-3' label: 'All' selector { category: 'Stalls' }");
+
+    assertThat(seatIds(night("owner", name, "lear-2")))
+        .singleElement()
+        .asString()
+        .matches("a-[^3]");
+    assertThat(night("owner", name, "lear-3"))
+        .matches(each -> each.getOnSale() && each.getTicketsCount() == 0);
+  }
+
+  @Test
+  void aConfirmedAddressChangesEveryNightAndTheTicketsStayThoseOfTheSubscriber() {
+    var dates = subscribeAtTheCounter();
+    var subscriber = booking(dates.getFirst()).getUser();
+    assertThat(scene.reason("owner", "ListNights", "name: '" + dates.getFirst() + "'"))
+        .isEqualTo("RESOURCE_NOT_FOUND");
+    scene.get("$confirmed");
+
+    var second = changeNight(dates.getFirst(), "lear-2");
+    var changed =
+        List.of(changeNight(second.getName(), "lear-3"), changeNight(dates.getLast(), "tosca-2"));
+
+    assertThat(changed)
+        .allMatch(
+            each -> each.getUser().equals(subscriber) && each.getSeries().equals("series/two"));
+    assertThat(
+            scene
+                .call(
+                    ListSubscribersResponse.class, "clerk", "ListSubscribers", "name: 'series/two'")
+                .getSubscribersList())
+        .filteredOn(each -> each.getUser().equals(subscriber))
+        .flatMap(Subscriber::getSeatIdsList)
+        .containsExactly("a-3");
+    var totals = scene.call(LedgerSummary.class, "FINANCE", "SummarizeLedger", "").getTotals(0);
+    assertThat(List.of(totals.getExchangedInCount(), totals.getExchangedOutCount()))
+        .containsOnly(3L);
+    assertThat(scene.reason("owner", "ListNights", "name: '" + date.getName() + "'"))
+        .isEqualTo("RESOURCE_NOT_FOUND");
+  }
+
+  @Test
+  void aConfirmedAddressExchangesForACheaperSeatAndTheCreditIsNotPaidOut() {
+    var name = subscribeAtTheCounter().getFirst();
+    scene.put(
+        "$held",
+        scene.field(
+            "owner",
+            "CreateHold name",
+            "parent: 'events/lear-2' hold { %s }".formatted(seats("lear-2", "b-1"))));
+    var items = "items { holds: '$held' exchange: '" + name + "' }";
+    assertThat(scene.reason("owner", "QuoteOrder", items)).isEqualTo("RESOURCE_NOT_FOUND");
+    scene.get("$confirmed");
+
+    var order = scene.call(Order.class, "owner", "CreateOrder", items + " request_id: 'x'");
+
+    assertThat(booking(order.getParts(0).getBooking()).getSeries()).isEqualTo("series/two");
+    // Recovery hands the surplus to the subscription's order, which makes the credit.
+    var tender = new TicketTender(new SeatSteps(books.edge.seats, EdgeFixture.TIMEOUT));
+    tender.refund(stored(name)).toCompletableFuture().join();
+    tender.refundToVouchers(stored(booking(name).getOrder())).toCompletableFuture().join();
+    var credit = scene.call(ListCreditResponse.class, "owner", "ListCredit", "").getVouchers(0);
+    assertThat(credit.getBalance()).isEqualTo(eur(500));
+    assertThat(credit.getNoPayout()).isTrue();
+    assertThatThrownBy(
+            () ->
+                scene.call(
+                    "clerk",
+                    "PayOutVoucher",
+                    "name: '" + credit.getName() + "' $cash request_id: 'p'"))
+        .hasMessageContaining("subscription tickets, which cannot be returned");
+  }
+
+  @Test
+  void aSeriesSwitchesTheFreeChangeOffAlsoForTicketsThatWereChangedAndAScriptLeavesThatSo() {
+    var second = alice.booking(change(date, "lear-2", "a-2").getParts(0).getBooking());
+    saveSeries("free_change: false");
+    saveSeries("");
+
+    assertThat(alice.booking(second.getName()).getReturnTerms().getFreeChange()).isFalse();
+    assertThat(
+            call(ListNightsResponse.class, ALICE, "ListNights", "name: '" + second.getName() + "'")
+                .getNightsList())
+        .isEmpty();
+    assertThat(atCounter(second, "lear-3", "a-2", "validate_only: true").getSums().getFreeChange())
+        .isFalse();
+    assertThat(quote(second).getMoney()).isEqualTo(eur(1000));
+
+    saveSeries("free_change: true");
+    assertThat(quote(second).getParts(0).getTicketPricesList())
+        .map(TicketPrice::getPrice)
+        .containsExactly(eur(1500));
+  }
+
+  private BookingRecord stored(String name) {
+    var ids = BookingName.parse(name).orElseThrow();
+    return books.edge.seats.groupOf(ids.eventId()).readStale(view -> view.booking(ids.eventId(), ids.bookingId())).toCompletableFuture().join().orElseThrow();
+  }
+
+  private Order quote(Booking old) {
+    var hold =
+        call(
+            Hold.class,
+            ALICE,
+            "CreateHold",
+            "parent: 'events/lear-3' hold { %s } request_id: 'q'"
+                .formatted(seats("lear-3", "a-2")));
+    return call(
+        Order.class,
+        ALICE,
+        "QuoteOrder",
+        "items { holds: '%s' exchange: '%s' }".formatted(hold.getName(), old.getName()));
   }
 }

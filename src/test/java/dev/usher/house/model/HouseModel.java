@@ -353,6 +353,11 @@ public final class HouseModel {
         || orders().stream().anyMatch(order -> order.isOpen() && order.customer().equals(user));
   }
 
+  /** Whether there can be credit that is not paid out. An order that is under way may make some. */
+  public boolean hasExchangedASubscriptionForCredit() {
+    return orders().stream().anyMatch(ModelOrder::mayGiveCreditForASubscription);
+  }
+
   /**
    * The terms of an exchange at the counter.
    *
@@ -381,10 +386,11 @@ public final class HouseModel {
           "the kinds that %s has kept",
           name);
     }
-    long value = old.exchanged(given);
+    long value = old.exchanged(given, purchase.show.equals(old.show));
     var booking = sold(purchase, name, tickets);
     booking.payer = Optional.of(old);
     booking.isExchangeOnly = old.isExchangeOnly;
+    booking.markedSeries = old.markedSeries;
     var totals =
         purchase.counterTotals(tickets, deal.keepsTerms() ? given : List.of()).stream()
             .map(total -> deal.isWaived() ? Math.min(total + fees, value) : total + fees)

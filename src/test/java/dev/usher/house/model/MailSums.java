@@ -2,6 +2,7 @@ package dev.usher.house.model;
 
 import dev.usher.house.model.MailText.Figure;
 import dev.usher.house.model.ModelShow.Deadline;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +21,7 @@ final class MailSums {
   private final Set<Long> payByTimesMs = new TreeSet<>();
   private final List<Long> credits = new ArrayList<>();
   private long paidTotal;
+  private long paidMs = Long.MAX_VALUE;
 
   private boolean areCreditsKnown = true;
 
@@ -34,6 +36,15 @@ final class MailSums {
 
   void paid() {
     paidTotal = booking.total();
+    paidMs = booking.purchase.clock.getAsLong();
+  }
+
+  /** Whether it was reserved for six days or more, and was unpaid three days before that ended. */
+  boolean mayBeRemindedOf() {
+    long dayMs = Duration.ofDays(1).toMillis();
+    return payByTimesMs.stream()
+        .anyMatch(
+            payBy -> payBy - booking.purchase.begunMs >= 6 * dayMs && paidMs >= payBy - 3 * dayMs);
   }
 
   void credited(long amount) {
@@ -58,7 +69,7 @@ final class MailSums {
       Expect.that(!text.text().contains("€"), "%s tells a friend an amount", mail.id());
       return;
     }
-    if (mail.kind().equals("reservation")) {
+    if (mail.kind().matches("reservation|reminder")) {
 
       // Nobody was told of one that a refused move has left.
       if (!reservedTotals.isEmpty()) {

@@ -78,6 +78,9 @@ public final class ModelBooking extends ModelPayer {
   /** It is a date of a subscription, or one has paid for it. */
   boolean isExchangeOnly;
 
+  /** Its series, or that of the tickets that have paid for it. */
+  String markedSeries;
+
   /** A returned ticket has given its seat up, so its category is no longer that of its sale. */
   boolean hasSwappedSeats;
 
@@ -91,6 +94,7 @@ public final class ModelBooking extends ModelPayer {
     this.tickets = told.stream().map(ticket -> new ModelTicket(ticket)).toList();
     this.mail = new ModelMail(this);
     this.isExchangeOnly = purchase.isShare();
+    this.markedSeries = purchase.series;
   }
 
   public ModelShow show() {
@@ -224,6 +228,23 @@ public final class ModelBooking extends ModelPayer {
 
   public boolean isExchangeOnly() {
     return isExchangeOnly;
+  }
+
+  public String markedSeries() {
+    return markedSeries;
+  }
+
+  public boolean hasFreeChange() {
+    return isExchangeOnly
+        && !ModelShow.runOf(show.name()).isEmpty()
+        && !markedSeries.equals(ModelShow.SERIES_WITHOUT_FREE_CHANGE);
+  }
+
+  /** The tickets that count for a renewal: those that are left, or were changed to another show. */
+  List<ModelTicket> subscribed() {
+    return tickets.stream()
+        .filter(each -> each.isChanged || (isPaid && !each.isReturned && !show.isCancelled()))
+        .toList();
   }
 
   public long payByMs() {
@@ -572,8 +593,12 @@ public final class ModelBooking extends ModelPayer {
         .forEach((holder, held) -> mail.expectWhileHeld(kind, holder, held));
   }
 
-  /** The old side of an exchange. Returns the value that goes to the new tickets. */
-  long exchanged(List<ModelTicket> given) {
+  /**
+   * The old side of an exchange. Returns the value that goes to the new tickets.
+   *
+   * @param isForThisShow the counter has exchanged them for other seats of the same show
+   */
+  long exchanged(List<ModelTicket> given, boolean isForThisShow) {
     long value = valueOf(given);
     for (var ticket : given) {
       Expect.that(
@@ -585,6 +610,7 @@ public final class ModelBooking extends ModelPayer {
       ticket.isReturned = true;
       ticket.isReturnedByBuyer = true;
       ticket.isExchanged = true;
+      ticket.isChanged = !isForThisShow;
     }
     return value;
   }

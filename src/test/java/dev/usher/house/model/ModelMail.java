@@ -182,6 +182,9 @@ public final class ModelMail {
       addNotices(all, "moved", Kind.MOVE, reader);
       addNotices(all, "message", Kind.MESSAGE, reader);
       addNotices(all, "renamed", Kind.RENAME, reader);
+      if (buyers.contains(reader) && sums.mayBeRemindedOf()) {
+        all.add(new Expected("reminder", reader, () -> false));
+      }
       addNotices(all, "cancelled", Kind.CANCEL, reader);
       booking
           .toVouchers

@@ -109,6 +109,11 @@ public final class ModelOrder extends ModelPayer {
     return user.isEmpty() ? choice.customer : user;
   }
 
+  boolean mayGiveCreditForASubscription() {
+    return (isOpen || surplus > 0)
+        && choice.oldBooking.filter(old -> old.isExchangeOnly).isPresent();
+  }
+
   public List<String> vouchers() {
     return choice.vouchers;
   }
@@ -217,12 +222,14 @@ public final class ModelOrder extends ModelPayer {
                       new AssertionError(
                           "G24: " + name + " has no booking of " + purchase.show.name()));
 
+      choice.oldBooking.ifPresent(old -> purchase.isPaidWith(old, choice.oldTickets));
       parts.add(house.sold(purchase, booking, bill.parts().get(booking)));
       parts.getLast().paidBy(this);
       choice.oldBooking.ifPresent(
           old -> {
             old.checkInReturnPeriod(purchase.begunMs);
             parts.getLast().isExchangeOnly = old.isExchangeOnly;
+            parts.getLast().markedSeries = old.markedSeries;
           });
     }
     for (var reservation : choice.reservations) {
@@ -242,9 +249,19 @@ public final class ModelOrder extends ModelPayer {
     }
   }
 
+  /** A change of night gives as many tickets as it takes, and moves no money. */
+  public void checkFreeChange() {
+    Expect.equal(
+        List.of(money, surplus, (long) parts.getFirst().tickets.size()),
+        List.of(0L, 0L, (long) choice.oldTickets.size()),
+        "the money, the surplus and the tickets of the change %s",
+        name);
+  }
+
   private void checkSums() {
     long tickets = parts.stream().mapToLong(ModelBooking::total).sum();
-    long oldValue = choice.oldBooking.map(old -> old.exchanged(choice.oldTickets)).orElse(0L);
+    long oldValue =
+        choice.oldBooking.map(old -> old.exchanged(choice.oldTickets, false)).orElse(0L);
     Expect.that(
         exchanged == Math.min(oldValue, tickets)
             || (money == SMALLEST_CHARGE && exchanged < oldValue),

@@ -47,6 +47,12 @@ public final class ModelPurchase {
   /** Empty unless it is a date of a subscription, whose prices are checked together. */
   String series = "";
 
+  /** Whether old tickets pay for it. */
+  boolean isExchange;
+
+  /** The old tickets that pass their value on to new ones of their category and kind. */
+  private List<ModelTicket> freelyChanged = List.of();
+
   ModelPurchase(
       ModelShow show,
       Channel channel,
@@ -56,6 +62,7 @@ public final class ModelPurchase {
       LongSupplier clock) {
     this.show = show;
     this.channel = channel;
+    this.isExchange = channel == Channel.EXCHANGE;
     this.user = user;
     this.address = address;
     this.begunAt = begunAt;
@@ -67,6 +74,40 @@ public final class ModelPurchase {
   public ModelPurchase inSeries(String name) {
     series = name;
     return this;
+  }
+
+  void isPaidWith(ModelBooking old, List<ModelTicket> given) {
+    isExchange = true;
+    if (old.hasFreeChange() && !old.show.equals(show) && !ModelShow.runOf(show.name()).isEmpty()) {
+      freelyChanged = old.tickets.stream().filter(given::contains).toList();
+    }
+  }
+
+  /** Checks the prices of the tickets that are changed for nothing, and returns the others. */
+  private List<Told> withoutFreeChanges(String booking, List<Told> tickets) {
+    var unused = new ArrayList<>(freelyChanged);
+    var others = new ArrayList<Told>();
+    for (var ticket : tickets) {
+      var old =
+          unused.stream()
+              .filter(each -> each.kind.equals(ticket.kind()) && ticket.discount() == 0)
+              .filter(
+                  each ->
+                      ModelShow.categoryOf(each.seat).equals(ModelShow.categoryOf(ticket.seat())))
+              .findFirst();
+      if (old.isPresent()) {
+        unused.remove(old.get());
+        Expect.equal(
+            List.of(ticket.price(), ticket.fee()),
+            List.of(old.get().value(), 0L),
+            "the price and the fee of %s in %s",
+            ticket,
+            booking);
+      } else {
+        others.add(ticket);
+      }
+    }
+    return others;
   }
 
   boolean isShare() {
@@ -164,12 +205,13 @@ public final class ModelPurchase {
           ticket,
           booking);
     }
+    var listed = withoutFreeChanges(booking, tickets);
     Expect.that(
         channel == Channel.EXCHANGE
             || channel == Channel.LINK
             || (isShare() && tickets.stream().allMatch(ticket -> ticket.fee() == 0))
             || tariffs.stream()
-                .anyMatch(tariff -> tickets.stream().allMatch(ticket -> costs(ticket, tariff))),
+                .anyMatch(tariff -> listed.stream().allMatch(ticket -> costs(ticket, tariff))),
         "%s was sold (%s, %s) as %s, which fits none of %s",
         booking,
         channel,

@@ -93,12 +93,11 @@ public record ModelReport(HouseModel house) {
       return;
     }
     long fee = Math.min(ticket.fee, value);
-    // The ledger does not mark the new tickets of an exchange online.
     all.add("sold", 1)
         .add("returned", 1L - valid)
         .add("tickets", valid)
         .add(ticket.price > ticket.fee ? "paid" : "free", valid)
-        .add("exchanged_in", booking.purchase.channel == ModelPurchase.Channel.EXCHANGE ? 1 : 0)
+        .add("exchanged_in", booking.purchase.isExchange ? 1 : 0)
         .add("exchanged_out", ticket.isExchanged ? 1 : 0)
         .add("sales", value)
         .add("fees", fee)

@@ -125,6 +125,13 @@ public final class ModelShow {
   }
 
   /** A show that has a limit for each buyer sells to no guest. */
+  public static final String SERIES_WITHOUT_FREE_CHANGE = "series/choice";
+
+  /** All shows but the gala are nights of one production. */
+  public static String runOf(String name) {
+    return name.matches("events/(hamlet|carmen|giselle)") ? "repertoire" : "";
+  }
+
   public static boolean limitsBuyers(String name) {
     return name.endsWith("gala") || name.endsWith("carmen");
   }

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 /** Who has which seats of a series, and how far each subscriber has got with its renewal. */
 public record ModelSubscribers(HouseModel house, String series) {
   private static boolean hasTickets(ModelBooking booking) {
-    return booking.isPaid && !booking.ticketsLeft().isEmpty() && !booking.show.isCancelled();
+    return !booking.subscribed().isEmpty();
   }
 
   /** One user's bookings of the series, in any state. */
@@ -28,7 +28,7 @@ public record ModelSubscribers(HouseModel house, String series) {
   /** The kind of ticket for each seat that the subscriber has at most of its dates. */
   public SortedMap<String, String> seatsOf(String user) {
     var dates = datesOf(user).stream().filter(ModelSubscribers::hasTickets).toList();
-    var tickets = dates.stream().flatMap(each -> each.ticketsLeft().stream()).toList();
+    var tickets = dates.stream().flatMap(each -> each.subscribed().stream()).toList();
     var kinds = new TreeMap<String, String>();
     for (var ticket : tickets) {
       if (2 * tickets.stream().filter(each -> each.seat.equals(ticket.seat)).count()
@@ -100,7 +100,10 @@ public record ModelSubscribers(HouseModel house, String series) {
     }
     boolean isSold =
         house.bookings().stream()
-            .filter(each -> shows.contains(each.show) && (each.isOpen() || hasTickets(each)))
+            .filter(
+                each ->
+                    shows.contains(each.show)
+                        && (each.isOpen() || (each.isPaid && !each.show.isCancelled())))
             .flatMap(each -> each.ticketsLeft().stream())
             .anyMatch(ticket -> seats.contains(ticket.seat));
     return isSold || seats.isEmpty() ? Set.of("SEAT_TAKEN") : Set.of("SEAT_TAKEN", "NOT_INVITED");

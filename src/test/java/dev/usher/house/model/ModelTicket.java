@@ -18,6 +18,10 @@ public final class ModelTicket {
   boolean isReturned;
   boolean isReturnedByBuyer;
   boolean isExchanged;
+
+  /** It was exchanged online, or for another show. */
+  boolean isChanged;
+
   boolean hasMoved;
 
   /** The address of the friend who was sent it; empty while the buyer has it. */

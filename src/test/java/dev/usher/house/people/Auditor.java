@@ -156,6 +156,14 @@ final class Auditor {
     model.compareMoney(cards);
     orders.compareWhatBuyersSee();
     model.compareMail(house.mailboxes.byBookingId(), Mailboxes::isReachable);
+    house
+        .mailboxes
+        .reminders()
+        .forEach(
+            (to, count) -> {
+              Expect.equal(count, 1L, "the number of reminders to %s", to);
+              house.count(Reached.BILL_IS_REMINDED_OF);
+            });
     reports.compareSales(cards.values().stream().reduce(AtProvider.NONE, AtProvider::plus));
     Expect.equal(
         house.cluster.provider().breachesOfContract(), Set.of(), "what Stripe's API does not have");

@@ -72,7 +72,9 @@ record BillPayers(
               var cart =
                   house.chance(25) ? subscribers.holdAtTheCounter(visitor) : counter.fill(visitor);
               if (!cart.choice().purchases.isEmpty()) {
-                made.addAll(keep(cart, visitor));
+                // Some lapse while they are being paid.
+                var time = house.chance(25) ? Duration.ofSeconds(10) : Duration.ofHours(30);
+                made.addAll(keep(cart, visitor, time));
               }
             });
     made.stream().findFirst().flatMap(ModelBooking::bill).ifPresent(this::settle);
@@ -118,9 +120,17 @@ record BillPayers(
     return new Kept(link.isEmpty() ? bill.getName() : name, bill.getUser(), link, open);
   }
 
-  /** Some lapse while they are being paid. */
-  private List<ModelBooking> keep(Cart cart, Visitor visitor) {
-    var payBy = house.in(house.chance(25) ? Duration.ofSeconds(10) : Duration.ofHours(30));
+  /** Until the evening of the shows, so that a reminder is due unless the customer comes back. */
+  void keepForDays() {
+    var visitor = counter.patrons().newVisitor();
+    var cart = counter.fill(visitor);
+    if (!cart.choice().purchases.isEmpty()) {
+      keep(cart, visitor, Duration.ofDays(6).plusHours(6));
+    }
+  }
+
+  private List<ModelBooking> keep(Cart cart, Visitor visitor, Duration time) {
+    var payBy = house.in(time);
     long payByMs = Timestamps.toMillis(payBy);
     var request =
         ReserveOrderRequest.newBuilder()

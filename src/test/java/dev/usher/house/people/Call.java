@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /** One request with all its repetitions, as a {@link RefusalJudge} needs to know it. */
 final class Call {
   // Groups of methods for is(), which can be joined.
-  static final String HOLDS = "CreateHold HoldSeries ";
+  static final String HOLDS = "CreateHold HoldSeries ChangeNight ";
   static final String ONLINE = HOLDS + "CreateBooking ";
   static final String COUNTER =
       "QuoteSeats HoldSeats SellTickets ReserveTickets UpdateReservation ExchangeTickets ";
@@ -20,7 +20,7 @@ final class Call {
   static final String ORDERS = "QuoteOrder CreateOrder QuoteCounterOrder SellOrder ";
   static final String PAYMENTS = "CreateBooking CreateOrder PayReservation ";
   static final String RETURNS = "ReturnTickets CancelBooking ";
-  static final String EXCHANGES = "ExchangeTickets QuoteOrder CreateOrder ";
+  static final String EXCHANGES = "ExchangeTickets QuoteOrder CreateOrder ChangeNight ";
   static final String CHANGES = RETURNS + EXCHANGES + "TransferTicket ReissueTicket MoveTicket ";
   static final String CODES = ONLINE + COUNTER + "UpdateHold CheckPromoCode ";
 
@@ -119,7 +119,7 @@ final class Call {
         values().getOrDefault("count", List.of()).stream().mapToInt(Integer.class::cast).sum();
     return is("SendMessage")
         ? 2
-        : Math.max(texts("seats").size() + counted, texts("kind_ids").size());
+        : Math.max(texts("seats", "seat_id").size() + counted, texts("kind_ids").size());
   }
 
   /**

@@ -228,7 +228,7 @@ final class Circumstances {
         switch (call.request) {
           case ExchangeTicketsRequest exchange -> exchange.getChoice().getSeatsList();
           case MoveTicketRequest move -> move.getNewSeatsList();
-          default -> call.texts("seats");
+          default -> call.texts("seats", "seat_id");
         };
     var ids = wanted.stream().map(SimulatedHouse::idOf).toList();
     boolean isStaff = !call.is(ONLINE) || call.has("at_counter");

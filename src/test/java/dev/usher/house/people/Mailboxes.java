@@ -12,7 +12,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** What people find in their mail. */
 final class Mailboxes {
@@ -65,6 +67,19 @@ final class Mailboxes {
 
   Map<String, List<ModelMail.Delivered>> byBookingId() {
     return byId("b");
+  }
+
+  /**
+   * The number of reminders by recipient and series of receipts, since a restore may repeat one.
+   */
+  Map<String, Long> reminders() {
+    return relay.accepted().stream()
+        .filter(mail -> mail.id().startsWith("reminder."))
+        .collect(
+            Collectors.groupingBy(
+                mail -> mail.to() + " " + mail.id().split("\\.", -1)[1],
+                TreeMap::new,
+                Collectors.counting()));
   }
 
   /** The totals in the mails that have offered a hold so far. */

@@ -206,7 +206,9 @@ record OrderClerks(
                     .noneMatch(
                         each ->
                             each.getName().equals(credit.getName())
-                                && cents(each.getBalance()) == amount);
+                                && cents(each.getBalance()) == amount
+                                && !(each.getNoPayout()
+                                    && house.model.hasExchangedASubscriptionForCredit()));
     var request =
         PayOutVoucherRequest.newBuilder()
             .setName(credit.getName())
@@ -219,6 +221,7 @@ record OrderClerks(
           request.setBankTransfer(PayOrderRequest.BankTransfer.getDefaultInstance()), isOutdated);
       house.model.took("bank_transfer", -amount);
     }
+    Expect.that(!credit.getNoPayout(), "%s was paid out", credit.getName());
     house.model.vouchers().paidOut(credit.getName(), amount);
   }
 

@@ -149,6 +149,7 @@ final class Organizers {
     house.circumstances.watch(show);
     var event =
         newEvent(id, tariff)
+            .setRun(ModelShow.runOf(show.name()))
             .setKeepFeeOnReturn(keepsFee)
             .setStartTime(time(show, Deadline.START))
             .setDoorsOpenTime(time(show, Deadline.DOORS))

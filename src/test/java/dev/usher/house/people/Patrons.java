@@ -83,10 +83,14 @@ final class Patrons {
     } else if (house.chance(nobodyPercent)) {
       sale.accept(new Visitor("", "", Customer.getDefaultInstance()));
     } else {
-      var guest = Customer.newBuilder().setEmail(newAddress()).setLanguage(anyLanguage());
-      house.model.reads(guest.getEmail(), guest.getLanguage());
-      sale.accept(new Visitor("", guest.getEmail(), guest.build()));
+      sale.accept(newVisitor());
     }
+  }
+
+  Visitor newVisitor() {
+    var guest = Customer.newBuilder().setEmail(newAddress()).setLanguage(anyLanguage());
+    house.model.reads(guest.getEmail(), guest.getLanguage());
+    return new Visitor("", guest.getEmail(), guest.build());
   }
 
   /** Runs an errand of a customer who fits and is doing nothing else. */
@@ -146,7 +150,12 @@ final class Patrons {
   }
 
   void signUp() {
-    var email = newAddress();
+    var account = signUp(newAddress());
+    house.customers.put(account.user, account);
+  }
+
+  /** The account does no other errands. */
+  Patron signUp(String email) {
     var name = "buyer" + house.nextNumber();
     var visitor = new ApiCaller(house, name);
     // If the answer is lost, the repetition finds the address taken, and the person logs in.
@@ -167,7 +176,7 @@ final class Patrons {
     var account = new Patron(visitor, session.getUser().getName(), email, false);
     visitor.whenLoggedOut(() -> logIn(account));
     confirm(account, token.filter(any -> house.chance(80)));
-    house.customers.put(account.user, account);
+    return account;
   }
 
   private void logIn(Patron account) {

@@ -269,6 +269,13 @@ final class RefusalJudge {
                     .anyMatch(
                         other ->
                             other.has("prices") && known.shows(call).anyMatch(other::isAbout)));
+    allow(
+        "EVENT_MOVED|PRICE_CHANGED",
+        "ChangeNight",
+        call ->
+            known
+                .shows(call)
+                .anyMatch(show -> show.wasAsked(Kind.MOVE) || show.wasAsked(Kind.CANCEL)));
     allow("PRICE_CHANGED", "PayReservation", call -> known.hasRival(call, "UpdateReservation"));
     allow("PRICE_CHANGED", "SellOrder", call -> call.has("voucher_codes"));
   }

@@ -78,6 +78,7 @@ public final class Season {
   private List<Errand> errands() {
     var orders = new TelephoneOrders(house, clerks, customers, boxOffice);
     var bills = new BillPayers(house, orderClerks, subscribers, orders);
+    var nights = new NightChangers(house, patrons, subscribers, orderClerks);
     return List.of(
         new Errand(shoppers::browse, 1, 1, 1),
         new Errand(shoppers::shopAsGuest, 15, 7, 4),
@@ -94,6 +95,9 @@ public final class Season {
         new Errand(() -> patrons.withAccount(subscribers::subscribe), 6, 1, 0),
         new Errand(() -> patrons.withAccount(subscribers::chooseDates), 2, 2, 1),
         new Errand(subscribers::subscribeAtTheCounter, 2, 1, 0),
+        new Errand(nights::changeOwn, 3, 5, 2),
+        new Errand(nights::changeByAddress, 4, 2, 0),
+        new Errand(bills::keepForDays, 4, 0, 0),
         new Errand(subscribers::renew, 2, 4, 1),
         new Errand(renewals::invite, 3, 2, 2),
         new Errand(
@@ -290,7 +294,7 @@ public final class Season {
     oldSystem.handOverASubscriber();
     customers.save();
     customers.save();
-    house.together(Collections.nCopies(FIRST_ACCOUNTS, patrons::signUp));
+    house.together(Collections.nCopies(FIRST_ACCOUNTS, (Runnable) patrons::signUp));
     house.together(
         Collections.nCopies(FIRST_ACCOUNTS / 2, () -> patrons.withAccount(patrons::saveCard)));
     return gala;

@@ -40,7 +40,7 @@ record SeriesBuyers(
     SimulatedHouse house, Patrons patrons, OrderBuyers online, OrderClerks counter) {
   static final String FIRST = "series/first";
   static final String NEXT = "series/next";
-  private static final String CHOICE = "series/choice";
+  private static final String CHOICE = ModelShow.SERIES_WITHOUT_FREE_CHANGE;
 
   /** Between the second and the third day. */
   private static final long CHOICE_END_MS = EventLoop.START_MS + Duration.ofDays(5).toMillis();
@@ -72,9 +72,12 @@ record SeriesBuyers(
         series
             .setSameSeat(false)
             .setChoiceCount(2)
+            .setFreeChange(false)
             .setSaleEndTime(Timestamps.fromMillis(CHOICE_END_MS));
       }
-      organizer.call(SaveSeriesRequest.newBuilder().setSeries(series));
+      Series saved = organizer.call(SaveSeriesRequest.newBuilder().setSeries(series));
+      // A script that does not know the switch leaves it as it is.
+      organizer.call(SaveSeriesRequest.newBuilder().setSeries(saved.toBuilder().clearFreeChange()));
     }
     organizer.call(DeleteSeriesRequest.newBuilder().setName("series/mistake"));
     ListSeriesResponse listed = organizer.call(ListSeriesRequest.newBuilder());

@@ -8,6 +8,7 @@ import static dev.usher.mail.outbox.OutboxFixture.drain;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import dev.usher.api.mail.v1.GroupMailStatus;
 import dev.usher.api.mail.v1.MailStatus;
 import dev.usher.api.mail.v1.MessageHoldersRequest;
@@ -18,6 +19,7 @@ import dev.usher.mail.transport.MailTransport;
 import dev.usher.seats.proto.BegunMail;
 import dev.usher.seats.proto.MailJob;
 import dev.usher.seats.proto.MailOutcome;
+import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.state.SeatGroupState;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -105,6 +107,35 @@ class CrashGuardTest {
 
     assertThat(inbox.to(TO_BOB)).singleElement().matches(mail -> mail.text().contains("side door"));
     assertThat(box.progress().waiting()).isZero();
+  }
+
+  @Test
+  void aReminderWhoseNodeHasDiedIsNotSentAgain() {
+    var first = box.sender(fatalForBob);
+    drain(first);
+    long payByMs = box.group.time() + Duration.ofDays(7).toMillis();
+    var reserve = SeatCommand.newBuilder();
+    var terms =
+        reserve.getSellTicketsBuilder().setBookingId("b1").setUserId(BOB).setPayByMillis(payByMs);
+    terms
+        .setOrderDigest(ByteString.copyFromUtf8("b1"))
+        .getSeatsBuilder()
+        .setEventId(OutboxFixture.EVENT)
+        .setUserId("clerk")
+        
+        .addSeatIds("F-3");
+    box.propose(reserve);
+    drain(box.sender(inbox));
+    box.group.advanceTime(Duration.ofDays(5));
+    box.sell(ALICE, 1);
+
+    assertThatThrownBy(() -> drain(first)).isInstanceOf(OutOfMemoryError.class);
+    box.group.reinstall(new SeatGroupState());
+    drain(box.sender(inbox));
+
+    assertThat(inbox.to(TO_BOB))
+        .singleElement()
+        .matches(mail -> mail.id().startsWith("reservation."));
   }
 
   @Test
