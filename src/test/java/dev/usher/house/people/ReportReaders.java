@@ -118,7 +118,10 @@ final class ReportReaders {
 
   private void compareRow(SalesRow row, Grouping grouping) {
     var told = figures(Stream.of(row.getTotals())).only(ModelReport.OF_TICKETS);
-    if (row.hasEvent()) {
+    if (grouping == Grouping.GROUPING_RUN && !row.getRun().isEmpty()) {
+      told.expect(
+          model.ofTickets((show, ticket) -> ModelShow.runOf(show.name()).equals(row.getRun())), "the row of the run " + row.getRun());
+    } else if (row.hasEvent()) {
       var event = row.getEvent().getName();
       told.expect(
           model.ofTickets((show, ticket) -> show.name().equals(event)), "the row of " + event);
