@@ -189,13 +189,13 @@ function Bill({ name, link }) {
         ${groups.map((group) => html`<${Group} key=${group[0].name} group=${group} box=${groups.length > 1 && box(group[0].name, chosen.includes(group), isSent || isLocked(group))} />`)}
         ${offered.length > 0 && html`<label class="check">${box('extras', keptExtras, isSent)} ${offered.map(({ label, amount }) => `${label} ${money(amount)}`).join(', ')}</label>`}
         ${chosen.length < groups.length && html`<p class="hint">${t.rest}</p>`}
-      </section>
-      <p>${mailedTo ? t.goTo(mailedTo) : t.shownHere}</p>
+        <p class="hint">${mailedTo ? t.goTo(mailedTo) : t.shownHere}</p>
       ${
         asksForEmail &&
         html`<${Field} name="email" type="email" label=${t.email} hint=${t.emailHint} required=${false} autocomplete="email"
           disabled=${isSent} value=${email} onInput=${(/** @type {{ target: HTMLInputElement }} */ { target }) => setEmail(target.value)} />`
-      }`;
+      }
+      </section>`;
   const giftTerms = keptExtras && offered.some(({ label }) => label === t.gift) ? `\n${t.giftTerms}` : '';
   const form = lines.length > 0 ? { holds, events, more, giftTerms } : undefined;
   const bill = { name, link, email: (asksForEmail && email.trim()) || undefined };

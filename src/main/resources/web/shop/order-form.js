@@ -52,9 +52,10 @@ function returnRules(events, parts) {
     const own = parts?.filter((part) => part.event === event.name) ?? [{}];
     return [...new Set(own.map(({ returnTerms }) => returnRule(event, returnTerms)))].join(' ');
   });
+  const namesWith = (rule = '') => events.flatMap((event, i) => (rules[i] === rule ? performanceName(event) : []));
   return new Set(rules).size < 2
     ? rules[0]
-    : events.map((event, i) => `\n${performanceName(event)}: ${rules[i]}`).join('');
+    : [...new Set(rules)].map((rule) => `\n${namesWith(rule).join('; ')}: ${rule}`).join('');
 }
 
 /**

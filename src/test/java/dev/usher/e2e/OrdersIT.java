@@ -6,6 +6,7 @@ import static dev.usher.e2e.BrowserBuyer.pay;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.util.Timestamps;
+import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import dev.usher.api.booking.v1.BookingServiceGrpc;
@@ -22,6 +23,7 @@ import dev.usher.api.order.v1.SaveSeriesRequest;
 import dev.usher.api.order.v1.Series;
 import dev.usher.api.order.v1.SeriesServiceGrpc;
 import dev.usher.cli.term.Amounts;
+import dev.usher.grpc.testing.TextClient;
 import dev.usher.tools.scenario.OrganizerClient;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -297,6 +299,96 @@ class OrdersIT {
             SeriesServiceGrpc.getDeleteSeriesMethod(),
             DeleteSeriesRequest.newBuilder().setName(name).build());
       }
+    }
+  }
+
+  @Test
+  void aSubscriberOfTheBoxOfficePaysByLinkAndChangesANightWithANewAccount(EndToEndFixture fixture)
+      throws IOException {
+    var operator = fixture.sale().operator();
+    var hall =
+        new OrganizerClient(operator)
+            .importVenue("nights", Files.readAllBytes(Path.of("conf", "venues", "theatre.json")));
+    var series = saveSeries(fixture, "winter", hall, Series.newBuilder());
+    var other =
+        new OrganizerClient(operator)
+            .publish(
+                "winter92",
+                "Tosca",
+                hall,
+                fixture.sale().price(),
+                Instant.now().plus(Duration.ofDays(92)));
+    var staff = new TextClient(operator);
+    for (var event : List.of(series.getEvents(0), other.getName())) {
+      staff.call("UpdateEvent", "event { name: '%s' run: 'tosca' }", event);
+    }
+    var clerk = new TextClient(fixture.sale().anonymous().withToken(CounterIT.newClerk(fixture)));
+    var held =
+        clerk.call(
+            "HoldSeries",
+            "name: '%s' at_counter: true choices { seats: '%s/seats/stalls-c-5' }",
+            series.getName(),
+            series.getEvents(0));
+    var email = UUID.randomUUID() + "@example.org";
+    var link =
+        clerk
+            .call(
+                "ReserveOrder",
+                "items { holds: %s } customer { email: '%s' } pay_by_time { seconds: %d }"
+                    + " request_id: 'winter'",
+                held.findValues("hold"),
+                email,
+                Instant.now().plus(Duration.ofDays(1)).getEpochSecond())
+            .required("link")
+            .asText();
+    try (var window =
+        fixture.browser().newWindow(new Browser.NewContextOptions().setViewportSize(390, 700))) {
+      window.onWebError(error -> guest.scriptErrors.add(error.error()));
+      window.addInitScript(
+          "if (origin === '%s') localStorage['usher.language'] = 'de'".formatted(fixture.site()));
+      var tab = window.newPage();
+      tab.navigate(fixture.site() + link);
+      BrowserBuyer.enterCard(tab, GOOD_CARD);
+      tab.locator(".payment .primary").click();
+      tab.locator(".order-page .basket-part a").first().waitFor();
+      tab.navigate(fixture.site() + link);
+      tab.getByText("Bezahlt.").waitFor();
+      tab.locator(".basket-part a").click();
+      tab.locator(".order-page .basket-part a").first().click();
+      tab.getByText("Termin tauschen").click();
+      tab.locator("main button.quiet").waitFor();
+      tab.locator("main button.quiet").click();
+      tab.locator("dialog [name=name]").fill("Erna");
+      tab.locator("dialog [name=email]").fill(email);
+      tab.locator("dialog [name=password]").fill(UUID.randomUUID().toString());
+      tab.locator("dialog .primary").click();
+      tab.getByText("Bitte öffnen Sie den Link").waitFor();
+      var text =
+          fixture.mail().await(email, mail -> mail.text().contains("/account/confirm#")).text();
+      tab.navigate(fixture.site() + text.replaceFirst("(?s).*(/account/confirm#\\S+).*", "$1"));
+      tab.getByText("Weiter zum Umtausch").click();
+      tab.getByLabel("Ihre gewohnten Plätze").check();
+      assertThat(tab.locator(".order").innerText())
+          .contains("Reihe C, Platz 5", "Nichts zu zahlen");
+      assertThat(Chromium.barriers(tab)).isEmpty();
+      click(tab, "Auf diesen Termin tauschen");
+      tab.locator(".ticket").waitFor();
+      assertThat(tab.url()).contains(other.getName());
+
+      tab.navigate(fixture.site() + "/bookings");
+      tab.locator(".subscription a").first().waitFor();
+      tab.locator(".subscription a[href*=winter92]").click();
+      tab.getByText("Termin tauschen").click();
+      click(tab, "Plätze selbst wählen");
+      click(tab, "Neue Plätze wählen");
+      tab.navigate(fixture.site() + "/" + series.getEvents(0));
+      tab.getByText("Abo-Karten lassen sich umtauschen").waitFor();
+      tab.locator(".wish > .primary").click();
+      tab.locator(".choice .primary").click();
+      tab.getByText("Eine Karte kostet so viel wie bisher").waitFor();
+      PlaywrightAssertions.assertThat(tab.locator(".order .total")).containsText("10");
+    } finally {
+      staff.call("DeleteSeries", "name: '%s'", series.getName());
     }
   }
 

@@ -1,10 +1,5 @@
 package dev.usher.grpc.order;
 
-import dev.usher.seats.proto.BookingRecord;
-import dev.usher.ticket.BookingName;
-import dev.usher.grpc.testing.EdgeFixture;
-import dev.usher.booking.tender.SeatSteps;
-import dev.usher.booking.tender.TicketTender;
 import static dev.usher.grpc.testing.BooksFixture.eur;
 import static dev.usher.grpc.testing.OrderFixture.items;
 import static dev.usher.grpc.testing.TestAccounts.ALICE;
@@ -29,10 +24,15 @@ import dev.usher.api.order.v1.Night;
 import dev.usher.api.order.v1.Order;
 import dev.usher.api.order.v1.Series;
 import dev.usher.api.order.v1.Subscriber;
+import dev.usher.booking.tender.SeatSteps;
+import dev.usher.booking.tender.TicketTender;
 import dev.usher.grpc.testing.ApiScene;
 import dev.usher.grpc.testing.BooksFixture;
+import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.OrderFixture;
+import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.state.SeatGroupStateFixture;
+import dev.usher.ticket.BookingName;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -340,7 +340,14 @@ class FreeChangeTest {
 
   private BookingRecord stored(String name) {
     var ids = BookingName.parse(name).orElseThrow();
-    return books.edge.seats.groupOf(ids.eventId()).readStale(view -> view.booking(ids.eventId(), ids.bookingId())).toCompletableFuture().join().orElseThrow();
+    return books
+        .edge
+        .seats
+        .groupOf(ids.eventId())
+        .readStale(view -> view.booking(ids.eventId(), ids.bookingId()))
+        .toCompletableFuture()
+        .join()
+        .orElseThrow();
   }
 
   private Order quote(Booking old) {

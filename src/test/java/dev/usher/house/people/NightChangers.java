@@ -18,18 +18,24 @@ import dev.usher.house.model.ModelPurchase.Channel;
 import dev.usher.house.model.ModelShow;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Subscribers who change to another night for nothing. */
 record NightChangers(
     SimulatedHouse house, Patrons patrons, SeriesBuyers subscribers, OrderClerks counter) {
-  void changeOwn() {
+  /** An account subscribes unless it has done so, sometimes to the series without a free change. */
+  void changeOwn(Patron buyer) {
+    Predicate<ModelBooking> isOwn =
+        each -> hasTickets(each) && each.isExchangeOnly() && each.user().equals(buyer.user);
+    if (house.model.bookings().stream().noneMatch(isOwn)) {
+      house
+          .loop
+          .<Consumer<Patron>>anyOf(List.of(subscribers::subscribe, subscribers::chooseDates))
+          .accept(buyer);
+    }
     house.withBooking(
-        each ->
-            hasTickets(each) && each.isExchangeOnly() && house.customers.containsKey(each.user()),
-        (old, errand) ->
-            patrons.with(
-                buyer -> buyer.user.equals(old.user()),
-                buyer -> change(buyer.caller, old, Reached.SUBSCRIBER_CHANGES_NIGHT)));
+        isOwn, (old, errand) -> change(buyer.caller, old, Reached.SUBSCRIBER_CHANGES_NIGHT));
   }
 
   /** A guest subscribes at the counter, and then makes an account with the same address. */

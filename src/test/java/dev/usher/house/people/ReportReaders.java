@@ -120,7 +120,8 @@ final class ReportReaders {
     var told = figures(Stream.of(row.getTotals())).only(ModelReport.OF_TICKETS);
     if (grouping == Grouping.GROUPING_RUN && !row.getRun().isEmpty()) {
       told.expect(
-          model.ofTickets((show, ticket) -> ModelShow.runOf(show.name()).equals(row.getRun())), "the row of the run " + row.getRun());
+          model.ofTickets((show, ticket) -> ModelShow.runOf(show.name()).equals(row.getRun())),
+          "the row of the run " + row.getRun());
     } else if (row.hasEvent()) {
       var event = row.getEvent().getName();
       told.expect(

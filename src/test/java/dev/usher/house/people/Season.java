@@ -62,6 +62,7 @@ public final class Season {
   private OrderBuyers baskets;
   private OrderClerks orderClerks;
   private SeriesBuyers subscribers;
+  private NightChangers nights;
   private RenewalClerks renewals;
   private CustomerClerks customers;
   private OldSystem oldSystem;
@@ -78,7 +79,6 @@ public final class Season {
   private List<Errand> errands() {
     var orders = new TelephoneOrders(house, clerks, customers, boxOffice);
     var bills = new BillPayers(house, orderClerks, subscribers, orders);
-    var nights = new NightChangers(house, patrons, subscribers, orderClerks);
     return List.of(
         new Errand(shoppers::browse, 1, 1, 1),
         new Errand(shoppers::shopAsGuest, 15, 7, 4),
@@ -95,8 +95,8 @@ public final class Season {
         new Errand(() -> patrons.withAccount(subscribers::subscribe), 6, 1, 0),
         new Errand(() -> patrons.withAccount(subscribers::chooseDates), 2, 2, 1),
         new Errand(subscribers::subscribeAtTheCounter, 2, 1, 0),
-        new Errand(nights::changeOwn, 3, 5, 2),
-        new Errand(nights::changeByAddress, 4, 2, 0),
+        new Errand(() -> patrons.withAccount(nights::changeOwn), 3, 3, 1),
+        new Errand(nights::changeByAddress, 2, 1, 0),
         new Errand(bills::keepForDays, 4, 0, 0),
         new Errand(subscribers::renew, 2, 4, 1),
         new Errand(renewals::invite, 3, 2, 2),
@@ -222,7 +222,10 @@ public final class Season {
             .<Runnable>map(
                 account -> () -> patrons.occupy(account, buyer -> shoppers.enterRoom(buyer, gala)))
             .toList();
-    day(0, entrants);
+    // Subscribers come early, since the small hall soon has no seat that is free at two dates.
+    Stream<Runnable> early =
+        Stream.of(nights::changeByAddress, () -> patrons.withAccount(nights::changeOwn));
+    day(0, Stream.concat(early.filter(any -> house.chance(60)), entrants.stream()).toList());
     organizers.endRoom(
         gala,
         house.customers.values().stream()
@@ -279,6 +282,7 @@ public final class Season {
     baskets = new OrderBuyers(house, patrons, orderBook);
     orderClerks = new OrderClerks(house, patrons, orderBook, till, boxOffice, finance);
     subscribers = new SeriesBuyers(house, patrons, baskets, orderClerks);
+    nights = new NightChangers(house, patrons, subscribers, orderClerks);
     customers = new CustomerClerks(house, patrons, boxOffice, operators.caller());
     oldSystem = new OldSystem(house, patrons, clerks, operators.caller(), boxOffice);
     reports = new ReportReaders(house, finance);

@@ -122,7 +122,6 @@ class CrashGuardTest {
         .getSeatsBuilder()
         .setEventId(OutboxFixture.EVENT)
         .setUserId("clerk")
-        
         .addSeatIds("F-3");
     box.propose(reserve);
     drain(box.sender(inbox));
