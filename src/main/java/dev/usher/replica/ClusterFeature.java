@@ -127,6 +127,13 @@ public enum ClusterFeature {
   QUIET_RESENDS(ClusterVersion.V8),
   /** The house's account numbers can name Deferred sales, which older nodes cannot read. */
   DEFERRED_SALES(ClusterVersion.V8),
+  /**
+   * An exchange marks its new tickets, and the credit that it makes of tickets that cannot be
+   * returned. An order knows the pay link that has made it.
+   */
+  EXCHANGE_MARKS(ClusterVersion.V8),
+  /** An unpaid reservation gets a reminder before its deadline. */
+  PAYMENT_REMINDERS(ClusterVersion.V8),
   /** Any booking can have several payments, not only one of the counter. */
   PAYMENT_ROWS(ClusterVersion.V6);
 

@@ -61,8 +61,9 @@ record ReservationMove(BookingRecord old, ChangeReservation change, CallContext 
       throw ApiErrors.refusal(quote.getRefusal());
     }
     var hold = quote.getDone().getHold();
+    var switchedOff = call.read(BookingName.ORDERS, Subscriptions::withoutFreeChange);
     var change =
-        call.readStale(old.getEventId(), view -> new FreeChange(old, Reservations.lines(old), view));
+        call.readStale(old.getEventId(), view -> new FreeChange(old, Reservations.lines(old), switchedOff, view));
     sale.addAllShares(
         change.take(
             call.readStale(eventId, view -> FreeChange.tickets(eventId, hold.getLinesList(), view))));

@@ -61,9 +61,9 @@ record HeldSubscription(SeriesRecord series, List<HeldSubscription.Date> dates) 
     call.check();
     var named =
         call.readBooking(Exchanges.ref(ids.eventId(), ids.id()))
-            .filter(booking -> !booking.getSeriesId().isEmpty())
+            .filter(booking -> !Subscriptions.seriesOf(booking).isEmpty())
             .orElseThrow(() -> ApiErrors.notFound(name));
-    var seriesId = named.getSeriesId();
+    var seriesId = Subscriptions.seriesOf(named);
     var series =
         call.read(BookingName.ORDERS, view -> view.orders().series(seriesId))
             .orElse(SeriesRecord.newBuilder().setSeriesId(seriesId).setDisplayName(seriesId).build());

@@ -82,7 +82,7 @@ record SubscriptionMailer(OrderMailer orders) {
       return Optional::empty;
     }
     orders.requireSameAddress(to);
-    var seriesId = old.getFirst().booking().getSeriesId();
+    var seriesId = Subscriptions.seriesOf(old.getFirst().booking());
     var name =
         orders
             .read(BookingName.ORDERS, view -> view.orders().series(seriesId))

@@ -72,7 +72,7 @@ final class CounterHandler implements CounterView {
     this.rejections = rejections;
     this.books = core.books();
     this.seats = new CounterSeats(events, holds, core.version());
-    this.items = new CounterItems(core.tables());
+    this.items = new CounterItems(core.tables(), core.version());
     this.shifts = new ShiftTotalsTable(core.tables());
     this.checks = new MoneyChecks(shifts);
     this.invoices = new InvoiceHandler(books, items);
@@ -177,7 +177,7 @@ final class CounterHandler implements CounterView {
       long index, long timeMs, CommitBooking order, HoldRecord hold, SellTickets command) {
     var lines =
         command.getFreeReason().isEmpty()
-            ? Subscriptions.withShares(hold.getLinesList(), command.getSharesList())
+            ? Subscriptions.linesOf(OrderPart.newBuilder().addAllShares(command.getSharesList()).build(), hold)
             : hold.getLinesList().stream().map(CounterMoney::givenAway).toList();
     var booking =
         BookingTable.newRecord(index, timeMs, order)

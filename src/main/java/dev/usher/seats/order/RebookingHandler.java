@@ -282,7 +282,7 @@ record RebookingHandler(
             .setUserId(old.getUserId())
             .setCurrency(old.getCurrency())
             .setCreateTimeMillis(timeMs)
-            .setSeriesId(old.getSeriesId())
+            .setSeriesId(Subscriptions.seriesOf(old))
             .setNoReturn(true);
     draft
         .getCounterBuilder()

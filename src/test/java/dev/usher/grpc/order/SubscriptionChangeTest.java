@@ -1,0 +1,329 @@
+package dev.usher.grpc.order;
+
+import static dev.usher.grpc.testing.BooksFixture.eur;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.counter.v1.Shift;
+import dev.usher.api.order.v1.Order;
+
+/**
+ * A subscription has Lear and Tosca. Its shares are 32 and 16 in the stalls, 24 and 12 in the circle,
+ * and 12 and 12 for a child. Lear alone costs 40 and 32, and its second night 70.
+ */
+class SubscriptionChangeTest {
+  @AutoClose private static final EdgeFixture edge = new EdgeFixture();
+  private static TestOutbox outbox;
+
+  private ApiScene scene;
+
+  @BeforeAll
+  static void prepare() {
+    ApiScene.prepare(edge);
+    outbox = new TestOutbox(edge);
+    new ApiScene(edge)
+        .call(
+            "ORGANIZER",
+            "CreateVenue",
+            "venue_id: 'two' venue { display_name: 'Two' } seating_plan: 'section,row,seat,category"
+                + "\\nHall,a,1,stalls\\nHall,a,2,stalls\\nHall,a,3,stalls\\nHall,a,4,stalls"
+                + "\\nHall,b,1,circle\\nHall,b,2,circle\\n'");
+  }
+
+  private static String price(String category, int euros) {
+    return "prices { category: '%s' price { currency_code: 'EUR' units: %d } }"
+        .formatted(category, euros);
+  }
+
+  private void publish(String id, String run, int days, int stalls, int circle) {
+    var name =
+        scene.field(
+            "ORGANIZER",
+            "CreateEvent name",
+            """
+            event_id: '%s-$n' event { display_name: '%s' run: '%s-$n' venue: 'venues/two'
+              start_time { seconds: %d } %s %s
+              ticket_kinds { kind_id: 'child' display_name: 'Child' %s } }
+            """
+                .formatted(
+                    id,
+                    run,
+                    run,
+                    edge.first.time() / 1000 + Duration.ofDays(days).toSeconds(),
+                    price("stalls", stalls),
+                    price("circle", circle),
+                    price("stalls", 10)));
+    scene.put("$" + id, name).call("ORGANIZER", "PublishEvent", "name: '" + name + "'");
+  }
+
+  /** Ann gets the seats a-1 and a-2, reserved or paid in one of three ways. */
+  private void subscribe(String way) {
+    scene = new ApiScene(edge);
+    publish("lear", "lear", 40, 40, 32);
+    publish("second", "lear", 41, 70, 60);
+    publish("tosca", "tosca", 60, 20, 16);
+    scene.call(
+        "ORGANIZER",
+        "SaveSeries",
+        "series { name: 'series/s$n' display_name: 'Classics' same_seat: true events: ['$lear',"
+            + " '$tosca'] %s %s prices { category: 'stalls' kind_id: 'child' price { currency_code:"
+                .formatted(price("stalls", 48), price("circle", 36))
+            + " 'EUR' units: 24 } } }");
+    var held =
+        scene.call(
+            Order.class,
+            "clerk",
+            "HoldSeries",
+            "name: 'series/s$n' at_counter: true choices { %s }".formatted(seats("$lear", "a-1 a-2")));
+    var order =
+        "items { holds: ['%s', '%s'] } customer { email: 'ann-$n@example.org' } request_id: 'o$n' "
+            .formatted(held.getParts(0).getHold(), held.getParts(1).getHold());
+    scene.put(
+        "$date",
+        way.equals("cash")
+            ? scene.field("clerk", "SellOrder parts.booking", order + "$cash")
+            : scene.field(
+                "clerk", "ReserveOrder reservations.booking.name", order + "pay_by_time { $soon }"));
+    outbox.send();
+    edge.inbox.take(scene.fill("ann-$n@example.org"));
+  }
+
+  private static String seats(String event, String ids) {
+    return Stream.of(ids.split(" ", -1))
+        .map(id -> "seats: '%s/seats/hall-%s'".formatted(event, id))
+        .collect(Collectors.joining(" "));
+  }
+
+  private static String change(String ids, String more) {
+    return "name: '$date' request_id: 'c$n' choice { %s %s }".formatted(seats("$lear", ids), more);
+  }
+
+  private Subscription subscription() {
+    return scene.call(Subscription.class, "clerk", "GetSubscription", "name: '$date'");
+  }
+
+  /** Each date as its seats with their prices in euros. */
+  private List<String> dates() {
+    return subscription().getBookingsList().stream()
+        .map(
+            date ->
+                date.getLinesList().stream()
+                    .map(line -> line.getSold())
+                    .map(
+                        sold ->
+                            sold.getSeat().replaceFirst(".*hall-", "")
+                                + "="
+                                + sold.getPrice().getUnits())
+                    .sorted()
+                    .collect(Collectors.joining(" ")))
+        .toList();
+  }
+
+  private void recover() {
+    var recovery = new OrderRecovery(edge.seats);
+    recovery
+        .find(Set.of())
+        .toCompletableFuture()
+        .join()
+        .forEach(item -> recovery.complete(item).toCompletableFuture().join());
+  }
+
+  private List<Mail> mails() {
+    outbox.send();
+    return edge.inbox.to(scene.fill("ann-$n@example.org"));
+  }
+
+  private void assertBooksAgree() {
+    assertThat(
+            scene
+                .call(ReconcilePaymentsResponse.class, "FINANCE", "ReconcilePayments", "")
+                .getDifferencesList())
+        .isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          b-1 b-2     |                             | b-1=24 b-2=24        | b-1=12 b-2=12        | -24
+          a-2 a-3     |                             | a-2=32 a-3=32        | a-2=16 a-3=16        | 0
+          a-1         |                             | a-1=32               | a-1=16               | -48
+          a-1 a-2 b-1 |                             | a-1=32 a-2=32 b-1=24 | a-1=16 a-2=16 b-1=12 | 36
+          a-1 a-2     | kind_ids: ['full', 'child'] | a-1=32 a-2=12        | a-1=16 a-2=12        | -24
+          """)
+  void allDatesChangeAtTheSeriesPricesWithOneMail(
+      String ids, String kinds, String lear, String tosca, int more) {
+    for (var way : List.of("reserved", "cash")) {
+      subscribe(way);
+      var request = change(ids, Objects.requireNonNullElse(kinds, ""));
+      int paid = way.equals("cash") ? more : 0;
+
+      var sums =
+          scene.call(
+              SubscriptionChange.class, "clerk", "ChangeSubscription", request + " validate_only: true");
+      assertThat(scene.reason("clerk", "ChangeSubscription", request))
+          .isEqualTo(paid > 0 ? "EXCHANGE_UNPAID" : "");
+      if (paid > 0) {
+        scene.call("clerk", "ChangeSubscription", request + " $cash");
+      }
+
+      assertThat(sums.getNewTotal()).isEqualTo(eur(9600 + 100 * more));
+      assertThat(sums.getPayment()).isEqualTo(eur(Math.max(0, 100 * paid)));
+      assertThat(sums.getRefund()).isEqualTo(eur(Math.max(0, -100 * paid)));
+      assertThat(dates()).containsExactly(lear, tosca);
+      assertThat(subscription().getTotal()).isEqualTo(sums.getNewTotal());
+      var mails = mails();
+      assertThat(mails).hasSize(1);
+      assertThat(mails.getFirst().text().contains("You can collect €%d.00".formatted(-paid)))
+          .isEqualTo(paid < 0);
+      if (way.equals("cash")) {
+        var shift =
+            scene.call(Shift.class, "clerk", "CloseShift", "name: '$shift' counted_cash { $euros }");
+        assertThat(shift.getExpectedCash()).isEqualTo(eur(10_600 + Math.max(0, 100 * paid)));
+      }
+    }
+    assertBooksAgree();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"reserved", "cash"})
+  void aChangeAndADeclineHappenOnceWhereverTheyBreakOff(String way) {
+    Interruption.atEachStep(
+        step -> {
+          subscribe(way);
+
+          step.breakOffAndRepeat(
+              edge.groups(), () -> scene.reason("clerk", "ChangeSubscription", change("a-2 b-1", "")));
+
+          assertThat(dates()).containsExactly("a-2=32 b-1=24", "a-2=16 b-1=12");
+          for (int i = 0; i < 2; i++) {
+            scene.call("clerk", "DeclineSubscription", "name: '$date' request_id: 'd$n'");
+          }
+          assertThat(dates()).isEmpty();
+          assertThat(mails()).last().extracting(Mail::subject).asString().contains("is cancelled");
+          assertThat(mails()).hasSizeLessThanOrEqualTo(2);
+        });
+    assertBooksAgree();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"reserved", "cash"})
+  void aSeatThatSellsMeanwhileLeavesAllDatesAsTheyWere(String way) {
+    Interruption.atEachStep(
+        step -> {
+          subscribe(way);
+          var sale =
+              "parent: '$tosca' choice { %s } free_reason: 'Press' request_id: 's$n'"
+                  .formatted(seats("$tosca", "a-3"));
+
+          var reasons =
+              step.race(
+                  edge.groups(),
+                  () -> scene.reason("clerk", "ChangeSubscription", change("a-2 a-3", "")),
+                  () -> scene.reason("BOX_OFFICE", "SellTickets", sale));
+
+          assertThat(reasons.hasOneWinner()).isTrue();
+          assertThat(dates())
+              .isEqualTo(
+                  reasons.rival().isEmpty()
+                      ? List.of("a-1=32 a-2=32", "a-1=16 a-2=16")
+                      : List.of("a-2=32 a-3=32", "a-2=16 a-3=16"));
+        });
+    assertBooksAgree();
+  }
+
+  @Test
+  void recoveryFinishesOrUndoesACallThatIsNeverRepeated() {
+    Interruption.atEachStep(
+        step -> {
+          subscribe("cash");
+
+          step.race(
+              edge.groups(),
+              () -> scene.reason("clerk", "ChangeSubscription", change("a-2 a-3", "")),
+              () -> {
+                edge.groups().forEach(group -> group.setAvailable(false));
+                return "";
+              });
+          edge.groups().forEach(group -> group.setAvailable(true));
+          edge.groups().forEach(group -> group.advanceTime(Duration.ofSeconds(61)));
+          recover();
+
+          var dates = dates();
+          assertThat(dates)
+              .isIn(
+                  List.of("a-1=32 a-2=32", "a-1=16 a-2=16"),
+                  List.of("a-2=32 a-3=32", "a-2=16 a-3=16"));
+          assertThat(mails()).hasSize(dates.getFirst().startsWith("a-1") ? 0 : 1);
+          assertThat(scene.reason("clerk", "DeclineSubscription", "name: '$date' request_id: 'd$n'"))
+              .isEmpty();
+        });
+  }
+
+  @Test
+  void aReservedDateChangesNightForNothingAndKeepsItsSeatsInALaterChange() {
+    subscribe("reserved");
+    var before = subscription().getBookings(0).getCounter().getPayByTime();
+
+    var moved =
+        scene.call(
+            Booking.class,
+            "clerk",
+            "UpdateReservation",
+            "name: '$date' new_event: '$second' choice { %s } request_id: 'm$n'"
+                .formatted(seats("$second", "a-3 a-4")));
+
+    assertThat(moved.getCounter().getPayByTime()).isEqualTo(before);
+    assertThat(dates()).containsExactly("a-3=32 a-4=32", "a-1=16 a-2=16");
+
+    scene.call(
+        "clerk",
+        "ChangeSubscription",
+        "name: '$date' request_id: 'c$n' choice { %s }".formatted(seats("$second", "a-1 a-2 b-1")));
+
+    assertThat(dates()).containsExactly("a-3=32 a-4=32 b-1=24", "a-1=16 a-2=16 b-1=12");
+  }
+
+  @Test
+  void oneDateDoesNotChangeToTheSinglePrice() {
+    subscribe("reserved");
+
+    assertThat(scene.reason("clerk", "UpdateReservation", change("b-1 b-2", "")))
+        .isEqualTo("SUBSCRIPTION_INCOMPLETE");
+    assertThat(scene.reason("clerk", "UpdateReservation", change("a-3 a-4", "").replace("c$n", "e$n")))
+        .isEmpty();
+  }
+
+  @Test
+  void aCancelledDateKeepsItsShare() {
+    subscribe("cash");
+    scene.call("ORGANIZER", "CancelEvent", "name: '$tosca' reason: 'Storm'");
+
+    scene.call("clerk", "ChangeSubscription", change("b-1 b-2", ""));
+
+    assertThat(dates()).containsExactly("b-1=24 b-2=24");
+    assertThat(
+            scene
+                .call(ListSubscribersResponse.class, "clerk", "ListSubscribers", "name: 'series/s$n'")
+                .getSubscribers(0)
+                .getSeatIdsList())
+        .containsExactly("hall-b-1", "hall-b-2");
+  }
+
+  @Test
+  void aStaleEtagAnotherSumAndAKindWithoutAPriceChangeNothing() {
+    subscribe("reserved");
+    var etag = subscription().getEtag();
+    scene.call("clerk", "ChangeSubscription", change("a-1", "").replace("c$n", "e$n"));
+
+    assertThat(
+            Stream.of(
+                    change("a-3", "") + " etag: '" + etag + "'",
+                    change("a-3", "") + " expected_total { $euros }",
+                    change("b-1", "kind_ids: 'child'"))
+                .map(request -> scene.reason("clerk", "ChangeSubscription", request)))
+        .containsExactly("ETAG_MISMATCH", "PRICE_CHANGED", "KIND_NOT_SOLD");
+    assertThat(dates()).containsExactly("a-1=32", "a-1=16");
+  }
+}
