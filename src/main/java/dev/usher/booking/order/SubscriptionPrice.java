@@ -1,7 +1,5 @@
 package dev.usher.booking.order;
 
-import dev.usher.booking.BookingRefusals;
-import dev.usher.error.ErrorReason;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.price.TicketPrice;
@@ -70,7 +68,8 @@ final class SubscriptionPrice {
     for (var ticket : dates.getFirst().tickets()) {
       var price = Subscriptions.priceOf(series, ticket.category(), ticket.kindId());
       if (price.isEmpty()) {
-        return Optional.of(Subscriptions.notSold(ticket.seatId(), ticket.category(), ticket.kindId()));
+        return Optional.of(
+            Subscriptions.notSold(ticket.seatId(), ticket.category(), ticket.kindId()));
       }
       share(price.get().getPriceMinor(), subscription.getPricesMinorCount(), dates);
       subscription.addPricesMinor(price.get().getPriceMinor());

@@ -286,7 +286,8 @@ public final class BookingProtoMapper {
             .setCreateTime(Timestamps.fromMillis(record.getCreateTimeMillis()))
             .setHold(holdName(eventId, record.getHoldId()))
             .setPromoCode(record.getPromoSpelling())
-.setSeries(Subscriptions.name(Subscriptions.seriesOf(record))).setSubscription(Subscriptions.keyOf(record))
+            .setSeries(Subscriptions.name(Subscriptions.seriesOf(record)))
+            .setSubscription(Subscriptions.keyOf(record))
             .setWayToPay(record.getWayToPay())
             .setRevision(record.getRevision());
     record.getSeatIdsList().forEach(id -> message.addSeats(ResourceNames.seat(eventId, id)));

@@ -1,18 +1,20 @@
 package dev.usher.grpc.counter;
 
-import dev.usher.replica.ClusterFeature;
-import dev.usher.booking.order.FreeChange;
 import dev.usher.booking.ResourceIds;
+import dev.usher.booking.order.FreeChange;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.booking.ReservationLinks;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Reservations;
+import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.ChangeReservation;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SellTickets;
+import dev.usher.ticket.BookingName;
 
 /**
  * Moves a reservation to another event, which may be in another group: makes the new one, then ends
@@ -40,7 +42,9 @@ record ReservationMove(BookingRecord old, ChangeReservation change, CallContext 
     boolean isRepeated = call.read(eventId, view -> view.booking(eventId, bookingId).isPresent());
     if (!isRepeated) {
       prepare(sale);
-      if (!old.getSeriesId().isEmpty() && isInSameCurrency(eventId) && ClusterFeature.REBOOKINGS.isOn(call.seats().all())) {
+      if (!old.getSeriesId().isEmpty()
+          && isInSameCurrency(eventId)
+          && ClusterFeature.REBOOKINGS.isOn(call.seats().all())) {
         sale = asDateOfSubscription(sale.toBuilder()).build();
       }
     }
@@ -49,8 +53,8 @@ record ReservationMove(BookingRecord old, ChangeReservation change, CallContext 
   }
 
   /**
-   * The new date stays in the subscription and keeps its deadline. It costs what it would cost in an
-   * exchange after paying.
+   * The new date stays in the subscription and keeps its deadline. It costs what it would cost in
+   * an exchange after paying.
    */
   private SellTickets.Builder asDateOfSubscription(SellTickets.Builder sale) {
     var seats = sale.getSeats();
@@ -63,16 +67,20 @@ record ReservationMove(BookingRecord old, ChangeReservation change, CallContext 
     var hold = quote.getDone().getHold();
     var switchedOff = call.read(BookingName.ORDERS, Subscriptions::withoutFreeChange);
     var change =
-        call.readStale(old.getEventId(), view -> new FreeChange(old, Reservations.lines(old), switchedOff, view));
+        call.readStale(
+            old.getEventId(),
+            view -> new FreeChange(old, Reservations.lines(old), switchedOff, view));
     sale.addAllShares(
         change.take(
-            call.readStale(eventId, view -> FreeChange.tickets(eventId, hold.getLinesList(), view))));
+            call.readStale(
+                eventId, view -> FreeChange.tickets(eventId, hold.getLinesList(), view))));
     if (seats.hasBest()) {
       sale.getSeatsBuilder().clearBest().addAllSeatIds(hold.getSeatIdsList());
     }
     long deadlineMs = old.getCounter().getPayByMillis();
     if (sale.getPayByMillis() == 0
-        && deadlineMs < call.readStale(eventId, view -> view.event(eventId)).orElseThrow().startTimeMs()) {
+        && deadlineMs
+            < call.readStale(eventId, view -> view.event(eventId)).orElseThrow().startTimeMs()) {
       sale.setPayByMillis(deadlineMs);
     }
     return sale.setSeriesId(old.getSeriesId());

@@ -1,32 +1,32 @@
 package dev.usher.grpc.order;
 
-import dev.usher.grpc.ApiErrors;
-import dev.usher.ticket.BookingName;
-import dev.usher.grpc.booking.BookingProtoMapper;
-import dev.usher.seats.proto.BookingRecord;
-import dev.usher.seats.booking.BookingStatus;
-import dev.usher.grpc.CallContext;
-import java.util.Collections;
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import dev.usher.replica.statemachine.ContentEtag;
-import dev.usher.seats.booking.Exchanges;
-import java.util.HashSet;
-import java.util.List;
-import dev.usher.grpc.MoneyCodec;
-import dev.usher.seats.proto.OrderTerms;
-import dev.usher.seats.booking.Reservations;
-import dev.usher.grpc.ResourceNames;
-import dev.usher.seats.SeatGroupView;
 import dev.usher.api.booking.v1.SeatMap;
-import dev.usher.seats.proto.SeriesRecord;
-import java.util.stream.Stream;
+import dev.usher.api.order.v1.Subscription;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.MoneyCodec;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.booking.BookingProtoMapper;
+import dev.usher.replica.statemachine.ContentEtag;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.UserBookingsQuery;
+import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.Subscriptions;
-import dev.usher.seats.proto.TicketLine;
 import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.price.TicketPrice;
-import dev.usher.seats.UserBookingsQuery;
-import dev.usher.api.order.v1.Subscription;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.OrderTerms;
+import dev.usher.seats.proto.SeriesRecord;
+import dev.usher.seats.proto.TicketLine;
+import dev.usher.ticket.BookingName;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Reads a subscription as one thing from the bookings of its dates. It is not stored.
@@ -66,7 +66,8 @@ record HeldSubscription(SeriesRecord series, List<HeldSubscription.Date> dates) 
     var seriesId = Subscriptions.seriesOf(named);
     var series =
         call.read(BookingName.ORDERS, view -> view.orders().series(seriesId))
-            .orElse(SeriesRecord.newBuilder().setSeriesId(seriesId).setDisplayName(seriesId).build());
+            .orElse(
+                SeriesRecord.newBuilder().setSeriesId(seriesId).setDisplayName(seriesId).build());
     return new HeldSubscription(
         series,
         call.readAll(
@@ -78,9 +79,13 @@ record HeldSubscription(SeriesRecord series, List<HeldSubscription.Date> dates) 
   private static List<Date> datesIn(SeatGroupView view, BookingRecord named) {
     var key = Subscriptions.keyOf(named);
     var byEvent =
-        view.bookingsOf(UserBookingsQuery.newest(named.getUserId(), BOOKINGS_READ)).reversed().stream()
+        view
+            .bookingsOf(UserBookingsQuery.newest(named.getUserId(), BOOKINGS_READ))
+            .reversed()
+            .stream()
             .filter(BookingStatus::hasSeats)
-            .filter(each -> each.getRedemptionsCount() == 0 && Subscriptions.keyOf(each).equals(key))
+            .filter(
+                each -> each.getRedemptionsCount() == 0 && Subscriptions.keyOf(each).equals(key))
             .collect(Collectors.groupingBy(BookingRecord::getEventId));
     return byEvent.keySet().stream()
         .flatMap(id -> view.event(id).stream())
@@ -106,7 +111,8 @@ record HeldSubscription(SeriesRecord series, List<HeldSubscription.Date> dates) 
 
   /** The first date that has the most frequent seats. A night of the series wins a tie. */
   Date usual() {
-    var counts = dates.stream().collect(Collectors.groupingBy(Date::seatIds, Collectors.counting()));
+    var counts =
+        dates.stream().collect(Collectors.groupingBy(Date::seatIds, Collectors.counting()));
     return Collections.max(
         dates,
         Comparator.<Date>comparingLong(date -> counts.getOrDefault(date.seatIds(), 0L))
@@ -171,7 +177,8 @@ record HeldSubscription(SeriesRecord series, List<HeldSubscription.Date> dates) 
 
   /** The usual seats stay available also where a date has others in their place. */
   private SeatMap map(CallContext call) {
-    var halls = dates.stream().map(date -> SeriesHolds.Hall.read(date.event().eventId(), call)).toList();
+    var halls =
+        dates.stream().map(date -> SeriesHolds.Hall.read(date.event().eventId(), call)).toList();
     var offer = new SeriesHolds.Offer(series, List.of());
     var open = new HashSet<>(SeriesHolds.Hall.inAll(halls, offer::has));
     open.addAll(usual().seatIds());

@@ -1,10 +1,10 @@
 package dev.usher.grpc.order;
 
 import static dev.usher.environment.Waiting.await;
-import dev.usher.api.booking.v1.SeatMap;
 
 import com.google.protobuf.ByteString;
 import com.google.rpc.Code;
+import dev.usher.api.booking.v1.SeatMap;
 import dev.usher.api.order.v1.GetSeriesSeatsRequest;
 import dev.usher.api.order.v1.HoldSeriesRequest;
 import dev.usher.api.order.v1.Order;

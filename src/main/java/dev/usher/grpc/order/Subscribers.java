@@ -67,7 +67,10 @@ final class Subscribers {
           .setKindId(line.getKindId())
           .setReturned(line.getReturned());
     }
-    return (Reservations.isOpen(booking) || booking.getCounter().hasOrigin() ? brief.setCounter(booking.getCounter()) : brief).build();
+    return (Reservations.isOpen(booking) || booking.getCounter().hasOrigin()
+            ? brief.setCounter(booking.getCounter())
+            : brief)
+        .build();
   }
 
   private static List<BookingRecord> page(String eventId, String afterId, CallContext call) {

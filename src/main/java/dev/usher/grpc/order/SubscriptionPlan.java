@@ -1,31 +1,31 @@
 package dev.usher.grpc.order;
 
+import dev.usher.booking.order.OrderSaga;
 import dev.usher.grpc.ApiErrors;
-import java.util.ArrayList;
-import dev.usher.seats.proto.BookingRecord;
 import dev.usher.grpc.CallContext;
-import java.util.stream.Collectors;
-import java.util.Comparator;
-import dev.usher.seats.proto.CreateHold;
+import dev.usher.grpc.order.HeldSubscription.Date;
+import dev.usher.grpc.order.HeldSubscription.Ticket;
+import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Reservations;
+import dev.usher.seats.booking.Subscriptions;
+import dev.usher.seats.ledger.TicketLines;
+import dev.usher.seats.price.TicketPrice;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.CreateHold;
+import dev.usher.seats.proto.OrderPart;
+import dev.usher.seats.proto.Refusal;
+import dev.usher.seats.proto.TicketLine;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import dev.usher.seats.proto.OrderPart;
-import dev.usher.booking.order.OrderSaga;
-import dev.usher.seats.proto.Refusal;
-import dev.usher.seats.booking.Reservations;
-import dev.usher.seats.SeatGroupView;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import dev.usher.seats.booking.Subscriptions;
-import dev.usher.seats.proto.TicketLine;
-import dev.usher.seats.ledger.TicketLines;
-import dev.usher.seats.price.TicketPrice;
-import dev.usher.grpc.order.HeldSubscription.Date;
-import dev.usher.grpc.order.HeldSubscription.Ticket;
 
 /**
  * Works out which tickets each booking of a subscription has after a change, and at which prices.
@@ -61,7 +61,8 @@ final class SubscriptionPlan {
     held.dates().forEach(date -> changes.putAll(plan.change(date)));
     changes
         .entrySet()
-        .removeIf(each -> places(each.getValue()).equals(places(Reservations.lines(each.getKey()))));
+        .removeIf(
+            each -> places(each.getValue()).equals(places(Reservations.lines(each.getKey()))));
     return changes;
   }
 
@@ -78,9 +79,11 @@ final class SubscriptionPlan {
     var byStart = Comparator.comparingLong(SeatGroupView.Event::startTimeMs);
     var unclaimed =
         new ArrayList<>(
-            call.readAll(view -> ids.stream().flatMap(id -> view.event(id).stream()).toList(), byStart));
+            call.readAll(
+                view -> ids.stream().flatMap(id -> view.event(id).stream()).toList(), byStart));
     var own = held.dates().stream().map(Date::event).toList();
-    unclaimed.removeIf(each -> own.stream().anyMatch(date -> date.eventId().equals(each.eventId())));
+    unclaimed.removeIf(
+        each -> own.stream().anyMatch(date -> date.eventId().equals(each.eventId())));
     for (var event : own) {
       var run = ids.contains(event.eventId()) ? "" : event.row().getRun();
       var evening =
@@ -124,7 +127,8 @@ final class SubscriptionPlan {
     var best = wanted.getBest();
     var own =
         date.tickets().stream()
-            .filter(each -> best.getCategory().isEmpty() || each.category().equals(best.getCategory()))
+            .filter(
+                each -> best.getCategory().isEmpty() || each.category().equals(best.getCategory()))
             .sorted(Comparator.comparing(each -> each.line().getKindId()))
             .map(Ticket::seatId)
             .toList();
@@ -193,8 +197,10 @@ final class SubscriptionPlan {
     var unused = new ArrayList<>(dropped);
     var tickets = new ArrayList<Ticket>();
     for (var line : quote.getDone().getHold().getLinesList()) {
-      var category = call.readStale(eventId, view -> HeldSubscription.categoryOf(eventId, line, view));
-      var sameSeat = dropped.stream().filter(each -> each.seatId().equals(line.getSeatId())).findFirst();
+      var category =
+          call.readStale(eventId, view -> HeldSubscription.categoryOf(eventId, line, view));
+      var sameSeat =
+          dropped.stream().filter(each -> each.seatId().equals(line.getSeatId())).findFirst();
       var sameTerms =
           Stream.concat(sameSeat.stream().filter(unused::contains), unused.stream())
               .filter(each -> each.category().equals(category))

@@ -2,53 +2,54 @@ package dev.usher.grpc.order;
 
 import static dev.usher.environment.Waiting.await;
 import static dev.usher.environment.Waiting.awaitAll;
-import dev.usher.grpc.ApiErrors;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
+
+import com.google.protobuf.ByteString;
+import com.google.type.Money;
+import dev.usher.api.order.v1.ChangeSubscriptionRequest;
+import dev.usher.api.order.v1.SeriesServiceGrpc;
+import dev.usher.api.order.v1.SubscriptionChange;
 import dev.usher.booking.BookingCoordinator;
 import dev.usher.booking.BookingOrder;
-import dev.usher.seats.booking.BookingPayments;
-import dev.usher.seats.proto.BookingRecord;
-import dev.usher.seats.proto.BookingRef;
 import dev.usher.booking.BookingRefusals;
-import dev.usher.grpc.booking.BookingRpcHandler;
-import com.google.protobuf.ByteString;
-import dev.usher.raft.Bytes;
-import dev.usher.grpc.CallContext;
-import dev.usher.api.order.v1.ChangeSubscriptionRequest;
-import dev.usher.replica.ClusterFeature;
-import java.util.Comparator;
-import dev.usher.replica.statemachine.ContentEtag;
-import dev.usher.seats.booking.CounterMoney;
-import dev.usher.seats.proto.CreateHold;
-import java.time.Duration;
+import dev.usher.booking.ResourceIds;
+import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.environment.Environment;
 import dev.usher.error.ErrorReason;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.MoneyCodec;
+import dev.usher.grpc.RequestIds;
+import dev.usher.grpc.RpcRegistry;
+import dev.usher.grpc.booking.BookingRpcHandler;
+import dev.usher.grpc.booking.SeatRequests;
+import dev.usher.grpc.counter.TillPayment;
+import dev.usher.raft.Bytes;
+import dev.usher.replica.ClusterFeature;
+import dev.usher.replica.statemachine.ContentEtag;
+import dev.usher.seats.SeatLimits;
+import dev.usher.seats.booking.BookingPayments;
+import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Orders;
+import dev.usher.seats.booking.Reservations;
+import dev.usher.seats.booking.Subscriptions;
+import dev.usher.seats.ledger.TicketLines;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRef;
+import dev.usher.seats.proto.CreateHold;
+import dev.usher.seats.proto.HoldLock;
+import dev.usher.seats.proto.OpenOrder;
+import dev.usher.seats.proto.OrderPart;
+import dev.usher.seats.proto.TicketLine;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HexFormat;
-import dev.usher.seats.proto.HoldLock;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import dev.usher.grpc.MoneyCodec;
-import dev.usher.seats.proto.OpenOrder;
-import dev.usher.seats.proto.OrderPart;
-import dev.usher.seats.booking.Orders;
-import dev.usher.grpc.RequestIds;
-import dev.usher.seats.booking.Reservations;
-import dev.usher.booking.ResourceIds;
-import dev.usher.grpc.RpcRegistry;
-import dev.usher.seats.SeatLimits;
-import dev.usher.grpc.booking.SeatRequests;
-import dev.usher.api.order.v1.SeriesServiceGrpc;
-import dev.usher.api.order.v1.SubscriptionChange;
-import dev.usher.seats.booking.Subscriptions;
-import dev.usher.seats.proto.TicketLine;
-import dev.usher.seats.ledger.TicketLines;
-import dev.usher.grpc.counter.TillPayment;
-import com.google.type.Money;
-import dev.usher.directory.AccountDirectoryView.User;
 
 /**
  * Shows, changes and declines a subscription. One order without money locks all dates and then
@@ -199,7 +200,11 @@ public record SubscriptionRpcHandler(BookingCoordinator bookings, Environment en
   private static void requireLockable(String orderId, OrderPart part, CallContext call) {
     var eventId = part.getBooking().getEventId();
     var lock =
-        HoldLock.newBuilder().setOrderId(orderId).setPart(part).setStaffUserId(call.userId()).build();
+        HoldLock.newBuilder()
+            .setOrderId(orderId)
+            .setPart(part)
+            .setStaffUserId(call.userId())
+            .build();
     var found =
         call.readStale(
             eventId, view -> view.orders().previewLock(lock, view.revision(), view.timeMs()));
@@ -298,7 +303,9 @@ public record SubscriptionRpcHandler(BookingCoordinator bookings, Environment en
         parts.stream()
             .flatMap(part -> call.readBooking(part.getBooking()).stream())
             .filter(BookingPayments::awaitsRefund)
-            .map(old -> environment.orElseAfter(bookings.refund(old), call.timeout().dividedBy(2), old))
+            .map(
+                old ->
+                    environment.orElseAfter(bookings.refund(old), call.timeout().dividedBy(2), old))
             .toList();
     awaitAll(refunds);
   }

@@ -1,6 +1,5 @@
 package dev.usher.grpc.service;
 
-import dev.usher.grpc.order.SubscriptionRpcHandler;
 import dev.usher.api.customer.v1.CustomerServiceGrpc;
 import dev.usher.auth.PasswordHasher;
 import dev.usher.auth.link.LinkSigners;
@@ -53,6 +52,7 @@ import dev.usher.grpc.order.CounterOrderRpcHandler;
 import dev.usher.grpc.order.OrderPdfRpcHandler;
 import dev.usher.grpc.order.OrderRpcHandler;
 import dev.usher.grpc.order.SeriesRpcHandler;
+import dev.usher.grpc.order.SubscriptionRpcHandler;
 import dev.usher.grpc.order.VoucherLookup;
 import dev.usher.grpc.order.VoucherRpcHandler;
 import dev.usher.grpc.order.WithdrawalRpcHandler;
@@ -162,7 +162,7 @@ final class ServiceHandlers {
     CustomerListImport.register(rpcs, scans, uploads, signers, links::isUnproved);
     CounterGrpcService.register(rpcs, links, ticketCodes, clock);
     new ExchangeRpcHandler(deps.bookings(), ticketCodes, environment).register(rpcs);
- new SubscriptionRpcHandler(deps.bookings(), environment).register(rpcs);
+    new SubscriptionRpcHandler(deps.bookings(), environment).register(rpcs);
     new GateGrpcService(deps.seats(), ticketCodes, environment).register(rpcs);
     LedgerGrpcService.register(rpcs, deps.seats(), directory, scans, clock.getZone());
     ReportGrpcService.register(

@@ -87,7 +87,8 @@ final class BookingLetters {
       case KIND_SENT -> Optional.of(sent(job.getIssue(), otherParty));
       case KIND_WITHDRAWN -> Optional.of(withdrawn());
       case KIND_REISSUE -> newCodes("reissue", "");
-      case KIND_REMINDER, KIND_SUBSCRIPTION,
+      case KIND_REMINDER,
+          KIND_SUBSCRIPTION,
           KIND_CREDIT,
           KIND_OWED,
           KIND_OFFER,

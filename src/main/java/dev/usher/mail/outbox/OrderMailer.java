@@ -55,7 +55,8 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
     return Orders.isOrder(job.getEventId())
         || job.getForOrder()
         || job.getKind() == MailJob.Kind.KIND_CREDIT
-        || job.getKind() == MailJob.Kind.KIND_OWED || job.getKind() == MailJob.Kind.KIND_SUBSCRIPTION;
+        || job.getKind() == MailJob.Kind.KIND_OWED
+        || job.getKind() == MailJob.Kind.KIND_SUBSCRIPTION;
   }
 
   /**
@@ -67,7 +68,7 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
         switch (job.getKind()) {
           case KIND_REFUND, KIND_CANCELLED -> refundUnderWaySinceMs();
           case KIND_SUBSCRIPTION -> new SubscriptionMailer(this).refundUnderWaySinceMs();
- case KIND_RESERVATION ->
+          case KIND_RESERVATION ->
               Orders.isOrder(job.getEventId())
                   ? lockUnderWaySinceMs()
                   : keepingUnderWaySinceMs(nowMs);

@@ -1,29 +1,31 @@
 package dev.usher.mail.outbox;
 
 import static dev.usher.mail.outbox.BookingLetters.PDF;
-import dev.usher.ticket.BookingName;
-import dev.usher.document.BookingPapers;
-import dev.usher.seats.booking.BookingPayments;
+import static dev.usher.mail.outbox.JobMailer.TIMEOUT;
+
 import com.google.protobuf.ByteString;
-import java.util.stream.Collectors;
-import java.util.function.Function;
+import dev.usher.document.BookingPapers;
+import dev.usher.document.PapersReader;
+import dev.usher.document.Wording;
+import dev.usher.document.pdf.PdfPrinter;
+import dev.usher.document.pdf.PdfPrinter.Paper;
 import dev.usher.mail.letter.Letter;
+import dev.usher.mail.outbox.JobMailer.Addressee;
+import dev.usher.seats.booking.BookingPayments;
+import dev.usher.seats.booking.RefundTrail;
+import dev.usher.seats.booking.RefundTrail.Share;
+import dev.usher.seats.booking.Subscriptions;
+import dev.usher.seats.proto.OrderPart;
+import dev.usher.seats.proto.SeriesRecord;
+import dev.usher.ticket.BookingName;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import dev.usher.seats.proto.OrderPart;
-import dev.usher.document.PapersReader;
-import dev.usher.document.pdf.PdfPrinter;
-import dev.usher.seats.booking.RefundTrail;
-import dev.usher.seats.proto.SeriesRecord;
-import java.util.stream.Stream;
+import java.util.function.Function;
 import java.util.function.Supplier;
-import dev.usher.document.Wording;
-import dev.usher.document.pdf.PdfPrinter.Paper;
-import static dev.usher.mail.outbox.JobMailer.TIMEOUT;
-import dev.usher.mail.outbox.JobMailer.Addressee;
-import dev.usher.seats.booking.RefundTrail.Share;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Writes the one mail about a subscription that has ended, or whose paid tickets were replaced. Its

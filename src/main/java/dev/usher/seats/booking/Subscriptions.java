@@ -1,18 +1,16 @@
 package dev.usher.seats.booking;
 
+import dev.usher.error.ErrorReason;
 import dev.usher.replica.statemachine.ContentEtag;
-import java.util.HexFormat;
-import dev.usher.seats.proto.Rebooking;
-import dev.usher.seats.proto.SeatShare;
 import dev.usher.replica.statemachine.StateDigest;
+import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.price.TicketPrice;
-import dev.usher.error.ErrorReason;
-import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.OrderPart;
 import dev.usher.seats.proto.OrderTerms;
+import dev.usher.seats.proto.Rebooking;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.RefusalDetail;
 import dev.usher.seats.proto.SeriesPriceRecord;
@@ -23,6 +21,7 @@ import java.math.BigInteger;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -171,7 +170,7 @@ public final class Subscriptions {
             .filter(BookingStatus::hasTickets)
             .toList();
     // Only such a change makes a booking that has both a series and an origin.
-    
+
     var changedEvents =
         all.stream()
             .filter(each -> each.getCounter().hasOrigin())
@@ -217,7 +216,6 @@ public final class Subscriptions {
     return incomplete(hold.getSeriesId(), "is ordered as it was held, with all its dates");
   }
 
-
   /**
    * What the dates of one subscription have in common: they were reserved together, or one user has
    * bought them. Empty for any other booking.
@@ -262,5 +260,4 @@ public final class Subscriptions {
         .setMessage(ContentEtag.mismatch("The subscription"))
         .build();
   }
-
 }

@@ -1,12 +1,12 @@
 package dev.usher.seats.counter;
 
-import dev.usher.seats.booking.Subscriptions;
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.CounterView;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Reservations;
+import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.core.BookingTable;
 import dev.usher.seats.core.Bookkeeper;
 import dev.usher.seats.core.EventTable;
@@ -31,6 +31,7 @@ import dev.usher.seats.proto.Done;
 import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.MoneyMovement;
+import dev.usher.seats.proto.OrderPart;
 import dev.usher.seats.proto.PayBooking;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatResult;
@@ -177,7 +178,8 @@ final class CounterHandler implements CounterView {
       long index, long timeMs, CommitBooking order, HoldRecord hold, SellTickets command) {
     var lines =
         command.getFreeReason().isEmpty()
-            ? Subscriptions.linesOf(OrderPart.newBuilder().addAllShares(command.getSharesList()).build(), hold)
+            ? Subscriptions.linesOf(
+                OrderPart.newBuilder().addAllShares(command.getSharesList()).build(), hold)
             : hold.getLinesList().stream().map(CounterMoney::givenAway).toList();
     var booking =
         BookingTable.newRecord(index, timeMs, order)

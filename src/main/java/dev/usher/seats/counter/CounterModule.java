@@ -1,6 +1,5 @@
 package dev.usher.seats.counter;
 
-import dev.usher.seats.proto.CreateHold;
 import dev.usher.seats.CounterView;
 import dev.usher.seats.catalog.EventUpdateHandler;
 import dev.usher.seats.core.EntryHandlers;
@@ -8,12 +7,17 @@ import dev.usher.seats.core.EntryHandlers.Stage;
 import dev.usher.seats.core.SeatCore;
 import dev.usher.seats.hold.HoldHandler;
 import dev.usher.seats.outbox.MailTables;
+import dev.usher.seats.proto.CreateHold;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatCommand.CommandCase;
 import dev.usher.seats.sale.BookingRejections;
 
 /** Sales, reservations, invoices and payouts at the counter. */
-public record CounterModule(CounterView counter, TillMoney till, ReservationHandler reservations, EntryHandlers.Handler<CreateHold> holdSeats) {
+public record CounterModule(
+    CounterView counter,
+    TillMoney till,
+    ReservationHandler reservations,
+    EntryHandlers.Handler<CreateHold> holdSeats) {
   public static CounterModule declare(
       SeatCore core,
       EntryHandlers on,

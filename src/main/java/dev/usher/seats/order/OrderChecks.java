@@ -60,7 +60,8 @@ final class OrderChecks {
     return areDistinct(
             terms.getPartsList(),
             part ->
-                part.getReservation() || part.hasRebooking() ? Exchanges.name(part.getBooking())
+                part.getReservation() || part.hasRebooking()
+                    ? Exchanges.name(part.getBooking())
                     : part.getBooking().getEventId(),
             Orders.MAX_PARTS)
         && areDistinct(terms.getGiftsList(), GiftRecord::getVoucherId, Orders.MAX_GIFTS)

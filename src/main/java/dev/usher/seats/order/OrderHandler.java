@@ -176,7 +176,11 @@ record OrderHandler(
 
   SeatResult pay(long index, long timeMs, String id, PayOrderAtCounter command) {
     var order =
-        orders.find(id).filter(found -> !found.terms().getStaffUserId().isEmpty()).filter(found -> !Orders.isRebooking(found.terms())).orElse(null);
+        orders
+            .find(id)
+            .filter(found -> !found.terms().getStaffUserId().isEmpty())
+            .filter(found -> !Orders.isRebooking(found.terms()))
+            .orElse(null);
     if (order == null) {
       return notFound(id);
     }

@@ -1,8 +1,6 @@
 package dev.usher.seats.order;
 
 import dev.usher.seats.ExchangeView;
-import dev.usher.seats.hold.HoldModule;
-import dev.usher.seats.refund.RefundModule;
 import dev.usher.seats.OrderView;
 import dev.usher.seats.RestoreView;
 import dev.usher.seats.core.EntryHandlers;
@@ -10,13 +8,13 @@ import dev.usher.seats.core.SeatCommandChecks;
 import dev.usher.seats.core.SeatCore;
 import dev.usher.seats.core.SeatResults;
 import dev.usher.seats.counter.CounterModule;
-import dev.usher.seats.hold.HoldHandler;
+import dev.usher.seats.hold.HoldModule;
 import dev.usher.seats.outbox.MailTables;
 import dev.usher.seats.proto.OrderCommand;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatCommand.CommandCase;
 import dev.usher.seats.proto.SeatResult;
-import dev.usher.seats.refund.EventCancellationHandler;
+import dev.usher.seats.refund.RefundModule;
 import dev.usher.seats.sale.SaleModule;
 
 /** Orders and vouchers (docs/internals/orders.md). */
@@ -24,7 +22,10 @@ public record OrderModule(OrderView view) {
   public static OrderModule declare(
       SeatCore core,
       EntryHandlers on,
-      HoldModule hold, SaleModule sale, RefundModule refunds, ExchangeView exchanges,
+      HoldModule hold,
+      SaleModule sale,
+      RefundModule refunds,
+      ExchangeView exchanges,
       CounterModule counter,
       MailTables mail,
       RestoreView restores) {
@@ -45,7 +46,10 @@ public record OrderModule(OrderView view) {
                 (index, timeMs, command) ->
                     SeatCommandChecks.ids("order_id", command.getOrderId())
                         .map(SeatResults::refused)
-                        .orElseGet(() -> apply(index, timeMs, command, orders, locks, reserved, rebookings))));
+                        .orElseGet(
+                            () ->
+                                apply(
+                                    index, timeMs, command, orders, locks, reserved, rebookings))));
     on.command(
         CommandCase.ISSUE_VOUCHERS,
         SeatCommand::getIssueVouchers,
@@ -70,7 +74,8 @@ public record OrderModule(OrderView view) {
       OrderCommand command,
       OrderHandler orders,
       HoldLockHandler locks,
-      ReservationLockHandler reserved, RebookingHandler rebookings) {
+      ReservationLockHandler reserved,
+      RebookingHandler rebookings) {
     var id = command.getOrderId();
     if (command.getLock().getPart().hasRebooking()) {
       return rebookings.lock(index, timeMs, command.getLock());

@@ -29,7 +29,8 @@ record OrderReader(
     OrderTable orders,
     VoucherTable vouchers,
     HoldLockHandler holds,
-    ReservationLockHandler reserved, RebookingHandler rebookings,
+    ReservationLockHandler reserved,
+    RebookingHandler rebookings,
     SeriesTable series)
     implements OrderView {
   @Override

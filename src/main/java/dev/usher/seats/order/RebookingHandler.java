@@ -1,39 +1,39 @@
 package dev.usher.seats.order;
 
-import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.ExchangeView;
+import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Orders;
+import dev.usher.seats.booking.Reservations;
+import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.core.Bookkeeper;
+import dev.usher.seats.core.SeatCommandChecks;
+import dev.usher.seats.core.SeatCore;
+import dev.usher.seats.core.SeatResults;
 import dev.usher.seats.counter.CounterModule;
+import dev.usher.seats.hold.HoldModule;
+import dev.usher.seats.ledger.TicketLines;
+import dev.usher.seats.outbox.MailRules;
+import dev.usher.seats.outbox.MailTables;
+import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CreateHold;
 import dev.usher.seats.proto.EndHoldLock;
 import dev.usher.seats.proto.ExchangeCommand;
-import dev.usher.seats.refund.ExchangeLocks;
-import dev.usher.seats.ExchangeView;
-import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.proto.HoldLock;
-import dev.usher.seats.hold.HoldModule;
 import dev.usher.seats.proto.LedgerRecord;
-import java.util.List;
-import dev.usher.seats.outbox.MailRules;
-import dev.usher.seats.outbox.MailTables;
 import dev.usher.seats.proto.MoneyMovement;
-import java.util.Optional;
-import dev.usher.seats.proto.OrderPart;
-import dev.usher.seats.booking.Orders;
-import dev.usher.seats.proto.Rebooking;
-import dev.usher.seats.refund.RefundModule;
-import dev.usher.seats.proto.Refusal;
-import dev.usher.seats.booking.Reservations;
-import dev.usher.seats.proto.SeatCommand;
-import dev.usher.seats.core.SeatCommandChecks;
-import dev.usher.seats.core.SeatCore;
-import dev.usher.seats.proto.SeatResult;
-import dev.usher.seats.core.SeatResults;
-import dev.usher.seats.proto.StaffAction;
-import dev.usher.seats.booking.Subscriptions;
-import dev.usher.seats.proto.TicketLine;
-import dev.usher.seats.ledger.TicketLines;
-import dev.usher.seats.proto.UnblockSeats;
 import dev.usher.seats.proto.MoneyMovement.Method;
+import dev.usher.seats.proto.OrderPart;
+import dev.usher.seats.proto.Rebooking;
+import dev.usher.seats.proto.Refusal;
+import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.proto.SeatResult;
+import dev.usher.seats.proto.StaffAction;
+import dev.usher.seats.proto.TicketLine;
+import dev.usher.seats.proto.UnblockSeats;
+import dev.usher.seats.refund.ExchangeLocks;
+import dev.usher.seats.refund.RefundModule;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Changes one date of a subscription for the order that changes them all (G24). The lock sets the
@@ -297,7 +297,9 @@ record RebookingHandler(
     return core.books().sell(index, timeMs, draft, payments.getMoneyList(), sale);
   }
 
-  /** A shift that was closed since the lock keeps its sums, and lists this money after its count. */
+  /**
+   * A shift that was closed since the lock keeps its sums, and lists this money after its count.
+   */
   private List<MoneyMovement> takeSurcharge(Rebooking change, LedgerRecord.Builder sale) {
     var shift = change.getShift();
     var shifts = counter.till().shifts();

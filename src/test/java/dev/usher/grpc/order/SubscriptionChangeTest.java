@@ -5,11 +5,33 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.counter.v1.Shift;
+import dev.usher.api.order.v1.ListSubscribersResponse;
 import dev.usher.api.order.v1.Order;
+import dev.usher.api.order.v1.Subscription;
+import dev.usher.api.order.v1.SubscriptionChange;
+import dev.usher.api.payment.v1.ReconcilePaymentsResponse;
+import dev.usher.booking.recovery.OrderRecovery;
+import dev.usher.grpc.testing.ApiScene;
+import dev.usher.grpc.testing.EdgeFixture;
+import dev.usher.grpc.testing.Interruption;
+import dev.usher.mail.outbox.TestOutbox;
+import dev.usher.mail.transport.Mail;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A subscription has Lear and Tosca. Its shares are 32 and 16 in the stalls, 24 and 12 in the circle,
- * and 12 and 12 for a child. Lear alone costs 40 and 32, and its second night 70.
+ * A subscription has Lear and Tosca. Its shares are 32 and 16 in the stalls, 24 and 12 in the
+ * circle, and 12 and 12 for a child. Lear alone costs 40 and 32, and its second night 70.
  */
 class SubscriptionChangeTest {
   @AutoClose private static final EdgeFixture edge = new EdgeFixture();
@@ -74,7 +96,8 @@ class SubscriptionChangeTest {
             Order.class,
             "clerk",
             "HoldSeries",
-            "name: 'series/s$n' at_counter: true choices { %s }".formatted(seats("$lear", "a-1 a-2")));
+            "name: 'series/s$n' at_counter: true choices { %s }"
+                .formatted(seats("$lear", "a-1 a-2")));
     var order =
         "items { holds: ['%s', '%s'] } customer { email: 'ann-$n@example.org' } request_id: 'o$n' "
             .formatted(held.getParts(0).getHold(), held.getParts(1).getHold());
@@ -83,7 +106,9 @@ class SubscriptionChangeTest {
         way.equals("cash")
             ? scene.field("clerk", "SellOrder parts.booking", order + "$cash")
             : scene.field(
-                "clerk", "ReserveOrder reservations.booking.name", order + "pay_by_time { $soon }"));
+                "clerk",
+                "ReserveOrder reservations.booking.name",
+                order + "pay_by_time { $soon }"));
     outbox.send();
     edge.inbox.take(scene.fill("ann-$n@example.org"));
   }
@@ -161,7 +186,10 @@ class SubscriptionChangeTest {
 
       var sums =
           scene.call(
-              SubscriptionChange.class, "clerk", "ChangeSubscription", request + " validate_only: true");
+              SubscriptionChange.class,
+              "clerk",
+              "ChangeSubscription",
+              request + " validate_only: true");
       assertThat(scene.reason("clerk", "ChangeSubscription", request))
           .isEqualTo(paid > 0 ? "EXCHANGE_UNPAID" : "");
       if (paid > 0) {
@@ -179,7 +207,8 @@ class SubscriptionChangeTest {
           .isEqualTo(paid < 0);
       if (way.equals("cash")) {
         var shift =
-            scene.call(Shift.class, "clerk", "CloseShift", "name: '$shift' counted_cash { $euros }");
+            scene.call(
+                Shift.class, "clerk", "CloseShift", "name: '$shift' counted_cash { $euros }");
         assertThat(shift.getExpectedCash()).isEqualTo(eur(10_600 + Math.max(0, 100 * paid)));
       }
     }
@@ -194,14 +223,19 @@ class SubscriptionChangeTest {
           subscribe(way);
 
           step.breakOffAndRepeat(
-              edge.groups(), () -> scene.reason("clerk", "ChangeSubscription", change("a-2 b-1", "")));
+              edge.groups(),
+              () -> scene.reason("clerk", "ChangeSubscription", change("a-2 b-1", "")));
 
           assertThat(dates()).containsExactly("a-2=32 b-1=24", "a-2=16 b-1=12");
           for (int i = 0; i < 2; i++) {
             scene.call("clerk", "DeclineSubscription", "name: '$date' request_id: 'd$n'");
           }
           assertThat(dates()).isEmpty();
-          assertThat(mails()).last().extracting(Mail::subject).asString().contains("is cancelled");
+          // A mail waits a while for a refund that has broken off.
+          edge.groups().forEach(group -> group.advanceTime(Duration.ofMinutes(1)));
+          assertThat(mails())
+              .filteredOn(mail -> mail.subject().endsWith("is cancelled"))
+              .hasSize(1);
           assertThat(mails()).hasSizeLessThanOrEqualTo(2);
         });
     assertBooksAgree();
@@ -256,7 +290,8 @@ class SubscriptionChangeTest {
                   List.of("a-1=32 a-2=32", "a-1=16 a-2=16"),
                   List.of("a-2=32 a-3=32", "a-2=16 a-3=16"));
           assertThat(mails()).hasSize(dates.getFirst().startsWith("a-1") ? 0 : 1);
-          assertThat(scene.reason("clerk", "DeclineSubscription", "name: '$date' request_id: 'd$n'"))
+          assertThat(
+                  scene.reason("clerk", "DeclineSubscription", "name: '$date' request_id: 'd$n'"))
               .isEmpty();
         });
   }
@@ -291,7 +326,8 @@ class SubscriptionChangeTest {
 
     assertThat(scene.reason("clerk", "UpdateReservation", change("b-1 b-2", "")))
         .isEqualTo("SUBSCRIPTION_INCOMPLETE");
-    assertThat(scene.reason("clerk", "UpdateReservation", change("a-3 a-4", "").replace("c$n", "e$n")))
+    assertThat(
+            scene.reason("clerk", "UpdateReservation", change("a-3 a-4", "").replace("c$n", "e$n")))
         .isEmpty();
   }
 
@@ -305,7 +341,8 @@ class SubscriptionChangeTest {
     assertThat(dates()).containsExactly("b-1=24 b-2=24");
     assertThat(
             scene
-                .call(ListSubscribersResponse.class, "clerk", "ListSubscribers", "name: 'series/s$n'")
+                .call(
+                    ListSubscribersResponse.class, "clerk", "ListSubscribers", "name: 'series/s$n'")
                 .getSubscribers(0)
                 .getSeatIdsList())
         .containsExactly("hall-b-1", "hall-b-2");
