@@ -13,7 +13,6 @@ import { useLoaded } from '../shared/store.js';
 import { clock, dateRange, isFree, language, money, shortDate, translated, w } from '../shared/words.js';
 import { keepPages } from './offline-pages.js';
 import { counterWords, describeMoney } from './payment-status.js';
-import { ReceiptBuyer } from './receipt-buyer.js';
 import { refundWords } from './refund-status.js';
 import { t } from './ticket-words.js';
 
@@ -147,7 +146,7 @@ export function Receipts({ copy: { booking, event }, source, isLive }) {
         )}
       </ul>
       ${isLive && html`<${PdfButton} source=${source} look="link">${t.downloadReceipts}<//>`}
-      ${isLive && html`<${ReceiptBuyer} source=${source} />`}
+      ${isLive && html`<${Lazy} module="receipt-buyer.js" component="ReceiptBuyer" props=${{ source }} />`}
     </section>`;
 }
 

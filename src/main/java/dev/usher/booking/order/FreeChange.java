@@ -7,10 +7,12 @@ import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.EventRecord;
 import dev.usher.seats.proto.SeatShare;
+import dev.usher.seats.proto.SeriesRecord;
 import dev.usher.seats.proto.TicketLine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * A subscriber changes to another night of the same production for nothing: a new ticket costs what
@@ -26,13 +28,21 @@ public final class FreeChange {
 
   /**
    * @param lines those that the old booking gives
-   * @param switchedOff {@link Subscriptions#withoutFreeChange}
+   * @param switchedOff from {@link #switchedOff}
    */
   public FreeChange(
       BookingRecord old, List<TicketLine> lines, Set<String> switchedOff, SeatGroupView view) {
     var event = view.event(old.getEventId()).orElseThrow().row();
     boolean applies = applies(old, event, switchedOff);
     unused = new ArrayList<>(applies ? tickets(old.getEventId(), lines, view) : List.of());
+  }
+
+  /** The ids of the series that have switched the free change off. Reads the first group. */
+  public static Set<String> switchedOff(SeatGroupView view) {
+    return view.orders().allSeries().stream()
+        .filter(SeriesRecord::getNoFreeChange)
+        .map(SeriesRecord::getSeriesId)
+        .collect(Collectors.toSet());
   }
 
   /** Tickets whose series is deleted or unknown keep the free change. */

@@ -162,7 +162,7 @@ public final class OrderQuote {
   }
 
   private Optional<Refusal> readSwitches(SeatGroupView view) {
-    withoutFreeChange = Subscriptions.withoutFreeChange(view);
+    withoutFreeChange = FreeChange.switchedOff(view);
     return Optional.empty();
   }
 

@@ -16,6 +16,7 @@ import dev.usher.auth.link.LinkSigner;
 import dev.usher.booking.BookingCoordinator;
 import dev.usher.booking.BookingOrder;
 import dev.usher.booking.ResourceIds;
+import dev.usher.booking.order.FreeChange;
 import dev.usher.error.ErrorReason;
 import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
@@ -324,7 +325,7 @@ public final class BookingRpcHandler {
             .filter(each -> each.getUser().equals(caller) || each.getReceived() || isStaff(call))
             .orElseThrow(() -> ApiErrors.notFound(in.getName()));
     if (booking.getReturnTerms().getFreeChange()
-        && call.readStale(BookingName.ORDERS, Subscriptions::withoutFreeChange)
+        && call.readStale(BookingName.ORDERS, FreeChange::switchedOff)
             .contains(Subscriptions.seriesOf(found.record().orElseThrow()))) {
       booking =
           booking.toBuilder()

@@ -9,7 +9,6 @@ import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Reservations;
-import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.ChangeReservation;
 import dev.usher.seats.proto.SeatCommand;
@@ -65,7 +64,7 @@ record ReservationMove(BookingRecord old, ChangeReservation change, CallContext 
       throw ApiErrors.refusal(quote.getRefusal());
     }
     var hold = quote.getDone().getHold();
-    var switchedOff = call.read(BookingName.ORDERS, Subscriptions::withoutFreeChange);
+    var switchedOff = call.read(BookingName.ORDERS, FreeChange::switchedOff);
     var change =
         call.readStale(
             old.getEventId(),

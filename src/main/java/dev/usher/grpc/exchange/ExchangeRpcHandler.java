@@ -210,7 +210,7 @@ public record ExchangeRpcHandler(
       String eventId,
       ExchangePrice price,
       CallContext call) {
-    var switchedOff = call.read(BookingName.ORDERS, Subscriptions::withoutFreeChange);
+    var switchedOff = call.read(BookingName.ORDERS, FreeChange::switchedOff);
     var change =
         call.readStale(old.getEventId(), view -> new FreeChange(old, given, switchedOff, view));
     var wanted = call.readStale(eventId, view -> FreeChange.tickets(eventId, price.lines(), view));

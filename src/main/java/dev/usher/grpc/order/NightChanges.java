@@ -29,7 +29,6 @@ import dev.usher.seats.SeatGroupView.Seat;
 import dev.usher.seats.SeatOffers;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.ScannedTickets;
-import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.event.EventRows;
 import dev.usher.seats.price.TicketPrice;
@@ -76,7 +75,7 @@ record NightChanges(
 
   private Old read(String name, CallContext owner) {
     var ids = ResourceNames.parseEventResource(name, "bookings", "name", owner.fields());
-    var switchedOff = owner.read(BookingName.ORDERS, Subscriptions::withoutFreeChange);
+    var switchedOff = owner.read(BookingName.ORDERS, FreeChange::switchedOff);
     return owner
         .read(
             ids.eventId(),

@@ -6,6 +6,7 @@ import static dev.usher.environment.Waiting.awaitOrElse;
 import dev.usher.api.order.v1.Order;
 import dev.usher.auth.Role;
 import dev.usher.booking.order.Basket;
+import dev.usher.booking.order.FreeChange;
 import dev.usher.booking.order.OrderQuote;
 import dev.usher.booking.order.OrderSaga;
 import dev.usher.booking.tender.SeatSteps;
@@ -133,7 +134,7 @@ record OrderReads(VoucherLookup vouchers, InstantSource clock) {
       throw ApiErrors.refusal(priced.getRefusal());
     }
     var quote = read(call, mapper -> mapper.quote(priced.getTerms(), priced.getCurrency()));
-    var switchedOff = call.readStale(BookingName.ORDERS, Subscriptions::withoutFreeChange);
+    var switchedOff = call.readStale(BookingName.ORDERS, FreeChange::switchedOff);
     for (int i = 0; i < quote.getPartsCount(); i++) {
       var part = priced.getTerms().getParts(i);
       var eventId = part.getBooking().getEventId();

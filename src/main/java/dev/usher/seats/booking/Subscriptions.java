@@ -3,7 +3,6 @@ package dev.usher.seats.booking;
 import dev.usher.error.ErrorReason;
 import dev.usher.replica.statemachine.ContentEtag;
 import dev.usher.replica.statemachine.StateDigest;
-import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.price.TicketPrice;
 import dev.usher.seats.proto.BookingRecord;
@@ -24,7 +23,6 @@ import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -110,14 +108,6 @@ public final class Subscriptions {
         .filter(id -> !id.isEmpty())
         .findFirst()
         .orElse(booking.getSeriesId());
-  }
-
-  /** The ids of the series that have switched the free change off. Reads the first group. */
-  public static Set<String> withoutFreeChange(SeatGroupView view) {
-    return view.orders().allSeries().stream()
-        .filter(SeriesRecord::getNoFreeChange)
-        .map(SeriesRecord::getSeriesId)
-        .collect(Collectors.toSet());
   }
 
   /** The lines of a part's booking. Those of a subscription have their share, and no fee. */

@@ -137,6 +137,7 @@ public final class ApiScene {
         edge.publishNextMonth(get("$eventId"), 10);
         yield "events/" + get("$eventId");
       }
+      case "$otherEvent" -> new ApiScene(edge).get("$event");
       case "$mailedToken" -> mailedToken(get("$email"), "/account/");
       case "$invitationToken" -> mailedToken(fill("waits-$n@example.org"), "/waitlist#join");
       case "$consentToken" -> mailedToken(get("$email"), "/newsletter/");
