@@ -295,6 +295,8 @@ replies:
   refund_owed: "Ihnen stehen {total} zu, die nicht auf dem Weg Ihrer Zahlung zurückgehen können; bitte fragen Sie die Theaterkasse."
   refund_offer: "Auf der Seite von {number} im Shop können Sie stattdessen einen Gutschein wählen."
   refund_settled: "{total} wurden zurückgezahlt."
+  refund_off_invoice: "{total} wurden von Ihrer Rechnung abgezogen."
+  refund_withheld: "Die Theaterkasse prüft eine frühere Erstattung Ihrer Bestellung und schreibt Ihnen dann zu den {total}."
   state_exchanged_online: "umgetauscht in Bestellung {numbers}"
   pay_later: "Hier bezahlen Sie gleich beim Buchen, und ich kann Plätze nur einige Minuten freihalten. Ob Sie reservieren und später zahlen können, weiß die Theaterkasse."
   if_cancelled: "Wird eine Veranstaltung abgesagt, werden ihre Buchungen voll erstattet, ohne dass jemand danach fragen muss."

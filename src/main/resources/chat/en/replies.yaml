@@ -295,6 +295,8 @@ replies:
   refund_owed: "We owe you {total}, which cannot go back the way you paid; please ask the people at the box office."
   refund_offer: "You can also take it as a voucher, on the page of {number} in the shop."
   refund_settled: "{total} has been paid back."
+  refund_off_invoice: "{total} has been taken off your invoice."
+  refund_withheld: "The box office is checking an earlier refund of your order, and will then write to you about {total}."
   state_exchanged_online: "exchanged for order {numbers}"
   pay_later: "Here you pay when you book, and I can hold seats for a few minutes only. To reserve seats and pay later, please ask the box office."
   if_cancelled: "If an event is cancelled, its bookings are refunded in full, without anybody having to ask."

@@ -2,17 +2,18 @@ package dev.usher.document;
 
 import static dev.usher.document.BookingPapers.join;
 
-import dev.usher.directory.HouseSettings;
 import dev.usher.directory.proto.ReceiptBuyer;
 import dev.usher.document.receipt.ReceiptParties;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.GiftRecord;
 import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.OrderPart;
 import dev.usher.ticket.BookingName;
@@ -28,11 +29,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 
 /**
  * What the mail and the confirmation of an order both say.
  *
  * @param zone the house's
+ * @param buyer whom its invoice names; has empty fields for nobody
  * @param parts by start, without codes. One that has no booking has the lines of its locked hold,
  *     or none
  */
@@ -41,6 +44,7 @@ public record OrderPapers(
     Wording words,
     ZoneId zone,
     String bankAccount,
+    ReceiptBuyer buyer,
     StoredOrder order,
     List<BookingPapers> parts) {
   /** A part with more only has their number. */
@@ -52,7 +56,7 @@ public record OrderPapers(
   /** Reads the parts one after the other, and linearizably. */
   public static CompletionStage<OrderPapers> read(
       StoredOrder order,
-      HouseSettings settings,
+      ReceiptParties parties,
       String language,
       PapersReader reader,
       SeatGroups seats,
@@ -66,7 +70,7 @@ public record OrderPapers(
               .thenCompose(before -> group.read(view -> find(view, order, part), timeout))
               .thenAccept(stored -> stored.ifPresent(found::add));
     }
-    var parties = new ReceiptParties(settings, ReceiptBuyer.getDefaultInstance());
+    var settings = parties.house();
     return reads.thenCombine(
         reader.letterhead(settings),
         (all, house) -> {
@@ -80,6 +84,7 @@ public record OrderPapers(
               house.wordsFor(language),
               settings.zone(reader.clusterZone()),
               settings.current().getBankAccount(),
+              parties.buyer(),
               order,
               parts);
         });
@@ -106,12 +111,16 @@ public record OrderPapers(
     return BookingNumber.of(BookingName.ORDERS, order.id());
   }
 
+  public boolean isInvoice() {
+    return Invoices.has(order.record());
+  }
+
   public String title() {
-    return words.say("order", number());
+    return words.say(isInvoice() ? "order.invoice" : "order", number());
   }
 
   public String fileName() {
-    return words.say("file.order", number()) + ".pdf";
+    return words.say(isInvoice() ? "file.invoice" : "file.order", number()) + ".pdf";
   }
 
   public String money(long minor) {
@@ -140,8 +149,15 @@ public record OrderPapers(
                 ? ""
                 : words.count("reservation.seats", booking.getLinesCount()),
             money(booking.getTotalMinor()),
-            Orders.isPart(booking) ? words.say("booking") + " " + part.number() : ""),
+            Orders.isPart(booking) ? words.say("booking") + " " + part.number() : "",
+            isInvoice() ? receipts(part) : ""),
         seats.size() > MAX_LISTED_SEATS ? "" : String.join("\n", seats));
+  }
+
+  private String receipts(BookingPapers part) {
+    return part.receipts().stream()
+        .map(each -> words.say(each.isCreditNote() ? "credit-note" : "receipt", each.number()))
+        .collect(Collectors.joining(" · "));
   }
 
   /** Why the buyer has fewer tickets than were ordered; otherwise empty. */
@@ -192,6 +208,20 @@ public record OrderPapers(
     if (order.isOpen()) {
       sums.add(sum("order.due", Orders.moneyMinor(terms)));
     }
+    long credited =
+        isInvoice()
+            ? Orders.totalMinor(terms) - Invoices.charged(order.record())
+            : terms.getDonationCreditedMinor()
+                + terms.getGiftsList().stream().mapToLong(GiftRecord::getCreditedMinor).sum();
+    if (credited > 0) {
+      sums.add(sum("order.credited", credited));
+    }
+    if (isInvoice()) {
+      if (Invoices.paidBack(order.record()) > 0) {
+        sums.add(sum("refund", Invoices.paidBack(order.record())));
+      }
+      sums.add(sum("order.due", Invoices.open(order.record())));
+    }
     return sums;
   }
 
@@ -222,6 +252,24 @@ public record OrderPapers(
       case METHOD_VOUCHER -> words.say("paid.voucher");
       case METHOD_OTHER, METHOD_ELSEWHERE, METHOD_UNSPECIFIED, UNRECOGNIZED -> words.say("paid");
     };
+  }
+
+  /** What is left to pay of the order's invoice; empty without one. */
+  public String invoiceRequest() {
+    return isInvoice() ? invoiceRequest(words, order.record(), zone, number(), bankAccount) : "";
+  }
+
+  /** The same for the invoice of any booking or order. */
+  public static String invoiceRequest(
+      Wording words, BookingRecord debtor, ZoneId zone, String reference, String bankAccount) {
+    long open = Invoices.open(debtor);
+    var due = words.date(Instant.ofEpochMilli(Invoices.dueMs(debtor)).atZone(zone));
+    return open == 0
+        ? words.say("invoice.settled", reference)
+        : join(
+            " ",
+            words.say("invoice.open", words.money(open, debtor.getCurrency()), due),
+            bankAccount.isEmpty() ? "" : words.say("invoice.to", reference, bankAccount));
   }
 
   /** For an open order: how much to pay, by when, and where. */

@@ -121,6 +121,14 @@ public enum ClusterFeature {
   ONE_CONTACT(ClusterVersion.V8),
   /** A report of theft ends links in the system group, and a reservation knows when it closed. */
   ENDED_LINKS(ClusterVersion.V8),
+  /** A donation, a part of a gift voucher and a fee alone can be credited. */
+  ORDER_CREDITS(ClusterVersion.V8),
+  /** Any payment that staff have recorded can be taken back, and an order can have an invoice. */
+  OPEN_AMOUNTS(ClusterVersion.V8),
+  /** A kind of ticket is corrected however the ticket was paid, but not in a subscription. */
+  KINDS_OF_ALL_SALES(ClusterVersion.V8),
+  /** Finance says what a refund at the provider was for, if the order has bought several things. */
+  EXPLAINED_REFUNDS(ClusterVersion.V8),
   /** Any booking can have several payments, not only one of the counter. */
   PAYMENT_ROWS(ClusterVersion.V6);
 

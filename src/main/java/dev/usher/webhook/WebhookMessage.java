@@ -34,7 +34,14 @@ public record WebhookMessage(String id, String body) {
 
   private static final List<String> TYPES_OF_ORDERS =
       List.of(
-          "order", "delivery", "voucher", "voucher_payout", "voucher_taken_back", "code_replaced");
+          "order",
+          "delivery",
+          "voucher",
+          "voucher_payout",
+          "voucher_taken_back",
+          "code_replaced",
+          "donation_credit",
+          "refund_explained");
 
   /** Whether an endpoint gets the record. */
   public static boolean isWanted(WebhookState endpoint, LedgerRecord record) {

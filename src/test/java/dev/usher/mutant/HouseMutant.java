@@ -45,7 +45,7 @@ enum HouseMutant {
       "seats.state.CounterPromoTest"),
   A_CORRECTION_CHANGES_A_CLOSED_SHIFT(
       "seats/counter/CorrectionHandler",
-      "!shifts.isOpen(shift)",
+      "!shifts.isOpen(shift.get())",
       "shift.getClosed()",
       "seats.state.CorrectionHandlerTest#afterTheCloseItChangesTheBooksAndNoShift"),
   THE_FEE_IS_KEPT_AFTER_A_MOVE(

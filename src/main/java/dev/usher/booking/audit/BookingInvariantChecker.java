@@ -366,7 +366,10 @@ public final class BookingInvariantChecker {
     var state =
         switch (reversal.getState()) {
           case STATE_REFUND_PENDING -> "a refund is pending at the provider";
-          case STATE_REFUND_SUCCEEDED -> "refunded at the provider, but not cancelled";
+          case STATE_REFUND_SUCCEEDED ->
+              reversal.getUnexplainedMinor() > 0
+                  ? "refunded at the provider, but not explained"
+                  : "refunded at the provider, but not cancelled";
           case STATE_REFUND_FAILED -> "a refund made at the provider has failed";
           case STATE_DISPUTE_OPEN -> "the payment is disputed";
           case STATE_DISPUTE_LOST -> "a dispute was lost";

@@ -4,6 +4,7 @@ import dev.usher.booking.audit.BookingInvariantChecker.Difference;
 import dev.usher.booking.audit.BookingInvariantChecker.Promise;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.proto.BookingRecord;
@@ -37,7 +38,7 @@ public final class OrderInvariantChecker {
     for (var order : bookings.stream().filter(Orders::isPaid).toList()) {
       var name = Orders.name(order.getBookingId());
       long total = Orders.totalMinor(order.getOrder());
-      if (total != BookingPayments.taken(order)) {
+      if (!Invoices.has(order) && total != BookingPayments.taken(order)) {
         differences.add(
             new Difference(
                 Promise.ORDERS_ADD_UP,

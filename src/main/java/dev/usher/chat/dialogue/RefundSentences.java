@@ -37,6 +37,8 @@ record RefundSentences(ReplyFormatter formatter) {
           case COUNTER -> ReplyId.REFUND_AT_COUNTER;
           case OWED -> ReplyId.REFUND_OWED;
           case SETTLED -> ReplyId.REFUND_SETTLED;
+          case UNPAID -> ReplyId.REFUND_OFF_INVOICE;
+          case WITHHELD -> ReplyId.REFUND_WITHHELD;
           case ORDER, OLD_TICKETS ->
               share.isMade() ? ReplyId.REFUND_MADE : ReplyId.REFUND_UNDER_WAY;
         };

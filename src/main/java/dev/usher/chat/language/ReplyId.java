@@ -311,6 +311,8 @@ public enum ReplyId {
   REFUND_OWED("total"),
   REFUND_OFFER("number"),
   REFUND_SETTLED("total"),
+  REFUND_OFF_INVOICE("total"),
+  REFUND_WITHHELD("total"),
   STATE_EXCHANGED_ONLINE("numbers"),
 
   RECEIPT,

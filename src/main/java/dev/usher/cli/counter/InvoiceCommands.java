@@ -123,8 +123,12 @@ public final class InvoiceCommands {
       for (var each : found) {
         var booking = each.getBooking();
         table.row(
-            booking.getReceipts(0).getNumber(),
-            each.getBuyerDisplayName(),
+            booking.getReceiptsCount() == 0
+                ? booking.getNumber()
+                : booking.getReceipts(0).getNumber(),
+            each.getBuyerDisplayName().isEmpty()
+                ? each.getCustomerDisplayName()
+                : each.getBuyerDisplayName(),
             Amounts.text(booking.getCounter().getPaymentDue()),
             clock.text(booking.getCounter().getInvoiceDueTime(), booking.getName())
                 + (each.getOverdue() ? ", overdue" : ""),
@@ -136,7 +140,7 @@ public final class InvoiceCommands {
 
   @Command(
       name = "record",
-      header = "Record a bank transfer for a booking.",
+      header = "Record a bank transfer for a booking or an order.",
       footer = {
         "",
         "Example:",

@@ -14,12 +14,19 @@ import java.io.IOException;
 record OrderPages(TextPages pages) {
   void draw(OrderPapers papers) throws IOException {
     boolean isOpen = papers.order().isOpen();
-    pages.begin(papers.house(), papers.title());
+    var buyer = papers.buyer();
+    pages.begin(
+        papers.house(),
+        papers.isInvoice()
+            ? BookingPapers.join("\n", buyer.getDisplayName(), buyer.getPostalAddress())
+            : "",
+        papers.title());
     pages.write(papers.date(), PLAIN, 14);
-    if (isOpen) {
-      pages.write(papers.paymentRequest(), STRONG, 4);
+    if (isOpen || papers.isInvoice()) {
+      pages.write(isOpen ? papers.paymentRequest() : papers.invoiceRequest(), STRONG, 4);
     }
-    pages.write(papers.words().say(isOpen ? "order.open.note" : "order.note"), SMALL, 14);
+    var note = papers.isInvoice() ? "order.invoice.note" : "order.note";
+    pages.write(papers.words().say(isOpen ? "order.open.note" : note), SMALL, 14);
     for (var part : papers.parts()) {
       pages.write(part.event().getDisplayName(), STRONG, 2);
       pages.write(BookingPapers.join("\n", papers.describe(part), papers.loss(part)), PLAIN, 14);

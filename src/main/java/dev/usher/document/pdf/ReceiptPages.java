@@ -17,6 +17,7 @@ import dev.usher.document.pdf.PdfPrinter.Paper;
 import dev.usher.document.pdf.PdfSheet.Box;
 import dev.usher.document.pdf.PdfSheet.Style;
 import dev.usher.document.receipt.ReceiptDocument;
+import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.proto.TaxedAmount;
 import dev.usher.ticket.BookingName;
@@ -186,7 +187,12 @@ final class ReceiptPages {
       row(text, "", money(payment.getAmountMinor()), PLAIN);
     }
     if (receipt.refundMinor() > 0) {
-      row(words.say("refund"), "", money(receipt.refundMinor()), PLAIN);
+      var key = Orders.isPart(papers.booking()) ? "receipt.to-order" : "refund";
+      row(words.say(key), "", money(receipt.refundMinor()), PLAIN);
+    }
+    long open = Invoices.open(papers.booking());
+    if (open > 0 && !receipt.isInvoice() && !receipt.payments().isEmpty()) {
+      row(words.say("receipt.unpaid"), "", money(open), STRONG);
     }
   }
 

@@ -120,6 +120,8 @@ public final class LedgerSums {
   /** Whether a record has a price or money, unlike a redemption or a change of an event. */
   public static boolean counts(LedgerRecord record) {
     return record.getMoneyCount() > 0
+        || record.getDonationMinor() != 0
+        || record.getUnpaidChangeMinor() != 0
         || record.getLinesList().stream().anyMatch(LedgerLine::hasTicket);
   }
 

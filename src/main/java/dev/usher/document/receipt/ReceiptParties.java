@@ -3,6 +3,8 @@ package dev.usher.document.receipt;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.HouseSettings;
 import dev.usher.directory.proto.ReceiptBuyer;
+import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.proto.BookingRecord;
 
 /**
  * What the directory knows about the receipts of one booking.
@@ -14,5 +16,12 @@ public record ReceiptParties(HouseSettings house, ReceiptBuyer buyer) {
     return new ReceiptParties(
         view.house(),
         view.receiptBuyer(eventId, bookingId).orElse(ReceiptBuyer.getDefaultInstance()));
+  }
+
+  /** An order's invoice names the buyer of its first part. */
+  public static ReceiptParties of(AccountDirectoryView view, BookingRecord booking) {
+    var parts = booking.getOrder().getPartsList();
+    var named = parts.isEmpty() ? Exchanges.refOf(booking) : parts.getFirst().getBooking();
+    return of(view, named.getEventId(), named.getBookingId());
   }
 }

@@ -352,6 +352,8 @@ public final class BookingProtoMapper {
         .setPayer(Exchanges.name(Exchanges.refOf(share.payer())))
         .setWayToPay(share.payer().getWayToPay())
         .setSpentVoucher(share.destination() == RefundTrail.Destination.SPENT_VOUCHER)
+        .setOffInvoice(share.destination() == RefundTrail.Destination.UNPAID)
+        .setWithheld(share.destination() == RefundTrail.Destination.WITHHELD)
         .build();
   }
 

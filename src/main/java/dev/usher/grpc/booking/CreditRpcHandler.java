@@ -99,6 +99,13 @@ public final class CreditRpcHandler {
             .setBookingId(name.id())
             .setStaff(staff(call, reason))
             .addAllSeatIds(parseSeats(in.getSeatsList(), name.eventId(), call.fields()));
+    if (in.getFeeOnly() || in.getExplainsRefund()) {
+      ApiErrors.requireSupported(ClusterFeature.ORDER_CREDITS.isOn(call.seats().all()));
+      command.setFeeOnly(in.getFeeOnly()).setExplains(in.getExplainsRefund());
+    }
+    if (in.getFeeOnly() && in.hasAmount()) {
+      call.fields().add("amount", "give either amount or fee_only");
+    }
     if (in.hasAmount()) {
       var amount = MoneyCodec.parse(in.getAmount(), "amount", call.fields());
       amount.ifPresent(each -> command.setAmountMinor(each.minor()).setCurrency(each.currency()));

@@ -9,22 +9,23 @@ import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.account.BookingAccess;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
+import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.proto.OrderTerms;
 import dev.usher.ticket.BookingName;
-import java.util.Optional;
 
-/** Adds to the only booking of an order what else that order has. */
+/** Says in a part whether its order is paid, and in an only part what else that order has. */
 final class SoleOrders {
   private SoleOrders() {}
 
   /** Never fails: tickets open without their order. */
   static Booking add(Booking booking, CallContext call) {
     var order = BookingName.parse(booking.getOrder());
-    if (order.isEmpty() || !reachesOrder(booking, order.get().bookingId(), call)) {
+    if (order.isEmpty()) {
       return booking;
     }
-    var currency = booking.getTotal().getCurrencyCode();
+    boolean isReached = reachesOrder(booking, order.get().bookingId(), call);
     var read =
         call.seats()
             .groupOf(BookingName.ORDERS)
@@ -32,12 +33,19 @@ final class SoleOrders {
                 view ->
                     view.orders()
                         .find(order.get().bookingId())
-                        .filter(found -> Orders.solePart(found.terms()).isPresent())
-                        .map(found -> describe(found.terms(), currency, view)),
+                        .map(found -> withOrder(booking, found, isReached, view))
+                        .orElse(booking),
                 call.timeout().dividedBy(4));
-    return awaitOrElse(read, Optional.<SoleOrder>empty())
-        .map(sole -> booking.toBuilder().setSoleOrder(sole).build())
-        .orElse(booking);
+    return awaitOrElse(read, booking);
+  }
+
+  private static Booking withOrder(
+      Booking part, StoredOrder order, boolean isReached, SeatGroupView view) {
+    var shown = part.toBuilder().setOrderUnpaid(Invoices.open(order.record()) > 0);
+    if (isReached && Orders.solePart(order.terms()).isPresent()) {
+      shown.setSoleOrder(describe(order.terms(), order.record().getCurrency(), view));
+    }
+    return shown.build();
   }
 
   private static boolean reachesOrder(Booking part, String orderId, CallContext call) {
@@ -49,7 +57,7 @@ final class SoleOrders {
   private static SoleOrder describe(OrderTerms terms, String currency, SeatGroupView view) {
     var sole =
         SoleOrder.newBuilder()
-            .setDonation(MoneyCodec.toProto(terms.getDonationMinor(), currency))
+            .setDonation(MoneyCodec.toProto(Orders.donationMinor(terms), currency))
             .setGiftCount(terms.getGiftsCount());
     for (var payment : Orders.byVoucher(terms)) {
       var voucher = view.orders().voucher(payment.getReference()).orElseThrow().record();

@@ -3,10 +3,13 @@ package dev.usher.grpc.counter;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.counter.v1.RecordBankTransferRequest;
 import dev.usher.error.ViolationCode;
+import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.booking.BookingProtoMapper;
+import dev.usher.replica.ClusterFeature;
+import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.RecordBankTransfer;
@@ -26,7 +29,10 @@ final class BankTransferRpcHandler {
     switch (in.getKind()) {
       case KIND_RECEIVED -> command.setRecordBankTransfer(transfer);
       case KIND_CORRECTION ->
-          command.setRecordBankTransfer(transfer.setAmountMinor(-transfer.getAmountMinor()));
+          command.setRecordBankTransfer(
+              transfer
+                  .setAmountMinor(-transfer.getAmountMinor())
+                  .setInvoiceDays(hasOpenAmounts(call) ? Invoices.DEFAULT_DAYS : 0));
       case KIND_PAID_BACK -> command.setRecordPayout(payout(transfer));
       case KIND_UNSPECIFIED, UNRECOGNIZED ->
           call.fields().add("kind", "is required", ViolationCode.REQUIRED);
@@ -38,11 +44,10 @@ final class BankTransferRpcHandler {
 
   private static RecordBankTransfer.Builder parse(RecordBankTransferRequest in, CallContext call) {
     var name = ResourceNames.parseBookingOrOrder(in.getName(), "name", call.fields());
-    if (Orders.isOrder(name.eventId())
-        && in.getKind() != RecordBankTransferRequest.Kind.KIND_PAID_BACK) {
-      call.fields()
-          .add("kind", "must be KIND_PAID_BACK for an order; PayOrder records its payment");
-    }
+    ApiErrors.requireSupported(
+        !Orders.isOrder(name.eventId())
+            || in.getKind() == RecordBankTransferRequest.Kind.KIND_PAID_BACK
+            || hasOpenAmounts(call));
     var amount =
         MoneyCodec.parse(in.getAmount(), "amount", call.fields()).map(MoneyCodec.Amount::minor);
     if (amount.equals(Optional.of(0L))) {
@@ -59,6 +64,10 @@ final class BankTransferRpcHandler {
             call.fields()
                 .optionalName("reference", in.getReference(), TillPayment.MAX_REFERENCE_LENGTH))
         .setExpected(TillPayment.expected(in.getExpectedTotal(), call.fields()));
+  }
+
+  static boolean hasOpenAmounts(CallContext call) {
+    return ClusterFeature.OPEN_AMOUNTS.isOn(call.seats().all());
   }
 
   private static RecordPayout.Builder payout(RecordBankTransfer.Builder transfer) {

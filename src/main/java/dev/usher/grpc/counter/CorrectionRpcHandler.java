@@ -3,12 +3,15 @@ package dev.usher.grpc.counter;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.counter.v1.CorrectKindRequest;
 import dev.usher.api.counter.v1.CorrectMethodRequest;
+import dev.usher.auth.Role;
 import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.booking.BookingProtoMapper;
+import dev.usher.grpc.ledger.ShiftName;
 import dev.usher.seats.SeatLimits;
+import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.price.TicketPrice;
 import dev.usher.seats.proto.CorrectKind;
 import dev.usher.seats.proto.CorrectMethod;
@@ -19,18 +22,47 @@ import dev.usher.seats.proto.SeatCommand;
 record CorrectionRpcHandler(CounterLog log) {
   /** Finance may call it too, so the booking has no ticket codes. */
   Booking method(CorrectMethodRequest in, CallContext call) {
-    var right = TillPayment.parseWithoutShift(in.getTender(), call.fields());
+
     var command =
         CorrectMethod.newBuilder()
             .setCorrection(
                 withCause(parseName(in.getName(), call), in.getReason(), in.getRequestId(), call))
             .setNumber(in.getNumber())
             .setPayout(in.getPayout())
-            .addAllPayments(right.payments())
-            .setCurrency(right.cashPart().currency());
+            .setWithTransfers(
+                call.has(Role.FINANCE) && BankTransferRpcHandler.hasOpenAmounts(call));
+    if (in.hasExpectedTotal() && BankTransferRpcHandler.hasOpenAmounts(call)) {
+      command.setExpected(TillPayment.expected(in.getExpectedTotal(), call.fields()));
+    }
+    if (in.getNotPaid() || in.hasBankTransfer()) {
+      withoutTill(in, command, call);
+    } else {
+      var right = TillPayment.parseWithoutShift(in.getTender(), call.fields());
+      command.addAllPayments(right.payments()).setCurrency(right.cashPart().currency());
+    }
+    if (!in.getShift().isEmpty() && command.getWithTransfers()) {
+      command.setShift(
+          ShiftName.refOf(ShiftName.parse(in.getShift(), "shift", call.fields()).find(call)));
+    }
     call.check();
     var done = call.propose("", SeatCommand.newBuilder().setCorrectMethod(command).build());
     return BookingProtoMapper.booking(done.getBooking()).orElseThrow();
+  }
+
+  private static void withoutTill(
+      CorrectMethodRequest in, CorrectMethod.Builder command, CallContext call) {
+    ApiErrors.requireSupported(BankTransferRpcHandler.hasOpenAmounts(call));
+    if (in.hasTender() || (in.getNotPaid() && in.hasBankTransfer())) {
+      call.fields().add("tender", "give one of tender, bank_transfer and not_paid");
+    }
+    if (in.getNotPaid() && in.getPayout()) {
+      call.fields().add("not_paid", "is only for a payment");
+    }
+    if (in.getNotPaid()) {
+      command.setInvoiceDays(Invoices.DEFAULT_DAYS);
+    } else {
+      command.addPayments(TillPayment.transfer(in.getBankTransfer().getReference(), call));
+    }
   }
 
   Booking kind(CorrectKindRequest in, CallContext call) {

@@ -12,16 +12,18 @@ import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.OpenOrder;
+import dev.usher.ticket.BookingName;
 import java.util.Optional;
 
 /**
  * The {@link InvoiceTerms} of a request. The buyer is stored before the sale, so that no copy of
  * the invoice lacks them. That of a refused sale is erased with a guest who has bought nothing.
  */
-record NewInvoice(ReceiptBuyer buyer, int days) {
-  private static final int DEFAULT_DAYS = 14;
+public record NewInvoice(ReceiptBuyer buyer, int days) {
 
-  static NewInvoice parse(InvoiceTerms in, String eventId, String bookingId, CallContext call) {
+  public static NewInvoice parse(
+      InvoiceTerms in, String eventId, String bookingId, CallContext call) {
     requireSupported(call);
     if (in.getDays() < 0 || in.getDays() > Invoices.MAX_DAYS) {
       call.fields()
@@ -37,7 +39,7 @@ record NewInvoice(ReceiptBuyer buyer, int days) {
             "invoice.", in.getBuyerDisplayName(), in.getBuyerPostalAddress(), call.fields());
     return new NewInvoice(
         buyer.setEventId(eventId).setBookingId(bookingId).build(),
-        in.getDays() == 0 ? DEFAULT_DAYS : in.getDays());
+        in.getDays() == 0 ? Invoices.DEFAULT_DAYS : in.getDays());
   }
 
   static void requireSupported(CallContext call) {
@@ -50,6 +52,22 @@ record NewInvoice(ReceiptBuyer buyer, int days) {
   void prepareSale(String userId, CallContext call) {
     if (booking(call).isEmpty()) {
       nameBuyer(userId, call);
+    }
+  }
+
+  /** Names the buyer on the receipts of an order's parts, where its invoice finds the name too. */
+  public void prepareOrder(String orderId, OpenOrder order, CallContext call) {
+    if (call.read(BookingName.ORDERS, view -> view.booking(BookingName.ORDERS, orderId))
+        .isPresent()) {
+      return;
+    }
+    for (var part : order.getTerms().getPartsList()) {
+      var named =
+          buyer.toBuilder()
+              .setEventId(part.getBooking().getEventId())
+              .setBookingId(part.getBooking().getBookingId());
+      new NewInvoice(named.build(), days)
+          .nameBuyer(order.getTerms().getNoCustomer() ? "" : order.getUserId(), call);
     }
   }
 

@@ -13,6 +13,7 @@ import dev.usher.api.counter.v1.RecordPayoutRequest;
 import dev.usher.api.counter.v1.Tender;
 import dev.usher.booking.ResourceIds;
 import dev.usher.directory.AccountDirectoryView;
+import dev.usher.document.receipt.ReceiptParties;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.Paginator;
@@ -41,7 +42,10 @@ record OpenBookingRpcHandler(CounterLog log, Clock clock) {
   private static final int MAX_PAGE_SIZE = 1000;
 
   Booking pay(PayBookingRequest in, CallContext call) {
-    var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", call.fields());
+    var name =
+        in.hasInvoice()
+            ? ResourceNames.parseEventResource(in.getName(), "bookings", "name", call.fields())
+            : ResourceNames.parseBookingOrOrder(in.getName(), "name", call.fields());
 
     var command = SeatCommand.newBuilder();
     PayBooking.Builder pay =
@@ -167,8 +171,7 @@ record OpenBookingRpcHandler(CounterLog log, Clock clock) {
         CounterBooking.newBuilder().setBooking(BookingProtoMapper.booking(booking).orElseThrow());
     view.contactOf(booking.getUserId(), booking.getEventId(), booking.getBookingId())
         .ifPresent(to -> message.setCustomerDisplayName(to.name()).setCustomerEmail(to.email()));
-    view.receiptBuyer(booking.getEventId(), booking.getBookingId())
-        .ifPresent(buyer -> message.setBuyerDisplayName(buyer.getDisplayName()));
+    message.setBuyerDisplayName(ReceiptParties.of(view, booking).buyer().getDisplayName());
     return message.setOverdue(Invoices.isOverdue(booking, clock.millis())).build();
   }
 }

@@ -2,7 +2,10 @@ package dev.usher.grpc.counter;
 
 import com.google.type.Money;
 import dev.usher.api.counter.v1.Tender;
+import dev.usher.auth.Role;
+import dev.usher.error.ErrorReason;
 import dev.usher.error.ViolationCode;
+import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.Violations;
@@ -11,6 +14,7 @@ import dev.usher.seats.proto.ExpectedAmount;
 import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.ShiftRef;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The {@link Tender} of a request.
@@ -36,6 +40,28 @@ public record TillPayment(MoneyMovement money, MoneyCodec.Amount cashPart, Shift
     }
     return new TillPayment(
         parseMethod(tender, violations), parseCashPart(tender, violations), new ShiftName("", 0));
+  }
+
+  /** The {@code bank_transfer} of a request, without an amount. Only finance records one. */
+  public static MoneyMovement transfer(String reference, CallContext call) {
+    var text =
+        call.fields().optionalName("bank_transfer.reference", reference, MAX_REFERENCE_LENGTH);
+    requireRole(Role.FINANCE, call);
+    return MoneyMovement.newBuilder()
+        .setMethod(MoneyMovement.Method.METHOD_BANK_TRANSFER)
+        .setReference(text)
+        .build();
+  }
+
+  /** Checks the call's fields first. */
+  public static void requireRole(Role role, CallContext call) {
+    call.check();
+    if (!call.has(role)) {
+      throw ApiErrors.of(
+          ErrorReason.ROLE_REQUIRED,
+          "The box office takes money at a till, and finance records bank transfers.",
+          Map.of("roles", role.name()));
+    }
   }
 
   private static MoneyMovement parseMethod(Tender tender, Violations violations) {

@@ -219,9 +219,11 @@ record CustomerFiles(ReportSources sources, CustomerRpcHandler records) {
     for (var order : orders) {
       var currency = order.record().getCurrency();
       unpaid.merge(
-          currency, order.waitsAtCounter() ? Orders.moneyMinor(order.terms()) : 0, Long::sum);
+          currency,
+          order.waitsAtCounter() ? Orders.moneyMinor(order.terms()) : Invoices.open(order.record()),
+          Long::sum);
       owed.merge(currency, BookingMoney.due(order.record()), Long::sum);
-      donated.merge(currency, order.isPaid() ? order.terms().getDonationMinor() : 0, Long::sum);
+      donated.merge(currency, order.isPaid() ? Orders.donationMinor(order.terms()) : 0, Long::sum);
     }
     bill.extras()
         .forEach(extras -> unpaid.merge(extras.currency(), extras.totalMinor(), Long::sum));

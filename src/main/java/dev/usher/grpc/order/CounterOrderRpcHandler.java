@@ -29,6 +29,7 @@ import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.RpcRegistry;
 import dev.usher.grpc.counter.CounterCustomer;
+import dev.usher.grpc.counter.NewInvoice;
 import dev.usher.grpc.counter.ReservationFields;
 import dev.usher.grpc.counter.TillPayment;
 import dev.usher.replica.ClusterFeature;
@@ -178,11 +179,11 @@ public final class CounterOrderRpcHandler {
     var expected = TillPayment.expected(in.getExpectedMoney(), "expected_money", call.fields());
     long payByMs =
         in.hasPayByTime() ? ReservationFields.deadlineMs(in.getPayByTime(), call.fields()) : 0;
-    if (Stream.of(in.hasTender(), in.hasBankTransfer(), in.hasPayByTime())
+    if (Stream.of(in.hasTender(), in.hasBankTransfer(), in.hasInvoice(), in.hasPayByTime())
             .filter(has -> has)
             .count()
         != 1) {
-      call.fields().add("tender", "give one of tender, bank_transfer and pay_by_time");
+      call.fields().add("tender", "give one of tender, bank_transfer, invoice and pay_by_time");
     }
     if (in.hasPayByTime() && !items.reservations().isEmpty()) {
       call.fields().add("pay_by_time", "is not for reservations; UpdateBill extends them");
@@ -190,24 +191,57 @@ public final class CounterOrderRpcHandler {
     var withoutCodes =
         in.toBuilder().setItems(in.getItems().toBuilder().clearVoucherCodes()).build();
     ApiErrors.requireSupported(ClusterFeature.ORDERS.isOn(call.seats().all()));
-    if (!in.hasPayByTime()) {
+    var invoice = in.hasInvoice() ? parseInvoice(in, customer, call) : null;
+    if (invoice != null) {
+      payment.setInvoiceDays(invoice.days());
+    } else if (!in.hasPayByTime()) {
       addMoney(
           in.hasTender() ? in.getTender() : null,
           in.hasBankTransfer() ? in.getBankTransfer() : null,
           payment,
           call);
     } else {
-      TillOrTransfer.requireRole(Role.BOX_OFFICE, call);
+      TillPayment.requireRole(Role.BOX_OFFICE, call);
       requireBeforeStart(payByMs, items.wanted().getPartsList(), call);
     }
     var userId = customerOf(items, customer, call);
     var basket = items.resolve(userId, withoutCodes, expected, TTL, reads.vouchers(), call);
     var priced = reads.price(basket, call).toBuilder().setPayByMillis(payByMs).build();
+    if (invoice != null) {
+      // The extras of reservations are known only now.
+      refuseGifts(priced.getTerms().getGiftsCount(), "items.kept_extras", call);
+      invoice.prepareOrder(id, priced, call);
+    }
     var order = await(OrderReads.saga(call).begin(id, priced));
     if (!in.hasPayByTime()) {
       order = await(OrderReads.saga(call).payOrEnd(order, payment.build()));
     }
     return withGiftCodes(reads.outcome(order, call), call);
+  }
+
+  private static NewInvoice parseInvoice(
+      SellOrderRequest in, CounterCustomer customer, CallContext call) {
+    ApiErrors.requireSupported(ClusterFeature.OPEN_AMOUNTS.isOn(call.seats().all()));
+    var invoice = NewInvoice.parse(in.getInvoice(), "", "", call);
+    var items = in.getItems();
+    if (items.getReservationsCount() == 0 && items.getHoldsCount() == 0) {
+      call.fields().add("invoice", "needs tickets");
+    } else if (items.getReservationsCount() == 0 && customer.isNobody()) {
+      call.fields().add("customer", "is required for an invoice", ViolationCode.REQUIRED);
+    }
+    refuseGifts(items.getGiftsCount(), "items.gifts", call);
+    TillPayment.requireRole(Role.BOX_OFFICE, call);
+    return invoice;
+  }
+
+  private static void refuseGifts(int count, String field, CallContext call) {
+    if (count > 0) {
+      call.fields()
+          .add(
+              field,
+              "a gift voucher is not sold on invoice, since it could be spent before it is paid");
+    }
+    call.check();
   }
 
   private static List<SeatGroupView.Event> eventsByStart(List<OrderPart> parts, CallContext call) {

@@ -12,6 +12,7 @@ import dev.usher.directory.HouseSettings;
 import dev.usher.document.OrderPapers;
 import dev.usher.document.PapersReader;
 import dev.usher.document.VoucherPaper;
+import dev.usher.document.receipt.ReceiptParties;
 import dev.usher.error.ErrorReason;
 import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
@@ -66,9 +67,9 @@ public record OrderPdfRpcHandler(
           ErrorReason.TICKET_UNPAID, name + " is neither paid nor reserved.", Map.of("name", name));
     }
     var reader = reader(order.record().getUserId(), language, call);
+    var parties = call.readDirectory(view -> ReceiptParties.of(view, order.record()));
     return await(
-        OrderPapers.read(
-            order, reader.house(), reader.language(), papers, call.seats(), call.timeout()));
+        OrderPapers.read(order, parties, reader.language(), papers, call.seats(), call.timeout()));
   }
 
   private BookingPdf voucher(GetVoucherPdfRequest in, CallContext call) {

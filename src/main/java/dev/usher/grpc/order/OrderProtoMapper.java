@@ -105,10 +105,17 @@ public record OrderProtoMapper(
           .setAmount(money.apply(part.getAmountMinor()));
     }
     for (var gift : terms.getGiftsList()) {
-      message
-          .addGiftsBuilder()
-          .setAmount(money.apply(gift.getAmountMinor()))
-          .setReturned(gift.getReturned());
+      var shown =
+          message
+              .addGiftsBuilder()
+              .setAmount(money.apply(gift.getAmountMinor()))
+              .setReturned(gift.getReturned());
+      if (gift.getCreditedMinor() > 0) {
+        shown.setCredited(money.apply(gift.getCreditedMinor()));
+      }
+    }
+    if (terms.getDonationCreditedMinor() > 0) {
+      message.setDonationCredited(money.apply(terms.getDonationCreditedMinor()));
     }
     for (var payment : Orders.byVoucher(terms)) {
       var spent =
@@ -220,6 +227,16 @@ public record OrderProtoMapper(
     }
     if (paid.hasRefundPending()) {
       message.setRefundPending(paid.getRefundPending());
+    }
+    if (paid.getCounter().hasInvoiceDueTime()) {
+      message.setInvoiceDueTime(paid.getCounter().getInvoiceDueTime());
+    }
+    if (paid.getCounter().hasPaymentDue()) {
+      message.setPaymentDue(paid.getCounter().getPaymentDue());
+    }
+    if (BookingMoney.unexplained(record) > 0) {
+      message.setUnexplainedRefund(
+          MoneyCodec.toProto(BookingMoney.unexplained(record), record.getCurrency()));
     }
     long creditable =
         BookingMoney.creditable(record).stream().mapToLong(RefundRecord::getAmountMinor).sum();

@@ -6,6 +6,7 @@ import static dev.usher.environment.Waiting.awaitOrElse;
 import com.google.protobuf.Empty;
 import dev.usher.api.booking.v1.CreateBookingRequest;
 import dev.usher.api.order.v1.CancelOrderRequest;
+import dev.usher.api.order.v1.CounterOrderServiceGrpc;
 import dev.usher.api.order.v1.CreateOrderRequest;
 import dev.usher.api.order.v1.GetOrderRequest;
 import dev.usher.api.order.v1.ListOrdersResponse;
@@ -80,7 +81,8 @@ public final class OrderRpcHandler {
   }
 
   public void register(RpcRegistry rpcs) {
-    var vouchers = new OwnVoucherRpcHandler(bookings, reads, buyers.access(), environment);
+    var vouchers = new OwnVoucherRpcHandler(reads, buyers.access(), environment);
+    var credits = new OrderCreditRpcHandler(bookings, reads, environment);
     rpcs.unary(OrderServiceGrpc.getQuoteOrderMethod(), this::quote);
     rpcs.unary(OrderServiceGrpc.getCreateOrderMethod(), this::create);
     rpcs.unary(OrderServiceGrpc.getGetOrderMethod(), this::get);
@@ -89,7 +91,8 @@ public final class OrderRpcHandler {
     rpcs.unary(OrderServiceGrpc.getCheckVoucherMethod(), vouchers::check);
     rpcs.unary(OrderServiceGrpc.getListCreditMethod(), vouchers::listCredit);
     rpcs.unary(OrderServiceGrpc.getTakeCreditMethod(), vouchers::takeCredit);
-    rpcs.unary(OrderServiceGrpc.getReturnVoucherMethod(), vouchers::returnGift);
+    rpcs.unary(OrderServiceGrpc.getReturnVoucherMethod(), credits::returnGift);
+    rpcs.unary(CounterOrderServiceGrpc.getCreditOrderMethod(), credits::credit);
   }
 
   private Order get(GetOrderRequest in, CallContext call) {

@@ -5,11 +5,8 @@ import static dev.usher.environment.Waiting.await;
 import dev.usher.api.order.v1.CheckVoucherRequest;
 import dev.usher.api.order.v1.ListCreditRequest;
 import dev.usher.api.order.v1.ListCreditResponse;
-import dev.usher.api.order.v1.Order;
-import dev.usher.api.order.v1.ReturnVoucherRequest;
 import dev.usher.api.order.v1.TakeCreditRequest;
 import dev.usher.api.order.v1.Voucher;
-import dev.usher.booking.BookingCoordinator;
 import dev.usher.booking.tender.TicketTender;
 import dev.usher.environment.Environment;
 import dev.usher.grpc.ApiErrors;
@@ -18,10 +15,7 @@ import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.account.BookingAccess;
 import dev.usher.grpc.booking.CreditRpcHandler;
 import dev.usher.seats.booking.Exchanges;
-import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.booking.VoucherStatus;
-import dev.usher.seats.proto.OrderCommand;
-import dev.usher.seats.proto.ReturnGift;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.ticket.BookingName;
 import java.util.Comparator;
@@ -30,8 +24,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** What buyers do with vouchers, apart from buying and spending them. */
-record OwnVoucherRpcHandler(
-    BookingCoordinator bookings, OrderReads reads, BookingAccess access, Environment environment) {
+record OwnVoucherRpcHandler(OrderReads reads, BookingAccess access, Environment environment) {
   private static final int MAX_LISTED = 100;
 
   Voucher check(CheckVoucherRequest in, CallContext call) {
@@ -87,31 +80,5 @@ record OwnVoucherRpcHandler(
     return ApiErrors.readBack(
             () -> reads.read(call, mapper -> mapper.view().voucher(id).map(mapper::withCode)))
         .orElseThrow();
-  }
-
-  Order returnGift(ReturnVoucherRequest in, CallContext call) {
-    var id = ResourceNames.parse(in.getName(), "orders", "name", call.fields());
-    var command =
-        ReturnGift.newBuilder()
-            .setVoucherId(
-                ResourceNames.parse(in.getVoucher(), "vouchers", "voucher", call.fields()))
-            .setUserId(call.userId())
-            .setStaffUserId(OrderReads.isStaff(call) ? call.userId() : "");
-    if (call.isByLink() && isHidden(command.getVoucherId(), call)) {
-      throw ApiErrors.notFound(in.getVoucher());
-    }
-    var order =
-        await(OrderReads.saga(call).change(id, OrderCommand.newBuilder().setReturnGift(command)));
-    var refund = bookings.refund(order.record());
-    var refunded =
-        await(environment.orElseAfter(refund, call.timeout().dividedBy(2), order.record()));
-    return reads.finish(StoredOrder.ofSold(refunded), call);
-  }
-
-  /** Whether an earlier release has replaced the voucher's code, and left a stolen link alive. */
-  private static boolean isHidden(String voucherId, CallContext call) {
-    return call.read(BookingName.ORDERS, view -> view.orders().voucher(voucherId))
-        .filter(voucher -> voucher.record().getHiddenFromLinks())
-        .isPresent();
   }
 }

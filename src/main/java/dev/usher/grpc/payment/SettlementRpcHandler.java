@@ -82,7 +82,10 @@ public final class SettlementRpcHandler {
     for (var reversal : BookingMoney.open(booking)) {
       var kind = kind(reversal.getState());
       if (kind != Kind.KIND_UNSPECIFIED) {
-        found.add(message(booking, kind, reversal.getAmountMinor()));
+        found.add(
+            message(booking, kind, reversal.getAmountMinor()).toBuilder()
+                .setUnexplained(reversal.getUnexplainedMinor() > 0)
+                .build());
       }
     }
     return found;

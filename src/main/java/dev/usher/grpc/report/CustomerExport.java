@@ -18,6 +18,7 @@ import dev.usher.grpc.MoneyCodec;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.SeriesRecord;
@@ -176,11 +177,11 @@ record CustomerExport(ReportSources sources, long nowMs, CallContext call) {
     var donated = new TreeMap<String, Long>();
     orders.stream()
         .map(StoredOrder::ofSold)
-        .filter(order -> order.isPaid() && order.terms().getDonationMinor() > 0)
+        .filter(order -> order.isPaid() && Orders.donationMinor(order.terms()) > 0)
         .forEach(
             order ->
                 donated.merge(
-                    order.record().getCurrency(), order.terms().getDonationMinor(), Long::sum));
+                    order.record().getCurrency(), Orders.donationMinor(order.terms()), Long::sum));
     return new Purchases(
         userId, visits.toList(), seriesIds.toList(), donated, bookings.size() + orders.size());
   }

@@ -14,6 +14,7 @@ import dev.usher.grpc.order.OrderProtoMapper;
 import dev.usher.replica.Replica;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
+import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.ticket.BookingName;
@@ -119,9 +120,12 @@ public final class OrderSearch {
     terms
         .getSubscriptionsList()
         .forEach(each -> found.addSeriesDisplayNames(each.getDisplayName()));
-    return terms.getDonationMinor() == 0
+    if (Invoices.open(order.record()) > 0) {
+      found.setPaymentDue(MoneyCodec.toProto(Invoices.open(order.record()), currency));
+    }
+    return Orders.donationMinor(terms) == 0
         ? found
-        : found.setDonation(MoneyCodec.toProto(terms.getDonationMinor(), currency));
+        : found.setDonation(MoneyCodec.toProto(Orders.donationMinor(terms), currency));
   }
 
   private Replica<SeatGroupView> group() {

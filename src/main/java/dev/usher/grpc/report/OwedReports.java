@@ -117,7 +117,9 @@ final class OwedReports {
         .range(firstNumber, lastNumber)
         .filter(
             record ->
-                record.hasRefund() || record.getType() == LedgerRecord.Type.TYPE_INVOICE_PAYMENT)
+                record.hasRefund()
+                    || record.getType() == LedgerRecord.Type.TYPE_INVOICE_PAYMENT
+                    || record.getType() == LedgerRecord.Type.TYPE_METHOD_CORRECTION)
         .flatMap(
             record -> view.booking(record.getEvent().getEventId(), record.getBookingId()).stream())
         .forEach(bookings::add);

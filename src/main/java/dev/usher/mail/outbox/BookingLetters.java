@@ -7,6 +7,7 @@ import dev.usher.api.booking.v1.Booking.Status;
 import dev.usher.auth.link.BookingLink;
 import dev.usher.document.BookingPapers;
 import dev.usher.document.CalendarFile;
+import dev.usher.document.OrderPapers;
 import dev.usher.document.Wording;
 import dev.usher.document.pdf.PdfPrinter;
 import dev.usher.document.receipt.ReceiptDocument;
@@ -17,6 +18,7 @@ import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
+import dev.usher.seats.booking.RefundTrail;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.proto.ExchangeRecord;
@@ -123,7 +125,11 @@ final class BookingLetters {
 
   private Letter tickets() {
     var letter = begin("tickets").paragraph(words.count("tickets.text", papers.tickets().size()));
-    long paid = BookingPayments.taken(papers.booking());
+    // Only the mail of its order knows whether a part is paid.
+    var payer = refunds.trail().booking();
+    boolean mayBeUnpaid =
+        Orders.isPart(papers.booking()) && (!payer.hasOrder() || Invoices.open(payer) > 0);
+    long paid = mayBeUnpaid ? 0 : BookingPayments.taken(papers.booking());
     letter
         .paragraph(invoice())
         .button(words.say("tickets.button"), link)
@@ -286,7 +292,12 @@ final class BookingLetters {
   }
 
   private Letter refund(LedgerRecord credit) {
-    long refund = credit.getRefund().getAmountMinor();
+    long unpaid =
+        refunds.trail().of(credit).stream()
+            .filter(share -> share.destination() == RefundTrail.Destination.UNPAID)
+            .mapToLong(RefundTrail.Share::minor)
+            .sum();
+    long refund = credit.getRefund().getAmountMinor() - unpaid;
     var returned =
         credit.getLinesList().stream()
             .filter(line -> line.getCount() < 0)
@@ -294,7 +305,8 @@ final class BookingLetters {
             .map(papers::seatName)
             .collect(Collectors.joining("\n"));
     var withoutRefund = credit.getExchangeBooking().isEmpty() ? "returned" : "exchanged";
-    var withSeatsKept = refund == 0 && Invoices.has(papers.booking()) ? "lowered" : "refund";
+    var withSeatsKept =
+        refund == 0 && (unpaid > 0 || Invoices.has(papers.booking())) ? "lowered" : "refund";
     var letter = begin(refund == 0 && !returned.isEmpty() ? withoutRefund : withSeatsKept);
     if (!returned.isEmpty()) {
       withCalendar(letter);
@@ -399,18 +411,17 @@ final class BookingLetters {
 
   /** What is left to pay now; empty without an invoice. */
   private String invoice() {
-    long open = Invoices.open(papers.booking());
     return papers.receipts().stream()
-        .filter(ReceiptDocument::isInvoice)
+        .filter(any -> Invoices.has(papers.booking()))
         .findFirst()
         .map(
             invoice ->
-                open == 0
-                    ? words.say("invoice.settled", invoice.number())
-                    : words.say("invoice.open", papers.money(open), words.date(invoice.dueTime()))
-                        + " "
-                        + words.say(
-                            "invoice.to", invoice.number(), invoice.seller().getBankAccount()))
+                OrderPapers.invoiceRequest(
+                    words,
+                    papers.booking(),
+                    papers.zone(),
+                    invoice.number(),
+                    invoice.seller().getBankAccount()))
         .orElse("");
   }
 

@@ -73,7 +73,7 @@ final class OrderLetter {
   }
 
   Letter delivered(Goods goods) {
-    letter.paragraph(words.say("order.text"));
+    letter.paragraph(words.say("order.text")).paragraph(papers.invoiceRequest());
     for (var part : papers.parts()) {
       describe(part);
       if (Orders.isPart(part.booking())) {
@@ -92,11 +92,13 @@ final class OrderLetter {
   /** For an order of one part, after the letter of that booking: what else the order has. */
   Letter besides(Goods goods) {
     var terms = papers.order().terms();
-    boolean hasMore = terms.getDonationMinor() > 0 || terms.getGiftsCount() > 0;
+    boolean hasMore =
+        terms.getDonationMinor() > 0 || terms.getGiftsCount() > 0 || papers.isInvoice();
     if (hasMore || terms.getPrepaidCount() > 0 || terms.hasOldTickets()) {
       addSums(words.say("order.payment"));
     }
     if (hasMore) {
+      letter.paragraph(papers.invoiceRequest());
       attachConfirmation(); // the receipt has only the tickets
     }
     addExtras(goods);
@@ -125,7 +127,7 @@ final class OrderLetter {
           .paragraph(words.say("voucher.use", papers.house().shopUrl()))
           .note(words.say("order.gift.note", words.duration(Orders.GIFT_RETURN_PERIOD)));
     }
-    if (papers.order().terms().getDonationMinor() > 0) {
+    if (Orders.donationMinor(papers.order().terms()) > 0) {
       letter.paragraph(words.say("order.donation.thanks"));
     }
   }

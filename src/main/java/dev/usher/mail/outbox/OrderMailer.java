@@ -6,16 +6,19 @@ import dev.usher.auth.link.VoucherCodes;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.directory.HouseSettings;
+import dev.usher.directory.proto.ReceiptBuyer;
 import dev.usher.document.BookingPapers;
 import dev.usher.document.Letterhead;
 import dev.usher.document.OrderPapers;
 import dev.usher.document.PapersReader;
 import dev.usher.document.VoucherPaper;
 import dev.usher.document.WithdrawalText;
+import dev.usher.document.receipt.ReceiptParties;
 import dev.usher.mail.letter.Letter;
 import dev.usher.mail.outbox.JobMailer.Addressee;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
+import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.RefundTrail.Destination;
 import dev.usher.seats.booking.StoredOrder;
@@ -145,7 +148,8 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
     }
     var papers =
         mailer.await(
-            OrderPapers.read(order, settings(), to.language(), mailer.papers(), seats, TIMEOUT));
+            OrderPapers.read(
+                order, parties(order), to.language(), mailer.papers(), seats, TIMEOUT));
     var current = mailer.readAgain(to, job);
     if (current.isEmpty()) {
       return Optional::empty;
@@ -183,7 +187,8 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
     }
     var papers =
         mailer.await(
-            OrderPapers.read(order, settings(), to.language(), mailer.papers(), seats, TIMEOUT));
+            OrderPapers.read(
+                order, parties(order), to.language(), mailer.papers(), seats, TIMEOUT));
     var link = mailer.signer().bookingLink(to.user(), order.record()).pathAndFragment();
     return new OpenOrderLetters(papers, link)
         .write(job, readOwn(view -> view.mail().notice(job.getRevision())));
@@ -309,6 +314,14 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
 
   private Optional<StoredOrder> order() {
     return readOwn(view -> view.orders().find(job.getBookingId()));
+  }
+
+  /** Linearizable for an invoice, whose buyer was named a moment ago. */
+  private ReceiptParties parties(StoredOrder order) {
+    return Invoices.has(order.record())
+        ? mailer.await(
+            mailer.directory().read(view -> ReceiptParties.of(view, order.record()), TIMEOUT))
+        : new ReceiptParties(settings(), ReceiptBuyer.getDefaultInstance());
   }
 
   private HouseSettings settings() {

@@ -5,9 +5,11 @@ import dev.usher.document.VoucherPaper;
 import dev.usher.document.Wording;
 import dev.usher.document.pdf.PdfPrinter;
 import dev.usher.mail.letter.Letter;
+import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.RefundTrail;
+import dev.usher.seats.outbox.MailRules;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.ticket.BookingNumber;
 import java.util.Optional;
@@ -25,12 +27,34 @@ record RefundLetters(Letterhead house, Wording words, RefundParagraphs refunds) 
         : Optional.of(end(refunds.addTo(begin("owed"), words, shares)));
   }
 
-  /** For a payment that came too late, or a returned gift. */
+  /**
+   * For a payment that came too late, a credit of a gift or the donation, or an explained refund.
+   */
   Letter ofOrder(LedgerRecord record) {
-    return end(
-        record.getType() == LedgerRecord.Type.TYPE_LATE_PAYMENT
-            ? refunds.addTo(begin("late"), words, refunds.trail().all())
-            : refunds.addTo(begin("gift-returned"), words, record));
+    var trail = refunds.trail();
+    if (record.getType() == LedgerRecord.Type.TYPE_LATE_PAYMENT) {
+      return end(refunds.addTo(begin("late"), words, trail.all()));
+    }
+    long credited = CounterMoney.sum(record.getMoneyList()) - record.getDonationMinor();
+    var letter = begin(kindOf(record), credited).quote(record.getReason());
+    if (record.getExplainedMinor() == 0) {
+      return end(refunds.addTo(letter, words, trail.of(record, credited)));
+    }
+    letter.paragraph(words.say("explained.amount", money(record.getExplainedMinor())));
+    return end(refunds.addTo(letter, words, record));
+  }
+
+  private String kindOf(LedgerRecord record) {
+    var giftId = MailRules.voucherOf(record).orElse("");
+    return refunds.trail().booking().getOrder().getGiftsList().stream()
+        .filter(gift -> gift.getVoucherId().equals(giftId))
+        .map(gift -> gift.getReturned() ? "gift-returned" : "gift-lowered")
+        .findAny()
+        .orElse(record.getDonationMinor() < 0 ? "donation-lowered" : "explained");
+  }
+
+  private String money(long minor) {
+    return words.money(minor, refunds.trail().booking().getCurrency());
   }
 
   Letter credit(VoucherPaper voucher, PdfPrinter printer) {
@@ -40,6 +64,13 @@ record RefundLetters(Letterhead house, Wording words, RefundParagraphs refunds) 
   }
 
   private Letter begin(String kind) {
+    return begin(kind, 0);
+  }
+
+  /**
+   * @param minor for a text that names an amount
+   */
+  private Letter begin(String kind, long minor) {
     var booking = refunds.trail().booking();
     var known =
         Orders.solePart(booking.getOrder())
@@ -54,7 +85,9 @@ record RefundLetters(Letterhead house, Wording words, RefundParagraphs refunds) 
                 heading,
                 words.say(Orders.isOrder(known.getEventId()) ? "receipt.order" : "booking"),
                 BookingNumber.of(known.getEventId(), known.getBookingId()));
-    return new Letter(house, words, subject).heading(heading).paragraph(words.say(kind + ".text"));
+    return new Letter(house, words, subject)
+        .heading(heading)
+        .paragraph(words.say(kind + ".text", money(minor)));
   }
 
   private Letter end(Letter letter) {

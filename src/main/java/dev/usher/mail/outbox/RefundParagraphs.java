@@ -56,6 +56,8 @@ record RefundParagraphs(RefundTrail trail, Function<BookingRecord, Optional<Stri
           case OWED ->
               FailedRefunds.isForLowBalance(share.refund()) ? "refund.delayed" : "refund.owed";
           case SETTLED -> "refund.settled";
+          case UNPAID -> "refund.unpaid";
+          case WITHHELD -> "refund.withheld";
           case ORDER -> keyOfUnknown(share);
           case OLD_TICKETS -> "refund.exchange";
         };

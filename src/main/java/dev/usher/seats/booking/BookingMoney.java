@@ -36,7 +36,7 @@ public final class BookingMoney {
    */
   public static long value(BookingRecordOrBuilder booking) {
     if (booking.hasOrder()) {
-      return BookingStatus.hasTickets(booking) ? booking.getOrder().getDonationMinor() : 0;
+      return BookingStatus.hasTickets(booking) ? Orders.donationMinor(booking.getOrder()) : 0;
     }
     if (booking.getLinesCount() > 0) {
       return TicketLines.left(booking.getLinesList());
@@ -101,10 +101,19 @@ public final class BookingMoney {
    * credited.
    */
   public static long surplus(BookingRecordOrBuilder booking) {
+    long paidValue =
+        Invoices.has(booking)
+            ? value(booking) - Invoices.open(booking)
+            : Math.min(value(booking), booking.getCapturedMinor());
     return kept(booking)
         - sum(booking, State.STATE_REFUND_PENDING)
         - outstandingMinor(booking)
-        - Math.min(value(booking), booking.getCapturedMinor());
+        - paidValue;
+  }
+
+  /** What staff have refunded at the provider, and finance has yet to explain. */
+  public static long unexplained(BookingRecordOrBuilder order) {
+    return order.getReversalsList().stream().mapToLong(ReversalRecord::getUnexplainedMinor).sum();
   }
 
   /** The refunds that are still to be sent or paid out, or have failed. */
@@ -186,7 +195,8 @@ public final class BookingMoney {
   /**
    * The reversals that finance has to see: undecided ones, and until they are written off, lost
    * disputes and the refunds that staff made at the provider for a booking that keeps its seats,
-   * unless credits cover them. A failed refund of Usher's own is a pending settlement instead.
+   * unless credits cover them. An unexplained refund stays until it is explained. A failed refund
+   * of Usher's own is a pending settlement instead.
    */
   public static List<ReversalRecord> open(BookingRecordOrBuilder booking) {
     return booking.getReversalsList().stream()
@@ -195,7 +205,8 @@ public final class BookingMoney {
                 switch (reversal.getState()) {
                   case STATE_REFUND_PENDING, STATE_DISPUTE_OPEN -> true;
                   case STATE_REFUND_SUCCEEDED ->
-                      needsReview(booking, reversal) && surplus(booking) < 0;
+                      reversal.getUnexplainedMinor() > 0
+                          || (needsReview(booking, reversal) && surplus(booking) < 0);
                   case STATE_REFUND_FAILED -> needsReview(booking, reversal);
                   case STATE_DISPUTE_LOST -> !reversal.getReviewed();
                   case STATE_DISPUTE_WON, STATE_UNSPECIFIED, UNRECOGNIZED -> false;

@@ -176,7 +176,7 @@ public final class BookingPayments {
     long atTill =
         takenAtProvider(booking) == 0
             ? rest
-            : Math.min(rest, notRefunded(booking, CounterMoney::isAtTill));
+            : Math.clamp(notRefunded(booking, CounterMoney::isRecorded), 0, Math.max(0, rest));
     var till =
         of(booking).stream()
             .map(MoneyMovement::getMethod)

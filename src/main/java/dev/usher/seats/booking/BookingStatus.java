@@ -150,7 +150,9 @@ public record BookingStatus(
       case ACTION_PAY_OUT -> CounterMoney.payoutDue(booking) > 0;
       case ACTION_CORRECT_METHOD -> Corrections.allowsMethod(booking);
       case ACTION_CORRECT_KIND ->
-          !event.hasCancellation() && any(id -> Corrections.allowsKind(booking, id));
+          !event.hasCancellation()
+              && !Subscriptions.isDate(booking)
+              && any(id -> Corrections.allowsKind(booking, id));
       case ACTION_RESEND -> admits && any(this::isHeld);
       case ACTION_UNSPECIFIED, UNRECOGNIZED -> false;
     };

@@ -15,19 +15,16 @@ public final class Corrections {
 
   public static boolean allowsMethod(BookingRecord booking) {
     return hasRoom(booking)
-        && (BookingPayments.sum(booking, CounterMoney::isAtTill) > 0
+        && (BookingPayments.sum(booking, CounterMoney::isRecorded) > 0
             || !CounterMoney.payouts(booking).isEmpty());
   }
 
-  /** Only where the counter has all the money, and the ticket still has the price of its sale. */
+  /** Whether the ticket is valid, and has had no credit. */
   public static boolean allowsKind(BookingRecord booking, String seatId) {
     return hasRoom(booking)
         && booking.getState() == BookingRecord.State.STATE_CONFIRMED
-        && booking.hasCounter()
         && !booking.getCounter().getImported()
-        && !booking.getCounter().hasOrigin()
-        && !Orders.isPart(booking)
-        && BookingPayments.takenAtProvider(booking) == 0
+        && (isPlainSale(booking) || BookingStatus.hasRoomForRefund(booking))
         && !Exchanges.isLocked(booking, seatId)
         && booking.getLinesList().stream()
             .anyMatch(
@@ -35,5 +32,13 @@ public final class Corrections {
                     line.getSeatId().equals(seatId)
                         && !line.getReturned()
                         && line.getCreditedMinor() == 0);
+  }
+
+  /** Whether the counter has sold the booking by itself, and has all of its money. */
+  public static boolean isPlainSale(BookingRecord booking) {
+    return CounterMoney.isSoldAtCounter(booking)
+        && !booking.getCounter().hasOrigin()
+        && !Orders.isPart(booking)
+        && BookingPayments.takenAtProvider(booking) == 0;
   }
 }

@@ -30,6 +30,16 @@ public final class CounterMoney {
     return method == Method.METHOD_CASH || method == Method.METHOD_TERMINAL;
   }
 
+  /** Whether staff record such money by hand, and so can get it wrong. */
+  public static boolean isRecorded(Method method) {
+    return isAtTill(method) || method == Method.METHOD_BANK_TRANSFER;
+  }
+
+  /** Whether the counter has sold or reserved it, and not only corrected it. */
+  public static boolean isSoldAtCounter(BookingRecordOrBuilder booking) {
+    return booking.hasCounter() && !booking.getCounter().getOnline();
+  }
+
   public static long sum(List<MoneyMovement> money) {
     return money.stream().mapToLong(MoneyMovement::getAmountMinor).sum();
   }

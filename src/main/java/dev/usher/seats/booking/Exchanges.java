@@ -108,6 +108,7 @@ public final class Exchanges {
         .setRefundNumber(refund.getNumber())
         .setAmountMinor(refund.getAmountMinor())
         .setAsCredit(refund.getAsCredit())
+        .setExplains(refund.getExplains())
         .build();
   }
 

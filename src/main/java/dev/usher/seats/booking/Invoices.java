@@ -2,10 +2,15 @@ package dev.usher.seats.booking;
 
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecordOrBuilder;
+import dev.usher.seats.proto.RefundRecord;
 import java.time.Duration;
 
-/** An invoice is no payment: its booking is confirmed, and has taken less than it is worth. */
+/**
+ * An invoice is no payment: its booking or order is confirmed, and has taken less than it needs.
+ * Taking a recorded payment back opens an invoice too.
+ */
 public final class Invoices {
+  public static final int DEFAULT_DAYS = 14;
   public static final int MAX_DAYS = 365;
 
   /** Of one invoice, with corrections. One that pays the rest is taken beyond it. */
@@ -23,8 +28,23 @@ public final class Invoices {
   /** What is left to pay, in minor units; 0 without an invoice. */
   public static long open(BookingRecordOrBuilder booking) {
     return has(booking)
-        ? Math.max(0, BookingMoney.value(booking) - BookingPayments.taken(booking))
+        ? Math.max(0, charged(booking) + paidBack(booking) - BookingPayments.taken(booking))
         : 0;
+  }
+
+  /** What the buyer still has of the booking or order, with its gifts, parts and exchanges. */
+  public static long charged(BookingRecordOrBuilder booking) {
+    return BookingMoney.value(booking) + Orders.giftsMinor(booking) + Exchanges.carriedOut(booking);
+  }
+
+  /**
+   * The refunds that are made or owed. They are to be paid again if their payment is taken back.
+   */
+  public static long paidBack(BookingRecordOrBuilder booking) {
+    return booking.getRefundsList().stream()
+        .filter(refund -> refund.getState() != RefundRecord.State.STATE_REPLACED)
+        .mapToLong(RefundRecord::getAmountMinor)
+        .sum();
   }
 
   /** 0 without an invoice. */

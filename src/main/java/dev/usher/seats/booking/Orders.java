@@ -4,6 +4,7 @@ import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecordOrBuilder;
 import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.GiftRecord;
+import dev.usher.seats.proto.GiftRecordOrBuilder;
 import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.MoneyMovement.Method;
 import dev.usher.seats.proto.OrderPart;
@@ -85,6 +86,22 @@ public final class Orders {
         + terms.getDonationMinor();
   }
 
+  /** The donation, less what finance has credited. */
+  public static long donationMinor(OrderTermsOrBuilder terms) {
+    return terms.getDonationMinor() - terms.getDonationCreditedMinor();
+  }
+
+  /** What staff have not taken back of a gift, also if it is spent or returned. */
+  public static long giftMinor(GiftRecordOrBuilder gift) {
+    return gift.getAmountMinor() - gift.getCreditedMinor();
+  }
+
+  /** Whether a refund of the order's payment could be meant for more than one thing. */
+  public static boolean hasSeveralThings(OrderTermsOrBuilder terms) {
+    return terms.getPartsCount() + terms.getGiftsCount() + Long.signum(terms.getDonationMinor())
+        > 1;
+  }
+
   /** What old tickets and vouchers leave to pay. */
   public static long moneyMinor(OrderTermsOrBuilder terms) {
     return totalMinor(terms) - CounterMoney.sum(terms.getPrepaidList());
@@ -103,7 +120,7 @@ public final class Orders {
         ? 0
         : order.getOrder().getGiftsList().stream()
             .filter(gift -> !gift.getReturned())
-            .mapToLong(GiftRecord::getAmountMinor)
+            .mapToLong(Orders::giftMinor)
             .sum();
   }
 

@@ -37,6 +37,10 @@ public record RefundTrail(BookingRecord booking, Optional<RefundTrail> payer) {
     OWED,
     /** Staff or the buyer's bank have paid it. */
     SETTLED,
+    /** It has lowered what is left to pay of an invoice. */
+    UNPAID,
+    /** It waits until finance has said what a refund at the provider was for. */
+    WITHHELD,
     /** Not known yet. */
     ORDER,
     OLD_TICKETS
@@ -67,6 +71,7 @@ public record RefundTrail(BookingRecord booking, Optional<RefundTrail> payer) {
                     .anyMatch(spent -> spent.getReference().equals(refund.getVoucherId()))
                 ? Destination.SPENT_VOUCHER
                 : Destination.CREDIT;
+        case METHOD_OTHER -> ofRest(payer);
         default -> Destination.SETTLED;
       };
     }
@@ -85,6 +90,16 @@ public record RefundTrail(BookingRecord booking, Optional<RefundTrail> payer) {
     public boolean isCreditable() {
       return BookingMoney.creditable(payer).contains(refund);
     }
+  }
+
+  /** Where an amount has gone that no refund of the payer covers. */
+  private static Destination ofRest(BookingRecord payer) {
+    if (BookingMoney.unexplained(payer) > 0) {
+      return Destination.WITHHELD;
+    }
+    return Invoices.has(payer) && payer.getReversalsCount() == 0
+        ? Destination.UNPAID
+        : Destination.SETTLED;
   }
 
   /** Without its payers: what they have taken over counts as still due. */
@@ -137,6 +152,13 @@ public record RefundTrail(BookingRecord booking, Optional<RefundTrail> payer) {
   /** Of one of the booking's records, which names its last refund and the sum of all. */
   public List<Share> of(LedgerRecord record) {
     return upTo(record.getRefund().getNumber(), record.getRefund().getAmountMinor());
+  }
+
+  /** As {@link #of}, with the rest of the amount that the record has credited. */
+  public List<Share> of(LedgerRecord record, long creditedMinor) {
+    var shares = new ArrayList<>(of(record));
+    shares.addAll(spread(creditedMinor - record.getRefund().getAmountMinor(), none -> false));
+    return shares;
   }
 
   /** The newest refunds, as far as they add up to an amount. */
@@ -211,7 +233,8 @@ public record RefundTrail(BookingRecord booking, Optional<RefundTrail> payer) {
   }
 
   /**
-   * What these refunds do not cover was refunded by staff at the provider, or lost in a dispute.
+   * What these refunds do not cover was never paid, refunded by staff at the provider, or lost in a
+   * dispute.
    */
   private List<Share> spread(long minor, Predicate<RefundRecord> refunds) {
     var shares = new ArrayList<Share>();
@@ -223,11 +246,13 @@ public record RefundTrail(BookingRecord booking, Optional<RefundTrail> payer) {
       }
     }
     if (left > 0) {
-      boolean isLost = BookingMoney.has(booking, ReversalRecord.State.STATE_DISPUTE_LOST);
+      boolean isMade =
+          ofRest(booking) == Destination.SETTLED
+              && !BookingMoney.has(booking, ReversalRecord.State.STATE_DISPUTE_LOST);
       var rest =
           RefundRecord.newBuilder()
               .setMethod(Method.METHOD_OTHER)
-              .setState(isLost ? State.STATE_REPLACED : State.STATE_MADE);
+              .setState(isMade ? State.STATE_MADE : State.STATE_REPLACED);
       shares.add(new Share(booking, rest.build(), left));
     }
     return shares;

@@ -2,6 +2,7 @@ package dev.usher.seats.booking;
 
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRecordOrBuilder;
 import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.OrderPart;
 import dev.usher.seats.proto.OrderTerms;
@@ -39,6 +40,11 @@ public final class Subscriptions {
   /** The block in which a series keeps the seats of an earlier one's subscribers. */
   public static String renewalBlock(String seriesId) {
     return "Renewal " + seriesId;
+  }
+
+  /** Whether the booking is a date of a subscription, or was exchanged for one. */
+  public static boolean isDate(BookingRecordOrBuilder booking) {
+    return !booking.getSeriesId().isEmpty() || booking.getNoReturn();
   }
 
   public static int dateCount(SeriesRecord series) {

@@ -10,6 +10,7 @@ import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.Reservations;
+import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.core.SeatResourceName.ResourceKey;
 import dev.usher.seats.ledger.Ledger;
 import dev.usher.seats.ledger.TicketLines;
@@ -105,6 +106,13 @@ public final class Bookkeeper {
   public SeatResult withBookingOrOrder(
       ResourceKey key, Function<BookingRecord, SeatResult> command) {
     return bookings.find(key).map(this::upgraded).map(command).orElseGet(() -> notFound(key));
+  }
+
+  /** The same for a command about an invoice. */
+  public SeatResult withDebtor(ResourceKey key, Function<BookingRecord, SeatResult> command) {
+    return version.has(ClusterFeature.OPEN_AMOUNTS)
+        ? withBookingOrOrder(key, command)
+        : withBooking(key, command);
   }
 
   public static SeatResult notFound(ResourceKey key) {
@@ -293,9 +301,12 @@ public final class Bookkeeper {
     if (version.has(ClusterFeature.SALES_CHANNELS)
         && record.getLinesList().stream().anyMatch(LedgerLine::hasTicket)) {
       record
-          .setChannel(booking.hasCounter() ? Channel.CHANNEL_COUNTER : Channel.CHANNEL_ONLINE)
+          .setChannel(
+              CounterMoney.isSoldAtCounter(booking)
+                  ? Channel.CHANNEL_COUNTER
+                  : Channel.CHANNEL_ONLINE)
           // An exchange passes on only that the tickets cannot be returned.
-          .setSubscription(!booking.getSeriesId().isEmpty() || booking.getNoReturn());
+          .setSubscription(Subscriptions.isDate(booking));
     }
     if (!booking.getWayToPay().isEmpty()) {
       record.getMoneyBuilderList().stream()

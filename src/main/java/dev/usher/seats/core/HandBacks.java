@@ -1,8 +1,8 @@
 package dev.usher.seats.core;
 
+import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingStatus;
-import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.proto.AcceptHandBack;
@@ -25,27 +25,43 @@ public final class HandBacks {
         .addRefundNumbers(command.getRefundNumber())
         .setHandedBackMinor(exchange.getHandedBackMinor() + minor);
     int first = payer.getRefundsCount();
-    var record = makeDue(payer, timeMs, minor, command.getAsCredit());
+    var record = makeDue(payer, timeMs, minor, command.getAsCredit(), command.getExplains());
+    long withheld = command.getExplains() || BookingMoney.unexplained(payer) == 0 ? 0 : minor;
     if (payer.hasOrder() || Orders.isOrder(command.getNewBooking().getEventId())) {
-      payer.getRefundsBuilderList().stream()
-          .skip(first)
-          .forEach(
-              refund ->
-                  refund
-                      .setPartId(command.getNewBooking().getBookingId())
-                      .setPartRefundNumber(command.getRefundNumber()));
+      for (var refund : payer.getRefundsBuilderList().subList(first, payer.getRefundsCount())) {
+        if (refund.getPartId().isEmpty()) {
+          withheld -= named(refund, command).getAmountMinor();
+        }
+      }
+    }
+    if (withheld > 0) {
+      payer.getOrderBuilder().addWithheld(command.toBuilder().setAmountMinor(withheld));
     }
     return Bookkeeper.addMoney(
             record, payer.hasOrder() ? Method.METHOD_ORDER : Method.METHOD_EXCHANGE, minor, "")
         .setExchangeBooking(Exchanges.name(command.getNewBooking()));
   }
 
+  /** Says in a refund whose value it gives back. */
+  static RefundRecord.Builder named(RefundRecord.Builder refund, AcceptHandBack from) {
+    return refund
+        .setPartId(from.getNewBooking().getBookingId())
+        .setPartRefundNumber(from.getRefundNumber());
+  }
+
   /**
    * Adds the refunds for an amount that has come back, and returns the record without its money.
+   *
+   * @param explains whether staff have refunded the amount at the provider
    */
   public static LedgerRecord.Builder makeDue(
-      BookingRecord.Builder payer, long timeMs, long minor, boolean asCredit) {
+      BookingRecord.Builder payer, long timeMs, long minor, boolean asCredit, boolean explains) {
     var before = payer.build();
+    var record = Bookkeeper.record(LedgerRecord.Type.TYPE_HAND_BACK);
+    if (explains) {
+      record.setExplainedMinor(explain(payer, minor));
+      RefundRules.releaseWithheld(payer, timeMs);
+    }
     // It cannot be refused, so finance pays what the provider's page of refunds has no room for.
     boolean isFull =
         BookingPayments.takenAtProvider(before) > 0 && !BookingStatus.hasRoomForRefund(before);
@@ -60,15 +76,18 @@ public final class HandBacks {
     if (asCredit) {
       RefundRules.asCredit(payer, timeMs, before.getRefundsCount());
     }
-    var record = Bookkeeper.record(LedgerRecord.Type.TYPE_HAND_BACK);
-    for (var due :
-        payer.getRefundsList().subList(before.getRefundsCount(), payer.getRefundsCount())) {
-      var refund = record.getRefundBuilder();
-      refund
-          .setNumber(due.getNumber())
-          .setAmountMinor(refund.getAmountMinor() + due.getAmountMinor())
-          .setPayoutMinor(CounterMoney.payoutDue(payer) - CounterMoney.payoutDue(before));
-    }
+    RefundRules.describeNew(before, payer, record);
     return record;
+  }
+
+  /** Explains the oldest refunds first, and returns how much of the amount they have taken. */
+  private static long explain(BookingRecord.Builder order, long minor) {
+    long left = minor;
+    for (var reversal : order.getReversalsBuilderList()) {
+      long share = Math.min(left, reversal.getUnexplainedMinor());
+      reversal.setUnexplainedMinor(reversal.getUnexplainedMinor() - share);
+      left -= share;
+    }
+    return minor - left;
   }
 }

@@ -47,9 +47,14 @@ public final class PaymentRules {
     take(booking.addPayments(payment), booking.getCapturedMinor() + payment.getAmountMinor());
   }
 
-  /**
-   * Replaces a payment at a till with others of the same sum. The other rows keep their numbers.
-   */
+  /** Takes back a payment that was recorded by mistake. */
+  public static void remove(BookingRecord.Builder booking, int position) {
+    moveRows(booking);
+    long minor = booking.getPayments(position).getAmountMinor();
+    take(booking.removePayments(position), booking.getCapturedMinor() - minor);
+  }
+
+  /** Replaces a recorded payment with others of the same sum. The other rows keep their numbers. */
   public static void replace(
       BookingRecord.Builder booking, int position, List<MoneyMovement> right) {
     moveRows(booking);

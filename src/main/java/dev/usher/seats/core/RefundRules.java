@@ -6,12 +6,14 @@ import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.FailedRefunds;
+import dev.usher.seats.proto.AcceptHandBack;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.proto.RefundRecord.State;
 import dev.usher.seats.proto.ReversalRecord;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -121,6 +123,11 @@ public final class RefundRules {
    * @param first the position of the first new refund
    */
   public static void asCredit(BookingRecord.Builder booking, long timeMs, int first) {
+    makeVouchers(booking, first);
+    balance(booking, timeMs, 0);
+  }
+
+  private static void makeVouchers(BookingRecord.Builder booking, int first) {
     for (int i = first; i < booking.getRefundsCount(); i++) {
       var refund = booking.getRefundsBuilder(i);
       if (refund.getMethod() == Exchanges.methodOfPayer(booking)) {
@@ -139,7 +146,34 @@ public final class RefundRules {
             .setVoucherId("v" + HexFormat.of().formatHex(id.unsafeArray(), 0, 16));
       }
     }
-    balance(booking, timeMs, 0);
+  }
+
+  /**
+   * Makes due what an order has withheld from its parts, as far as it has the money. Forgets what
+   * no unexplained refund can stand for any more. Call {@link #balance} afterwards.
+   */
+  static void releaseWithheld(BookingRecord.Builder order, long timeMs) {
+    if (order.getOrder().getWithheldCount() == 0) {
+      return;
+    }
+    var left = new ArrayList<AcceptHandBack>();
+    long room = BookingMoney.unexplained(order);
+    for (var withheld : order.getOrder().getWithheldList()) {
+      long minor = Math.clamp(BookingMoney.surplus(order), 0, withheld.getAmountMinor());
+      int first = order.getRefundsCount();
+      for (var refund : BookingPayments.divide(order, minor)) {
+        add(order, timeMs, HandBacks.named(refund, withheld));
+      }
+      if (withheld.getAsCredit()) {
+        makeVouchers(order, first);
+      }
+      long rest = Math.min(room, withheld.getAmountMinor() - minor);
+      room -= rest;
+      if (rest > 0) {
+        left.add(withheld.toBuilder().setAmountMinor(rest).build());
+      }
+    }
+    order.getOrderBuilder().clearWithheld().addAllWithheld(left);
   }
 
   /** Replaces all {@link BookingMoney#creditable} refunds with one voucher. */
@@ -185,21 +219,24 @@ public final class RefundRules {
     }
   }
 
-  /**
-   * Like {@link #balance} for a booking that only the counter pays back. The record gets what
-   * becomes due.
-   */
-  public static void balanceAtCounter(
+  /** Like {@link #balance}, and the record gets what becomes due. */
+  public static void balance(
       BookingRecord.Builder booking, long timeMs, LedgerRecord.Builder record) {
-    int before = booking.getRefundsCount();
+    var before = booking.build();
     balance(booking, timeMs, 0);
-    if (booking.getRefundsCount() > before) {
-      var owed = booking.getRefundsList().getLast();
-      record
-          .getRefundBuilder()
-          .setNumber(owed.getNumber())
-          .setAmountMinor(owed.getAmountMinor())
-          .setPayoutMinor(owed.getAmountMinor());
+    describeNew(before, booking, record);
+  }
+
+  /** Gives a record the number of the last new refund, and the sums of all new ones. */
+  static void describeNew(
+      BookingRecord before, BookingRecord.Builder after, LedgerRecord.Builder record) {
+    for (var due :
+        after.getRefundsList().subList(before.getRefundsCount(), after.getRefundsCount())) {
+      var refund = record.getRefundBuilder();
+      refund
+          .setNumber(due.getNumber())
+          .setAmountMinor(refund.getAmountMinor() + due.getAmountMinor())
+          .setPayoutMinor(CounterMoney.payoutDue(after) - CounterMoney.payoutDue(before));
     }
   }
 

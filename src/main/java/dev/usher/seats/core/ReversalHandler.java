@@ -6,6 +6,7 @@ import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.FailedRefunds;
+import dev.usher.seats.booking.Orders;
 import dev.usher.seats.core.SeatResourceName.ResourceKey;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.LedgerRecord;
@@ -114,6 +115,7 @@ public final class ReversalHandler {
     }
     merged.setRefundedMinor(booking.getRefundedMinor() - known + refunded);
     var records = follow(booking, merged);
+    RefundRules.releaseWithheld(merged, timeMs);
     RefundRules.balance(merged, timeMs, 0);
     return SeatResults.done(books.put(index, timeMs, booking, merged, records));
   }
@@ -182,12 +184,17 @@ public final class ReversalHandler {
         }
         if (read.getStateValue() > known.getStateValue()) {
           known.setState(read.getState()).setFailureReason(reason).clearReviewed();
+          if (read.getState() == State.STATE_REFUND_FAILED) {
+            known.clearUnexplainedMinor();
+          }
         }
         return;
       }
     }
-    if (read.getState() == State.STATE_REFUND_PENDING
-        || read.getState() == State.STATE_REFUND_SUCCEEDED) {
+    boolean isAccepted =
+        read.getState() == State.STATE_REFUND_PENDING
+            || read.getState() == State.STATE_REFUND_SUCCEEDED;
+    if (isAccepted) {
       // Staff have made a failed refund again.
       booking.getReversalsBuilderList().stream()
           .filter(known -> known.getState() == State.STATE_REFUND_FAILED && !known.getReviewed())
@@ -197,9 +204,16 @@ public final class ReversalHandler {
     }
     // The number is read from metadata, which staff can edit at the provider.
     boolean isNumber = read.getNumber() > 0 && read.getNumber() <= MAX_NUMBER;
+    boolean needsPurpose =
+        isAccepted
+            && !isNumber
+            && Orders.isPaid(booking)
+            && Orders.hasSeveralThings(booking.getOrder())
+            && version.has(ClusterFeature.EXPLAINED_REFUNDS);
     booking.addReversals(
         read.toBuilder()
             .clearReviewed()
+            .setUnexplainedMinor(needsPurpose ? read.getAmountMinor() : 0)
             .setFailureReason(reason)
             .setNumber(isNumber ? read.getNumber() : 0));
   }
@@ -222,7 +236,13 @@ public final class ReversalHandler {
       return Optional.of(notOutstanding(booking, number));
     }
     if (refunds.isEmpty() && !awaitsReview(booking)) {
-      return Optional.empty();
+      var name = Orders.name(booking.getBookingId());
+      return Optional.of(
+              SeatResults.refused(
+                  ErrorReason.SETTLEMENT_NOT_PENDING,
+                  name,
+                  "Say on the page of " + name + " what its refund at the provider was for."))
+          .filter(any -> BookingMoney.unexplained(booking) > 0);
     }
     var staff = command.getStaff().toBuilder().setTimeMillis(timeMs).setWriteOff(true).build();
     var changed = booking.toBuilder().addStaffActions(staff);
@@ -250,7 +270,9 @@ public final class ReversalHandler {
         version.has(ClusterFeature.CORRECTED_LOSSES) && BookingMoney.isPaidBackTwice(booking)
             ? booking.getReversalsList()
             : BookingMoney.open(booking);
-    return reversals.stream().anyMatch(each -> isDecided(each) && !each.getReviewed());
+    return reversals.stream()
+        .anyMatch(
+            each -> isDecided(each) && !each.getReviewed() && each.getUnexplainedMinor() == 0);
   }
 
   private static LedgerRecord.Builder writeOff(

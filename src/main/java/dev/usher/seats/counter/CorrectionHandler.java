@@ -1,13 +1,16 @@
 package dev.usher.seats.counter;
 
 import dev.usher.error.ErrorReason;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.Corrections;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Invoices;
+import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.core.Bookkeeper;
 import dev.usher.seats.core.EventTable;
+import dev.usher.seats.core.GroupVersion;
 import dev.usher.seats.core.OrderPrice;
 import dev.usher.seats.core.PaymentRules;
 import dev.usher.seats.core.RefundRules;
@@ -15,6 +18,7 @@ import dev.usher.seats.core.SeatCommandChecks;
 import dev.usher.seats.core.SeatResourceName.ResourceKey;
 import dev.usher.seats.core.SeatResults;
 import dev.usher.seats.ledger.TicketLines;
+import dev.usher.seats.promo.PromoCodeTable;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CorrectKind;
 import dev.usher.seats.proto.CorrectMethod;
@@ -22,6 +26,8 @@ import dev.usher.seats.proto.Correction;
 import dev.usher.seats.proto.LedgerLine;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.MoneyMovement;
+import dev.usher.seats.proto.PromoTerms;
+import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.ShiftRef;
 import dev.usher.seats.proto.StaffAction;
@@ -29,18 +35,27 @@ import dev.usher.seats.proto.TicketLine;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
  * Corrects a wrong method or a wrong kind of ticket. The booking then says what is right, and the
  * ledger gets a record with the counter-entries.
  */
-record CorrectionHandler(EventTable events, Bookkeeper books, ShiftTotalsTable shifts) {
+record CorrectionHandler(
+    EventTable events,
+    Bookkeeper books,
+    ShiftTotalsTable shifts,
+    PromoCodeTable codes,
+    GroupVersion version) {
   SeatResult correctMethod(long index, long timeMs, CorrectMethod command) {
     return once(
         command.getCorrection(),
-        command.getPaymentsList(),
+        command.getWithTransfers()
+            ? MoneyChecks.paymentsOrTransfer(command.getPaymentsList())
+            : MoneyChecks.payments(command.getPaymentsList()),
         booking -> correctMethod(index, timeMs, booking, command));
   }
 
@@ -48,50 +63,109 @@ record CorrectionHandler(EventTable events, Bookkeeper books, ShiftTotalsTable s
       long index, long timeMs, BookingRecord booking, CorrectMethod command) {
     var rows = command.getPayout() ? CounterMoney.payouts(booking) : BookingPayments.of(booking);
     var what = command.getPayout() ? "payout" : "payment";
-    int[] meant =
-        IntStream.range(0, rows.size())
-            .filter(i -> CounterMoney.isAtTill(rows.get(i).getMethod()))
-            .filter(i -> command.getNumber() == 0 || command.getNumber() == i + 1)
-            .toArray();
+    int[] meant = meant(rows, command, CounterMoney::isAtTill);
+    if (meant.length == 0 && command.getWithTransfers()) {
+      meant = meant(rows, command, CounterMoney::isRecorded);
+    }
     if (meant.length != 1) {
       return refused(
           booking,
           meant.length == 0
-              ? " has no such " + what + " at a till."
+              ? " has no such "
+                  + what
+                  + " that staff have recorded. Only finance corrects a bank transfer; other"
+                  + " payments are refunded."
               : " has several; give the number of the " + what + ".");
     }
     var wrong = rows.get(meant[0]);
-    var right = inPlaceOf(wrong, command.getPaymentsList());
-    if (CounterMoney.sum(right) != wrong.getAmountMinor()
-        || !(command.getCurrency().isEmpty()
-            || command.getCurrency().equals(booking.getCurrency()))) {
-      return refused(booking, ": the cash part does not fit the " + what + ".");
-    }
-    if (right.equals(List.of(wrong))) {
-      return refused(booking, " has this " + what + " recorded that way already.");
+    var right = inPlaceOf(wrong, command);
+    var refusal =
+        obstacle(booking, wrong, right, command)
+            .map(why -> refused(booking, why).getRefusal())
+            .or(
+                () ->
+                    MoneyChecks.expected(
+                        command.getExpected(),
+                        Math.abs(wrong.getAmountMinor()),
+                        booking.getCurrency()));
+    if (refusal.isPresent()) {
+      return SeatResults.refused(refusal.get());
     }
     var corrected = booking.toBuilder();
+    var record = counterEntries(wrong, right);
     if (command.getPayout()) {
       RefundRules.replacePayout(corrected, meant[0], right);
+    } else if (right.isEmpty()) {
+      PaymentRules.remove(corrected, meant[0]);
+      InvoiceHandler.setDue(timeMs, corrected, command.getInvoiceDays());
+      InvoiceHandler.dropPayouts(corrected);
+      RefundRules.balance(corrected, timeMs, record);
     } else {
       PaymentRules.replace(corrected, meant[0], right);
     }
-    return store(
-        index, timeMs, booking, corrected, counterEntries(wrong, right), command.getCorrection());
+    return store(index, timeMs, booking, corrected, record, command.getCorrection());
   }
 
-  /** The payments with the sign and the shift of the entry that they replace. */
-  private static List<MoneyMovement> inPlaceOf(MoneyMovement wrong, List<MoneyMovement> payments) {
+  /** The positions of the entries that a command can mean. A negative payment is a correction. */
+  private static int[] meant(
+      List<MoneyMovement> rows, CorrectMethod command, Predicate<MoneyMovement.Method> methods) {
+    return IntStream.range(0, rows.size())
+        .filter(i -> methods.test(rows.get(i).getMethod()))
+        .filter(i -> command.getPayout() || rows.get(i).getAmountMinor() > 0)
+        .filter(i -> command.getNumber() == 0 || command.getNumber() == i + 1)
+        .toArray();
+  }
+
+  private static Optional<String> obstacle(
+      BookingRecord booking,
+      MoneyMovement wrong,
+      List<MoneyMovement> right,
+      CorrectMethod command) {
+    var what = command.getPayout() ? "payout" : "payment";
+    boolean isUnpaid = command.getInvoiceDays() > 0 && !command.getPayout();
+    if (CounterMoney.sum(right) != (isUnpaid ? 0 : wrong.getAmountMinor())
+        || !(command.getCurrency().isEmpty()
+            || command.getCurrency().equals(booking.getCurrency()))) {
+      return Optional.of(": the cash part does not fit the " + what + ".");
+    }
+    if (right.equals(List.of(wrong))) {
+      return Optional.of(" has this " + what + " recorded that way already.");
+    }
+    if (CounterMoney.isAtTill(wrong.getMethod())) {
+      return Optional.empty();
+    }
+    if (BookingPayments.sum(booking, wrong.getMethod()::equals) < wrong.getAmountMinor()) {
+      return Optional.of(": some of this bank transfer has been taken back already.");
+    }
+    return right.stream().anyMatch(each -> CounterMoney.isAtTill(each.getMethod()))
+            && !command.getShift().getCurrency().equals(booking.getCurrency())
+        ? Optional.of(": name the shift that had the money, in " + booking.getCurrency() + ".")
+        : Optional.empty();
+  }
+
+  /**
+   * The payments with the sign of the entry that they replace, and with its shift if it has one.
+   */
+  private static List<MoneyMovement> inPlaceOf(MoneyMovement wrong, CorrectMethod command) {
     long minor = wrong.getAmountMinor();
-    return CounterMoney.completed(payments, Math.abs(minor)).stream()
-        .map(
-            each ->
-                each.toBuilder()
-                    .setAmountMinor(Long.signum(minor) * each.getAmountMinor())
-                    .setTillId(wrong.getTillId())
-                    .setShiftNumber(wrong.getShiftNumber())
-                    .build())
-        .toList();
+    var shift = CounterMoney.isAtTill(wrong.getMethod()) ? shiftOf(wrong) : command.getShift();
+    var right = new ArrayList<MoneyMovement>();
+    for (var payment : CounterMoney.completed(command.getPaymentsList(), Math.abs(minor))) {
+      var signed =
+          payment.toBuilder().setAmountMinor(Long.signum(minor) * payment.getAmountMinor());
+      if (CounterMoney.isAtTill(payment.getMethod())) {
+        signed.setTillId(shift.getTillId()).setShiftNumber(shift.getNumber());
+      }
+      right.add(signed.build());
+    }
+    return right;
+  }
+
+  private static ShiftRef shiftOf(MoneyMovement money) {
+    return ShiftRef.newBuilder()
+        .setTillId(money.getTillId())
+        .setNumber(money.getShiftNumber())
+        .build();
   }
 
   /** No money moves now, so no other shift may count them: its drawer would be wrong. */
@@ -102,14 +176,14 @@ record CorrectionHandler(EventTable events, Bookkeeper books, ShiftTotalsTable s
                 wrong.toBuilder().setAmountMinor(-wrong.getAmountMinor()).setCounterEntry(true))
             .addAllMoney(right);
     var shift =
-        ShiftRef.newBuilder()
-            .setTillId(wrong.getTillId())
-            .setNumber(wrong.getShiftNumber())
-            .build();
-    if (!shifts.isOpen(shift)) {
+        record.getMoneyList().stream()
+            .filter(money -> CounterMoney.isAtTill(money.getMethod()))
+            .map(CorrectionHandler::shiftOf)
+            .findFirst();
+    if (shift.isPresent() && !shifts.isOpen(shift.get())) {
       return record.setAfterClose(true);
     }
-    shifts.count(shift, record.getMoneyList());
+    shift.ifPresent(open -> shifts.count(open, record.getMoneyList()));
     return record;
   }
 
@@ -120,7 +194,7 @@ record CorrectionHandler(EventTable events, Bookkeeper books, ShiftTotalsTable s
   SeatResult correctKind(long index, long timeMs, CorrectKind command) {
     return once(
         command.getCorrection(),
-        command.getPaymentsList(),
+        MoneyChecks.payments(command.getPaymentsList()),
         booking -> {
           var repriced = repriced(booking, command);
           return repriced.hasRefusal()
@@ -139,28 +213,66 @@ record CorrectionHandler(EventTable events, Bookkeeper books, ShiftTotalsTable s
     if (refusal.isPresent()) {
       return SeatResults.refused(refusal.get());
     }
-    if (!seatIds.stream().allMatch(id -> Corrections.allowsKind(booking, id))) {
+    boolean isForAllSales = version.has(ClusterFeature.KINDS_OF_ALL_SALES);
+    if (isForAllSales && Subscriptions.isDate(booking)) {
+      return refused(
+          booking, ": the dates of a subscription share one price. Change the subscription.");
+    }
+    if (!(isForAllSales || Corrections.isPlainSale(booking))
+        || !seatIds.stream().allMatch(id -> Corrections.allowsKind(booking, id))) {
       return refused(
           booking,
-          ": a kind can be corrected only for valid tickets that the counter has sold, without a"
-              + " credit or an exchange.");
+          ": a kind can be corrected only for valid tickets that Usher has sold, without a"
+              + " credit.");
     }
     var event = events.get(booking.getEventId());
     var cancelled = event.checkNotCancelled();
     if (cancelled.isPresent()) {
       return SeatResults.refused(cancelled.get());
     }
-    var kindIds = Collections.nCopies(seatIds.size(), command.getKindId());
-    return switch (OrderPrice.of(
-        event,
-        event.priceList(booking.getPriceList()),
-        seatIds,
-        kindIds,
-        true,
-        booking.getCounter().getPromo())) {
+    if (!Corrections.isPlainSale(booking)
+        && !booking.getLinesList().stream()
+            .filter(line -> seatIds.contains(line.getSeatId()))
+            .allMatch(line -> hasListedPrice(booking, line))) {
+      return SeatResults.refused(
+          SeatResults.refusal(
+              ErrorReason.KIND_NOT_SOLD,
+              "The price of another kind is not known: a waiver, a free change or a promo code that"
+                  + " has changed since has set this price. Credit or exchange the ticket.",
+              "kind",
+              command.getKindId()));
+    }
+    return switch (price(booking, seatIds, command.getKindId())) {
       case OrderPrice.NotSold(var notSold) -> SeatResults.refused(notSold);
       case OrderPrice.Priced right -> withLines(booking, right);
     };
+  }
+
+  /** Only a sale or reservation of the counter has a copy of its promo code. */
+  private OrderPrice price(BookingRecord booking, List<String> seatIds, String kindId) {
+    var event = events.get(booking.getEventId());
+    var promo =
+        booking.getCounter().hasPromo() || Corrections.isPlainSale(booking)
+            ? booking.getCounter().getPromo()
+            : codes.ofEvent(event.id()).stream()
+                .map(status -> status.getCode().getTerms())
+                .filter(terms -> terms.getId() == booking.getPromoId())
+                .findAny()
+                .orElse(PromoTerms.getDefaultInstance());
+    var kindIds = Collections.nCopies(seatIds.size(), kindId);
+    return OrderPrice.of(
+        event, event.priceList(booking.getPriceList()), seatIds, kindIds, true, promo);
+  }
+
+  private boolean hasListedPrice(BookingRecord booking, TicketLine line) {
+    return price(booking, List.of(line.getSeatId()), line.getKindId())
+            instanceof OrderPrice.Priced listed
+        && withFeeOf(line, listed.lines().getFirst()).getPriceMinor() == line.getPriceMinor();
+  }
+
+  private static TicketLine withFeeOf(TicketLine old, TicketLine listed) {
+    var line = CounterMoney.withoutFee(listed);
+    return old.getFeeMinor() == 0 ? line : TicketLines.withFeeOf(old, line);
   }
 
   private static SeatResult withLines(BookingRecord booking, OrderPrice.Priced right) {
@@ -169,15 +281,20 @@ record CorrectionHandler(EventTable events, Bookkeeper books, ShiftTotalsTable s
       lines.replaceAll(
           old ->
               old.getSeatId().equals(line.getSeatId()) && !old.getKindId().equals(line.getKindId())
-                  ? CounterMoney.withoutFee(line)
+                  ? withFeeOf(old, line)
                   : old);
     }
     if (lines.equals(booking.getLinesList())) {
       return refused(booking, ": these tickets have this kind already.");
     }
     var all = new OrderPrice.Priced(right.list(), lines, right.promo());
+    var repriced = booking.toBuilder();
+    if (booking.getPaymentsCount() == 0 && BookingPayments.takenAtProvider(booking) > 0) {
+      // Without a row, the amount of the card's payment would follow the total.
+      repriced.addAllPayments(BookingPayments.of(booking));
+    }
     return SeatResults.done(
-        booking.toBuilder()
+        repriced
             .clearLines()
             .addAllLines(lines)
             .clearKindIds()
@@ -220,7 +337,7 @@ record CorrectionHandler(EventTable events, Bookkeeper books, ShiftTotalsTable s
             .addAllLines(outAndIn(booking, corrected.getLinesList()))
             .addAllMoney(money)
             .setInvoiceDueMillis(more > due ? Invoices.dueMs(booking) : 0);
-    RefundRules.balanceAtCounter(corrected, timeMs, record);
+    RefundRules.balance(corrected, timeMs, record);
     return store(index, timeMs, booking, corrected, record, command.getCorrection());
   }
 
@@ -241,12 +358,12 @@ record CorrectionHandler(EventTable events, Bookkeeper books, ShiftTotalsTable s
 
   private SeatResult once(
       Correction correction,
-      List<MoneyMovement> payments,
+      Optional<Refusal> ofPayments,
       Function<BookingRecord, SeatResult> correct) {
     var malformed =
         MoneyChecks.request(correction.getStaffUserId(), correction.getRequestId())
             .or(() -> SeatCommandChecks.text("reason", correction.getReason()))
-            .or(() -> MoneyChecks.payments(payments));
+            .or(() -> ofPayments);
     if (malformed.isPresent()) {
       return SeatResults.refused(malformed.get());
     }
@@ -269,7 +386,10 @@ record CorrectionHandler(EventTable events, Bookkeeper books, ShiftTotalsTable s
       BookingRecord.Builder corrected,
       LedgerRecord.Builder record,
       Correction correction) {
-    corrected.getCounterBuilder().addCorrectionIds(correction.getRequestId());
+    corrected
+        .getCounterBuilder()
+        .addCorrectionIds(correction.getRequestId())
+        .setOnline(!CounterMoney.isSoldAtCounter(booking));
     var staff =
         StaffAction.newBuilder()
             .setUserId(correction.getStaffUserId())

@@ -63,6 +63,7 @@ final class CounterHandler implements CounterView {
   private final ShiftTotalsTable shifts;
   private final MoneyChecks checks;
   private final InvoiceHandler invoices;
+  private final CorrectionHandler corrections;
   private final ReservationHandler reservations;
 
   CounterHandler(SeatCore core, HoldHandler holds, BookingRejections rejections, MailTables mail) {
@@ -74,7 +75,8 @@ final class CounterHandler implements CounterView {
     this.items = new CounterItems(core.tables());
     this.shifts = new ShiftTotalsTable(core.tables());
     this.checks = new MoneyChecks(shifts);
-    this.invoices = new InvoiceHandler(books, items);
+    this.invoices = new InvoiceHandler(books, items, core.version());
+    this.corrections = new CorrectionHandler(events, books, shifts, holds.codes(), core.version());
     this.reservations = new ReservationHandler(core, seats, items, mail);
     books.afterChange(items::update);
   }
@@ -84,11 +86,11 @@ final class CounterHandler implements CounterView {
   }
 
   CorrectionHandler corrections() {
-    return new CorrectionHandler(events, books, shifts);
+    return corrections;
   }
 
   TillMoney till() {
-    return new TillMoney(shifts);
+    return new TillMoney(shifts, invoices);
   }
 
   InvoiceHandler invoices() {
@@ -234,7 +236,7 @@ final class CounterHandler implements CounterView {
   }
 
   SeatResult pay(long index, long timeMs, PayBooking command) {
-    return books.withBooking(
+    return books.withDebtor(
         new ResourceKey(command.getEventId(), command.getBookingId()),
         booking -> {
           var malformed = MoneyChecks.request(command.getStaffUserId(), command.getRequestId());
@@ -260,7 +262,11 @@ final class CounterHandler implements CounterView {
                 days == 0 && Invoices.open(booking) > 0
                     ? Optional.empty()
                     : Reservations.checkOpen(booking))
-        .or(() -> events.get(booking.getEventId()).checkNotCancelled())
+        .or(
+            () ->
+                booking.hasOrder()
+                    ? Optional.empty()
+                    : events.get(booking.getEventId()).checkNotCancelled())
         .or(() -> MoneyChecks.expected(command.getExpected(), dueMinor, booking.getCurrency()))
         .or(
             () ->
@@ -276,6 +282,7 @@ final class CounterHandler implements CounterView {
           index,
           timeMs,
           booking,
+          booking.toBuilder(),
           shifts.count(command.getShift(), payments),
           command.getStaffUserId(),
           command.getRequestId());

@@ -1,11 +1,13 @@
 package dev.usher.seats.counter;
 
 import dev.usher.error.ErrorReason;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.core.Bookkeeper;
+import dev.usher.seats.core.GroupVersion;
 import dev.usher.seats.core.PaymentRules;
 import dev.usher.seats.core.RefundRules;
 import dev.usher.seats.core.SeatCommandChecks;
@@ -24,7 +26,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Issues invoices and takes their payments. What arrives beyond a booking's value is owed back. */
-record InvoiceHandler(Bookkeeper books, CounterItems items) {
+record InvoiceHandler(Bookkeeper books, CounterItems items, GroupVersion version) {
   Optional<Refusal> check(int days, boolean hasPayment) {
     if (days < 1 || days > Invoices.MAX_DAYS || hasPayment) {
       return SeatCommandChecks.malformed(
@@ -37,12 +39,26 @@ record InvoiceHandler(Bookkeeper books, CounterItems items) {
 
   /** Does nothing for 0 days, or for free tickets. */
   static void issue(long timeMs, BookingRecord.Builder booking, int days) {
-    if (days > 0 && BookingMoney.value(booking) > 0) {
+    if (BookingMoney.value(booking) > 0) {
+      setDue(timeMs, booking, days);
+    }
+  }
+
+  /** Does nothing for 0 days, and keeps the day of an earlier invoice. */
+  static void setDue(long timeMs, BookingRecord.Builder booking, int days) {
+    if (days > 0 && !Invoices.has(booking)) {
       booking
           .getCounterBuilder()
           .getInvoiceBuilder()
           .setDueMillis(timeMs + Duration.ofDays(days).toMillis());
     }
+  }
+
+  /** For a payment that is taken back: what the counter owes may have come out of that payment. */
+  static void dropPayouts(BookingRecord.Builder booking) {
+    booking.getRefundsBuilderList().stream()
+        .filter(owed -> owed.getState() == RefundRecord.State.STATE_AT_COUNTER)
+        .forEach(owed -> owed.setState(RefundRecord.State.STATE_REPLACED));
   }
 
   static boolean hasPayment(BookingRecord booking, String requestId) {
@@ -56,7 +72,7 @@ record InvoiceHandler(Bookkeeper books, CounterItems items) {
             .setAmountMinor(command.getAmountMinor())
             .setReference(command.getReference())
             .build();
-    return books.withBooking(
+    return books.withDebtor(
         new ResourceKey(command.getEventId(), command.getBookingId()),
         booking -> {
           if (hasPayment(booking, command.getRequestId())) {
@@ -65,19 +81,22 @@ record InvoiceHandler(Bookkeeper books, CounterItems items) {
           return checkTransfer(booking, command)
               .map(SeatResults::refused)
               .orElseGet(
-                  () ->
-                      take(
-                          index,
-                          timeMs,
-                          booking,
-                          List.of(money),
-                          command.getStaffUserId(),
-                          command.getRequestId()));
+                  () -> {
+                    var paid = booking.toBuilder();
+                    setDue(timeMs, paid, command.getInvoiceDays());
+                    return take(
+                        index,
+                        timeMs,
+                        booking,
+                        paid,
+                        List.of(money),
+                        command.getStaffUserId(),
+                        command.getRequestId());
+                  });
         });
   }
 
-  private static Optional<Refusal> checkTransfer(
-      BookingRecord booking, RecordBankTransfer command) {
+  private Optional<Refusal> checkTransfer(BookingRecord booking, RecordBankTransfer command) {
     var name = CounterHandler.nameOf(booking);
     return MoneyChecks.request(command.getStaffUserId(), command.getRequestId())
         .or(() -> SeatCommandChecks.text("reference", command.getReference()))
@@ -94,9 +113,9 @@ record InvoiceHandler(Bookkeeper books, CounterItems items) {
                     command.getExpected(), Invoices.open(booking), booking.getCurrency()));
   }
 
-  private static Optional<String> obstacle(BookingRecord booking, RecordBankTransfer command) {
+  private Optional<String> obstacle(BookingRecord booking, RecordBankTransfer command) {
     long minor = command.getAmountMinor();
-    if (!Invoices.has(booking)) {
+    if (!Invoices.has(booking) && (minor > 0 || command.getInvoiceDays() <= 0)) {
       return Optional.of(" has no invoice.");
     }
     if (!command.getCurrency().equals(booking.getCurrency())) {
@@ -105,7 +124,7 @@ record InvoiceHandler(Bookkeeper books, CounterItems items) {
     if (minor == 0 || minor > MoneyChecks.MAX_PAYMENT_MINOR) {
       return Optional.of(" cannot take such an amount.");
     }
-    if (!Invoices.takes(booking, minor)) {
+    if (Invoices.has(booking) && !Invoices.takes(booking, minor)) {
       return Optional.of(
           " has " + Invoices.MAX_PAYMENTS + " payments; a further one must pay the rest.");
     }
@@ -116,7 +135,7 @@ record InvoiceHandler(Bookkeeper books, CounterItems items) {
     boolean isSpent =
         BookingMoney.kept(booking) < BookingPayments.taken(booking)
             || booking.getExchangesCount() > 0;
-    return minor < 0 && isSpent
+    return minor < 0 && isSpent && !version.has(ClusterFeature.OPEN_AMOUNTS)
         ? Optional.of(" has paid money back or exchanged tickets, so its payments are final.")
         : Optional.empty();
   }
@@ -125,18 +144,20 @@ record InvoiceHandler(Bookkeeper books, CounterItems items) {
       long index,
       long timeMs,
       BookingRecord booking,
+      BookingRecord.Builder paid,
       List<MoneyMovement> money,
       String staffUserId,
       String requestId) {
-    var paid = booking.toBuilder();
     paid.getCounterBuilder().getInvoiceBuilder().addRequestIds(requestId);
     money.forEach(payment -> PaymentRules.takeLater(paid, payment));
-    if (CounterMoney.sum(money) < 0) {
+    if (CounterMoney.sum(money) < 0 && version.has(ClusterFeature.OPEN_AMOUNTS)) {
+      dropPayouts(paid);
+    } else if (CounterMoney.sum(money) < 0) {
       paid.getRefundsBuilderList()
           .forEach(owed -> owed.setState(RefundRecord.State.STATE_REPLACED));
     }
     var record = Bookkeeper.record(LedgerRecord.Type.TYPE_INVOICE_PAYMENT).addAllMoney(money);
-    RefundRules.balanceAtCounter(paid, timeMs, record);
+    RefundRules.balance(paid, timeMs, record);
     var staff = StaffAction.newBuilder().setUserId(staffUserId).build();
     return SeatResults.done(
         books.put(index, timeMs, booking, paid, List.of(Bookkeeper.byStaff(record, staff))));

@@ -36,6 +36,13 @@ record MoneyChecks(ShiftTotalsTable shifts) {
             "payments", "at most " + MAX_PAYMENTS + ", each by cash or terminal");
   }
 
+  static Optional<Refusal> paymentsOrTransfer(List<MoneyMovement> payments) {
+    return payments.size() == 1
+            && payments.getFirst().getMethod() == MoneyMovement.Method.METHOD_BANK_TRANSFER
+        ? SeatCommandChecks.text("reference", payments.getFirst().getReference())
+        : payments(payments);
+  }
+
   static Optional<Refusal> expected(ExpectedAmount expected, long minor, String currency) {
     return expected.getCurrency().isEmpty()
             || (expected.getMinor() == minor && expected.getCurrency().equals(currency))

@@ -1,7 +1,7 @@
 package dev.usher.seats.counter;
 
 import dev.usher.seats.booking.CounterMoney;
-import dev.usher.seats.core.SeatCommandChecks;
+import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.ExpectedAmount;
 import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.Refusal;
@@ -9,17 +9,29 @@ import dev.usher.seats.proto.ShiftRef;
 import java.util.List;
 import java.util.Optional;
 
-/** The shifts of this group, for a sale of another module. */
-public record TillMoney(ShiftTotalsTable shifts) {
+/** The shifts and invoices of this group, for a sale of another module. */
+public final class TillMoney {
+  private final ShiftTotalsTable shifts;
+  private final InvoiceHandler invoices;
+
+  TillMoney(ShiftTotalsTable shifts, InvoiceHandler invoices) {
+    this.shifts = shifts;
+    this.invoices = invoices;
+  }
+
+  public Optional<Refusal> checkInvoice(int days, List<MoneyMovement> offered) {
+    return invoices.check(days, !offered.isEmpty());
+  }
+
+  /** Does nothing for 0 days, or if vouchers pay the whole order. */
+  public static void invoice(long timeMs, BookingRecord.Builder order, int days) {
+    InvoiceHandler.setDue(timeMs, order, order.getTotalMinor() > 0 ? days : 0);
+  }
+
   /** Allows the payments of {@code SellTickets}, or one bank transfer. */
   public Optional<Refusal> check(
       long dueMinor, String currency, List<MoneyMovement> offered, ShiftRef shift) {
-    boolean isTransfer =
-        offered.size() == 1
-            && offered.getFirst().getMethod() == MoneyMovement.Method.METHOD_BANK_TRANSFER;
-    return (isTransfer
-            ? SeatCommandChecks.text("reference", offered.getFirst().getReference())
-            : MoneyChecks.payments(offered))
+    return MoneyChecks.paymentsOrTransfer(offered)
         .or(() -> new MoneyChecks(shifts).paid(dueMinor, currency, offered, shift));
   }
 

@@ -76,18 +76,12 @@ public record ExchangePrice(List<TicketLine> lines, long valueMinor, long waived
     var fees = old.stream().filter(line -> TicketLines.feeLeft(line) > 0).iterator();
     var lines = new ArrayList<TicketLine>();
     for (var line : atCounter) {
-      lines.add(line.getPriceMinor() > 0 && fees.hasNext() ? withFeeOf(fees.next(), line) : line);
+      lines.add(
+          line.getPriceMinor() > 0 && fees.hasNext()
+              ? TicketLines.withFeeOf(fees.next(), line)
+              : line);
     }
     return lines;
-  }
-
-  private static TicketLine withFeeOf(TicketLine old, TicketLine line) {
-    long fee = TicketLines.feeLeft(old);
-    var withFee = line.toBuilder().setPriceMinor(line.getPriceMinor() + fee).setFeeMinor(fee);
-    if (old.hasFeeVatRate()) {
-      withFee.setFeeVatRate(old.getFeeVatRate());
-    }
-    return withFee.build();
   }
 
   /** Takes an amount off the tickets in equal parts, as far as their prices allow. Fees stay. */

@@ -43,6 +43,13 @@ public final class TicketLines {
     return line.toBuilder().setCreditedMinor(line.getCreditedMinor() + amountMinor).build();
   }
 
+  /** The line after what is left of its fee is credited alone. */
+  public static TicketLine feeCredited(TicketLine line) {
+    return credited(line, feeLeft(line)).toBuilder()
+        .setFeeCreditedMinor(line.getFeeCreditedMinor() + feeLeft(line))
+        .build();
+  }
+
   /** What has not been credited, with the fee. */
   public static long left(TicketLine line) {
     return line.getPriceMinor() - line.getCreditedMinor();
@@ -54,7 +61,17 @@ public final class TicketLines {
 
   /** The part of the fee that has not been credited. */
   public static long feeLeft(TicketLine line) {
-    return Math.min(line.getFeeMinor(), left(line));
+    return Math.min(line.getFeeMinor() - line.getFeeCreditedMinor(), left(line));
+  }
+
+  /** Adds what is left of an old ticket's fee to a line that has none. */
+  public static TicketLine withFeeOf(TicketLine old, TicketLine line) {
+    long fee = feeLeft(old);
+    var withFee = line.toBuilder().setPriceMinor(line.getPriceMinor() + fee).setFeeMinor(fee);
+    if (old.hasFeeVatRate()) {
+      withFee.setFeeVatRate(old.getFeeVatRate());
+    }
+    return withFee.build();
   }
 
   /** The ledger's line for a ticket that is sold. */

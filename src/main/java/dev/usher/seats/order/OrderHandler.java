@@ -3,9 +3,9 @@ package dev.usher.seats.order;
 import dev.usher.error.ErrorReason;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatLimits;
+import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.StoredOrder;
-import dev.usher.seats.booking.VoucherStatus;
 import dev.usher.seats.core.BookingTable;
 import dev.usher.seats.core.Bookkeeper;
 import dev.usher.seats.core.HandBacks;
@@ -16,17 +16,15 @@ import dev.usher.seats.counter.TillMoney;
 import dev.usher.seats.outbox.MailRules;
 import dev.usher.seats.outbox.MailTables;
 import dev.usher.seats.proto.AcceptHandBack;
-import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CommitBooking;
 import dev.usher.seats.proto.Done;
 import dev.usher.seats.proto.LedgerRecord;
-import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.OpenOrder;
+import dev.usher.seats.proto.OrderTerms;
 import dev.usher.seats.proto.PayOrderAtCounter;
 import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.RecordDelivery;
 import dev.usher.seats.proto.Refusal;
-import dev.usher.seats.proto.ReturnGift;
 import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.StaffAction;
 import dev.usher.seats.sale.AttemptHandler;
@@ -190,7 +188,10 @@ record OrderHandler(
           : SeatResults.refused(
               ErrorReason.NOT_RESERVED,
               Orders.name(id),
-              Orders.name(id) + " is paid already; take no money.");
+              Orders.name(id)
+                  + (Invoices.open(order.record()) > 0
+                      ? " has an open invoice; record its money as that of an invoice."
+                      : " is paid already; take no money."));
     }
     var due = order.attempt().orElseThrow().getOrder();
     var refusal =
@@ -198,11 +199,13 @@ record OrderHandler(
                 "staff_user_id", command.getStaffUserId(), "request_id", command.getRequestId())
             .or(
                 () ->
-                    till.check(
-                        due.getTotalMinor(),
-                        due.getCurrency(),
-                        command.getPaymentsList(),
-                        command.getShift()));
+                    command.getInvoiceDays() != 0
+                        ? checkInvoice(order.terms(), command)
+                        : till.check(
+                            due.getTotalMinor(),
+                            due.getCurrency(),
+                            command.getPaymentsList(),
+                            command.getShift()));
     if (refusal.isPresent()) {
       return SeatResults.refused(refusal.get());
     }
@@ -211,14 +214,21 @@ record OrderHandler(
         .getCounterBuilder()
         .setNoCustomer(order.terms().getNoCustomer())
         .setRequestId(command.getRequestId());
+    TillMoney.invoice(timeMs, draft, command.getInvoiceDays());
     var money = till.take(due.getTotalMinor(), command.getPaymentsList(), command.getShift());
     return SeatResults.done(
         new OrderCommit(sale.attempts(), sale.rejections(), books())
             .sell(index, timeMs, draft, money, by(command.getStaffUserId())));
   }
 
+  private Optional<Refusal> checkInvoice(OrderTerms terms, PayOrderAtCounter command) {
+    return terms.getGiftsCount() > 0
+        ? SeatCommandChecks.malformed("invoice_days", "not for an order with gifts")
+        : till.checkInvoice(command.getInvoiceDays(), command.getPaymentsList());
+  }
+
   SeatResult recordDelivery(long index, long timeMs, String id, RecordDelivery command) {
-    var order = findPaid(id).filter(paid -> !paid.getOrder().getDelivered()).orElse(null);
+    var order = orders.findPaid(id).filter(paid -> !paid.getOrder().getDelivered()).orElse(null);
     if (order == null) {
       return current(id);
     }
@@ -239,49 +249,6 @@ record OrderHandler(
     return SeatResults.done(books().put(index, timeMs, order, delivered, records));
   }
 
-  SeatResult returnGift(long index, long timeMs, String id, ReturnGift command) {
-    boolean isStaff = !command.getStaffUserId().isEmpty();
-    var order =
-        findPaid(id)
-            .filter(paid -> isStaff || paid.getUserId().equals(command.getUserId()))
-            .orElse(null);
-    if (order == null) {
-      return notFound(id);
-    }
-    var changed = order.toBuilder();
-    var name = VoucherStatus.name(command.getVoucherId());
-    var gift =
-        changed.getOrderBuilder().getGiftsBuilderList().stream()
-            .filter(each -> each.getVoucherId().equals(command.getVoucherId()))
-            .findFirst()
-            .orElse(null);
-    if (gift == null) {
-      return SeatResults.refused(SeatResults.notFound(name));
-    }
-    if (gift.getReturned()) {
-      return current(id);
-    }
-    if (!isStaff && !Orders.isInGiftReturnPeriod(order, timeMs)) {
-      return SeatResults.refused(
-          ErrorReason.REFUND_WINDOW_CLOSED,
-          name,
-          "A voucher can be returned for "
-              + Orders.GIFT_RETURN_PERIOD.toDays()
-              + " days; ask the box office.");
-    }
-    var voucher = vouchers.find(gift.getVoucherId()).orElseThrow();
-    if (!voucher.isUnused()) {
-      return SeatResults.refused(voucher.spent());
-    }
-    gift.setReturned(true);
-    var record =
-        HandBacks.makeDue(changed, timeMs, gift.getAmountMinor(), false)
-            .mergeFrom(by(command.getStaffUserId()).build());
-    Bookkeeper.addMoney(
-        record, MoneyMovement.Method.METHOD_VOUCHER, gift.getAmountMinor(), gift.getVoucherId());
-    return SeatResults.done(books().put(index, timeMs, order, changed, List.of(record)));
-  }
-
   /**
    * @param staffUserId empty for the buyer
    */
@@ -290,10 +257,6 @@ record OrderHandler(
         ? Bookkeeper.byBuyer()
         : Bookkeeper.byStaff(
             LedgerRecord.newBuilder(), StaffAction.newBuilder().setUserId(staffUserId).build());
-  }
-
-  private Optional<BookingRecord> findPaid(String id) {
-    return orders.find(id).filter(StoredOrder::isPaid).map(StoredOrder::record);
   }
 
   private SeatResult current(String id) {
@@ -311,7 +274,7 @@ record OrderHandler(
         .orElseGet(() -> notFound(id));
   }
 
-  private static SeatResult notFound(String id) {
+  static SeatResult notFound(String id) {
     return SeatResults.refused(SeatResults.notFound(Orders.name(id)));
   }
 }

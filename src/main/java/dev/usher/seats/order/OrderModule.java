@@ -32,6 +32,7 @@ public record OrderModule(OrderView view) {
     var locks = new HoldLockHandler(core, holds, sale, counter.reservations(), cancellations);
     var reserved = new ReservationLockHandler(core, counter.reservations(), cancellations);
     var orders = new OrderHandler(table, vouchers, sale, core, counter.till(), mail);
+    var credits = new OrderCreditHandler(table, vouchers, core.books());
     cancellations.waitFor(counter.reservations()::hasLocks);
     on.command(
         CommandCase.ORDER,
@@ -41,7 +42,9 @@ public record OrderModule(OrderView view) {
                 (index, timeMs, command) ->
                     SeatCommandChecks.ids("order_id", command.getOrderId())
                         .map(SeatResults::refused)
-                        .orElseGet(() -> apply(index, timeMs, command, orders, locks, reserved))));
+                        .orElseGet(
+                            () ->
+                                apply(index, timeMs, command, orders, credits, locks, reserved))));
     on.command(
         CommandCase.ISSUE_VOUCHERS,
         SeatCommand::getIssueVouchers,
@@ -65,6 +68,7 @@ public record OrderModule(OrderView view) {
       long timeMs,
       OrderCommand command,
       OrderHandler orders,
+      OrderCreditHandler credits,
       HoldLockHandler locks,
       ReservationLockHandler reserved) {
     var id = command.getOrderId();
@@ -82,7 +86,8 @@ public record OrderModule(OrderView view) {
               ? reserved.end(index, timeMs, id, command.getEndLock())
               : locks.end(index, timeMs, id, command.getEndLock());
       case RECORD_DELIVERY -> orders.recordDelivery(index, timeMs, id, command.getRecordDelivery());
-      case RETURN_GIFT -> orders.returnGift(index, timeMs, id, command.getReturnGift());
+      case RETURN_GIFT -> credits.returnGift(index, timeMs, id, command.getReturnGift());
+      case CREDIT -> credits.credit(index, timeMs, id, command.getCredit());
       case COMMAND_NOT_SET -> SeatResults.refused(SeatResults.malformed("order", "missing"));
     };
   }

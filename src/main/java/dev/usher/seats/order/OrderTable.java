@@ -60,6 +60,10 @@ final class OrderTable {
                                 order, Optional.empty(), sale.rejections().refusalOf(order))));
   }
 
+  Optional<BookingRecord> findPaid(String orderId) {
+    return find(orderId).filter(StoredOrder::isPaid).map(StoredOrder::record);
+  }
+
   List<String> undelivered() {
     return undelivered.all().stream().map(BookingRef::getBookingId).toList();
   }

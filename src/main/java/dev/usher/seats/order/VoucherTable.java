@@ -173,6 +173,11 @@ final class VoucherTable {
         : Optional.of(SeatResults.groupFull("vouchers", SeatLimits.MAX_VOUCHERS));
   }
 
+  /** For a gift that staff have lowered: it counts as unused again with that balance. */
+  void setInitial(String id, long minor) {
+    rows.put(rows.get(id).toBuilder().setInitialMinor(minor).build());
+  }
+
   void reserve(String orderId, OrderTerms terms) {
     for (var payment : Orders.byVoucher(terms)) {
       var voucher = rows.get(payment.getReference());

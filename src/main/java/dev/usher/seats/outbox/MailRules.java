@@ -41,11 +41,14 @@ public final class MailRules {
       case TYPE_TRANSFER -> Optional.of(job(Kind.KIND_TRANSFER, record));
       case TYPE_REISSUE ->
           record.getRedirected() ? Optional.empty() : Optional.of(job(Kind.KIND_REISSUE, record));
-      case TYPE_RETURN, TYPE_CREDIT -> Optional.of(job(Kind.KIND_REFUND, record));
+      case TYPE_RETURN, TYPE_CREDIT, TYPE_DONATION_CREDIT, TYPE_REFUND_EXPLAINED ->
+          Optional.of(job(Kind.KIND_REFUND, record));
       case TYPE_LATE_PAYMENT ->
           Optional.of(job(Kind.KIND_REFUND, record))
               .filter(job -> Orders.isOrder(job.getEventId()));
-      case TYPE_HAND_BACK -> voucherOf(record).map(returnedGift -> job(Kind.KIND_REFUND, record));
+      case TYPE_HAND_BACK ->
+          Optional.of(job(Kind.KIND_REFUND, record))
+              .filter(any -> voucherOf(record).isPresent() || record.getExplainedMinor() > 0);
       case TYPE_REFUND_MADE -> voucherOf(record).map(id -> job(Kind.KIND_CREDIT, record));
       default -> Optional.empty();
     };

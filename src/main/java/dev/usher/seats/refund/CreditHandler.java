@@ -29,6 +29,7 @@ import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.LedgerRecord.Actor;
 import dev.usher.seats.proto.LedgerRecord.Type;
 import dev.usher.seats.proto.LedgerRefund;
+import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.ReturnTickets;
 import dev.usher.seats.proto.SeatCommand;
@@ -390,18 +391,32 @@ public final class CreditHandler {
           if (refusal.isPresent()) {
             return SeatResults.refused(refusal.get());
           }
-          long each = command.getAmountMinor();
-          return then.apply(
+          var plan =
               plan(
                   timeMs,
                   booking,
-                  line ->
-                      seatIds.contains(line.getSeatId())
-                          ? TicketLines.credited(line, each > 0 ? each : TicketLines.left(line))
-                          : line,
+                  line -> seatIds.contains(line.getSeatId()) ? credited(line, command) : line,
                   byStaff(command.getStaff()),
-                  false));
+                  false);
+          return then.apply(command.getExplains() ? explaining(plan) : plan);
         });
+  }
+
+  private static TicketLine credited(TicketLine line, CreditTickets command) {
+    long each = command.getAmountMinor();
+    return command.getFeeOnly()
+        ? TicketLines.feeCredited(line)
+        : TicketLines.credited(line, each > 0 ? each : TicketLines.left(line));
+  }
+
+  /** Lets the new refund tell the order that its unexplained refund was for this credit. */
+  private static Plan explaining(Plan plan) {
+    var after = plan.after().toBuilder();
+    after.getRefundsBuilderList().stream()
+        .skip(plan.before().getRefundsCount())
+        .filter(refund -> refund.getMethod() == MoneyMovement.Method.METHOD_ORDER)
+        .forEach(refund -> refund.setExplains(true));
+    return new Plan(plan.before(), after.build(), plan.freed(), plan.record(), plan.summary());
   }
 
   private static Optional<Refusal> checkAmount(
@@ -412,7 +427,10 @@ public final class CreditHandler {
     }
     var lines =
         booking.getLinesList().stream().filter(line -> seatIds.contains(line.getSeatId())).toList();
-    if (TicketLines.left(lines) == 0) {
+    if (lines.stream()
+        .allMatch(
+            line ->
+                (command.getFeeOnly() ? TicketLines.feeLeft(line) : TicketLines.left(line)) == 0)) {
       return Optional.of(exceedsPrice(nameOf(booking), 0, booking));
     }
     return lines.stream()

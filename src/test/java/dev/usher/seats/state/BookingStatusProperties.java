@@ -195,8 +195,9 @@ class BookingStatusProperties {
             .build();
     var id = booking.getBookingId();
     return Stream.concat(
-        Stream.of(TestCounter.correctMethod(id, "new", true, 1, right)),
-        BookingPayments.rows(booking).stream()
-            .map(row -> TestCounter.correctMethod(id, "new", false, row.number(), right)));
+            Stream.of(TestCounter.correctMethod(id, "new", true, 1, right)),
+            BookingPayments.rows(booking).stream()
+                .map(row -> TestCounter.correctMethod(id, "new", false, row.number(), right)))
+        .map(TestCounter::byFinance);
   }
 }

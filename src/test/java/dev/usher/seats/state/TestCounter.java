@@ -163,6 +163,12 @@ public final class TestCounter {
     return command;
   }
 
+  /** Lets a correction of a method take bank transfers too. */
+  static SeatCommand.Builder byFinance(SeatCommand.Builder correction) {
+    correction.getCorrectMethodBuilder().setWithTransfers(true).setShift(shift(1));
+    return correction;
+  }
+
   /** Cash pays what it costs more. */
   static SeatCommand.Builder correctKind(
       String bookingId, String requestId, long shift, String kindId, String... seatIds) {
