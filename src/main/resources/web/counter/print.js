@@ -83,8 +83,8 @@ export function PrintButton({ booking: { name, state } = {}, all, hasKey = true 
     <${Problem} error=${error} />`;
 }
 
-/** @param {{ name: string }} props of a voucher, or of an order for its confirmation */
-export function PrintLink({ name }) {
+/** @param {{ name: string, label?: string }} props of a voucher, or of an order for its confirmation */
+export function PrintLink({ name, label }) {
   const isVoucher = name.startsWith('vouchers/');
   const { run, isBusy, error } = useAction(async () => {
     const request = { name, paper: chosenPaper.value || undefined, language: language.value };
@@ -93,6 +93,6 @@ export function PrintLink({ name }) {
     );
   });
   return html`
-    <button type="button" class="link" aria-busy=${isBusy} onClick=${() => run()}>${isVoucher ? t.printVoucher : t.printOrder}</button>
+    <button type="button" class="link" aria-busy=${isBusy} onClick=${() => run()}>${label ?? (isVoucher ? t.printVoucher : t.printOrder)}</button>
     <${Problem} error=${error} />`;
 }

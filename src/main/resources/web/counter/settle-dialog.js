@@ -101,11 +101,12 @@ function Settling({ bill: name, about, way: firstWay, shift, loaded: bill, state
   const extras = extrasOf(bill, lines);
   const keptExtras = extras.length > 0 && values.withExtras;
   const reservations = lines.map((line) => line.name);
-  const invoiced = items.filter(({ gift, donation }) => !gift && !donation);
+  const invoiced = items.filter(({ gift }) => !gift);
+  const keepsGifts = way === 'invoice' && keptExtras && extras.some(({ gift }) => gift);
   const bought = toRequest(way === 'invoice' ? invoiced : items);
   const voucherCodes = isNow ? vouchers.map(({ code = '' }) => code) : [];
-  const request = { ...bought, reservations, keptExtras: keptExtras && way !== 'invoice', voucherCodes };
-  // One reservation needs no order, so its kinds can still be corrected afterwards.
+  const request = { ...bought, reservations, keptExtras: keptExtras && !keepsGifts, voucherCodes };
+  // One reservation needs no order.
   const isPlain = lines.length === 1 && items.length + voucherCodes.length === 0 && !keptExtras && way !== 'transfer';
   const isEmpty = lines.length + items.length === 0;
   const quoted = useLoaded(async () => {
@@ -128,7 +129,7 @@ function Settling({ bill: name, about, way: firstWay, shift, loaded: bill, state
       items: bought,
       customer: user,
       payByTime: until,
-      withoutMail: way === 'invoice' || lines.length > 0,
+      withoutMail: lines.length > 0,
     });
     setPicked([...picked, ...(kept.names ?? [])]);
     state.reload();
@@ -147,13 +148,14 @@ function Settling({ bill: name, about, way: firstWay, shift, loaded: bill, state
     finish(all, payer?.email ? t.linkSent : t.keptWithoutMail);
   };
   const invoice = async () => {
-    const all = [...(await keep(usualDeadline(items, []))), ...reservations];
-    for (const each of all) {
-      const expectedTotal = lines.find((line) => line.name === each)?.booking?.counter?.paymentDue;
-      await send('PayBooking', { name: each, invoice: terms.invoice, expectedTotal });
-    }
-    if (keptExtras) basket.set([...(basket.value ?? []), ...extras]);
-    finish(all, invoiceWords.issued);
+    const sold = { invoice: terms.invoice };
+    const { name: made = '' } = await (isPlain
+      ? send('PayBooking', { ...sold, name: reservations[0], expectedTotal: quote?.money })
+      : send('SellOrder', { ...sold, items: request, customer: user, expectedMoney: quote?.money }));
+    if (keepsGifts) basket.set([...(basket.value ?? []), ...extras]);
+    if (isPlain) return finish(reservations, invoiceWords.issued);
+    notify(invoiceWords.issued);
+    navigate(inArea(made), { replace: !name });
   };
   const payNow = async () => {
     if (isPlain) {
@@ -174,7 +176,7 @@ function Settling({ bill: name, about, way: firstWay, shift, loaded: bill, state
   const box = useRef(/** @type {HTMLElement | null} */ (null));
   useLayoutEffect(() => queueMicrotask(() => box.current?.querySelector('input')?.focus()), [way]);
   const needsShift = !shift && (way === 'cash' || way === 'terminal');
-  const leavesExtras = way === 'invoice' && (keptExtras || invoiced.length < items.length);
+  const leavesExtras = keepsGifts || invoiced.length < items.length;
   const needsCustomer = !isNow || items.some(({ subscription }) => subscription);
   const customerField =
     !name && html`<${CustomerField} value=${customer ?? undefined} onChange=${caller.set} required=${needsCustomer} />`;

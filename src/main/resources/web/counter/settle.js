@@ -72,7 +72,7 @@ function AtTill({ booking: { name, counter }, event, title, total, isPayment, sh
   const paid = !isPayment && [t.paid, counter?.payments?.map(paymentText).join(', ')];
   const record = async () => {
     const request = { name, tender: paying.tender };
-    if (isPayment && isOrder(name)) await send('PayOrder', request);
+    if (isPayment && isOrder(name) && !counter?.invoiceDueTime) await send('PayOrder', request);
     else await send(isPayment ? 'PayBooking' : 'RecordPayout', { ...request, expectedTotal: total });
     const change = paying.change ? ` ${t.change}: ${exactMoney(paying.change)}` : '';
     onDone(isPayment ? t.paymentTaken + change : t.paidOut);

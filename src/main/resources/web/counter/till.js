@@ -122,10 +122,10 @@ export function toRequest(items) {
   };
 }
 
-/** Only gifts and a donation that an invoice has left out stay in the basket. @param {OrderItemsJson} [items] */
+/** Only gifts that an invoice has left out stay in the basket. @param {OrderItemsJson} [items] */
 function takeFromBasket({ holds = [], gifts = [], donation } = {}) {
   if (holds.length + gifts.length === 0 && !donation) return;
-  const left = gifts.length > 0 || donation ? [] : (basket.value ?? []).filter((item) => item.gift || item.donation);
+  const left = gifts.length > 0 ? [] : (basket.value ?? []).filter((item) => item.gift);
   basket.set(left.length > 0 ? left : null);
 }
 
@@ -162,7 +162,7 @@ async function make({ method, request }) {
   if (method !== 'SellOrder' && method !== 'PayOrder') return api(COUNTER, method, request);
   const { name, gifts } = await api(COUNTER_ORDERS, method, request);
   takeFromBasket(request.items);
-  if (request.customer) caller.set(null);
+  if (request.customer && !basket.value) caller.set(null);
   lastOrder.set({ gifts });
   return { name };
 }

@@ -45,11 +45,14 @@ export function TicketChoice({ booking, seats, value, onChange, hint }) {
 }
 
 /** @param {{ value: string }} props */
-const ReasonField = (props) =>
+export const ReasonField = (props) =>
   html`<${TextField} label=${b.reason} hint=${b.reasonHint} required maxlength="500" ...${props} />`;
 
 /** @param {RefundJson} share */
-function destinationOf({ state, method, wayToPay, spentVoucher }) {
+function destinationOf({ state, method, wayToPay, spentVoucher, offInvoice, withheld }) {
+  if (offInvoice) return b.shares.offInvoice;
+  if (withheld) return b.shares.withheld;
+  if (method === 'other') return b.shares.settled;
   if (state === 'STATE_FAILED') return b.shares.owed;
   if (state === 'STATE_AT_COUNTER') return b.shares.atCounter;
   if (method === 'card') return wayToPay ? b.shares.through(wayName(wayToPay)) : b.shares.card;
@@ -120,8 +123,8 @@ export function ReturnDialog({ booking, event, onDone, onClose }) {
     <//>`;
 }
 
-/** @param {DialogProps} props */
-export function CreditDialog({ booking, event, onDone, onClose }) {
+/** @param {DialogProps & { explainsRefund?: boolean }} props */
+export function CreditDialog({ booking, event, explainsRefund, onDone, onClose }) {
   const left = new Map(
     (booking.lines ?? []).map(({ sold, credited }) => [sold?.seat ?? '', difference(sold?.price, credited)]),
   );
@@ -129,16 +132,20 @@ export function CreditDialog({ booking, event, onDone, onClose }) {
   const { values, field } = useValues({
     seats: seats.filter((seat) => booking.seats?.includes(seat)),
     amount: /** @type {Money | undefined} */ (undefined),
-    reason: '',
-  });
-  const { reason, ...request } = values;
-  /** @param {typeof request} chosen */
-  const send = (chosen) => api(BOOKINGS, 'CreditTickets', { name: booking.name, ...chosen });
+ feeOnly: false,
+ reason: '',
+ });
+ const { reason, amount, ...chosen } = values;
+ const request = { ...chosen, amount: chosen.feeOnly ? undefined : amount, explainsRefund };
+ const hasFees = booking.lines?.some(({ sold }) => !isFree(sold?.fee));
+  /** @param {typeof request} wanted */
+ const send = (wanted) => api(BOOKINGS, 'CreditTickets', { name: booking.name, ...wanted });
   return html`
-    <${MoneyDialog} title=${b.creditTitle} text=${b.creditText} ...${{ event, request, reason, send, onDone, onClose }}>
+    <${MoneyDialog} title=${b.creditTitle} text=${explainsRefund ? o.explainsText : b.creditText} ...${{ event, request, reason, send, onDone, onClose }}>
       <${TicketChoice} booking=${booking} seats=${seats} ...${field('seats')}
         hint=${(/** @type {string} */ seat) => left.has(seat) && exactMoney(left.get(seat))} />
-      <${AmountField} label=${b.amountEach} hint=${b.amountEachHint} currency=${booking.total?.currencyCode} ...${field('amount')} />
+      ${!values.feeOnly && html`<${AmountField} label=${b.amountEach} hint=${b.amountEachHint} currency=${booking.total?.currencyCode} ...${field('amount')} />`}
+      ${hasFees && html`<${CheckField} label=${b.feeOnly} ...${field('feeOnly')} />`}
       <${ReasonField} ...${field('reason')} />
     <//>`;
 }

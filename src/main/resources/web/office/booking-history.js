@@ -50,7 +50,7 @@ function Entry({ booking, record = {}, staff, holder, mailQueued }) {
     ? value
     : money.length > 0
       ? sum(money.map((each) => each.amount ?? {}))
-      : record.refund;
+      : (record.donation ?? record.refund);
   const types = {
     ...b.types,
     ...(isOrder(booking.name) && { hand_back: b.handedBack }),

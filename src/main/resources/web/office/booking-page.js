@@ -215,7 +215,7 @@ function Money({ booking, open }) {
   const pdf = useAction(async () => savePdf(await loadPdf(name)));
   const invoice = useAction(async () => {
     const others = counter.paymentDue ? await otherInvoices(booking) : [];
-    await printPdf(await loadPdfOfAll([name, ...others.map((each) => each.name)], 'CONTENT_RECEIPTS'));
+    await printPdf(await loadPdfOfAll([name, ...others.filter(({ receipts }) => receipts).map((each) => each.name)], 'CONTENT_RECEIPTS'));
   });
   /** @param {typeof total} amount */
   const unlessZero = (amount) => !isFree(amount) && exactMoney(amount);
@@ -229,7 +229,7 @@ function Money({ booking, open }) {
       <${Facts} rows=${[
         [b.total, total && exactMoney(total)],
         [b.promoCode, promoCode],
-        [b.paid, unlessZero(captured)],
+        [b.paid, !booking.orderUnpaid && unlessZero(captured)],
         [
           counterWords.method,
           [...new Set(payments?.filter(isOwnMethod).map(({ method }) => methodName(method, booking.wayToPay)))].join(

@@ -23,7 +23,7 @@ import { usePageState } from './parts.js';
 const PAGE_SIZE = 1_000;
 const ROWS_AT_ONCE = 100;
 
-const numberOf = (/** @type {Row} */ { booking }) => booking?.receipts?.[0]?.number;
+const numberOf = (/** @type {Row} */ { booking }) => booking?.receipts?.[0]?.number ?? booking?.number;
 const dueOf = (/** @type {Row} */ { booking }) => booking?.counter?.invoiceDueTime ?? '';
 const openOf = (/** @type {Row} */ { booking }) => booking?.counter?.paymentDue ?? {};
 

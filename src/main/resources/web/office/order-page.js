@@ -1,5 +1,5 @@
 /** One order, in the office and at the counter. It has the money; its bookings have the tickets. */
-import { MethodDialog } from '../counter/corrections.js';
+import { MethodDialog, recordedEntries } from '../counter/corrections.js';
 import { UnlessUnanswered } from '../counter/frame.js';
 import { PrintButton, PrintLink } from '../counter/print.js';
 import { SettleButton, SettleDialog } from '../counter/settle.js';
@@ -7,7 +7,7 @@ import { COUNTER_ORDERS, lastOrder } from '../counter/till.js';
 import { t } from '../counter/words.js';
 import { html, useEffect, useState } from '../shared/preact.js';
 import { useLoaded, useStore } from '../shared/store.js';
-import { describeSeats, difference, isFree } from '../shared/words.js';
+import { describeSeats, isFree } from '../shared/words.js';
 import { api, hasRole, useRequestId } from '../staff/api.js';
 import { inArea, isAtCounter } from '../staff/area.js';
 import { Confirm } from '../staff/dialog.js';
@@ -24,6 +24,7 @@ import { CustomerLink } from './customer-field.js';
 import { FailedRefund } from './failed-refunds.js';
 import { BankTransferDialog } from './invoice-dialogs.js';
 import { t as invoiceWords } from './invoice-words.js';
+import { donationOf, LowerDialog, leftOf, RefundQuestion } from './order-credits.js';
 import { CreditInsteadDialog, ORDERS, OrderBadge, VoucherRefunds } from './order-parts.js';
 import { o } from './order-words.js';
 import { REPORTS } from './report-parts.js';
@@ -78,22 +79,22 @@ function Order({ shown, reload }) {
   const isOpen = order.state === 'STATE_RESERVED';
   const canSend = order.state === 'STATE_CONFIRMED' && hasRole('BOX_OFFICE') && (buyer?.guest || buyer?.email);
   const payout = booking.counter?.payoutDue;
-  const due = isOpen
-    ? { title: t.takePayment, total: order.money, isPayment: true }
-    : payout && { title: t.payOut, total: payout };
+  const toPay = isOpen ? order.money : order.paymentDue;
+ const due = toPay ? { title: t.takePayment, total: toPay, isPayment: true } : payout && { title: t.payOut, total: payout };
   const { change } = useStore(lastOrder);
   const valid = (order.parts ?? []).filter((part) => part.remainingTicketCount).map((part) => part.booking);
   return html`
-    <${PageHeader} title=${o.title(order.number)} badge=${html`<${OrderBadge} state=${order.state} />`} text=${when(order.createTime, houseZone())}
+    <${PageHeader} title=${o.title(order.number)} badge=${html`<${OrderBadge} ...${order} />`} text=${when(order.createTime, houseZone())}
       back=${isAtCounter() && { href: '/counter', text: t.sell }}>
       ${due && hasRole('BOX_OFFICE') && html`<${SettleButton} ...${due} onClick=${open(SettleDialog, { due })} />`}
-      ${due && hasRole('FINANCE') && html`<button class="quiet" onClick=${open(isOpen ? TransferDialog : BankTransferDialog)}>${invoiceWords.transfer}</button>`}
+      ${(due || order.invoiceDueTime) && hasRole('FINANCE') && html`<button class="quiet" onClick=${open(isOpen ? TransferDialog : BankTransferDialog)}>${invoiceWords.transfer}</button>`}
       ${order.creditable && html`<button class="quiet" onClick=${open(CreditInsteadDialog)}>${o.asCredit}</button>`}
       ${valid.length > 0 && html`<${PrintButton} all=${valid} />`}
       ${order.expireTime && html`<button class="quiet" onClick=${open(CancelDialog)}>${o.cancel}</button>`}
     <//>
     ${change && html`<${Card} title="${t.change}: ${exactMoney(change)}" />`}
     ${order.refundFailed && html`<${FailedRefund} payer=${order} entries=${entries} onWriteOff=${open(WriteOffDialog)} onDone=${onDone} />`}
+    ${order.unexplainedRefund && html`<${RefundQuestion} ...${shown} open=${open} />`}
     <${VoucherRefunds} refunds=${order.refunds} />
     <div class="columns booking">
       <div class="stack">
@@ -115,7 +116,9 @@ function Order({ shown, reload }) {
 }
 
 /** @param {Part} props */
-function Items({ order: { parts = [], gifts = [], donation }, events, open }) {
+function Items({ order, events, open }) {
+ const { parts = [], gifts = [], donation, donationCredited, state } = order;
+ const canLower = state === 'STATE_CONFIRMED' && hasRole('FINANCE') && !isFree(donationOf(order));
   const tickets = parts.map(
     ({ booking, reservation, ticketCount, amount, seriesDisplayName, status, seats = [] }, i) => html`
     <li>
@@ -131,20 +134,30 @@ function Items({ order: { parts = [], gifts = [], donation }, events, open }) {
   return html`
     <ul class="order-items">
       ${tickets}
-      ${gifts.map((gift) => html`<${Gift} ...${gift} onReturn=${open(ReturnGiftDialog, { gift })} />`)}
-      ${!isFree(donation) && html`<li><strong>${o.donation}</strong><span>${exactMoney(donation)}</span></li>`}
+      ${gifts.map((gift) => html`<${Gift} ...${gift} onReturn=${open(LowerDialog, { gift })} />`)}
+      ${!isFree(donation) && html`
+        <li>
+          <div>
+            <strong>${o.donation}</strong>
+            ${donationCredited && html`<p>${b.credited(exactMoney(donationCredited))}</p>`}
+            ${canLower && html`<p><button class="link" onClick=${open(LowerDialog)}>${o.lowerDonation}</button></p>`}
+          </div>
+          <span>${exactMoney(donation)}</span>
+        </li>`}
     </ul>`;
 }
 
 /** @param {Order_GiftJson & { onReturn: () => void }} props */
-function Gift({ voucher, amount, returned, onReturn }) {
+function Gift({ onReturn, ...gift }) {
+ const { voucher, amount, credited, returned } = gift;
   const justSold = lastOrder.value.gifts?.find((each) => each.voucher?.name === voucher?.name)?.voucher;
   return html`
     <li>
       <div>
         <strong>${voucher ? html`<a href=${inArea(voucher.name)}>${v.title(voucher.number)}</a>` : o.gift}</strong> ${returned && html`<${Badge}>${b.returned}<//>`}
         ${voucher && !returned && html`<${VoucherCode} voucher=${justSold ?? voucher} />`}
-        ${voucher && isFree(difference(amount, voucher.balance)) && html`<button class="link" onClick=${onReturn}>${o.returnGift}</button>`}
+        ${credited && html`<p>${b.credited(exactMoney(credited))}</p>`}
+        ${!isFree(leftOf(gift)) && html`<button class="link" onClick=${onReturn}>${o.returnGift}</button>`}
       </div>
       <span>${exactMoney(amount)}</span>
     </li>`;
@@ -154,7 +167,7 @@ function Gift({ voucher, amount, returned, onReturn }) {
 function Money({ order, booking: { counter = {} }, open }) {
   const { spentVouchers = [], payments = [], refunded, refundPending, expireTime } = order;
   const taken = payments.filter(({ method, state }) => method !== 'voucher' && state === 'STATE_TAKEN');
-  const wasAtTill = counter.payouts || payments.some(({ method }) => method === 'cash' || method === 'terminal');
+  
   return html`
     <${Card} title=${b.money}>
       <${Facts} rows=${[
@@ -166,11 +179,13 @@ function Money({ order, booking: { counter = {} }, open }) {
         ...taken.map(({ method, amount }) => [methodName(method, order.wayToPay), exactMoney(amount)]),
         [o.toPay, expireTime && exactMoney(order.money)],
         [t.payBy, when(expireTime, houseZone())],
+        [invoiceWords.open, order.paymentDue && exactMoney(order.paymentDue)],
+        [invoiceWords.due, order.paymentDue && when(order.invoiceDueTime, houseZone())],
         [b.paidBack, !isFree(refunded) && exactMoney(refunded)],
         [b.stillOwed, !isFree(refundPending) && exactMoney(refundPending)],
       ]} />
-      ${(order.state === 'STATE_RESERVED' || order.state === 'STATE_CONFIRMED') && html`<${PrintLink} name=${order.name} />`}
-      ${wasAtTill && html`<button class="link" onClick=${open(MethodDialog)}>${t.correctMethod}</button>`}
+      ${(order.state === 'STATE_RESERVED' || order.state === 'STATE_CONFIRMED') && html`<${PrintLink} name=${order.name} label=${order.invoiceDueTime && invoiceWords.print} />`}
+      ${recordedEntries(counter).length > 0 && html`<button class="link" onClick=${open(MethodDialog)}>${t.correctMethod}</button>`}
     <//>`;
 }
 
@@ -195,10 +210,4 @@ function CancelDialog({ order: { name, parts = [] }, onDone, onClose }) {
   return html`<${Confirm} isDanger title=${o.cancel} label=${o.cancel} text=${parts.some(({ reservation }) => reservation) ? o.cancelPaymentText : o.cancelText} ...${{ action, onClose }} />`;
 }
 
-/** @param {DialogProps & { gift: Order_GiftJson }} props */
-function ReturnGiftDialog({ booking: { name }, gift: { voucher, amount }, onDone, onClose }) {
-  const action = () => api(ORDERS, 'ReturnVoucher', { name, voucher: voucher?.name }).then(() => onDone(b.done('')));
-  return html`
-    <${Confirm} isDanger title=${o.returnGift} label=${o.returnGift} text=${o.returnGiftText} sums=${[[v.title(voucher?.number), exactMoney(amount)]]}
-      ...${{ action, onClose }} texts=${o.problems} />`;
-}
+

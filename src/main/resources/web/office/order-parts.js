@@ -18,6 +18,7 @@ import { exactMoney } from './amounts.js';
 import { PersonName } from './booking-parts.js';
 import { b } from './booking-words.js';
 import { c } from './customer-words.js';
+import { t as invoiceWords } from './invoice-words.js';
 import { o } from './order-words.js';
 import { methodName } from './report-words.js';
 import { VoucherCode } from './voucher-parts.js';
@@ -32,8 +33,8 @@ export const ORDERS = 'order.OrderService';
 
 const TONES = { STATE_RESERVED: 'warn', STATE_CONFIRMED: 'good' };
 
-/** @param {{ state?: string }} props */
-export const OrderBadge = ({ state = '' }) =>
+/** @param {{ state?: string, paymentDue?: object }} props */
+export const OrderBadge = ({ state = '', paymentDue }) => paymentDue ? html`<${Badge} tone="warn">${invoiceWords.invoiced}<//>` :
   html`<${Badge} tone=${Reflect.get(TONES, state)}>${Reflect.get(o.states, state) ?? b.statuses.STATUS_PAYING}<//>`;
 
 /** @type {(refunds: RefundJson[], ...states: string[]) => RefundJson['amount']} */
@@ -86,7 +87,7 @@ export function FoundOrders({ orders }) {
     },
     { title: b.booked, isMinor: true, cell: ({ createTime }) => when(createTime, houseZone()) },
     { title: b.total, kind: 'number', isMinor: true, cell: ({ total }) => exactMoney(total) },
-    { title: b.state, cell: ({ state }) => html`<${OrderBadge} state=${state} />` },
+    { title: b.state, cell: (order) => html`<${OrderBadge} ...${order} />` },
   ];
   return html`<${Table} label=${o.orders} rows=${orders} columns=${columns} href=${(/** @type {FoundOrderJson} */ { name }) => inArea(name)} />`;
 }
@@ -106,7 +107,7 @@ export function OrderOfPart({ booking: { order: name, revision, orderRefunds = [
     : html`<a class="button primary" href=${inArea(name)}>${t.payouts}: ${exactMoney(due)}</a>`;
   return html`
     <${Card} title=${o.title(order?.number)} text=${o.ofPart} actions=${link}>
-      <${Facts} rows=${[[t.method, [...methods].join(', ')]]} />
+      <${Facts} rows=${[[t.method, [...methods].join(', ')], [invoiceWords.open, order?.paymentDue && exactMoney(order.paymentDue)]]} />
       ${further && html`<a href=${inArea(further.payer)}>${b.stillOwed}: ${b.otherOfExchange}</a>`}
       <${Problem} error=${error} retry=${reload} />
     <//>`;

@@ -14,6 +14,7 @@ import { b } from './booking-words.js';
 import { Downloads } from './downloads.js';
 import { f, failureText, ResendButton } from './failed-refunds.js';
 import { LostPayments } from './lost-payments.js';
+import { UnexplainedRefunds } from './order-credits.js';
 import { REPORTS, SCAN } from './report-parts.js';
 import { t } from './report-words.js';
 
@@ -78,6 +79,7 @@ export function OwedPage() {
       <${Downloads} what=${t.owed} request=${{ owed: {} }} />
     <//>
     ${hasRole('FINANCE', 'BOX_OFFICE') && html`<${LostPayments} />`}
+    ${hasRole('FINANCE') && html`<${UnexplainedRefunds} />`}
     <${Loaded} state=${state}>${show}<//>
     ${hasRole('FINANCE') && html`<${Reconciliation} />`}`;
 }

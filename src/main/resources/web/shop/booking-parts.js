@@ -25,8 +25,8 @@ import { t } from './ticket-words.js';
 export const useHasMail = () => Boolean(useLoaded(sendsMail, []).value);
 
 /** @param {{ booking: BookingJson }} props */
-export function Status({ booking: { received, captured, counter } }) {
-  return html`<p class="booking-status">${received ? t.received : isFree(captured) || counter?.paymentDue ? t.booked : t.paid}</p>`;
+export function Status({ booking: { received, captured, counter, orderUnpaid } }) {
+  return html`<p class="booking-status">${received ? t.received : isFree(captured) || counter?.paymentDue || orderUnpaid ? t.booked : t.paid}</p>`;
 }
 
 /** @param {{ booking: BookingJson, zone?: string }} props */
@@ -44,7 +44,7 @@ export function MoneyFacts({ booking, zone }) {
     ${owed && html`<p class="no-print"><a href="/${owed.payer}">${refundWords.takeVoucher}</a></p>`}
     ${number && html`<p class="hint">${t.number} <b class="booking-number">${number}</b></p>`}
     ${series && !received && html`<${Subscription} name=${series} />`}
-    ${order && !received && (!soleOrder || soleOrder.giftCount) && html`<p class="hint"><a href="/${order}">${t.openOrder}</a></p>`}`;
+    ${order && !received && (!soleOrder || soleOrder.giftCount || booking.orderUnpaid) && html`<p class="hint"><a href="/${order}">${t.openOrder}</a></p>`}`;
 }
 
 /** @param {SoleOrderJson} order */

@@ -17,6 +17,7 @@ import { useLinkToken } from './link-token.js';
 import { describeOrderMoney, numberOf, solePart, stageOf } from './order-status.js';
 import { t } from './order-words.js';
 import { AskFirst, Credit, Voucher } from './vouchers.js';
+import { refundWords } from './refund-status.js';
 
 /** @import { OrderJson, Order_GiftJson, Order_PartJson } from '@api/order/v1/order_service_pb.js' */
 /** @import { Source } from './vouchers.js' */
@@ -117,8 +118,7 @@ function Order({ order, source, isByLink }) {
   // A refund that is owed becomes a voucher here, so the booking's page leads back for that.
   const tickets =
     sole?.booking &&
-    !order.creditable &&
-    sole.status !== 'STATUS_NOT_PAID' &&
+    !order.creditable && !order.paymentDue && sole.status !== 'STATUS_NOT_PAID' &&
     (isByLink ? sole.link : `/${sole.booking}`);
   useLayoutEffect(() => {
     if (tickets) navigate(tickets, { replace: true });
@@ -207,7 +207,7 @@ function Sums({ order }) {
       ${!isFree(order.money) && row(w.payment, order.money)}
     </ul>`;
   return html`
-    ${!isFree(donation) && html`<ul class="sums">${row(t.donation, donation)}</ul>`}
+    ${!isFree(donation) && html`<ul class="sums">${row(t.donation, donation, order.donationCredited && refundWords.credited(money(order.donationCredited)))}</ul>`}
     <p class="total"><span>${w.total}</span><b>${price(total)}</b></p>
     ${(exchange || spentVouchers.length > 0) && stageOf(order) !== 'ended' && shares}`;
 }

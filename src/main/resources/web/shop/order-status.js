@@ -2,7 +2,7 @@
 import { wayName } from '../shared/way-names.js';
 import { isFree, money, w } from '../shared/words.js';
 import { t } from './order-words.js';
-import { describeRefunds } from './refund-status.js';
+import { describeRefunds, refundWords } from './refund-status.js';
 
 /** @import { Order_PartJson, OrderJson } from '@api/order/v1/order_service_pb.js' */
 
@@ -24,7 +24,8 @@ export const numberOf = (order) => solePart(order)?.bookingNumber ?? order.numbe
 function describePayment(order) {
   const stage = stageOf(order);
   if (stage === 'finishing') return t.finishing;
-  if (stage === 'confirmed') {
+  if (order.invoiceDueTime) return order.paymentDue ? refundWords.leftToPay(money(order.paymentDue)) : refundWords.nothingToPay;
+ if (stage === 'confirmed') {
     const way = wayName(order.wayToPay);
     return isFree(order.money)
       ? t.noMoneyNeeded
@@ -41,5 +42,5 @@ function describePayment(order) {
 /** @type {(order: OrderJson) => string} what was paid, and what has gone back */
 export function describeOrderMoney(order) {
   const refunds = describeRefunds(order.refunds);
-  return [describePayment(order), ...refunds, Reflect.get(w.disputes, order.dispute ?? '')].filter(Boolean).join(' ');
+  return [describePayment(order), ...refunds, order.unexplainedRefund && refundWords.checking, Reflect.get(w.disputes, order.dispute ?? '')].filter(Boolean).join(' ');
 }

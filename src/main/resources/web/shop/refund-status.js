@@ -13,6 +13,13 @@ export const refundWords = ownWords({
     collect: (amount = '') => `You can collect ${amount} at the box office.`,
     settled: (amount = '') => `The box office has settled a refund of ${amount}.`,
     toPayer: (amount = '') => `Whoever paid gets ${amount} as credit, at their own email address.`,
+    offInvoice: (amount = '') => `${amount} comes off your invoice.`,
+    withheld: (amount = '') => `The box office is checking an earlier refund, and will then write to you about ${amount}.`,
+    checking: 'The box office is checking an earlier refund of this order.',
+    orderUnpaid: 'The order of these tickets is not paid yet. Its invoice names the sum and the account.',
+    leftToPay: (amount = '') => `${amount} is left to pay. The invoice in the PDF names the day and the account.`,
+    nothingToPay: 'Nothing is left to pay of the invoice.',
+    credited: (amount = '') => `${amount} of it has been taken back.`,
     takeVoucher: 'Take a voucher instead',
     planned: {
       card: (amount = '') => `${amount} goes back to your card.`,
@@ -31,6 +38,13 @@ export const refundWords = ownWords({
     collect: (amount = '') => `${amount} können Sie an der Theaterkasse abholen.`,
     settled: (amount = '') => `Eine Erstattung von ${amount} hat die Theaterkasse erledigt.`,
     toPayer: (amount = '') => `Wer bezahlt hat, erhält ${amount} als Guthaben an die eigene E-Mail-Adresse.`,
+    offInvoice: (amount = '') => `${amount} gehen von Ihrer Rechnung ab.`,
+    withheld: (amount = '') => `Die Theaterkasse prüft eine frühere Erstattung und schreibt Ihnen dann zu den ${amount}.`,
+    checking: 'Die Theaterkasse prüft eine frühere Erstattung dieser Bestellung.',
+    orderUnpaid: 'Die Bestellung dieser Karten ist noch nicht bezahlt. Ihre Rechnung nennt Betrag und Konto.',
+    leftToPay: (amount = '') => `${amount} sind noch zu zahlen. Die Rechnung im PDF nennt Frist und Konto.`,
+    nothingToPay: 'Von der Rechnung ist nichts mehr zu zahlen.',
+    credited: (amount = '') => `Davon wurden ${amount} zurückgenommen.`,
     takeVoucher: 'Stattdessen einen Gutschein nehmen',
     planned: {
       card: (amount = '') => `${amount} gehen auf Ihre Karte zurück.`,
@@ -78,9 +92,12 @@ export const describeShares = (shares) => describe(shares, plannedSentence);
 function describe(refunds, say) {
   /** @type {Map<string, RefundJson[]>} */
   const alike = new Map();
-  for (const refund of (refunds ?? []).filter(({ state }) => state !== 'STATE_REPLACED')) {
-    const key = say(refund, '');
+  /** @type {typeof say} */
+  const sayAny = (refund, amount) =>
+    refund.offInvoice ? refundWords.offInvoice(amount) : refund.withheld ? refundWords.withheld(amount) : say(refund, amount);
+  for (const refund of (refunds ?? []).filter((each) => each.state !== 'STATE_REPLACED' || each.offInvoice || each.withheld)) {
+    const key = sayAny(refund, '');
     alike.set(key, [...(alike.get(key) ?? []), refund]);
   }
-  return [...alike.values()].map((all) => say(all[0], money(sum(all.map(({ amount = {} }) => amount)))));
+  return [...alike.values()].map((all) => sayAny(all[0], money(sum(all.map(({ amount = {} }) => amount)))));
 }

@@ -46,7 +46,7 @@ enum HouseMutant {
   A_CORRECTION_CHANGES_A_CLOSED_SHIFT(
       "seats/counter/CorrectionHandler",
       "!shifts.isOpen(shift.get())",
-      "shift.getClosed()",
+      "shift.get().getClosed()",
       "seats.state.CorrectionHandlerTest#afterTheCloseItChangesTheBooksAndNoShift"),
   THE_FEE_IS_KEPT_AFTER_A_MOVE(
       "seats/booking/ReturnRight",

@@ -42,6 +42,19 @@ public final class TestReversals {
             .setFailureReason(reason));
   }
 
+  /** Records that the bank has paid the refunds that were pending. */
+  public static void completeRefunds(EdgeFixture edge, String payer) {
+    var stored = read(edge, payer);
+    stored.getReversalsList().stream()
+        .filter(each -> each.getState() == ReversalRecord.State.STATE_REFUND_PENDING)
+        .forEach(
+            each ->
+                record(
+                    edge,
+                    stored,
+                    each.toBuilder().setState(ReversalRecord.State.STATE_REFUND_SUCCEEDED)));
+  }
+
   /** Runs that recovery until it finds nothing. */
   public static void passOn(EdgeFixture edge) {
     var recovery = new PassOnRecovery(edge.seats);

@@ -68,9 +68,11 @@ final class MailSums {
       return;
     }
     if (text.sum(Figure.PAID) != 0) {
-      mail.expectOneOf(
-          Figure.PAID,
-          withAnyOf(Set.of(booking.isOnInvoice ? 0 : paidTotal), booking.laterPayments, 1));
+      var first = new TreeSet<>(Set.of(booking.isOnInvoice ? 0 : paidTotal));
+      if (booking.wasTakenAsPaid) {
+        first.add(paidTotal);
+      }
+      mail.expectOneOf(Figure.PAID, withAnyOf(first, booking.laterPayments, 1));
     }
     if (text.sum(Figure.TO_PAY) != 0 && areCreditsKnown) {
       mail.expectOneOf(
@@ -139,7 +141,7 @@ final class MailSums {
   }
 
   /** The results of adding any of the changes, with a sign, to one of the amounts. */
-  private static Set<Long> withAnyOf(Set<Long> amounts, List<Long> changes, int sign) {
+  static Set<Long> withAnyOf(Set<Long> amounts, List<Long> changes, int sign) {
     var all = new TreeSet<>(amounts);
     changes.forEach(change -> all.addAll(all.stream().map(sum -> sum + sign * change).toList()));
     return all;

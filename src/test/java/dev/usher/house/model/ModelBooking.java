@@ -75,6 +75,14 @@ public final class ModelBooking extends ModelPayer {
 
   boolean isOnInvoice;
 
+  /** Its invoice comes from a payment that was recorded by mistake. */
+  boolean wasTakenAsPaid;
+
+  /** By how much corrected kinds have changed its total. */
+  long kindChange;
+
+  private boolean hasCorrectedKind;
+
   /** It is a date of a subscription, or one has paid for it. */
   boolean isExchangeOnly;
 
@@ -186,7 +194,8 @@ public final class ModelBooking extends ModelPayer {
         !isPart
             && (isOnline() || purchase.channel == ModelPurchase.Channel.LINK)
             && (isPaid || captured > 0);
-    Expect.equal(captured, isCharged ? total() : 0, "what the card was charged for %s", name);
+    Expect.equal(
+        captured, isCharged ? total() - kindChange : 0, "what the card was charged for %s", name);
   }
 
   public long total() {
@@ -237,6 +246,12 @@ public final class ModelBooking extends ModelPayer {
   public void invoiced() {
     isOnInvoice = true;
     paid();
+  }
+
+  /** Call it before the request that takes its payment back. */
+  public void mayBeNotPaid() {
+    isOnInvoice = true;
+    wasTakenAsPaid = true;
   }
 
   public void paid() {
@@ -388,6 +403,8 @@ public final class ModelBooking extends ModelPayer {
         told);
     purchase.check(name, List.of(told));
     long more = Math.max(0, told.price() - ticket.price);
+    kindChange += told.price() - ticket.price;
+    hasCorrectedKind = true;
     ticket.kind = kind;
     ticket.price = told.price();
     ticket.discount = told.discount();
@@ -450,7 +467,10 @@ public final class ModelBooking extends ModelPayer {
   public void checkRefund(long credit, long refund, long payout) {
     if (hasPlainMoney() && !isOnInvoice && !show.wasAsked(Kind.CANCEL)) {
       Expect.equal(refund, credit, "the refund of %s", name);
-      if (origin.equals(this) && !wantsCredit) {
+      // A dearer kind of a ticket bought online is paid at a till, and only that goes back there.
+      if (origin.equals(this) && !wantsCredit && isOnline() && hasCorrectedKind) {
+        Expect.that(payout <= Math.min(refund, paidAtCounter), "%s pays %d out", name, payout);
+      } else if (origin.equals(this) && !wantsCredit) {
         Expect.equal(payout, paidAtCounter > 0 ? refund : 0, "the payout of %s", name);
       }
     }

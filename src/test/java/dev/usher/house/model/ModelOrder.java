@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** An order, from its request on. It buys all of its basket or nothing. */
 public final class ModelOrder extends ModelPayer {
@@ -90,6 +91,12 @@ public final class ModelOrder extends ModelPayer {
   private boolean isOpen = true;
   private boolean isPaid;
   private boolean isPaidLate;
+  private boolean isOnInvoice;
+
+  /** What staff have taken off its donation, and each amount that they have taken off anything. */
+  private long donationCredited;
+
+  private final List<Long> credits = new ArrayList<>();
   private boolean isMailCertain = true;
 
   public ModelOrder(String name, String user, String address, Choice choice, String way) {
@@ -155,7 +162,7 @@ public final class ModelOrder extends ModelPayer {
   }
 
   public long donation() {
-    return isPaid ? choice.donation : 0;
+    return isPaid ? choice.donation - donationCredited : 0;
   }
 
   public Set<String> gifts() {
@@ -190,6 +197,26 @@ public final class ModelOrder extends ModelPayer {
 
   public void returnedGift(String voucher) {
     gifts.remove(voucher);
+  }
+
+  public void loweredGift(String voucher, long amount) {
+    gifts.computeIfPresent(voucher, (name, left) -> left - amount);
+    credits.add(boughtGifts.merge(voucher, -amount, Long::sum));
+    credits.add(amount);
+  }
+
+  public void loweredDonation(long amount) {
+    donationCredited += amount;
+    credits.add(amount);
+  }
+
+  /** Call it before the request that may leave something to pay. */
+  public void invoiced() {
+    isOnInvoice = true;
+  }
+
+  public boolean isOnInvoice() {
+    return isOnInvoice;
   }
 
   public void endedUnpaid() {
@@ -357,8 +384,14 @@ public final class ModelOrder extends ModelPayer {
       if (parts.size() == 1 && mail.text().amounts(Figure.PART).isEmpty()) {
         checkAsBooking(mail, tickets);
       } else {
-        mail.expect(Figure.PART, parts.stream().map(ModelBooking::total));
-        mail.expectOneOf(Figure.PART, Set.of(tickets));
+        // A part is described as it is when the mail is written.
+        if (parts.stream().allMatch(part -> part.kindChange == 0)) {
+          mail.expect(Figure.PART, parts.stream().map(ModelBooking::total));
+        }
+        mail.expectOneOf(
+            Figure.PART,
+            MailSums.withAnyOf(
+                Set.of(tickets), parts.stream().map(part -> part.kindChange).toList(), 1));
         checkPayment(mail, tickets);
       }
     } else if (mail.kind().equals("reservation")) {
@@ -368,7 +401,9 @@ public final class ModelOrder extends ModelPayer {
           Figure.TO_PAY, Collections.nCopies(quotedMoney == 0 ? 1 : 2, quotedMoney).stream());
       mail.expectOneOf(Figure.PAID_BY_VOUCHER, Set.of(quotedTotal - quotedMoney));
     } else if (mail.kind().equals("refund") && hasPlainMoney()) {
-      mail.expectOneOf(Figure.REFUND, isPaid ? choice.gifts : List.of(lateMoney));
+      mail.expectOneOf(Figure.CREDIT, Stream.concat(credits.stream(), Stream.of(0L)).toList());
+      var amounts = Stream.concat(choice.gifts.stream(), credits.stream()).toList();
+      mail.expectOneOf(Figure.REFUND, isPaid ? amounts : List.of(lateMoney));
     }
   }
 
@@ -376,7 +411,10 @@ public final class ModelOrder extends ModelPayer {
   private void checkAsBooking(ModelMail.Delivered mail, long tickets) {
     var halves = mail.text().text().split("Your payment|Ihre Zahlung", 2);
     boolean hasTickets = halves[0].contains("PDF");
-    mail.with(halves[0]).expectOneOf(Figure.PAID, Set.of(hasTickets ? tickets : 0));
+    mail.with(halves[0])
+        .expectOneOf(
+            Figure.PAID,
+            List.of(hasTickets ? tickets : 0, hasTickets && !isOnInvoice ? tickets : 0));
     if (money != tickets || halves.length == 2 || choice.donation > 0 || !choice.gifts.isEmpty()) {
       Expect.that(halves.length == 2, "the mail %s lacks its sums", mail.id());
       checkPayment(mail.with(halves[1]), tickets);
@@ -387,8 +425,10 @@ public final class ModelOrder extends ModelPayer {
     checkItems(mail, tickets);
     mail.expect(Figure.PAID_BY_VOUCHER, spent.values().stream());
     mail.expectOneOf(Figure.PAID_BY_TICKETS, Set.of(exchanged));
-    mail.expectOneOf(Figure.PAID, Set.of(money));
-    if (hasPlainMoney()) {
+    mail.expectOneOf(
+        Figure.PAID,
+        isOnInvoice ? MailSums.withAnyOf(Set.of(0L), laterPayments, 1) : Set.of(money));
+    if (hasPlainMoney() && !isOnInvoice) {
       mail.expectOneOf(Figure.REFUND, Set.of(surplus));
     }
   }

@@ -91,6 +91,11 @@ public abstract sealed class ModelPayer permits ModelBooking, ModelOrder {
     paidAtCounter += amount;
   }
 
+  /** The payment that staff had recorded was never made, and is open as of an invoice. */
+  public void notPaid(long amount) {
+    paidAtCounter -= amount;
+  }
+
   /** A payout at the counter, or a refund that finance has made by other means. */
   public void paidBackOtherwise(long amount) {
     paidBackOtherwise += amount;

@@ -42,7 +42,7 @@ record BankStatements(SimulatedHouse house, ApiCaller finance) {
         finance.call(ListOpenInvoicesRequest.newBuilder().setParent("events/-"));
     return open.getBookingsList().stream()
         .map(CounterBooking::getBooking)
-        .filter(invoice -> house.model.booking(invoice.getName()).isPresent())
+        .filter(invoice -> house.model.payer(invoice.getName()).isPresent())
         .toList();
   }
 
@@ -53,7 +53,7 @@ record BankStatements(SimulatedHouse house, ApiCaller finance) {
             .setKind(kind)
             .setAmount(euros(amount)));
     long received = kind == Kind.KIND_RECEIVED ? amount : -amount;
-    house.model.booking(invoice.getName()).orElseThrow().paidLater(received);
+    house.model.payer(invoice.getName()).orElseThrow().paidLater(received);
     house.model.took("bank_transfer", received);
   }
 }

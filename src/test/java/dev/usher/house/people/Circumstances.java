@@ -20,6 +20,8 @@ import dev.usher.api.room.v1.RoomEntry;
 import dev.usher.house.model.HouseModel;
 import dev.usher.house.model.ModelBooking;
 import dev.usher.house.model.ModelImport;
+import dev.usher.house.model.ModelOrder;
+import dev.usher.house.model.ModelShow.Kind;
 import dev.usher.house.model.ModelShow;
 import dev.usher.house.model.ModelShow.Deadline;
 import dev.usher.house.model.ModelTicket;
@@ -29,6 +31,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -436,5 +439,16 @@ final class Circumstances {
         || vouchers(call).anyMatch(file.voucher()::equals)
         || Stream.ofNullable(vouchersByCode.get(call.text("code")))
             .anyMatch(each -> each.getName().equals(file.voucher()));
+  }
+
+  /** Whether the call names an order of which something has been or is being given back. */
+  boolean hasChangedOrder(Call call) {
+    return model.payer(call.text("name")).orElse(null) instanceof ModelOrder order
+        && (hasRival(call, "CreditOrder ReturnVoucher")
+            || model.bookings().stream()
+                .filter(part -> part.order().equals(Optional.of(order)))
+                .anyMatch(
+                    part ->
+                        part.isTaken() || part.hasChanged() || part.show().wasAsked(Kind.CANCEL)));
   }
 }

@@ -65,7 +65,7 @@ import java.util.stream.Stream;
 final class Clerks {
 
   private static final String REASON = "as agreed";
-  private static final InvoiceTerms SCHOOL =
+  static final InvoiceTerms SCHOOL =
       InvoiceTerms.newBuilder()
           .setBuyerDisplayName("School")
           .setBuyerPostalAddress("Leeds")
@@ -181,7 +181,7 @@ final class Clerks {
       var tender = till.anyTender();
       house
           .model
-          .booking(invoice.getBooking().getName())
+          .payer(invoice.getBooking().getName())
           .ifPresent(
               booking -> {
                 clerk.call(

@@ -23,6 +23,7 @@ import dev.usher.api.order.v1.PayOrderRequest;
 import dev.usher.api.order.v1.PayOutVoucherRequest;
 import dev.usher.api.order.v1.QuoteCounterOrderRequest;
 import dev.usher.api.order.v1.ReplaceVoucherCodeRequest;
+import dev.usher.api.order.v1.ReturnVoucherRequest;
 import dev.usher.api.order.v1.SellOrderRequest;
 import dev.usher.api.order.v1.ShowVoucherCodeRequest;
 import dev.usher.api.order.v1.TakeCreditRequest;
@@ -84,6 +85,10 @@ record OrderClerks(
             .setCustomer(visitor.customer());
     if ((address.isEmpty() && visitor.user().isEmpty()) || house.chance(40)) {
       sale.setTender(till.anyTender());
+    } else if (cart.choice().gifts.isEmpty()
+        && !cart.choice().purchases.isEmpty()
+        && house.chance(50)) {
+      sale.setInvoice(Clerks.SCHOOL);
     } else {
       sale.setPayByTime(house.in(Duration.ofHours(house.chance(50) ? 1 : 11)));
     }
@@ -93,6 +98,16 @@ record OrderClerks(
     order.reserved(cents(quote.getTotal()), cents(quote.getMoney()));
     if (sale.hasTender()) {
       order.paidLater(till.take(sale.getTender(), cents(quote.getMoney())));
+      book.await(order, told, clerk);
+      if (order.isPaid()
+          && cents(quote.getMoney()) > 0
+          && !sale.getTender().hasCashPart()
+          && house.chance(25)) {
+        order.invoiced();
+        till.takeBack(order, sale.getTender(), cents(quote.getMoney()));
+      }
+    } else if (sale.hasInvoice()) {
+      order.invoiced();
       book.await(order, told, clerk);
     } else if (house.chance(75)) {
       house.sleep(Duration.ofSeconds(house.upTo(10)));
@@ -113,6 +128,24 @@ record OrderClerks(
     house.model.took("bank_transfer", request.hasTender() ? 0 : amount);
     order.paidLater(request.hasTender() ? till.take(request.getTender(), amount) : amount);
     book.await(order, told, clerk);
+  }
+
+  /** A gift voucher was typed too high. Somebody may be spending or returning it. */
+  void lowerAGift() {
+    house
+        .any(house.model.orders().stream().filter(order -> !order.gifts().isEmpty()))
+        .ifPresent(
+            order -> {
+              var gift = house.loop.anyOf(List.copyOf(order.gifts()));
+              long amount = house.upTo(100);
+              clerk.call(
+                  ReturnVoucherRequest.newBuilder()
+                      .setName(order.name())
+                      .setVoucher(gift)
+                      .setAmount(euros(amount))
+                      .setReason(REASON));
+              order.loweredGift(gift, amount);
+            });
   }
 
   void issueVoucher() {

@@ -339,6 +339,10 @@ final class RefusalJudge {
                 >= MAX_TRANSFERS);
     allow(
         "CREDIT_EXCEEDS_PRICE",
+        "ReturnVoucher",
+        call -> known.vouchers(call).anyMatch(name -> known.mayBeSpent(call, name)));
+    allow(
+        "CREDIT_EXCEEDS_PRICE",
         "CreditTickets",
         call ->
             known.tickets(call).allMatch(ticket -> ticket.value() == 0)
@@ -389,18 +393,21 @@ final class RefusalJudge {
         "PayBooking RecordBankTransfer",
         call ->
             known.hasRival(
-                call,
-                "PayBooking RecordBankTransfer RecordPayout TakeCredit CreditTickets " + RETURNS));
+                    call,
+                    "PayBooking RecordBankTransfer RecordPayout TakeCredit CreditTickets "
+                        + RETURNS)
+                // What parts hand back lowers the invoice of their order in the background.
+                || known.hasChangedOrder(call));
     // The errands compare the amount anew. After a rival's payout it may be the same again.
     allow(
         "PRICE_CHANGED|NO_PAYOUT_DUE",
         "RecordPayout PayOutVoucher",
-        call -> known.hasRival(call, "RecordPayout TakeCredit PayOutVoucher"));
+        call -> known.hasRival(call, "RecordPayout TakeCredit PayOutVoucher CorrectMethod"));
     allow(
         "NO_PAYOUT_DUE",
         "TakeCredit",
         call ->
-            known.hasRival(call, "RecordPayout RecordBankTransfer TakeCredit")
+            known.hasRival(call, "RecordPayout RecordBankTransfer TakeCredit CorrectMethod")
                 || !model.payer(call.text("name")).orElseThrow().hasPlainMoney()
                 || !model.payer(call.text("name")).orElseThrow().isPaid());
     allow(

@@ -24,11 +24,13 @@ import dev.usher.api.report.v1.GetBookingHistoryRequest;
 import dev.usher.api.report.v1.HistoryEntry;
 import dev.usher.house.model.Expect;
 import dev.usher.house.model.ModelBooking;
+import dev.usher.house.model.ModelPayer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 
 /** The till and its shifts. It counts what goes in and out by itself. */
 final class Till {
@@ -140,22 +142,49 @@ final class Till {
                   .setName(booking.name())
                   .setTender(right)
                   .setReason("wrong key"));
-          boolean isOpen = wrong.getShift().equals(shift) && !isChangingShifts;
           sales.put(booking.name(), right.setShift(wrong.getShift()).build());
-          // Only the ledger knows whether it was in time for a close that overlapped it.
-          if (isOpen || (!wasClosed && !lastCorrection(booking).getAfterClose())) {
-            take(wrong, -booking.total());
-            take(right.build(), booking.total());
-          } else {
-            book(wrong, -booking.total());
-            book(right.build(), booking.total());
-          }
+          BiConsumer<Tender, Long> enter =
+              isCounted(booking.name(), wrong, wasClosed) ? this::take : this::book;
+          enter.accept(wrong, -booking.total());
+          enter.accept(right.build(), booking.total());
         });
   }
 
-  private LedgerRecord lastCorrection(ModelBooking booking) {
-    BookingHistory history =
-        clerk.call(GetBookingHistoryRequest.newBuilder().setName(booking.name()));
+  /** The money of a sale never came. */
+  void takeAPaymentBack() {
+    house.withBooking(
+        booking ->
+            sales.containsKey(booking.name())
+                && !sales.get(booking.name()).hasCashPart()
+                && booking.total() > 0,
+        (booking, errand) -> {
+          booking.mayBeNotPaid();
+          takeBack(booking, sales.remove(booking.name()), booking.total());
+        });
+  }
+
+  void takeBack(ModelPayer payer, Tender wrong, long amount) {
+    boolean wasClosed = !wrong.getShift().equals(shift);
+    clerk.call(
+        CorrectMethodRequest.newBuilder()
+            .setName(payer.name())
+            .setNotPaid(true)
+            .setExpectedTotal(euros(amount))
+            .setReason("wrong buyer"));
+    payer.notPaid(amount);
+    BiConsumer<Tender, Long> enter =
+        isCounted(payer.name(), wrong, wasClosed) ? this::take : this::book;
+    enter.accept(wrong, -amount);
+  }
+
+  /** Only the ledger knows whether a correction was in time for a close that overlapped it. */
+  private boolean isCounted(String name, Tender wrong, boolean wasClosed) {
+    return (wrong.getShift().equals(shift) && !isChangingShifts)
+        || (!wasClosed && !lastCorrection(name).getAfterClose());
+  }
+
+  private LedgerRecord lastCorrection(String name) {
+    BookingHistory history = clerk.call(GetBookingHistoryRequest.newBuilder().setName(name));
     return history.getEntriesList().stream()
         .map(HistoryEntry::getRecord)
         .filter(record -> record.getType().equals("method_correction"))
@@ -165,7 +194,9 @@ final class Till {
 
   void correctKind() {
     house.withBooking(
-        booking -> sales.containsKey(booking.name()) && SimulatedHouse.hasTickets(booking),
+        booking ->
+            (sales.containsKey(booking.name()) || isSoldElsewhere(booking))
+                && SimulatedHouse.hasTickets(booking),
         (booking, errand) -> {
           var ticket = house.loop.anyOf(booking.ticketsLeft());
           var kind = ticket.kind().equals("full") ? "reduced" : "full";
@@ -188,6 +219,18 @@ final class Till {
           take(tender, booking.correctedKind(ticket, kind, line));
           sales.remove(booking.name());
         });
+  }
+
+  /** Online, or as a part of an order. A part only gets cheaper, and only once. */
+  private static boolean isSoldElsewhere(ModelBooking booking) {
+    return (booking.isPart()
+            ? booking.tickets().stream().allMatch(ticket -> ticket.kind().equals("full"))
+            : booking.isOnline())
+        && booking.series().isEmpty()
+        && !booking.isExchangeOnly()
+        && !booking.wasReserved()
+        && !booking.hasChanged()
+        && booking.hasPlainMoney();
   }
 
   /** When all is quiet. */

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.CreditTicketsRequest;
 import dev.usher.api.booking.v1.GetBookingRequest;
+import dev.usher.api.order.v1.CreditOrderRequest;
 import dev.usher.api.order.v1.GetOrderRequest;
 import dev.usher.api.order.v1.Order;
 import dev.usher.api.order.v1.TakeCreditRequest;
@@ -28,12 +29,15 @@ import dev.usher.api.report.v1.GetSalesReportRequest;
 import dev.usher.api.report.v1.GetSalesReportRequest.Grouping;
 import dev.usher.api.report.v1.SalesReport;
 import dev.usher.house.model.Expect;
+import dev.usher.house.model.ModelOrder;
 import dev.usher.house.model.ModelPayer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -48,6 +52,9 @@ final class Treasurers {
 
   private final List<ModelPayer> lostDisputes = new ArrayList<>();
   private final List<ModelPayer> wonDisputes = new ArrayList<>();
+
+  /** The orders whose donation finance is changing. */
+  private final Set<ModelOrder> lowering = new HashSet<>();
 
   Treasurers(SimulatedHouse house, ApiCaller finance) {
     this.house = house;
@@ -69,6 +76,43 @@ final class Treasurers {
           booking.credited(tickets, each, Preview.credit(finance, request, booking));
           house.count(Reached.FINANCE_CREDITS_TICKETS);
         });
+  }
+
+  void lowerADonation() {
+    house
+        .any(
+            house.model.orders().stream()
+                .filter(order -> order.donation() > 0 && !lowering.contains(order)))
+        .ifPresent(order -> lower(order, house.upTo((int) order.donation()), false));
+  }
+
+  private void lower(ModelOrder order, long amount, boolean explains) {
+    var request =
+        CreditOrderRequest.newBuilder()
+            .setName(order.name())
+            .setExplainsRefund(explains)
+            .setReason("mistyped");
+    lowering.add(order);
+    try {
+      finance.call(amount == 0 ? request : request.setDonation(euros(amount)));
+      order.loweredDonation(amount);
+    } finally {
+      lowering.remove(order);
+    }
+  }
+
+  /** Says that a refund at the provider was for the donation, or for what has been returned. */
+  private void explain(ModelOrder order) {
+    Order told = finance.call(GetOrderRequest.newBuilder().setName(order.name()));
+    if (told.hasUnexplainedRefund()) {
+      long amount = Math.min(order.donation(), cents(told.getUnexplainedRefund()));
+      if (amount > 0) {
+        lower(order, amount, true);
+      }
+      if (amount < cents(told.getUnexplainedRefund())) {
+        lower(order, 0, true);
+      }
+    }
   }
 
   void takeMoneyAtProvider() {
@@ -142,7 +186,9 @@ final class Treasurers {
                     PendingSettlement::getBooking, TreeMap::new, Collectors.toList()));
     byBooking.forEach(
         (name, entries) -> {
-          if (entries.stream().allMatch(Treasurers::needsAPerson)
+          if (entries.stream().anyMatch(PendingSettlement::getUnexplained)) {
+            explain((ModelOrder) house.model.payer(name).orElseThrow());
+          } else if (entries.stream().allMatch(Treasurers::needsAPerson)
               && !resends(name, entries, isEarly)
               && !(entries.getFirst().getRefundFailed() && house.chance(40) && takesCredit(name))) {
             finance.call(

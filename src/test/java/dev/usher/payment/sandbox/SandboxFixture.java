@@ -112,6 +112,19 @@ public final class SandboxFixture implements AutoCloseable {
     }
   }
 
+  /** As staff do in the provider's Dashboard. */
+  public void refundByHand(String paymentId, long minor) {
+    try {
+      var response =
+          post("/v1/refunds", "", "payment_intent", paymentId, "amount", Long.toString(minor));
+      if (response.statusCode() != 200) {
+        throw new AssertionError(response.body());
+      }
+    } catch (Exception e) {
+      throw new AssertionError(e);
+    }
+  }
+
   /** The active ones, as JSON. */
   public String faults() {
     try {
