@@ -42,16 +42,18 @@ export const recordedEntries = (counter = {}) =>
 
 /** @param {DialogProps} props */
 export function MethodDialog(props) {
-  const entries = recordedEntries(props.booking.counter).filter(({ method }) => method !== 'bank_transfer' || hasRole('FINANCE'));
+  const entries = recordedEntries(props.booking.counter).filter(
+    ({ method }) => method !== 'bank_transfer' || hasRole('FINANCE'),
+  );
   return entries.length > 0
-    ? html`<${MethodForm} ...${props} entries=${entries} />`
+    ? html`<${MethodForm} ...${props} choices=${entries} />`
     : html`<${Dialog} title=${t.correctMethod} onClose=${props.onClose}><p>${t.transferIsForFinance}</p><//>`;
 }
 
-/** @param {DialogProps & { entries: Entry[] }} props */
-function MethodForm({ booking: { name }, entries, onDone, onClose }) {
+/** @param {DialogProps & { choices: Entry[] }} props */
+function MethodForm({ booking: { name }, choices, onDone, onClose }) {
   const { values, field } = useValues({ entry: '0', reference: '', shift: '', reason: '' });
-  const { number, payout, amount, method } = entries[Number(values.entry)];
+  const { number, payout, amount, method } = choices[Number(values.entry)];
   const others = [
     ...(hasRole('FINANCE') ? [['transfer', t.ways.transfer]] : []),
     ...(payout ? [] : [['unpaid', t.notPaid]]),
@@ -61,7 +63,10 @@ function MethodForm({ booking: { name }, entries, onDone, onClose }) {
   const isAtTill = way === 'cash' || way === 'terminal';
   const needsShift = isAtTill && method === 'bank_transfer';
   const shifts = useLoaded(async () => (needsShift ? recentShifts() : []), [needsShift]);
-  const shiftOptions = (shifts.value ?? []).map((each) => [each.name, `${nameOfTill(each)}, ${when(each.openTime, houseZone())}`]);
+  const shiftOptions = (shifts.value ?? []).map((each) => [
+    each.name,
+    `${nameOfTill(each)}, ${when(each.openTime, houseZone())}`,
+  ]);
   const really = isAtTill
     ? { tender: right.tender, shift: needsShift ? values.shift : undefined }
     : way === 'transfer'
@@ -76,7 +81,7 @@ function MethodForm({ booking: { name }, entries, onDone, onClose }) {
   };
   return html`
     <${Confirm} title=${t.correctMethod} text=${t.methodText} label=${t.correct} action=${correct} onClose=${onClose} disabled=${isAtTill && right.isWrong} texts=${t.problems}>
-      <${SelectField} label=${t.recordedAs} options=${entries.map((each, i) => [String(i), `${each.payout ? t.payout : t.paid}: ${paymentText(each)}`])} ...${field('entry')} />
+      <${SelectField} label=${t.recordedAs} options=${choices.map((each, i) => [String(i), `${each.payout ? t.payout : t.paid}: ${paymentText(each)}`])} ...${field('entry')} />
       <b>${t.really}</b>
       ${right.choice}
       ${isAtTill && right.fields}

@@ -132,14 +132,14 @@ export function CreditDialog({ booking, event, explainsRefund, onDone, onClose }
   const { values, field } = useValues({
     seats: seats.filter((seat) => booking.seats?.includes(seat)),
     amount: /** @type {Money | undefined} */ (undefined),
- feeOnly: false,
- reason: '',
- });
- const { reason, amount, ...chosen } = values;
- const request = { ...chosen, amount: chosen.feeOnly ? undefined : amount, explainsRefund };
- const hasFees = booking.lines?.some(({ sold }) => !isFree(sold?.fee));
+    feeOnly: false,
+    reason: '',
+  });
+  const { reason, amount, ...chosen } = values;
+  const request = { ...chosen, amount: chosen.feeOnly ? undefined : amount, explainsRefund };
+  const hasFees = booking.lines?.some(({ sold }) => !isFree(sold?.fee));
   /** @param {typeof request} wanted */
- const send = (wanted) => api(BOOKINGS, 'CreditTickets', { name: booking.name, ...wanted });
+  const send = (wanted) => api(BOOKINGS, 'CreditTickets', { name: booking.name, ...wanted });
   return html`
     <${MoneyDialog} title=${b.creditTitle} text=${explainsRefund ? o.explainsText : b.creditText} ...${{ event, request, reason, send, onDone, onClose }}>
       <${TicketChoice} booking=${booking} seats=${seats} ...${field('seats')}

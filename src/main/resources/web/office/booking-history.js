@@ -55,6 +55,7 @@ function Entry({ booking, record = {}, staff, holder, mailQueued }) {
     ...b.types,
     ...(isOrder(booking.name) && { hand_back: b.handedBack }),
     ...(booking.order && { refund_made: o.passedOn }),
+    ...(booking.counter?.invoiceDueTime && money.every(({ method }) => method === 'voucher') && { order: o.invoiced }),
   };
   const linkText = isOrder(record.exchangeBooking) ? o.show : isOrder(booking.name) ? b.partOfOrder : b.otherOfExchange;
   // The ledger calls a friend who sends a ticket on the buyer, too.

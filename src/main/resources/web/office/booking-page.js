@@ -215,7 +215,12 @@ function Money({ booking, open }) {
   const pdf = useAction(async () => savePdf(await loadPdf(name)));
   const invoice = useAction(async () => {
     const others = counter.paymentDue ? await otherInvoices(booking) : [];
-    await printPdf(await loadPdfOfAll([name, ...others.filter(({ receipts }) => receipts).map((each) => each.name)], 'CONTENT_RECEIPTS'));
+    await printPdf(
+      await loadPdfOfAll(
+        [name, ...others.filter(({ receipts }) => receipts).map((each) => each.name)],
+        'CONTENT_RECEIPTS',
+      ),
+    );
   });
   /** @param {typeof total} amount */
   const unlessZero = (amount) => !isFree(amount) && exactMoney(amount);

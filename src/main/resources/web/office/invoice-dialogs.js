@@ -94,7 +94,8 @@ export function BankTransferDialog({ booking, onDone, onClose }) {
     }
     onDone(t.recorded);
   };
-  const numberOf = (/** @type {BookingJson} */ { receipts, number }) => `${t.invoice} ${receipts?.[0]?.number ?? number}`;
+  const numberOf = (/** @type {BookingJson} */ { receipts, number }) =>
+    `${t.invoice} ${receipts?.[0]?.number ?? number}`;
   return html`
     <${Confirm} title=${t.transfer} label=${t.record} ...${{ action, onClose }} labels=${t} texts=${counterWords.problems}
       sums=${[payoutDue ? [t.owed, exactMoney(payoutDue)] : [t.open, exactMoney(open)]]}>

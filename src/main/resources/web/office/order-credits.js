@@ -13,6 +13,7 @@ import { Problem } from '../staff/notice.js';
 import { exactMoney } from './amounts.js';
 import { CreditDialog, ReasonField } from './booking-dialogs.js';
 import { b } from './booking-words.js';
+import { loadHall } from './hall-places.js';
 import { ORDERS } from './order-parts.js';
 import { o } from './order-words.js';
 import { v } from './voucher-words.js';
@@ -36,7 +37,10 @@ export const leftOf = ({ amount, credited, voucher, returned }) =>
 /** @param {Props & { gift?: Order_GiftJson }} props without a gift, it lowers the donation */
 export function LowerDialog({ order, gift, explainsRefund, onDone, onClose }) {
   const left = gift ? leftOf(gift) : donationOf(order);
-  const { values, field } = useValues({ amount: explainsRefund ? lower(left, order.unexplainedRefund) : left, reason: '' });
+  const { values, field } = useValues({
+    amount: explainsRefund ? lower(left, order.unexplainedRefund) : left,
+    reason: '',
+  });
   const { amount, reason } = values;
   const once = useRequestId();
   const action = async () => {
@@ -75,13 +79,19 @@ function ReturnedSinceDialog({ order: { name, unexplainedRefund }, onDone, onClo
 
 /** @param {Props & { part: string }} props */
 function PartCreditDialog({ part, ...props }) {
-  const state = useLoaded(() => api('booking.BookingService', 'GetBooking', { name: part, includeSeats: true }), [part]);
+  const state = useLoaded(
+    () => api('booking.BookingService', 'GetBooking', { name: part, includeSeats: true }),
+    [part],
+  );
+  const hall = useLoaded(() => loadHall(props.event?.name ?? ''), [part]).value;
   const onDone = (/** @type {string} */ text) => {
     props.onClose();
     props.onDone(text);
   };
-  if (state.value) return html`<${CreditDialog} ...${props} booking=${state.value} onDone=${onDone} />`;
-  return state.error && html`<${Dialog} title=${b.creditTitle} onClose=${props.onClose}><${Loaded} state=${state} /><//>`;
+  if (state.value) return html`<${CreditDialog} ...${props} booking=${{ ...state.value, places: hall?.places }} onDone=${onDone} />`;
+  return (
+    state.error && html`<${Dialog} title=${b.creditTitle} onClose=${props.onClose}><${Loaded} state=${state} /><//>`
+  );
 }
 
 /** @param {{ order: OrderJson, events: EventJson[], open: (Component: Function, more?: object) => () => void }} props */

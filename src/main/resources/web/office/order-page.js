@@ -80,7 +80,9 @@ function Order({ shown, reload }) {
   const canSend = order.state === 'STATE_CONFIRMED' && hasRole('BOX_OFFICE') && (buyer?.guest || buyer?.email);
   const payout = booking.counter?.payoutDue;
   const toPay = isOpen ? order.money : order.paymentDue;
- const due = toPay ? { title: t.takePayment, total: toPay, isPayment: true } : payout && { title: t.payOut, total: payout };
+  const due = toPay
+    ? { title: t.takePayment, total: toPay, isPayment: true }
+    : payout && { title: t.payOut, total: payout };
   const { change } = useStore(lastOrder);
   const valid = (order.parts ?? []).filter((part) => part.remainingTicketCount).map((part) => part.booking);
   return html`
@@ -117,8 +119,8 @@ function Order({ shown, reload }) {
 
 /** @param {Part} props */
 function Items({ order, events, open }) {
- const { parts = [], gifts = [], donation, donationCredited, state } = order;
- const canLower = state === 'STATE_CONFIRMED' && hasRole('FINANCE') && !isFree(donationOf(order));
+  const { parts = [], gifts = [], donation, donationCredited, state } = order;
+  const canLower = state === 'STATE_CONFIRMED' && hasRole('FINANCE') && !isFree(donationOf(order));
   const tickets = parts.map(
     ({ booking, reservation, ticketCount, amount, seriesDisplayName, status, seats = [] }, i) => html`
     <li>
@@ -135,7 +137,9 @@ function Items({ order, events, open }) {
     <ul class="order-items">
       ${tickets}
       ${gifts.map((gift) => html`<${Gift} ...${gift} onReturn=${open(LowerDialog, { gift })} />`)}
-      ${!isFree(donation) && html`
+      ${
+        !isFree(donation) &&
+        html`
         <li>
           <div>
             <strong>${o.donation}</strong>
@@ -143,13 +147,14 @@ function Items({ order, events, open }) {
             ${canLower && html`<p><button class="link" onClick=${open(LowerDialog)}>${o.lowerDonation}</button></p>`}
           </div>
           <span>${exactMoney(donation)}</span>
-        </li>`}
+        </li>`
+      }
     </ul>`;
 }
 
 /** @param {Order_GiftJson & { onReturn: () => void }} props */
 function Gift({ onReturn, ...gift }) {
- const { voucher, amount, credited, returned } = gift;
+  const { voucher, amount, credited, returned } = gift;
   const justSold = lastOrder.value.gifts?.find((each) => each.voucher?.name === voucher?.name)?.voucher;
   return html`
     <li>
@@ -167,7 +172,7 @@ function Gift({ onReturn, ...gift }) {
 function Money({ order, booking: { counter = {} }, open }) {
   const { spentVouchers = [], payments = [], refunded, refundPending, expireTime } = order;
   const taken = payments.filter(({ method, state }) => method !== 'voucher' && state === 'STATE_TAKEN');
-  
+
   return html`
     <${Card} title=${b.money}>
       <${Facts} rows=${[
@@ -209,5 +214,3 @@ function CancelDialog({ order: { name, parts = [] }, onDone, onClose }) {
     onDone((await api(ORDERS, 'CancelOrder', { name })).refusal ? b.done('') : o.paidMeanwhile);
   return html`<${Confirm} isDanger title=${o.cancel} label=${o.cancel} text=${parts.some(({ reservation }) => reservation) ? o.cancelPaymentText : o.cancelText} ...${{ action, onClose }} />`;
 }
-
-

@@ -34,8 +34,10 @@ export const ORDERS = 'order.OrderService';
 const TONES = { STATE_RESERVED: 'warn', STATE_CONFIRMED: 'good' };
 
 /** @param {{ state?: string, paymentDue?: object }} props */
-export const OrderBadge = ({ state = '', paymentDue }) => paymentDue ? html`<${Badge} tone="warn">${invoiceWords.invoiced}<//>` :
-  html`<${Badge} tone=${Reflect.get(TONES, state)}>${Reflect.get(o.states, state) ?? b.statuses.STATUS_PAYING}<//>`;
+export const OrderBadge = ({ state = '', paymentDue }) =>
+  paymentDue
+    ? html`<${Badge} tone="warn">${invoiceWords.invoiced}<//>`
+    : html`<${Badge} tone=${Reflect.get(TONES, state)}>${Reflect.get(o.states, state) ?? b.statuses.STATUS_PAYING}<//>`;
 
 /** @type {(refunds: RefundJson[], ...states: string[]) => RefundJson['amount']} */
 const sumOf = (refunds, ...states) =>

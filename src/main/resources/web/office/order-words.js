@@ -39,7 +39,8 @@ export const o = ownWords({
     before: 'Now',
     after: 'Afterwards',
     purpose: 'What was this refund for?',
-    purposeText: (amount = '') => `${amount} was refunded at the payment provider. Until you answer, Usher holds back other refunds of this order up to that amount.`,
+    purposeText: (amount = '') =>
+      `${amount} was refunded at the payment provider. Until you answer, Usher holds back other refunds of this order up to that amount.`,
     purposeByFinance: 'Finance answers this.',
     ticketsOf: (event = '') => `Tickets: ${event}`,
     returnedSince: 'What was returned or credited since',
@@ -51,6 +52,7 @@ export const o = ownWords({
     asCredit: 'A voucher instead of money',
     asCreditHint: 'Only if the buyer wants that.',
     passedOn: 'Passed on to the order',
+    invoiced: 'Order invoiced',
     toVoucher: 'Goes to a voucher',
     onVouchers: 'Refunded to vouchers',
     states: {
@@ -63,7 +65,10 @@ export const o = ownWords({
       SUBSCRIPTION_INCOMPLETE: ['The series has changed', 'Remove the subscription, and add it again.'],
       HOLD_EXPIRED: ['The seats are no longer held', 'Nothing was sold. Remove the performance, and add it again.'],
       CREDIT_EXCEEDS_PRICE: ['This is more than is left', 'Type a lower amount.'],
-      CORRECTION_REFUSED: ['This cannot be recorded', 'The refund has been explained meanwhile, or the order has had 20 credits.'],
+      CORRECTION_REFUSED: [
+        'This cannot be recorded',
+        'The refund has been explained meanwhile, or the order has had 20 credits.',
+      ],
       ORDER_CURRENCY: ['The currencies differ', 'Make an order for each.'],
       VOUCHER_UNKNOWN: ['No voucher has this code', 'Check it, and try again.'],
       VOUCHER_SPENT: ['The voucher is used', 'It was spent, or an open order has reserved it.'],
@@ -101,25 +106,31 @@ export const o = ownWords({
     paidMeanwhile: 'Die Bestellung wurde inzwischen bezahlt und bleibt bestehen.',
     transferText: 'Erfassen Sie sie erst, wenn der ganze Betrag eingegangen ist.',
     returnGift: 'Gutschein zurücknehmen',
-    returnGiftText: 'Der Betrag wird vom Gutschein abgezogen und geht auf dem Weg der Zahlung zurück. Die Person bekommt eine E-Mail.',
+    returnGiftText:
+      'Der Betrag wird vom Gutschein abgezogen und geht auf dem Weg der Zahlung zurück. Die Person bekommt eine E-Mail.',
     lowerDonation: 'Spende verringern',
-    lowerDonationText: 'Der Betrag wird von der Spende abgezogen und geht auf dem Weg der Zahlung zurück. Die Person bekommt eine E-Mail.',
+    lowerDonationText:
+      'Der Betrag wird von der Spende abgezogen und geht auf dem Weg der Zahlung zurück. Die Person bekommt eine E-Mail.',
     takeOff: 'Abzuziehender Betrag',
     before: 'Jetzt',
     after: 'Danach',
     purpose: 'Wofür war diese Erstattung?',
-    purposeText: (amount = '') => `${amount} wurden beim Zahlungsanbieter erstattet. Bis Sie antworten, hält Usher andere Erstattungen dieser Bestellung bis zu diesem Betrag zurück.`,
+    purposeText: (amount = '') =>
+      `${amount} wurden beim Zahlungsanbieter erstattet. Bis Sie antworten, hält Usher andere Erstattungen dieser Bestellung bis zu diesem Betrag zurück.`,
     purposeByFinance: 'Das beantwortet die Buchhaltung.',
     ticketsOf: (event = '') => `Karten: ${event}`,
     returnedSince: 'Seither Zurückgegebenes oder Gutgeschriebenes',
-    returnedSinceText: 'Es wird nichts weiter gutgeschrieben. Die Person bekommt eine E-Mail und das, was noch aussteht.',
-    explainsText: 'Die frühere Erstattung deckt diese Gutschrift. Die Person bekommt eine E-Mail und das, was noch aussteht.',
+    returnedSinceText:
+      'Es wird nichts weiter gutgeschrieben. Die Person bekommt eine E-Mail und das, was noch aussteht.',
+    explainsText:
+      'Die frühere Erstattung deckt diese Gutschrift. Die Person bekommt eine E-Mail und das, was noch aussteht.',
     answer: 'Antworten',
     unexplained: 'Zu klärende Erstattungen beim Anbieter',
     ofPart: 'Sie hat das Geld dieser Buchung, deshalb laufen Zahlungen und Erstattungen über sie.',
     asCredit: 'Gutschein statt Geld',
     asCreditHint: 'Nur, wenn die Person das wünscht.',
     passedOn: 'An die Bestellung übergeben',
+    invoiced: 'Bestellung in Rechnung gestellt',
     toVoucher: 'Geht auf einen Gutschein',
     onVouchers: 'Auf Gutscheine erstattet',
     states: {
@@ -135,7 +146,10 @@ export const o = ownWords({
         'Nichts wurde verkauft. Entfernen Sie die Vorstellung und fügen Sie sie neu hinzu.',
       ],
       CREDIT_EXCEEDS_PRICE: ['Das ist mehr, als übrig ist', 'Geben Sie einen niedrigeren Betrag ein.'],
-      CORRECTION_REFUSED: ['Das lässt sich nicht buchen', 'Die Erstattung wurde inzwischen geklärt, oder die Bestellung hatte schon 20 Gutschriften.'],
+      CORRECTION_REFUSED: [
+        'Das lässt sich nicht buchen',
+        'Die Erstattung wurde inzwischen geklärt, oder die Bestellung hatte schon 20 Gutschriften.',
+      ],
       ORDER_CURRENCY: ['Die Währungen sind verschieden', 'Legen Sie für jede eine Bestellung an.'],
       VOUCHER_UNKNOWN: ['Kein Gutschein hat diesen Code', 'Prüfen Sie ihn und versuchen Sie es noch einmal.'],
       VOUCHER_SPENT: [

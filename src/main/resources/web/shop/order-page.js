@@ -16,8 +16,8 @@ import { refreshReservations, reservations } from './holds.js';
 import { useLinkToken } from './link-token.js';
 import { describeOrderMoney, numberOf, solePart, stageOf } from './order-status.js';
 import { t } from './order-words.js';
-import { AskFirst, Credit, Voucher } from './vouchers.js';
 import { refundWords } from './refund-status.js';
+import { AskFirst, Credit, Voucher } from './vouchers.js';
 
 /** @import { OrderJson, Order_GiftJson, Order_PartJson } from '@api/order/v1/order_service_pb.js' */
 /** @import { Source } from './vouchers.js' */
@@ -118,7 +118,9 @@ function Order({ order, source, isByLink }) {
   // A refund that is owed becomes a voucher here, so the booking's page leads back for that.
   const tickets =
     sole?.booking &&
-    !order.creditable && !order.paymentDue && sole.status !== 'STATUS_NOT_PAID' &&
+    !order.creditable &&
+    !order.paymentDue &&
+    sole.status !== 'STATUS_NOT_PAID' &&
     (isByLink ? sole.link : `/${sole.booking}`);
   useLayoutEffect(() => {
     if (tickets) navigate(tickets, { replace: true });

@@ -24,8 +24,9 @@ export const numberOf = (order) => solePart(order)?.bookingNumber ?? order.numbe
 function describePayment(order) {
   const stage = stageOf(order);
   if (stage === 'finishing') return t.finishing;
-  if (order.invoiceDueTime) return order.paymentDue ? refundWords.leftToPay(money(order.paymentDue)) : refundWords.nothingToPay;
- if (stage === 'confirmed') {
+  if (order.invoiceDueTime)
+    return order.paymentDue ? refundWords.leftToPay(money(order.paymentDue)) : refundWords.nothingToPay;
+  if (stage === 'confirmed') {
     const way = wayName(order.wayToPay);
     return isFree(order.money)
       ? t.noMoneyNeeded
@@ -42,5 +43,12 @@ function describePayment(order) {
 /** @type {(order: OrderJson) => string} what was paid, and what has gone back */
 export function describeOrderMoney(order) {
   const refunds = describeRefunds(order.refunds);
-  return [describePayment(order), ...refunds, order.unexplainedRefund && refundWords.checking, Reflect.get(w.disputes, order.dispute ?? '')].filter(Boolean).join(' ');
+  return [
+    describePayment(order),
+    ...refunds,
+    order.unexplainedRefund && refundWords.checking,
+    Reflect.get(w.disputes, order.dispute ?? ''),
+  ]
+    .filter(Boolean)
+    .join(' ');
 }

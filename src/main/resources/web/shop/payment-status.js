@@ -24,7 +24,7 @@ export const counterWords = ownWords({
       `Please pay ${amount} at the box office by ${time}. You get your tickets there.`,
     invoice: (amount = '', time = '') =>
       `Please transfer ${amount} by ${time}. The invoice in the PDF names the account.`,
-    
+
     lapsed: 'The reservation was not paid in time.',
   },
   de: {
@@ -38,7 +38,7 @@ export const counterWords = ownWords({
       `Bitte zahlen Sie ${amount} bis ${time} an der Theaterkasse. Dort erhalten Sie Ihre Karten.`,
     invoice: (amount = '', time = '') =>
       `Bitte überweisen Sie ${amount} bis ${time}. Das Konto steht auf der Rechnung im PDF.`,
-    
+
     lapsed: 'Die Reservierung wurde nicht rechtzeitig bezahlt.',
   },
 });
@@ -124,7 +124,7 @@ export function describeMoney(booking, zone) {
   if (state === 'STATE_COMMITTED') return [w.beingCharged(money(total))];
   if (isFree(captured)) return [state === 'STATE_PAYMENT_FAILED' ? w.paymentFailedText : w.noPaymentRecorded];
   const wasUnpaid = booking.orderRefunds?.some(({ offInvoice }) => offInvoice);
- const sentences = booking.orderUnpaid ? [refundWords.orderUnpaid] : wasUnpaid ? [] : [w.paid(money(captured))];
+  const sentences = booking.orderUnpaid ? [refundWords.orderUnpaid] : wasUnpaid ? [] : [w.paid(money(captured))];
   if (booking.orderRefunds) return [...sentences, ...describeRefunds(booking.orderRefunds)];
   const made = booking.refunds?.filter((refund) => refund.voucher && refund.state === 'STATE_MADE') ?? [];
   const credit = sum(made.map(({ amount = {} }) => amount));

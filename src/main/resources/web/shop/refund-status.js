@@ -14,7 +14,8 @@ export const refundWords = ownWords({
     settled: (amount = '') => `The box office has settled a refund of ${amount}.`,
     toPayer: (amount = '') => `Whoever paid gets ${amount} as credit, at their own email address.`,
     offInvoice: (amount = '') => `${amount} comes off your invoice.`,
-    withheld: (amount = '') => `The box office is checking an earlier refund, and will then write to you about ${amount}.`,
+    withheld: (amount = '') =>
+      `The box office is checking an earlier refund, and will then write to you about ${amount}.`,
     checking: 'The box office is checking an earlier refund of this order.',
     orderUnpaid: 'The order of these tickets is not paid yet. Its invoice names the sum and the account.',
     leftToPay: (amount = '') => `${amount} is left to pay. The invoice in the PDF names the day and the account.`,
@@ -39,7 +40,8 @@ export const refundWords = ownWords({
     settled: (amount = '') => `Eine Erstattung von ${amount} hat die Theaterkasse erledigt.`,
     toPayer: (amount = '') => `Wer bezahlt hat, erhält ${amount} als Guthaben an die eigene E-Mail-Adresse.`,
     offInvoice: (amount = '') => `${amount} gehen von Ihrer Rechnung ab.`,
-    withheld: (amount = '') => `Die Theaterkasse prüft eine frühere Erstattung und schreibt Ihnen dann zu den ${amount}.`,
+    withheld: (amount = '') =>
+      `Die Theaterkasse prüft eine frühere Erstattung und schreibt Ihnen dann zu den ${amount}.`,
     checking: 'Die Theaterkasse prüft eine frühere Erstattung dieser Bestellung.',
     orderUnpaid: 'Die Bestellung dieser Karten ist noch nicht bezahlt. Ihre Rechnung nennt Betrag und Konto.',
     leftToPay: (amount = '') => `${amount} sind noch zu zahlen. Die Rechnung im PDF nennt Frist und Konto.`,
@@ -94,8 +96,14 @@ function describe(refunds, say) {
   const alike = new Map();
   /** @type {typeof say} */
   const sayAny = (refund, amount) =>
-    refund.offInvoice ? refundWords.offInvoice(amount) : refund.withheld ? refundWords.withheld(amount) : say(refund, amount);
-  for (const refund of (refunds ?? []).filter((each) => each.state !== 'STATE_REPLACED' || each.offInvoice || each.withheld)) {
+    refund.offInvoice
+      ? refundWords.offInvoice(amount)
+      : refund.withheld
+        ? refundWords.withheld(amount)
+        : say(refund, amount);
+  for (const refund of (refunds ?? []).filter(
+    (each) => each.state !== 'STATE_REPLACED' || each.offInvoice || each.withheld,
+  )) {
     const key = sayAny(refund, '');
     alike.set(key, [...(alike.get(key) ?? []), refund]);
   }

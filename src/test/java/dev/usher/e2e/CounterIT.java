@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.type.Money;
 import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.ColorScheme;
@@ -28,6 +29,7 @@ import dev.usher.api.report.v1.GetSalesReportRequest.Grouping;
 import dev.usher.api.report.v1.ReportServiceGrpc;
 import dev.usher.document.TestPdfs;
 import dev.usher.grpc.MoneyCodec;
+import dev.usher.grpc.testing.TextClient;
 import dev.usher.tools.scenario.OrganizerClient;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -366,6 +368,73 @@ class CounterIT {
         .containsPattern("Difference\\s+€0.00");
     assertThat(counter.scriptErrors).isEmpty();
     assertThat(barriers).isEmpty();
+  }
+
+  @Test
+  void reservationsGetOneInvoiceAndTheMoneyOfOrdersIsCorrected(EndToEndFixture fixture)
+      throws IOException {
+    var token = prepare(fixture, "errors", "Comedy of Errors");
+    var clerk = new TextClient(fixture.sale().operator().withToken(token));
+    var staff = new TextClient(fixture.sale().operator());
+    staff.call("UpdateHouse", "house { bank_account: 'IBAN 1' donation_purpose: 'The roof' }");
+    var reserve = "parent: 'events/errors' choice { best_available { count: 1 } } customer { %s }";
+    var first = clerk.call("ReserveTickets", reserve, "display_name: 'Dromio'");
+    var second =
+        clerk.make("ReserveTickets", reserve, "user: '" + first.path("user").asText() + "'");
+    var counter = new BrowserCounter(fixture.browser(), fixture.site(), token);
+    counter.page.navigate(fixture.site() + "/counter/" + second);
+    counter.button("Sell on invoice").click();
+    counter.page.locator(".bill-lines input").first().waitFor();
+    counter.page.locator(".bill-lines input").all().forEach(Locator::check);
+    counter.page.locator("[name=buyerPostalAddress]").fill("Ephesus");
+    counter.page.locator("dialog[open] .sums").getByText("€36.00").waitFor();
+    counter.page.locator("dialog[open] .primary").click();
+    counter.button("Print the invoice").waitFor();
+
+    var layout = fixture.cluster().layout();
+    var office =
+        BrowserOffice.logIn(
+            fixture.browser().open(fixture.site() + "/office"),
+            layout.operatorEmail(),
+            layout.operatorPassword());
+    var page = office.page();
+    office.link("Open invoices").click();
+    page.locator("tbody tr:has-text('Dromio') a").click();
+    office.button("Bank transfer").click();
+    office.confirm("Record");
+    office.button("Correct the method").click();
+    page.getByLabel("Shift that had the money").waitFor();
+    page.locator("dialog[open]")
+        .getByText("Not paid", new Locator.GetByTextOptions().setExact(true))
+        .click();
+    page.locator("[name=reason]").fill("the twin");
+    office.confirm("Correct");
+    counter.page.reload();
+    counter.button("Take payment: €36.00").click();
+    counter.page.locator("dialog[open] [name=till]").waitFor();
+
+    var buyer = fixture.buyers(1).getFirst();
+    var order =
+        new TextClient(buyer.client())
+            .call(
+                "CreateOrder",
+                "items { holds: '%s' donation %s } payment_method: '%s'",
+                buyer.holdBest("events/errors").getName(),
+                TextClient.euros(50),
+                buyer.paymentMethod());
+    var name = order.path("name").asText();
+    var payment =
+        staff.await("GetOrder", name, "state", "STATE_CONFIRMED").path("payment").asText();
+    new ProviderAccount(layout)
+        .create("/v1/refunds", "amount=4500&payment_intent=" + payment.replace("payments/", ""));
+    staff.call("ReconcilePayments", "repair: true");
+    page.navigate(fixture.site() + "/office/owed");
+    office.link("What was this refund for?").click();
+    office.button("Donation").click();
+    page.locator("[name=reason]").fill("meant 5");
+    office.confirm("Lower the donation");
+    page.getByText("Donation lowered").waitFor();
+    assertThat(staff.call("GetOrder", "name: '%s'", name).has("unexplainedRefund")).isFalse();
   }
 
   @Test

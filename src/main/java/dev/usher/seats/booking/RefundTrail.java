@@ -71,7 +71,7 @@ public record RefundTrail(BookingRecord booking, Optional<RefundTrail> payer) {
                     .anyMatch(spent -> spent.getReference().equals(refund.getVoucherId()))
                 ? Destination.SPENT_VOUCHER
                 : Destination.CREDIT;
-        case METHOD_OTHER -> ofRest(payer);
+        case METHOD_OTHER -> ofRest(payer, refund.getExplains());
         default -> Destination.SETTLED;
       };
     }
@@ -93,8 +93,8 @@ public record RefundTrail(BookingRecord booking, Optional<RefundTrail> payer) {
   }
 
   /** Where an amount has gone that no refund of the payer covers. */
-  private static Destination ofRest(BookingRecord payer) {
-    if (BookingMoney.unexplained(payer) > 0) {
+  private static Destination ofRest(BookingRecord payer, boolean isExplained) {
+    if (!isExplained && BookingMoney.unexplained(payer) > 0) {
       return Destination.WITHHELD;
     }
     return Invoices.has(payer) && payer.getReversalsCount() == 0
@@ -157,7 +157,8 @@ public record RefundTrail(BookingRecord booking, Optional<RefundTrail> payer) {
   /** As {@link #of}, with the rest of the amount that the record has credited. */
   public List<Share> of(LedgerRecord record, long creditedMinor) {
     var shares = new ArrayList<>(of(record));
-    shares.addAll(spread(creditedMinor - record.getRefund().getAmountMinor(), none -> false));
+    shares.addAll(
+        spread(creditedMinor - record.getRefund().getAmountMinor(), none -> false, false));
     return shares;
   }
 
@@ -205,7 +206,7 @@ public record RefundTrail(BookingRecord booking, Optional<RefundTrail> payer) {
 
   private List<Share> follow(RefundRecord refund, long minor) {
     if (refund.getState() == State.STATE_REPLACED && refund.hasSuccessor()) {
-      return spread(minor, next -> next.getNumber() == refund.getSuccessor());
+      return spread(minor, next -> next.getNumber() == refund.getSuccessor(), false);
     }
     if (!leadsOn(booking, refund)) {
       return List.of(new Share(booking, refund, minor));
@@ -218,7 +219,8 @@ public record RefundTrail(BookingRecord booking, Optional<RefundTrail> payer) {
                     minor,
                     own ->
                         own.getPartId().equals(booking.getBookingId())
-                            && own.getPartRefundNumber() == refund.getNumber()))
+                            && own.getPartRefundNumber() == refund.getNumber(),
+                    refund.getExplains()))
         .orElseGet(
             () ->
                 List.of(
@@ -236,7 +238,7 @@ public record RefundTrail(BookingRecord booking, Optional<RefundTrail> payer) {
    * What these refunds do not cover was never paid, refunded by staff at the provider, or lost in a
    * dispute.
    */
-  private List<Share> spread(long minor, Predicate<RefundRecord> refunds) {
+  private List<Share> spread(long minor, Predicate<RefundRecord> refunds, boolean isExplained) {
     var shares = new ArrayList<Share>();
     long left = minor;
     for (var refund : booking.getRefundsList()) {
@@ -247,11 +249,12 @@ public record RefundTrail(BookingRecord booking, Optional<RefundTrail> payer) {
     }
     if (left > 0) {
       boolean isMade =
-          ofRest(booking) == Destination.SETTLED
+          ofRest(booking, isExplained) == Destination.SETTLED
               && !BookingMoney.has(booking, ReversalRecord.State.STATE_DISPUTE_LOST);
       var rest =
           RefundRecord.newBuilder()
               .setMethod(Method.METHOD_OTHER)
+              .setExplains(isExplained)
               .setState(isMade ? State.STATE_MADE : State.STATE_REPLACED);
       shares.add(new Share(booking, rest.build(), left));
     }

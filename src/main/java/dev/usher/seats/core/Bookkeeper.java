@@ -233,7 +233,8 @@ public final class Bookkeeper {
       append(index, timeMs, changed, opening(before));
     }
     if (Invoices.has(changed) && !records.isEmpty()) {
-      long unpaidBefore = BookingStatus.isUnpaid(before) ? 0 : Invoices.open(before);
+      // The end of an exchange passes a state in between, which counts the carried value twice.
+      long unpaidBefore = bookings.find(BookingTable.keyOf(before)).map(Invoices::open).orElse(0L);
       records.getLast().setUnpaidChangeMinor(Invoices.open(changed) - unpaidBefore);
     }
     var after = store(index, timeMs, changed, records);

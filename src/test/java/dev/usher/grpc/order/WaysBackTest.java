@@ -440,7 +440,7 @@ class WaysBackTest {
   }
 
   @Test
-  void reservationsGetOneInvoiceAndNothingUnpaidComesOut() throws IOException {
+  void reservationsGetOneInvoiceAndNothingUnpaidComesOut() {
     var items = new StringBuilder();
     scene.get("$bankAccount");
     for (var event : List.of("$event", "$other")) {
@@ -460,7 +460,6 @@ class WaysBackTest {
     var mails = mails();
     assertThat(mails).hasSize(1);
     var invoice = TestPdfs.attachment(mails.getFirst(), "invoice-" + order.getNumber() + ".pdf");
-    Files.write(Path.of("/tmp/money/invoice.pdf"), invoice.toByteArray()); // LOOK
     assertThat(TestPdfs.text(invoice))
         .contains("School", "Please transfer €64.20", order.getNumber(), "IBAN 1");
     for (var part : order.getPartsList()) {
@@ -505,6 +504,20 @@ class WaysBackTest {
 
     assertThat(books())
         .containsOnly(entry("cash", -2140L), entry("invoices", 4280L), entry("tickets", -2140L));
+  }
+
+  @Test
+  void theExchangeOfAPaidInvoiceLeavesNothingOpen() {
+    scene.put("$it", scene.get("$invoice"));
+    act("FINANCE", "RecordBankTransfer", "name: '$it' kind: KIND_RECEIVED amount " + eur(3210));
+
+    act(
+        "clerk",
+        "ExchangeTickets",
+        "name: '$it' new_event: '$other' choice { seats: '$other/seats/A-1' kind_ids: 'reduced' }");
+
+    assertThat(books())
+        .containsOnly(entry("transfers", 3210L), entry("owed", -1070L), entry("tickets", -2140L));
   }
 
   @Test

@@ -99,6 +99,8 @@ final class Till {
             : Long.signum(amount) * cents(tender.getCashPart());
     house.model.took("cash", inCash);
     house.model.took("terminal", amount - inCash);
+    // The list of a shift also has the corrections after its count.
+    takings.merge(tender.getShift(), amount, Long::sum);
     return inCash;
   }
 
@@ -106,7 +108,7 @@ final class Till {
     long inCash = book(tender, amount);
     cash.merge(tender.getShift(), inCash, Long::sum);
     terminal.merge(tender.getShift(), amount - inCash, Long::sum);
-    takings.merge(tender.getShift(), amount, Long::sum);
+
     return amount;
   }
 
