@@ -146,13 +146,24 @@ export const t = ownWords({
     saveAndSend: 'Save and send the link',
     linkSent: 'The seats are kept. The link to pay will be sent.',
     keptWithoutMail: 'The seats are kept.',
-    extrasStay: 'Gift vouchers and a donation are not invoiced. They wait in the order.',
+    extrasStay:
+      'Gift vouchers are not invoiced, since they could be spent before they are paid. They wait in the order.',
     paymentTaken: 'Paid. The tickets can be printed.',
     payOut: 'Pay out',
     correctMethod: 'Correct the method',
+    notPaid: 'Not paid',
+    notPaidText:
+      'The tickets stay valid, and the amount is listed under Open invoices. If somebody else has paid it, choose this here, and then record the payment on their booking or order.',
+    transferIsForFinance: 'Only finance corrects a bank transfer.',
+    shiftWithMoney: 'Shift that had the money',
+    noOtherPrice: [
+      'This kind has no price for the ticket',
+      'It is not sold for this seat, or a waiver or a changed promo code has set the price. Credit or exchange the ticket.',
+    ],
     methodText: 'No money moves. The correction belongs to the shift of the wrong entry.',
     correctKind: 'Correct the kind of ticket',
-    kindText: 'Seats and codes stay. Print the tickets again afterwards.',
+    kindText:
+      'Seats, codes and fees stay. A lower price goes back the way it was paid. Print the tickets again afterwards.',
     recordedAs: 'Recorded as',
     really: 'Should be',
     payout: 'Paid out',
@@ -174,7 +185,7 @@ export const t = ownWords({
       PROMO_CODE_NOT_VALID_NOW: ['The code is not valid now', 'Leave it out.'],
       CORRECTION_REFUSED: [
         'This cannot be corrected',
-        'It is recorded that way already, or a ticket was credited, returned or exchanged.',
+        'It is recorded that way already, some of the transfer was taken back, or a ticket was credited or returned.',
       ],
       HOLD_PAYING: [
         'These seats are being paid online',
@@ -344,13 +355,24 @@ export const t = ownWords({
     saveAndSend: 'Speichern und Link senden',
     linkSent: 'Die Plätze sind reserviert. Der Link zum Bezahlen wird gesendet.',
     keptWithoutMail: 'Die Plätze sind reserviert.',
-    extrasStay: 'Gutscheine und Spende kommen nicht auf die Rechnung. Sie warten in der Bestellung.',
+    extrasStay:
+      'Gutscheine kommen nicht auf die Rechnung, da sie vor der Zahlung einlösbar wären. Sie warten in der Bestellung.',
     paymentTaken: 'Bezahlt. Die Karten können gedruckt werden.',
     payOut: 'Auszahlen',
     correctMethod: 'Zahlart korrigieren',
+    notPaid: 'Nicht bezahlt',
+    notPaidText:
+      'Die Karten bleiben gültig, und der Betrag steht unter Offene Rechnungen. Hat jemand anderes gezahlt, wählen Sie dies hier und buchen Sie die Zahlung dann bei dessen Buchung oder Bestellung.',
+    transferIsForFinance: 'Eine Überweisung korrigiert nur die Buchhaltung.',
+    shiftWithMoney: 'Schicht, die das Geld hatte',
+    noOtherPrice: [
+      'Diese Kartenart hat für die Karte keinen Preis',
+      'Es gibt sie für diesen Platz nicht, oder ein Verzicht oder ein geänderter Aktionscode hat den Preis bestimmt. Schreiben Sie die Karte gut, oder tauschen Sie sie um.',
+    ],
     methodText: 'Es fließt kein Geld. Die Korrektur gehört zur Schicht des falschen Eintrags.',
     correctKind: 'Kartenart korrigieren',
-    kindText: 'Plätze und Codes bleiben. Drucken Sie die Karten danach neu.',
+    kindText:
+      'Plätze, Codes und Gebühren bleiben. Ein niedrigerer Preis geht auf dem Weg der Zahlung zurück. Drucken Sie die Karten danach neu.',
     recordedAs: 'Gebucht als',
     really: 'Richtig ist',
     payout: 'Ausgezahlt',
@@ -381,7 +403,7 @@ export const t = ownWords({
       PROMO_CODE_NOT_VALID_NOW: ['Der Code gilt zurzeit nicht', 'Lassen Sie ihn weg.'],
       CORRECTION_REFUSED: [
         'Das lässt sich nicht korrigieren',
-        'Es ist schon so gebucht, oder eine Karte wurde gutgeschrieben, zurückgenommen oder umgetauscht.',
+        'Es ist schon so gebucht, die Überweisung wurde teils zurückgebucht, oder eine Karte wurde gutgeschrieben oder zurückgenommen.',
       ],
       HOLD_PAYING: [
         'Diese Plätze werden gerade online bezahlt',

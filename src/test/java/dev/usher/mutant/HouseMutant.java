@@ -45,8 +45,8 @@ enum HouseMutant {
       "seats.state.CounterPromoTest"),
   A_CORRECTION_CHANGES_A_CLOSED_SHIFT(
       "seats/counter/CorrectionHandler",
-      "!shifts.isOpen(shift)",
-      "shift.getClosed()",
+      "!shifts.isOpen(shift.get())",
+      "shift.get().getClosed()",
       "seats.state.CorrectionHandlerTest#afterTheCloseItChangesTheBooksAndNoShift"),
   THE_FEE_IS_KEPT_AFTER_A_MOVE(
       "seats/booking/ReturnRight",

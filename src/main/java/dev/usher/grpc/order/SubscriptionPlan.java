@@ -115,7 +115,11 @@ final class SubscriptionPlan {
     all.addAll(price(date, dropped, added.build()));
     for (var ticket : all) {
       // A credit has lowered the price for good.
-      var line = ticket.line().toBuilder().setPriceMinor(TicketLines.left(ticket.line()));
+      var line =
+          ticket.line().toBuilder()
+              .setPriceMinor(TicketLines.left(ticket.line()))
+              .setFeeMinor(TicketLines.feeLeft(ticket.line()))
+              .clearFeeCreditedMinor();
       Objects.requireNonNull(lines.get(ticket.booking()))
           .add(line.clearCreditedMinor().clearOldCodeDigest().build());
     }

@@ -109,6 +109,7 @@ public final class Exchanges {
         .setAmountMinor(refund.getAmountMinor())
         .setAsCredit(refund.getAsCredit())
         .setNoPayout(refund.getNoPayout())
+        .setExplains(refund.getExplains())
         .build();
   }
 

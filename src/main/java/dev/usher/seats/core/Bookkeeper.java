@@ -10,6 +10,7 @@ import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.Reservations;
+import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.core.SeatResourceName.ResourceKey;
 import dev.usher.seats.ledger.Ledger;
 import dev.usher.seats.ledger.TicketLines;
@@ -105,6 +106,13 @@ public final class Bookkeeper {
   public SeatResult withBookingOrOrder(
       ResourceKey key, Function<BookingRecord, SeatResult> command) {
     return bookings.find(key).map(this::upgraded).map(command).orElseGet(() -> notFound(key));
+  }
+
+  /** The same for a command about an invoice. */
+  public SeatResult withDebtor(ResourceKey key, Function<BookingRecord, SeatResult> command) {
+    return version.has(ClusterFeature.OPEN_AMOUNTS)
+        ? withBookingOrOrder(key, command)
+        : withBooking(key, command);
   }
 
   public static SeatResult notFound(ResourceKey key) {
@@ -232,7 +240,8 @@ public final class Bookkeeper {
       append(index, timeMs, changed, opening(before));
     }
     if (Invoices.has(changed) && !records.isEmpty()) {
-      long unpaidBefore = BookingStatus.isUnpaid(before) ? 0 : Invoices.open(before);
+      // The end of an exchange passes a state in between, which counts the carried value twice.
+      long unpaidBefore = bookings.find(BookingTable.keyOf(before)).map(Invoices::open).orElse(0L);
       records.getLast().setUnpaidChangeMinor(Invoices.open(changed) - unpaidBefore);
     }
     var after = store(index, timeMs, changed, records);
@@ -300,9 +309,12 @@ public final class Bookkeeper {
     if (version.has(ClusterFeature.SALES_CHANNELS)
         && record.getLinesList().stream().anyMatch(LedgerLine::hasTicket)) {
       record
-          .setChannel(booking.hasCounter() ? Channel.CHANNEL_COUNTER : Channel.CHANNEL_ONLINE)
+          .setChannel(
+              CounterMoney.isSoldAtCounter(booking)
+                  ? Channel.CHANNEL_COUNTER
+                  : Channel.CHANNEL_ONLINE)
           // An exchange before cluster version 8 passed on only that there is no return.
-          .setSubscription(!booking.getSeriesId().isEmpty() || booking.getNoReturn());
+          .setSubscription(Subscriptions.isDate(booking));
     }
     if (!booking.getWayToPay().isEmpty()) {
       record.getMoneyBuilderList().stream()

@@ -37,6 +37,7 @@ public record OrderModule(OrderView view) {
     var reserved = new ReservationLockHandler(core, counter.reservations(), cancellations);
     var rebookings = new RebookingHandler(core, hold, refunds, exchanges, counter, mail);
     var orders = new OrderHandler(table, vouchers, sale, core, counter.till(), mail);
+    var credits = new OrderCreditHandler(table, vouchers, core.books());
     cancellations.waitFor(counter.reservations()::hasLocks);
     on.command(
         CommandCase.ORDER,
@@ -48,8 +49,7 @@ public record OrderModule(OrderView view) {
                         .map(SeatResults::refused)
                         .orElseGet(
                             () ->
-                                apply(
-                                    index, timeMs, command, orders, locks, reserved, rebookings))));
+                                apply(index, timeMs, command, orders, credits, locks, reserved, rebookings))));
     on.command(
         CommandCase.ISSUE_VOUCHERS,
         SeatCommand::getIssueVouchers,
@@ -73,6 +73,7 @@ public record OrderModule(OrderView view) {
       long timeMs,
       OrderCommand command,
       OrderHandler orders,
+      OrderCreditHandler credits,
       HoldLockHandler locks,
       ReservationLockHandler reserved,
       RebookingHandler rebookings) {
@@ -97,7 +98,8 @@ public record OrderModule(OrderView view) {
               ? reserved.end(index, timeMs, id, command.getEndLock())
               : locks.end(index, timeMs, id, command.getEndLock());
       case RECORD_DELIVERY -> orders.recordDelivery(index, timeMs, id, command.getRecordDelivery());
-      case RETURN_GIFT -> orders.returnGift(index, timeMs, id, command.getReturnGift());
+      case RETURN_GIFT -> credits.returnGift(index, timeMs, id, command.getReturnGift());
+      case CREDIT -> credits.credit(index, timeMs, id, command.getCredit());
       case COMMAND_NOT_SET -> SeatResults.refused(SeatResults.malformed("order", "missing"));
     };
   }

@@ -293,28 +293,8 @@ record RebookingHandler(
     var sale = cause(change);
     var payments =
         Bookkeeper.addMoney(LedgerRecord.newBuilder(), Method.METHOD_EXCHANGE, carriedMinor, "")
-            .addAllMoney(takeSurcharge(change, sale));
+            .addAllMoney(counter.till().takeLate(change.getPaymentsList(), change.getShift(), sale));
     return core.books().sell(index, timeMs, draft, payments.getMoneyList(), sale);
-  }
-
-  /**
-   * A shift that was closed since the lock keeps its sums, and lists this money after its count.
-   */
-  private List<MoneyMovement> takeSurcharge(Rebooking change, LedgerRecord.Builder sale) {
-    var shift = change.getShift();
-    var shifts = counter.till().shifts();
-    if (change.getPaymentsCount() == 0 || shifts.isOpen(shift)) {
-      return shifts.count(shift, change.getPaymentsList());
-    }
-    sale.setAfterClose(true);
-    return change.getPaymentsList().stream()
-        .map(
-            money ->
-                money.toBuilder()
-                    .setTillId(shift.getTillId())
-                    .setShiftNumber(shift.getNumber())
-                    .build())
-        .toList();
   }
 
   /** A renewal keeps no seat for a subscriber who has given it up. */
