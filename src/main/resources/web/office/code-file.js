@@ -6,8 +6,7 @@ import { useLoaded } from '../shared/store.js';
 import { api } from '../staff/api.js';
 import { Problem } from '../staff/notice.js';
 import { FileButton, readTable, UPLOAD } from './files.js';
-import { unusedText } from './import-sums.js';
-import { QuestionFields } from './questions.js';
+import { Mapping } from './import-mapping.js';
 
 /** @import { PromoCodeJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
@@ -22,6 +21,7 @@ const t = ownWords({
     ownTerms: (limits = 0, ends = 0) =>
       `With a limit from the file: ${limits}. With an end from the file: ${ends}. The others have only what you enter below.`,
     ended: (n = 0) => `Left out, since their end has passed: ${n}.`,
+    usedUp: (n = 0) => `Left out, since they are used up: ${n}.`,
   },
   de: {
     choose: 'Viele Codes aus einer Datei',
@@ -32,6 +32,7 @@ const t = ownWords({
     ownTerms: (limits = 0, ends = 0) =>
       `Mit Höchstzahl aus der Datei: ${limits}. Mit Ende aus der Datei: ${ends}. Für die übrigen gilt nur, was Sie unten eintragen.`,
     ended: (n = 0) => `Ausgelassen, da schon abgelaufen: ${n}.`,
+    usedUp: (n = 0) => `Ausgelassen, da schon aufgebraucht: ${n}.`,
   },
 });
 
@@ -53,20 +54,21 @@ export function useCodeFile(event) {
     api(
       'booking.BookingService',
       'ImportPromoCodes',
-      { parent: date.name, file: content, answers, promoCode, attended: true, validateOnly: !promoCode },
+      { parent: date.name, file: content, answers, promoCode, attended: true, keepMapping: !promoCode, validateOnly: !promoCode },
       UPLOAD,
     );
   const loaded = useLoaded(async () => ({ input, read: name ? await send(event) : {} }), [input]);
-  const { codes = [], questions, unusedColumns, endedCount } = loaded.value?.input === input ? loaded.value.read : {};
+  const read = loaded.value?.input === input ? loaded.value.read : undefined;
+  const { codes = [], endedCount, usedUpCount } = read ?? {};
   const names = codes.map(({ code }) => code);
   const shown = names.length > SHOWN_CODES + 1 ? [...names.slice(0, SHOWN_CODES), '…', names.at(-1)] : names;
   const existing = codes.filter(({ existed }) => existed).length;
   const field = html`
     <div class="cluster"><${FileButton} label=${name ? t.other : t.choose} onFile=${choose.run} /><bdi>${name}</bdi></div>
-    <${QuestionFields} key=${content} open=${questions} value=${answers} onChange=${(/** @type {object} */ next) => setInput({ ...input, answers: next })} />
+    <${Mapping} key=${content} read=${read} value=${answers} onChange=${(/** @type {object} */ next) => setInput({ ...input, answers: next })} />
     <${Problem} error=${choose.error ?? loaded.error} labels=${{ file: t.file }} />
     ${codes.length > 0 && html`<p role="status"><strong>${t.found(codes.length)}:</strong> ${shown.join(', ')}. ${existing > 0 && t.existing(existing)} ${t.ownTerms(codes.filter((each) => each.ticketLimit).length, codes.filter((each) => each.endTime).length)}</p>`}
     ${endedCount && html`<p>${t.ended(endedCount)}</p>`}
-    ${unusedColumns && html`<p class="hint">${unusedText(unusedColumns)}</p>`}`;
+    ${usedUpCount && html`<p>${t.usedUp(usedUpCount)}</p>`}`;
   return { field, send, isChosen: Boolean(name), isUnclear: Boolean(name) && codes.length === 0 };
 }

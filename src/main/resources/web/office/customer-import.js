@@ -7,18 +7,18 @@ import { api, hasRole } from '../staff/api.js';
 import { CheckField } from '../staff/fields.js';
 import { Card, Facts, PageHeader } from '../staff/layout.js';
 import { Problem } from '../staff/notice.js';
-import { Table } from '../staff/table.js';
+
 import { useUnsaved } from '../staff/unsaved.js';
 import { s } from '../staff/words.js';
-import { ContactLines } from './contact-columns.js';
+
 import { FileButton, readTable, UPLOAD } from './files.js';
-import { Columns, IMPORTS, MAX_SENT_BYTES } from './import-page.js';
+import { Mapping } from './import-mapping.js';
+import { IMPORTS, MAX_SENT_BYTES } from './import-page.js';
 import { Lines } from './import-results.js';
 import { t } from './import-words.js';
-import { QuestionFields } from './questions.js';
+
 
 /** @import { ImportCustomerListResponseJson as Report } from '@api/imports/v1/import_service_pb.js' */
-/** @import { ContactDetailsJson } from '@api/table/v1/contact_pb.js' */
 /** @import { Answers } from './questions.js' */
 
 export function CustomerImportPage() {
@@ -36,13 +36,13 @@ export function CustomerImportPage() {
     ${file.name && html`<${Preview} key=${file.turn} file=${file.content} />`}`;
 }
 
-/** Tries the file once all open questions have an answer. @param {{ file: string }} props in base64 */
+/** Tries the file with each change of the answers. @param {{ file: string }} props in base64 */
 function Preview({ file }) {
   const [answers, setAnswers] = useState(/** @type {Answers} */ ({}));
   const [{ report, error }, setState] = useState(/** @type {{ report?: Report, error?: Error }} */ ({}));
-  const request = { file, answers, attended: true };
+  const request = { file, answers, keepMapping: true };
   useEffect(() => {
-    if (report?.questions?.some(({ key = '' }) => !(key in answers))) return undefined;
+    
     const end = new AbortController();
     setState({});
     api(IMPORTS, 'ImportCustomerList', { ...request, validateOnly: true }, { ...UPLOAD, signal: end.signal }).then(
@@ -53,21 +53,15 @@ function Preview({ file }) {
   }, [answers]);
   const save = async (/** @type {boolean} */ skipFaulty) =>
     setState({ report: await api(IMPORTS, 'ImportCustomerList', { ...request, skipFaulty }, UPLOAD) });
-  const sample = {
-    title: t.customers.samples,
-    cell: (/** @type {ContactDetailsJson} */ contact) => html`<${ContactLines} contact=${contact} />`,
-  };
+  
   return html`
     <${Card} title=${t.understood}>
-      <${QuestionFields} open=${report?.questions} value=${answers} onChange=${setAnswers} />
-      <${Columns} columns=${report?.columns} />
-      ${report?.unusedColumns && html`<p>${t.customers.unused(report.unusedColumns.join(', '))}</p>`}
+      <${Mapping} read=${report} value=${answers} onChange=${setAnswers} />
       ${report?.skippedCount && html`<p class="hint">${t.skipped(number(report.skippedCount))}</p>`}
-      ${report?.samples && html`<${Table} label=${sample.title} rows=${report.samples} columns=${[sample]} />`}
       ${!report && !error && html`<progress aria-label=${t.checking}></progress>`}
       <${Problem} error=${error} labels=${{ file: t.file }} retry=${() => setAnswers({ ...answers })} />
     <//>
-    ${report && !report.questions && html`<${Result} report=${report} save=${save} />`}`;
+    ${report?.mapping && !report.mapping.provisional && html`<${Result} report=${report} save=${save} />`}`;
 }
 
 /** @param {{ report: Report, save: (skipFaulty: boolean) => Promise<void> }} props */

@@ -11,12 +11,12 @@ import { Problem } from '../staff/notice.js';
 import { useUnsaved } from '../staff/unsaved.js';
 import { s } from '../staff/words.js';
 import { FileButton, readTable, UPLOAD } from './files.js';
+import { Mapping } from './import-mapping.js';
 import { countOf, ImportResults } from './import-results.js';
 import { ExpectedFields, expectedLabels, Sums } from './import-sums.js';
 import { t } from './import-words.js';
 import { PastImports } from './past-imports.js';
-import { q } from './question-words.js';
-import { QuestionFields } from './questions.js';
+
 import { t as seriesWords } from './series-words.js';
 
 /** @import { EventTicketsJson, ImportTicketsRequestJson, ReadSoldTicketsResponseJson } from '@api/imports/v1/import_service_pb.js' */
@@ -52,7 +52,7 @@ async function sendEach(events, options, show, signal) {
 }
 
 /**
- * Reads the file once all open questions have an answer, and tries its events.
+ * Reads the file with each change of the answers, and tries its events.
  *
  * @param {string} file in base64
  * @param {ExpectedSumsJson} expected
@@ -64,8 +64,7 @@ function useDryRun(file, expected, series) {
     /** @type {{ read?: ReadSoldTicketsResponseJson, results?: Result[], error?: Error, isBusy?: boolean }} */ ({}),
   );
   useEffect(() => {
-    const isOpen = state.read?.questions?.some(({ key = '' }) => !(key in answers));
-    if (isOpen && !state.read?.sums) return undefined;
+    
     const end = new AbortController();
     /** @param {typeof state} change */
     const show = (change) => end.signal.aborted || setState((before) => ({ ...before, ...change }));
@@ -74,11 +73,11 @@ function useDryRun(file, expected, series) {
       const read = await api(
         IMPORTS,
         'ReadSoldTickets',
-        { file, answers, series, expected, attended: true },
+        { file, answers, series, expected, keepMapping: true, attended: true },
         { ...UPLOAD, signal: end.signal },
       );
       show({ read });
-      if (!read.questions && read.sums?.verdict !== 'VERDICT_DIFFER')
+      if (!read.questions && read.sums && read.sums?.verdict !== 'VERDICT_DIFFER')
         await sendEach(read.events ?? [], { validateOnly: true }, (results) => show({ results }), end.signal);
     };
     run().then(
@@ -114,13 +113,7 @@ export function ImportPage({ id }) {
     <${PastImports} kind="tickets" turn=${imports} onTakenBack=${() => setFile({ ...file, turn: file.turn + 1 })} />`;
 }
 
-/** @param {{ columns?: Record<string, string> }} props the headings by field */
-export function Columns({ columns = {} }) {
-  const texts = Object.entries(columns).map(
-    ([field, heading]) => `${Reflect.get(q.fields, field) ?? field}: ${heading}`,
-  );
-  return texts.length > 0 && html`<p class="hint">${texts.join(' · ')}</p>`;
-}
+
 
 /** @param {{ file: string, expected: ExpectedSumsJson, series?: string, onImported: () => void }} props */
 function DryRun({ file, expected, series, onImported }) {
@@ -128,9 +121,9 @@ function DryRun({ file, expected, series, onImported }) {
   const events = read?.events ?? [];
   return html`
     <${Card} title=${t.understood}>
-      <${QuestionFields} open=${read?.questions} value=${answers} onChange=${setAnswers} />
+      <${Mapping} read=${read} value=${answers} onChange=${setAnswers} />
       <${Sums} things=${series ? 'seats' : 'tickets'} sums=${read?.sums} isBusy=${isBusy} value=${answers} onChange=${setAnswers} />
-      <${Columns} columns=${read?.columns} />
+      
       ${read?.skippedCount && html`<p class="hint">${t.skipped(number(read.skippedCount))}</p>`}
       ${isBusy && html`<progress aria-label=${t.checking} max=${events.length || 1} value=${results?.length}></progress>`}
       <${Problem} error=${error} labels=${{ file: t.file, ...expectedLabels() }} retry=${() => setAnswers({ ...answers })} />

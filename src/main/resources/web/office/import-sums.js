@@ -24,12 +24,12 @@ const t = ownWords({
     without: 'Go on without figures',
     agree: 'The file agrees with the report',
     differ: 'The file does not agree with the report',
-    differHint: 'Nothing is imported. Choose another column, or leave lines out.',
+    differHint: 'Nothing is imported. Choose another column, or leave lines out. If nothing helps, export the file and the report again at the same time.',
     uncompared: 'The file is not compared with a report',
     found: (things = '', count = '', sum = '') => `${things} in the file: ${count}, with ${sum}.`,
     cancelled: (count = '') => `Cancelled or skipped, and not counted: ${count}.`,
     unsummed: (lines = '') => `Not in the sum, since they are unclear or refunded: lines ${lines}.`,
-    unused: (names = '') => `Columns that are not used: ${names}`,
+    expired: (count = '') => `Expired vouchers, which the report leaves out: ${count}. They are imported as expired.`,
     adjust: 'Choose the amount, or leave lines out',
     less: 'Less',
     nothing: 'Nothing',
@@ -46,12 +46,12 @@ const t = ownWords({
     without: 'Ohne Zahlen fortfahren',
     agree: 'Die Datei stimmt mit dem Bericht überein',
     differ: 'Die Datei stimmt nicht mit dem Bericht überein',
-    differHint: 'Es wird nichts importiert. Wählen Sie eine andere Spalte oder lassen Sie Zeilen aus.',
+    differHint: 'Es wird nichts importiert. Wählen Sie eine andere Spalte oder lassen Sie Zeilen aus. Hilft beides nicht, exportieren Sie Datei und Bericht noch einmal zur selben Zeit.',
     uncompared: 'Die Datei wird mit keinem Bericht verglichen',
     found: (things = '', count = '', sum = '') => `${things} in der Datei: ${count}, mit ${sum}.`,
     cancelled: (count = '') => `Storniert oder ausgelassen und nicht gezählt: ${count}.`,
     unsummed: (lines = '') => `Nicht in der Summe, da unklar oder erstattet: Zeilen ${lines}.`,
-    unused: (names = '') => `Nicht verwendete Spalten: ${names}`,
+    expired: (count = '') => `Abgelaufene Gutscheine, die der Bericht auslässt: ${count}. Sie werden als abgelaufen importiert.`,
     adjust: 'Betrag wählen oder Zeilen auslassen',
     less: 'Abzüglich',
     nothing: 'Nichts',
@@ -64,8 +64,7 @@ const t = ownWords({
 /** For `Problem`. */
 export const expectedLabels = () => ({ expected: t.sum });
 
-/** @type {(columns?: string[]) => string} */
-export const unusedText = (columns = []) => (columns.length > 0 ? t.unused(columns.join(', ')) : '');
+
 
 /**
  * It is no form, so that it can stand in one.
@@ -110,7 +109,7 @@ export function Sums({ things, sums: fresh, isBusy, value: answers, onChange }) 
   if (fresh || !isBusy) kept.sums = fresh;
   if (!kept.sums) return null;
   const { verdict, count = 0, sum, amountKey = '', amountColumn, lessColumn, amounts = [], groups = [] } = kept.sums;
-  const { cancelledCount, unsummedLines, unusedColumns } = kept.sums;
+  const { cancelledCount, unsummedLines, expiredCount } = kept.sums;
   const differs = verdict === 'VERDICT_DIFFER';
   if (differs) kept.isOpen = true;
   /** @type {(key: string) => (answer: string) => void} */
@@ -131,6 +130,7 @@ export function Sums({ things, sums: fresh, isBusy, value: answers, onChange }) 
     <${Note} tone=${differs ? undefined : verdict ? 'offer' : 'question'} title=${differs ? t.differ : verdict ? t.agree : t.uncompared}>
       <p>${t.found(t.counts[things], number(count), exactMoney(sum))} ${differs && t.differHint}</p>
       ${cancelledCount && html`<p>${t.cancelled(number(cancelledCount))}</p>`}
+      ${expiredCount && html`<p>${t.expired(number(expiredCount))}</p>`}
       ${unsummedLines && html`<p>${t.unsummed(unsummedLines.join(', '))}</p>`}
     <//>
     ${
@@ -152,6 +152,5 @@ export function Sums({ things, sums: fresh, isBusy, value: answers, onChange }) 
           ${groups.map((group) => html`<${Table} key=${group.column} label=${titleOf(group)} rows=${group.values} columns=${columns(titleOf(group))} />`)}
         </div>
       </details>`
-    }
-    ${unusedColumns && html`<p class="hint">${unusedText(unusedColumns)}</p>`}`;
+    }`;
 }

@@ -45,8 +45,6 @@ export const t = ownWords({
       text: 'People from an address file become customers, also without an email address.',
       fileHint:
         'CSV or xlsx with one line for each person. Of somebody who is already here, only empty fields are filled. Nobody gets a mail, an account or a consent to the newsletter. You see the result before anything changes.',
-      unused: (headings = '') => `Columns that are left out: ${headings}`,
-      samples: 'The first lines are read so',
       result: 'Result',
       completed: 'Already here, and completed',
       linesHint: 'A faulty line stops the import; a warning does not. Correct the file, and choose it again.',
@@ -61,6 +59,8 @@ export const t = ownWords({
       ETAG_MISMATCH: ['A seat was taken meanwhile', 'Please try again.'],
     },
     faults: {
+      TOO_MANY_CELLS: 'The line has more cells than the header. Put a text that has the separator into quotation marks.',
+      CODE_MASKED: 'The export hides a part of the code. Ask the old system for the whole codes.',
       SEAT_UNKNOWN: 'The plan has no such seat.',
       SEAT_AMBIGUOUS: 'Several seats have this name. Add the section, the block or the seat’s ID.',
       SEAT_RENAMED: 'The seat’s ID belongs to a seat with another name. The ticket gets that one.',
@@ -135,8 +135,6 @@ export const t = ownWords({
       text: 'Personen aus einer Adressdatei werden als Kundschaft gespeichert, auch ohne E-Mail-Adresse.',
       fileHint:
         'CSV oder xlsx mit einer Zeile je Person. Bei schon bekannten Personen werden nur leere Felder gefüllt. Niemand erhält eine E-Mail, ein Konto oder eine Einwilligung zum Newsletter. Sie sehen das Ergebnis, bevor sich etwas ändert.',
-      unused: (headings = '') => `Ausgelassene Spalten: ${headings}`,
-      samples: 'So werden die ersten Zeilen gelesen',
       result: 'Ergebnis',
       completed: 'Schon da, mit Ergänzungen',
       linesHint:
@@ -155,6 +153,8 @@ export const t = ownWords({
       ETAG_MISMATCH: ['Ein Platz wurde inzwischen vergeben', 'Bitte versuchen Sie es noch einmal.'],
     },
     faults: {
+      TOO_MANY_CELLS: 'Die Zeile hat mehr Zellen als die Kopfzeile. Setzen Sie einen Text mit Trennzeichen in Anführungszeichen.',
+      CODE_MASKED: 'Der Export verbirgt einen Teil des Codes. Fordern Sie die vollständigen Codes an.',
       SEAT_UNKNOWN: 'Diesen Platz gibt es im Saalplan nicht.',
       SEAT_AMBIGUOUS: 'Mehrere Plätze heißen so. Ergänzen Sie Bereich, Block oder Platz-ID.',
       SEAT_RENAMED: 'Die Platz-ID gehört zu einem Platz mit anderem Namen. Die Karte bekommt diesen.',

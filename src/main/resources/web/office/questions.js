@@ -31,9 +31,9 @@ const placeOf = ({ sheet, lines = [], lineCount = 0, column, heading }) =>
 /**
  * A question stays in sight after it is answered, so that the answer can be changed.
  *
- * @param {{ open?: ImportQuestionJson[], value: Answers, onChange: (answers: Answers) => void }} props
+ * @param {{ open?: ImportQuestionJson[], columnName?: (letter: string) => string, value: Answers, onChange: (answers: Answers) => void }} props
  */
-export function QuestionFields({ open = [], value: answers, onChange }) {
+export function QuestionFields({ open = [], columnName = String, value: answers, onChange }) {
   const seen = useRef(/** @type {Map<string, ImportQuestionJson>} */ (new Map())).current;
   for (const question of open) seen.set(question.key ?? '', question);
   const shown = [...seen].filter(([key, question]) => key in answers || open.includes(question));
@@ -51,21 +51,22 @@ export function QuestionFields({ open = [], value: answers, onChange }) {
       <h3>${q.title}</h3>
       ${shown.map(
         ([key, question], at) =>
-          html`<${Question} key=${key} question=${question} value=${answers[key]} onChange=${(/** @type {string} */ answer) => change(at, answer)} />`,
+          html`<${Question} key=${key} question=${question} differing=${question.differingColumns?.map(columnName)} value=${answers[key] ?? question.assumed} onChange=${(/** @type {string} */ answer) => change(at, answer)} />`,
       )}
     </div>`;
 }
 
-/** @param {{ question: ImportQuestionJson, value?: string, onChange: (answer: string) => void }} props */
-function Question({ question, value, onChange }) {
+/** @param {{ question: ImportQuestionJson, differing?: string[], value?: string, onChange: (answer: string) => void }} props */
+function Question({ question, differing, value, onChange }) {
   const { code, key, text, subject = '', choices = [] } = question;
   const words = wordFor(q.codes, code);
   const about = code === 'COLUMN' ? (wordFor(q.fields, subject) ?? subject) : subject || q.empty;
-  const field = { label: words?.(about) ?? text, hint: placeOf(question), name: key, required: true, value, onChange };
+  const hint = [placeOf(question), differing && q.differing(differing.join('; '))].filter(Boolean).join(' · ');
+  const field = { label: words?.(about) ?? text, hint, name: key, required: true, value, onChange };
   if (choices.length === 0) return html`<${TextField} ...${field} />`;
   const options = choices.map(({ value: choice, example }) => {
     const name =
-      (code === 'COLUMN_USE' && wordFor(q.fields, choice)) ||
+      (key?.startsWith('use.') && wordFor(q.fields, choice)) ||
       wordFor(wordFor(q.choicesOf, code) ?? {}, choice) ||
       wordFor(q.choices, choice) ||
       choice;

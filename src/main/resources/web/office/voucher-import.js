@@ -10,9 +10,10 @@ import { Facts } from '../staff/layout.js';
 import { Problem } from '../staff/notice.js';
 import { exactMoney } from './amounts.js';
 import { FileButton, readTable, UPLOAD } from './files.js';
+import { Mapping } from './import-mapping.js';
 import { ExpectedFields, expectedLabels, Sums } from './import-sums.js';
 import { q } from './question-words.js';
-import { QuestionFields } from './questions.js';
+
 import { useCurrency, VOUCHERS } from './voucher-parts.js';
 import { v } from './voucher-words.js';
 
@@ -38,7 +39,7 @@ export function VoucherImport({ onDone, onClose }) {
     api(
       VOUCHERS,
       'ImportVouchers',
-      { file: content, answers, currencyCode: currency.code, expected, attended: true, validateOnly },
+      { file: content, answers, currencyCode: currency.code, expected, keepMapping: true, validateOnly },
       UPLOAD,
     );
   const { value: report, error } = useLoaded(
@@ -51,7 +52,7 @@ export function VoucherImport({ onDone, onClose }) {
       <div class="cluster"><${FileButton} label=${v.choose} onFile=${choose.run} /><bdi>${name}</bdi></div>
       ${currency.field}
       ${name && html`<${ExpectedFields} things="vouchers" value=${expected} onChange=${setExpected} />`}
-      <${QuestionFields} key=${content} open=${report?.questions} value=${answers} onChange=${setAnswers} />
+      ${expected && html`<${Mapping} key=${content} read=${report} value=${answers} onChange=${setAnswers} />`}
       ${expected && html`<${Sums} things="vouchers" sums=${report?.sums} isBusy=${!report && !error} value=${answers} onChange=${setAnswers} />`}
       <${Problem} error=${choose.error ?? error} labels=${{ ...v, ...expectedLabels() }} />
       ${report?.total ? html`<${Preview} ...${report} />` : expected && !report && !error && html`<${Waiting} lines=${2} />`}
@@ -60,15 +61,12 @@ export function VoucherImport({ onDone, onClose }) {
 
 /** @param {ImportVouchersResponseJson} report */
 function Preview(report) {
-  const columns = Object.entries(report.columns ?? {}).map(
-    ([key, heading]) => `${Reflect.get(q.fields, key)}: ${q.column} "${heading}"`,
-  );
+  
   const problems = report.problems?.map(
     ({ line, value, code = '', description }) =>
       html`<li>${q.line} ${line}, <q><bdi>${value}</bdi></q>: ${Reflect.get(v.faults, code) ?? description}</li>`,
   );
   return html`
-    <p class="hint">${columns.join(' · ')}</p>
     <${Facts} kind="sums" rows=${[...COUNTS.map((count) => [v[count], report[count]]), [v.balance, exactMoney(report.total)]]} />
     ${report.faultyCount && html`<${Note} title=${v.faulty(report.faultyCount)} />`}
     ${problems && html`<ul>${problems}</ul>`}`;

@@ -102,6 +102,8 @@ public enum ClusterFeature {
   RESENT_REFUNDS(ClusterVersion.V7),
   /** A webhook endpoint knows whether it is older than orders. */
   DATED_ENDPOINTS(ClusterVersion.V7),
+  /** An update to all types gives a webhook endpoint the records of orders too. */
+  ALL_WEBHOOK_TYPES(ClusterVersion.V8),
   /** An update of the house can name the settings of this version, also to remove them. */
   NEWER_SETTINGS(ClusterVersion.V6),
   /** Users have profiles, and a receipt keeps its buyer for years, also an erased one. */

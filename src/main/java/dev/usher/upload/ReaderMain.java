@@ -69,8 +69,8 @@ final class ReaderMain {
         case PLAN -> PlanImport.read(job.getFile().toByteArray(), job.getPlan());
         case TICKETS -> TicketFile.read(job);
         case VOUCHERS -> VoucherFile.read(job);
-        case CUSTOMERS -> UploadResult.newBuilder().setCustomers(CustomerList.read(job)).build();
-        case CODES -> UploadResult.newBuilder().setCodes(CodeFile.read(job)).build();
+        case CUSTOMERS -> CustomerList.read(job);
+        case CODES -> CodeFile.read(job);
         case PICTURE_USE, KIND_NOT_SET -> {
           var use = PictureUse.valueOf(job.getPictureUse());
           yield UploadResult.newBuilder()

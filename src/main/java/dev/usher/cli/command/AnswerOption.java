@@ -59,6 +59,11 @@ public final class AnswerOption {
     answers.add(key + "=" + value);
   }
 
+  /** Adds a typed text if it is KEY=VALUE, and returns whether it is. */
+  public boolean addIfWhole(String typed) {
+    return typed.matches("\\w[^\\s=]*=.+") && answers.add(typed);
+  }
+
   /** As options of a shell, for repeating the command. */
   public List<String> options() {
     return toMap().entrySet().stream().map(each -> option(each.getKey(), each.getValue())).toList();
@@ -82,6 +87,10 @@ public final class AnswerOption {
                 ("  " + number + choice.getValue() + "  " + choice.getExample()).stripTrailing());
       }
       var typed = terminal.ask("Answer: ").orElseThrow(() -> asking(file, questions));
+      if (typed.startsWith("column.") && addIfWhole(typed)) {
+        // With another column, the further questions may be others.
+        return;
+      }
       int number =
           typed.matches("\\d{1,4}") && !question.getTakesText() ? Integer.parseInt(typed) : 0;
       add(

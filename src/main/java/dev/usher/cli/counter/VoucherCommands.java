@@ -280,19 +280,21 @@ public final class VoucherCommands {
               .setCurrencyCode(
                   currency.orElseGet(
                       () -> ShiftCommands.currencyOfEvents(client, "give --currency, such as EUR")))
-              .setAttended(cli.terminal().inputInteractive())
+
               // An older node would import the file without comparing it.
               .setValidateOnly(true);
       var method = VoucherServiceGrpc.getImportVouchersMethod();
       var checked =
           proof.settle(
               cli.terminal(),
+              common.json(),
               file,
               "vouchers",
               answers -> {
                 proof.expected().ifPresent(request::setExpected);
                 var read = client.forUploads().call(method, request.putAllAnswers(answers).build());
-                return new ProofOptions.Reading<>(read, read.getQuestionsList(), read.getSums());
+                return new ProofOptions.Reading<>(
+                    read, read.getQuestionsList(), read.getSums(), read.getMapping());
               });
       var report =
           dryRun
@@ -306,7 +308,7 @@ public final class VoucherCommands {
     }
 
     private static String summary(ImportVouchersResponse report) {
-      var text = new StringBuilder(ImportText.columns(report.getColumnsMap()));
+      var text = new StringBuilder();
       report.getProblemsList().forEach(each -> text.append(ImportText.problem(each)).append('\n'));
       return "%s%s: %s with %s, of which %s have expired. Known: %s. Skipped: %s. Faulty: %s."
           .formatted(

@@ -74,7 +74,7 @@ record AddressList(
     var sheet =
         ImportTable.choose(
             sheets, each -> each.lines().stream().anyMatch(AddressList::hasAt), questions);
-    var table = new ImportTable(sheet, header(sheet, questions), questions);
+    var table = new ImportTable(sheet, header(sheet, questions), questions).settled();
     questions.requireAnswers();
     var indexes = addressColumns(table, questions);
     var list = of(table, indexes, new CustomerColumns(table, questions));

@@ -10,11 +10,13 @@ import dev.usher.api.catalog.v1.Event;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.AnswerOption;
 import dev.usher.cli.imports.ImportText;
+import dev.usher.cli.imports.MappingReview;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Table;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -54,9 +56,16 @@ final class ImportCodesCommand extends PromoCodeCommands.TermsCommand {
                     .setFile(ByteString.copyFrom(content))
                     .setAttended(cli.terminal().inputInteractive()));
     var events = events(client);
+    var review = new MappingReview(cli.terminal(), common.json(), file, answers);
+    ImportPromoCodesResponse read;
+    do {
+      read = send(client, request.setValidateOnly(true), events.getFirst());
+    } while (review.asks(read.getMapping(), read.getQuestionsList()) || review.isCorrected());
     // A date without room must not leave the codes at a part of the run.
     var checked =
-        events.stream().map(each -> send(client, request.setValidateOnly(true), each)).toList();
+        Stream.concat(
+                Stream.of(read), events.stream().skip(1).map(each -> send(client, request, each)))
+            .toList();
     notes(checked.getFirst()).forEach(cli.terminal().err()::println);
     if (dryRun) {
       return print(
@@ -88,13 +97,9 @@ final class ImportCodesCommand extends PromoCodeCommands.TermsCommand {
         .setParent(to.getName())
         .putAllAnswers(answers.toMap())
         .setPromoCode(apply(PromoCode.newBuilder(), to).setBlock(label(client, to)));
-    var response =
-        client.forUploads().call(BookingServiceGrpc.getImportPromoCodesMethod(), request.build());
-    if (response.getQuestionsCount() > 0) {
-      answers.ask(cli.terminal(), file, response.getQuestionsList());
-      return send(client, request, to);
-    }
-    return response;
+    return client
+        .forUploads()
+        .call(BookingServiceGrpc.getImportPromoCodesMethod(), request.build());
   }
 
   /** What the codes may lose. */
@@ -109,6 +114,9 @@ final class ImportCodesCommand extends PromoCodeCommands.TermsCommand {
     }
     if (response.getEndedCount() > 0) {
       notes.add("Left out, since their end has passed: " + response.getEndedCount() + ".");
+    }
+    if (response.getUsedUpCount() > 0) {
+      notes.add("Left out, since they are used up: " + response.getUsedUpCount() + ".");
     }
     return notes;
   }

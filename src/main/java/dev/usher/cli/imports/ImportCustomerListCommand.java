@@ -7,7 +7,6 @@ import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.AnswerOption;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.ExitCode;
-import dev.usher.cli.term.Table;
 import dev.usher.upload.table.TableFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -60,35 +59,26 @@ public final class ImportCustomerListCommand extends ApiCommand {
                     file,
                     TableFiles.MAX_FILE_BYTES,
                     (bytes, given) -> ImportTicketsCommand.packed(bytes)))
-            .setAttended(cli.terminal().inputInteractive())
-            .setValidateOnly(dryRun)
             .setSkipFaulty(skipFaulty);
-    while (true) {
-      var result =
-          client
-              .forUploads()
-              .call(
-                  ImportServiceGrpc.getImportCustomerListMethod(),
-                  request.putAllAnswers(answers.toMap()).build());
-      if (result.getQuestionsCount() == 0) {
-        print(result, () -> text(result));
-        return skipFaulty || result.getFaultyCount() == 0 ? ExitCode.OK : ExitCode.REFUSED;
-      }
-      answers.ask(cli.terminal(), file, result.getQuestionsList());
+    var review = new MappingReview(cli.terminal(), common.json(), file, answers);
+    var result = send(client, request.setValidateOnly(true));
+    while (review.asks(result.getMapping(), result.getQuestionsList()) || review.isCorrected()) {
+      result = send(client, request);
     }
+    var done = dryRun ? result : send(client, request.setValidateOnly(false));
+    print(done, () -> text(done));
+    return skipFaulty || done.getFaultyCount() == 0 ? ExitCode.OK : ExitCode.REFUSED;
+  }
+
+  private ImportCustomerListResponse send(
+      UsherClient client, ImportCustomerListRequest.Builder request) {
+    var method = ImportServiceGrpc.getImportCustomerListMethod();
+    return client.forUploads().call(method, request.putAllAnswers(answers.toMap()).build());
   }
 
   private String text(ImportCustomerListResponse result) {
     var text = new ArrayList<String>();
-    text.add(ImportText.columns(result.getColumnsMap()).strip());
-    ImportText.unused(result.getUnusedColumnsList())
-        .ifPresent(line -> text.add(line + " To read one, add for example --answer use.H=note."));
-    var samples = Table.of("NAME", "EMAIL", "POSTAL ADDRESS", "TELEPHONE");
-    for (var each : result.getSamplesList()) {
-      var address = each.getPostalAddress().replace("\n", ", ");
-      samples.row(each.getDisplayName(), each.getEmail(), address, each.getTelephone());
-    }
-    text.add("\nThe first lines are read so:\n" + samples.render().stripTrailing() + "\n");
+    ImportText.unused(result.getUnusedColumnsList()).ifPresent(text::add);
     result.getProblemsList().forEach(each -> text.add(ImportText.problem(each)));
     if (result.getProblemCount() > result.getProblemsCount()) {
       text.add("Further problems: " + (result.getProblemCount() - result.getProblemsCount()) + ".");

@@ -11,7 +11,6 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.ToIntFunction;
@@ -24,7 +23,7 @@ public final class ImportText {
   static String of(
       ReadSoldTicketsResponse read, List<ImportTicketsResponse> results, boolean isDryRun) {
     var text = new ArrayList<String>();
-    text.add(columns(read.getColumnsMap()));
+
     var problems =
         results.stream()
             .flatMap(each -> each.getProblemsList().stream())
@@ -48,12 +47,6 @@ public final class ImportText {
               + " command.");
     }
     return String.join("\n", text);
-  }
-
-  public static String columns(Map<String, String> headings) {
-    return headings.entrySet().stream()
-        .map(each -> each.getKey() + " = " + Characters.quote(each.getValue()))
-        .collect(Collectors.joining(", ", "Columns: ", "\n"));
   }
 
   public static Optional<String> unused(List<String> columns) {

@@ -45,7 +45,7 @@ import picocli.CommandLine.Parameters;
       "",
       "Examples:",
       "  usher ticket import sold.csv --expect-count 412 --expect-sum 14380.50 --dry-run",
-      "  usher ticket import sold.xlsx --answer status.pending=skip"
+      "  usher ticket import sold.xlsx --answer column.barcode=G --answer status.pending=skip"
     })
 public final class ImportTicketsCommand extends ApiCommand {
   private static final int MAX_UPLOAD_BYTES = 8_000 << 10;
@@ -90,7 +90,8 @@ public final class ImportTicketsCommand extends ApiCommand {
         proof.answers.read(file, TableFiles.MAX_FILE_BYTES, (bytes, given) -> packed(bytes));
     var things = series.isPresent() ? "seats" : "tickets";
     var read =
-        proof.settle(cli.terminal(), file, things, answers -> read(client, content, answers));
+        proof.settle(
+            cli.terminal(), common.json(), file, things, answers -> read(client, content, answers));
     var results = new ArrayList<ImportTicketsResponse>();
     var display = new ProgressDisplay(cli.terminal(), cli.terminal().err());
     display.begin(dryRun ? "Checking" : "Importing");
@@ -123,7 +124,8 @@ public final class ImportTicketsCommand extends ApiCommand {
     series.ifPresent(id -> request.setSeries(ShortNames.expand("series", id)));
     var read =
         client.forUploads().call(ImportServiceGrpc.getReadSoldTicketsMethod(), request.build());
-    return new ProofOptions.Reading<>(read, read.getQuestionsList(), read.getSums());
+    return new ProofOptions.Reading<>(
+        read, read.getQuestionsList(), read.getSums(), read.getMapping());
   }
 
   private Optional<ImportTicketsResponse> send(

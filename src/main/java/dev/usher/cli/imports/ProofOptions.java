@@ -1,6 +1,9 @@
 package dev.usher.cli.imports;
 
+import static dev.usher.cli.imports.MappingReview.title;
+
 import dev.usher.api.table.v1.ExpectedSums;
+import dev.usher.api.table.v1.ImportMapping;
 import dev.usher.api.table.v1.ImportQuestion;
 import dev.usher.api.table.v1.ImportSums;
 import dev.usher.cli.command.AnswerOption;
@@ -8,7 +11,6 @@ import dev.usher.cli.command.CliException;
 import dev.usher.cli.term.Amounts;
 import dev.usher.cli.term.Table;
 import dev.usher.cli.term.Terminal;
-import dev.usher.text.Characters;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +26,8 @@ import picocli.CommandLine.Option;
 /** The old system's figures and the answers, for the imports of tickets and vouchers. */
 public final class ProofOptions {
   /** What a node has said about the file, with its whole response. */
-  public record Reading<R>(R response, List<ImportQuestion> questions, ImportSums sums) {}
+  public record Reading<R>(
+      R response, List<ImportQuestion> questions, ImportSums sums, ImportMapping mapping) {}
 
   @Option(
       names = "--expect-count",
@@ -58,20 +61,26 @@ public final class ProofOptions {
    * @param read sends {@link #expected} and the answers that it gets
    */
   public <R> R settle(
-      Terminal terminal, Path file, String things, Function<Map<String, String>, Reading<R>> read) {
+      Terminal terminal,
+      boolean isJson,
+      Path file,
+      String things,
+      Function<Map<String, String>, Reading<R>> read) {
     var before = options();
     if (expected().isEmpty() && terminal.inputInteractive()) {
       terminal.err().println("What does the old system's report say? Leave out what it does not.");
       count = askForCount(terminal, things);
       sum = terminal.ask("Their sum: ");
     }
+    var review = new MappingReview(terminal, isJson, file, answers);
     while (true) {
       var reading = read.apply(answers.toMap());
-      if (!reading.questions().isEmpty()) {
-        answers.ask(terminal, file, reading.questions());
-      } else if (reading.sums().getVerdict() == ImportSums.Verdict.VERDICT_DIFFER) {
+      if (review.asks(reading.mapping(), reading.questions())) {
+        continue;
+      }
+      if (reading.sums().getVerdict() == ImportSums.Verdict.VERDICT_DIFFER) {
         correct(terminal, file, things, reading.sums());
-      } else {
+      } else if (!review.isCorrected()) {
         report(terminal, things, reading.sums());
         if (!options().equals(before)) {
           terminal.err().println("To repeat it without questions: " + options());
@@ -108,7 +117,12 @@ public final class ProofOptions {
         .err()
         .println(
             agrees
-                ? "The file agrees with the old system: " + figures(things, sums) + "."
+                ? "The file agrees with the old system: "
+                    + figures(things, sums)
+                    + "."
+                    + (sums.getExpiredCount() > 0
+                        ? " " + sums.getExpiredCount() + " more have expired."
+                        : "")
                 : "Not compared with the old system's report; give --expect-count and"
                     + " --expect-sum.");
   }
@@ -129,7 +143,8 @@ public final class ProofOptions {
       throw CliException.usage(
           head
               + table(sums, AnswerOption::option)
-              + "→ Repeat the command with the answers that give the report's figures.");
+              + "→ Repeat the command with the answers that give the report's figures. If none do,"
+              + " export the file and the report again at the same time, and for the same shows.");
     }
     var offered = new ArrayList<Map.Entry<String, String>>();
     BinaryOperator<String> numbered =
@@ -142,6 +157,9 @@ public final class ProofOptions {
         terminal
             .ask("The numbers of the changes, or nothing to stop: ")
             .orElseThrow(() -> CliException.usage("Nothing was imported."));
+    if (answers.addIfWhole(typed)) {
+      return;
+    }
     Stream.of(typed.split("\\D+"))
         .filter(
             number -> number.matches("[1-9]\\d{0,4}") && Integer.parseInt(number) <= offered.size())
@@ -197,9 +215,5 @@ public final class ProofOptions {
     text.append(sums.getAmountsCount() == 0 ? "" : "\n" + amounts.render().stripTrailing() + "\n");
     text.append(sums.getGroupsCount() == 0 ? "" : "\n" + groups.render().stripTrailing() + "\n");
     return text + "\n";
-  }
-
-  private static String title(String letter, String heading) {
-    return heading.isEmpty() ? letter : letter + " " + Characters.quote(heading);
   }
 }

@@ -219,6 +219,7 @@ public final class WebhookCommands {
       var request =
           UpdateWebhookEndpointRequest.newBuilder()
               .setWebhookEndpoint(changed)
+              .setAllTypes(types.contains("all"))
               .setEtag(endpoint.getEtag());
       var updated =
           client.call(

@@ -53,6 +53,11 @@ public final class WebhookTable {
         }
         boolean isSame =
             command.getUpdate().getTypesList().equals(before.getTarget().getTypesList());
+        if (ClusterFeature.ALL_WEBHOOK_TYPES.isOn(clusterVersion)
+            && command.getUpdate().getTypesCount() == 0
+            && (!isSame || command.getAllTypes())) {
+          row.setBeforeOrders(false);
+        }
         put(
             row.setTarget(command.getUpdate())
                 .setSameTypesInRun(before.getSameTypesInRun() && isSame)

@@ -4,6 +4,7 @@ import com.google.common.collect.Lists;
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.booking.v1.ImportPromoCodesRequest;
 import dev.usher.api.booking.v1.ImportPromoCodesResponse;
+import dev.usher.api.booking.v1.ImportPromoCodesResponse.Code;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
@@ -14,11 +15,15 @@ import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SetPromoCode;
 import dev.usher.text.PromoCodeKeys;
 import dev.usher.upload.proto.UploadJob;
+import dev.usher.upload.table.TableMapping;
 import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Gives an event the promo codes of a file. A repeated call adds those that are missing. */
 record CodeImportRpcHandler(UploadCalls uploads, Clock clock) {
@@ -32,18 +37,56 @@ record CodeImportRpcHandler(UploadCalls uploads, Clock clock) {
         call.read(eventId, view -> view.event(eventId))
             .orElseThrow(() -> ApiErrors.notFound(in.getParent()));
     var job = UploadJob.newBuilder().setFile(in.getFile()).putAllAnswers(in.getAnswersMap());
-    job.getCodesBuilder().setTimeZone(event.zone(clock.getZone()).getId());
-    var read = uploads.table(job.setAttended(in.getAttended()));
+    var zone = event.zone(clock.getZone());
+    job.getCodesBuilder().setTimeZone(zone.getId());
+    var read = uploads.table(job.setAttended(in.getAttended()).setKeepMapping(in.getKeepMapping()));
     var keys =
         call.read(eventId, view -> keys(view, eventId))
             .orElseThrow(() -> ApiErrors.notFound(in.getParent()));
-    var file = read.getCodes().toBuilder().clearCodes().addAllQuestions(read.getQuestionsList());
-    read.getCodes().getCodesList().stream()
-        .filter(
-            code -> !code.hasEndTime() || Timestamps.toMillis(code.getEndTime()) > clock.millis())
-        .forEach(file::addCodes);
-    file.setEndedCount(read.getCodes().getCodesCount() - file.getCodesCount());
-    return add(file, keys, terms, in.getValidateOnly(), call);
+    var file = ImportPromoCodesResponse.newBuilder().addAllQuestions(read.getQuestionsList());
+    var mapping =
+        read.hasCodes()
+            ? TableMapping.forStored(read, "code", "limit", "expiry")
+            : read.getMapping().toBuilder();
+    for (var listed : read.getCodes().getCodesList()) {
+      var code = withTerms(listed, terms);
+      if (listed.hasEndTime() && Timestamps.toMillis(listed.getEndTime()) <= clock.millis()) {
+        file.setEndedCount(file.getEndedCount() + 1);
+      } else if (code.getTicketLimit() > 0 && code.getTicketLimit() <= code.getUsedCount()) {
+        file.setUsedUpCount(file.getUsedUpCount() + 1);
+      } else {
+        file.addCodes(
+            code.setTicketLimit(Math.max(0, code.getTicketLimit() - code.getUsedCount())));
+        TableMapping.addLine(mapping, 0, shown(code, zone));
+      }
+    }
+    if (read.getColumnsMap().containsKey("code")) {
+      file.addAllUnusedColumns(read.getUnusedColumnsList());
+    }
+    // A further cell is no fault here: the reader has asked about its column.
+    return add(
+        file.setMapping(mapping.clearOverlongLines()), keys, terms, in.getValidateOnly(), call);
+  }
+
+  /** The file's limit comes before the request's, and the earlier end counts. */
+  private static Code.Builder withTerms(Code listed, SetPromoCode terms) {
+    var code = listed.toBuilder();
+    if (code.getTicketLimit() == 0) {
+      code.setTicketLimit(terms.getCode().getTicketLimit());
+    }
+    long endMs = terms.getCode().getEndTimeMillis();
+    if (endMs != 0 && (!code.hasEndTime() || endMs < Timestamps.toMillis(code.getEndTime()))) {
+      code.setEndTime(Timestamps.fromMillis(endMs));
+    }
+    return code;
+  }
+
+  private static Stream<String> shown(Code.Builder code, ZoneId zone) {
+    var end = Instant.ofEpochSecond(code.getEndTime().getSeconds()).atZone(zone);
+    return Stream.of(
+        code.getCode(),
+        code.getTicketLimit() == 0 ? "" : Integer.toString(code.getTicketLimit()),
+        code.hasEndTime() ? "%tF %<tR".formatted(end) : "");
   }
 
   private static Optional<Set<String>> keys(SeatGroupView view, String eventId) {
@@ -65,13 +108,6 @@ record CodeImportRpcHandler(UploadCalls uploads, Clock clock) {
     for (var code : file.getCodesBuilderList()) {
       var key = PromoCodeKeys.of(code.getCode());
       code.setExisted(keys.contains(key));
-      if (code.getTicketLimit() == 0) {
-        code.setTicketLimit(terms.getCode().getTicketLimit());
-      }
-      long endMs = terms.getCode().getEndTimeMillis();
-      if (endMs != 0 && (!code.hasEndTime() || endMs < Timestamps.toMillis(code.getEndTime()))) {
-        code.setEndTime(Timestamps.fromMillis(endMs));
-      }
       if (!code.getExisted()) {
         var set = terms.toBuilder();
         set.getCodeBuilder()

@@ -29,7 +29,6 @@ import dev.usher.grpc.account.BuyerRpcHandler;
 import dev.usher.grpc.catalog.UploadCalls;
 import dev.usher.grpc.customer.PersonIndex.Person;
 import dev.usher.grpc.imports.ImportedBuyers;
-import dev.usher.grpc.imports.LineFault;
 import dev.usher.grpc.ledger.ReceiptBuyers;
 import dev.usher.grpc.ledger.ScanPool;
 import dev.usher.grpc.report.TelephoneQuery;
@@ -39,6 +38,9 @@ import dev.usher.seats.UserBookingsQuery;
 import dev.usher.text.EmailAddresses;
 import dev.usher.upload.proto.OldCustomers;
 import dev.usher.upload.proto.UploadJob;
+import dev.usher.upload.proto.UploadResult;
+import dev.usher.upload.table.LineFault;
+import dev.usher.upload.table.TableMapping;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -62,7 +64,7 @@ import java.util.stream.Stream;
  */
 public final class CustomerListImport {
   private static final int MAX_PROBLEMS = 5_000;
-  private static final int SAMPLES = 3;
+
   private static final int LINES_PER_READ = 100;
   private static final int USERS_PER_READ = 1_000;
 
@@ -105,24 +107,27 @@ public final class CustomerListImport {
         (in, call) -> {
           var directory = call.directory().replica();
           ApiErrors.requireSupported(ClusterFeature.CUSTOMERS.isOn(directory));
-          var job = UploadJob.newBuilder().setCustomers(true).setAttended(in.getAttended());
+          var job = UploadJob.newBuilder().setCustomers(true).setKeepMapping(in.getKeepMapping());
           var file = uploads.table(job.setFile(in.getFile()).putAllAnswers(in.getAnswersMap()));
-          if (file.getQuestionsCount() > 0) {
+          if (!file.hasCustomers()) {
             return ImportCustomerListResponse.newBuilder()
                 .addAllQuestions(file.getQuestionsList())
+                .setMapping(file.getMapping())
                 .build();
           }
           var signer =
               await(signers.get(call.timeout()))
                   .orElseThrow(() -> ApiErrors.noLeader(directory.leader()));
-          return pool.run(
-              () -> new CustomerListImport(call, isUnproved).run(in, file.getCustomers(), signer));
+          return pool.run(() -> new CustomerListImport(call, isUnproved).run(in, file, signer));
         });
   }
 
   private ImportCustomerListResponse run(
-      ImportCustomerListRequest in, OldCustomers file, LinkSigner signer) {
-    var lines = file.getLinesList().stream().flatMap(line -> check(line, signer).stream()).toList();
+      ImportCustomerListRequest in, UploadResult file, LinkSigner signer) {
+    var lines =
+        file.getCustomers().getLinesList().stream()
+            .flatMap(line -> check(line, signer).stream())
+            .toList();
     findByTraits(lines);
     Lists.partition(lines, LINES_PER_READ).forEach(this::findByIdAndEmail);
     lines.forEach(this::place);
@@ -137,9 +142,25 @@ public final class CustomerListImport {
                 .thenComparing(LineProblem.Builder::getLine))
         .limit(MAX_PROBLEMS)
         .forEach(report::addProblems);
-    lines.stream().limit(SAMPLES).forEach(line -> report.addSamples(line.details()));
+    var mapping = TableMapping.forStored(file, "name", "email", "address", "telephone", "note");
+    for (var line : lines.stream().limit(TableMapping.SHOWN_LINES).toList()) {
+      var each = line.details();
+      report.addSamples(each);
+      TableMapping.addLine(
+          mapping,
+          line.number(),
+          Stream.of(
+              each.getDisplayName(),
+              each.getEmail(),
+              each.getPostalAddress(),
+              each.getTelephone(),
+              each.getNote()));
+    }
     return report
-        .mergeFrom(file.getReport())
+        .setMapping(mapping)
+        .putAllColumns(file.getColumnsMap())
+        .addAllUnusedColumns(file.getUnusedColumnsList())
+        .setSkippedCount(file.getCustomers().getTotalCount())
         .setFaultyCount(faultyCount)
         .setProblemCount(problems.size())
         .build();
@@ -149,6 +170,10 @@ public final class CustomerListImport {
   private Optional<Line> check(OldCustomers.Line line, LinkSigner signer) {
     int number = line.getNumber();
     var given = line.getContact();
+    if (line.getOverlong()) {
+      problems.add(LineFault.TOO_MANY_CELLS.at(number, given.getDisplayName()));
+      return Optional.empty();
+    }
     line.getDamagedCellsList()
         .forEach(cell -> problems.add(LineFault.VALUE_DAMAGED.at(number, cell)));
     line.getNotedCellsList().forEach(cell -> problems.add(LineFault.VALUE_NOTED.at(number, cell)));

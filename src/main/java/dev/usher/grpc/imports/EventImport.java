@@ -24,6 +24,7 @@ import dev.usher.seats.proto.OldBooking;
 import dev.usher.seats.proto.OldTicket.Fate;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.ticket.OldCode;
+import dev.usher.upload.table.LineFault;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -31,6 +32,7 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -82,7 +84,7 @@ final class EventImport {
       fresh.put(eventId, keepNew(eventId, bookings, preview(eventId, command(eventId, bookings))));
     }
     fresh.values().forEach(some -> some.removeIf(line -> refused.contains(line.source())));
-    checkCancelled(dates.booked().getLast().event().eventId(), refunded.refunds());
+    checkCancelled(dates.booked().getLast().event().eventId(), refunded.refunds(), lines);
     response.setFaultyCount((int) problems.stream().filter(each -> !each.getWarning()).count());
     response.setImported(
         !in.getValidateOnly() && (response.getFaultyCount() == 0 || in.getSkipFaulty()));
@@ -194,18 +196,19 @@ final class EventImport {
     return fresh;
   }
 
-  private void checkCancelled(String eventId, Set<SoldTicket> refunds) {
-    var cancelled = in.getTicketsList().stream().filter(refunds::contains).toList();
-    response.setCancelledCount(cancelled.size());
+  private void checkCancelled(String eventId, Set<SoldTicket> refunds, List<SoldLine> sold) {
+    response.setCancelledCount(refunds.size());
     var byKey = new HashMap<String, SoldTicket>();
-    cancelled.forEach(
-        each -> OldCode.digest(each.getBarcode()).ifPresent(key -> byKey.put(key, each)));
-    byKey
-        .keySet()
-        .retainAll(call.read(eventId, view -> stillValid(eventId, view.imports(), byKey.keySet())));
-    byKey
-        .values()
-        .forEach(each -> problems.add(LineFault.CANCELLED_SINCE.at(each, each.getBarcode())));
+    for (var each : in.getTicketsList().stream().filter(refunds::contains).toList()) {
+      OldCode.digest(each.getBarcode()).ifPresent(key -> byKey.put(key, each));
+    }
+    // The barcode of a seat that was sold again is rightly valid.
+    sold.forEach(line -> byKey.remove(line.ticket().getKey()));
+    for (var key :
+        call.read(eventId, view -> stillValid(eventId, view.imports(), byKey.keySet()))) {
+      var ticket = Objects.requireNonNull(byKey.get(key));
+      problems.add(LineFault.CANCELLED_SINCE.at(ticket, ticket.getBarcode()));
+    }
   }
 
   private static Set<String> stillValid(String eventId, ImportView imports, Set<String> keys) {

@@ -64,9 +64,12 @@ public record ImportGrpcService(
     }
     tickets.addAllOldSeatHashes(pool.run(() -> oldSeatHashes(targets.values())));
     job.setAttended(in.getAttended() || in.hasExpected());
-    var file = uploads.table(job.setHasFigures(ImportTally.hasFigures(in.getExpected())));
-    return file.getQuestionsCount() > 0
-        ? ReadSoldTicketsResponse.newBuilder().addAllQuestions(file.getQuestionsList()).build()
+    // A sum alone does not show a ticket that was passed on for nothing.
+    job.setHasFigures(in.getExpected().hasCount());
+    var file = uploads.table(job.setKeepMapping(in.getKeepMapping()));
+    var open = ReadSoldTicketsResponse.newBuilder().addAllQuestions(file.getQuestionsList());
+    return !file.hasTickets()
+        ? open.setMapping(file.getMapping()).build()
         : pool.run(() -> new SoldFile(in, file, targets, call).prove());
   }
 

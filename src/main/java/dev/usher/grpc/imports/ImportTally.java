@@ -4,6 +4,7 @@ import com.google.type.Money;
 import dev.usher.api.table.v1.ExpectedSums;
 import dev.usher.api.table.v1.ImportQuestion;
 import dev.usher.api.table.v1.ImportSums;
+import dev.usher.api.table.v1.ImportSums.Verdict;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.Violations;
 import dev.usher.seats.SeatLimits;
@@ -13,6 +14,7 @@ import dev.usher.text.InvalidTextException;
 import dev.usher.text.MoneyDecimals;
 import dev.usher.text.Names;
 import dev.usher.upload.proto.TableSurvey;
+import dev.usher.upload.proto.UploadResult;
 import dev.usher.upload.table.ImportTable;
 import dev.usher.upload.table.Questions;
 import java.util.ArrayList;
@@ -36,9 +38,10 @@ public final class ImportTally {
   private static final int MAX_LINES_NAMED = 10;
 
   /** Other fields have numbers too, but no money. */
-  private static final Set<String> MONEY_FIELDS = Set.of("", "price", "balance", "status");
+  private static final Set<String> MONEY_FIELDS =
+      Set.of("", "price", "balance", "status", "other-status");
 
-  private record Entry(int position, int count, long minor) {}
+  private record Entry(int position, int count, long minor, boolean isExpired) {}
 
   /** A column of the file, with what is known of each of its values. */
   private final class Column {
@@ -76,14 +79,13 @@ public final class ImportTally {
       return leftOut.get(source.getCells(position));
     }
 
-    String title() {
-      return source.getHeading().isEmpty()
-          ? source.getLetter()
-          : Characters.quote(source.getHeading());
+    String name() {
+      return source.getHeading().isEmpty() ? source.getLetter() : source.getHeading();
     }
   }
 
   private final TableSurvey survey;
+  private final List<String> unusedColumns;
   private final Questions questions;
   private final String field;
   private final String currency;
@@ -97,8 +99,9 @@ public final class ImportTally {
   /**
    * @param field {@code price} or {@code balance}
    */
-  public ImportTally(TableSurvey survey, Questions questions, String field, String currency) {
-    this.survey = survey;
+  public ImportTally(UploadResult file, Questions questions, String field, String currency) {
+    survey = file.getSurvey();
+    unusedColumns = new ArrayList<>(file.getUnusedColumnsList());
     this.questions = questions;
     this.field = field;
     this.currency = currency;
@@ -110,6 +113,7 @@ public final class ImportTally {
       var others = columns.stream().filter(Column::isOfAmounts).toList();
       questions.leaveOpen(whichToTakeOff("Which column is taken off the " + field + "?", others));
     }
+    Stream.concat(filters.stream(), less.stream()).map(Column::name).forEach(unusedColumns::remove);
   }
 
   private Optional<Column> withLetter(String letter) {
@@ -138,6 +142,12 @@ public final class ImportTally {
     return MoneyDecimals.of(MoneyCodec.toProto(minor, currency))
         .setScale(MoneyDecimals.digits(currency))
         .toPlainString();
+  }
+
+  /** An amount with its currency, or the text itself if it is none. */
+  public static String shown(String amount, String currency) {
+    var minor = minor(amount, currency);
+    return minor.isEmpty() ? amount : text(minor.getAsLong(), currency) + " " + currency;
   }
 
   /** Some systems write a discount with a minus. An empty cell is 0. */
@@ -172,8 +182,8 @@ public final class ImportTally {
   }
 
   /** Also for a line that is left out, so that its value can be shown with its sum. */
-  public void add(int line, int count, OptionalLong minor) {
-    entries.add(new Entry(position(line), count, minor.orElse(0)));
+  public void add(int line, int count, OptionalLong minor, boolean isExpired) {
+    entries.add(new Entry(position(line), count, minor.orElse(0), isExpired));
     if (minor.isEmpty() && leftOutBy(line).isEmpty()) {
       addUnsummed(line);
     }
@@ -197,45 +207,53 @@ public final class ImportTally {
    */
   public ImportSums compare(ExpectedSums expected, Violations violations) {
     var taken = takenExceptBy(Optional.empty());
-    long minor = taken.stream().mapToLong(Entry::minor).sum();
+    // A report of open vouchers may leave out the expired ones.
+    var open = taken.stream().filter(entry -> !entry.isExpired()).toList();
+    var agreeing =
+        Stream.of(taken, open).filter(some -> agree(some, expected, violations)).findFirst();
+    var counted = agreeing.orElse(taken);
     var sums =
         ImportSums.newBuilder()
-            .setCount(taken.stream().mapToInt(Entry::count).sum())
-            .setSum(money(minor))
+            .setCount(count(counted))
+            .setSum(sum(counted))
+            .setExpiredCount(count(taken) - count(counted))
             .setAmountKey("column." + field)
             .setAmountColumn(survey.getAmount())
             .setLessColumn(less.map(column -> column.source.getLetter()).orElse(""))
             .setCancelledCount(cancelledCount)
             .addAllUnsummedLines(unsummed.stream().limit(MAX_LINES_NAMED).toList())
-            .addAllUnusedColumns(unusedColumns());
+            .addAllUnusedColumns(unusedColumns);
     columns.forEach(column -> describe(column, taken, sums));
     if (expected.getSum().isBlank()) {
       askAboutRivals(taken);
     }
     if (hasFigures(expected)) {
-      // A report may list the vouchers that are spent.
-      long withSpent = taken.stream().mapToLong(entry -> Math.max(1, entry.count())).sum();
-      boolean hasCount =
-          !expected.hasCount()
-              || expected.getCount() == sums.getCount()
-              || expected.getCount() == withSpent;
-      boolean hasSum = hasSum(expected.getSum(), sums.getSum(), violations);
-      sums.setVerdict(
-          hasCount && hasSum
-              ? ImportSums.Verdict.VERDICT_AGREE
-              : ImportSums.Verdict.VERDICT_DIFFER);
+      sums.setVerdict(agreeing.isPresent() ? Verdict.VERDICT_AGREE : Verdict.VERDICT_DIFFER);
     }
-    violations.check();
     return sums.build();
   }
 
-  private boolean hasSum(String expected, Money sum, Violations violations) {
+  private boolean agree(List<Entry> some, ExpectedSums expected, Violations violations) {
+    // A report may list the vouchers that are spent.
+    int withSpent = some.stream().mapToInt(entry -> Math.max(1, entry.count())).sum();
     try {
-      return expected.isBlank() || AmountReader.read(expected, currency).equals(sum);
+      return (expected.getSum().isBlank()
+              || AmountReader.read(expected.getSum(), currency).equals(sum(some)))
+          && (!expected.hasCount()
+              || List.of(count(some), withSpent).contains(expected.getCount()));
     } catch (InvalidTextException e) {
       violations.add("expected.sum", e);
+      violations.check();
       return false;
     }
+  }
+
+  private static int count(List<Entry> some) {
+    return some.stream().mapToInt(Entry::count).sum();
+  }
+
+  private Money sum(List<Entry> some) {
+    return money(some.stream().mapToLong(Entry::minor).sum());
   }
 
   private List<Entry> takenExceptBy(Optional<Column> ignored) {
@@ -243,16 +261,6 @@ public final class ImportTally {
     return entries.stream()
         .filter(entry -> others.stream().noneMatch(each -> each.leavesOut(entry.position())))
         .toList();
-  }
-
-  private List<String> unusedColumns() {
-    var names = new ArrayList<>(survey.getUnusedColumnsList());
-    Stream.concat(filters.stream(), less.stream())
-        .map(column -> column.source)
-        .forEach(
-            used ->
-                names.remove(used.getHeading().isEmpty() ? used.getLetter() : used.getHeading()));
-    return names;
   }
 
   private void describe(Column column, List<Entry> taken, ImportSums.Builder sums) {
@@ -281,14 +289,12 @@ public final class ImportTally {
       var group =
           sums.addGroupsBuilder().setColumn(source.getLetter()).setHeading(source.getHeading());
       byKey.forEach(
-          (key, lines) ->
-              group
-                  .addValuesBuilder()
-                  .setText(source.getValues(column.keys.indexOf(key)))
-                  .setKey(key)
-                  .setLeftOut(column.leavesOut(lines.getFirst().position()))
-                  .setCount(lines.stream().mapToInt(Entry::count).sum())
-                  .setSum(money(lines.stream().mapToLong(Entry::minor).sum())));
+          (key, lines) -> {
+            var value =
+                group.addValuesBuilder().setKey(key).setCount(count(lines)).setSum(sum(lines));
+            value.setText(source.getValues(column.keys.indexOf(key)));
+            value.setLeftOut(column.leavesOut(lines.getFirst().position()));
+          });
     }
   }
 
@@ -303,7 +309,8 @@ public final class ImportTally {
         continue;
       }
       var both =
-          "The columns %s and %s contradict each other.".formatted(own.title(), other.title());
+          "The columns %s and %s contradict each other."
+              .formatted(Characters.quote(own.name()), Characters.quote(other.name()));
       if (other.source.getLetter().equals(survey.getSpent())) {
         questions.leaveOpen(
             whichToTakeOff(both + " Is the second taken off the first?", List.of(other)));

@@ -2,6 +2,7 @@ package dev.usher.grpc.imports;
 
 import com.google.common.collect.Sets;
 import dev.usher.api.imports.v1.SoldTicket;
+import dev.usher.text.Names;
 import dev.usher.ticket.OldCode;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -9,11 +10,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Pairs the sales and refunds among the lines of one event. A cancelled or negative line ends every
- * sale with its barcode; a negative one otherwise ends one sale of its seat to its buyer. Tickets
- * are compared by identity.
+ * sale with its barcode, except to another buyer; a negative one otherwise ends one sale of its
+ * seat to its buyer. Tickets are compared by identity.
  *
  * @param sales those that another line ends
  * @param refunds the cancelled lines, and the negative ones that end a sale
@@ -38,8 +40,8 @@ record RefundedSales(Set<SoldTicket> sales, Set<SoldTicket> refunds) {
         var coded = byKey.get(List.of(OldCode.digest(ticket.getBarcode()).orElse("")));
         var seated = byKey.getOrDefault(seatAndBuyer(ticket), new ArrayDeque<>());
         if (coded != null) {
-          found.sales.addAll(coded);
-          coded.clear();
+          coded.stream().filter(sale -> mayBeSameBuyer(sale, ticket)).forEach(found.sales::add);
+          coded.removeIf(found.sales::contains);
         } else if (isNegative(ticket) && !seated.isEmpty()) {
           found.sales.add(seated.removeFirst());
         } else if (!ticket.getCancelled()) {
@@ -49,6 +51,14 @@ record RefundedSales(Set<SoldTicket> sales, Set<SoldTicket> refunds) {
       }
     }
     return found;
+  }
+
+  /** Email addresses decide if both lines have one, and else the names. */
+  private static boolean mayBeSameBuyer(SoldTicket one, SoldTicket other) {
+    boolean hasEmails = !one.getEmail().isEmpty() && !other.getEmail().isEmpty();
+    var keys =
+        Stream.of(one, other).map(each -> hasEmails ? each.getEmail() : each.getDisplayName());
+    return keys.filter(key -> !key.isEmpty()).map(Names::looseKey).distinct().count() < 2;
   }
 
   private static boolean isNegative(SoldTicket ticket) {

@@ -5,6 +5,7 @@ import dev.usher.api.imports.v1.EventTickets;
 import dev.usher.api.imports.v1.ReadSoldTicketsRequest;
 import dev.usher.api.imports.v1.ReadSoldTicketsResponse;
 import dev.usher.api.imports.v1.SoldTicket;
+import dev.usher.api.table.v1.ImportMapping;
 import dev.usher.api.table.v1.ImportSums;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
@@ -14,6 +15,9 @@ import dev.usher.seats.SeatLimits;
 import dev.usher.text.Characters;
 import dev.usher.upload.proto.UploadResult;
 import dev.usher.upload.table.Questions;
+import dev.usher.upload.table.TableMapping;
+import java.time.Instant;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -22,7 +26,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * One call of ReadSoldTickets after its file is read: gives each seat a line of its own with its
@@ -63,8 +69,8 @@ final class SoldFile {
             .map(this::datesOf)
             .findFirst()
             .orElse(targets.values().iterator().next());
-    tally = new ImportTally(file.getSurvey(), questions, "price", first.currency());
-    response = file.getTickets().toBuilder().clearEvents();
+    tally = new ImportTally(file, questions, "price", first.currency());
+    response = file.getTickets().toBuilder().clearEvents().putAllColumns(file.getColumnsMap());
   }
 
   private ImportDates datesOf(EventTickets event) {
@@ -78,6 +84,7 @@ final class SoldFile {
         response.addEventsBuilder().setEvent(event.getEvent()).addAllTickets(tickets);
       }
     }
+    response.setMapping(mapping());
     if (questions.open().isEmpty()) {
       response.setSums(tally.compare(in.getExpected(), call.fields()));
     }
@@ -87,6 +94,47 @@ final class SoldFile {
     }
     response.setImportName(PastImports.ofTickets(in.getSeries(), in.getFile()));
     return response.addAllQuestions(questions.open()).build();
+  }
+
+  /** Has the first valid tickets of the file, whichever their events are. */
+  private ImportMapping.Builder mapping() {
+    var mapping =
+        TableMapping.forStored(
+            file,
+            "event",
+            "seat",
+            "name",
+            in.getSeries().isEmpty() ? "kind" : "address",
+            "email",
+            "barcode",
+            "price");
+    var first = new TreeMap<Integer, Stream<String>>();
+    for (var event : response.getEventsList()) {
+      var label = event.getEvent();
+      var start =
+          Instant.ofEpochSecond(label.getStartTime().getSeconds())
+              .atZone(ZoneId.of(label.getTimeZone()));
+      var title =
+          label.getDisplayName() + (in.getSeries().isEmpty() ? ", %tF %<tR".formatted(start) : "");
+      var valid = event.getTicketsList().stream().filter(each -> !each.getCancelled()).toList();
+      mapping.addShowsBuilder().setTitle(title).setCount(valid.size());
+      for (var each : valid.stream().limit(TableMapping.SHOWN_LINES).toList()) {
+        var price = ImportTally.shown(each.getPrice(), datesOf(event).currency());
+        var detail = in.getSeries().isEmpty() ? each.getKind() : each.getPostalAddress();
+        first.putIfAbsent(
+            each.getLine(),
+            Stream.of(
+                title,
+                each.getPlace(),
+                each.getDisplayName(),
+                detail,
+                each.getEmail(),
+                each.getBarcode(),
+                price));
+      }
+    }
+    first.forEach((line, values) -> TableMapping.addLine(mapping, line, values));
+    return mapping;
   }
 
   private List<SoldTicket> tickets(List<SoldTicket> lines, ImportDates dates) {
@@ -103,6 +151,7 @@ final class SoldFile {
                         : line.toBuilder().setCancelled(true).build())
             .toList();
     var refunded = RefundedSales.among(marked);
+    var firsts = new HashMap<List<String>, SoldTicket>();
     var tickets = new ArrayList<SoldTicket>();
     for (int i = 0; i < lines.size(); i++) {
       ScanPool.requireWanted(call);
@@ -118,13 +167,38 @@ final class SoldFile {
       } else {
         var each = priced(line, places(line, seats), dates, reader);
         if (Collections.disjoint(leftOutBy, OF_EVENTS)) {
-          tickets.addAll(leftOutBy.isEmpty() ? each : List.of(line));
+          tickets.addAll(
+              leftOutBy.isEmpty()
+                  ? each.stream().map(ticket -> withOwnBarcode(ticket, firsts)).toList()
+                  : List.of(line));
         } else {
           response.setSkippedCount(response.getSkippedCount() + 1);
         }
       }
     }
     return tickets;
+  }
+
+  /**
+   * A barcode admits once, so of one purchase's tickets with the same barcode only the first keeps
+   * it. Two lines with the same place may be one that is listed twice, unless the old system's
+   * count proves them.
+   *
+   * @param firsts by barcode and purchase, the first ticket
+   */
+  private SoldTicket withOwnBarcode(SoldTicket ticket, Map<List<String>, SoldTicket> firsts) {
+    var purchase =
+        ticket.getOrder().isEmpty()
+            ? ticket.getEmail() + ticket.getDisplayName()
+            : ticket.getOrder();
+    var first = firsts.putIfAbsent(List.of(ticket.getBarcode(), purchase), ticket);
+    boolean isParty =
+        first != null
+            && (first.getLine() == ticket.getLine()
+                || (!purchase.isEmpty()
+                    && (in.getExpected().hasCount()
+                        || !first.getPlace().equals(ticket.getPlace()))));
+    return isParty ? ticket.toBuilder().clearBarcode().build() : ticket;
   }
 
   /** A quantity must agree with the seats, or the line stays whole and is faulty. */
@@ -134,7 +208,6 @@ final class SoldFile {
         line.getQuantity().matches("\\d{1,3}") ? Integer.parseInt(line.getQuantity()) : 0;
     if (quantity > 1
         && quantity <= SeatLimits.MAX_SEATS_PER_BOOKING
-        && line.getBarcode().isEmpty()
         && seats.get().area(place).isPresent()) {
       return Collections.nCopies(quantity, place);
     }
@@ -173,12 +246,8 @@ final class SoldFile {
     for (int i = 0; i < count; i++) {
       var ticket = line.toBuilder().setPlace(places.get(i)).setPrice(price);
       if (count > 1) {
-        // A barcode admits once.
-        var only = i == 0 ? line.getBarcode() : "";
-        ticket
-            .clearQuantity()
-            .clearOldSeatId()
-            .setBarcode(barcodes.size() == count ? barcodes.get(i) : only);
+        ticket.clearQuantity().clearOldSeatId();
+        ticket.setBarcode(barcodes.size() == count ? barcodes.get(i) : line.getBarcode());
       }
       var own = minor;
       if (isShared) {
@@ -196,7 +265,7 @@ final class SoldFile {
               : OptionalLong.empty();
       tickets.add(ticket.build());
     }
-    tally.add(line.getLine(), count, sum);
+    tally.add(line.getLine(), count, sum, false);
     return tickets;
   }
 

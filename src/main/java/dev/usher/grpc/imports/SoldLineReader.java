@@ -19,6 +19,7 @@ import dev.usher.text.InvalidTextException;
 import dev.usher.text.Names;
 import dev.usher.text.TelephoneNumbers;
 import dev.usher.ticket.OldCode;
+import dev.usher.upload.table.LineFault;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
@@ -81,7 +82,9 @@ final class SoldLineReader {
   /** Empty after it has reported the line's first fault. */
   Optional<SoldLine> read(SoldTicket in) {
     try {
-      if (!Set.of("", "1").contains(text(in.getQuantity()))) {
+      if (in.getOverlong()) {
+        throw new FaultException(LineFault.TOO_MANY_CELLS, in.getDisplayName());
+      } else if (!Set.of("", "1").contains(text(in.getQuantity()))) {
         throw new FaultException(LineFault.QUANTITY, in.getQuantity());
       }
       var ticket = ticket(in);
@@ -153,6 +156,8 @@ final class SoldLineReader {
   private static String digest(String barcode) throws FaultException {
     if (ROUNDED.matcher(barcode).matches()) {
       throw new FaultException(LineFault.BARCODE_ROUNDED, barcode);
+    } else if (LineFault.isMasked(barcode)) {
+      throw new FaultException(LineFault.CODE_MASKED, barcode);
     }
     return OldCode.digest(barcode)
         .orElseThrow(() -> new FaultException(LineFault.BARCODE_INVALID, barcode));

@@ -20,18 +20,23 @@ import dev.usher.text.AmountReader;
 import dev.usher.text.InvalidTextException;
 import dev.usher.text.PromoCodeKeys;
 import dev.usher.ticket.BookingName;
-import dev.usher.upload.codes.VoucherFile.Fault;
 import dev.usher.upload.proto.OldVouchers;
 import dev.usher.upload.proto.UploadJob;
 import dev.usher.upload.proto.UploadResult;
+import dev.usher.upload.table.LineFault;
 import dev.usher.upload.table.Questions;
+import dev.usher.upload.table.TableMapping;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /** Checks a whole file of vouchers, and then makes the new ones, some in each log entry. */
 record VoucherImport(VoucherLookup vouchers, UploadCalls uploads, ScanPool pool, Clock clock) {
@@ -49,20 +54,23 @@ record VoucherImport(VoucherLookup vouchers, UploadCalls uploads, ScanPool pool,
     }
     var zone = call.readDirectory(view -> view.house().zone(clock.getZone()));
     job.getVouchersBuilder().setTimeZone(zone.getId());
-    job.setAttended(in.getAttended() || in.hasExpected());
+    job.setKeepMapping(in.getKeepMapping());
     var file = uploads.table(job.setHasFigures(ImportTally.hasFigures(in.getExpected())));
-    return file.getQuestionsCount() > 0
-        ? ImportVouchersResponse.newBuilder().addAllQuestions(file.getQuestionsList()).build()
-        : pool.run(() -> prove(in, file, job.getVouchers().getCurrency(), call));
+    return !file.hasVouchers()
+        ? ImportVouchersResponse.newBuilder()
+            .addAllQuestions(file.getQuestionsList())
+            .setMapping(file.getMapping())
+            .build()
+        : pool.run(() -> prove(in, file, job.getVouchers().getCurrency(), zone, call));
   }
 
   /** Reports only the first fault of a line. One without a balance needs no valid code. */
   private ImportVouchersResponse prove(
-      ImportVouchersRequest in, UploadResult file, String currency, CallContext call) {
+      ImportVouchersRequest in, UploadResult file, String currency, ZoneId zone, CallContext call) {
     var questions = new Questions(in.getAnswersMap());
-    var tally = new ImportTally(file.getSurvey(), questions, "balance", currency);
-    var report =
-        ImportVouchersResponse.newBuilder().putAllColumns(file.getVouchers().getColumnsMap());
+    var tally = new ImportTally(file, questions, "balance", currency);
+    var report = ImportVouchersResponse.newBuilder().putAllColumns(file.getColumnsMap());
+    var mapping = TableMapping.forStored(file, "code", "balance", "expiry");
     report.setSkippedCount(file.getVouchers().getTotalCount());
     // The log must not get a plain hash of the codes.
     var digest = RequestIds.sha256(in.getFile().toString(StandardCharsets.ISO_8859_1));
@@ -77,27 +85,50 @@ record VoucherImport(VoucherLookup vouchers, UploadCalls uploads, ScanPool pool,
       if (line.getSkipped()) {
         tally.addCancelled();
       } else {
-        tally.add(line.getNumber(), minor.orElse(1) > 0 ? 1 : 0, minor);
+        long endMs = line.getExpireTimeMillis();
+        tally.add(
+            line.getNumber(),
+            minor.orElse(1) > 0 ? 1 : 0,
+            minor,
+            endMs != 0 && endMs <= clock.millis());
       }
       if (!tally.leftOutBy(line.getNumber()).isEmpty()) {
         report.setSkippedCount(report.getSkippedCount() + 1);
+      } else if (line.getProblem().getCode().equals(LineFault.TOO_MANY_CELLS.name())) {
+        report(line.getProblem(), report);
       } else if (minor.isEmpty()) {
-        report(Fault.BALANCE_INVALID.at(line.getNumber(), text), report);
+        report(LineFault.BALANCE_INVALID.at(line.getNumber(), text).build(), report);
       } else if (!key.isEmpty() && !keys.add(key)) {
-        report(Fault.CODE_TWICE.at(line.getNumber(), line.getCode()), report);
+        report(LineFault.CODE_TWICE.at(line.getNumber(), line.getCode()).build(), report);
       } else if (minor.getAsLong() > 0 && line.hasProblem()) {
         report(line.getProblem(), report);
       } else {
         balances.add(new Balance(line, minor.getAsLong()));
       }
+      if (minor.orElse(1) > 0 && tally.leftOutBy(line.getNumber()).isEmpty()) {
+        var values =
+            Stream.of(line.getCode(), ImportTally.shown(text, currency), lastDay(line, zone));
+        TableMapping.addLine(mapping, line.getNumber(), values);
+      }
     }
     var sums = tally.compare(in.getExpected(), call.fields());
     return questions.open().isEmpty() && sums.getVerdict() != ImportSums.Verdict.VERDICT_DIFFER
-        ? add(balances, report.setSums(sums), currency, in.getValidateOnly(), call)
+        ? add(
+            balances,
+            report.setSums(sums).setMapping(mapping),
+            currency,
+            in.getValidateOnly(),
+            call)
         : ImportVouchersResponse.newBuilder()
             .setSums(sums)
+            .setMapping(mapping)
             .addAllQuestions(questions.open())
             .build();
+  }
+
+  private static String lastDay(OldVouchers.Line line, ZoneId zone) {
+    long endMs = line.getExpireTimeMillis();
+    return endMs == 0 ? "" : LocalDate.ofInstant(Instant.ofEpochMilli(endMs), zone).toString();
   }
 
   private static void report(LineProblem problem, ImportVouchersResponse.Builder report) {
@@ -182,7 +213,7 @@ record VoucherImport(VoucherLookup vouchers, UploadCalls uploads, ScanPool pool,
         } else {
           report.setKnownCount(report.getKnownCount() + 1);
           if (known.getInitialMinor() != minor || !known.getCurrency().equals(currency)) {
-            report(Fault.BALANCE_CHANGED.at(line.getNumber(), line.getCode()), report);
+            report(LineFault.BALANCE_CHANGED.at(line.getNumber(), line.getCode()).build(), report);
           }
         }
       }

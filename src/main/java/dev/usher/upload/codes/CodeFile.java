@@ -15,10 +15,13 @@ import dev.usher.text.InvalidTextException;
 import dev.usher.text.Names;
 import dev.usher.text.PromoCodeKeys;
 import dev.usher.upload.proto.UploadJob;
+import dev.usher.upload.proto.UploadResult;
 import dev.usher.upload.table.ImportTable;
+import dev.usher.upload.table.LineFault;
 import dev.usher.upload.table.Questions;
 import dev.usher.upload.table.TableColumn;
 import dev.usher.upload.table.TableLine;
+import dev.usher.upload.table.TableMapping;
 import dev.usher.upload.table.TableSheet;
 import dev.usher.upload.table.WordList;
 import java.time.ZoneId;
@@ -48,7 +51,10 @@ public final class CodeFile {
   private static final TableColumn STATUS =
       optional("status", "status, redeemed, used, eingelöst").repeatable();
 
-  private static final List<TableColumn> COLUMNS = List.of(CODE, LIMIT, EXPIRY, STATUS);
+  /** How often a code was used. Only an answer gives this field a column. */
+  private static final TableColumn USES = optional("uses");
+
+  private static final List<TableColumn> COLUMNS = List.of(CODE, LIMIT, USES, EXPIRY, STATUS);
 
   /** What a spreadsheet has made of a code that it took for a number or a formula. */
   private static final Pattern SPOILT =
@@ -61,35 +67,27 @@ public final class CodeFile {
   private final UploadJob job;
   private final Map<String, Code> byKey = new LinkedHashMap<>();
 
-  private CodeFile(UploadJob job) {
+  private CodeFile(UploadJob job, ImportTable table) {
     this.job = job;
-    questions = new Questions(job.getAnswersMap());
-    table = ImportTable.read(job.getFile().toByteArray(), COLUMNS, questions);
+    this.table = table;
+    questions = table.questions();
   }
 
-  /** Throws as {@link ImportTable#read} does, also at the first faulty line. */
-  public static ImportPromoCodesResponse read(UploadJob job) {
-    var file = new CodeFile(job);
-    var response = ImportPromoCodesResponse.newBuilder().addAllCodes(file.codes());
-    return response
-        .addAllUnusedColumns(file.table.has(CODE) ? file.table.unread() : List.of())
-        .build();
+  /** Returns and throws as {@link TableMapping#read} does, also at the first faulty line. */
+  public static UploadResult read(UploadJob job) {
+    return TableMapping.read(
+        job, COLUMNS, List.of(LIMIT, USES, EXPIRY), table -> new CodeFile(job, table).read());
   }
 
-  private List<Code> codes() {
+  private UploadResult.Builder read() {
     var indexes = codeColumns();
     table.unused().stream()
         .filter(index -> !indexes.contains(index) && varies(index))
-        .forEach(index -> table.askForUse(index, List.of(LIMIT, EXPIRY, STATUS), true));
+        .forEach(index -> table.askForUse(index, List.of(LIMIT, USES, EXPIRY, STATUS), true));
     questions.requireAnswers();
-    if (job.getAttended() && table.has(CODE)) {
-      table.askIfMissing(LIMIT, "[1-9]\\d{0,5}");
-      table.askIfMissing(EXPIRY, ImportTable.DAY);
-      questions.requireAnswers();
-    }
     for (var line : table.lines()) {
       var filled = indexes.stream().filter(index -> !line.text(index).isEmpty()).toList();
-      if (!filled.isEmpty() && isTaken(table, questions, line, STATUS, (index, cell) -> true)) {
+      if (!filled.isEmpty() && isTaken(table, line, STATUS, (index, cell) -> true)) {
         filled.forEach(index -> spellings(line, index).forEach(spelling -> add(line, spelling)));
       }
     }
@@ -97,7 +95,8 @@ public final class CodeFile {
     if (byKey.isEmpty()) {
       throw new InvalidTextException("has no codes");
     }
-    return List.copyOf(byKey.values());
+    var codes = ImportPromoCodesResponse.newBuilder().addAllCodes(byKey.values());
+    return UploadResult.newBuilder().setCodes(codes);
   }
 
   private List<Integer> codeColumns() {
@@ -113,6 +112,8 @@ public final class CodeFile {
         && (table.hasHeadings()
             || (table.lines().size() > 1 && questions.require(grid).equals("no")))) {
       table.askForColumn(CODE, filled, false);
+    } else if (filled.size() == 1) {
+      table.assign(CODE, filled.getFirst());
     }
     return filled;
   }
@@ -129,10 +130,10 @@ public final class CodeFile {
 
   static boolean isTaken(
       ImportTable table,
-      Questions questions,
       TableLine line,
       TableColumn status,
       BiPredicate<Integer, String> isInDoubt) {
+    var questions = table.questions();
     boolean isTaken = true;
     for (int index : table.indexes(status)) {
       var text = line.text(index).replaceFirst("^\\d{1,4}[-./]\\d{1,2}[-./]\\d.*", "date");
@@ -163,6 +164,8 @@ public final class CodeFile {
           line,
           "a spreadsheet has turned a code into %s; format the column as text, and enter it again"
               .formatted(Characters.quote(text)));
+    } else if (LineFault.isMasked(text)) {
+      throw fault(line, "the export hides a part of the code " + Characters.quote(text));
     }
     var parts = List.of(text.split("[ ,;|]+"));
     if (parts.size() == 1) {
@@ -205,11 +208,9 @@ public final class CodeFile {
                   PromoCodeKeys.MIN_LENGTH,
                   PromoCodeRules.MAX_SPELLING_LENGTH));
     }
-    var code = withEnd(line).setCode(spelling).setTicketLimit(limit(line));
-    if (!byKey.computeIfAbsent(key, first -> code.build()).toBuilder()
-        .setCode(spelling)
-        .build()
-        .equals(code.build())) {
+    var code = withEnd(line).setTicketLimit(limit(line)).setUsedCount(number(line, USES, 0));
+    var first = byKey.computeIfAbsent(key, absent -> code.setCode(spelling).build());
+    if (!code.setCode(first.getCode()).build().equals(first)) {
       throw fault(
           line,
           Characters.quote(spelling) + " is listed above with another limit or end; remove one");
@@ -222,15 +223,31 @@ public final class CodeFile {
     }
   }
 
+  /** A release has read no ends, so a script that has not named their column is only warned. */
   private Code.Builder withEnd(TableLine line) {
+    boolean isStrict = job.getAttended() || table.isAnswered(EXPIRY);
+    var text = table.text(line, EXPIRY);
+    var code = Code.newBuilder();
     try {
-      long endMs = VoucherFile.endMs(table, line, ZoneId.of(job.getCodes().getTimeZone()), false);
-      return endMs == 0
-          ? Code.newBuilder()
-          : Code.newBuilder().setEndTime(Timestamps.fromMillis(endMs));
+      if (isStrict
+          || questions.given("dates").isPresent()
+          || !ImportTable.TWO_MEANINGS.matcher(text).find()) {
+        long endMs = VoucherFile.endMs(table, line, ZoneId.of(job.getCodes().getTimeZone()), false);
+        return endMs == 0 ? code : code.setEndTime(Timestamps.fromMillis(endMs));
+      }
     } catch (InvalidTextException e) {
-      throw fault(line, "the end is no clear date; write it like 2030-12-31, or nothing for never");
+      if (isStrict) {
+        throw fault(
+            line, "the end is no clear date; write it like 2030-12-31, or nothing for never");
+      }
     }
+    var words =
+        "An end such as %s was not read. Write it like 2030-12-31, or answer dates=day or"
+            + " dates=month.";
+    questions.passOver(
+        table.at(line, EXPIRY, Questions.about(text, "UNCLEAR_END", "column.expiry", words)),
+        "none");
+    return code;
   }
 
   /** An empty cell beside limits, or a 0, could mean none as well as any number. */
@@ -242,11 +259,17 @@ public final class CodeFile {
             && table.header().doubt(LIMIT) > 0)) {
       return 0;
     }
-    var digits = text.replaceFirst("[.,]00?$", "");
-    if (table.has(LIMIT) && !digits.matches("0*[1-9]\\d{0,5}")) {
-      throw fault(line, "the limit must be a whole number from 1, not " + Characters.quote(text));
+    return table.has(LIMIT) ? number(line, LIMIT, 1) : 0;
+  }
+
+  private int number(TableLine line, TableColumn column, int least) {
+    var text = table.text(line, column);
+    var digits = "0" + text.replaceFirst("[.,]00?$", "");
+    if (!digits.matches("0+\\d{0,6}") || Integer.parseInt(digits) < least) {
+      var words = "the %s must be a whole number from %d, not %s";
+      throw fault(line, words.formatted(column.key(), least, Characters.quote(text)));
     }
-    return table.has(LIMIT) ? Integer.parseInt(digits) : 0;
+    return Integer.parseInt(digits);
   }
 
   private static InvalidTextException fault(TableLine line, String problem) {

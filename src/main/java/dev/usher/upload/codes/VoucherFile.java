@@ -3,7 +3,6 @@ package dev.usher.upload.codes;
 import static dev.usher.upload.table.TableColumn.optional;
 import static dev.usher.upload.table.TableColumn.required;
 
-import dev.usher.api.imports.v1.LineProblem;
 import dev.usher.text.AmountReader;
 import dev.usher.text.InvalidTextException;
 import dev.usher.text.PromoCodeKeys;
@@ -12,14 +11,16 @@ import dev.usher.upload.proto.OldVouchers;
 import dev.usher.upload.proto.UploadJob;
 import dev.usher.upload.proto.UploadResult;
 import dev.usher.upload.table.ImportTable;
-import dev.usher.upload.table.Questions;
+import dev.usher.upload.table.LineFault;
 import dev.usher.upload.table.TableColumn;
 import dev.usher.upload.table.TableLine;
+import dev.usher.upload.table.TableMapping;
 import dev.usher.upload.table.TableSheet;
 import dev.usher.upload.table.WordList;
 import dev.usher.upload.table.YesNo;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** The codes and balances in another system's table of vouchers. */
 public final class VoucherFile {
@@ -27,33 +28,6 @@ public final class VoucherFile {
   private static final int MIN_CODE_LENGTH = 8;
 
   private static final int MAX_CODE_LENGTH = 64;
-
-  /** The names are the codes of the API. */
-  public enum Fault {
-    CODE_LENGTH(
-        "a code needs "
-            + MIN_CODE_LENGTH
-            + " to "
-            + MAX_CODE_LENGTH
-            + " characters; a shorter one could be guessed"),
-    CODE_SPOILT("a spreadsheet has changed the code; use the export as it came"),
-    CODE_TWICE("a line above has the same code"),
-    BALANCE_INVALID("the balance is no clear amount in this currency; write it like 45.50"),
-    EXPIRY_INVALID("this is no clear date; write it like 2030-12-31, or nothing for never"),
-    BALANCE_CHANGED("the voucher was imported with another balance, and stays as it is");
-
-    private final String description;
-
-    Fault(String description) {
-      this.description = description;
-    }
-
-    public LineProblem at(int line, String value) {
-      var problem = LineProblem.newBuilder().setLine(line).setCode(name());
-      problem.setDescription(description).setValue(Questions.shown(value));
-      return problem.setWarning(this == BALANCE_CHANGED).build();
-    }
-  }
 
   private static final TableColumn CODE =
       required(
@@ -84,16 +58,16 @@ public final class VoucherFile {
       new WordList("never, none, unlimited, nie, unbegrenzt, unbefristet");
 
   private final ImportTable table;
-  private final Questions questions;
+  private final Predicate<TableLine> overlong;
   private final UploadJob job;
 
   /** The column of a status that has amounts instead; -1 for none. */
   private final int spent;
 
-  private VoucherFile(UploadJob job) {
+  private VoucherFile(UploadJob job, ImportTable table) {
     this.job = job;
-    questions = new Questions(job.getAnswersMap());
-    table = ImportTable.read(job.getFile().toByteArray(), COLUMNS, questions);
+    this.table = table;
+    overlong = table.overlong();
     spent = table.indexes(STATUS).stream().filter(this::hasAmounts).findFirst().orElse(-1);
   }
 
@@ -103,28 +77,18 @@ public final class VoucherFile {
         && table.values(index).anyMatch(text -> text.length() > 1);
   }
 
-  /** Throws as {@link ImportTable#read} does. */
+  /** Returns and throws as {@link TableMapping#read} does. */
   public static UploadResult read(UploadJob job) {
-    var file = new VoucherFile(job);
-    var table = file.table;
-    if (job.getAttended()) {
-      table.askIfMissing(EXPIRY, ImportTable.DAY);
-    }
-    file.questions.requireAnswers();
-    if (table.lines().isEmpty()) {
-      throw new InvalidTextException("has no lines below its headings");
-    }
-    var result = UploadResult.newBuilder();
-    int count = table.lines().size();
-    table.removeTotals(CODE);
-    var vouchers = result.getVouchersBuilder().setTotalCount(count - table.lines().size());
-    table.lines().forEach(line -> vouchers.addLines(file.voucher(line)));
-    file.questions.requireAnswers();
-    vouchers.putAllColumns(table.headings());
+    return TableMapping.read(
+        job, COLUMNS, List.of(EXPIRY), table -> new VoucherFile(job, table).read());
+  }
+
+  private UploadResult.Builder read() {
+    var vouchers = OldVouchers.newBuilder().setTotalCount(table.removeTotals(CODE));
+    table.lines().forEach(line -> vouchers.addLines(voucher(line)));
     var survey = table.survey(BALANCE, List.of(CODE));
-    return result
-        .setSurvey(survey.setSpent(file.spent < 0 ? "" : TableSheet.columnName(file.spent)))
-        .build();
+    survey.setSpent(spent < 0 ? "" : TableSheet.columnName(spent));
+    return UploadResult.newBuilder().setVouchers(vouchers).setSurvey(survey);
   }
 
   /** The old system's figures show whether an unknown status ends a voucher. */
@@ -137,22 +101,27 @@ public final class VoucherFile {
   private OldVouchers.Line.Builder voucher(TableLine line) {
     var code = CodeFile.textOf(table.cell(line, CODE));
     var voucher = OldVouchers.Line.newBuilder().setNumber(line.number()).setCode(code);
-    if (!CodeFile.isTaken(table, questions, line, STATUS, this::isInDoubt)) {
+    if (overlong.test(line)) {
+      return voucher.setProblem(LineFault.TOO_MANY_CELLS.at(line.number(), code));
+    } else if (!CodeFile.isTaken(table, line, STATUS, this::isInDoubt)) {
       return voucher.setSkipped(true);
     }
     voucher.setBalance(balance(line));
     if (CodeFile.isSpoilt(table.cell(line, CODE))
         || code.matches("\\d{1,3}([.,'’]\\d{3})+([.,]00?)?|\\d+[.,]00?|.*\uFFFD.*")) {
-      return voucher.setProblem(Fault.CODE_SPOILT.at(line.number(), code));
+      return voucher.setProblem(LineFault.CODE_SPOILT.at(line.number(), code));
+    } else if (LineFault.isMasked(code)) {
+      return voucher.setProblem(LineFault.CODE_MASKED.at(line.number(), code));
     } else if (PromoCodeKeys.loose(PromoCodeKeys.of(code)).length() < MIN_CODE_LENGTH
         || code.length() > MAX_CODE_LENGTH) {
-      return voucher.setProblem(Fault.CODE_LENGTH.at(line.number(), code));
+      return voucher.setProblem(LineFault.CODE_LENGTH.at(line.number(), code));
     }
     try {
       var zone = ZoneId.of(job.getVouchers().getTimeZone());
       return voucher.setExpireTimeMillis(endMs(table, line, zone, true));
     } catch (InvalidTextException e) {
-      return voucher.setProblem(Fault.EXPIRY_INVALID.at(line.number(), table.text(line, EXPIRY)));
+      return voucher.setProblem(
+          LineFault.EXPIRY_INVALID.at(line.number(), table.text(line, EXPIRY)));
     }
   }
 

@@ -15,14 +15,14 @@ import static dev.usher.upload.people.PersonColumns.TOWN;
 import static dev.usher.upload.table.TableColumn.optional;
 
 import dev.usher.text.EmailAddresses;
-import dev.usher.text.InvalidTextException;
 import dev.usher.text.TelephoneNumbers;
 import dev.usher.upload.proto.OldCustomers;
 import dev.usher.upload.proto.UploadJob;
+import dev.usher.upload.proto.UploadResult;
 import dev.usher.upload.table.ImportTable;
-import dev.usher.upload.table.Questions;
 import dev.usher.upload.table.TableColumn;
 import dev.usher.upload.table.TableLine;
+import dev.usher.upload.table.TableMapping;
 import dev.usher.upload.table.WordList;
 import java.util.Collections;
 import java.util.List;
@@ -44,7 +44,7 @@ public final class CustomerList {
       optional("note", "note, notes, comment*, notiz*, bemerkung*").repeatable();
 
   private static final List<TableColumn> FIELDS =
-      Stream.of(NAMING, HOME, List.of(LANGUAGE, COMPANY, NOTE)).flatMap(List::stream).toList();
+      Stream.of(NAMING, HOME, List.of(LANGUAGE, COMPANY, NOTE, ID)).flatMap(List::stream).toList();
 
   /** A title tells the lines of a file apart, also if it is not saved. */
   private static final WordList TITLE = new WordList("title, salutation, anrede");
@@ -87,9 +87,9 @@ public final class CustomerList {
   /** By column: the form of a cell that a spreadsheet seems to have changed. */
   private final Map<Integer, Pattern> damage = new TreeMap<>();
 
-  private CustomerList(ImportTable table, Questions questions) {
+  private CustomerList(ImportTable table) {
     this.table = table;
-    people = new PersonColumns(table, questions, this::cleaned);
+    people = new PersonColumns(table, this::cleaned);
     marks = table.filledColumns().stream().filter(this::isMark).toList();
     for (int index : table.indexes(HOUSE_NUMBER)) {
       damage.put(index, Pattern.compile(FORMATTED + "|" + DATE));
@@ -105,48 +105,35 @@ public final class CustomerList {
     }
   }
 
-  /**
-   * @throws InvalidTextException if the file cannot be read
-   * @throws Questions.OpenException unless the answers make it clear
-   */
-  public static OldCustomers read(UploadJob job) {
-    var questions = new Questions(job.getAnswersMap());
-    var columns = Stream.concat(FIELDS.stream(), Stream.of(ID)).toList();
-    var table = ImportTable.read(job.getFile().toByteArray(), columns, questions);
-    questions.requireAnswers();
-    if (table.lines().isEmpty()) {
-      throw new InvalidTextException("has no lines below its headings");
-    }
+  /** Returns and throws as {@link TableMapping#read} does. */
+  public static UploadResult read(UploadJob job) {
+    return TableMapping.read(
+        job, FIELDS, List.of(EMAIL, STREET, TOWN, TELEPHONE), CustomerList::read);
+  }
+
+  private static UploadResult.Builder read(ImportTable table) {
     if (!table.has(EMAIL)) {
       table.findByValues(
           EMAIL, text -> EmailAddresses.find(NEXT_ADDRESS.split(text, 2)[0]).isPresent());
     }
-    int count = table.lines().size();
-    table.removeTotals(EMAIL, STREET);
-    var list = new CustomerList(table, questions);
-    if (Stream.of(NAME, LAST_NAME, COMPANY).noneMatch(table::has)) {
-      table.askIfMissing(NAME, "[^@]*\\p{L}{2}[^@\\d]*");
-      questions.requireAnswers();
+    var result = OldCustomers.newBuilder().setTotalCount(table.removeTotals(EMAIL, STREET));
+    var list = new CustomerList(table);
+    // This import cannot be taken back, so a warning would come too late.
+    if (Stream.of(NAME, LAST_NAME, COMPANY).allMatch(table::lacks) && !table.unused().isEmpty()) {
+      table.askForColumn(NAME, table.unused(), true);
     }
-    if (job.getAttended() && !table.has(ID)) {
-      table.unused().forEach(index -> table.askForUse(index, FIELDS, true));
-      questions.requireAnswers();
-    }
-    var result = OldCustomers.newBuilder();
-    table.lines().forEach(line -> result.addLines(list.read(line)));
-    result
-        .getReportBuilder()
-        .putAllColumns(table.headings())
-        .addAllUnusedColumns(table.unread())
-        .setSkippedCount(count - table.lines().size());
-    return result.build();
+    var overlong = table.overlong();
+    table
+        .lines()
+        .forEach(line -> result.addLines(list.read(line).setOverlong(overlong.test(line))));
+    return UploadResult.newBuilder().setCustomers(result);
   }
 
   /** A number counts also if it is saved in the note. */
   private boolean isMark(int index) {
     var heading = WordList.plain(NEXT_WORD.matcher(table.heading(index)).replaceAll(" "));
     boolean isRead =
-        Stream.concat(FIELDS.stream(), Stream.of(ID))
+        FIELDS.stream()
             .anyMatch(field -> !field.equals(NOTE) && table.indexes(field).contains(index));
     var lastWord = heading.substring(heading.lastIndexOf(' ') + 1);
     return TITLE.is(heading) || (!isRead && (MARK.is(lastWord) || lastWord.endsWith("#")));

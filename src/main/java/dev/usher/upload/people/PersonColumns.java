@@ -6,9 +6,7 @@ import dev.usher.api.table.v1.ContactDetails;
 import dev.usher.text.EmailAddresses;
 import dev.usher.text.TelephoneNumbers;
 import dev.usher.upload.table.ImportTable;
-import dev.usher.upload.table.Questions;
 import dev.usher.upload.table.TableColumn;
-import dev.usher.upload.table.TableHeader;
 import dev.usher.upload.table.TableLine;
 import dev.usher.upload.table.WordList;
 import java.util.Comparator;
@@ -95,12 +93,11 @@ public final class PersonColumns {
   /**
    * @param cleaned gives the text that a cell stands for
    */
-  public PersonColumns(ImportTable table, Questions questions, UnaryOperator<String> cleaned) {
+  public PersonColumns(ImportTable table, UnaryOperator<String> cleaned) {
     this.table = table;
     this.cleaned = cleaned;
     // "No." is the house number only beside the street. Elsewhere it counts the lines.
-    if (!table.has(HOUSE_NUMBER)
-        && questions.given(TableHeader.columnKey(HOUSE_NUMBER)).isEmpty()) {
+    if (table.lacks(HOUSE_NUMBER)) {
       table.unused().stream()
           .filter(index -> table.indexes(STREET).contains(index - 1))
           .filter(index -> NUMBER_HEADING.is(WordList.plain(table.heading(index))))

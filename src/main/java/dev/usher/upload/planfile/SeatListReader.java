@@ -50,7 +50,9 @@ final class SeatListReader {
                   () -> ImportTable.likelyHeader(sheet, SeatListColumns.ALL, report.questions));
       var cells =
           new SeatListCells(
-              new ImportTable(sheet, header, report.questions), chosen.size() > 1, report);
+              new ImportTable(sheet, header, report.questions).settled(),
+              chosen.size() > 1,
+              report);
       new SeatListLines(cells, draft, report).readInto(listed, isAccessOverruled());
     }
     var seats = listed.stream().map(Listed::seat).toList();

@@ -39,14 +39,16 @@ public final class ImportTable {
 
   public static final String AMOUNT =
       "\\D{0,5}\\d{1,7}([.,'’\\h]\\d{3}){0,3}([.,]\\d\\d?)?\\D{0,5}";
-  public static final String DAY = ".{0,15}\\d[-./ ]+(\\d\\d?|\\p{L}{3,9})[-./ ]+\\d.*";
+
   public static final int FEW_VALUES = 20;
 
   /** Such as 10442, 10.442 or K-10442. */
   private static final String NUMBER = "\\W?\\d\\P{L}*|\\p{Lu}{1,4}[-. ]?\\d{2}\\P{L}*";
 
   private static final int SAMPLE_VALUES = 200;
-  private static final Pattern TWO_MEANINGS =
+
+  /** A date whose first number may be the day or the month. */
+  public static final Pattern TWO_MEANINGS =
       Pattern.compile("(?<![\\d/-])(0?[1-9]|1[0-2])[/-](0?[1-9]|1[0-2])[/-](\\d{4}|\\d{2})\\b");
 
   private final TableSheet sheet;
@@ -57,7 +59,7 @@ public final class ImportTable {
   private final List<TableLine> lines = new ArrayList<>();
   private final int width;
 
-  /** Reads the one sheet of a file that has the columns. Questions about lines may be left open. */
+  /** Reads the one sheet of a file that has the columns. Call {@link #settled} next. */
   public static ImportTable read(byte[] file, List<TableColumn> columns, Questions questions) {
     var sheets =
         TableFiles.sheets(
@@ -116,7 +118,7 @@ public final class ImportTable {
         .orElseGet(() -> new TableHeader(first, columns, questions));
   }
 
-  /** Throws if a question about the header or a column is open. */
+  /** Throws if a question about the header is open. Call {@link #settled} next. */
   public ImportTable(TableSheet sheet, TableHeader header, Questions questions) {
     this.sheet = sheet;
     this.questions = questions;
@@ -137,9 +139,20 @@ public final class ImportTable {
             ? new TableHeader(top, header.columns(), questions, index -> isMostly(index, NUMBER))
             : header.withoutWords(questions);
     header.columns().forEach(this::findColumn);
+  }
+
+  /** Throws if a question about a column is open. Questions about lines may be left open. */
+  public ImportTable settled() {
     questions.requireAnswers();
     askAboutLines("HIDDEN_LINES", "hidden", TAKE, TableLine::isHidden);
     askAboutLines("STRUCK_OUT_LINES", "struck-out", "", this::isStruckOut);
+    return this;
+  }
+
+  void requireLines() {
+    if (lines.isEmpty()) {
+      throw new InvalidTextException("has no lines below its headings");
+    }
   }
 
   /** For a first line without known words: headings have no digits where the lines below have. */
@@ -211,9 +224,7 @@ public final class ImportTable {
 
   /** Asks which of these columns has a field. The answer takes effect in the next reading. */
   public void askForColumn(TableColumn column, List<Integer> among, boolean mayBeNone) {
-    if (lines.isEmpty()) {
-      throw new InvalidTextException("has no lines below its headings");
-    }
+    requireLines();
     var text = "Which column has the field %s?";
     var question = Questions.about(column.key(), "COLUMN", TableHeader.columnKey(column), text);
     for (int index : among) {
@@ -226,21 +237,36 @@ public final class ImportTable {
     questions.leaveOpen(question.setSheet(sheet.name()));
   }
 
-  /** Asks for a field without a column, if most values of an unknown column have its form. */
-  public void askIfMissing(TableColumn column, String form) {
-    if (!has(column) && questions.given(TableHeader.columnKey(column)).isEmpty()) {
-      var fitting =
-          unused().stream().filter(i -> header.meaning(i).isEmpty() && isMostly(i, form)).toList();
-      if (!fitting.isEmpty()) {
-        askForColumn(column, fitting, true);
-      }
-    }
+  /** Whether neither a heading nor an answer has settled the field's column. */
+  public boolean lacks(TableColumn column) {
+    return !has(column) && !isAnswered(column);
+  }
+
+  public boolean isAnswered(TableColumn column) {
+    return questions.given(TableHeader.columnKey(column)).isPresent();
+  }
+
+  /**
+   * Tests whether a line of a CSV file has more cells than the header, as it has if a separator in
+   * a text is not quoted. A column that an answer names counts as headed.
+   */
+  public Predicate<TableLine> overlong() {
+    int headed =
+        hasHeadings && sheet.name().isEmpty() ? header.line().cellCount : Integer.MAX_VALUE;
+    var beyond = unused().stream().filter(index -> index >= headed).toList();
+    // Where the last column may be empty, a further empty cell is the only sign.
+    boolean mayEndEmpty = lines.stream().anyMatch(line -> line.width() < headed);
+    var counts = lines.stream().map(line -> Math.max(headed, line.cellCount)).sorted().toList();
+    return line ->
+        beyond.stream().anyMatch(index -> !line.text(index).isEmpty())
+            || (mayEndEmpty
+                && line.width() <= headed
+                && line.cellCount > counts.get((counts.size() - 1) / 2));
   }
 
   /** Unless an answer or a value confirms the field's column, takes an unused one with a value. */
   public void findByValues(TableColumn column, Predicate<String> isValue) {
-    if (questions.given(TableHeader.columnKey(column)).isEmpty()
-        && values(index(column)).noneMatch(isValue)) {
+    if (!isAnswered(column) && values(index(column)).noneMatch(isValue)) {
       var found = unused().stream().filter(index -> values(index).anyMatch(isValue)).findFirst();
       found.ifPresent(index -> assign(column, index));
     }
@@ -251,9 +277,14 @@ public final class ImportTable {
     return values(index).filter(isOfForm).count() * 2 > values(index).count();
   }
 
-  /** Those that are called a total, and a last line with only numbers, unless they have a key. */
-  public void removeTotals(TableColumn... keys) {
+  /**
+   * Removes the lines that are called a total, and a last line with only numbers, unless they have
+   * a key. Returns their number.
+   */
+  public int removeTotals(TableColumn... keys) {
+    int count = lines.size();
     lines.removeIf(line -> isTotal(line, keys));
+    return count - lines.size();
   }
 
   private boolean isTotal(TableLine line, TableColumn... keys) {
@@ -270,7 +301,7 @@ public final class ImportTable {
 
   /** The columns of amounts or of few values, except those of the fields that name a line. */
   public TableSurvey.Builder survey(TableColumn amount, List<TableColumn> naming) {
-    var survey = TableSurvey.newBuilder().addAllUnusedColumns(unread());
+    var survey = TableSurvey.newBuilder();
     survey.setAmount(has(amount) ? TableSheet.columnName(index(amount)) : "");
     lines.forEach(line -> survey.addLines(line.number()));
     var open = unused();
@@ -297,14 +328,20 @@ public final class ImportTable {
    * Asks which of these fields an unused column has. The answer takes effect in the next reading.
    */
   public void askForUse(int index, List<TableColumn> fields, boolean stopsScripts) {
-    var text = "Which field is this, with %s?";
-    var question = Questions.about(examples(index), "COLUMN_USE", TableHeader.useKey(index), text);
-    var free = fields.stream().filter(field -> field.isRepeatable() || !has(field));
-    free.forEach(field -> question.addChoices(Questions.choice(field.key(), "")));
-    question.addChoices(Questions.choice(TableHeader.NONE, ""));
-    if (!questions.assumes(in(index, question), stopsScripts ? "" : TableHeader.NONE)) {
+    var free = fields.stream().filter(field -> field.isRepeatable() || !has(field)).toList();
+    var question = whichField(index, "Which field is this, with %s?", examples(index), free);
+    if (!questions.assumes(question, stopsScripts ? "" : TableHeader.NONE)) {
       questions.leaveOpen(question);
     }
+  }
+
+  public ImportQuestion.Builder whichField(
+      int index, String words, String values, List<TableColumn> fields) {
+    var keys = Stream.concat(fields.stream().map(TableColumn::key), Stream.of(TableHeader.NONE));
+    return in(
+        index,
+        Questions.about(
+            values, "COLUMN_USE", TableHeader.useKey(index), words, keys.toArray(String[]::new)));
   }
 
   /** Asks what a date such as 01/02/2030 means, and gives it one meaning. */
@@ -368,6 +405,14 @@ public final class ImportTable {
     return header;
   }
 
+  public Questions questions() {
+    return questions;
+  }
+
+  int width() {
+    return width;
+  }
+
   public boolean hasHeadings() {
     return hasHeadings;
   }
@@ -404,6 +449,9 @@ public final class ImportTable {
   public void assign(TableColumn column, int index) {
     indexes.values().remove(index);
     indexes.put(column, index);
+    if (column.isRepeatable()) {
+      header.add(column, index);
+    }
   }
 
   /** Empty if the field has no column. */
@@ -431,7 +479,7 @@ public final class ImportTable {
   }
 
   /** The headings, or else the letters, of each field's columns. */
-  public Map<String, String> headings() {
+  Map<String, String> headings() {
     var byKey = new LinkedHashMap<String, String>();
     for (var column : header.columns().stream().filter(this::has).toList()) {
       var names = indexes(column).stream().sorted().map(this::name).toList();
@@ -447,7 +495,7 @@ public final class ImportTable {
   }
 
   /** The names of the columns with values that no field reads. */
-  public List<String> unread() {
+  List<String> unread() {
     return filledColumns().stream().filter(index -> !isUsed(index)).map(this::name).toList();
   }
 
@@ -461,11 +509,10 @@ public final class ImportTable {
 
   /** The columns with values that no field reads, and that no answer has set aside. */
   public List<Integer> unused() {
-    Predicate<TableColumn> isAnswered =
-        column -> questions.given(TableHeader.columnKey(column)).isPresent();
+
     return filledColumns().stream()
         .filter(index -> !isUsed(index) && !TableHeader.isIgnored(index, questions))
-        .filter(index -> header.meaning(index).filter(isAnswered).isEmpty())
+        .filter(index -> header.meaning(index).filter(this::isAnswered).isEmpty())
         .toList();
   }
 

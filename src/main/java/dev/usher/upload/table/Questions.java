@@ -49,7 +49,7 @@ public final class Questions {
 
   private final Map<String, String> answers = new TreeMap<>();
   private final Map<String, ImportQuestion.Builder> open = new LinkedHashMap<>();
-  private final Map<String, String> assumed = new LinkedHashMap<>();
+  private final Map<String, ImportQuestion> assumed = new LinkedHashMap<>();
   private final boolean assumesNothing;
 
   public Questions(Map<String, String> given) {
@@ -139,16 +139,33 @@ public final class Questions {
 
   /** Whether a script goes on with this answer, and is warned. An empty one stops it. */
   public boolean assumes(ImportQuestion.Builder question, String answer) {
-    var key = question.getKey();
-    boolean assumes = !assumesNothing && !answer.isEmpty() && given(key).isEmpty();
-    if (assumes && assumed.size() < MAX_OPEN && !assumed.containsKey(key)) {
-      assumed.put(key, "Assumed %s=%s: %s".formatted(key, answer, placed(question.build())));
+    boolean assumes = !assumesNothing && !answer.isEmpty() && given(question.getKey()).isEmpty();
+    if (assumes) {
+      passOver(question, answer);
     }
     return assumes;
   }
 
-  public List<String> warnings() {
+  /** Records, as a warning, that the import goes on with this answer. */
+  public void passOver(ImportQuestion.Builder question, String answer) {
+    if (assumed.size() < MAX_OPEN && given(question.getKey()).isEmpty()) {
+      assumed.computeIfAbsent(
+          question.getKey(),
+          key ->
+              question.clone().setSubject(shown(question.getSubject())).setAssumed(answer).build());
+    }
+  }
+
+  List<ImportQuestion> passedOver() {
     return List.copyOf(assumed.values());
+  }
+
+  public List<String> warnings() {
+    return assumed.values().stream().map(Questions::warning).toList();
+  }
+
+  public static String warning(ImportQuestion passed) {
+    return "Assumed %s=%s: %s".formatted(passed.getKey(), passed.getAssumed(), placed(passed));
   }
 
   /** As {@link #ask}, where reading cannot go on without the answer. */

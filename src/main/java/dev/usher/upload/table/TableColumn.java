@@ -4,32 +4,23 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** A field that an import reads from a column, and the headings that it usually has. */
-public final class TableColumn {
-  private enum Count {
+/**
+ * A field that an import reads from a column, and the headings that it usually has.
+ *
+ * @param otherHeadings tests a heading that no field lists
+ */
+public record TableColumn(
+    String key,
+    Count count,
+    List<WordList> headings,
+    Predicate<String> otherHeadings,
+    boolean takesNumbers) {
+  /** How many columns a field has. */
+  public enum Count {
     ONE,
     USUALLY_ONE,
     AT_MOST_ONE,
     ANY
-  }
-
-  private final String key;
-  private final Count count;
-  private final List<WordList> headings;
-  private final Predicate<String> otherHeadings;
-  private final boolean takesNumbers;
-
-  private TableColumn(
-      String key,
-      Count count,
-      List<WordList> headings,
-      Predicate<String> otherHeadings,
-      boolean takesNumbers) {
-    this.takesNumbers = takesNumbers;
-    this.key = key;
-    this.count = count;
-    this.headings = headings;
-    this.otherHeadings = otherHeadings;
   }
 
   /**
@@ -69,14 +60,6 @@ public final class TableColumn {
     return new TableColumn(key, count, headings, otherHeadings, false);
   }
 
-  boolean takesNumbers() {
-    return takesNumbers;
-  }
-
-  public String key() {
-    return key;
-  }
-
   boolean isRequired() {
     return count == Count.ONE;
   }
@@ -87,13 +70,5 @@ public final class TableColumn {
 
   boolean isRepeatable() {
     return count == Count.ANY;
-  }
-
-  List<WordList> headings() {
-    return headings;
-  }
-
-  boolean takesOther(String heading) {
-    return otherHeadings.test(heading);
   }
 }

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  * and {@code use.LETTER=FIELD} come before the line's words.
  */
 public final class TableHeader {
-  static final String NONE = "none";
+  public static final String NONE = "none";
 
   /** Lines searched for the header. */
   static final int MAX_TITLE_LINES = 50;
@@ -83,7 +83,7 @@ public final class TableHeader {
     }
   }
 
-  private void add(TableColumn column, int index) {
+  void add(TableColumn column, int index) {
     indexes.computeIfAbsent(column, first -> new ArrayList<>()).add(index);
   }
 
@@ -129,7 +129,10 @@ public final class TableHeader {
       if (key.startsWith(COLUMN_KEY)) {
         var column = named(key.substring(COLUMN_KEY.length()));
         answered.add(column);
-        locate(answer).ifPresent(index -> add(column, index));
+        boolean isList = column.isRepeatable() && answer.matches("[A-Z]{1,2}(,[A-Z]{1,2})+");
+        for (var each : isList ? answer.split(",", -1) : new String[] {answer}) {
+          locate(each).ifPresent(index -> add(column, index));
+        }
       } else if (key.matches("use\\.[a-z]{1,2}") && !isNone(answer)) {
         var column = named(answer);
         add(column, letterIndex(key.substring(key.indexOf('.') + 1)));
@@ -182,7 +185,8 @@ public final class TableHeader {
         return Optional.of(i);
       }
     }
-    return isLetter && answer.length() == 1 ? Optional.of(letterIndex(answer)) : Optional.empty();
+    // The last columns may have no heading.
+    return Optional.of(letterIndex(answer)).filter(index -> isLetter && index < line.width() + 26);
   }
 
   private Optional<Match> match(String heading) {
@@ -206,7 +210,7 @@ public final class TableHeader {
       }
     }
     return columns.stream()
-        .filter(column -> column.takesOther(heading))
+        .filter(column -> column.otherHeadings().test(heading))
         .findFirst()
         .map(column -> new Match(column, column.headings().size()));
   }
@@ -214,7 +218,7 @@ public final class TableHeader {
   /** For a line that has turned out to hold values: only the answers give columns. */
   TableHeader withoutWords(Questions questions) {
     var blank = Collections.nCopies(line.width(), TableLine.Cell.of("-"));
-    return new TableHeader(new TableLine(line.number(), false, blank), columns, questions);
+    return new TableHeader(new TableLine(line.number(), false, blank, 0), columns, questions);
   }
 
   public TableLine line() {

@@ -39,10 +39,14 @@ public final class TableLine {
   private final boolean isHidden;
   private final String texts;
 
+  /** The number of cells in the file, with empty ones at the end. */
+  final int cellCount;
+
   /** For each cell: where its text ends, and below that its flags. */
   private final int[] ends;
 
-  TableLine(int number, boolean isHidden, List<Cell> cells) {
+  TableLine(int number, boolean isHidden, List<Cell> cells, int cellCount) {
+    this.cellCount = cellCount;
     this.number = number;
     this.isHidden = isHidden;
     ends = new int[cells.size()];

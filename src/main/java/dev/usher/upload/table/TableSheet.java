@@ -57,6 +57,6 @@ public record TableSheet(String name, List<TableLine> lines) {
       throw new InvalidTextException(
           "has more than " + MAX_LINES + " lines; keep only the list, or a part of it");
     }
-    lines.add(new TableLine(number, isHidden, cells));
+    lines.add(new TableLine(number, isHidden, cells, raw.size()));
   }
 }

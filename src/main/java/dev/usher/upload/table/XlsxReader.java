@@ -207,7 +207,7 @@ public final class XlsxReader {
       // LibreOffice can keep a covered cell's old text, which may be all that the line has.
       if (line.text(column).isEmpty() || line.filled().size() > 1) {
         put(cells, column, new Cell(first.text(), first.type(), first.isStruckOut(), true));
-        entry.setValue(new TableLine(line.number(), line.isHidden(), cells));
+        entry.setValue(new TableLine(line.number(), line.isHidden(), cells, cells.size()));
       }
     }
   }

@@ -5,7 +5,7 @@
  * <pre>{@code
  * var code = TableColumn.required("code", "code, voucher code", "voucher");
  * var questions = new Questions(answers);
- * var table = ImportTable.read(file, List.of(code), questions);
+ * var table = ImportTable.read(file, List.of(code), questions).settled();
  * for (var line : table.lines()) { … table.text(line, code) … questions.ask(…) … }
  * questions.requireAnswers();
  * }</pre>

@@ -3,6 +3,7 @@ package dev.usher.upload.tickets;
 import static dev.usher.upload.table.Questions.SKIP;
 import static dev.usher.upload.tickets.TicketColumns.DATE;
 import static dev.usher.upload.tickets.TicketColumns.EVENT;
+import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toSet;
 
 import dev.usher.api.table.v1.ImportQuestion;
@@ -32,14 +33,15 @@ final class EventMatcher {
   private final List<KnownEvent> events;
   private final Map<List<String>, Optional<KnownEvent>> decided = new HashMap<>();
   private final Map<String, List<KnownEvent>> byName = new HashMap<>();
+  private final Map<List<String>, List<TableLine>> byLabel;
+  private final SharedAnswers shared;
 
   /** What to do if several dates fit no event: ask about each, skip their lines, or ignore all. */
   private String otherDates = "ask";
 
-  EventMatcher(
-      ImportTable table, Questions questions, List<KnownEvent> events, boolean isAttended) {
+  EventMatcher(ImportTable table, List<KnownEvent> events, boolean isAttended) {
     this.table = table;
-    this.questions = questions;
+    questions = table.questions();
     this.events = events;
     var names = new HashSet<String>();
     events.forEach(each -> names.add(WordList.plain(each.getEventId())));
@@ -64,6 +66,8 @@ final class EventMatcher {
       var question = Questions.of("OTHER_DATES", "other-dates", text, "ignore", SKIP, "ask");
       otherDates = questions.require(table.at(strays.getFirst(), DATE, question));
     }
+    byLabel = table.lines().stream().collect(groupingBy(this::label));
+    shared = new SharedAnswers(table, table.unused(), List.of(DATE, TicketColumns.TIME));
   }
 
   /** Empty if it is skipped, or a question is open. That names only its first line. */
@@ -97,19 +101,35 @@ final class EventMatcher {
     var label = TicketFile.joined(name, when);
     var key = label.isEmpty() ? "event" : Questions.key("event", label);
     var fitting = startingAt(dates, line, when);
-    if (fitting.size() == 1 && !label.isEmpty() && questions.given(key).isEmpty()) {
-      return Optional.of(fitting.getFirst());
-    }
+    boolean isClear = fitting.size() == 1 && !label.isEmpty() && questions.given(key).isEmpty();
     var question =
         label.isEmpty()
             ? Questions.of("TICKET_NO_EVENT", key, "Which event are the lines for that name none?")
             : Questions.about(label, "TICKET_EVENT", key, "Which event is %s?");
+    var lines = byLabel.getOrDefault(List.of(name, when), List.of());
+    shared.check(question, lines, cell -> pointedTo(cell, isClear ? fitting : dates));
+    if (isClear) {
+      return Optional.of(fitting.getFirst());
+    }
     for (var event : dates) {
-      var start = startOf(event).toLocalDateTime().toString().replace('T', ' ');
-      question.addChoices(Questions.choice(event.getEventId(), start + " " + nameOf(event)));
+      question.addChoices(
+          Questions.choice(
+              event.getEventId(), "%tF %<tR %s".formatted(startOf(event), nameOf(event))));
     }
     var answer = ask(line, question);
     return dates.stream().filter(event -> event.getEventId().equals(answer)).findFirst();
+  }
+
+  /** The events whose start has all the numbers of a cell that looks like a time or a date. */
+  private static List<KnownEvent> pointedTo(String cell, List<KnownEvent> dates) {
+    var numbers = numbersOf(cell);
+    return numbers.size() < (cell.contains(":") ? 2 : 3)
+        ? List.of()
+        : dates.stream()
+            .filter(
+                event ->
+                    numbersOf("%tF %<tR %<tI 0".formatted(startOf(event))).containsAll(numbers))
+            .toList();
   }
 
   private List<KnownEvent> datesOfShow(TableLine line, String name) {
@@ -136,8 +156,7 @@ final class EventMatcher {
   }
 
   /** For subscribers: the only series, unless a column names it and the line has another. */
-  static Function<TableLine, Optional<KnownEvent>> ofSeries(
-      ImportTable table, Questions questions, KnownEvent series) {
+  static Function<TableLine, Optional<KnownEvent>> ofSeries(ImportTable table, KnownEvent series) {
     var names = List.of(WordList.plain(nameOf(series)), WordList.plain(series.getEventId()));
     table.findByValues(EVENT, name -> names.contains(WordList.plain(name)));
     return line -> {
@@ -148,7 +167,7 @@ final class EventMatcher {
       boolean isTaken =
           !table.has(EVENT)
               || names.contains(WordList.plain(name))
-              || !questions.ask(table.at(line, EVENT, question)).orElse(SKIP).equals(SKIP);
+              || !table.questions().ask(table.at(line, EVENT, question)).orElse(SKIP).equals(SKIP);
       return Optional.of(series).filter(any -> isTaken);
     };
   }
@@ -160,8 +179,13 @@ final class EventMatcher {
 
   /** The first three numbers, in whichever order a date has them. */
   private static List<String> dayOf(String text) {
-    var numbers = Stream.of(text.replaceFirst("^\\D+", "").split("\\D+")).limit(3);
-    return numbers.map(number -> number.replaceFirst("^(20(?=..$))?0?", "")).sorted().toList();
+    return numbersOf(text).stream().limit(3).sorted().toList();
+  }
+
+  /** The numbers without leading zeros, and years without their century. */
+  private static List<String> numbersOf(String text) {
+    var numbers = Stream.of(text.replaceFirst("^\\D+", "").split("\\D+"));
+    return numbers.map(number -> number.replaceFirst("^(20(?=..$))?(0(?=.))?", "")).toList();
   }
 
   /** False if the text has two meanings, or none. */

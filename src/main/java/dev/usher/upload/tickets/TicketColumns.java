@@ -65,6 +65,13 @@ final class TicketColumns {
           "barcode, bar code, qr code, ticket code, ticketcode, ticket secret, secret, strichcode");
   static final TableColumn STATUS =
       optional("status", "attendee status, ticket status", "status, order status, bestellstatus");
+
+  /**
+   * Further columns that can end a ticket, such as the day of a refund. {@link TicketStates}
+   * proposes them.
+   */
+  static final TableColumn OTHER_STATUS = optional("other-status").repeatable();
+
   static final TableColumn KIND =
       optional("kind", "kind, ticket type, product, kartenart, ticketart, produkt");
   static final TableColumn ORDER =
@@ -89,7 +96,8 @@ final class TicketColumns {
 
   static List<TableColumn> of(boolean subscribers) {
     var own = subscribers ? PersonColumns.HOME : List.of(EVENT, DATE, TIME);
-    var terms = List.of(SECTION, PRICE, CURRENCY, QUANTITY, STATUS, KIND, PersonColumns.LANGUAGE);
-    return Stream.of(own, NAMING, terms).flatMap(List::stream).toList();
+    var seat = List.of(SECTION, ROW, SEAT, SEAT_ID, QUANTITY, PRICE, CURRENCY, BARCODE, KIND);
+    var rest = List.of(ATTENDEE, PersonColumns.LANGUAGE, ORDER, STATUS, OTHER_STATUS);
+    return Stream.of(own, seat, PersonColumns.NAMING, rest).flatMap(List::stream).toList();
   }
 }

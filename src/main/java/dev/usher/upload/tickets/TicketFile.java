@@ -1,5 +1,7 @@
 package dev.usher.upload.tickets;
 
+import static java.util.stream.Collectors.groupingBy;
+
 import dev.usher.api.imports.v1.EventTickets;
 import dev.usher.api.imports.v1.ReadSoldTicketsResponse;
 import dev.usher.api.imports.v1.SoldTicket;
@@ -15,17 +17,22 @@ import dev.usher.upload.table.ImportTable;
 import dev.usher.upload.table.Questions;
 import dev.usher.upload.table.TableColumn;
 import dev.usher.upload.table.TableLine;
+import dev.usher.upload.table.TableMapping;
+import dev.usher.upload.table.WordList;
 import java.math.BigDecimal;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -46,98 +53,83 @@ public final class TicketFile {
   private final Set<Integer> oldSeatHashes;
   private final boolean hasOneKind;
 
-  private TicketFile(UploadJob job) {
+  /** By the column of a question about places: the lines of each cell that is not yet checked. */
+  private final Map<TableColumn, Map<String, List<TableLine>>> unchecked = new HashMap<>();
+
+  private TicketFile(UploadJob job, ImportTable table) {
     this.job = job;
-    questions = new Questions(job.getAnswersMap());
-    var columns = TicketColumns.of(job.getTickets().getOfSubscribers());
-    table = ImportTable.read(job.getFile().toByteArray(), columns, questions);
-    people = new PersonColumns(table, questions, text -> text);
+    this.table = table;
+    questions = table.questions();
+    people = new PersonColumns(table, text -> text);
     oldSeatHashes = new HashSet<>(job.getTickets().getOldSeatHashesList());
     hasOneKind = table.values(table.index(TicketColumns.KIND)).count() <= 1;
   }
 
-  /**
-   * Has the events in the order of the job.
-   *
-   * @throws InvalidTextException if the file cannot be read
-   * @throws Questions.OpenException unless the answers make it clear
-   */
+  /** Returns and throws as {@link TableMapping#read} does. The events keep the job's order. */
   public static UploadResult read(UploadJob job) {
-    var file = new TicketFile(job);
-    file.questions.requireAnswers();
-    if (file.table.lines().isEmpty()) {
-      throw new InvalidTextException("has no lines below its headings");
-    }
     if (job.getTickets().getEventsCount() == 0) {
       throw new InvalidTextException("has no event to go to; create the events first");
     }
-    var tickets = file.sort(job.getTickets().getEventsList());
-    file.questions.requireAnswers();
-    return UploadResult.newBuilder()
-        .setTickets(tickets.putAllColumns(file.table.headings()))
-        .setSurvey(file.table.survey(TicketColumns.PRICE, TicketColumns.NAMING))
-        .build();
+    var fields = TicketColumns.of(job.getTickets().getOfSubscribers());
+    var wanted = List.of(TicketColumns.PRICE, TicketColumns.BARCODE, PersonColumns.EMAIL);
+    return TableMapping.read(job, fields, wanted, table -> new TicketFile(job, table).sort());
   }
 
-  private void askForMissing(List<KnownEvent> events) {
-    if (!job.getTickets().getOfSubscribers()) {
-      table.askIfMissing(TicketColumns.PRICE, ImportTable.AMOUNT);
-    }
-    if (job.getAttended()) {
-      var sections = new HashSet<String>();
-      events.forEach(
-          event -> event.getSectionsList().forEach(name -> sections.add(Names.key(name))));
-      if (!table.has(TicketColumns.SECTION)) {
-        table.findByValues(TicketColumns.SECTION, name -> sections.contains(Names.key(name)));
-      }
-      table.askIfMissing(TicketColumns.BARCODE, "(?!\\d{4}-\\d\\d-)(?=.*\\d)[\\w-]{6,}");
-      table.askIfMissing(PersonColumns.EMAIL, ".+@.+");
-      if (table.isMostly(table.index(TicketColumns.SEAT), "[\\d\\W]{1,7}")) {
-        table.askIfMissing(TicketColumns.ROW, "\\w{1,3}");
-      } else if (!sections.isEmpty() && !table.has(TicketColumns.SEAT_ID)) {
-        table.askIfMissing(TicketColumns.SEAT, "(?!\\d{4}-)(.{0,60}[^\\d.,:])?\\d{1,4}");
-      }
-    }
-    questions.requireAnswers();
-  }
-
-  private ReadSoldTicketsResponse.Builder sort(List<KnownEvent> events) {
+  private UploadResult.Builder sort() {
+    var events = job.getTickets().getEventsList();
     var byEvent = new LinkedHashMap<KnownEvent, EventTickets.Builder>();
-    int count = table.lines().size();
-    table.removeTotals(TicketColumns.BARCODE, TicketColumns.SEAT, PersonColumns.EMAIL);
+    int skipped =
+        table.removeTotals(TicketColumns.BARCODE, TicketColumns.SEAT, PersonColumns.EMAIL);
     Function<TableLine, Optional<KnownEvent>> eventOf =
         job.getTickets().getOfSubscribers()
-            ? EventMatcher.ofSeries(table, questions, events.getFirst())
-            : new EventMatcher(table, questions, events, job.getAttended())::of;
+            ? EventMatcher.ofSeries(table, events.getFirst())
+            : new EventMatcher(table, events, job.getAttended())::of;
     var eventOfLine = table.lines().stream().map(eventOf).toList();
-    askForMissing(eventOfLine.stream().flatMap(Optional::stream).distinct().toList());
-    var states = new TicketStates(table, questions, job.getHasFigures());
-    int taken = 0;
+    if (job.getAttended() && !table.has(TicketColumns.SECTION)) {
+      var halls = eventOfLine.stream().flatMap(Optional::stream).distinct();
+      var sections =
+          halls
+              .flatMap(event -> event.getSectionsList().stream())
+              .map(Names::key)
+              .collect(Collectors.toSet());
+      table.findByValues(TicketColumns.SECTION, name -> sections.contains(Names.key(name)));
+    }
+    var states = new TicketStates(table, job.getHasFigures());
+    questions.requireAnswers();
+    var shared = new SharedAnswers(table, table.unused(), List.of(TicketColumns.SECTION));
+    var overlong = table.overlong();
     for (int i = 0; i < eventOfLine.size(); i++) {
       var line = table.lines().get(i);
-      var event = eventOfLine.get(i).orElse(null);
-      if (event == null) {
-        continue;
-      }
-      boolean isValid = states.isValid(line);
-      // The sale that a negative line refunds may be known only by its seat and buyer.
+      var event = eventOfLine.get(i);
       var ticket =
-          isValid || table.text(line, TicketColumns.PRICE).matches("\\D*[-−(]\\D*\\d.*")
-              ? place(line, event).map(place -> ticket(line).setPlace(place).setCancelled(!isValid))
-              : Optional.of(bare(line).setCancelled(true));
+          overlong.test(line)
+              ? event.map(any -> ticket(line).setOverlong(true))
+              : event.flatMap(found -> ticket(line, states.isValid(line), found, shared));
       if (ticket.isPresent()) {
         byEvent
-            .computeIfAbsent(event, first -> EventTickets.newBuilder().setEvent(event.getLabel()))
+            .computeIfAbsent(
+                event.orElseThrow(), first -> EventTickets.newBuilder().setEvent(first.getLabel()))
             .addTickets(ticket.get());
-        taken++;
+      } else {
+        skipped++;
       }
     }
-    var result = ReadSoldTicketsResponse.newBuilder().setSkippedCount(count - taken);
+    var result = ReadSoldTicketsResponse.newBuilder().setSkippedCount(skipped);
     events.stream().map(byEvent::get).filter(Objects::nonNull).forEach(result::addEvents);
-    return result;
+    var survey = table.survey(TicketColumns.PRICE, TicketColumns.NAMING);
+    return UploadResult.newBuilder().setTickets(result).setSurvey(survey);
   }
 
-  private Optional<String> place(TableLine line, KnownEvent event) {
+  private Optional<SoldTicket.Builder> ticket(
+      TableLine line, boolean isValid, KnownEvent event, SharedAnswers shared) {
+    // The sale that a negative line refunds may be known only by its seat and buyer.
+    return isValid || table.text(line, TicketColumns.PRICE).matches("\\D*[-−(]\\D*\\d.*")
+        ? place(line, event, shared)
+            .map(place -> ticket(line).setPlace(place).setCancelled(!isValid))
+        : Optional.of(bare(line).setCancelled(true));
+  }
+
+  private Optional<String> place(TableLine line, KnownEvent event, SharedAnswers shared) {
     var section = text(line, TicketColumns.SECTION);
     var number = table.has(TicketColumns.SEAT) ? TicketColumns.SEAT : TicketColumns.SEAT_ID;
     var seat = joined(whole(line, TicketColumns.ROW), whole(line, number));
@@ -146,7 +138,8 @@ public final class TicketFile {
       return Optional.of(joined(section, seat));
     }
     if (seat.isEmpty()) {
-      return area(line, event, section.isEmpty() ? TicketColumns.KIND : TicketColumns.SECTION);
+      return area(
+          line, event, section.isEmpty() ? TicketColumns.KIND : TicketColumns.SECTION, shared);
     }
     if (section.isEmpty()) {
       return Optional.of(seat);
@@ -157,21 +150,26 @@ public final class TicketFile {
         Questions.of("TICKET_SECTION", "section", "Which section of the plan is %s?", "*");
     Predicate<String> isArea =
         name -> event.getAreasList().contains(name) && !event.getSectionsList().contains(name);
-    return choose(line, TicketColumns.SECTION, names, question)
+    return choose(line, TicketColumns.SECTION, names, question, shared)
         .map(name -> isArea.test(name) ? name : joined(name, seat));
   }
 
   /** A line without a seat may be a programme or a parking space. */
-  private Optional<String> area(TableLine line, KnownEvent event, TableColumn by) {
+  private Optional<String> area(
+      TableLine line, KnownEvent event, TableColumn by, SharedAnswers shared) {
     var text = "Lines with %s have no seat. Which standing area are they for?";
     return hasOneKind && event.getSectionsCount() == 0 && event.getAreasCount() == 1
         ? Optional.of(event.getAreas(0))
-        : choose(line, by, event.getAreasList(), Questions.of("TICKET_AREA", "area", text));
+        : choose(line, by, event.getAreasList(), Questions.of("TICKET_AREA", "area", text), shared);
   }
 
   /** The name that a cell or an answer gives. Halls with other names get their own question. */
   private Optional<String> choose(
-      TableLine line, TableColumn column, List<String> names, ImportQuestion.Builder question) {
+      TableLine line,
+      TableColumn column,
+      List<String> names,
+      ImportQuestion.Builder question,
+      SharedAnswers shared) {
     var cell = text(line, column);
     for (var form : List.of(cell, SECTION_WORD.matcher(cell).replaceFirst(""))) {
       var name = Names.spelledAs(form, names);
@@ -189,12 +187,34 @@ public final class TicketFile {
     question.setKey(key).setText(question.getText().formatted(Characters.quote(cell)));
     names.reversed().forEach(name -> question.addChoices(0, Questions.choice(name, "")));
     question.addChoices(Questions.choice(Questions.SKIP, ""));
+    var lines =
+        unchecked
+            .computeIfAbsent(
+                column,
+                first ->
+                    table.lines().stream().collect(groupingBy(each -> table.text(each, column))))
+            .remove(cell);
+    if (lines != null) {
+      shared.check(
+          question, lines, text -> names.stream().filter(name -> hasWords(name, text)).toList());
+    }
     var answer = questions.ask(table.at(line, column, question)).orElse(Questions.SKIP);
     return answer.equals("*") ? Optional.of("") : Optional.of(answer).filter(names::contains);
   }
 
+  private static boolean hasWords(String name, String text) {
+    return text.matches(".*\\p{L}{2}.*")
+        && (" " + WordList.plain(name) + " ").contains(" " + WordList.plain(text) + " ");
+  }
+
+  /** The buyer tells a cancelled ticket from a later one with the same barcode. */
   private SoldTicket.Builder bare(TableLine line) {
-    return SoldTicket.newBuilder().setLine(line.number()).setBarcode(barcode(line));
+    var buyer = people.read(line);
+    var name = buyer.getDisplayName();
+    var ticket = SoldTicket.newBuilder().setLine(line.number()).setBarcode(barcode(line));
+    ticket.setDisplayName(name.isEmpty() ? text(line, TicketColumns.ATTENDEE) : name);
+    ticket.setEmail(buyer.getEmail()).setLanguage(buyer.getLanguage());
+    return ticket.setPostalAddress(buyer.getPostalAddress()).setTelephone(buyer.getTelephone());
   }
 
   /**
@@ -228,19 +248,12 @@ public final class TicketFile {
   private SoldTicket.Builder ticket(TableLine line) {
     var price = text(line, TicketColumns.PRICE);
     boolean isBareNumber = !price.isEmpty() && Character.isDigit(price.charAt(price.length() - 1));
-    var buyer = people.read(line);
-    var name = buyer.getDisplayName();
     return bare(line)
         .setPrice(isBareNumber ? joined(price, text(line, TicketColumns.CURRENCY)) : price)
         .setOldSeatId(text(line, TicketColumns.SEAT_ID))
         .setQuantity(whole(line, TicketColumns.QUANTITY))
         .setKind(text(line, TicketColumns.KIND))
-        .setOrder(text(line, TicketColumns.ORDER))
-        .setLanguage(buyer.getLanguage())
-        .setEmail(buyer.getEmail())
-        .setDisplayName(name.isEmpty() ? text(line, TicketColumns.ATTENDEE) : name)
-        .setPostalAddress(buyer.getPostalAddress())
-        .setTelephone(buyer.getTelephone());
+        .setOrder(text(line, TicketColumns.ORDER));
   }
 
   private String text(TableLine line, TableColumn column) {

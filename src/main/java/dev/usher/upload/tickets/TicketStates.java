@@ -1,19 +1,26 @@
 package dev.usher.upload.tickets;
 
+import static dev.usher.upload.tickets.TicketColumns.OTHER_STATUS;
 import static dev.usher.upload.tickets.TicketColumns.STATUS;
 
-import dev.usher.text.Characters;
+import dev.usher.api.table.v1.ImportQuestion;
+import dev.usher.text.Names;
 import dev.usher.upload.table.ImportTable;
 import dev.usher.upload.table.Questions;
-import dev.usher.upload.table.TableColumn;
 import dev.usher.upload.table.TableLine;
+import dev.usher.upload.table.TableSheet;
 import dev.usher.upload.table.WordList;
 import dev.usher.upload.table.YesNo;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
-/** Tells which lines are tickets that still admit. Each column that speaks of it must agree. */
+/**
+ * Tells which lines are tickets that still admit. Each column that speaks of it must agree. A
+ * status of something else, such as a membership, only raises a warning.
+ */
 final class TicketStates {
   private static final WordList VALID =
       new WordList(
@@ -24,62 +31,102 @@ final class TicketStates {
           "canceled, cancelled, canceled paid fee, refunded, expired, not attending, void, deleted,"
               + " storniert, erstattet, abgelaufen");
 
+  private static final WordList MONEY = new WordList("*paid, *bezahlt, refund*, erstatt*");
+
   /** A report may count these, although they are not paid. */
   private static final WordList OPEN =
       new WordList("pending, unpaid, reserved, offen, ausstehend, unbezahlt, reserviert");
 
   private final ImportTable table;
-  private final Questions questions;
-  private final boolean hasFigures;
+  private final boolean hasCount;
+  private final Set<String> ownStates;
   private final List<Predicate<TableLine>> tests = new ArrayList<>();
 
-  TicketStates(ImportTable table, Questions questions, boolean hasFigures) {
+  /**
+   * @param hasCount the old system's count will show whether an unknown word ends a ticket
+   */
+  TicketStates(ImportTable table, boolean hasCount) {
     this.table = table;
-    this.questions = questions;
-    this.hasFigures = hasFigures;
+    this.hasCount = hasCount;
+    ownStates = table.values(table.index(STATUS)).map(WordList::plain).collect(Collectors.toSet());
     table.indexes(STATUS).forEach(index -> tests.add(line -> hasValidStatus(line, index)));
-    var unused = table.unused();
+    var open = table.isAnswered(OTHER_STATUS) ? List.<Integer>of() : table.unused();
     for (int index : table.filledColumns()) {
       var heading = WordList.plain(table.heading(index));
       // One answer for the whole column, whose cells may be times or amounts.
       Predicate<TableLine> isTaken = line -> ask("marked", table.heading(index), line, index);
-      Predicate<TableLine> isUnmarked = line -> !YesNo.isSet(line.text(index));
+      boolean isStatus = open.contains(index) && heading.contains("status");
       boolean isMark = YesNo.ENDED.isIn(heading);
+      if (open.contains(index) && (isMark || (isStatus && speaksOfTickets(index)))) {
+        table.assign(OTHER_STATUS, index);
+      }
       if (heading.matches("paid|bezahlt") && index != table.index(TicketColumns.PRICE)) {
         tests.add(line -> !YesNo.isNo(line.text(index)) || isTaken.test(line));
-      } else if (unused.contains(index) && (isMark || heading.contains("status"))) {
-        table.assign(TableColumn.optional(STATUS.key()), index);
-        tests.add(isMark ? isUnmarked.or(isTaken) : line -> hasValidStatus(line, index));
+      } else if (table.indexes(OTHER_STATUS).contains(index)) {
+        tests.add(
+            isMark
+                ? line -> !YesNo.isSet(line.text(index)) || isTaken.test(line)
+                : line -> hasValidStatus(line, index));
+      } else if (isStatus) {
+        tests.add(line -> passesOver(line, index));
       }
     }
+  }
+
+  /** A membership or a delivery can be pending or expired too, but is neither paid nor refunded. */
+  private boolean speaksOfTickets(int index) {
+    var words = table.values(index).map(WordList::plain).toList();
+    boolean mayEnd = hasCount || !table.has(STATUS) || words.stream().anyMatch(VALID::is);
+    return table.header().meaning(index).isPresent()
+        || words.stream().anyMatch(word -> MONEY.isIn(word) || (mayEnd && YesNo.ENDED.isIn(word)));
+  }
+
+  /** An answer about the value counts, unless the ticket's own status can have it too. */
+  private boolean passesOver(TableLine line, int index) {
+    var text = line.text(index);
+    var plain = WordList.plain(text);
+    if (!CANCELLED.is(plain) && !OPEN.is(plain)) {
+      return true;
+    } else if (isAnswered(text) && !ownStates.contains(plain)) {
+      return ask("status", text, line, index);
+    }
+    var key = Questions.key("lines." + Names.key(TableSheet.columnName(index)), text);
+    table.questions().passOver(question(key, line, index), Questions.TAKE);
+    return true;
   }
 
   boolean isValid(TableLine line) {
     return tests.stream().allMatch(test -> test.test(line));
   }
 
-  /** The old system's figures show whether an unknown word ends a ticket. */
+  private boolean isAnswered(String status) {
+    return table.questions().given(Questions.key("status", status)).isPresent();
+  }
+
   private boolean hasValidStatus(TableLine line, int index) {
     var text = line.text(index);
     var plain = WordList.plain(text);
     boolean isFirst = index == table.index(STATUS);
+    boolean isAsked = !hasCount || isAnswered(text);
     if (CANCELLED.is(plain)) {
-      return !isFirst && !hasFigures && ask("status", text, line, index);
+      return !isFirst && isAsked && ask("status", text, line, index);
     }
-    boolean isAnswered = questions.given(Questions.key("status", text)).isPresent();
-    boolean isInDoubt = OPEN.is(plain) || (isFirst && (isAnswered || !hasFigures));
-    return VALID.is(plain) || !isInDoubt || ask("status", text, line, index);
+    return VALID.is(plain)
+        || !(OPEN.is(plain) || (isFirst && isAsked))
+        || ask("status", text, line, index);
   }
 
   private boolean ask(String prefix, String name, TableLine line, int index) {
-    int first = table.index(STATUS);
-    var text = "Take tickets such as those with %s as paid and unused, or skip them?";
-    text = text.formatted(Characters.quote(line.text(index)));
-    if (first >= 0 && first != index) {
-      text += " The column %s calls them valid.".formatted(Characters.quote(table.heading(first)));
-    }
-    var key = Questions.key(prefix, name);
-    var question = Questions.of("TICKET_STATE", key, text, Questions.TAKE, Questions.SKIP);
-    return questions.ask(table.at(line, index, question)).orElse("").equals(Questions.TAKE);
+    var question = question(Questions.key(prefix, name), line, index);
+    return table.questions().ask(question).orElse("").equals(Questions.TAKE);
+  }
+
+  private ImportQuestion.Builder question(String key, TableLine line, int index) {
+    var words = "Take tickets such as those with %s as paid and unused, or skip them?";
+    return table.at(
+        line,
+        index,
+        Questions.about(
+            line.text(index), "TICKET_STATE", key, words, Questions.TAKE, Questions.SKIP));
   }
 }

@@ -87,6 +87,47 @@ class ImportTicketsCommandTest {
   }
 
   @Test
+  void theMappingIsPrintedAndAPersonCanCorrectItBeforeTheImport() throws IOException {
+    var tried = run("Event,Seat,Price,Scan\none,A1,9,Q77", "--dry-run");
+    var terminal = TestTerminal.typed("\n\ncolumn.barcode=D\n");
+
+    new TestCli(home)
+        .withEnvironment("USHER_NODES", "127.0.0.1:" + edge.server.address().getPort())
+        .run(terminal, "ticket", "import", "" + home.resolve("sold.csv"));
+
+    assertThat(tried.err())
+        .containsPattern("D 'Scan' +Q77 +\\(not used\\)")
+        .containsPattern("A1 +9.00 EUR")
+        .contains("Warning: No column is read as barcode", "--answer column.barcode=LETTER");
+    assertThat(terminal.out()).contains("Imported tickets: 1", "Without a barcode: 0");
+  }
+
+  @Test
+  void aCodeKeepsTheUsesThatItHasLeft() throws IOException {
+    var table = "Code,Usage limit,Times used\nAUTUMN,10,7\nCHOIR,10,0\nPRESS,2,2";
+    var command =
+        "code import one "
+            + Files.writeString(home.resolve("codes.csv"), table)
+            + " --percent 10 --dry-run";
+
+    var asked = as(TestAccounts.ORGANIZER, command.split(" "));
+    var tried = as(TestAccounts.ORGANIZER, (command + " --answer column.uses=C").split(" "));
+
+    assertThat(asked.err()).contains("--answer use.c=uses");
+    assertThat(tried.out()).containsPattern("AUTUMN +3 .*\\nCHOIR +10 ").doesNotContain("PRESS");
+    assertThat(tried.err()).contains("used up: 1");
+  }
+
+  @Test
+  void aResoldSeatIsNotCalledCancelledWhenItsFileComesAgain() throws IOException {
+    var file =
+        "Event,Seat,Name,Barcode,Status,Price\none,A1,Ida,71,cancelled,5\none,A1,Ole,71,paid,5";
+
+    assertThat(run(file).out()).contains("Imported tickets: 1");
+    assertThat(run(file).out()).contains("No ticket was added").doesNotContain("warning");
+  }
+
+  @Test
   void aPersonIsAskedForTheFiguresAndThenForTheChanges() throws IOException {
     run("Event,Seat,Price,Rebate,Use\nuno,A1,9.00,2.00,live\nuno,A2,9.00,0.00,trial");
     var terminal = TestTerminal.typed("1\n7,00\n1\n2 4\n");

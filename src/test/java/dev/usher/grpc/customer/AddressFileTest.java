@@ -342,7 +342,6 @@ class AddressFileTest {
       var file =
           ImportCustomerListRequest.newBuilder()
               .setFile(export(first, customers().setFormat(format)))
-              .setAttended(true)
               .build();
       var before = contacts(first);
 

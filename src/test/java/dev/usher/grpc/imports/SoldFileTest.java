@@ -13,6 +13,8 @@ import dev.usher.api.imports.v1.ImportTicketsRequest;
 import dev.usher.api.imports.v1.ImportTicketsResponse;
 import dev.usher.api.imports.v1.ReadSoldTicketsRequest;
 import dev.usher.api.imports.v1.ReadSoldTicketsResponse;
+import dev.usher.api.imports.v1.SoldTicket;
+import dev.usher.api.table.v1.ImportMapping;
 import dev.usher.api.table.v1.ImportSums;
 import dev.usher.cli.TestCli;
 import dev.usher.grpc.testing.EdgeFixture;
@@ -35,7 +37,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Reads and tries the files of {@code sold-files.txt}. Below a file, each {@code >} starts a try
- * with {@code COUNT/SUM}, the answers, or both; the lines with {@code =} have its result.
+ * with {@code COUNT/SUM}, the answers, or both; the lines with {@code =} have its result. The words
+ * {@code mapping}, {@code warnings} and {@code barcodes} add those to the result.
  */
 class SoldFileTest {
   private static final String WING =
@@ -61,6 +64,11 @@ class SoldFileTest {
     run("event create faust --venue hall --name Faust --start 2090-03-01T20:00 --price 18");
     run("event create medea --venue hall --name Medea --start 2090-03-08T20:00 --price 18");
     run("event create dance --venue barn --name Dance --start 2090-04-01T20:00 --price 9");
+    run(
+        "event create carmen --venue hall --name Carmen --start 2090-05-19T14:30 --start"
+            + " 2090-05-19T19:30 --price 18");
+    run("venue import --id club --name Club --zone UTC --standing Floor=9");
+    run("event create ska --venue club --name Ska --start 2090-06-01T20:00 --price 9");
     run("series save drama --name Drama --events faust,medea --price Standard=30");
     run("venue correct hall --section Loft --row M --to-row N");
   }
@@ -116,12 +124,15 @@ class SoldFileTest {
           request.putAllAnswers(TestAnswers.of(word));
         } else if (word.startsWith("series/")) {
           request.setSeries(word);
-        } else if (!word.isEmpty()) {
+        } else if (word.contains("/")) {
           var figures = word.split("/", -1);
-          request.getExpectedBuilder().setCount(Integer.parseInt(figures[0])).setSum(figures[1]);
+          request.getExpectedBuilder().setSum(figures[1]);
+          if (!figures[0].isEmpty()) {
+            request.getExpectedBuilder().setCount(Integer.parseInt(figures[0]));
+          }
         }
       }
-      assertThat(outcome(request))
+      assertThat(outcome(request, List.of(lines.getFirst().split(" "))))
           .as(text.lines().findFirst().orElseThrow() + " >" + lines.getFirst())
           .containsExactlyElementsOf(
               lines.stream().skip(1).map(line -> line.substring(2)).toList());
@@ -129,9 +140,20 @@ class SoldFileTest {
   }
 
   /** The questions, or the table of a difference, or each event's tickets and problems. */
-  private static List<String> outcome(ReadSoldTicketsRequest.Builder request) {
+  private static List<String> outcome(ReadSoldTicketsRequest.Builder request, List<String> words) {
     var read = call("ReadSoldTickets", request, ReadSoldTicketsResponse.getDefaultInstance());
     var lines = new ArrayList<>(TestAnswers.offered(read.getQuestionsList()));
+    if (words.contains("mapping")) {
+      lines.addAll(preview(read));
+    }
+    if (words.contains("mapping") || words.contains("warnings")) {
+      lines.addAll(warnings(read.getMapping()));
+    }
+    if (words.contains("barcodes")) {
+      var tickets = read.getEvents(0).getTicketsList().stream();
+      lines.add(
+          tickets.map(SoldTicket::getBarcode).collect(Collectors.joining(",", "barcodes ", "")));
+    }
     if (read.getSums().getVerdict() == ImportSums.Verdict.VERDICT_DIFFER) {
       lines.addAll(table(read.getSums()));
     }
@@ -153,6 +175,34 @@ class SoldFileTest {
                       "line %s %s %s".formatted(each.getLine(), each.getCode(), each.getValue())));
     }
     return lines;
+  }
+
+  private static List<String> preview(ReadSoldTicketsResponse read) {
+    var lines = new ArrayList<String>();
+    for (var question : read.getQuestionsList()) {
+      question
+          .getDifferingColumnsList()
+          .forEach(
+              letter ->
+                  lines.add(question.getKey() + " stands for lines that differ in " + letter));
+    }
+    for (var line : read.getMapping().getLinesList()) {
+      lines.add("line " + line.getLine() + ": " + String.join(" | ", line.getValuesList()));
+    }
+    read.getMapping()
+        .getShowsList()
+        .forEach(show -> lines.add(show.getTitle() + " gets " + show.getCount()));
+    return lines;
+  }
+
+  private static List<String> warnings(ImportMapping mapping) {
+    return Stream.concat(
+            mapping.getFieldsList().stream()
+                .filter(ImportMapping.Field::getMissing)
+                .map(field -> "missing " + field.getKey()),
+            mapping.getWarningsList().stream()
+                .map(each -> "assumed " + each.getKey() + "=" + each.getAssumed()))
+        .toList();
   }
 
   private static List<String> table(ImportSums sums) {

@@ -163,6 +163,8 @@ class OrderGuardsTest {
     try (var scene = new StaffScene(ClusterVersion.V5)) {
       var old = endpoint(scene, "old", "");
       var adapted = endpoint(scene, "adapted", "");
+      var widened = endpoint(scene, "widened", "types: 'sale'");
+      var opened = endpoint(scene, "opened", "");
       scene.advanceTime(Duration.ofSeconds(1));
       scene.upgradeTo(ClusterVersion.V6);
       endpoint(scene, "of version 6", "types: 'refund_made'");
@@ -179,6 +181,14 @@ class OrderGuardsTest {
       setTypes(scene, endpoint(scene, "new", ""), "new", "types: 'refund_made'");
       setTypes(scene, adapted, "adapted", "types: 'refund_made' types: 'order'");
       scene.things.call("OPERATOR", "ResumeWebhookEndpoint", "name: '" + old + "'");
+      scene.upgradeTo(ClusterVersion.V8);
+      setTypes(scene, old, "old", "");
+      setTypes(scene, widened, "widened", "");
+      scene.things.call(
+          "OPERATOR",
+          "UpdateWebhookEndpoint",
+          "webhook_endpoint { name: '%s' uri: '%s' display_name: 'opened' } all_types: true"
+              .formatted(opened, URI));
 
       buy(scene);
       scene.things.call("owner", "CancelBooking", "name: '$booking'");
@@ -208,7 +218,13 @@ class OrderGuardsTest {
                           .filter(made -> WebhookMessage.isWanted(each, made))
                           .count())
           .containsExactlyInAnyOrder(
-              "old: 1", "adapted: 2", "of version 6: 2", "changed in version 6: 2", "new: 2");
+              "old: 1",
+              "adapted: 2",
+              "widened: 2",
+              "opened: 2",
+              "of version 6: 2",
+              "changed in version 6: 2",
+              "new: 2");
       assertThat(
               scene
                   .call(ListWebhookEndpointsResponse.class, "OPERATOR", "ListWebhookEndpoints", "")

@@ -186,6 +186,9 @@ class VoucherServiceTest {
             MINUS-CODE,-5,,
             SWISS-CODE,5,CHF,
             DATED-CODE,5,,soon
+            XXXX XXXX XXXX 7731,5,,
+            **********7c1d,5,,
+            COMMA-CODE,0,50,,2090-01-01
             """,
             "");
 
@@ -198,7 +201,10 @@ class VoucherServiceTest {
             "6 CODE_SPOILT",
             "7 BALANCE_INVALID",
             "8 BALANCE_INVALID",
-            "9 EXPIRY_INVALID");
+            "9 EXPIRY_INVALID",
+            "10 CODE_MASKED",
+            "11 CODE_MASKED",
+            "12 TOO_MANY_CELLS");
     assertThat(report.getImported()).isFalse();
     assertThat(list("").getVouchersList()).isEmpty();
   }
@@ -219,6 +225,19 @@ class VoucherServiceTest {
     assertThat(
             importFile(file, "answers { key: '%s' value: '%s' }".formatted(key, answer)).getTotal())
         .isEqualTo(eur(minor));
+  }
+
+  @Test
+  void theFiguresMayCountTheExpiredVouchersOrLeaveThemOut() {
+    var file = "Code,Remaining,Expiry Date\nOLD-CODE-1,7,2020-01-05\nOLD-CODE-2,10,2090-01-05";
+    var open = importFile(file, "validate_only: true expected { count: 1 sum: '10' }");
+
+    assertThat(open.getSums().getVerdict()).isEqualTo(ImportSums.Verdict.VERDICT_AGREE);
+    assertThat(open.getSums().getExpiredCount()).isEqualTo(1);
+    assertThat(open.getMapping().getLines(1).getValuesList())
+        .containsExactly("OLD-CODE-2", "10.00 EUR", "2090-01-05");
+    assertThat(importFile(file, "expected { count: 1 sum: '17' }").getImported()).isFalse();
+    assertThat(importFile(file, "expected { count: 2 sum: '17' }").getNewCount()).isEqualTo(2);
   }
 
   @Test

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.util.Timestamps;
+import dev.usher.api.table.v1.ImportMapping;
+import dev.usher.api.table.v1.ImportQuestion;
 import dev.usher.upload.proto.CodesJob;
 import dev.usher.upload.proto.UploadJob;
 import dev.usher.upload.table.Questions;
@@ -31,7 +33,11 @@ class CodeFileTest {
 
   private static List<String> read(UploadJob.Builder job) {
     try {
-      return CodeFile.read(job.build()).getCodesList().stream()
+      var read = CodeFile.read(job.build());
+      if (read.getQuestionsCount() > 0) {
+        return TestAnswers.offered(read.getQuestionsList());
+      }
+      return read.getCodes().getCodesList().stream()
           .map(
               code ->
                   code.getCode()
@@ -50,16 +56,18 @@ class CodeFileTest {
             read("Coupon code,Usage limit,Expires\nFREE1,1,2031-06-30\nFREE2,1,2031-06-30 18:00"))
         .containsExactly("FREE1/1 2031-06-30T21:59:59Z", "FREE2/1 2031-06-30T16:00:00Z");
     assertThat(read("Code,Usage limit,Expires\nFREE1,0,never")).containsExactly("FREE1/0");
-    assertThatThrownBy(() -> read("Code,Expires\nFREE1,soon"))
+    assertThatThrownBy(() -> read(job("Code,Expires\nFREE1,soon").setAttended(true)))
         .hasMessageStartingWith("line 2: the end");
   }
 
   @Test
-  void underUnknownHeadingsAPersonIsAskedAboutThemAndAScriptIsTold() {
+  void underUnknownHeadingsTheMappingTellsOfTheirLack() {
     var file = "Code;Kertaa;Päättyy\nFREE1;1;30.6.2031\nFREE2;1;30.6.2031";
 
-    assertThat(read(job(file).setAttended(true)))
-        .containsExactly("column.limit=B|none", "column.expiry=C|none");
+    assertThat(CodeFile.read(job(file).build()).getMapping().getFieldsList())
+        .filteredOn(ImportMapping.Field::getMissing)
+        .map(ImportMapping.Field::getKey)
+        .containsExactly("limit", "uses", "expiry");
     assertThat(read(job(file, "column.limit=B", "column.expiry=C").setAttended(true)))
         .containsExactly("FREE1/1 2031-06-30T21:59:59Z", "FREE2/1 2031-06-30T21:59:59Z");
     assertThat(CodeFile.read(job(file).build()).getUnusedColumnsList())
@@ -81,7 +89,7 @@ class CodeFileTest {
   void aColumnThatMayChangeTheTermsIsAQuestion() {
     var file = "Code;Kpl;Redeemed\nA1B2;2;0\nC3D4;4;1";
 
-    assertThat(read(file)).containsExactly("use.b=limit|expiry|status|none");
+    assertThat(read(file)).containsExactly("use.b=limit|uses|expiry|status|none");
     assertThat(read(file, "use.b=limit"))
         .containsExactly("redeemed.0=take|skip", "redeemed.1=take|skip");
     assertThat(read(file, "use.b=limit", "redeemed.0=take", "redeemed.1=skip"))
@@ -97,6 +105,29 @@ class CodeFileTest {
     assertThat(read("A1B2 C3D4", "words.2=split")).containsExactly("A1B2/0", "C3D4/0");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"05/06/2031", "after the tour"})
+  void anUnclearEndStopsNoScriptButWarnsIt(String end) {
+    var job = job("Code,Valid until\nFREE1," + end + "\nFREE2," + end);
+
+    assertThat(read(job)).containsExactly("FREE1/0", "FREE2/0");
+    assertThat(CodeFile.read(job.build()).getMapping().getWarningsList())
+        .map(ImportQuestion::getSubject)
+        .containsExactly(end);
+    assertThat(CodeFile.read(job.setAttended(true).setKeepMapping(true).build()))
+        .matches(read -> !read.hasCodes());
+  }
+
+  @Test
+  void aFaultComesWithTheMappingIfThatIsWanted() {
+    var mapping =
+        CodeFile.read(job("Code,Tickets\nFREE1,Stalls").setKeepMapping(true).build()).getMapping();
+
+    assertThat(mapping.getFault()).startsWith("line 2: the limit");
+    assertThat(mapping.getLines(0).getValuesList()).containsExactly("FREE1", "Stalls");
+    assertThat(read("Code,Tickets\nFREE1,Stalls", "column.limit=none")).containsExactly("FREE1/0");
+  }
+
   @Test
   void aFaultNamesItsLine() {
     var tooMany =
@@ -104,6 +135,8 @@ class CodeFileTest {
 
     assertThatThrownBy(() -> read("Code\nA1B2\n1.23E+11"))
         .hasMessageStartingWith("line 3: a spreadsheet");
+    assertThatThrownBy(() -> read("Code\n****A1B2"))
+        .hasMessageStartingWith("line 2: the export hides");
     assertThatThrownBy(() -> read("Code\nA-1")).hasMessageStartingWith("line 2: 'A-1' must have 3");
     assertThatThrownBy(() -> read("Code,Limit\nA1B2,0"))
         .hasMessageStartingWith("line 2: the limit");

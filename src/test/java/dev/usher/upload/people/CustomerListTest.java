@@ -1,12 +1,10 @@
 package dev.usher.upload.people;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.usher.upload.proto.OldCustomers;
 import dev.usher.upload.proto.UploadJob;
-import dev.usher.upload.table.Questions;
 import dev.usher.upload.tickets.TicketFile;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -50,10 +48,11 @@ class CustomerListTest {
           Name;Kontakt\\Max Fry;a@example.org oder b@example.org | Max Fry; a@example.org; b@example.org
           Firma;Name;Ort\\Chor Sylt;Ute Sand;Sylt | Ute Sand; Chor Sylt / Sylt
           Firma;Name;Kontakt\\Chor Sylt;NULL;chor@example.org | Chor Sylt; chor@example.org
+          First Name,Last Name,Phone,Email,Street Address,Suburb,Postcode\\Max,Fry,+44 113 496 0009,,4 Mill Lane,Otley,LS21 1AA | Max Fry; 4 Mill Lane / Otley LS21 1AA; +44 113 496 0009
           Our friends\\Name,Phone\\Max Fry,0113 1\\Total,1 | Max Fry; 0113 1
           """)
   void aLineGivesItsContact(String file, String contact) {
-    assertThat(CustomerList.read(job(file).build()).getLinesList())
+    assertThat(CustomerList.read(job(file).build()).getCustomers().getLinesList())
         .map(CustomerListTest::text)
         .containsExactly(contact);
   }
@@ -77,7 +76,8 @@ class CustomerListTest {
   void aNumberThatIsNoFieldTellsLinesApart(String heading, String mark) {
     var file = heading + ",Name,Address\\1015,John Smith,12 Mill Lane";
 
-    assertThat(CustomerList.read(job(file).build()).getLines(0).getMark()).isEqualTo(mark);
+    assertThat(CustomerList.read(job(file).build()).getCustomers().getLines(0).getMark())
+        .isEqualTo(mark);
   }
 
   @Test
@@ -86,7 +86,7 @@ class CustomerListTest {
         "Name;Straße;Hausnr;PLZ;Telefon\\Ute;Au;1;25980;040 1\\Jo;Au;3."
             + " Mai;1067;4,93E+11\\Li;Au;2;25.980;40123456";
 
-    var lines = CustomerList.read(job(file).build()).getLinesList();
+    var lines = CustomerList.read(job(file).build()).getCustomers().getLinesList();
 
     assertThat(lines)
         .flatMap(OldCustomers.Line::getDamagedCellsList)
@@ -95,14 +95,22 @@ class CustomerListTest {
   }
 
   @Test
-  void aPersonIsAskedAboutAnUnknownColumnAndAScriptIsTold() {
-    var job = job("Name,Newsletter\\Max Fry,yes");
-
-    assertThat(CustomerList.read(job.build()).getReport().getUnusedColumnsList())
+  void anUnknownColumnIsNamedAndOnlyTheLackOfANameIsAQuestion() {
+    assertThat(
+            CustomerList.read(job("Name,Newsletter\\Max Fry,yes").build()).getUnusedColumnsList())
         .containsExactly("Newsletter");
-    assertThatThrownBy(() -> CustomerList.read(job.setAttended(true).build()))
-        .isInstanceOf(Questions.OpenException.class)
-        .hasMessageContaining("use.b");
+    assertThat(
+            CustomerList.read(job("Patron,Phone\\Max Fry,0113 1").build()).getQuestions(0).getKey())
+        .isEqualTo("column.name");
+  }
+
+  @Test
+  void aLineWithMoreCellsThanTheHeaderIsMarked() {
+    var job = job("Name,City\\Max Fry,Otley\\Fry, Sam,Otley");
+
+    assertThat(CustomerList.read(job.build()).getCustomers().getLinesList())
+        .map(OldCustomers.Line::getOverlong)
+        .containsExactly(false, true);
   }
 
   @Test

@@ -30,7 +30,7 @@ class ImportTableTest {
 
   private static List<String> read(byte[] file, String... answers) {
     var questions = new Questions(TestAnswers.of(answers));
-    var table = ImportTable.read(file, List.of(NAME, PRICE), questions);
+    var table = ImportTable.read(file, List.of(NAME, PRICE), questions).settled();
     questions.requireAnswers();
     return table.lines().stream()
         .map(line -> line.number() + " " + table.text(line, NAME) + " " + table.text(line, PRICE))

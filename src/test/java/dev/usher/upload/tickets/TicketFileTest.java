@@ -57,7 +57,8 @@ class TicketFileTest {
     var job = UploadJob.newBuilder().setFile(ByteString.copyFrom(file)).setAttended(true);
     job.putAllAnswers(TestAnswers.of(answers)).getTicketsBuilder().addAllEvents(EVENTS);
     try {
-      return TicketFile.read(job.build()).getTickets();
+      var read = TicketFile.read(job.build());
+      return read.getTickets().toBuilder().addAllQuestions(read.getQuestionsList()).build();
     } catch (Questions.OpenException e) {
       return ReadSoldTicketsResponse.newBuilder().addAllQuestions(e.questions()).build();
     }
@@ -105,7 +106,7 @@ class TicketFileTest {
             "lear-1 [4, Yard, 8.00, q7r8s9, T3T3T, di@example.org, Di Roe, en, Yard]",
             "lear-2 [2, Stalls B 7, 24.50, k2v8w3, K7M3Q, ann@example.org, Ann Lee, de-informal,"
                 + " Reduced, 4f1c]",
-            "lear-2 [3, m4n5p6, true]");
+            "lear-2 [3, m4n5p6, cy@example.org, en, true]");
   }
 
   @Test
@@ -163,10 +164,10 @@ class TicketFileTest {
   }
 
   @Test
-  void onlyAMissingFieldIsAQuestionAndAnswersAboutColumnsStillCount() {
+  void anUnknownColumnIsNoQuestionAndAnswersAboutColumnsStillCount() {
     var file = "Event,Seat,Price,Tila,Viivakoodi,Myyty\nlear-1,A1,5,peruttu,770011,2029-12-01";
 
-    assertThat(read(file)).containsExactly("column.barcode=E|none");
+    assertThat(read(file)).containsExactly("lear-1 [2, A1, 5]");
     assertThat(read(file, "use.d=status", "use.e=barcode", "use.f=none"))
         .containsExactly("status.peruttu=take|skip");
   }

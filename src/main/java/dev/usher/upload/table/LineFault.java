@@ -1,20 +1,23 @@
-package dev.usher.grpc.imports;
+package dev.usher.upload.table;
 
 import static dev.usher.directory.AccountDirectoryLimits.MAX_NOTE_LENGTH;
 
 import dev.usher.api.imports.v1.LineProblem;
 import dev.usher.api.imports.v1.SoldTicket;
 import dev.usher.ticket.OldCode;
-import java.util.EnumSet;
-import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
- * What can be wrong with the line of a ticket or a customer. The names are the codes of the API.
+ * What can be wrong with the line of a ticket, a voucher or a customer. The names are the codes of
+ * the API.
  */
 public enum LineFault {
+  TOO_MANY_CELLS(
+      "the line has more cells than the header; put a text that has the separator into quotation"
+          + " marks"),
   SEAT_UNKNOWN("the plan has no such seat; write it as the plan does, or correct the plan"),
   SEAT_AMBIGUOUS("several seats have this name; add the section, the block or the seat's id"),
-  SEAT_RENAMED("the seat's id belongs to a seat with another name; the ticket gets that one"),
+
   SEAT_TAKEN("the seat is sold, reserved or held in Usher; give one of the two buyers another"),
   SEAT_TWICE("another line has the same seat"),
   AREA_FULL("the standing area has no free place left"),
@@ -34,14 +37,25 @@ public enum LineFault {
   CHANGED(
       "the ticket was imported with another seat or price; return it in Usher, then import it"
           + " again"),
+  NAME_MISSING("the line has neither a name nor an email address"),
+  ERASED("this person was erased in Usher; remove the line"),
+  CODE_LENGTH("a code needs 8 to 64 characters; a shorter one could be guessed"),
+  CODE_SPOILT("a spreadsheet has changed the code; use the export as it came"),
+  CODE_MASKED("the export hides a part of the code; ask the old system for the whole codes"),
+  CODE_TWICE("a line above has the same code"),
+  BALANCE_INVALID("the balance is no clear amount in this currency; write it like 45.50"),
+  EXPIRY_INVALID("this is no clear date; write it like 2030-12-31, or nothing for never"),
+
+  // From here on they are warnings, and the line is imported.
+  SEAT_RENAMED("the seat's id belongs to a seat with another name; the ticket gets that one"),
+  BALANCE_CHANGED("the voucher was imported with another balance, and stays as it is"),
   CANCELLED_SINCE(
       "the ticket is cancelled in the file, but was imported earlier and still admits; return it in"
           + " Usher"),
   CONTACT_INVALID(
       "the postal address or telephone number is too long or garbled, so both are left out"),
   EMAIL_INVALID("this is no email address, so this person gets no mail"),
-  NAME_MISSING("the line has neither a name nor an email address"),
-  ERASED("this person was erased in Usher; remove the line"),
+
   VALUE_INVALID("the value is invalid, garbled or too long, so it is left out"),
   VALUE_DAMAGED(
       "a spreadsheet seems to have dropped a zero, reformatted this number or made it a date"),
@@ -55,20 +69,8 @@ public enum LineFault {
       "somebody else has this name, email address or telephone number, and both are kept; merge"
           + " them if they are one person");
 
-  private static final Set<LineFault> WARNINGS =
-      EnumSet.of(
-          SEAT_RENAMED,
-          CANCELLED_SINCE,
-          CONTACT_INVALID,
-          EMAIL_INVALID,
-          VALUE_INVALID,
-          VALUE_DAMAGED,
-          VALUE_NOTED,
-          VALUE_DIFFERS,
-          NOTE_CUT,
-          NAME_ONLY,
-          SAME_PERSON,
-          SIMILAR_PERSON);
+  /** Such as ****9e2f, XXXX XXXX 4417 or …4417. */
+  private static final Pattern MASKED = Pattern.compile("[*•●#]{3}|…|\\.{3}|(?i:\\bx{4}\\b|x{6})");
 
   private static final int MAX_VALUE_LENGTH = 60;
 
@@ -78,7 +80,7 @@ public enum LineFault {
     this.description = description;
   }
 
-  LineProblem at(SoldTicket ticket, String value) {
+  public LineProblem at(SoldTicket ticket, String value) {
     return at(ticket.getLine(), value).build();
   }
 
@@ -88,7 +90,12 @@ public enum LineFault {
         .setCode(name())
         .setDescription(description)
         .setValue(shown(value))
-        .setWarning(WARNINGS.contains(this));
+        .setWarning(compareTo(SEAT_RENAMED) >= 0);
+  }
+
+  /** Whether an export has replaced a part of a code or barcode. */
+  public static boolean isMasked(String code) {
+    return MASKED.matcher(code).find();
   }
 
   /** As much of a value as a problem shows. */
