@@ -95,8 +95,7 @@ final class ReaderMain {
   }
 
   static UploadResult refusal(String problem) {
-    return UploadResult.newBuilder()
-        .addFaults(UploadResult.Fault.newBuilder().setProblem(problem))
-        .build();
+    var fault = UploadResult.Fault.newBuilder().setProblem(problem);
+    return UploadResult.newBuilder().addFaults(fault).build();
   }
 }

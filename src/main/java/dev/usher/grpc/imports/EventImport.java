@@ -4,6 +4,7 @@ import static dev.usher.environment.Waiting.await;
 
 import com.google.common.base.Suppliers;
 import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import dev.usher.api.imports.v1.ImportTicketsRequest;
 import dev.usher.api.imports.v1.ImportTicketsResponse;
@@ -12,7 +13,6 @@ import dev.usher.api.imports.v1.SoldTicket;
 import dev.usher.auth.link.LinkSigner;
 import dev.usher.auth.link.LinkSigners;
 import dev.usher.booking.ResourceIds;
-import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
@@ -32,8 +32,9 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -103,10 +104,11 @@ final class EventImport {
   }
 
   private static List<List<SoldLine>> asBookings(List<SoldLine> lines) {
-    return lines.stream()
-        .collect(Collectors.groupingBy(SoldLine::booking, LinkedHashMap::new, Collectors.toList()))
-        .values()
-        .stream()
+    var byBooking =
+        lines.stream()
+            .collect(
+                Collectors.groupingBy(SoldLine::booking, LinkedHashMap::new, Collectors.toList()));
+    return byBooking.values().stream()
         .flatMap(order -> Lists.partition(order, SeatLimits.MAX_SEATS_PER_BOOKING).stream())
         .toList();
   }
@@ -120,9 +122,8 @@ final class EventImport {
             .setSeriesId(dates.series().getSeriesId())
             .setMailsTickets(in.getSendMail());
     for (var lines : bookings) {
-      var id =
-          ResourceIds.counterBookingId(
-              call.userId(), eventId, call.requestId() + "/" + all.getBookingsCount());
+      var step = call.requestId() + "/" + all.getBookingsCount();
+      var id = ResourceIds.counterBookingId(call.userId(), eventId, step);
       all.addBookings(
           OldBooking.newBuilder()
               .setBookingId(id)
@@ -133,30 +134,22 @@ final class EventImport {
     }
     var command = SeatCommand.newBuilder().setImportBookings(all).build();
     if (command.getSerializedSize() > Proposal.MAX_COMMAND_BYTES) {
-      throw ApiErrors.invalidField(
-          ErrorReason.FIELD_INVALID,
-          "tickets",
-          "are too many for one step; import the event in two files");
+      throw ImportDates.invalid(
+          "tickets", "are too many for one step; import the event in two files");
     }
     return command;
   }
 
   /** A subscriber is the same user at each date, also if a later call books the last ones. */
   private String userId(String bookingId, SoldLine first) {
-    return dates.isSeries()
-        ? ResourceIds.recipientId(
-            // A guest of an import that was taken back cannot become a customer.
-            in.getParent() + (buyers.becomesCustomer(first) ? "/customers" : ""),
-            first.ticket().getKey(),
-            signer
-                .get()
-                .pseudonym(
-                    String.join(
-                        "\n",
-                        first.order(),
-                        first.buyer().getEmail(),
-                        first.buyer().getDisplayName())))
-        : ResourceIds.recipientId(call.userId(), bookingId, "import");
+    if (!dates.isSeries()) {
+      return ResourceIds.recipientId(call.userId(), bookingId, "import");
+    }
+    // A guest of an import that was taken back cannot become a customer.
+    var scope = in.getParent() + (buyers.becomesCustomer(first) ? "/customers" : "");
+    var buyer = first.buyer();
+    var person = String.join("\n", first.order(), buyer.getEmail(), buyer.getDisplayName());
+    return ResourceIds.recipientId(scope, first.ticket().getKey(), signer.get().pseudonym(person));
   }
 
   private List<Fate> preview(String eventId, SeatCommand command) {
@@ -204,17 +197,16 @@ final class EventImport {
     }
     // The barcode of a seat that was sold again is rightly valid.
     sold.forEach(line -> byKey.remove(line.ticket().getKey()));
-    for (var key :
-        call.read(eventId, view -> stillValid(eventId, view.imports(), byKey.keySet()))) {
-      var ticket = Objects.requireNonNull(byKey.get(key));
+    for (var ticket : call.read(eventId, view -> stillValid(eventId, view.imports(), byKey))) {
       problems.add(LineFault.CANCELLED_SINCE.at(ticket, ticket.getBarcode()));
     }
   }
 
-  private static Set<String> stillValid(String eventId, ImportView imports, Set<String> keys) {
-    return keys.stream()
-        .filter(key -> imports.find(eventId, key).filter(found -> !found.isReturned()).isPresent())
-        .collect(Collectors.toSet());
+  private static List<SoldTicket> stillValid(
+      String eventId, ImportView imports, Map<String, SoldTicket> byKey) {
+    Predicate<String> admits =
+        key -> imports.find(eventId, key).filter(it -> !it.isReturned()).isPresent();
+    return List.copyOf(Maps.filterKeys(byKey, admits::test).values());
   }
 
   private List<SoldLine> book(String eventId, List<List<SoldLine>> bookings) {
@@ -232,16 +224,14 @@ final class EventImport {
     var bySource = new IdentityHashMap<SoldTicket, SoldLine>();
     tickets.forEach(line -> bySource.put(line.source(), line));
     var lines = bySource.values();
+    long paid = tickets.stream().mapToLong(line -> line.ticket().getPriceMinor()).sum();
     problems.sort(Comparator.comparingInt(LineProblem::getLine));
     return response
         .setEvent(in.getParent())
         .setNewCount(lines.size())
         .setKnownCount(validCount - lines.size())
         .setBookingCount(byDate.stream().mapToInt(some -> asBookings(some).size()).sum())
-        .setPaid(
-            MoneyCodec.toProto(
-                tickets.stream().mapToLong(line -> line.ticket().getPriceMinor()).sum(),
-                dates.first().event().currency()))
+        .setPaid(MoneyCodec.toProto(paid, dates.currency()))
         .setNoBarcodeCount((int) lines.stream().filter(line -> !line.ticket().getCoded()).count())
         .setNoEmailCount(
             (int) lines.stream().filter(line -> line.buyer().getEmail().isEmpty()).count())

@@ -16,6 +16,7 @@ import dev.usher.seats.proto.SeriesPriceRecord;
 import dev.usher.seats.proto.SeriesRecord;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Where the lines of an import go: to one event, or to each date of a series. Finding them blocks.
@@ -65,18 +66,20 @@ record ImportDates(SeriesRecord series, List<OneDate> all, List<OneDate> booked)
   static ImportDates ofSeries(String name, String field, CallContext call) {
     var series = VisibleSeries.find(name, field, call);
     if (!series.getSameSeat() || Subscriptions.dateCount(series) != series.getEventIdsCount()) {
-      throw ApiErrors.invalidField(
-          ErrorReason.FIELD_INVALID,
+      throw invalid(
           field,
           "must have the same seat at all its dates; import the tickets of any other by event");
     }
     var all = series.getEventIdsList().stream().map(id -> find(id, call)).toList();
     var open = all.stream().filter(OneDate::isOpen).toList();
     if (open.isEmpty()) {
-      throw ApiErrors.invalidField(
-          ErrorReason.FIELD_INVALID, field, "has only dates that are cancelled or long past");
+      throw invalid(field, "has only dates that are cancelled or long past");
     }
     return new ImportDates(series, all, open);
+  }
+
+  static RuntimeException invalid(String field, String problem) {
+    return ApiErrors.invalidField(ErrorReason.FIELD_INVALID, field, problem);
   }
 
   private static OneDate find(String eventId, CallContext call) {
@@ -93,14 +96,13 @@ record ImportDates(SeriesRecord series, List<OneDate> all, List<OneDate> booked)
     return booked.getFirst();
   }
 
-  private Optional<Long> seriesPrice(OldTicketOrBuilder ticket) {
-    return Subscriptions.priceOf(series, first().category(ticket), ticket.getKind())
-        .map(SeriesPriceRecord::getPriceMinor);
-  }
-
-  /** What Usher would take for it. */
-  Optional<Long> listedPrice(OldTicketOrBuilder ticket) {
-    return isSeries() ? seriesPrice(ticket) : Optional.of(first().listedMinor(ticket));
+  /** What Usher would take for the ticket. */
+  OptionalLong listedPrice(OldTicketOrBuilder ticket) {
+    if (!isSeries()) {
+      return OptionalLong.of(first().listedMinor(ticket));
+    }
+    var price = Subscriptions.priceOf(series, first().category(ticket), ticket.getKind());
+    return price.stream().mapToLong(SeriesPriceRecord::getPriceMinor).findFirst();
   }
 
   String currency() {
@@ -113,9 +115,8 @@ record ImportDates(SeriesRecord series, List<OneDate> all, List<OneDate> booked)
       return line;
     }
     var ticket = line.ticket();
-    var shares =
-        Subscriptions.split(
-            ticket.getPriceMinor(), all.stream().map(each -> each.listedMinor(ticket)).toList());
+    var listed = all.stream().map(each -> each.listedMinor(ticket)).toList();
+    var shares = Subscriptions.split(ticket.getPriceMinor(), listed);
     long share = shares.get(series.getEventIdsList().indexOf(date.event().eventId()));
     return new SoldLine(
         line.source(), ticket.toBuilder().setPriceMinor(share).build(), line.order(), line.buyer());

@@ -17,7 +17,6 @@ import dev.usher.grpc.ledger.ScanPool;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.plan.SeatPlan;
-import dev.usher.seats.proto.PlanStandingArea;
 import dev.usher.upload.proto.KnownEvent;
 import dev.usher.upload.proto.UploadJob;
 import java.time.ZoneId;
@@ -54,10 +53,8 @@ public record ImportGrpcService(
       var known = known(dates.first().event(), dates.first().plan());
       if (dates.isSeries()) {
         known.setEventId(dates.series().getSeriesId());
-        known
-            .getLabelBuilder()
-            .setName(in.getSeries())
-            .setDisplayName(dates.series().getDisplayName());
+        var label = known.getLabelBuilder().setName(in.getSeries());
+        label.setDisplayName(dates.series().getDisplayName());
       }
       tickets.addEvents(known);
       targets.put(known.getLabel().getName(), dates);
@@ -101,30 +98,18 @@ public record ImportGrpcService(
   }
 
   private KnownEvent.Builder known(SeatGroupView.Event event, SeatPlan plan) {
-    var areas =
-        plan.definition().getStandingAreasList().stream()
-            .map(PlanStandingArea::getDisplayName)
-            .toList();
-    var known =
-        KnownEvent.newBuilder()
-            .setEventId(event.eventId())
-            .setLabel(LedgerMapper.event(event, clusterZone))
-            .addAllAreas(areas);
-    plan.rowsBySection()
-        .forEach(
-            (section, rows) -> {
-              if (!areas.contains(section) || rows.size() > 1) {
-                known.addSections(section);
-              }
-            });
-    return known;
+    var known = KnownEvent.newBuilder().setEventId(event.eventId());
+    plan.definition().getStandingAreasList().forEach(area -> known.addAreas(area.getDisplayName()));
+    for (var section : plan.rowsBySection().entrySet()) {
+      if (!known.getAreasList().contains(section.getKey()) || section.getValue().size() > 1) {
+        known.addSections(section.getKey());
+      }
+    }
+    return known.setLabel(LedgerMapper.event(event, clusterZone));
   }
 
   private ImportTicketsResponse importTickets(ImportTicketsRequest in, CallContext call) {
-    if (in.getTicketsCount() > MAX_TICKETS) {
-      call.fields()
-          .add("tickets", "has more than " + MAX_TICKETS, ViolationCode.TOO_MANY, MAX_TICKETS);
-    }
+    limitTickets(in, MAX_TICKETS, call);
     if (!in.getImportName().isEmpty()) {
       PastImports.check(in.getImportName(), "t", "import_name", call);
     }
@@ -137,13 +122,16 @@ public record ImportGrpcService(
         () -> new EventImport(ImportDates.ofEvent(eventId, call), in, signers, call).run());
   }
 
-  private ImportTicketsResponse importSubscribers(ImportTicketsRequest in, CallContext call) {
-    ApiErrors.requireSupported(ClusterFeature.ORDERS.isOn(call.seats().all()));
-    var dates = ImportDates.ofSeries(in.getParent(), "parent", call);
-    int limit = MAX_SERIES_TICKETS / dates.booked().size();
+  private static void limitTickets(ImportTicketsRequest in, int limit, CallContext call) {
     if (in.getTicketsCount() > limit) {
       call.fields().add("tickets", "has more than " + limit, ViolationCode.TOO_MANY, limit);
     }
+  }
+
+  private ImportTicketsResponse importSubscribers(ImportTicketsRequest in, CallContext call) {
+    ApiErrors.requireSupported(ClusterFeature.ORDERS.isOn(call.seats().all()));
+    var dates = ImportDates.ofSeries(in.getParent(), "parent", call);
+    limitTickets(in, MAX_SERIES_TICKETS / dates.booked().size(), call);
     call.check();
     return new EventImport(dates, in, signers, call).run();
   }

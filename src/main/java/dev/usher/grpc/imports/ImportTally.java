@@ -17,6 +17,7 @@ import dev.usher.upload.proto.TableSurvey;
 import dev.usher.upload.proto.UploadResult;
 import dev.usher.upload.table.ImportTable;
 import dev.usher.upload.table.Questions;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -46,22 +47,22 @@ public final class ImportTally {
   /** A column of the file, with what is known of each of its values. */
   private final class Column {
     final TableSurvey.Column source;
+    final String letter;
     final List<OptionalLong> amounts;
     final List<String> keys;
     final List<Boolean> leftOut;
 
     Column(TableSurvey.Column source) {
       this.source = source;
+      letter = source.getLetter();
       var values = source.getValuesList();
       boolean mayBeMoney = MONEY_FIELDS.contains(source.getField());
       amounts =
           values.stream().map(text -> mayBeMoney ? magnitude(text) : OptionalLong.empty()).toList();
       var prefix = "lines." + Names.key(source.getLetter());
       keys = values.stream().map(text -> Questions.key(prefix, text)).toList();
-      leftOut =
-          keys.stream()
-              .map(key -> questions.given(key).orElse("").equalsIgnoreCase(Questions.SKIP))
-              .toList();
+      var answers = keys.stream().map(key -> questions.given(key).orElse(""));
+      leftOut = answers.map(Questions.SKIP::equalsIgnoreCase).toList();
     }
 
     boolean isOfAmounts() {
@@ -77,6 +78,11 @@ public final class ImportTally {
 
     boolean leavesOut(int position) {
       return leftOut.get(source.getCells(position));
+    }
+
+    @Override
+    public String toString() {
+      return Characters.quote(name());
     }
 
     String name() {
@@ -108,22 +114,17 @@ public final class ImportTally {
     columns = survey.getColumnsList().stream().map(Column::new).toList();
     filters = columns.stream().filter(column -> column.leftOut.contains(true)).toList();
     var answer = questions.given(LESS).orElse(NONE);
-    less = withLetter(answer).or(() -> withHeading(answer)).filter(Column::isOfAmounts);
+    var headed = Names.matching(answer, columns, each -> each.source.getHeading()).stream();
+    less = withLetter(answer).or(headed::findFirst).filter(Column::isOfAmounts);
     if (less.isEmpty() && !answer.equalsIgnoreCase(NONE)) {
       var others = columns.stream().filter(Column::isOfAmounts).toList();
-      questions.leaveOpen(whichToTakeOff("Which column is taken off the " + field + "?", others));
+      askWhichToTakeOff("Which column is taken off the " + field + "?", others);
     }
     Stream.concat(filters.stream(), less.stream()).map(Column::name).forEach(unusedColumns::remove);
   }
 
   private Optional<Column> withLetter(String letter) {
-    return columns.stream()
-        .filter(each -> each.source.getLetter().equalsIgnoreCase(letter))
-        .findFirst();
-  }
-
-  private Optional<Column> withHeading(String text) {
-    return Names.matching(text, columns, each -> each.source.getHeading()).stream().findFirst();
+    return columns.stream().filter(each -> each.letter.equalsIgnoreCase(letter)).findFirst();
   }
 
   /** Empty unless the text is an amount of 0 or more in the currency. */
@@ -139,9 +140,7 @@ public final class ImportTally {
   }
 
   static String text(long minor, String currency) {
-    return MoneyDecimals.of(MoneyCodec.toProto(minor, currency))
-        .setScale(MoneyDecimals.digits(currency))
-        .toPlainString();
+    return BigDecimal.valueOf(minor, MoneyDecimals.digits(currency)).toPlainString();
   }
 
   /** An amount with its currency, or the text itself if it is none. */
@@ -163,10 +162,8 @@ public final class ImportTally {
   /** The fields of the columns that leave a line out; an unknown column has an empty one. */
   public List<String> leftOutBy(int line) {
     int position = position(line);
-    return filters.stream()
-        .filter(column -> column.leavesOut(position))
-        .map(column -> column.source.getField())
-        .toList();
+    var leaving = filters.stream().filter(column -> column.leavesOut(position));
+    return leaving.map(column -> column.source.getField()).toList();
   }
 
   /** A line's amount less the second column. Where that fails, it is no clear amount. */
@@ -219,7 +216,7 @@ public final class ImportTally {
             .setExpiredCount(count(taken) - count(counted))
             .setAmountKey("column." + field)
             .setAmountColumn(survey.getAmount())
-            .setLessColumn(less.map(column -> column.source.getLetter()).orElse(""))
+            .setLessColumn(less.map(column -> column.letter).orElse(""))
             .setCancelledCount(cancelledCount)
             .addAllUnsummedLines(unsummed.stream().limit(MAX_LINES_NAMED).toList())
             .addAllUnusedColumns(unusedColumns);
@@ -237,8 +234,8 @@ public final class ImportTally {
     // A report may list the vouchers that are spent.
     int withSpent = some.stream().mapToInt(entry -> Math.max(1, entry.count())).sum();
     try {
-      return (expected.getSum().isBlank()
-              || AmountReader.read(expected.getSum(), currency).equals(sum(some)))
+      var sum = expected.getSum();
+      return (sum.isBlank() || AmountReader.read(sum, currency).equals(sum(some)))
           && (!expected.hasCount()
               || List.of(count(some), withSpent).contains(expected.getCount()));
     } catch (InvalidTextException e) {
@@ -266,16 +263,13 @@ public final class ImportTally {
   private void describe(Column column, List<Entry> taken, ImportSums.Builder sums) {
     var source = column.source;
     long minor = taken.stream().mapToLong(column::minor).sum();
-    if (column.isOfAmounts() && (minor > 0 || source.getLetter().equals(survey.getAmount()))) {
-      sums.addAmountsBuilder()
-          .setColumn(source.getLetter())
-          .setHeading(source.getHeading())
-          .setSum(money(minor));
+    boolean isUsed = column.letter.equals(survey.getAmount());
+    if (column.isOfAmounts() && (minor > 0 || isUsed)) {
+      var amount = sums.addAmountsBuilder().setColumn(column.letter);
+      amount.setHeading(source.getHeading()).setSum(money(minor));
     }
-    boolean isMoney =
-        column.isOfAmounts()
-            && (source.getLetter().equals(survey.getAmount())
-                || source.getValuesList().stream().anyMatch(text -> !text.matches("\\d*")));
+    boolean isWhole = source.getValuesList().stream().allMatch(text -> text.matches("\\d*"));
+    boolean isMoney = column.isOfAmounts() && (isUsed || !isWhole);
     if (source.getValuesCount() > ImportTable.FEW_VALUES + 1
         || (isMoney && !filters.contains(column))) {
       return;
@@ -286,15 +280,13 @@ public final class ImportTally {
       byKey.computeIfAbsent(key, first -> new ArrayList<>()).add(entry);
     }
     if (byKey.size() > 1 || filters.contains(column)) {
-      var group =
-          sums.addGroupsBuilder().setColumn(source.getLetter()).setHeading(source.getHeading());
-      byKey.forEach(
-          (key, lines) -> {
-            var value =
-                group.addValuesBuilder().setKey(key).setCount(count(lines)).setSum(sum(lines));
-            value.setText(source.getValues(column.keys.indexOf(key)));
-            value.setLeftOut(column.leavesOut(lines.getFirst().position()));
-          });
+      var group = sums.addGroupsBuilder().setColumn(column.letter).setHeading(source.getHeading());
+      for (var each : byKey.entrySet()) {
+        var lines = each.getValue();
+        var value = group.addValuesBuilder().setKey(each.getKey()).setCount(count(lines));
+        value.setText(source.getValues(column.keys.indexOf(each.getKey()))).setSum(sum(lines));
+        value.setLeftOut(column.leavesOut(lines.getFirst().position()));
+      }
     }
   }
 
@@ -308,12 +300,9 @@ public final class ImportTally {
       if (!other.isOfAmounts() || taken.stream().allMatch(entry -> other.minor(entry) == 0)) {
         continue;
       }
-      var both =
-          "The columns %s and %s contradict each other."
-              .formatted(Characters.quote(own.name()), Characters.quote(other.name()));
-      if (other.source.getLetter().equals(survey.getSpent())) {
-        questions.leaveOpen(
-            whichToTakeOff(both + " Is the second taken off the first?", List.of(other)));
+      var both = "The columns %s and %s contradict each other.".formatted(own, other);
+      if (other.letter.equals(survey.getSpent())) {
+        askWhichToTakeOff(both + " Is the second taken off the first?", List.of(other));
         return;
       } else if (isRival(own, other, taken)) {
         var text = both + " Which has the " + field + "?";
@@ -334,14 +323,14 @@ public final class ImportTally {
         && taken.stream().anyMatch(entry -> other.minor(entry) != own.minor(entry));
   }
 
-  private static ImportQuestion.Builder whichToTakeOff(String text, List<Column> among) {
+  private void askWhichToTakeOff(String text, List<Column> among) {
     var question = Questions.of("LESS", LESS, text);
     among.forEach(column -> question.addChoices(choice(column)));
-    return question.addChoices(Questions.choice(NONE, ""));
+    questions.leaveOpen(question.addChoices(Questions.choice(NONE, "")));
   }
 
   private static ImportQuestion.Choice choice(Column column) {
-    return Questions.choice(column.source.getLetter(), column.source.getHeading());
+    return Questions.choice(column.letter, column.source.getHeading());
   }
 
   private Money money(long minor) {

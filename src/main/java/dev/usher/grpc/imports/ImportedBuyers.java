@@ -87,14 +87,11 @@ public final class ImportedBuyers {
   /** An import that was taken back has left its customer, who now gets the corrected address. */
   private static DirectoryCommand command(SaveCustomer customer, AccountDirectoryView view) {
     var command = customer.toBuilder();
-    view.user(customer.getUserId())
-        .ifPresentOrElse(
-            known ->
-                command
-                    .clearEmail()
-                    .clearLanguage()
-                    .setNote(known.account().getProfile().getNote()),
-            () -> command.setCreate(true));
+    var known = view.user(customer.getUserId());
+    command.setCreate(known.isEmpty());
+    known.ifPresent(
+        user ->
+            command.clearEmail().clearLanguage().setNote(user.account().getProfile().getNote()));
     return DirectoryCommand.newBuilder().setSaveCustomer(command).build();
   }
 }

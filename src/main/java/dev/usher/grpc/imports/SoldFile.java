@@ -7,8 +7,6 @@ import dev.usher.api.imports.v1.ReadSoldTicketsResponse;
 import dev.usher.api.imports.v1.SoldTicket;
 import dev.usher.api.table.v1.ImportMapping;
 import dev.usher.api.table.v1.ImportSums;
-import dev.usher.error.ErrorReason;
-import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ledger.ScanPool;
 import dev.usher.seats.SeatLimits;
@@ -16,8 +14,7 @@ import dev.usher.text.Characters;
 import dev.usher.upload.proto.UploadResult;
 import dev.usher.upload.table.Questions;
 import dev.usher.upload.table.TableMapping;
-import java.time.Instant;
-import java.time.ZoneId;
+import dev.usher.upload.tickets.EventMatcher;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -37,6 +34,7 @@ import java.util.stream.Stream;
 final class SoldFile {
   private static final int MAX_TICKETS = 100_000;
   private static final String LISTED = "listed";
+  private static final String[] SHOWN = {"event", "seat", "name", "address", "barcode", "price"};
 
   /** A line that one of these leaves out belongs elsewhere. Any other counts as cancelled. */
   private static final Set<String> OF_EVENTS = Set.of("event", "date", "time");
@@ -64,11 +62,8 @@ final class SoldFile {
     this.targets = targets;
     this.call = call;
     questions = new Questions(in.getAnswersMap());
-    var first =
-        file.getTickets().getEventsList().stream()
-            .map(this::datesOf)
-            .findFirst()
-            .orElse(targets.values().iterator().next());
+    var found = file.getTickets().getEventsList().stream().map(this::datesOf);
+    var first = found.findFirst().orElse(targets.values().iterator().next());
     tally = new ImportTally(file, questions, "price", first.currency());
     response = file.getTickets().toBuilder().clearEvents().putAllColumns(file.getColumnsMap());
   }
@@ -98,39 +93,20 @@ final class SoldFile {
 
   /** Has the first valid tickets of the file, whichever their events are. */
   private ImportMapping.Builder mapping() {
-    var mapping =
-        TableMapping.forStored(
-            file,
-            "event",
-            "seat",
-            "name",
-            in.getSeries().isEmpty() ? "kind" : "address",
-            "email",
-            "barcode",
-            "price");
+    var mapping = TableMapping.forStored(file, SHOWN);
     var first = new TreeMap<Integer, Stream<String>>();
     for (var event : response.getEventsList()) {
       var label = event.getEvent();
-      var start =
-          Instant.ofEpochSecond(label.getStartTime().getSeconds())
-              .atZone(ZoneId.of(label.getTimeZone()));
-      var title =
-          label.getDisplayName() + (in.getSeries().isEmpty() ? ", %tF %<tR".formatted(start) : "");
+      var title = in.getSeries().isEmpty() ? EventMatcher.title(label) : label.getDisplayName();
       var valid = event.getTicketsList().stream().filter(each -> !each.getCancelled()).toList();
       mapping.addShowsBuilder().setTitle(title).setCount(valid.size());
       for (var each : valid.stream().limit(TableMapping.SHOWN_LINES).toList()) {
+        var address = each.getPostalAddress() + "\n" + each.getEmail();
         var price = ImportTally.shown(each.getPrice(), datesOf(event).currency());
-        var detail = in.getSeries().isEmpty() ? each.getKind() : each.getPostalAddress();
         first.putIfAbsent(
             each.getLine(),
             Stream.of(
-                title,
-                each.getPlace(),
-                each.getDisplayName(),
-                detail,
-                each.getEmail(),
-                each.getBarcode(),
-                price));
+                title, each.getPlace(), each.getDisplayName(), address, each.getBarcode(), price));
       }
     }
     first.forEach((line, values) -> TableMapping.addLine(mapping, line, values));
@@ -142,14 +118,8 @@ final class SoldFile {
     Supplier<OldSeats> seats =
         () -> seatsByPlan.computeIfAbsent(plan.id(), id -> new OldSeats(plan.definition()));
     var reader = Suppliers.memoize(() -> new SoldLineReader(dates, seats.get(), problem -> {}));
-    var marked =
-        lines.stream()
-            .map(
-                line ->
-                    tally.leftOutBy(line.getLine()).isEmpty()
-                        ? line
-                        : line.toBuilder().setCancelled(true).build())
-            .toList();
+    var marked = new ArrayList<>(lines);
+    marked.replaceAll(line -> tally.leftOutBy(line.getLine()).isEmpty() ? line : cancelled(line));
     var refunded = RefundedSales.among(marked);
     var firsts = new HashMap<List<String>, SoldTicket>();
     var tickets = new ArrayList<SoldTicket>();
@@ -163,20 +133,23 @@ final class SoldFile {
       } else if (lines.get(i).getCancelled()
           || (leftOutBy.isEmpty() && refunded.refunds().contains(line))) {
         tally.addCancelled();
-        tickets.add(line.toBuilder().setCancelled(true).build());
+        tickets.add(cancelled(line));
       } else {
         var each = priced(line, places(line, seats), dates, reader);
-        if (Collections.disjoint(leftOutBy, OF_EVENTS)) {
-          tickets.addAll(
-              leftOutBy.isEmpty()
-                  ? each.stream().map(ticket -> withOwnBarcode(ticket, firsts)).toList()
-                  : List.of(line));
+        if (leftOutBy.isEmpty()) {
+          each.forEach(ticket -> tickets.add(withOwnBarcode(ticket, firsts)));
+        } else if (Collections.disjoint(leftOutBy, OF_EVENTS)) {
+          tickets.add(line);
         } else {
           response.setSkippedCount(response.getSkippedCount() + 1);
         }
       }
     }
     return tickets;
+  }
+
+  private static SoldTicket cancelled(SoldTicket line) {
+    return line.toBuilder().setCancelled(true).build();
   }
 
   /**
@@ -187,18 +160,16 @@ final class SoldFile {
    * @param firsts by barcode and purchase, the first ticket
    */
   private SoldTicket withOwnBarcode(SoldTicket ticket, Map<List<String>, SoldTicket> firsts) {
-    var purchase =
-        ticket.getOrder().isEmpty()
-            ? ticket.getEmail() + ticket.getDisplayName()
-            : ticket.getOrder();
-    var first = firsts.putIfAbsent(List.of(ticket.getBarcode(), purchase), ticket);
-    boolean isParty =
+    var buyer = ticket.getEmail() + ticket.getDisplayName();
+    var purchase = ticket.getOrder().isEmpty() ? buyer : ticket.getOrder();
+    var key = List.of(ticket.getBarcode(), purchase.isEmpty() ? "\n" + ticket.getLine() : purchase);
+    var first = firsts.putIfAbsent(key, ticket);
+    boolean isFurther =
         first != null
-            && (first.getLine() == ticket.getLine()
-                || (!purchase.isEmpty()
-                    && (in.getExpected().hasCount()
-                        || !first.getPlace().equals(ticket.getPlace()))));
-    return isParty ? ticket.toBuilder().clearBarcode().build() : ticket;
+            && (in.getExpected().hasCount()
+                || first.getLine() == ticket.getLine()
+                || !first.getPlace().equals(ticket.getPlace()));
+    return isFurther ? ticket.toBuilder().clearBarcode().build() : ticket;
   }
 
   /** A quantity must agree with the seats, or the line stays whole and is faulty. */
@@ -228,10 +199,8 @@ final class SoldFile {
     int count = places.size();
     ticketCount += count;
     if (ticketCount > MAX_TICKETS) {
-      throw ApiErrors.invalidField(
-          ErrorReason.FIELD_INVALID,
-          "file",
-          "has more than " + MAX_TICKETS + " seats; import it in parts");
+      throw ImportDates.invalid(
+          "file", "has more than " + MAX_TICKETS + " seats; import it in parts");
     }
     boolean hasPrices = !file.getSurvey().getAmount().isEmpty();
     var price =
@@ -260,31 +229,24 @@ final class SoldFile {
         }
       }
       sum =
-          sum.isPresent() && own.isPresent()
-              ? OptionalLong.of(sum.getAsLong() + own.getAsLong())
-              : OptionalLong.empty();
+          sum.isEmpty() || own.isEmpty()
+              ? OptionalLong.empty()
+              : OptionalLong.of(sum.getAsLong() + own.getAsLong());
       tickets.add(ticket.build());
     }
+
     tally.add(line.getLine(), count, sum, false);
     return tickets;
   }
 
   /** For a file without prices. Empty for those of the event or series. */
   private String chosenPrice(ImportDates dates) {
-    var question =
-        Questions.of(
-                "NO_PRICE",
-                "price",
-                "The file has no price. Take the event's listed prices, or one amount for each"
-                    + " ticket?",
-                LISTED,
-                "0")
-            .setTakesText(true);
+    var text = "The file has no price. Take the listed prices, or one amount for each ticket?";
     var answer = questions.given("price").orElse(dates.isSeries() ? LISTED : "");
     if (answer.equalsIgnoreCase(LISTED)) {
       return "";
     } else if (ImportTally.minor(answer, dates.currency()).isEmpty()) {
-      questions.leaveOpen(question);
+      questions.leaveOpen(Questions.of("NO_PRICE", "price", text, LISTED, "0").setTakesText(true));
       return "0";
     }
     return answer;
@@ -292,14 +254,7 @@ final class SoldFile {
 
   private boolean isPriceOfLine(SoldTicket line) {
     var text = "The line has several seats. Is %s the price of the line, or of each seat?";
-    var question =
-        Questions.of(
-            "PRICE_OF",
-            "price-of",
-            text.formatted(Characters.quote(line.getPrice())),
-            "line",
-            "seat");
-    question.addLines(line.getLine()).setSubject(line.getPrice());
-    return questions.ask(question).orElse("").equals("line");
+    var question = Questions.about(line.getPrice(), "PRICE_OF", "price-of", text, "line", "seat");
+    return questions.ask(question.addLines(line.getLine())).orElse("").equals("line");
   }
 }

@@ -1,15 +1,15 @@
 package dev.usher.grpc.imports;
 
+import static dev.usher.directory.AccountDirectoryLimits.MAX_TELEPHONE_LENGTH;
+
 import dev.usher.api.imports.v1.LineProblem;
 import dev.usher.api.imports.v1.SoldTicket;
-import dev.usher.directory.AccountDirectoryLimits;
 import dev.usher.directory.proto.SaveCustomer;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.Violations;
 import dev.usher.grpc.account.BuyerRpcHandler;
 import dev.usher.grpc.ledger.ReceiptBuyers;
-import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.price.TicketPrice;
 import dev.usher.seats.proto.OldTicket;
@@ -41,18 +41,16 @@ final class SoldLineReader {
   private static final class FaultException extends Exception {
     private static final long serialVersionUID = 1;
 
-    private final LineFault fault;
-    private final String value;
+    private final transient LineProblem.Builder problem;
 
     FaultException(LineFault fault, String value) {
       super(null, null, false, false);
-      this.fault = fault;
-      this.value = value;
+      problem = fault.at(0, value);
     }
   }
 
   private final ImportDates dates;
-  private final SeatGroupView.Event event;
+
   private final Consumer<LineProblem> problems;
   private final OldSeats seats;
   private final Map<String, String> kinds = new HashMap<>();
@@ -60,11 +58,11 @@ final class SoldLineReader {
 
   SoldLineReader(ImportDates dates, OldSeats seats, Consumer<LineProblem> problems) {
     this.dates = dates;
-    this.event = dates.first().event();
+
     this.problems = problems;
     this.seats = seats;
     kinds.put(TicketPrice.FULL, "");
-    for (var kind : event.priceList().getKindsList()) {
+    for (var kind : dates.first().event().priceList().getKindsList()) {
       kinds.put(Names.key(kind.getDisplayName()), kind.getKindId());
       kinds.put(kind.getKindId(), kind.getKindId());
     }
@@ -73,7 +71,7 @@ final class SoldLineReader {
   /** The price of the event or series for the line's place and kind, if it has one. */
   OptionalLong listedMinor(SoldTicket in) {
     try {
-      return dates.listedPrice(ticket(in)).map(OptionalLong::of).orElse(OptionalLong.empty());
+      return dates.listedPrice(ticket(in));
     } catch (FaultException e) {
       return OptionalLong.empty();
     }
@@ -93,12 +91,11 @@ final class SoldLineReader {
       var buyer = buyer(in);
       var barcode = Characters.trim(in.getBarcode());
       var owner = order.isEmpty() ? buyer.getEmail() + " " + buyer.getDisplayName() : order;
-      ticket
-          .setCoded(!barcode.isEmpty())
-          .setKey(barcode.isEmpty() ? nextKey(owner, ticket.getPlaceId()) : digest(barcode));
+      var key = barcode.isEmpty() ? nextKey(owner, ticket.getPlaceId()) : digest(barcode);
+      ticket.setCoded(!barcode.isEmpty()).setKey(key);
       return Optional.of(new SoldLine(in, ticket.build(), order, buyer));
     } catch (FaultException e) {
-      problems.accept(e.fault.at(in, e.value));
+      problems.accept(e.problem.setLine(in.getLine()).build());
       return Optional.empty();
     }
   }
@@ -142,14 +139,12 @@ final class SoldLineReader {
   private long price(SoldTicket in, OldTicket.Builder ticket) throws FaultException {
     var text = in.getPrice();
     if (text.isEmpty() && dates.isSeries()) {
+      var wanted = (in.getPlace() + " " + in.getKind()).strip();
       return dates
           .listedPrice(ticket)
-          .orElseThrow(
-              () ->
-                  new FaultException(
-                      LineFault.PRICE_MISSING, (in.getPlace() + " " + in.getKind()).strip()));
+          .orElseThrow(() -> new FaultException(LineFault.PRICE_MISSING, wanted));
     }
-    return ImportTally.minor(text, event.currency())
+    return ImportTally.minor(text, dates.currency())
         .orElseThrow(() -> new FaultException(LineFault.PRICE_INVALID, text));
   }
 
@@ -172,10 +167,8 @@ final class SoldLineReader {
 
   /** A wrong address keeps nobody from the seat that they have paid for. */
   private SaveCustomer buyer(SoldTicket in) throws FaultException {
-    var buyer =
-        SaveCustomer.newBuilder()
-            .setDisplayName(text(in.getDisplayName()))
-            .setLanguage(BuyerRpcHandler.language(in.getLanguage(), new Violations()));
+    var buyer = SaveCustomer.newBuilder().setDisplayName(text(in.getDisplayName()));
+    buyer.setLanguage(BuyerRpcHandler.language(in.getLanguage(), new Violations()));
     try {
       buyer.setEmail(
           Characters.trim(in.getEmail()).isEmpty() ? "" : EmailAddresses.read(in.getEmail()));
@@ -191,9 +184,7 @@ final class SoldLineReader {
   private void addProfile(SoldTicket in, SaveCustomer.Builder buyer) {
     var fields = new Violations();
     var address = ReceiptBuyers.address("address", in.getPostalAddress(), fields);
-    var telephone =
-        fields.optionalName(
-            "telephone", in.getTelephone(), AccountDirectoryLimits.MAX_TELEPHONE_LENGTH);
+    var telephone = fields.optionalName("telephone", in.getTelephone(), MAX_TELEPHONE_LENGTH);
     try {
       fields.check();
       buyer.setPostalAddress(address).setTelephone(telephone);
@@ -202,9 +193,8 @@ final class SoldLineReader {
         buyer.clearTelephone().setNote(telephone);
       }
     } catch (ApiErrors.CallException e) {
-      problems.accept(
-          LineFault.CONTACT_INVALID.at(
-              in, (in.getPostalAddress() + " " + in.getTelephone()).strip()));
+      var both = (in.getPostalAddress() + " " + in.getTelephone()).strip();
+      problems.accept(LineFault.CONTACT_INVALID.at(in, both));
     }
   }
 }

@@ -20,6 +20,7 @@ import dev.usher.upload.table.ImportTable;
 import dev.usher.upload.table.LineFault;
 import dev.usher.upload.table.Questions;
 import dev.usher.upload.table.TableColumn;
+import dev.usher.upload.table.TableHeader;
 import dev.usher.upload.table.TableLine;
 import dev.usher.upload.table.TableMapping;
 import dev.usher.upload.table.TableSheet;
@@ -28,6 +29,7 @@ import java.time.ZoneId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 
@@ -60,8 +62,6 @@ public final class CodeFile {
   private static final Pattern SPOILT =
       Pattern.compile("\\d([.,]\\d+)?[Ee]\\+\\d+|#(N/A|NV|[A-Z/0]+[!?]|#+)");
 
-  private static final int EXACT_DIGITS = 15;
-
   private final ImportTable table;
   private final Questions questions;
   private final UploadJob job;
@@ -75,8 +75,8 @@ public final class CodeFile {
 
   /** Returns and throws as {@link TableMapping#read} does, also at the first faulty line. */
   public static UploadResult read(UploadJob job) {
-    return TableMapping.read(
-        job, COLUMNS, List.of(LIMIT, USES, EXPIRY), table -> new CodeFile(job, table).read());
+    var wanted = List.of(LIMIT, USES, EXPIRY);
+    return TableMapping.read(job, COLUMNS, wanted, table -> new CodeFile(job, table).read());
   }
 
   private UploadResult.Builder read() {
@@ -120,12 +120,8 @@ public final class CodeFile {
 
   /** Such a column may give the codes different terms, unless it has their owners' addresses. */
   private boolean varies(int index) {
-    return table.lines().stream()
-            .map(line -> line.text(index))
-            .filter(text -> !text.contains("@"))
-            .distinct()
-            .count()
-        > 1;
+    var texts = table.lines().stream().map(line -> line.text(index));
+    return texts.filter(text -> !text.contains("@")).distinct().count() > 1;
   }
 
   static boolean isTaken(
@@ -133,15 +129,14 @@ public final class CodeFile {
       TableLine line,
       TableColumn status,
       BiPredicate<Integer, String> isInDoubt) {
-    var questions = table.questions();
     boolean isTaken = true;
     for (int index : table.indexes(status)) {
       var text = line.text(index).replaceFirst("^\\d{1,4}[-./]\\d{1,2}[-./]\\d.*", "date");
       var key = table.valueKey(index, text);
       var words = "Take the codes with %s?";
       var question = Questions.about(line.text(index), "CODE_STATUS", key, words, TAKE, SKIP);
-      if (isInDoubt.test(index, line.text(index)) || questions.given(key).isPresent()) {
-        isTaken &= questions.ask(table.at(line, index, question)).orElse(SKIP).equals(TAKE);
+      if (isInDoubt.test(index, line.text(index)) || table.questions().given(key).isPresent()) {
+        isTaken &= table.takes(line, index, question);
       }
     }
     return isTaken;
@@ -151,21 +146,21 @@ public final class CodeFile {
     return Characters.singleSpaced(cell.text()).replaceFirst("^=\"(.*)\"$", "$1");
   }
 
-  static boolean isSpoilt(TableLine.Cell cell) {
-    return SPOILT.matcher(textOf(cell)).matches()
-        || cell.type() == TableLine.Type.DATE
-        || (cell.type() == TableLine.Type.NUMBER && cell.text().length() > EXACT_DIGITS);
+  /** What a spreadsheet or the export has done to a code. */
+  static Optional<LineFault> damageOf(TableLine.Cell cell) {
+    if (cell.type() == TableLine.Type.DATE
+        || cell.isRounded()
+        || SPOILT.matcher(textOf(cell)).matches()) {
+      return Optional.of(LineFault.CODE_SPOILT);
+    }
+    return Optional.of(LineFault.CODE_MASKED).filter(fault -> LineFault.isMasked(cell.text()));
   }
 
   private List<String> spellings(TableLine line, int index) {
     var text = textOf(line.cell(index));
-    if (isSpoilt(line.cell(index))) {
-      throw fault(
-          line,
-          "a spreadsheet has turned a code into %s; format the column as text, and enter it again"
-              .formatted(Characters.quote(text)));
-    } else if (LineFault.isMasked(text)) {
-      throw fault(line, "the export hides a part of the code " + Characters.quote(text));
+    var damage = damageOf(line.cell(index));
+    if (damage.isPresent()) {
+      throw fault(line, text, damage.get());
     }
     var parts = List.of(text.split("[ ,;|]+"));
     if (parts.size() == 1) {
@@ -186,7 +181,7 @@ public final class CodeFile {
     }
     var key = Questions.key("word", text);
     var question = Questions.about(text, "CODE_WORD", key, "Is %s a code?", TAKE, SKIP);
-    return questions.ask(table.at(line, index, question)).orElse(SKIP).equals(SKIP);
+    return !table.takes(line, index, question);
   }
 
   private void add(TableLine line, String text) {
@@ -200,26 +195,17 @@ public final class CodeFile {
     if (key.length() < PromoCodeKeys.MIN_LENGTH
         || key.length() > PromoCodeRules.MAX_KEY_LENGTH
         || spelling.length() > PromoCodeRules.MAX_SPELLING_LENGTH) {
-      throw fault(
-          line,
-          "%s must have %d to %d characters"
-              .formatted(
-                  Characters.quote(spelling),
-                  PromoCodeKeys.MIN_LENGTH,
-                  PromoCodeRules.MAX_SPELLING_LENGTH));
+      var range = PromoCodeKeys.MIN_LENGTH + " to " + PromoCodeRules.MAX_SPELLING_LENGTH;
+      throw fault(line, Characters.quote(spelling) + " must have " + range + " characters");
     }
     var code = withEnd(line).setTicketLimit(limit(line)).setUsedCount(number(line, USES, 0));
     var first = byKey.computeIfAbsent(key, absent -> code.setCode(spelling).build());
     if (!code.setCode(first.getCode()).build().equals(first)) {
-      throw fault(
-          line,
-          Characters.quote(spelling) + " is listed above with another limit or end; remove one");
+      throw fault(line, Characters.quote(spelling) + " is listed above with another limit or end");
     }
-    if (byKey.size() > PromoCodeTable.MAX_CODES_PER_EVENT) {
-      throw new InvalidTextException(
-          "has more than the "
-              + PromoCodeTable.MAX_CODES_PER_EVENT
-              + " codes that an event can have");
+    int most = PromoCodeTable.MAX_CODES_PER_EVENT;
+    if (byKey.size() > most) {
+      throw new InvalidTextException("has more than the " + most + " codes that an event can have");
     }
   }
 
@@ -229,24 +215,18 @@ public final class CodeFile {
     var text = table.text(line, EXPIRY);
     var code = Code.newBuilder();
     try {
-      if (isStrict
-          || questions.given("dates").isPresent()
-          || !ImportTable.TWO_MEANINGS.matcher(text).find()) {
+      if (isStrict || !table.hasTwoMeanings(text)) {
         long endMs = VoucherFile.endMs(table, line, ZoneId.of(job.getCodes().getTimeZone()), false);
         return endMs == 0 ? code : code.setEndTime(Timestamps.fromMillis(endMs));
       }
     } catch (InvalidTextException e) {
       if (isStrict) {
-        throw fault(
-            line, "the end is no clear date; write it like 2030-12-31, or nothing for never");
+        throw fault(line, text, LineFault.EXPIRY_INVALID);
       }
     }
-    var words =
-        "An end such as %s was not read. Write it like 2030-12-31, or answer dates=day or"
-            + " dates=month.";
-    questions.passOver(
-        table.at(line, EXPIRY, Questions.about(text, "UNCLEAR_END", "column.expiry", words)),
-        "none");
+    var words = "An end such as %s was not read. Write it like 2030-12-31.";
+    var question = Questions.about(text, "UNCLEAR_END", "column.expiry", words);
+    questions.passOver(table.at(line, EXPIRY, question), TableHeader.NONE);
     return code;
   }
 
@@ -270,6 +250,10 @@ public final class CodeFile {
       throw fault(line, words.formatted(column.key(), least, Characters.quote(text)));
     }
     return Integer.parseInt(digits);
+  }
+
+  private static InvalidTextException fault(TableLine line, String cell, LineFault fault) {
+    return fault(line, fault.description() + ": " + Characters.quote(cell));
   }
 
   private static InvalidTextException fault(TableLine line, String problem) {

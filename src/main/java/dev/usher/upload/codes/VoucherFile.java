@@ -29,6 +29,9 @@ public final class VoucherFile {
 
   private static final int MAX_CODE_LENGTH = 64;
 
+  /** A code that is formatted as an amount, or has a broken character. */
+  private static final String SPOILT = "\\d{1,3}([.,'’]\\d{3})+([.,]00?)?|\\d+[.,]00?|.*\uFFFD.*";
+
   private static final TableColumn CODE =
       required(
           "code",
@@ -107,11 +110,9 @@ public final class VoucherFile {
       return voucher.setSkipped(true);
     }
     voucher.setBalance(balance(line));
-    if (CodeFile.isSpoilt(table.cell(line, CODE))
-        || code.matches("\\d{1,3}([.,'’]\\d{3})+([.,]00?)?|\\d+[.,]00?|.*\uFFFD.*")) {
-      return voucher.setProblem(LineFault.CODE_SPOILT.at(line.number(), code));
-    } else if (LineFault.isMasked(code)) {
-      return voucher.setProblem(LineFault.CODE_MASKED.at(line.number(), code));
+    var damage = CodeFile.damageOf(table.cell(line, CODE));
+    if (damage.isPresent() || code.matches(SPOILT)) {
+      return voucher.setProblem(damage.orElse(LineFault.CODE_SPOILT).at(line.number(), code));
     } else if (PromoCodeKeys.loose(PromoCodeKeys.of(code)).length() < MIN_CODE_LENGTH
         || code.length() > MAX_CODE_LENGTH) {
       return voucher.setProblem(LineFault.CODE_LENGTH.at(line.number(), code));

@@ -123,18 +123,14 @@ public final class CustomerList {
       table.askForColumn(NAME, table.unused(), true);
     }
     var overlong = table.overlong();
-    table
-        .lines()
-        .forEach(line -> result.addLines(list.read(line).setOverlong(overlong.test(line))));
+    table.lines().forEach(row -> result.addLines(list.read(row).setOverlong(overlong.test(row))));
     return UploadResult.newBuilder().setCustomers(result);
   }
 
   /** A number counts also if it is saved in the note. */
   private boolean isMark(int index) {
     var heading = WordList.plain(NEXT_WORD.matcher(table.heading(index)).replaceAll(" "));
-    boolean isRead =
-        FIELDS.stream()
-            .anyMatch(field -> !field.equals(NOTE) && table.indexes(field).contains(index));
+    boolean isRead = table.fieldAt(index).filter(field -> !field.equals(NOTE)).isPresent();
     var lastWord = heading.substring(heading.lastIndexOf(' ') + 1);
     return TITLE.is(heading) || (!isRead && (MARK.is(lastWord) || lastWord.endsWith("#")));
   }
@@ -176,20 +172,15 @@ public final class CustomerList {
       read.addNotedCells(emails[1]);
       notes = (notes + "\n" + emails[1]).strip();
     }
-    read.setContact(contact.setNote(notes))
-        .setMark(
-            marks.stream()
-                .map(index -> WordList.plain(cleaned(line.text(index))))
-                .collect(Collectors.joining(" "))
-                .strip());
-    damage.forEach(
-        (index, form) -> {
-          boolean isForeignPostcode =
-              !table.text(line, COUNTRY).isEmpty() && line.text(index).matches("\\d{4}");
-          if (form.matcher(line.text(index)).matches() && !isForeignPostcode) {
-            read.addDamagedCells(line.text(index));
-          }
-        });
+    var mark = marks.stream().map(index -> WordList.plain(cleaned(line.text(index))));
+    read.setContact(contact.setNote(notes)).setMark(String.join(" ", mark.toList()).strip());
+    for (var each : damage.entrySet()) {
+      var cell = line.text(each.getKey());
+      boolean isForeignPostcode = !table.text(line, COUNTRY).isEmpty() && cell.matches("\\d{4}");
+      if (each.getValue().matcher(cell).matches() && !isForeignPostcode) {
+        read.addDamagedCells(cell);
+      }
+    }
     return read;
   }
 

@@ -148,8 +148,6 @@ final class PlanReport {
 
   /** The first few, and how many more there are. */
   static String some(List<String> items, int limit) {
-    return items.size() <= limit
-        ? String.join(", ", items)
-        : String.join(", ", items.subList(0, limit)) + " and " + (items.size() - limit) + " more";
+    return Questions.some(items.stream().limit(limit).toList(), items.size());
   }
 }

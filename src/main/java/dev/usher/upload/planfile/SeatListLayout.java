@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
  * SectionOrder}, or side by side if they are called left and right; rows centred, the first one in
  * front.
  */
-final class SeatListLayout {
+record SeatListLayout(PlanReport report) {
   private static final String LISTED = "listed";
   private static final double ROW_DISTANCE = 30;
   private static final double AISLE = 3 * PlanDraft.SEAT_DISTANCE;
@@ -30,12 +30,6 @@ final class SeatListLayout {
       new WordList("centre, center, middle, mitte, milieu, centro, central*, midden");
   private static final WordList RIGHT =
       new WordList("right, rechts, droit*, derech*, destr*, direit*");
-
-  private final PlanReport report;
-
-  SeatListLayout(PlanReport report) {
-    this.report = report;
-  }
 
   /**
    * @param hasStage an option says where the stage is, as seen from the list's order

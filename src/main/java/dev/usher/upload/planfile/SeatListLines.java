@@ -21,7 +21,6 @@ import dev.usher.upload.planfile.SeatListReader.Listed;
 import dev.usher.upload.table.ImportTable;
 import dev.usher.upload.table.Questions;
 import dev.usher.upload.table.TableColumn;
-import dev.usher.upload.table.TableHeader;
 import dev.usher.upload.table.TableLine;
 import dev.usher.upload.table.WordList;
 import java.util.ArrayList;
@@ -79,7 +78,7 @@ final class SeatListLines {
 
   void readInto(List<Listed> listed, boolean isAccessOverruled) {
     // "Rang" is a row in French, and beside "Reihe" a tier in German.
-    if (!table.has(SECTION) && report.questions.given(TableHeader.columnKey(SECTION)).isEmpty()) {
+    if (table.lacks(SECTION)) {
       table.unused().stream()
           .filter(index -> table.heading(index).equalsIgnoreCase("rang"))
           .findFirst()

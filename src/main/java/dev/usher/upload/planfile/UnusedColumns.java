@@ -18,8 +18,10 @@ import java.util.List;
 /**
  * Asks about each column that no field reads, unless its values show that it cannot change the
  * plan: they are all the same, follow from the category or section, or are ids of single seats.
+ *
+ * @param lines those with seats
  */
-final class UnusedColumns {
+record UnusedColumns(ImportTable table, List<TableLine> lines) {
   static final WordList ENTRANCE =
       new WordList(
           "door, entrance, entry, gate, portal, *eingang, einlass, aufgang, tür, porte, entrée,"
@@ -33,17 +35,6 @@ final class UnusedColumns {
 
   /** A column of states or categories has no more values than this. */
   private static final int FEW_VALUES = 12;
-
-  private final ImportTable table;
-  private final List<TableLine> lines;
-
-  /**
-   * @param lines those with seats
-   */
-  UnusedColumns(ImportTable table, List<TableLine> lines) {
-    this.table = table;
-    this.lines = lines;
-  }
 
   void askAbout(int index) {
     var values = lines.stream().map(line -> line.text(index)).distinct().toList();

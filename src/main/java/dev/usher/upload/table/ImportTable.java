@@ -16,8 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -47,8 +49,7 @@ public final class ImportTable {
 
   private static final int SAMPLE_VALUES = 200;
 
-  /** A date whose first number may be the day or the month. */
-  public static final Pattern TWO_MEANINGS =
+  private static final Pattern TWO_MEANINGS =
       Pattern.compile("(?<![\\d/-])(0?[1-9]|1[0-2])[/-](0?[1-9]|1[0-2])[/-](\\d{4}|\\d{2})\\b");
 
   private final TableSheet sheet;
@@ -61,9 +62,8 @@ public final class ImportTable {
 
   /** Reads the one sheet of a file that has the columns. Call {@link #settled} next. */
   public static ImportTable read(byte[] file, List<TableColumn> columns, Questions questions) {
-    var sheets =
-        TableFiles.sheets(
-            file, line -> new TableHeader(line, columns, questions).known(), questions);
+    ToIntFunction<TableLine> known = line -> new TableHeader(line, columns, questions).known();
+    var sheets = TableFiles.sheets(file, known, questions);
     BiPredicate<TableSheet, Predicate<TableColumn>> has =
         (sheet, wanted) ->
             TableHeader.find(sheet, columns, questions, top -> top.hasAll(wanted)).isPresent();
@@ -98,22 +98,14 @@ public final class ImportTable {
   /** The line with most known headings, or else the first that is too wide for a title. */
   public static TableHeader likelyHeader(
       TableSheet sheet, List<TableColumn> columns, Questions questions) {
-    var widths =
-        sheet.lines().stream()
-            .limit(TableHeader.MAX_TITLE_LINES)
-            .map(line -> line.filled().size())
-            .sorted()
-            .toList();
+    var upper = sheet.lines().stream().limit(TableHeader.MAX_TITLE_LINES);
+    var widths = upper.map(line -> line.filled().size()).sorted().toList();
     int usual = widths.get(widths.size() / 2);
-    var first =
-        sheet.lines().stream()
-            .filter(line -> line.filled().size() * 2 > usual)
-            .findFirst()
-            .orElseThrow();
+    Predicate<TableLine> isWide = line -> line.filled().size() * 2 > usual;
+    var first = sheet.lines().stream().filter(isWide).findFirst().orElseThrow();
     // A short line with one known word is a title.
     Predicate<TableHeader> isLikely =
-        header ->
-            header.isLikely() && (header.known() > 1 || header.line().filled().size() * 2 > usual);
+        header -> header.isLikely() && (header.known() > 1 || isWide.test(header.line()));
     return TableHeader.find(sheet, columns, questions, isLikely)
         .orElseGet(() -> new TableHeader(first, columns, questions));
   }
@@ -128,11 +120,10 @@ public final class ImportTable {
     hasHeadings = header.isLikely() || startsWithHeadings();
     if (hasHeadings) {
       // A report repeats its header on each page, and a heading may be merged over two lines.
+      lines.removeIf(line -> line.hasTextsOf(top));
       lines.removeIf(
           line ->
-              line.hasTextsOf(top)
-                  || (line.number() == top.number() + 1
-                      && line.cells().stream().anyMatch(Cell::isMerged)));
+              line.number() == top.number() + 1 && line.cells().stream().anyMatch(Cell::isMerged));
     }
     this.header =
         hasHeadings
@@ -257,11 +248,11 @@ public final class ImportTable {
     // Where the last column may be empty, a further empty cell is the only sign.
     boolean mayEndEmpty = lines.stream().anyMatch(line -> line.width() < headed);
     var counts = lines.stream().map(line -> Math.max(headed, line.cellCount)).sorted().toList();
+    int usual = mayEndEmpty ? counts.get((counts.size() - 1) / 2) : Integer.MAX_VALUE;
     return line ->
-        beyond.stream().anyMatch(index -> !line.text(index).isEmpty())
-            || (mayEndEmpty
-                && line.width() <= headed
-                && line.cellCount > counts.get((counts.size() - 1) / 2));
+        line.width() <= headed
+            ? line.cellCount > usual
+            : beyond.stream().anyMatch(index -> !line.text(index).isEmpty());
   }
 
   /** Unless an answer or a value confirms the field's column, takes an unused one with a value. */
@@ -306,8 +297,7 @@ public final class ImportTable {
     lines.forEach(line -> survey.addLines(line.number()));
     var open = unused();
     for (int index : filledColumns()) {
-      var field =
-          indexes.keySet().stream().filter(each -> indexes(each).contains(index)).findFirst();
+      var field = fieldAt(index);
       if (field.filter(naming::contains).isEmpty()) {
         var column = survey.addColumnsBuilder().setLetter(TableSheet.columnName(index));
         column.setHeading(Questions.shown(heading(index))).setOpen(open.contains(index));
@@ -338,10 +328,14 @@ public final class ImportTable {
   public ImportQuestion.Builder whichField(
       int index, String words, String values, List<TableColumn> fields) {
     var keys = Stream.concat(fields.stream().map(TableColumn::key), Stream.of(TableHeader.NONE));
-    return in(
-        index,
-        Questions.about(
-            values, "COLUMN_USE", TableHeader.useKey(index), words, keys.toArray(String[]::new)));
+    var question = Questions.about(values, "COLUMN_USE", TableHeader.useKey(index), words);
+    keys.forEach(key -> question.addChoices(Questions.choice(key, "")));
+    return in(index, question);
+  }
+
+  /** Whether a date's first number may be the day or the month, and no answer says which. */
+  public boolean hasTwoMeanings(String when) {
+    return questions.given("dates").isEmpty() && TWO_MEANINGS.matcher(when).find();
   }
 
   /** Asks what a date such as 01/02/2030 means, and gives it one meaning. */
@@ -366,6 +360,11 @@ public final class ImportTable {
     return texts.distinct().limit(SAMPLE_VALUES);
   }
 
+  /** Asks about a cell, and returns whether the answer is to take its line. */
+  public boolean takes(TableLine line, int index, ImportQuestion.Builder question) {
+    return questions.ask(at(line, index, question)).equals(Optional.of(TAKE));
+  }
+
   /** Gives a question the place of a cell, and its text as the subject. */
   public ImportQuestion.Builder at(
       TableLine line, TableColumn column, ImportQuestion.Builder question) {
@@ -384,10 +383,8 @@ public final class ImportTable {
   }
 
   private ImportQuestion.Builder in(int index, ImportQuestion.Builder question) {
-    return question
-        .setSheet(sheet.name())
-        .setColumn(TableSheet.columnName(index))
-        .setHeading(Questions.shown(heading(index)));
+    question.setSheet(sheet.name()).setColumn(TableSheet.columnName(index));
+    return question.setHeading(Questions.shown(heading(index)));
   }
 
   /**
@@ -434,8 +431,9 @@ public final class ImportTable {
     return column.isRepeatable() ? header.candidates(column) : List.of(index(column));
   }
 
-  private boolean isUsed(int index) {
-    return indexes.keySet().stream().anyMatch(column -> indexes(column).contains(index));
+  /** The field that reads a column. */
+  public Optional<TableColumn> fieldAt(int index) {
+    return indexes.keySet().stream().filter(column -> indexes(column).contains(index)).findFirst();
   }
 
   /** The key of a question about one value of a column, such as {@code status.blocked}. */
@@ -481,22 +479,26 @@ public final class ImportTable {
   /** The headings, or else the letters, of each field's columns. */
   Map<String, String> headings() {
     var byKey = new LinkedHashMap<String, String>();
-    for (var column : header.columns().stream().filter(this::has).toList()) {
+    for (var column : fields()) {
       var names = indexes(column).stream().sorted().map(this::name).toList();
       byKey.put(column.key(), String.join(", ", names));
     }
     return byKey;
   }
 
-  private String name(int index) {
-    return heading(index).isEmpty()
-        ? TableSheet.columnName(index)
-        : Questions.shown(heading(index));
+  /** The fields that have a column. */
+  List<TableColumn> fields() {
+    return header.columns().stream().filter(this::has).toList();
+  }
+
+  String name(int index) {
+    var heading = Questions.shown(heading(index));
+    return heading.isEmpty() ? TableSheet.columnName(index) : heading;
   }
 
   /** The names of the columns with values that no field reads. */
-  List<String> unread() {
-    return filledColumns().stream().filter(index -> !isUsed(index)).map(this::name).toList();
+  List<String> unread(Function<Integer, String> nameOf) {
+    return filledColumns().stream().filter(i -> fieldAt(i).isEmpty()).map(nameOf).toList();
   }
 
   public List<Integer> filledColumns() {
@@ -511,30 +513,27 @@ public final class ImportTable {
   public List<Integer> unused() {
 
     return filledColumns().stream()
-        .filter(index -> !isUsed(index) && !TableHeader.isIgnored(index, questions))
+        .filter(index -> fieldAt(index).isEmpty() && !TableHeader.isIgnored(index, questions))
         .filter(index -> header.meaning(index).filter(this::isAnswered).isEmpty())
         .toList();
   }
 
   /** For example {@code line 4, column C}. */
   public String place(TableLine line, TableColumn column) {
-    return "line "
-        + line.number()
-        + (has(column) ? ", column " + TableSheet.columnName(index(column)) : "");
+    var letter = has(column) ? ", column " + TableSheet.columnName(index(column)) : "";
+    return "line " + line.number() + letter;
   }
 
   /** For example {@code row = 'Reihe', seat = C; not used: 'Door'}. */
   public String describeColumns() {
     var used = new ArrayList<String>();
-    for (var column : header.columns().stream().filter(this::has).toList()) {
+    for (var column : fields()) {
       var titles = indexes(column).stream().map(this::title).toList();
       used.add(column.key() + " = " + String.join(" and ", titles));
     }
-    var others = filledColumns().stream().filter(index -> !isUsed(index)).toList();
-    var named = others.stream().limit(8).map(this::title).toList();
-    return String.join(", ", used)
-        + (others.isEmpty() ? "" : "; not used: " + String.join(", ", named))
-        + (others.size() > named.size() ? " and " + (others.size() - named.size()) + " more" : "");
+    var others = unread(this::title);
+    var named = Questions.some(others.stream().limit(8).toList(), others.size());
+    return String.join(", ", used) + (others.isEmpty() ? "" : "; not used: " + named);
   }
 
   private String title(int index) {

@@ -44,7 +44,7 @@ public enum LineFault {
   CODE_MASKED("the export hides a part of the code; ask the old system for the whole codes"),
   CODE_TWICE("a line above has the same code"),
   BALANCE_INVALID("the balance is no clear amount in this currency; write it like 45.50"),
-  EXPIRY_INVALID("this is no clear date; write it like 2030-12-31, or nothing for never"),
+  EXPIRY_INVALID("the end is no clear date; write it like 2030-12-31, or nothing for never"),
 
   // From here on they are warnings, and the line is imported.
   SEAT_RENAMED("the seat's id belongs to a seat with another name; the ticket gets that one"),
@@ -80,17 +80,17 @@ public enum LineFault {
     this.description = description;
   }
 
+  public String description() {
+    return description;
+  }
+
   public LineProblem at(SoldTicket ticket, String value) {
     return at(ticket.getLine(), value).build();
   }
 
   public LineProblem.Builder at(int line, String value) {
-    return LineProblem.newBuilder()
-        .setLine(line)
-        .setCode(name())
-        .setDescription(description)
-        .setValue(shown(value))
-        .setWarning(compareTo(SEAT_RENAMED) >= 0);
+    var problem = LineProblem.newBuilder().setLine(line).setCode(name()).setValue(shown(value));
+    return problem.setDescription(description).setWarning(compareTo(SEAT_RENAMED) >= 0);
   }
 
   /** Whether an export has replaced a part of a code or barcode. */

@@ -2,6 +2,7 @@ package dev.usher.upload.table;
 
 import dev.usher.api.table.v1.ImportQuestion;
 import dev.usher.api.table.v1.ImportQuestion.Choice;
+import dev.usher.api.table.v1.ImportQuestionOrBuilder;
 import dev.usher.text.Characters;
 import dev.usher.text.InvalidTextException;
 import dev.usher.text.Names;
@@ -63,15 +64,15 @@ public final class Questions {
    */
   public Questions(Map<String, String> given, boolean assumesNothing) {
     this.assumesNothing = assumesNothing;
-    given.forEach(
-        (key, value) -> {
-          if (given.size() > MAX_ANSWERS || key.length() + value.length() > MAX_ANSWER_LENGTH) {
-            throw new InvalidTextException(
-                "takes at most %d answers of %d characters each"
-                    .formatted(MAX_ANSWERS, MAX_ANSWER_LENGTH));
-          }
-          answers.put(Names.key(key), Characters.trim(value));
-        });
+    for (var each : given.entrySet()) {
+      int length = each.getKey().length() + each.getValue().length();
+      if (given.size() > MAX_ANSWERS || length > MAX_ANSWER_LENGTH) {
+        throw new InvalidTextException(
+            "takes at most %d answers of %d characters each"
+                .formatted(MAX_ANSWERS, MAX_ANSWER_LENGTH));
+      }
+      answers.put(Names.key(each.getKey()), Characters.trim(each.getValue()));
+    }
   }
 
   /** A question without a place; {@link ImportTable#at} adds one. */
@@ -122,15 +123,12 @@ public final class Questions {
    */
   public Optional<String> ask(ImportQuestion.Builder question) {
     var values = question.getChoicesList().stream().map(Choice::getValue).toList();
-    var answer =
-        given(question.getKey())
-            .map(typed -> Names.spelledAs(typed, values))
-            .filter(
-                value -> values.contains(value) || (question.getTakesText() && !value.isEmpty()));
-    if (answer.isEmpty()) {
-      leaveOpen(question);
+    var answer = Names.spelledAs(given(question.getKey()).orElse(""), values);
+    if (values.contains(answer) || (question.getTakesText() && !answer.isEmpty())) {
+      return Optional.of(answer);
     }
-    return answer;
+    leaveOpen(question);
+    return Optional.empty();
   }
 
   public Optional<String> ask(ImportQuestion.Builder question, String assumption) {
@@ -149,10 +147,8 @@ public final class Questions {
   /** Records, as a warning, that the import goes on with this answer. */
   public void passOver(ImportQuestion.Builder question, String answer) {
     if (assumed.size() < MAX_OPEN && given(question.getKey()).isEmpty()) {
-      assumed.computeIfAbsent(
-          question.getKey(),
-          key ->
-              question.clone().setSubject(shown(question.getSubject())).setAssumed(answer).build());
+      var warning = question.clone().setSubject(shown(question.getSubject())).setAssumed(answer);
+      assumed.putIfAbsent(question.getKey(), warning.build());
     }
   }
 
@@ -184,9 +180,8 @@ public final class Questions {
             key -> question.clone().clearLines().setSubject(shown(question.getSubject())));
     kept.setLineCount(kept.getLineCount() + question.getLinesCount());
     if (kept.getSheet().equals(question.getSheet())) {
-      question.getLinesList().stream()
-          .limit(MAX_LINES_NAMED - kept.getLinesCount())
-          .forEach(kept::addLines);
+      int room = MAX_LINES_NAMED - kept.getLinesCount();
+      question.getLinesList().stream().limit(room).forEach(kept::addLines);
     }
   }
 
@@ -208,31 +203,33 @@ public final class Questions {
       place.add("sheet " + Characters.quote(question.getSheet()));
     }
     if (question.getLinesCount() > 0) {
-      int more = question.getLineCount() - question.getLinesCount();
-      place.add(
-          (question.getLineCount() > 1 ? "lines " : "line ")
-              + question.getLinesList().stream()
-                  .map(String::valueOf)
-                  .collect(Collectors.joining(", "))
-              + (more > 0 ? " and " + more + " more" : ""));
+
+      var numbers = question.getLinesList().stream().map(String::valueOf).toList();
+      var word = question.getLineCount() > 1 ? "lines " : "line ";
+      place.add(word + some(numbers, question.getLineCount()));
     }
     if (!question.getColumn().isEmpty()) {
-      var heading = question.getHeading();
-      place.add(
-          "column "
-              + question.getColumn()
-              + (heading.isEmpty() ? "" : " " + Characters.quote(heading)));
+      place.add(columnOf(question));
     }
     return (place.isEmpty() ? "" : String.join(", ", place) + ": ") + question.getText();
+  }
+
+  /** For example {@code column E 'Status'}. */
+  public static String columnOf(ImportQuestionOrBuilder question) {
+    var heading = question.getHeading().isEmpty() ? "" : Characters.quote(question.getHeading());
+    return ("column " + question.getColumn() + " " + heading).strip();
+  }
+
+  /** The first items of a list, and how many more it has. */
+  public static String some(List<String> first, int count) {
+    int more = count - first.size();
+    return String.join(", ", first) + (more > 0 ? " and " + more + " more" : "");
   }
 
   /** In one line with its answers, for an error. */
   public static String describe(ImportQuestion question) {
     var values = question.getChoicesList().stream().map(Choice::getValue).toList();
-    return "%s Answer %s with %s."
-        .formatted(
-            placed(question),
-            question.getKey(),
-            values.isEmpty() ? "a text" : "one of " + Names.listed(values));
+    var answers = values.isEmpty() ? "a text" : "one of " + Names.listed(values);
+    return "%s Answer %s with %s.".formatted(placed(question), question.getKey(), answers);
   }
 }

@@ -151,11 +151,9 @@ public final class TableHeader {
   private TableColumn named(String key) {
     var found = Names.matching(key, columns, TableColumn::key);
     if (found.isEmpty()) {
+      var keys = String.join(", ", columns.stream().map(TableColumn::key).toList());
       throw new InvalidTextException(
-          "the field %s is unknown; there are %s"
-              .formatted(
-                  Characters.quote(key),
-                  String.join(", ", columns.stream().map(TableColumn::key).toList())));
+          "the field " + Characters.quote(key) + " is unknown; there are " + keys);
     }
     return found.getFirst();
   }

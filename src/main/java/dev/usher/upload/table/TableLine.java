@@ -24,6 +24,11 @@ public final class TableLine {
   public record Cell(String text, Type type, boolean isStruckOut, boolean isMerged) {
     static final Cell EMPTY = of("");
 
+    /** Whether it is a number of which a spreadsheet has kept only the first 15 digits. */
+    public boolean isRounded() {
+      return type == Type.NUMBER && text.length() > 15;
+    }
+
     static Cell of(String text) {
       return new Cell(text, Type.TEXT, false, false);
     }

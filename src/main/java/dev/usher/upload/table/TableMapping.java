@@ -38,7 +38,7 @@ public final class TableMapping {
       table.requireLines();
       var read = reader.apply(table);
       questions.requireAnswers();
-      result = read.putAllColumns(table.headings()).addAllUnusedColumns(table.unread());
+      result = read.putAllColumns(table.headings()).addAllUnusedColumns(table.unread(table::name));
     } catch (Questions.OpenException e) {
       result.addAllQuestions(e.questions());
     } catch (InvalidTextException e) {
@@ -67,7 +67,7 @@ public final class TableMapping {
         column.setHeading(Questions.shown(table.heading(index))).addAllSamples(samples);
       }
     }
-    var used = table.header().columns().stream().filter(table::has).toList();
+    var used = table.fields();
     used.forEach(field -> mapping.addLineKeys(field.key()));
     for (var line : table.lines().stream().limit(SHOWN_LINES).toList()) {
       var cells = used.stream().map(field -> table.indexes(field).stream().map(line::text));

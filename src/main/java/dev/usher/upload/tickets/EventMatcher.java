@@ -1,11 +1,12 @@
 package dev.usher.upload.tickets;
 
 import static dev.usher.upload.table.Questions.SKIP;
+import static dev.usher.upload.table.Questions.TAKE;
 import static dev.usher.upload.tickets.TicketColumns.DATE;
 import static dev.usher.upload.tickets.TicketColumns.EVENT;
-import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toSet;
 
+import dev.usher.api.ledger.v1.RecordedEvent;
 import dev.usher.api.table.v1.ImportQuestion;
 import dev.usher.text.InvalidTextException;
 import dev.usher.text.TimeReader;
@@ -27,13 +28,13 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds the event of a line: first the show by its name, then the date among those of the show. */
-final class EventMatcher {
+public final class EventMatcher {
   private final ImportTable table;
   private final Questions questions;
   private final List<KnownEvent> events;
   private final Map<List<String>, Optional<KnownEvent>> decided = new HashMap<>();
   private final Map<String, List<KnownEvent>> byName = new HashMap<>();
-  private final Map<List<String>, List<TableLine>> byLabel;
+
   private final SharedAnswers shared;
 
   /** What to do if several dates fit no event: ask about each, skip their lines, or ignore all. */
@@ -51,23 +52,20 @@ final class EventMatcher {
       table.findByValues(EVENT, name -> names.contains(WordList.plain(name)));
     }
     if (isAttended && !table.has(DATE)) {
-      var days = events.stream().map(each -> dayOf(startOf(each).toString())).collect(toSet());
+      var starts = events.stream().map(each -> startOf(each.getLabel()).toString());
+      var days = starts.map(EventMatcher::dayOf).collect(toSet());
       table.findByValues(DATE, text -> days.contains(dayOf(text)));
     }
     var seen = new HashSet<List<String>>();
-    var strays =
-        table.lines().stream()
-            .filter(line -> seen.add(label(line)) && isStray(line))
-            .limit(2)
-            .toList();
+    var unlike = table.lines().stream().filter(line -> seen.add(label(line)));
+    var strays = unlike.filter(this::isStray).limit(2).toList();
     if (strays.size() > 1) {
       var text =
           "Several dates fit no event. Ignore the column, skip their lines, or ask about each?";
       var question = Questions.of("OTHER_DATES", "other-dates", text, "ignore", SKIP, "ask");
       otherDates = questions.require(table.at(strays.getFirst(), DATE, question));
     }
-    byLabel = table.lines().stream().collect(groupingBy(this::label));
-    shared = new SharedAnswers(table, table.unused(), List.of(DATE, TicketColumns.TIME));
+    shared = new SharedAnswers(table, List.of(DATE, TicketColumns.TIME), this::label);
   }
 
   /** Empty if it is skipped, or a question is open. That names only its first line. */
@@ -106,15 +104,12 @@ final class EventMatcher {
         label.isEmpty()
             ? Questions.of("TICKET_NO_EVENT", key, "Which event are the lines for that name none?")
             : Questions.about(label, "TICKET_EVENT", key, "Which event is %s?");
-    var lines = byLabel.getOrDefault(List.of(name, when), List.of());
-    shared.check(question, lines, cell -> pointedTo(cell, isClear ? fitting : dates));
+    shared.check(question, line, cell -> pointedTo(cell, isClear ? fitting : dates));
     if (isClear) {
       return Optional.of(fitting.getFirst());
     }
     for (var event : dates) {
-      question.addChoices(
-          Questions.choice(
-              event.getEventId(), "%tF %<tR %s".formatted(startOf(event), nameOf(event))));
+      question.addChoices(Questions.choice(event.getEventId(), title(event.getLabel())));
     }
     var answer = ask(line, question);
     return dates.stream().filter(event -> event.getEventId().equals(answer)).findFirst();
@@ -123,13 +118,12 @@ final class EventMatcher {
   /** The events whose start has all the numbers of a cell that looks like a time or a date. */
   private static List<KnownEvent> pointedTo(String cell, List<KnownEvent> dates) {
     var numbers = numbersOf(cell);
-    return numbers.size() < (cell.contains(":") ? 2 : 3)
-        ? List.of()
-        : dates.stream()
-            .filter(
-                event ->
-                    numbersOf("%tF %<tR %<tI 0".formatted(startOf(event))).containsAll(numbers))
-            .toList();
+    boolean isTime = numbers.size() >= (cell.contains(":") ? 2 : 3);
+    Predicate<ZonedDateTime> hasAll =
+        start -> numbersOf("%tF %<tR %<tI 0".formatted(start)).containsAll(numbers);
+    return dates.stream()
+        .filter(event -> isTime && hasAll.test(startOf(event.getLabel())))
+        .toList();
   }
 
   private List<KnownEvent> datesOfShow(TableLine line, String name) {
@@ -162,13 +156,10 @@ final class EventMatcher {
     return line -> {
       var name = table.text(line, EVENT);
       var text = "Take the lines of other series, such as %s?";
-      var question =
-          Questions.about(name, "OTHER_SERIES", "other-series", text, Questions.TAKE, SKIP);
-      boolean isTaken =
-          !table.has(EVENT)
-              || names.contains(WordList.plain(name))
-              || !table.questions().ask(table.at(line, EVENT, question)).orElse(SKIP).equals(SKIP);
-      return Optional.of(series).filter(any -> isTaken);
+      var question = Questions.about(name, "OTHER_SERIES", "other-series", text, TAKE, SKIP);
+      int index = table.index(EVENT);
+      boolean isOwn = index < 0 || names.contains(WordList.plain(name));
+      return Optional.of(series).filter(any -> isOwn || table.takes(line, index, question));
     };
   }
 
@@ -190,7 +181,7 @@ final class EventMatcher {
 
   /** False if the text has two meanings, or none. */
   private static boolean startsAt(KnownEvent event, String when) {
-    var start = startOf(event);
+    var start = startOf(event.getLabel());
     try {
       return TimeReader.read(when, start.getZone()).isEqual(start);
     } catch (InvalidTextException noTime) {
@@ -210,9 +201,13 @@ final class EventMatcher {
     return event.getLabel().getDisplayName();
   }
 
-  private static ZonedDateTime startOf(KnownEvent event) {
-    var label = event.getLabel();
-    return Instant.ofEpochSecond(label.getStartTime().getSeconds())
-        .atZone(ZoneId.of(label.getTimeZone()));
+  /** For example {@code Hamlet, 2030-03-01 19:30}. */
+  public static String title(RecordedEvent label) {
+    return "%s, %tF %<tR".formatted(label.getDisplayName(), startOf(label));
+  }
+
+  private static ZonedDateTime startOf(RecordedEvent label) {
+    var start = Instant.ofEpochSecond(label.getStartTime().getSeconds());
+    return start.atZone(ZoneId.of(label.getTimeZone()));
   }
 }

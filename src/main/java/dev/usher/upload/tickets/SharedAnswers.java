@@ -1,58 +1,68 @@
 package dev.usher.upload.tickets;
 
 import dev.usher.api.table.v1.ImportQuestion;
-import dev.usher.text.Characters;
 import dev.usher.upload.table.ImportTable;
 import dev.usher.upload.table.Questions;
 import dev.usher.upload.table.TableColumn;
 import dev.usher.upload.table.TableHeader;
 import dev.usher.upload.table.TableLine;
-import dev.usher.upload.table.TableSheet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
-/**
- * Finds the unused columns that divide lines which get one event or one section.
- *
- * @param fields those that such a column may have
- */
-record SharedAnswers(ImportTable table, List<Integer> unused, List<TableColumn> fields) {
+/** Finds the unused columns that divide lines which get one event, or one section. */
+final class SharedAnswers {
   /** A column with more values among the lines is taken for a detail of each, such as a price. */
   private static final int MAX_GROUPS = 3;
 
+  private final ImportTable table;
+  private final List<TableColumn> fields;
+  private final List<Integer> unused;
+  private final Function<TableLine, Object> labelOf;
+  private final Map<Object, List<TableLine>> unchecked;
+
   /**
-   * Names such a column in the question. If each of its cells points to some choices, but not to
-   * the same ones, the column is a question of its own. If only some cells do, it is a warning.
-   *
-   * @param fitting the choices that a cell points to
+   * @param fields those that a dividing column may have
+   * @param labelOf gives equal values for lines that are read alike
    */
-  void check(
-      ImportQuestion.Builder asked, List<TableLine> lines, Function<String, List<?>> fitting) {
-    var questions = table.questions();
-    boolean isMoot =
-        lines.size() < 2 || questions.given(asked.getKey()).orElse("").matches("(?i)skip|\\*");
-    for (int index : isMoot ? List.<Integer>of() : unused) {
-      var texts = lines.stream().map(line -> line.text(index));
+  SharedAnswers(ImportTable table, List<TableColumn> fields, Function<TableLine, Object> labelOf) {
+    this.table = table;
+    this.fields = fields;
+    this.labelOf = labelOf;
+    unused = table.unused();
+    unchecked = new HashMap<>(table.lines().stream().collect(Collectors.groupingBy(labelOf)));
+  }
+
+  /**
+   * Names in the question each column that divides the lines which are like this one. If all its
+   * cells point to choices, but not to the same ones, the column is a question of its own. If only
+   * some cells do, it is a warning.
+   *
+   * @param fitting gives the choices that a cell points to
+   */
+  void check(ImportQuestion.Builder asked, TableLine line, Function<String, List<?>> fitting) {
+    var lines = unchecked.remove(labelOf.apply(line));
+    var answer = table.questions().given(asked.getKey()).orElse("");
+    if (lines == null || lines.size() < 2 || answer.matches("(?i)skip|\\*")) {
+      return;
+    }
+    for (int index : unused) {
+      var texts = lines.stream().map(each -> each.text(index));
       var cells = texts.distinct().limit(ImportTable.FEW_VALUES).toList();
       var fits = cells.stream().map(fitting).distinct().toList();
-      var values = String.join(", ", cells);
       var words = "Lines that are read alike differ here, with %s. Which field is this?";
-      var question =
-          table.at(
-              lines.getFirst(),
-              index,
-              table.whichField(index, words, values, fields).setCode("LINES_DIFFER"));
+      var question = table.whichField(index, words, String.join(", ", cells), fields);
+      question.setCode("LINES_DIFFER").addLines(line.number());
       if (fits.size() > 1 && !fits.contains(List.of())) {
-        questions.leaveOpen(question);
+        table.questions().leaveOpen(question);
       } else if (fits.size() > 1 && cells.size() <= MAX_GROUPS) {
-        questions.passOver(question, TableHeader.NONE);
+        table.questions().passOver(question, TableHeader.NONE);
       }
       if (cells.size() > 1 && cells.size() <= MAX_GROUPS && cells.size() < lines.size()) {
-        var letter = TableSheet.columnName(index);
-        var note =
-            " The lines differ in column %s %s (%s)."
-                .formatted(letter, Characters.quote(table.heading(index)), Questions.shown(values));
-        asked.addDifferingColumns(letter).setText(asked.getText() + note);
+        var note = " Its lines differ in " + Questions.columnOf(question) + ".";
+        asked.addDifferingColumns(question.getColumn()).setText(asked.getText() + note);
       }
     }
   }

@@ -1,6 +1,12 @@
 package dev.usher.upload.tickets;
 
-import static java.util.stream.Collectors.groupingBy;
+import static dev.usher.upload.tickets.TicketColumns.BARCODE;
+import static dev.usher.upload.tickets.TicketColumns.KIND;
+import static dev.usher.upload.tickets.TicketColumns.PRICE;
+import static dev.usher.upload.tickets.TicketColumns.ROW;
+import static dev.usher.upload.tickets.TicketColumns.SEAT;
+import static dev.usher.upload.tickets.TicketColumns.SEAT_ID;
+import static dev.usher.upload.tickets.TicketColumns.SECTION;
 
 import dev.usher.api.imports.v1.EventTickets;
 import dev.usher.api.imports.v1.ReadSoldTicketsResponse;
@@ -20,12 +26,10 @@ import dev.usher.upload.table.TableLine;
 import dev.usher.upload.table.TableMapping;
 import dev.usher.upload.table.WordList;
 import java.math.BigDecimal;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -40,7 +44,7 @@ import java.util.stream.Stream;
  * line can be taken is left to the import.
  */
 public final class TicketFile {
-  private static final int EXACT_DIGITS = 15;
+
   private static final Pattern ZERO_DECIMAL = Pattern.compile("^(\\d+)[.,]0$");
   private static final Pattern FORMATTED_NUMBER =
       Pattern.compile("(\\d{1,3}(?:[.,'’\\x{202F}]\\d{3}){1,10}|\\d+)(?:[.,]00?)?");
@@ -49,127 +53,118 @@ public final class TicketFile {
   private final ImportTable table;
   private final PersonColumns people;
   private final Questions questions;
-  private final UploadJob job;
   private final Set<Integer> oldSeatHashes;
   private final boolean hasOneKind;
 
-  /** By the column of a question about places: the lines of each cell that is not yet checked. */
-  private final Map<TableColumn, Map<String, List<TableLine>>> unchecked = new HashMap<>();
+  private final List<Optional<KnownEvent>> eventOfLine;
+  private final TicketStates states;
+  private final SharedAnswers shared;
+  private final ReadSoldTicketsResponse.Builder result = ReadSoldTicketsResponse.newBuilder();
 
+  /** Finds the events, and then the columns that only their values show. */
   private TicketFile(UploadJob job, ImportTable table) {
-    this.job = job;
     this.table = table;
     questions = table.questions();
     people = new PersonColumns(table, text -> text);
     oldSeatHashes = new HashSet<>(job.getTickets().getOldSeatHashesList());
-    hasOneKind = table.values(table.index(TicketColumns.KIND)).count() <= 1;
-  }
-
-  /** Returns and throws as {@link TableMapping#read} does. The events keep the job's order. */
-  public static UploadResult read(UploadJob job) {
-    if (job.getTickets().getEventsCount() == 0) {
-      throw new InvalidTextException("has no event to go to; create the events first");
-    }
-    var fields = TicketColumns.of(job.getTickets().getOfSubscribers());
-    var wanted = List.of(TicketColumns.PRICE, TicketColumns.BARCODE, PersonColumns.EMAIL);
-    return TableMapping.read(job, fields, wanted, table -> new TicketFile(job, table).sort());
-  }
-
-  private UploadResult.Builder sort() {
+    hasOneKind = table.values(table.index(KIND)).count() <= 1;
+    result.setSkippedCount(table.removeTotals(BARCODE, SEAT, PersonColumns.EMAIL));
     var events = job.getTickets().getEventsList();
-    var byEvent = new LinkedHashMap<KnownEvent, EventTickets.Builder>();
-    int skipped =
-        table.removeTotals(TicketColumns.BARCODE, TicketColumns.SEAT, PersonColumns.EMAIL);
     Function<TableLine, Optional<KnownEvent>> eventOf =
         job.getTickets().getOfSubscribers()
             ? EventMatcher.ofSeries(table, events.getFirst())
             : new EventMatcher(table, events, job.getAttended())::of;
-    var eventOfLine = table.lines().stream().map(eventOf).toList();
-    if (job.getAttended() && !table.has(TicketColumns.SECTION)) {
+    eventOfLine = table.lines().stream().map(eventOf).toList();
+    if (job.getAttended() && !table.has(SECTION)) {
       var halls = eventOfLine.stream().flatMap(Optional::stream).distinct();
-      var sections =
-          halls
-              .flatMap(event -> event.getSectionsList().stream())
-              .map(Names::key)
-              .collect(Collectors.toSet());
-      table.findByValues(TicketColumns.SECTION, name -> sections.contains(Names.key(name)));
+      var names = halls.flatMap(event -> event.getSectionsList().stream());
+      var sections = names.map(Names::key).collect(Collectors.toSet());
+      table.findByValues(SECTION, name -> sections.contains(Names.key(name)));
     }
-    var states = new TicketStates(table, job.getHasFigures());
+    states = new TicketStates(table, job.getHasFigures());
+    shared = new SharedAnswers(table, List.of(SECTION), line -> table.text(line, placeField(line)));
+  }
+
+  /** Returns and throws as {@link TableMapping#read} does. The events keep the job's order. */
+  public static UploadResult read(UploadJob job) {
+    var events = job.getTickets().getEventsList();
+    if (events.isEmpty()) {
+      throw new InvalidTextException("has no event to go to; create the events first");
+    }
+    var fields = TicketColumns.of(job.getTickets().getOfSubscribers());
+    var wanted = List.of(PRICE, BARCODE, PersonColumns.EMAIL);
+    return TableMapping.read(job, fields, wanted, table -> new TicketFile(job, table).sort(events));
+  }
+
+  private UploadResult.Builder sort(List<KnownEvent> events) {
     questions.requireAnswers();
-    var shared = new SharedAnswers(table, table.unused(), List.of(TicketColumns.SECTION));
+    var byEvent = new LinkedHashMap<KnownEvent, EventTickets.Builder>();
     var overlong = table.overlong();
     for (int i = 0; i < eventOfLine.size(); i++) {
       var line = table.lines().get(i);
       var event = eventOfLine.get(i);
-      var ticket =
-          overlong.test(line)
-              ? event.map(any -> ticket(line).setOverlong(true))
-              : event.flatMap(found -> ticket(line, states.isValid(line), found, shared));
+      var ticket = event.flatMap(found -> ticket(line, found, overlong.test(line)));
       if (ticket.isPresent()) {
-        byEvent
-            .computeIfAbsent(
-                event.orElseThrow(), first -> EventTickets.newBuilder().setEvent(first.getLabel()))
-            .addTickets(ticket.get());
+        var tickets = byEvent.computeIfAbsent(event.get(), first -> EventTickets.newBuilder());
+        tickets.setEvent(event.get().getLabel()).addTickets(ticket.get());
       } else {
-        skipped++;
+        result.setSkippedCount(result.getSkippedCount() + 1);
       }
     }
-    var result = ReadSoldTicketsResponse.newBuilder().setSkippedCount(skipped);
     events.stream().map(byEvent::get).filter(Objects::nonNull).forEach(result::addEvents);
-    var survey = table.survey(TicketColumns.PRICE, TicketColumns.NAMING);
+    var survey = table.survey(PRICE, TicketColumns.NAMING);
     return UploadResult.newBuilder().setTickets(result).setSurvey(survey);
   }
 
+  /** Empty if an answer skips the line, or a question is open. */
   private Optional<SoldTicket.Builder> ticket(
-      TableLine line, boolean isValid, KnownEvent event, SharedAnswers shared) {
+      TableLine line, KnownEvent event, boolean isOverlong) {
+    if (isOverlong) {
+      // Its cells may be shifted, so they raise no question.
+      return Optional.of(ticket(line).setOverlong(true));
+    }
+    boolean isValid = states.isValid(line);
     // The sale that a negative line refunds may be known only by its seat and buyer.
-    return isValid || table.text(line, TicketColumns.PRICE).matches("\\D*[-−(]\\D*\\d.*")
-        ? place(line, event, shared)
-            .map(place -> ticket(line).setPlace(place).setCancelled(!isValid))
+    return isValid || table.text(line, PRICE).matches("\\D*[-−(]\\D*\\d.*")
+        ? place(line, event).map(place -> ticket(line).setPlace(place).setCancelled(!isValid))
         : Optional.of(bare(line).setCancelled(true));
   }
 
-  private Optional<String> place(TableLine line, KnownEvent event, SharedAnswers shared) {
-    var section = text(line, TicketColumns.SECTION);
-    var number = table.has(TicketColumns.SEAT) ? TicketColumns.SEAT : TicketColumns.SEAT_ID;
-    var seat = joined(whole(line, TicketColumns.ROW), whole(line, number));
-    var oldId = text(line, TicketColumns.SEAT_ID);
-    if (!oldId.isEmpty() && oldSeatHashes.contains(oldId.hashCode())) {
+  private Optional<String> place(TableLine line, KnownEvent event) {
+    var section = text(line, SECTION);
+    var seat = joined(whole(line, ROW), whole(line, table.has(SEAT) ? SEAT : SEAT_ID));
+    var oldId = text(line, SEAT_ID);
+    if ((!oldId.isEmpty() && oldSeatHashes.contains(oldId.hashCode()))
+        || (section.isEmpty() && !seat.isEmpty())) {
       return Optional.of(joined(section, seat));
+    } else if (seat.isEmpty()) {
+      return area(line, event);
     }
-    if (seat.isEmpty()) {
-      return area(
-          line, event, section.isEmpty() ? TicketColumns.KIND : TicketColumns.SECTION, shared);
-    }
-    if (section.isEmpty()) {
-      return Optional.of(seat);
-    }
-    var names =
-        Stream.concat(event.getSectionsList().stream(), event.getAreasList().stream()).toList();
-    var question =
-        Questions.of("TICKET_SECTION", "section", "Which section of the plan is %s?", "*");
-    Predicate<String> isArea =
-        name -> event.getAreasList().contains(name) && !event.getSectionsList().contains(name);
-    return choose(line, TicketColumns.SECTION, names, question, shared)
+    var sections = event.getSectionsList();
+    var names = Stream.concat(sections.stream(), event.getAreasList().stream()).toList();
+    var text = "Which section of the plan is %s?";
+    Predicate<String> isArea = name -> names.contains(name) && !sections.contains(name);
+    return choose(line, names, Questions.of("TICKET_SECTION", "section", text, "*"))
         .map(name -> isArea.test(name) ? name : joined(name, seat));
   }
 
   /** A line without a seat may be a programme or a parking space. */
-  private Optional<String> area(
-      TableLine line, KnownEvent event, TableColumn by, SharedAnswers shared) {
+  private Optional<String> area(TableLine line, KnownEvent event) {
     var text = "Lines with %s have no seat. Which standing area are they for?";
     return hasOneKind && event.getSectionsCount() == 0 && event.getAreasCount() == 1
         ? Optional.of(event.getAreas(0))
-        : choose(line, by, event.getAreasList(), Questions.of("TICKET_AREA", "area", text), shared);
+        : choose(line, event.getAreasList(), Questions.of("TICKET_AREA", "area", text));
+  }
+
+  /** Without a section, the kind of ticket may name a standing area. */
+  private TableColumn placeField(TableLine line) {
+    return table.text(line, SECTION).isEmpty() ? KIND : SECTION;
   }
 
   /** The name that a cell or an answer gives. Halls with other names get their own question. */
   private Optional<String> choose(
-      TableLine line,
-      TableColumn column,
-      List<String> names,
-      ImportQuestion.Builder question,
-      SharedAnswers shared) {
+      TableLine line, List<String> names, ImportQuestion.Builder question) {
+    var column = placeField(line);
     var cell = text(line, column);
     for (var form : List.of(cell, SECTION_WORD.matcher(cell).replaceFirst(""))) {
       var name = Names.spelledAs(form, names);
@@ -187,24 +182,16 @@ public final class TicketFile {
     question.setKey(key).setText(question.getText().formatted(Characters.quote(cell)));
     names.reversed().forEach(name -> question.addChoices(0, Questions.choice(name, "")));
     question.addChoices(Questions.choice(Questions.SKIP, ""));
-    var lines =
-        unchecked
-            .computeIfAbsent(
-                column,
-                first ->
-                    table.lines().stream().collect(groupingBy(each -> table.text(each, column))))
-            .remove(cell);
-    if (lines != null) {
-      shared.check(
-          question, lines, text -> names.stream().filter(name -> hasWords(name, text)).toList());
-    }
+    shared.check(question, line, text -> names.stream().filter(hasWords(text)).toList());
     var answer = questions.ask(table.at(line, column, question)).orElse(Questions.SKIP);
     return answer.equals("*") ? Optional.of("") : Optional.of(answer).filter(names::contains);
   }
 
-  private static boolean hasWords(String name, String text) {
-    return text.matches(".*\\p{L}{2}.*")
-        && (" " + WordList.plain(name) + " ").contains(" " + WordList.plain(text) + " ");
+  /** Tests whether a name has the words of a cell. A number alone points to no name. */
+  private static Predicate<String> hasWords(String cell) {
+    var words = " " + WordList.plain(cell) + " ";
+    boolean isWord = words.matches(".*\\p{L}{2}.*");
+    return name -> isWord && (" " + WordList.plain(name) + " ").contains(words);
   }
 
   /** The buyer tells a cancelled ticket from a later one with the same barcode. */
@@ -222,9 +209,8 @@ public final class TicketFile {
    * refuses.
    */
   private String barcode(TableLine line) {
-    var text = text(line, TicketColumns.BARCODE);
-    if (table.cell(line, TicketColumns.BARCODE).type() == TableLine.Type.NUMBER
-        && text.length() > EXACT_DIGITS) {
+    var text = text(line, BARCODE);
+    if (table.cell(line, BARCODE).isRounded()) {
       return new BigDecimal(text).stripTrailingZeros().toString();
     }
     var number = FORMATTED_NUMBER.matcher(text);
@@ -232,9 +218,9 @@ public final class TicketFile {
       return text;
     }
     var digits = number.group(1).replaceAll("\\D", "");
-    var words = "What does a scanner read for " + Characters.quote(text) + "?";
+    var words = "What does a scanner read for %s?";
     var question =
-        table.at(line, TicketColumns.BARCODE, Questions.of("TICKET_BARCODE", "barcodes", words));
+        table.at(line, BARCODE, Questions.about(text, "TICKET_BARCODE", "barcodes", words));
     question.addChoices(Questions.choice("digits", digits));
     question.addChoices(Questions.choice("listed", text));
     return questions.ask(question).orElse("").equals("digits") ? digits : text;
@@ -246,13 +232,13 @@ public final class TicketFile {
   }
 
   private SoldTicket.Builder ticket(TableLine line) {
-    var price = text(line, TicketColumns.PRICE);
+    var price = text(line, PRICE);
     boolean isBareNumber = !price.isEmpty() && Character.isDigit(price.charAt(price.length() - 1));
     return bare(line)
         .setPrice(isBareNumber ? joined(price, text(line, TicketColumns.CURRENCY)) : price)
-        .setOldSeatId(text(line, TicketColumns.SEAT_ID))
+        .setOldSeatId(text(line, SEAT_ID))
         .setQuantity(whole(line, TicketColumns.QUANTITY))
-        .setKind(text(line, TicketColumns.KIND))
+        .setKind(text(line, KIND))
         .setOrder(text(line, TicketColumns.ORDER));
   }
 

@@ -1,5 +1,7 @@
 package dev.usher.upload.tickets;
 
+import static dev.usher.upload.table.Questions.SKIP;
+import static dev.usher.upload.table.Questions.TAKE;
 import static dev.usher.upload.tickets.TicketColumns.OTHER_STATUS;
 import static dev.usher.upload.tickets.TicketColumns.STATUS;
 
@@ -55,6 +57,7 @@ final class TicketStates {
       var heading = WordList.plain(table.heading(index));
       // One answer for the whole column, whose cells may be times or amounts.
       Predicate<TableLine> isTaken = line -> ask("marked", table.heading(index), line, index);
+      Predicate<TableLine> isUnmarked = line -> !YesNo.isSet(line.text(index));
       boolean isStatus = open.contains(index) && heading.contains("status");
       boolean isMark = YesNo.ENDED.isIn(heading);
       if (open.contains(index) && (isMark || (isStatus && speaksOfTickets(index)))) {
@@ -63,10 +66,7 @@ final class TicketStates {
       if (heading.matches("paid|bezahlt") && index != table.index(TicketColumns.PRICE)) {
         tests.add(line -> !YesNo.isNo(line.text(index)) || isTaken.test(line));
       } else if (table.indexes(OTHER_STATUS).contains(index)) {
-        tests.add(
-            isMark
-                ? line -> !YesNo.isSet(line.text(index)) || isTaken.test(line)
-                : line -> hasValidStatus(line, index));
+        tests.add(isMark ? isUnmarked.or(isTaken) : line -> hasValidStatus(line, index));
       } else if (isStatus) {
         tests.add(line -> passesOver(line, index));
       }
@@ -91,7 +91,7 @@ final class TicketStates {
       return ask("status", text, line, index);
     }
     var key = Questions.key("lines." + Names.key(TableSheet.columnName(index)), text);
-    table.questions().passOver(question(key, line, index), Questions.TAKE);
+    table.questions().passOver(table.at(line, index, question(key, text)), TAKE);
     return true;
   }
 
@@ -111,22 +111,16 @@ final class TicketStates {
     if (CANCELLED.is(plain)) {
       return !isFirst && isAsked && ask("status", text, line, index);
     }
-    return VALID.is(plain)
-        || !(OPEN.is(plain) || (isFirst && isAsked))
-        || ask("status", text, line, index);
+    boolean isInDoubt = !VALID.is(plain) && (OPEN.is(plain) || (isFirst && isAsked));
+    return !isInDoubt || ask("status", text, line, index);
   }
 
   private boolean ask(String prefix, String name, TableLine line, int index) {
-    var question = question(Questions.key(prefix, name), line, index);
-    return table.questions().ask(question).orElse("").equals(Questions.TAKE);
+    return table.takes(line, index, question(Questions.key(prefix, name), line.text(index)));
   }
 
-  private ImportQuestion.Builder question(String key, TableLine line, int index) {
+  private static ImportQuestion.Builder question(String key, String cell) {
     var words = "Take tickets such as those with %s as paid and unused, or skip them?";
-    return table.at(
-        line,
-        index,
-        Questions.about(
-            line.text(index), "TICKET_STATE", key, words, Questions.TAKE, Questions.SKIP));
+    return Questions.about(cell, "TICKET_STATE", key, words, TAKE, SKIP);
   }
 }
