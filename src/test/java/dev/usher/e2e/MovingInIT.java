@@ -22,7 +22,7 @@ class MovingInIT {
         Files.writeString(
             files.resolve("sold.csv"),
             """
-            event,seat,name,price,barcode,rebate,use
+            event,seat,name,price,scan,rebate,use
             moving,stalls-a-1,Ada,12.00,40170725,2.00,live
             moving,stalls-a-2,Ada,12.00,YZ170726,0.00,live
             moving,stalls-a-3,Eli,12.00,YZ170727,0.00,trial
@@ -39,7 +39,9 @@ class MovingInIT {
       page.getByLabel("Paid for them").fill("22,00");
       office.button("Compare the file").click();
       page.getByText("The file does not agree with the report").waitFor();
+      page.getByText("No column was recognized").first().waitFor();
       office.assertAccessible();
+      chooseBarcode(page);
       page.getByLabel("Less").selectOption("F");
       page.getByLabel("trial").uncheck();
       office.button("Import 2 tickets").click();
@@ -53,6 +55,7 @@ class MovingInIT {
           .click();
       office.button("Take the import back").click();
       page.getByText("The file does not agree with the report").waitFor();
+      chooseBarcode(page);
       page.getByLabel("Less").selectOption("F");
       page.getByLabel("trial").uncheck();
       office.button("Import 2 tickets").click();
@@ -74,5 +77,10 @@ class MovingInIT {
       gate.awaitCount(2, 2);
       assertThat(gate.scriptErrors).isEmpty();
     }
+  }
+
+  private static void chooseBarcode(Page page) {
+    page.locator("select[name='column.barcode']").selectOption("E");
+    page.locator(".mapped-line").getByText("40170725").waitFor();
   }
 }

@@ -76,7 +76,7 @@ public final class CodeFile {
   /** Returns and throws as {@link TableMapping#read} does, also at the first faulty line. */
   public static UploadResult read(UploadJob job) {
     var wanted = List.of(LIMIT, USES, EXPIRY);
-    return TableMapping.read(job, COLUMNS, wanted, table -> new CodeFile(job, table).read());
+    return TableMapping.read(job, COLUMNS, any -> wanted, table -> new CodeFile(job, table).read());
   }
 
   private UploadResult.Builder read() {

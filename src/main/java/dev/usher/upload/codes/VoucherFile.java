@@ -83,7 +83,7 @@ public final class VoucherFile {
   /** Returns and throws as {@link TableMapping#read} does. */
   public static UploadResult read(UploadJob job) {
     return TableMapping.read(
-        job, COLUMNS, List.of(EXPIRY), table -> new VoucherFile(job, table).read());
+        job, COLUMNS, any -> List.of(EXPIRY), table -> new VoucherFile(job, table).read());
   }
 
   private UploadResult.Builder read() {

@@ -108,7 +108,7 @@ public final class CustomerList {
   /** Returns and throws as {@link TableMapping#read} does. */
   public static UploadResult read(UploadJob job) {
     return TableMapping.read(
-        job, FIELDS, List.of(EMAIL, STREET, TOWN, TELEPHONE), CustomerList::read);
+        job, FIELDS, any -> List.of(EMAIL, STREET, TOWN, TELEPHONE), CustomerList::read);
   }
 
   private static UploadResult.Builder read(ImportTable table) {

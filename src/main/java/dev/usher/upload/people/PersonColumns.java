@@ -27,7 +27,7 @@ public final class PersonColumns {
           "buyer email, customer email, customer email address",
           "email, e mail, mail, email address, e mail address, e mail adresse",
           "attendee email");
-  static final TableColumn NAME =
+  public static final TableColumn NAME =
       optional(
               "name",
               "buyer, customer, invoice address name, käufer, kunde, rechnungsempfänger",
@@ -36,7 +36,7 @@ public final class PersonColumns {
   static final TableColumn FIRST_NAME =
       optional("first-name", "buyer first name", "first name, vorname", "attendee first name")
           .withoutNumbers();
-  static final TableColumn LAST_NAME =
+  public static final TableColumn LAST_NAME =
       optional(
               "last-name",
               "buyer last name, buyer surname",

@@ -21,14 +21,14 @@ public final class TableMapping {
   /**
    * The result has the mapping, and either questions or what the reader has returned.
    *
-   * @param wanted the fields whose lack must not go unnoticed
+   * @param wanted gives the fields whose lack must not go unnoticed
    * @throws InvalidTextException if the file cannot be read
    * @throws Questions.OpenException for a question that comes before the header is known
    */
   public static UploadResult read(
       UploadJob job,
       List<TableColumn> fields,
-      List<TableColumn> wanted,
+      Function<ImportTable, List<TableColumn>> wanted,
       Function<ImportTable, UploadResult.Builder> reader) {
     var questions = new Questions(job.getAnswersMap());
     var table = ImportTable.read(job.getFile().toByteArray(), fields, questions);
@@ -47,7 +47,7 @@ public final class TableMapping {
       }
       result.getMappingBuilder().setFault(String.valueOf(e.getMessage()));
     }
-    describe(table, wanted, result.getMappingBuilder().addAllWarnings(questions.passedOver()));
+    describe(table, wanted.apply(table), result.getMappingBuilder());
     return result.build();
   }
 
@@ -67,6 +67,7 @@ public final class TableMapping {
         column.setHeading(Questions.shown(table.heading(index))).addAllSamples(samples);
       }
     }
+    mapping.addAllWarnings(table.questions().passedOver());
     var used = table.fields();
     used.forEach(field -> mapping.addLineKeys(field.key()));
     for (var line : table.lines().stream().limit(SHOWN_LINES).toList()) {

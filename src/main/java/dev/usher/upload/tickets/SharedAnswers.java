@@ -57,12 +57,14 @@ final class SharedAnswers {
       question.setCode("LINES_DIFFER").addLines(line.number());
       if (fits.size() > 1 && !fits.contains(List.of())) {
         table.questions().leaveOpen(question);
-      } else if (fits.size() > 1 && cells.size() <= MAX_GROUPS) {
+      } else if (fits.size() > 1) {
         table.questions().passOver(question, TableHeader.NONE);
       }
-      if (cells.size() > 1 && cells.size() <= MAX_GROUPS && cells.size() < lines.size()) {
-        var note = " Its lines differ in " + Questions.columnOf(question) + ".";
-        asked.addDifferingColumns(question.getColumn()).setText(asked.getText() + note);
+      boolean hasGroups = cells.size() > 1 && cells.size() < Math.min(lines.size(), MAX_GROUPS + 1);
+      if (hasGroups || fits.size() > 1) {
+        var link = asked.getDifferingColumnsCount() == 0 ? " Its lines differ in " : ", ";
+        asked.addDifferingColumns(question.getColumn());
+        asked.setText(asked.getText() + link + Questions.columnOf(question));
       }
     }
   }

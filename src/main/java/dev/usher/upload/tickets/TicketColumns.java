@@ -1,9 +1,13 @@
 package dev.usher.upload.tickets;
 
+import static dev.usher.upload.people.PersonColumns.EMAIL;
+import static dev.usher.upload.people.PersonColumns.LAST_NAME;
+import static dev.usher.upload.people.PersonColumns.NAME;
 import static dev.usher.upload.table.TableColumn.optional;
 
 import dev.usher.upload.people.PersonColumns;
 import dev.usher.upload.planfile.SeatListColumns;
+import dev.usher.upload.table.ImportTable;
 import dev.usher.upload.table.TableColumn;
 import java.util.List;
 import java.util.stream.Stream;
@@ -93,6 +97,12 @@ final class TicketColumns {
           .toList();
 
   private TicketColumns() {}
+
+  /** The fields without which a ticket is imported, but most likely not as it was meant. */
+  static List<TableColumn> wanted(ImportTable table) {
+    boolean isNamed = table.has(LAST_NAME) || table.has(ATTENDEE);
+    return isNamed ? List.of(PRICE, BARCODE, EMAIL) : List.of(PRICE, BARCODE, EMAIL, NAME);
+  }
 
   static List<TableColumn> of(boolean subscribers) {
     var own = subscribers ? PersonColumns.HOME : List.of(EVENT, DATE, TIME);

@@ -92,8 +92,9 @@ public final class TicketFile {
       throw new InvalidTextException("has no event to go to; create the events first");
     }
     var fields = TicketColumns.of(job.getTickets().getOfSubscribers());
-    var wanted = List.of(PRICE, BARCODE, PersonColumns.EMAIL);
-    return TableMapping.read(job, fields, wanted, table -> new TicketFile(job, table).sort(events));
+
+    return TableMapping.read(
+        job, fields, TicketColumns::wanted, table -> new TicketFile(job, table).sort(events));
   }
 
   private UploadResult.Builder sort(List<KnownEvent> events) {

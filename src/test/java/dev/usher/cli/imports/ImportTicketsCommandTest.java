@@ -98,7 +98,9 @@ class ImportTicketsCommandTest {
     assertThat(tried.err())
         .containsPattern("D 'Scan' +Q77 +\\(not used\\)")
         .containsPattern("A1 +9.00 EUR")
-        .contains("Warning: No column is read as barcode", "--answer column.barcode=LETTER");
+        .contains(
+            "Warning: No column is read as barcode, email, name.",
+            "--answer column.barcode=LETTER");
     assertThat(terminal.out()).contains("Imported tickets: 1", "Without a barcode: 0");
   }
 
