@@ -54,7 +54,15 @@ export function useCodeFile(event) {
     api(
       'booking.BookingService',
       'ImportPromoCodes',
-      { parent: date.name, file: content, answers, promoCode, attended: true, keepMapping: !promoCode, validateOnly: !promoCode },
+      {
+        parent: date.name,
+        file: content,
+        answers,
+        promoCode,
+        attended: true,
+        keepMapping: !promoCode,
+        validateOnly: !promoCode,
+      },
       UPLOAD,
     );
   const loaded = useLoaded(async () => ({ input, read: name ? await send(event) : {} }), [input]);

@@ -17,7 +17,6 @@ import { IMPORTS, MAX_SENT_BYTES } from './import-page.js';
 import { Lines } from './import-results.js';
 import { t } from './import-words.js';
 
-
 /** @import { ImportCustomerListResponseJson as Report } from '@api/imports/v1/import_service_pb.js' */
 /** @import { Answers } from './questions.js' */
 
@@ -42,7 +41,6 @@ function Preview({ file }) {
   const [{ report, error }, setState] = useState(/** @type {{ report?: Report, error?: Error }} */ ({}));
   const request = { file, answers, keepMapping: true };
   useEffect(() => {
-    
     const end = new AbortController();
     setState({});
     api(IMPORTS, 'ImportCustomerList', { ...request, validateOnly: true }, { ...UPLOAD, signal: end.signal }).then(
@@ -53,7 +51,7 @@ function Preview({ file }) {
   }, [answers]);
   const save = async (/** @type {boolean} */ skipFaulty) =>
     setState({ report: await api(IMPORTS, 'ImportCustomerList', { ...request, skipFaulty }, UPLOAD) });
-  
+
   return html`
     <${Card} title=${t.understood}>
       <${Mapping} read=${report} value=${answers} onChange=${setAnswers} />

@@ -64,7 +64,8 @@ const nameOf = (key = '') => Reflect.get(q.fields, key) ?? key;
 const titleOf = ({ letter, heading }) => (heading ? `${letter}: ${heading}` : `${q.column} ${letter}`);
 
 /** @param {FileColumn} column */
-const withSamples = (column) => (column.samples ? `${titleOf(column)} (${column.samples.join(', ')})` : titleOf(column));
+const withSamples = (column) =>
+  column.samples ? `${titleOf(column)} (${column.samples.join(', ')})` : titleOf(column);
 
 /**
  * The last mapping stays in sight while the file is read again, and after an error, so that a choice can be undone.
@@ -100,10 +101,13 @@ export function Mapping({ read, value: answers, onChange }) {
   const isFirst = kept.inSight.size === 0;
   for (const field of fields) {
     const isAnswered = `column.${field.key}` in answers;
-    if (isOpen(field) || ((field.columns || field.missing) && (isFirst || !isAnswered))) kept.inSight.add(field.key ?? '');
+    if (isOpen(field) || ((field.columns || field.missing) && (isFirst || !isAnswered)))
+      kept.inSight.add(field.key ?? '');
   }
   const others = fields.filter(({ key = '' }) => !kept.inSight.has(key));
-  const unused = columns.filter(({ letter = '', samples }) => samples && !fields.some((each) => each.columns?.includes(letter)));
+  const unused = columns.filter(
+    ({ letter = '', samples }) => samples && !fields.some((each) => each.columns?.includes(letter)),
+  );
   const asked = [...questions, ...warnings].filter(({ code }) => code !== 'COLUMN');
   return html`
     ${
@@ -147,7 +151,9 @@ function FieldChoice({ field, letters, columns, isOpen, onChange }) {
     ];
     /** @param {string} chosen */
     const change = (chosen) =>
-      onChange([...new Set(slots.map((each, i) => (i === at ? chosen : each)))].filter((each) => each && each !== NONE));
+      onChange(
+        [...new Set(slots.map((each, i) => (i === at ? chosen : each)))].filter((each) => each && each !== NONE),
+      );
     return html`<${SelectField} label=${at > 0 ? `${nameOf(field.key)} ${at + 1}` : nameOf(field.key)} isLabelHidden=${at > 0}
       name=${`column.${field.key}${at > 0 ? `.${at}` : ''}`} hint=${at === 0 && (isOpen ? t.unclear : field.missing && t.missing)}
       value=${letter} options=${options} onChange=${change} />`;

@@ -64,7 +64,6 @@ function useDryRun(file, expected, series) {
     /** @type {{ read?: ReadSoldTicketsResponseJson, results?: Result[], error?: Error, isBusy?: boolean }} */ ({}),
   );
   useEffect(() => {
-    
     const end = new AbortController();
     /** @param {typeof state} change */
     const show = (change) => end.signal.aborted || setState((before) => ({ ...before, ...change }));
@@ -112,8 +111,6 @@ export function ImportPage({ id }) {
     ${expected && html`<${DryRun} key=${file.turn} file=${file.content} expected=${expected} series=${series} onImported=${() => setImports(imports + 1)} />`}
     <${PastImports} kind="tickets" turn=${imports} onTakenBack=${() => setFile({ ...file, turn: file.turn + 1 })} />`;
 }
-
-
 
 /** @param {{ file: string, expected: ExpectedSumsJson, series?: string, onImported: () => void }} props */
 function DryRun({ file, expected, series, onImported }) {

@@ -24,7 +24,8 @@ const t = ownWords({
     without: 'Go on without figures',
     agree: 'The file agrees with the report',
     differ: 'The file does not agree with the report',
-    differHint: 'Nothing is imported. Choose another column, or leave lines out. If nothing helps, export the file and the report again at the same time.',
+    differHint:
+      'Nothing is imported. Choose another column, or leave lines out. If nothing helps, export the file and the report again at the same time.',
     uncompared: 'The file is not compared with a report',
     found: (things = '', count = '', sum = '') => `${things} in the file: ${count}, with ${sum}.`,
     cancelled: (count = '') => `Cancelled or skipped, and not counted: ${count}.`,
@@ -46,12 +47,14 @@ const t = ownWords({
     without: 'Ohne Zahlen fortfahren',
     agree: 'Die Datei stimmt mit dem Bericht überein',
     differ: 'Die Datei stimmt nicht mit dem Bericht überein',
-    differHint: 'Es wird nichts importiert. Wählen Sie eine andere Spalte oder lassen Sie Zeilen aus. Hilft beides nicht, exportieren Sie Datei und Bericht noch einmal zur selben Zeit.',
+    differHint:
+      'Es wird nichts importiert. Wählen Sie eine andere Spalte oder lassen Sie Zeilen aus. Hilft beides nicht, exportieren Sie Datei und Bericht noch einmal zur selben Zeit.',
     uncompared: 'Die Datei wird mit keinem Bericht verglichen',
     found: (things = '', count = '', sum = '') => `${things} in der Datei: ${count}, mit ${sum}.`,
     cancelled: (count = '') => `Storniert oder ausgelassen und nicht gezählt: ${count}.`,
     unsummed: (lines = '') => `Nicht in der Summe, da unklar oder erstattet: Zeilen ${lines}.`,
-    expired: (count = '') => `Abgelaufene Gutscheine, die der Bericht auslässt: ${count}. Sie werden als abgelaufen importiert.`,
+    expired: (count = '') =>
+      `Abgelaufene Gutscheine, die der Bericht auslässt: ${count}. Sie werden als abgelaufen importiert.`,
     adjust: 'Betrag wählen oder Zeilen auslassen',
     less: 'Abzüglich',
     nothing: 'Nichts',
@@ -63,8 +66,6 @@ const t = ownWords({
 
 /** For `Problem`. */
 export const expectedLabels = () => ({ expected: t.sum });
-
-
 
 /**
  * It is no form, so that it can stand in one.

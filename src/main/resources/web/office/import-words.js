@@ -59,7 +59,8 @@ export const t = ownWords({
       ETAG_MISMATCH: ['A seat was taken meanwhile', 'Please try again.'],
     },
     faults: {
-      TOO_MANY_CELLS: 'The line has more cells than the header. Put a text that has the separator into quotation marks.',
+      TOO_MANY_CELLS:
+        'The line has more cells than the header. Put a text that has the separator into quotation marks.',
       CODE_MASKED: 'The export hides a part of the code. Ask the old system for the whole codes.',
       SEAT_UNKNOWN: 'The plan has no such seat.',
       SEAT_AMBIGUOUS: 'Several seats have this name. Add the section, the block or the seat’s ID.',
@@ -153,7 +154,8 @@ export const t = ownWords({
       ETAG_MISMATCH: ['Ein Platz wurde inzwischen vergeben', 'Bitte versuchen Sie es noch einmal.'],
     },
     faults: {
-      TOO_MANY_CELLS: 'Die Zeile hat mehr Zellen als die Kopfzeile. Setzen Sie einen Text mit Trennzeichen in Anführungszeichen.',
+      TOO_MANY_CELLS:
+        'Die Zeile hat mehr Zellen als die Kopfzeile. Setzen Sie einen Text mit Trennzeichen in Anführungszeichen.',
       CODE_MASKED: 'Der Export verbirgt einen Teil des Codes. Fordern Sie die vollständigen Codes an.',
       SEAT_UNKNOWN: 'Diesen Platz gibt es im Saalplan nicht.',
       SEAT_AMBIGUOUS: 'Mehrere Plätze heißen so. Ergänzen Sie Bereich, Block oder Platz-ID.',

@@ -11,7 +11,8 @@ export const q = ownWords({
     lines: 'Lines',
     more: (n = 0) => ` and ${n} more`,
     column: 'Column',
-    differing: (columns = '') => `The answer holds for lines that differ in ${columns}. Choose that column above if it matters.`,
+    differing: (columns = '') =>
+      `The answer holds for lines that differ in ${columns}. Choose that column above if it matters.`,
     ownAmount: 'Or this amount for each ticket',
     choicesOf: {
       NO_PRICE: { listed: 'The event’s price for its seat', 0: 'Nothing' },
@@ -114,7 +115,7 @@ export const q = ownWords({
       category: 'Price category',
       status: 'Status',
       'other-status': 'Further status',
-      address: 'Postal address',
+      address: 'Address',
       uses: 'Times used',
       level: 'Floor',
       block: 'Block or side',
@@ -141,7 +142,8 @@ export const q = ownWords({
     lines: 'Zeilen',
     more: (n = 0) => ` und ${n} weitere`,
     column: 'Spalte',
-    differing: (columns = '') => `Die Antwort gilt für Zeilen, die sich in ${columns} unterscheiden. Wählen Sie diese Spalte oben, wenn sie zählt.`,
+    differing: (columns = '') =>
+      `Die Antwort gilt für Zeilen, die sich in ${columns} unterscheiden. Wählen Sie diese Spalte oben, wenn sie zählt.`,
     ownAmount: 'Oder dieser Betrag je Karte',
     choicesOf: {
       NO_PRICE: { listed: 'Den Preis der Veranstaltung für ihren Platz', 0: 'Nichts' },
@@ -173,7 +175,8 @@ export const q = ownWords({
       HEADINGS: (line = '') => `Ist „${line}“ eine Zeile mit Überschriften?`,
       COLUMN: (field = '') => `Welche Spalte enthält die Angabe „${field}“?`,
       COLUMN_USE: (values = '') => `Was steht in der Spalte mit „${values}“?`,
-      LINES_DIFFER: (values = '') => `Gleich gelesene Zeilen unterscheiden sich in einer Spalte mit „${values}“. Was steht darin?`,
+      LINES_DIFFER: (values = '') =>
+        `Gleich gelesene Zeilen unterscheiden sich in einer Spalte mit „${values}“. Was steht darin?`,
       HIDDEN_LINES: () => 'Ausgeblendete Zeilen übernehmen?',
       STRUCK_OUT_LINES: () => 'Durchgestrichene Zeilen übernehmen?',
       SEAT_CELL: (text = '') => `Für welche Plätze steht eine Zelle wie „${text}“?`,
@@ -244,7 +247,7 @@ export const q = ownWords({
       category: 'Preiskategorie',
       status: 'Status',
       'other-status': 'Weiterer Status',
-      address: 'Anschrift',
+      address: 'Adresse',
       uses: 'Schon eingelöst',
       level: 'Ebene',
       block: 'Block oder Seite',

@@ -61,7 +61,6 @@ export function VoucherImport({ onDone, onClose }) {
 
 /** @param {ImportVouchersResponseJson} report */
 function Preview(report) {
-  
   const problems = report.problems?.map(
     ({ line, value, code = '', description }) =>
       html`<li>${q.line} ${line}, <q><bdi>${value}</bdi></q>: ${Reflect.get(v.faults, code) ?? description}</li>`,

@@ -57,7 +57,8 @@ export const v = ownWords({
       taken_back: 'Import taken back',
     },
     faults: {
-      TOO_MANY_CELLS: 'The line has more cells than the header. Put a text that has the separator into quotation marks.',
+      TOO_MANY_CELLS:
+        'The line has more cells than the header. Put a text that has the separator into quotation marks.',
       CODE_MASKED: 'The export hides a part of the code. Ask the old system for the whole codes.',
       CODE_LENGTH: 'A code needs 8 to 64 characters. A shorter one could be guessed.',
       CODE_SPOILT: 'A spreadsheet has changed the code. Use the export as it came.',
@@ -123,7 +124,8 @@ export const v = ownWords({
       taken_back: 'Import zurückgenommen',
     },
     faults: {
-      TOO_MANY_CELLS: 'Die Zeile hat mehr Zellen als die Kopfzeile. Setzen Sie einen Text mit Trennzeichen in Anführungszeichen.',
+      TOO_MANY_CELLS:
+        'Die Zeile hat mehr Zellen als die Kopfzeile. Setzen Sie einen Text mit Trennzeichen in Anführungszeichen.',
       CODE_MASKED: 'Der Export verbirgt einen Teil des Codes. Fordern Sie die vollständigen Codes an.',
       CODE_LENGTH: 'Ein Code braucht 8 bis 64 Zeichen. Ein kürzerer ließe sich erraten.',
       CODE_SPOILT: 'Eine Tabellenkalkulation hat den Code verändert. Nehmen Sie den ursprünglichen Export.',
