@@ -11,6 +11,8 @@ export const q = ownWords({
     lines: 'Lines',
     more: (n = 0) => ` and ${n} more`,
     column: 'Column',
+    differing: (columns = '') =>
+      `The answer holds for lines that differ in ${columns}. Choose that column above if it matters.`,
     ownAmount: 'Or this amount for each ticket',
     choicesOf: {
       NO_PRICE: { listed: 'The event’s price for its seat', 0: 'Nothing' },
@@ -42,6 +44,7 @@ export const q = ownWords({
       HEADINGS: (line = '') => `Is “${line}” a line of headings?`,
       COLUMN: (field = '') => `Which column has the field “${field}”?`,
       COLUMN_USE: (values = '') => `What is the column with “${values}”?`,
+      LINES_DIFFER: (values = '') => `Lines that are read alike differ in a column with “${values}”. What is it?`,
       HIDDEN_LINES: () => 'Take the lines that are hidden?',
       STRUCK_OUT_LINES: () => 'Take the lines that are struck out?',
       SEAT_CELL: (text = '') => `Which seats does a cell such as “${text}” stand for?`,
@@ -111,6 +114,9 @@ export const q = ownWords({
       'seat-id': 'Seat’s ID',
       category: 'Price category',
       status: 'Status',
+      'other-status': 'Further status',
+      address: 'Address',
+      uses: 'Times used',
       level: 'Floor',
       block: 'Block or side',
       last: 'Last seat',
@@ -136,6 +142,8 @@ export const q = ownWords({
     lines: 'Zeilen',
     more: (n = 0) => ` und ${n} weitere`,
     column: 'Spalte',
+    differing: (columns = '') =>
+      `Die Antwort gilt für Zeilen, die sich in ${columns} unterscheiden. Wählen Sie diese Spalte oben, wenn sie zählt.`,
     ownAmount: 'Oder dieser Betrag je Karte',
     choicesOf: {
       NO_PRICE: { listed: 'Den Preis der Veranstaltung für ihren Platz', 0: 'Nichts' },
@@ -167,6 +175,8 @@ export const q = ownWords({
       HEADINGS: (line = '') => `Ist „${line}“ eine Zeile mit Überschriften?`,
       COLUMN: (field = '') => `Welche Spalte enthält die Angabe „${field}“?`,
       COLUMN_USE: (values = '') => `Was steht in der Spalte mit „${values}“?`,
+      LINES_DIFFER: (values = '') =>
+        `Gleich gelesene Zeilen unterscheiden sich in einer Spalte mit „${values}“. Was steht darin?`,
       HIDDEN_LINES: () => 'Ausgeblendete Zeilen übernehmen?',
       STRUCK_OUT_LINES: () => 'Durchgestrichene Zeilen übernehmen?',
       SEAT_CELL: (text = '') => `Für welche Plätze steht eine Zelle wie „${text}“?`,
@@ -236,6 +246,9 @@ export const q = ownWords({
       'seat-id': 'Platz-ID',
       category: 'Preiskategorie',
       status: 'Status',
+      'other-status': 'Weiterer Status',
+      address: 'Adresse',
+      uses: 'Schon eingelöst',
       level: 'Ebene',
       block: 'Block oder Seite',
       last: 'Letzter Platz',

@@ -4,6 +4,7 @@ import com.google.type.Money;
 import dev.usher.api.table.v1.ExpectedSums;
 import dev.usher.api.table.v1.ImportQuestion;
 import dev.usher.api.table.v1.ImportSums;
+import dev.usher.api.table.v1.ImportSums.Verdict;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.Violations;
 import dev.usher.seats.SeatLimits;
@@ -13,8 +14,10 @@ import dev.usher.text.InvalidTextException;
 import dev.usher.text.MoneyDecimals;
 import dev.usher.text.Names;
 import dev.usher.upload.proto.TableSurvey;
+import dev.usher.upload.proto.UploadResult;
 import dev.usher.upload.table.ImportTable;
 import dev.usher.upload.table.Questions;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -36,29 +39,30 @@ public final class ImportTally {
   private static final int MAX_LINES_NAMED = 10;
 
   /** Other fields have numbers too, but no money. */
-  private static final Set<String> MONEY_FIELDS = Set.of("", "price", "balance", "status");
+  private static final Set<String> MONEY_FIELDS =
+      Set.of("", "price", "balance", "status", "other-status");
 
-  private record Entry(int position, int count, long minor) {}
+  private record Entry(int position, int count, long minor, boolean isExpired) {}
 
   /** A column of the file, with what is known of each of its values. */
   private final class Column {
     final TableSurvey.Column source;
+    final String letter;
     final List<OptionalLong> amounts;
     final List<String> keys;
     final List<Boolean> leftOut;
 
     Column(TableSurvey.Column source) {
       this.source = source;
+      letter = source.getLetter();
       var values = source.getValuesList();
       boolean mayBeMoney = MONEY_FIELDS.contains(source.getField());
       amounts =
           values.stream().map(text -> mayBeMoney ? magnitude(text) : OptionalLong.empty()).toList();
       var prefix = "lines." + Names.key(source.getLetter());
       keys = values.stream().map(text -> Questions.key(prefix, text)).toList();
-      leftOut =
-          keys.stream()
-              .map(key -> questions.given(key).orElse("").equalsIgnoreCase(Questions.SKIP))
-              .toList();
+      var answers = keys.stream().map(key -> questions.given(key).orElse(""));
+      leftOut = answers.map(Questions.SKIP::equalsIgnoreCase).toList();
     }
 
     boolean isOfAmounts() {
@@ -76,14 +80,18 @@ public final class ImportTally {
       return leftOut.get(source.getCells(position));
     }
 
-    String title() {
-      return source.getHeading().isEmpty()
-          ? source.getLetter()
-          : Characters.quote(source.getHeading());
+    @Override
+    public String toString() {
+      return Characters.quote(name());
+    }
+
+    String name() {
+      return source.getHeading().isEmpty() ? source.getLetter() : source.getHeading();
     }
   }
 
   private final TableSurvey survey;
+  private final List<String> unusedColumns;
   private final Questions questions;
   private final String field;
   private final String currency;
@@ -97,29 +105,26 @@ public final class ImportTally {
   /**
    * @param field {@code price} or {@code balance}
    */
-  public ImportTally(TableSurvey survey, Questions questions, String field, String currency) {
-    this.survey = survey;
+  public ImportTally(UploadResult file, Questions questions, String field, String currency) {
+    survey = file.getSurvey();
+    unusedColumns = new ArrayList<>(file.getUnusedColumnsList());
     this.questions = questions;
     this.field = field;
     this.currency = currency;
     columns = survey.getColumnsList().stream().map(Column::new).toList();
     filters = columns.stream().filter(column -> column.leftOut.contains(true)).toList();
     var answer = questions.given(LESS).orElse(NONE);
-    less = withLetter(answer).or(() -> withHeading(answer)).filter(Column::isOfAmounts);
+    var headed = Names.matching(answer, columns, each -> each.source.getHeading()).stream();
+    less = withLetter(answer).or(headed::findFirst).filter(Column::isOfAmounts);
     if (less.isEmpty() && !answer.equalsIgnoreCase(NONE)) {
       var others = columns.stream().filter(Column::isOfAmounts).toList();
-      questions.leaveOpen(whichToTakeOff("Which column is taken off the " + field + "?", others));
+      askWhichToTakeOff("Which column is taken off the " + field + "?", others);
     }
+    Stream.concat(filters.stream(), less.stream()).map(Column::name).forEach(unusedColumns::remove);
   }
 
   private Optional<Column> withLetter(String letter) {
-    return columns.stream()
-        .filter(each -> each.source.getLetter().equalsIgnoreCase(letter))
-        .findFirst();
-  }
-
-  private Optional<Column> withHeading(String text) {
-    return Names.matching(text, columns, each -> each.source.getHeading()).stream().findFirst();
+    return columns.stream().filter(each -> each.letter.equalsIgnoreCase(letter)).findFirst();
   }
 
   /** Empty unless the text is an amount of 0 or more in the currency. */
@@ -135,9 +140,13 @@ public final class ImportTally {
   }
 
   static String text(long minor, String currency) {
-    return MoneyDecimals.of(MoneyCodec.toProto(minor, currency))
-        .setScale(MoneyDecimals.digits(currency))
-        .toPlainString();
+    return BigDecimal.valueOf(minor, MoneyDecimals.digits(currency)).toPlainString();
+  }
+
+  /** An amount with its currency, or the text itself if it is none. */
+  public static String shown(String amount, String currency) {
+    var minor = minor(amount, currency);
+    return minor.isEmpty() ? amount : text(minor.getAsLong(), currency) + " " + currency;
   }
 
   /** Some systems write a discount with a minus. An empty cell is 0. */
@@ -153,10 +162,8 @@ public final class ImportTally {
   /** The fields of the columns that leave a line out; an unknown column has an empty one. */
   public List<String> leftOutBy(int line) {
     int position = position(line);
-    return filters.stream()
-        .filter(column -> column.leavesOut(position))
-        .map(column -> column.source.getField())
-        .toList();
+    var leaving = filters.stream().filter(column -> column.leavesOut(position));
+    return leaving.map(column -> column.source.getField()).toList();
   }
 
   /** A line's amount less the second column. Where that fails, it is no clear amount. */
@@ -172,8 +179,8 @@ public final class ImportTally {
   }
 
   /** Also for a line that is left out, so that its value can be shown with its sum. */
-  public void add(int line, int count, OptionalLong minor) {
-    entries.add(new Entry(position(line), count, minor.orElse(0)));
+  public void add(int line, int count, OptionalLong minor, boolean isExpired) {
+    entries.add(new Entry(position(line), count, minor.orElse(0), isExpired));
     if (minor.isEmpty() && leftOutBy(line).isEmpty()) {
       addUnsummed(line);
     }
@@ -197,45 +204,53 @@ public final class ImportTally {
    */
   public ImportSums compare(ExpectedSums expected, Violations violations) {
     var taken = takenExceptBy(Optional.empty());
-    long minor = taken.stream().mapToLong(Entry::minor).sum();
+    // A report of open vouchers may leave out the expired ones.
+    var open = taken.stream().filter(entry -> !entry.isExpired()).toList();
+    var agreeing =
+        Stream.of(taken, open).filter(some -> agree(some, expected, violations)).findFirst();
+    var counted = agreeing.orElse(taken);
     var sums =
         ImportSums.newBuilder()
-            .setCount(taken.stream().mapToInt(Entry::count).sum())
-            .setSum(money(minor))
+            .setCount(count(counted))
+            .setSum(sum(counted))
+            .setExpiredCount(count(taken) - count(counted))
             .setAmountKey("column." + field)
             .setAmountColumn(survey.getAmount())
-            .setLessColumn(less.map(column -> column.source.getLetter()).orElse(""))
+            .setLessColumn(less.map(column -> column.letter).orElse(""))
             .setCancelledCount(cancelledCount)
             .addAllUnsummedLines(unsummed.stream().limit(MAX_LINES_NAMED).toList())
-            .addAllUnusedColumns(unusedColumns());
+            .addAllUnusedColumns(unusedColumns);
     columns.forEach(column -> describe(column, taken, sums));
     if (expected.getSum().isBlank()) {
       askAboutRivals(taken);
     }
     if (hasFigures(expected)) {
-      // A report may list the vouchers that are spent.
-      long withSpent = taken.stream().mapToLong(entry -> Math.max(1, entry.count())).sum();
-      boolean hasCount =
-          !expected.hasCount()
-              || expected.getCount() == sums.getCount()
-              || expected.getCount() == withSpent;
-      boolean hasSum = hasSum(expected.getSum(), sums.getSum(), violations);
-      sums.setVerdict(
-          hasCount && hasSum
-              ? ImportSums.Verdict.VERDICT_AGREE
-              : ImportSums.Verdict.VERDICT_DIFFER);
+      sums.setVerdict(agreeing.isPresent() ? Verdict.VERDICT_AGREE : Verdict.VERDICT_DIFFER);
     }
-    violations.check();
     return sums.build();
   }
 
-  private boolean hasSum(String expected, Money sum, Violations violations) {
+  private boolean agree(List<Entry> some, ExpectedSums expected, Violations violations) {
+    // A report may list the vouchers that are spent.
+    int withSpent = some.stream().mapToInt(entry -> Math.max(1, entry.count())).sum();
     try {
-      return expected.isBlank() || AmountReader.read(expected, currency).equals(sum);
+      var sum = expected.getSum();
+      return (sum.isBlank() || AmountReader.read(sum, currency).equals(sum(some)))
+          && (!expected.hasCount()
+              || List.of(count(some), withSpent).contains(expected.getCount()));
     } catch (InvalidTextException e) {
       violations.add("expected.sum", e);
+      violations.check();
       return false;
     }
+  }
+
+  private static int count(List<Entry> some) {
+    return some.stream().mapToInt(Entry::count).sum();
+  }
+
+  private Money sum(List<Entry> some) {
+    return money(some.stream().mapToLong(Entry::minor).sum());
   }
 
   private List<Entry> takenExceptBy(Optional<Column> ignored) {
@@ -245,29 +260,16 @@ public final class ImportTally {
         .toList();
   }
 
-  private List<String> unusedColumns() {
-    var names = new ArrayList<>(survey.getUnusedColumnsList());
-    Stream.concat(filters.stream(), less.stream())
-        .map(column -> column.source)
-        .forEach(
-            used ->
-                names.remove(used.getHeading().isEmpty() ? used.getLetter() : used.getHeading()));
-    return names;
-  }
-
   private void describe(Column column, List<Entry> taken, ImportSums.Builder sums) {
     var source = column.source;
     long minor = taken.stream().mapToLong(column::minor).sum();
-    if (column.isOfAmounts() && (minor > 0 || source.getLetter().equals(survey.getAmount()))) {
-      sums.addAmountsBuilder()
-          .setColumn(source.getLetter())
-          .setHeading(source.getHeading())
-          .setSum(money(minor));
+    boolean isUsed = column.letter.equals(survey.getAmount());
+    if (column.isOfAmounts() && (minor > 0 || isUsed)) {
+      var amount = sums.addAmountsBuilder().setColumn(column.letter);
+      amount.setHeading(source.getHeading()).setSum(money(minor));
     }
-    boolean isMoney =
-        column.isOfAmounts()
-            && (source.getLetter().equals(survey.getAmount())
-                || source.getValuesList().stream().anyMatch(text -> !text.matches("\\d*")));
+    boolean isWhole = source.getValuesList().stream().allMatch(text -> text.matches("\\d*"));
+    boolean isMoney = column.isOfAmounts() && (isUsed || !isWhole);
     if (source.getValuesCount() > ImportTable.FEW_VALUES + 1
         || (isMoney && !filters.contains(column))) {
       return;
@@ -278,17 +280,13 @@ public final class ImportTally {
       byKey.computeIfAbsent(key, first -> new ArrayList<>()).add(entry);
     }
     if (byKey.size() > 1 || filters.contains(column)) {
-      var group =
-          sums.addGroupsBuilder().setColumn(source.getLetter()).setHeading(source.getHeading());
-      byKey.forEach(
-          (key, lines) ->
-              group
-                  .addValuesBuilder()
-                  .setText(source.getValues(column.keys.indexOf(key)))
-                  .setKey(key)
-                  .setLeftOut(column.leavesOut(lines.getFirst().position()))
-                  .setCount(lines.stream().mapToInt(Entry::count).sum())
-                  .setSum(money(lines.stream().mapToLong(Entry::minor).sum())));
+      var group = sums.addGroupsBuilder().setColumn(column.letter).setHeading(source.getHeading());
+      for (var each : byKey.entrySet()) {
+        var lines = each.getValue();
+        var value = group.addValuesBuilder().setKey(each.getKey()).setCount(count(lines));
+        value.setText(source.getValues(column.keys.indexOf(each.getKey()))).setSum(sum(lines));
+        value.setLeftOut(column.leavesOut(lines.getFirst().position()));
+      }
     }
   }
 
@@ -302,11 +300,9 @@ public final class ImportTally {
       if (!other.isOfAmounts() || taken.stream().allMatch(entry -> other.minor(entry) == 0)) {
         continue;
       }
-      var both =
-          "The columns %s and %s contradict each other.".formatted(own.title(), other.title());
-      if (other.source.getLetter().equals(survey.getSpent())) {
-        questions.leaveOpen(
-            whichToTakeOff(both + " Is the second taken off the first?", List.of(other)));
+      var both = "The columns %s and %s contradict each other.".formatted(own, other);
+      if (other.letter.equals(survey.getSpent())) {
+        askWhichToTakeOff(both + " Is the second taken off the first?", List.of(other));
         return;
       } else if (isRival(own, other, taken)) {
         var text = both + " Which has the " + field + "?";
@@ -327,14 +323,14 @@ public final class ImportTally {
         && taken.stream().anyMatch(entry -> other.minor(entry) != own.minor(entry));
   }
 
-  private static ImportQuestion.Builder whichToTakeOff(String text, List<Column> among) {
+  private void askWhichToTakeOff(String text, List<Column> among) {
     var question = Questions.of("LESS", LESS, text);
     among.forEach(column -> question.addChoices(choice(column)));
-    return question.addChoices(Questions.choice(NONE, ""));
+    questions.leaveOpen(question.addChoices(Questions.choice(NONE, "")));
   }
 
   private static ImportQuestion.Choice choice(Column column) {
-    return Questions.choice(column.source.getLetter(), column.source.getHeading());
+    return Questions.choice(column.letter, column.source.getHeading());
   }
 
   private Money money(long minor) {

@@ -5,15 +5,16 @@ import dev.usher.api.imports.v1.EventTickets;
 import dev.usher.api.imports.v1.ReadSoldTicketsRequest;
 import dev.usher.api.imports.v1.ReadSoldTicketsResponse;
 import dev.usher.api.imports.v1.SoldTicket;
+import dev.usher.api.table.v1.ImportMapping;
 import dev.usher.api.table.v1.ImportSums;
-import dev.usher.error.ErrorReason;
-import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ledger.ScanPool;
 import dev.usher.seats.SeatLimits;
 import dev.usher.text.Characters;
 import dev.usher.upload.proto.UploadResult;
 import dev.usher.upload.table.Questions;
+import dev.usher.upload.table.TableMapping;
+import dev.usher.upload.tickets.EventMatcher;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -22,7 +23,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * One call of ReadSoldTickets after its file is read: gives each seat a line of its own with its
@@ -31,6 +34,7 @@ import java.util.function.Supplier;
 final class SoldFile {
   private static final int MAX_TICKETS = 100_000;
   private static final String LISTED = "listed";
+  private static final String[] SHOWN = {"event", "seat", "name", "address", "barcode", "price"};
 
   /** A line that one of these leaves out belongs elsewhere. Any other counts as cancelled. */
   private static final Set<String> OF_EVENTS = Set.of("event", "date", "time");
@@ -58,13 +62,10 @@ final class SoldFile {
     this.targets = targets;
     this.call = call;
     questions = new Questions(in.getAnswersMap());
-    var first =
-        file.getTickets().getEventsList().stream()
-            .map(this::datesOf)
-            .findFirst()
-            .orElse(targets.values().iterator().next());
-    tally = new ImportTally(file.getSurvey(), questions, "price", first.currency());
-    response = file.getTickets().toBuilder().clearEvents();
+    var found = file.getTickets().getEventsList().stream().map(this::datesOf);
+    var first = found.findFirst().orElse(targets.values().iterator().next());
+    tally = new ImportTally(file, questions, "price", first.currency());
+    response = file.getTickets().toBuilder().clearEvents().putAllColumns(file.getColumnsMap());
   }
 
   private ImportDates datesOf(EventTickets event) {
@@ -78,6 +79,7 @@ final class SoldFile {
         response.addEventsBuilder().setEvent(event.getEvent()).addAllTickets(tickets);
       }
     }
+    response.setMapping(mapping());
     if (questions.open().isEmpty()) {
       response.setSums(tally.compare(in.getExpected(), call.fields()));
     }
@@ -89,20 +91,37 @@ final class SoldFile {
     return response.addAllQuestions(questions.open()).build();
   }
 
+  /** Has the first valid tickets of the file, whichever their events are. */
+  private ImportMapping.Builder mapping() {
+    var mapping = TableMapping.forStored(file, SHOWN);
+    var first = new TreeMap<Integer, Stream<String>>();
+    for (var event : response.getEventsList()) {
+      var label = event.getEvent();
+      var title = in.getSeries().isEmpty() ? EventMatcher.title(label) : label.getDisplayName();
+      var valid = event.getTicketsList().stream().filter(each -> !each.getCancelled()).toList();
+      mapping.addShowsBuilder().setTitle(title).setCount(valid.size());
+      for (var each : valid.stream().limit(TableMapping.SHOWN_LINES).toList()) {
+        var address = each.getPostalAddress() + "\n" + each.getEmail();
+        var price = ImportTally.shown(each.getPrice(), datesOf(event).currency());
+        first.putIfAbsent(
+            each.getLine(),
+            Stream.of(
+                title, each.getPlace(), each.getDisplayName(), address, each.getBarcode(), price));
+      }
+    }
+    first.forEach((line, values) -> TableMapping.addLine(mapping, line, values));
+    return mapping;
+  }
+
   private List<SoldTicket> tickets(List<SoldTicket> lines, ImportDates dates) {
     var plan = dates.first().plan();
     Supplier<OldSeats> seats =
         () -> seatsByPlan.computeIfAbsent(plan.id(), id -> new OldSeats(plan.definition()));
     var reader = Suppliers.memoize(() -> new SoldLineReader(dates, seats.get(), problem -> {}));
-    var marked =
-        lines.stream()
-            .map(
-                line ->
-                    tally.leftOutBy(line.getLine()).isEmpty()
-                        ? line
-                        : line.toBuilder().setCancelled(true).build())
-            .toList();
+    var marked = new ArrayList<>(lines);
+    marked.replaceAll(line -> tally.leftOutBy(line.getLine()).isEmpty() ? line : cancelled(line));
     var refunded = RefundedSales.among(marked);
+    var firsts = new HashMap<List<String>, SoldTicket>();
     var tickets = new ArrayList<SoldTicket>();
     for (int i = 0; i < lines.size(); i++) {
       ScanPool.requireWanted(call);
@@ -114,17 +133,43 @@ final class SoldFile {
       } else if (lines.get(i).getCancelled()
           || (leftOutBy.isEmpty() && refunded.refunds().contains(line))) {
         tally.addCancelled();
-        tickets.add(line.toBuilder().setCancelled(true).build());
+        tickets.add(cancelled(line));
       } else {
         var each = priced(line, places(line, seats), dates, reader);
-        if (Collections.disjoint(leftOutBy, OF_EVENTS)) {
-          tickets.addAll(leftOutBy.isEmpty() ? each : List.of(line));
+        if (leftOutBy.isEmpty()) {
+          each.forEach(ticket -> tickets.add(withOwnBarcode(ticket, firsts)));
+        } else if (Collections.disjoint(leftOutBy, OF_EVENTS)) {
+          tickets.add(line);
         } else {
           response.setSkippedCount(response.getSkippedCount() + 1);
         }
       }
     }
     return tickets;
+  }
+
+  private static SoldTicket cancelled(SoldTicket line) {
+    return line.toBuilder().setCancelled(true).build();
+  }
+
+  /**
+   * A barcode admits once, so of one purchase's tickets with the same barcode only the first keeps
+   * it. Two lines with the same place may be one that is listed twice, unless the old system's
+   * count proves them.
+   *
+   * @param firsts by barcode and purchase, the first ticket
+   */
+  private SoldTicket withOwnBarcode(SoldTicket ticket, Map<List<String>, SoldTicket> firsts) {
+    var buyer = ticket.getEmail() + ticket.getDisplayName();
+    var purchase = ticket.getOrder().isEmpty() ? buyer : ticket.getOrder();
+    var key = List.of(ticket.getBarcode(), purchase.isEmpty() ? "\n" + ticket.getLine() : purchase);
+    var first = firsts.putIfAbsent(key, ticket);
+    boolean isFurther =
+        first != null
+            && (in.getExpected().hasCount()
+                || first.getLine() == ticket.getLine()
+                || !first.getPlace().equals(ticket.getPlace()));
+    return isFurther ? ticket.toBuilder().clearBarcode().build() : ticket;
   }
 
   /** A quantity must agree with the seats, or the line stays whole and is faulty. */
@@ -134,7 +179,6 @@ final class SoldFile {
         line.getQuantity().matches("\\d{1,3}") ? Integer.parseInt(line.getQuantity()) : 0;
     if (quantity > 1
         && quantity <= SeatLimits.MAX_SEATS_PER_BOOKING
-        && line.getBarcode().isEmpty()
         && seats.get().area(place).isPresent()) {
       return Collections.nCopies(quantity, place);
     }
@@ -155,10 +199,8 @@ final class SoldFile {
     int count = places.size();
     ticketCount += count;
     if (ticketCount > MAX_TICKETS) {
-      throw ApiErrors.invalidField(
-          ErrorReason.FIELD_INVALID,
-          "file",
-          "has more than " + MAX_TICKETS + " seats; import it in parts");
+      throw ImportDates.invalid(
+          "file", "has more than " + MAX_TICKETS + " seats; import it in parts");
     }
     boolean hasPrices = !file.getSurvey().getAmount().isEmpty();
     var price =
@@ -173,12 +215,8 @@ final class SoldFile {
     for (int i = 0; i < count; i++) {
       var ticket = line.toBuilder().setPlace(places.get(i)).setPrice(price);
       if (count > 1) {
-        // A barcode admits once.
-        var only = i == 0 ? line.getBarcode() : "";
-        ticket
-            .clearQuantity()
-            .clearOldSeatId()
-            .setBarcode(barcodes.size() == count ? barcodes.get(i) : only);
+        ticket.clearQuantity().clearOldSeatId();
+        ticket.setBarcode(barcodes.size() == count ? barcodes.get(i) : line.getBarcode());
       }
       var own = minor;
       if (isShared) {
@@ -191,31 +229,24 @@ final class SoldFile {
         }
       }
       sum =
-          sum.isPresent() && own.isPresent()
-              ? OptionalLong.of(sum.getAsLong() + own.getAsLong())
-              : OptionalLong.empty();
+          sum.isEmpty() || own.isEmpty()
+              ? OptionalLong.empty()
+              : OptionalLong.of(sum.getAsLong() + own.getAsLong());
       tickets.add(ticket.build());
     }
-    tally.add(line.getLine(), count, sum);
+
+    tally.add(line.getLine(), count, sum, false);
     return tickets;
   }
 
   /** For a file without prices. Empty for those of the event or series. */
   private String chosenPrice(ImportDates dates) {
-    var question =
-        Questions.of(
-                "NO_PRICE",
-                "price",
-                "The file has no price. Take the event's listed prices, or one amount for each"
-                    + " ticket?",
-                LISTED,
-                "0")
-            .setTakesText(true);
+    var text = "The file has no price. Take the listed prices, or one amount for each ticket?";
     var answer = questions.given("price").orElse(dates.isSeries() ? LISTED : "");
     if (answer.equalsIgnoreCase(LISTED)) {
       return "";
     } else if (ImportTally.minor(answer, dates.currency()).isEmpty()) {
-      questions.leaveOpen(question);
+      questions.leaveOpen(Questions.of("NO_PRICE", "price", text, LISTED, "0").setTakesText(true));
       return "0";
     }
     return answer;
@@ -223,14 +254,7 @@ final class SoldFile {
 
   private boolean isPriceOfLine(SoldTicket line) {
     var text = "The line has several seats. Is %s the price of the line, or of each seat?";
-    var question =
-        Questions.of(
-            "PRICE_OF",
-            "price-of",
-            text.formatted(Characters.quote(line.getPrice())),
-            "line",
-            "seat");
-    question.addLines(line.getLine()).setSubject(line.getPrice());
-    return questions.ask(question).orElse("").equals("line");
+    var question = Questions.about(line.getPrice(), "PRICE_OF", "price-of", text, "line", "seat");
+    return questions.ask(question.addLines(line.getLine())).orElse("").equals("line");
   }
 }

@@ -15,16 +15,21 @@ import dev.usher.text.InvalidTextException;
 import dev.usher.text.Names;
 import dev.usher.text.PromoCodeKeys;
 import dev.usher.upload.proto.UploadJob;
+import dev.usher.upload.proto.UploadResult;
 import dev.usher.upload.table.ImportTable;
+import dev.usher.upload.table.LineFault;
 import dev.usher.upload.table.Questions;
 import dev.usher.upload.table.TableColumn;
+import dev.usher.upload.table.TableHeader;
 import dev.usher.upload.table.TableLine;
+import dev.usher.upload.table.TableMapping;
 import dev.usher.upload.table.TableSheet;
 import dev.usher.upload.table.WordList;
 import java.time.ZoneId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 
@@ -48,48 +53,41 @@ public final class CodeFile {
   private static final TableColumn STATUS =
       optional("status", "status, redeemed, used, eingelöst").repeatable();
 
-  private static final List<TableColumn> COLUMNS = List.of(CODE, LIMIT, EXPIRY, STATUS);
+  /** How often a code was used. Only an answer gives this field a column. */
+  private static final TableColumn USES = optional("uses");
+
+  private static final List<TableColumn> COLUMNS = List.of(CODE, LIMIT, USES, EXPIRY, STATUS);
 
   /** What a spreadsheet has made of a code that it took for a number or a formula. */
   private static final Pattern SPOILT =
       Pattern.compile("\\d([.,]\\d+)?[Ee]\\+\\d+|#(N/A|NV|[A-Z/0]+[!?]|#+)");
-
-  private static final int EXACT_DIGITS = 15;
 
   private final ImportTable table;
   private final Questions questions;
   private final UploadJob job;
   private final Map<String, Code> byKey = new LinkedHashMap<>();
 
-  private CodeFile(UploadJob job) {
+  private CodeFile(UploadJob job, ImportTable table) {
     this.job = job;
-    questions = new Questions(job.getAnswersMap());
-    table = ImportTable.read(job.getFile().toByteArray(), COLUMNS, questions);
+    this.table = table;
+    questions = table.questions();
   }
 
-  /** Throws as {@link ImportTable#read} does, also at the first faulty line. */
-  public static ImportPromoCodesResponse read(UploadJob job) {
-    var file = new CodeFile(job);
-    var response = ImportPromoCodesResponse.newBuilder().addAllCodes(file.codes());
-    return response
-        .addAllUnusedColumns(file.table.has(CODE) ? file.table.unread() : List.of())
-        .build();
+  /** Returns and throws as {@link TableMapping#read} does, also at the first faulty line. */
+  public static UploadResult read(UploadJob job) {
+    var wanted = List.of(LIMIT, USES, EXPIRY);
+    return TableMapping.read(job, COLUMNS, any -> wanted, table -> new CodeFile(job, table).read());
   }
 
-  private List<Code> codes() {
+  private UploadResult.Builder read() {
     var indexes = codeColumns();
     table.unused().stream()
         .filter(index -> !indexes.contains(index) && varies(index))
-        .forEach(index -> table.askForUse(index, List.of(LIMIT, EXPIRY, STATUS), true));
+        .forEach(index -> table.askForUse(index, List.of(LIMIT, USES, EXPIRY, STATUS), true));
     questions.requireAnswers();
-    if (job.getAttended() && table.has(CODE)) {
-      table.askIfMissing(LIMIT, "[1-9]\\d{0,5}");
-      table.askIfMissing(EXPIRY, ImportTable.DAY);
-      questions.requireAnswers();
-    }
     for (var line : table.lines()) {
       var filled = indexes.stream().filter(index -> !line.text(index).isEmpty()).toList();
-      if (!filled.isEmpty() && isTaken(table, questions, line, STATUS, (index, cell) -> true)) {
+      if (!filled.isEmpty() && isTaken(table, line, STATUS, (index, cell) -> true)) {
         filled.forEach(index -> spellings(line, index).forEach(spelling -> add(line, spelling)));
       }
     }
@@ -97,7 +95,8 @@ public final class CodeFile {
     if (byKey.isEmpty()) {
       throw new InvalidTextException("has no codes");
     }
-    return List.copyOf(byKey.values());
+    var codes = ImportPromoCodesResponse.newBuilder().addAllCodes(byKey.values());
+    return UploadResult.newBuilder().setCodes(codes);
   }
 
   private List<Integer> codeColumns() {
@@ -113,23 +112,20 @@ public final class CodeFile {
         && (table.hasHeadings()
             || (table.lines().size() > 1 && questions.require(grid).equals("no")))) {
       table.askForColumn(CODE, filled, false);
+    } else if (filled.size() == 1) {
+      table.assign(CODE, filled.getFirst());
     }
     return filled;
   }
 
   /** Such a column may give the codes different terms, unless it has their owners' addresses. */
   private boolean varies(int index) {
-    return table.lines().stream()
-            .map(line -> line.text(index))
-            .filter(text -> !text.contains("@"))
-            .distinct()
-            .count()
-        > 1;
+    var texts = table.lines().stream().map(line -> line.text(index));
+    return texts.filter(text -> !text.contains("@")).distinct().count() > 1;
   }
 
   static boolean isTaken(
       ImportTable table,
-      Questions questions,
       TableLine line,
       TableColumn status,
       BiPredicate<Integer, String> isInDoubt) {
@@ -139,8 +135,8 @@ public final class CodeFile {
       var key = table.valueKey(index, text);
       var words = "Take the codes with %s?";
       var question = Questions.about(line.text(index), "CODE_STATUS", key, words, TAKE, SKIP);
-      if (isInDoubt.test(index, line.text(index)) || questions.given(key).isPresent()) {
-        isTaken &= questions.ask(table.at(line, index, question)).orElse(SKIP).equals(TAKE);
+      if (isInDoubt.test(index, line.text(index)) || table.questions().given(key).isPresent()) {
+        isTaken &= table.takes(line, index, question);
       }
     }
     return isTaken;
@@ -150,19 +146,21 @@ public final class CodeFile {
     return Characters.singleSpaced(cell.text()).replaceFirst("^=\"(.*)\"$", "$1");
   }
 
-  static boolean isSpoilt(TableLine.Cell cell) {
-    return SPOILT.matcher(textOf(cell)).matches()
-        || cell.type() == TableLine.Type.DATE
-        || (cell.type() == TableLine.Type.NUMBER && cell.text().length() > EXACT_DIGITS);
+  /** What a spreadsheet or the export has done to a code. */
+  static Optional<LineFault> damageOf(TableLine.Cell cell) {
+    if (cell.type() == TableLine.Type.DATE
+        || cell.isRounded()
+        || SPOILT.matcher(textOf(cell)).matches()) {
+      return Optional.of(LineFault.CODE_SPOILT);
+    }
+    return Optional.of(LineFault.CODE_MASKED).filter(fault -> LineFault.isMasked(cell.text()));
   }
 
   private List<String> spellings(TableLine line, int index) {
     var text = textOf(line.cell(index));
-    if (isSpoilt(line.cell(index))) {
-      throw fault(
-          line,
-          "a spreadsheet has turned a code into %s; format the column as text, and enter it again"
-              .formatted(Characters.quote(text)));
+    var damage = damageOf(line.cell(index));
+    if (damage.isPresent()) {
+      throw fault(line, text, damage.get());
     }
     var parts = List.of(text.split("[ ,;|]+"));
     if (parts.size() == 1) {
@@ -183,7 +181,7 @@ public final class CodeFile {
     }
     var key = Questions.key("word", text);
     var question = Questions.about(text, "CODE_WORD", key, "Is %s a code?", TAKE, SKIP);
-    return questions.ask(table.at(line, index, question)).orElse(SKIP).equals(SKIP);
+    return !table.takes(line, index, question);
   }
 
   private void add(TableLine line, String text) {
@@ -197,40 +195,39 @@ public final class CodeFile {
     if (key.length() < PromoCodeKeys.MIN_LENGTH
         || key.length() > PromoCodeRules.MAX_KEY_LENGTH
         || spelling.length() > PromoCodeRules.MAX_SPELLING_LENGTH) {
-      throw fault(
-          line,
-          "%s must have %d to %d characters"
-              .formatted(
-                  Characters.quote(spelling),
-                  PromoCodeKeys.MIN_LENGTH,
-                  PromoCodeRules.MAX_SPELLING_LENGTH));
+      var range = PromoCodeKeys.MIN_LENGTH + " to " + PromoCodeRules.MAX_SPELLING_LENGTH;
+      throw fault(line, Characters.quote(spelling) + " must have " + range + " characters");
     }
-    var code = withEnd(line).setCode(spelling).setTicketLimit(limit(line));
-    if (!byKey.computeIfAbsent(key, first -> code.build()).toBuilder()
-        .setCode(spelling)
-        .build()
-        .equals(code.build())) {
-      throw fault(
-          line,
-          Characters.quote(spelling) + " is listed above with another limit or end; remove one");
+    var code = withEnd(line).setTicketLimit(limit(line)).setUsedCount(number(line, USES, 0));
+    var first = byKey.computeIfAbsent(key, absent -> code.setCode(spelling).build());
+    if (!code.setCode(first.getCode()).build().equals(first)) {
+      throw fault(line, Characters.quote(spelling) + " is listed above with another limit or end");
     }
-    if (byKey.size() > PromoCodeTable.MAX_CODES_PER_EVENT) {
-      throw new InvalidTextException(
-          "has more than the "
-              + PromoCodeTable.MAX_CODES_PER_EVENT
-              + " codes that an event can have");
+    int most = PromoCodeTable.MAX_CODES_PER_EVENT;
+    if (byKey.size() > most) {
+      throw new InvalidTextException("has more than the " + most + " codes that an event can have");
     }
   }
 
+  /** A release has read no ends, so a script that has not named their column is only warned. */
   private Code.Builder withEnd(TableLine line) {
+    boolean isStrict = job.getAttended() || table.isAnswered(EXPIRY);
+    var text = table.text(line, EXPIRY);
+    var code = Code.newBuilder();
     try {
-      long endMs = VoucherFile.endMs(table, line, ZoneId.of(job.getCodes().getTimeZone()), false);
-      return endMs == 0
-          ? Code.newBuilder()
-          : Code.newBuilder().setEndTime(Timestamps.fromMillis(endMs));
+      if (isStrict || !table.hasTwoMeanings(text)) {
+        long endMs = VoucherFile.endMs(table, line, ZoneId.of(job.getCodes().getTimeZone()), false);
+        return endMs == 0 ? code : code.setEndTime(Timestamps.fromMillis(endMs));
+      }
     } catch (InvalidTextException e) {
-      throw fault(line, "the end is no clear date; write it like 2030-12-31, or nothing for never");
+      if (isStrict) {
+        throw fault(line, text, LineFault.EXPIRY_INVALID);
+      }
     }
+    var words = "An end such as %s was not read. Write it like 2030-12-31.";
+    var question = Questions.about(text, "UNCLEAR_END", "column.expiry", words);
+    questions.passOver(table.at(line, EXPIRY, question), TableHeader.NONE);
+    return code;
   }
 
   /** An empty cell beside limits, or a 0, could mean none as well as any number. */
@@ -242,11 +239,21 @@ public final class CodeFile {
             && table.header().doubt(LIMIT) > 0)) {
       return 0;
     }
-    var digits = text.replaceFirst("[.,]00?$", "");
-    if (table.has(LIMIT) && !digits.matches("0*[1-9]\\d{0,5}")) {
-      throw fault(line, "the limit must be a whole number from 1, not " + Characters.quote(text));
+    return table.has(LIMIT) ? number(line, LIMIT, 1) : 0;
+  }
+
+  private int number(TableLine line, TableColumn column, int least) {
+    var text = table.text(line, column);
+    var digits = "0" + text.replaceFirst("[.,]00?$", "");
+    if (!digits.matches("0+\\d{0,6}") || Integer.parseInt(digits) < least) {
+      var words = "the %s must be a whole number from %d, not %s";
+      throw fault(line, words.formatted(column.key(), least, Characters.quote(text)));
     }
-    return table.has(LIMIT) ? Integer.parseInt(digits) : 0;
+    return Integer.parseInt(digits);
+  }
+
+  private static InvalidTextException fault(TableLine line, String cell, LineFault fault) {
+    return fault(line, fault.description() + ": " + Characters.quote(cell));
   }
 
   private static InvalidTextException fault(TableLine line, String problem) {

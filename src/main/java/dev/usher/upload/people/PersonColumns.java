@@ -6,9 +6,7 @@ import dev.usher.api.table.v1.ContactDetails;
 import dev.usher.text.EmailAddresses;
 import dev.usher.text.TelephoneNumbers;
 import dev.usher.upload.table.ImportTable;
-import dev.usher.upload.table.Questions;
 import dev.usher.upload.table.TableColumn;
-import dev.usher.upload.table.TableHeader;
 import dev.usher.upload.table.TableLine;
 import dev.usher.upload.table.WordList;
 import java.util.Comparator;
@@ -29,7 +27,7 @@ public final class PersonColumns {
           "buyer email, customer email, customer email address",
           "email, e mail, mail, email address, e mail address, e mail adresse",
           "attendee email");
-  static final TableColumn NAME =
+  public static final TableColumn NAME =
       optional(
               "name",
               "buyer, customer, invoice address name, käufer, kunde, rechnungsempfänger",
@@ -38,7 +36,7 @@ public final class PersonColumns {
   static final TableColumn FIRST_NAME =
       optional("first-name", "buyer first name", "first name, vorname", "attendee first name")
           .withoutNumbers();
-  static final TableColumn LAST_NAME =
+  public static final TableColumn LAST_NAME =
       optional(
               "last-name",
               "buyer last name, buyer surname",
@@ -95,12 +93,11 @@ public final class PersonColumns {
   /**
    * @param cleaned gives the text that a cell stands for
    */
-  public PersonColumns(ImportTable table, Questions questions, UnaryOperator<String> cleaned) {
+  public PersonColumns(ImportTable table, UnaryOperator<String> cleaned) {
     this.table = table;
     this.cleaned = cleaned;
     // "No." is the house number only beside the street. Elsewhere it counts the lines.
-    if (!table.has(HOUSE_NUMBER)
-        && questions.given(TableHeader.columnKey(HOUSE_NUMBER)).isEmpty()) {
+    if (table.lacks(HOUSE_NUMBER)) {
       table.unused().stream()
           .filter(index -> table.indexes(STREET).contains(index - 1))
           .filter(index -> NUMBER_HEADING.is(WordList.plain(table.heading(index))))

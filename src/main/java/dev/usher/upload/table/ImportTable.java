@@ -16,8 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -39,13 +41,14 @@ public final class ImportTable {
 
   public static final String AMOUNT =
       "\\D{0,5}\\d{1,7}([.,'’\\h]\\d{3}){0,3}([.,]\\d\\d?)?\\D{0,5}";
-  public static final String DAY = ".{0,15}\\d[-./ ]+(\\d\\d?|\\p{L}{3,9})[-./ ]+\\d.*";
+
   public static final int FEW_VALUES = 20;
 
   /** Such as 10442, 10.442 or K-10442. */
   private static final String NUMBER = "\\W?\\d\\P{L}*|\\p{Lu}{1,4}[-. ]?\\d{2}\\P{L}*";
 
   private static final int SAMPLE_VALUES = 200;
+
   private static final Pattern TWO_MEANINGS =
       Pattern.compile("(?<![\\d/-])(0?[1-9]|1[0-2])[/-](0?[1-9]|1[0-2])[/-](\\d{4}|\\d{2})\\b");
 
@@ -57,11 +60,10 @@ public final class ImportTable {
   private final List<TableLine> lines = new ArrayList<>();
   private final int width;
 
-  /** Reads the one sheet of a file that has the columns. Questions about lines may be left open. */
+  /** Reads the one sheet of a file that has the columns. Call {@link #settled} next. */
   public static ImportTable read(byte[] file, List<TableColumn> columns, Questions questions) {
-    var sheets =
-        TableFiles.sheets(
-            file, line -> new TableHeader(line, columns, questions).known(), questions);
+    ToIntFunction<TableLine> known = line -> new TableHeader(line, columns, questions).known();
+    var sheets = TableFiles.sheets(file, known, questions);
     BiPredicate<TableSheet, Predicate<TableColumn>> has =
         (sheet, wanted) ->
             TableHeader.find(sheet, columns, questions, top -> top.hasAll(wanted)).isPresent();
@@ -96,27 +98,19 @@ public final class ImportTable {
   /** The line with most known headings, or else the first that is too wide for a title. */
   public static TableHeader likelyHeader(
       TableSheet sheet, List<TableColumn> columns, Questions questions) {
-    var widths =
-        sheet.lines().stream()
-            .limit(TableHeader.MAX_TITLE_LINES)
-            .map(line -> line.filled().size())
-            .sorted()
-            .toList();
+    var upper = sheet.lines().stream().limit(TableHeader.MAX_TITLE_LINES);
+    var widths = upper.map(line -> line.filled().size()).sorted().toList();
     int usual = widths.get(widths.size() / 2);
-    var first =
-        sheet.lines().stream()
-            .filter(line -> line.filled().size() * 2 > usual)
-            .findFirst()
-            .orElseThrow();
+    Predicate<TableLine> isWide = line -> line.filled().size() * 2 > usual;
+    var first = sheet.lines().stream().filter(isWide).findFirst().orElseThrow();
     // A short line with one known word is a title.
     Predicate<TableHeader> isLikely =
-        header ->
-            header.isLikely() && (header.known() > 1 || header.line().filled().size() * 2 > usual);
+        header -> header.isLikely() && (header.known() > 1 || isWide.test(header.line()));
     return TableHeader.find(sheet, columns, questions, isLikely)
         .orElseGet(() -> new TableHeader(first, columns, questions));
   }
 
-  /** Throws if a question about the header or a column is open. */
+  /** Throws if a question about the header is open. Call {@link #settled} next. */
   public ImportTable(TableSheet sheet, TableHeader header, Questions questions) {
     this.sheet = sheet;
     this.questions = questions;
@@ -126,20 +120,30 @@ public final class ImportTable {
     hasHeadings = header.isLikely() || startsWithHeadings();
     if (hasHeadings) {
       // A report repeats its header on each page, and a heading may be merged over two lines.
+      lines.removeIf(line -> line.hasTextsOf(top));
       lines.removeIf(
           line ->
-              line.hasTextsOf(top)
-                  || (line.number() == top.number() + 1
-                      && line.cells().stream().anyMatch(Cell::isMerged)));
+              line.number() == top.number() + 1 && line.cells().stream().anyMatch(Cell::isMerged));
     }
     this.header =
         hasHeadings
             ? new TableHeader(top, header.columns(), questions, index -> isMostly(index, NUMBER))
             : header.withoutWords(questions);
     header.columns().forEach(this::findColumn);
+  }
+
+  /** Throws if a question about a column is open. Questions about lines may be left open. */
+  public ImportTable settled() {
     questions.requireAnswers();
     askAboutLines("HIDDEN_LINES", "hidden", TAKE, TableLine::isHidden);
     askAboutLines("STRUCK_OUT_LINES", "struck-out", "", this::isStruckOut);
+    return this;
+  }
+
+  void requireLines() {
+    if (lines.isEmpty()) {
+      throw new InvalidTextException("has no lines below its headings");
+    }
   }
 
   /** For a first line without known words: headings have no digits where the lines below have. */
@@ -211,9 +215,7 @@ public final class ImportTable {
 
   /** Asks which of these columns has a field. The answer takes effect in the next reading. */
   public void askForColumn(TableColumn column, List<Integer> among, boolean mayBeNone) {
-    if (lines.isEmpty()) {
-      throw new InvalidTextException("has no lines below its headings");
-    }
+    requireLines();
     var text = "Which column has the field %s?";
     var question = Questions.about(column.key(), "COLUMN", TableHeader.columnKey(column), text);
     for (int index : among) {
@@ -226,21 +228,36 @@ public final class ImportTable {
     questions.leaveOpen(question.setSheet(sheet.name()));
   }
 
-  /** Asks for a field without a column, if most values of an unknown column have its form. */
-  public void askIfMissing(TableColumn column, String form) {
-    if (!has(column) && questions.given(TableHeader.columnKey(column)).isEmpty()) {
-      var fitting =
-          unused().stream().filter(i -> header.meaning(i).isEmpty() && isMostly(i, form)).toList();
-      if (!fitting.isEmpty()) {
-        askForColumn(column, fitting, true);
-      }
-    }
+  /** Whether neither a heading nor an answer has settled the field's column. */
+  public boolean lacks(TableColumn column) {
+    return !has(column) && !isAnswered(column);
+  }
+
+  public boolean isAnswered(TableColumn column) {
+    return questions.given(TableHeader.columnKey(column)).isPresent();
+  }
+
+  /**
+   * Tests whether a line of a CSV file has more cells than the header, as it has if a separator in
+   * a text is not quoted. A column that an answer names counts as headed.
+   */
+  public Predicate<TableLine> overlong() {
+    int headed =
+        hasHeadings && sheet.name().isEmpty() ? header.line().cellCount : Integer.MAX_VALUE;
+    var beyond = unused().stream().filter(index -> index >= headed).toList();
+    // Where the last column may be empty, a further empty cell is the only sign.
+    boolean mayEndEmpty = lines.stream().anyMatch(line -> line.width() < headed);
+    var counts = lines.stream().map(line -> Math.max(headed, line.cellCount)).sorted().toList();
+    int usual = mayEndEmpty ? counts.get((counts.size() - 1) / 2) : Integer.MAX_VALUE;
+    return line ->
+        line.width() <= headed
+            ? line.cellCount > usual
+            : beyond.stream().anyMatch(index -> !line.text(index).isEmpty());
   }
 
   /** Unless an answer or a value confirms the field's column, takes an unused one with a value. */
   public void findByValues(TableColumn column, Predicate<String> isValue) {
-    if (questions.given(TableHeader.columnKey(column)).isEmpty()
-        && values(index(column)).noneMatch(isValue)) {
+    if (!isAnswered(column) && values(index(column)).noneMatch(isValue)) {
       var found = unused().stream().filter(index -> values(index).anyMatch(isValue)).findFirst();
       found.ifPresent(index -> assign(column, index));
     }
@@ -251,9 +268,14 @@ public final class ImportTable {
     return values(index).filter(isOfForm).count() * 2 > values(index).count();
   }
 
-  /** Those that are called a total, and a last line with only numbers, unless they have a key. */
-  public void removeTotals(TableColumn... keys) {
+  /**
+   * Removes the lines that are called a total, and a last line with only numbers, unless they have
+   * a key. Returns their number.
+   */
+  public int removeTotals(TableColumn... keys) {
+    int count = lines.size();
     lines.removeIf(line -> isTotal(line, keys));
+    return count - lines.size();
   }
 
   private boolean isTotal(TableLine line, TableColumn... keys) {
@@ -270,13 +292,12 @@ public final class ImportTable {
 
   /** The columns of amounts or of few values, except those of the fields that name a line. */
   public TableSurvey.Builder survey(TableColumn amount, List<TableColumn> naming) {
-    var survey = TableSurvey.newBuilder().addAllUnusedColumns(unread());
+    var survey = TableSurvey.newBuilder();
     survey.setAmount(has(amount) ? TableSheet.columnName(index(amount)) : "");
     lines.forEach(line -> survey.addLines(line.number()));
     var open = unused();
     for (int index : filledColumns()) {
-      var field =
-          indexes.keySet().stream().filter(each -> indexes(each).contains(index)).findFirst();
+      var field = fieldAt(index);
       if (field.filter(naming::contains).isEmpty()) {
         var column = survey.addColumnsBuilder().setLetter(TableSheet.columnName(index));
         column.setHeading(Questions.shown(heading(index))).setOpen(open.contains(index));
@@ -297,14 +318,24 @@ public final class ImportTable {
    * Asks which of these fields an unused column has. The answer takes effect in the next reading.
    */
   public void askForUse(int index, List<TableColumn> fields, boolean stopsScripts) {
-    var text = "Which field is this, with %s?";
-    var question = Questions.about(examples(index), "COLUMN_USE", TableHeader.useKey(index), text);
-    var free = fields.stream().filter(field -> field.isRepeatable() || !has(field));
-    free.forEach(field -> question.addChoices(Questions.choice(field.key(), "")));
-    question.addChoices(Questions.choice(TableHeader.NONE, ""));
-    if (!questions.assumes(in(index, question), stopsScripts ? "" : TableHeader.NONE)) {
+    var free = fields.stream().filter(field -> field.isRepeatable() || !has(field)).toList();
+    var question = whichField(index, "Which field is this, with %s?", examples(index), free);
+    if (!questions.assumes(question, stopsScripts ? "" : TableHeader.NONE)) {
       questions.leaveOpen(question);
     }
+  }
+
+  public ImportQuestion.Builder whichField(
+      int index, String words, String values, List<TableColumn> fields) {
+    var keys = Stream.concat(fields.stream().map(TableColumn::key), Stream.of(TableHeader.NONE));
+    var question = Questions.about(values, "COLUMN_USE", TableHeader.useKey(index), words);
+    keys.forEach(key -> question.addChoices(Questions.choice(key, "")));
+    return in(index, question);
+  }
+
+  /** Whether a date's first number may be the day or the month, and no answer says which. */
+  public boolean hasTwoMeanings(String when) {
+    return questions.given("dates").isEmpty() && TWO_MEANINGS.matcher(when).find();
   }
 
   /** Asks what a date such as 01/02/2030 means, and gives it one meaning. */
@@ -329,6 +360,11 @@ public final class ImportTable {
     return texts.distinct().limit(SAMPLE_VALUES);
   }
 
+  /** Asks about a cell, and returns whether the answer is to take its line. */
+  public boolean takes(TableLine line, int index, ImportQuestion.Builder question) {
+    return questions.ask(at(line, index, question)).equals(Optional.of(TAKE));
+  }
+
   /** Gives a question the place of a cell, and its text as the subject. */
   public ImportQuestion.Builder at(
       TableLine line, TableColumn column, ImportQuestion.Builder question) {
@@ -347,10 +383,8 @@ public final class ImportTable {
   }
 
   private ImportQuestion.Builder in(int index, ImportQuestion.Builder question) {
-    return question
-        .setSheet(sheet.name())
-        .setColumn(TableSheet.columnName(index))
-        .setHeading(Questions.shown(heading(index)));
+    question.setSheet(sheet.name()).setColumn(TableSheet.columnName(index));
+    return question.setHeading(Questions.shown(heading(index)));
   }
 
   /**
@@ -366,6 +400,14 @@ public final class ImportTable {
 
   public TableHeader header() {
     return header;
+  }
+
+  public Questions questions() {
+    return questions;
+  }
+
+  int width() {
+    return width;
   }
 
   public boolean hasHeadings() {
@@ -389,8 +431,9 @@ public final class ImportTable {
     return column.isRepeatable() ? header.candidates(column) : List.of(index(column));
   }
 
-  private boolean isUsed(int index) {
-    return indexes.keySet().stream().anyMatch(column -> indexes(column).contains(index));
+  /** The field that reads a column. */
+  public Optional<TableColumn> fieldAt(int index) {
+    return indexes.keySet().stream().filter(column -> indexes(column).contains(index)).findFirst();
   }
 
   /** The key of a question about one value of a column, such as {@code status.blocked}. */
@@ -404,6 +447,9 @@ public final class ImportTable {
   public void assign(TableColumn column, int index) {
     indexes.values().remove(index);
     indexes.put(column, index);
+    if (column.isRepeatable()) {
+      header.add(column, index);
+    }
   }
 
   /** Empty if the field has no column. */
@@ -431,24 +477,28 @@ public final class ImportTable {
   }
 
   /** The headings, or else the letters, of each field's columns. */
-  public Map<String, String> headings() {
+  Map<String, String> headings() {
     var byKey = new LinkedHashMap<String, String>();
-    for (var column : header.columns().stream().filter(this::has).toList()) {
+    for (var column : fields()) {
       var names = indexes(column).stream().sorted().map(this::name).toList();
       byKey.put(column.key(), String.join(", ", names));
     }
     return byKey;
   }
 
-  private String name(int index) {
-    return heading(index).isEmpty()
-        ? TableSheet.columnName(index)
-        : Questions.shown(heading(index));
+  /** The fields that have a column. */
+  List<TableColumn> fields() {
+    return header.columns().stream().filter(this::has).toList();
+  }
+
+  String name(int index) {
+    var heading = Questions.shown(heading(index));
+    return heading.isEmpty() ? TableSheet.columnName(index) : heading;
   }
 
   /** The names of the columns with values that no field reads. */
-  public List<String> unread() {
-    return filledColumns().stream().filter(index -> !isUsed(index)).map(this::name).toList();
+  List<String> unread(Function<Integer, String> nameOf) {
+    return filledColumns().stream().filter(i -> fieldAt(i).isEmpty()).map(nameOf).toList();
   }
 
   public List<Integer> filledColumns() {
@@ -461,33 +511,29 @@ public final class ImportTable {
 
   /** The columns with values that no field reads, and that no answer has set aside. */
   public List<Integer> unused() {
-    Predicate<TableColumn> isAnswered =
-        column -> questions.given(TableHeader.columnKey(column)).isPresent();
+
     return filledColumns().stream()
-        .filter(index -> !isUsed(index) && !TableHeader.isIgnored(index, questions))
-        .filter(index -> header.meaning(index).filter(isAnswered).isEmpty())
+        .filter(index -> fieldAt(index).isEmpty() && !TableHeader.isIgnored(index, questions))
+        .filter(index -> header.meaning(index).filter(this::isAnswered).isEmpty())
         .toList();
   }
 
   /** For example {@code line 4, column C}. */
   public String place(TableLine line, TableColumn column) {
-    return "line "
-        + line.number()
-        + (has(column) ? ", column " + TableSheet.columnName(index(column)) : "");
+    var letter = has(column) ? ", column " + TableSheet.columnName(index(column)) : "";
+    return "line " + line.number() + letter;
   }
 
   /** For example {@code row = 'Reihe', seat = C; not used: 'Door'}. */
   public String describeColumns() {
     var used = new ArrayList<String>();
-    for (var column : header.columns().stream().filter(this::has).toList()) {
+    for (var column : fields()) {
       var titles = indexes(column).stream().map(this::title).toList();
       used.add(column.key() + " = " + String.join(" and ", titles));
     }
-    var others = filledColumns().stream().filter(index -> !isUsed(index)).toList();
-    var named = others.stream().limit(8).map(this::title).toList();
-    return String.join(", ", used)
-        + (others.isEmpty() ? "" : "; not used: " + String.join(", ", named))
-        + (others.size() > named.size() ? " and " + (others.size() - named.size()) + " more" : "");
+    var others = unread(this::title);
+    var named = Questions.some(others.stream().limit(8).toList(), others.size());
+    return String.join(", ", used) + (others.isEmpty() ? "" : "; not used: " + named);
   }
 
   private String title(int index) {

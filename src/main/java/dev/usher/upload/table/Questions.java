@@ -2,6 +2,7 @@ package dev.usher.upload.table;
 
 import dev.usher.api.table.v1.ImportQuestion;
 import dev.usher.api.table.v1.ImportQuestion.Choice;
+import dev.usher.api.table.v1.ImportQuestionOrBuilder;
 import dev.usher.text.Characters;
 import dev.usher.text.InvalidTextException;
 import dev.usher.text.Names;
@@ -49,7 +50,7 @@ public final class Questions {
 
   private final Map<String, String> answers = new TreeMap<>();
   private final Map<String, ImportQuestion.Builder> open = new LinkedHashMap<>();
-  private final Map<String, String> assumed = new LinkedHashMap<>();
+  private final Map<String, ImportQuestion> assumed = new LinkedHashMap<>();
   private final boolean assumesNothing;
 
   public Questions(Map<String, String> given) {
@@ -63,15 +64,15 @@ public final class Questions {
    */
   public Questions(Map<String, String> given, boolean assumesNothing) {
     this.assumesNothing = assumesNothing;
-    given.forEach(
-        (key, value) -> {
-          if (given.size() > MAX_ANSWERS || key.length() + value.length() > MAX_ANSWER_LENGTH) {
-            throw new InvalidTextException(
-                "takes at most %d answers of %d characters each"
-                    .formatted(MAX_ANSWERS, MAX_ANSWER_LENGTH));
-          }
-          answers.put(Names.key(key), Characters.trim(value));
-        });
+    for (var each : given.entrySet()) {
+      int length = each.getKey().length() + each.getValue().length();
+      if (given.size() > MAX_ANSWERS || length > MAX_ANSWER_LENGTH) {
+        throw new InvalidTextException(
+            "takes at most %d answers of %d characters each"
+                .formatted(MAX_ANSWERS, MAX_ANSWER_LENGTH));
+      }
+      answers.put(Names.key(each.getKey()), Characters.trim(each.getValue()));
+    }
   }
 
   /** A question without a place; {@link ImportTable#at} adds one. */
@@ -122,15 +123,12 @@ public final class Questions {
    */
   public Optional<String> ask(ImportQuestion.Builder question) {
     var values = question.getChoicesList().stream().map(Choice::getValue).toList();
-    var answer =
-        given(question.getKey())
-            .map(typed -> Names.spelledAs(typed, values))
-            .filter(
-                value -> values.contains(value) || (question.getTakesText() && !value.isEmpty()));
-    if (answer.isEmpty()) {
-      leaveOpen(question);
+    var answer = Names.spelledAs(given(question.getKey()).orElse(""), values);
+    if (values.contains(answer) || (question.getTakesText() && !answer.isEmpty())) {
+      return Optional.of(answer);
     }
-    return answer;
+    leaveOpen(question);
+    return Optional.empty();
   }
 
   public Optional<String> ask(ImportQuestion.Builder question, String assumption) {
@@ -139,16 +137,31 @@ public final class Questions {
 
   /** Whether a script goes on with this answer, and is warned. An empty one stops it. */
   public boolean assumes(ImportQuestion.Builder question, String answer) {
-    var key = question.getKey();
-    boolean assumes = !assumesNothing && !answer.isEmpty() && given(key).isEmpty();
-    if (assumes && assumed.size() < MAX_OPEN && !assumed.containsKey(key)) {
-      assumed.put(key, "Assumed %s=%s: %s".formatted(key, answer, placed(question.build())));
+    boolean assumes = !assumesNothing && !answer.isEmpty() && given(question.getKey()).isEmpty();
+    if (assumes) {
+      passOver(question, answer);
     }
     return assumes;
   }
 
-  public List<String> warnings() {
+  /** Records, as a warning, that the import goes on with this answer. */
+  public void passOver(ImportQuestion.Builder question, String answer) {
+    if (assumed.size() < MAX_OPEN && given(question.getKey()).isEmpty()) {
+      var warning = question.clone().setSubject(shown(question.getSubject())).setAssumed(answer);
+      assumed.putIfAbsent(question.getKey(), warning.build());
+    }
+  }
+
+  List<ImportQuestion> passedOver() {
     return List.copyOf(assumed.values());
+  }
+
+  public List<String> warnings() {
+    return assumed.values().stream().map(Questions::warning).toList();
+  }
+
+  public static String warning(ImportQuestion passed) {
+    return "Assumed %s=%s: %s".formatted(passed.getKey(), passed.getAssumed(), placed(passed));
   }
 
   /** As {@link #ask}, where reading cannot go on without the answer. */
@@ -167,9 +180,8 @@ public final class Questions {
             key -> question.clone().clearLines().setSubject(shown(question.getSubject())));
     kept.setLineCount(kept.getLineCount() + question.getLinesCount());
     if (kept.getSheet().equals(question.getSheet())) {
-      question.getLinesList().stream()
-          .limit(MAX_LINES_NAMED - kept.getLinesCount())
-          .forEach(kept::addLines);
+      int room = MAX_LINES_NAMED - kept.getLinesCount();
+      question.getLinesList().stream().limit(room).forEach(kept::addLines);
     }
   }
 
@@ -191,31 +203,33 @@ public final class Questions {
       place.add("sheet " + Characters.quote(question.getSheet()));
     }
     if (question.getLinesCount() > 0) {
-      int more = question.getLineCount() - question.getLinesCount();
-      place.add(
-          (question.getLineCount() > 1 ? "lines " : "line ")
-              + question.getLinesList().stream()
-                  .map(String::valueOf)
-                  .collect(Collectors.joining(", "))
-              + (more > 0 ? " and " + more + " more" : ""));
+
+      var numbers = question.getLinesList().stream().map(String::valueOf).toList();
+      var word = question.getLineCount() > 1 ? "lines " : "line ";
+      place.add(word + some(numbers, question.getLineCount()));
     }
     if (!question.getColumn().isEmpty()) {
-      var heading = question.getHeading();
-      place.add(
-          "column "
-              + question.getColumn()
-              + (heading.isEmpty() ? "" : " " + Characters.quote(heading)));
+      place.add(columnOf(question));
     }
     return (place.isEmpty() ? "" : String.join(", ", place) + ": ") + question.getText();
+  }
+
+  /** For example {@code column E 'Status'}. */
+  public static String columnOf(ImportQuestionOrBuilder question) {
+    var heading = question.getHeading().isEmpty() ? "" : Characters.quote(question.getHeading());
+    return ("column " + question.getColumn() + " " + heading).strip();
+  }
+
+  /** The first items of a list, and how many more it has. */
+  public static String some(List<String> first, int count) {
+    int more = count - first.size();
+    return String.join(", ", first) + (more > 0 ? " and " + more + " more" : "");
   }
 
   /** In one line with its answers, for an error. */
   public static String describe(ImportQuestion question) {
     var values = question.getChoicesList().stream().map(Choice::getValue).toList();
-    return "%s Answer %s with %s."
-        .formatted(
-            placed(question),
-            question.getKey(),
-            values.isEmpty() ? "a text" : "one of " + Names.listed(values));
+    var answers = values.isEmpty() ? "a text" : "one of " + Names.listed(values);
+    return "%s Answer %s with %s.".formatted(placed(question), question.getKey(), answers);
   }
 }

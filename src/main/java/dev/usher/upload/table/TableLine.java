@@ -24,6 +24,11 @@ public final class TableLine {
   public record Cell(String text, Type type, boolean isStruckOut, boolean isMerged) {
     static final Cell EMPTY = of("");
 
+    /** Whether it is a number of which a spreadsheet has kept only the first 15 digits. */
+    public boolean isRounded() {
+      return type == Type.NUMBER && text.length() > 15;
+    }
+
     static Cell of(String text) {
       return new Cell(text, Type.TEXT, false, false);
     }
@@ -39,10 +44,14 @@ public final class TableLine {
   private final boolean isHidden;
   private final String texts;
 
+  /** The number of cells in the file, with empty ones at the end. */
+  final int cellCount;
+
   /** For each cell: where its text ends, and below that its flags. */
   private final int[] ends;
 
-  TableLine(int number, boolean isHidden, List<Cell> cells) {
+  TableLine(int number, boolean isHidden, List<Cell> cells, int cellCount) {
+    this.cellCount = cellCount;
     this.number = number;
     this.isHidden = isHidden;
     ends = new int[cells.size()];

@@ -1,10 +1,12 @@
 package dev.usher.upload.tickets;
 
 import static dev.usher.upload.table.Questions.SKIP;
+import static dev.usher.upload.table.Questions.TAKE;
 import static dev.usher.upload.tickets.TicketColumns.DATE;
 import static dev.usher.upload.tickets.TicketColumns.EVENT;
 import static java.util.stream.Collectors.toSet;
 
+import dev.usher.api.ledger.v1.RecordedEvent;
 import dev.usher.api.table.v1.ImportQuestion;
 import dev.usher.text.InvalidTextException;
 import dev.usher.text.TimeReader;
@@ -26,20 +28,21 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Finds the event of a line: first the show by its name, then the date among those of the show. */
-final class EventMatcher {
+public final class EventMatcher {
   private final ImportTable table;
   private final Questions questions;
   private final List<KnownEvent> events;
   private final Map<List<String>, Optional<KnownEvent>> decided = new HashMap<>();
   private final Map<String, List<KnownEvent>> byName = new HashMap<>();
 
+  private final SharedAnswers shared;
+
   /** What to do if several dates fit no event: ask about each, skip their lines, or ignore all. */
   private String otherDates = "ask";
 
-  EventMatcher(
-      ImportTable table, Questions questions, List<KnownEvent> events, boolean isAttended) {
+  EventMatcher(ImportTable table, List<KnownEvent> events, boolean isAttended) {
     this.table = table;
-    this.questions = questions;
+    questions = table.questions();
     this.events = events;
     var names = new HashSet<String>();
     events.forEach(each -> names.add(WordList.plain(each.getEventId())));
@@ -49,21 +52,20 @@ final class EventMatcher {
       table.findByValues(EVENT, name -> names.contains(WordList.plain(name)));
     }
     if (isAttended && !table.has(DATE)) {
-      var days = events.stream().map(each -> dayOf(startOf(each).toString())).collect(toSet());
+      var starts = events.stream().map(each -> startOf(each.getLabel()).toString());
+      var days = starts.map(EventMatcher::dayOf).collect(toSet());
       table.findByValues(DATE, text -> days.contains(dayOf(text)));
     }
     var seen = new HashSet<List<String>>();
-    var strays =
-        table.lines().stream()
-            .filter(line -> seen.add(label(line)) && isStray(line))
-            .limit(2)
-            .toList();
+    var unlike = table.lines().stream().filter(line -> seen.add(label(line)));
+    var strays = unlike.filter(this::isStray).limit(2).toList();
     if (strays.size() > 1) {
       var text =
           "Several dates fit no event. Ignore the column, skip their lines, or ask about each?";
       var question = Questions.of("OTHER_DATES", "other-dates", text, "ignore", SKIP, "ask");
       otherDates = questions.require(table.at(strays.getFirst(), DATE, question));
     }
+    shared = new SharedAnswers(table, List.of(DATE, TicketColumns.TIME), this::label);
   }
 
   /** Empty if it is skipped, or a question is open. That names only its first line. */
@@ -97,19 +99,31 @@ final class EventMatcher {
     var label = TicketFile.joined(name, when);
     var key = label.isEmpty() ? "event" : Questions.key("event", label);
     var fitting = startingAt(dates, line, when);
-    if (fitting.size() == 1 && !label.isEmpty() && questions.given(key).isEmpty()) {
-      return Optional.of(fitting.getFirst());
-    }
+    boolean isClear = fitting.size() == 1 && !label.isEmpty() && questions.given(key).isEmpty();
     var question =
         label.isEmpty()
             ? Questions.of("TICKET_NO_EVENT", key, "Which event are the lines for that name none?")
             : Questions.about(label, "TICKET_EVENT", key, "Which event is %s?");
+    shared.check(question, line, cell -> pointedTo(cell, isClear ? fitting : dates));
+    if (isClear) {
+      return Optional.of(fitting.getFirst());
+    }
     for (var event : dates) {
-      var start = startOf(event).toLocalDateTime().toString().replace('T', ' ');
-      question.addChoices(Questions.choice(event.getEventId(), start + " " + nameOf(event)));
+      question.addChoices(Questions.choice(event.getEventId(), title(event.getLabel())));
     }
     var answer = ask(line, question);
     return dates.stream().filter(event -> event.getEventId().equals(answer)).findFirst();
+  }
+
+  /** The events whose start has all the numbers of a cell that looks like a time or a date. */
+  private static List<KnownEvent> pointedTo(String cell, List<KnownEvent> dates) {
+    var numbers = numbersOf(cell);
+    boolean isTime = numbers.size() >= (cell.contains(":") ? 2 : 3);
+    Predicate<ZonedDateTime> hasAll =
+        start -> numbersOf("%tF %<tR %<tI 0".formatted(start)).containsAll(numbers);
+    return dates.stream()
+        .filter(event -> isTime && hasAll.test(startOf(event.getLabel())))
+        .toList();
   }
 
   private List<KnownEvent> datesOfShow(TableLine line, String name) {
@@ -136,20 +150,16 @@ final class EventMatcher {
   }
 
   /** For subscribers: the only series, unless a column names it and the line has another. */
-  static Function<TableLine, Optional<KnownEvent>> ofSeries(
-      ImportTable table, Questions questions, KnownEvent series) {
+  static Function<TableLine, Optional<KnownEvent>> ofSeries(ImportTable table, KnownEvent series) {
     var names = List.of(WordList.plain(nameOf(series)), WordList.plain(series.getEventId()));
     table.findByValues(EVENT, name -> names.contains(WordList.plain(name)));
     return line -> {
       var name = table.text(line, EVENT);
       var text = "Take the lines of other series, such as %s?";
-      var question =
-          Questions.about(name, "OTHER_SERIES", "other-series", text, Questions.TAKE, SKIP);
-      boolean isTaken =
-          !table.has(EVENT)
-              || names.contains(WordList.plain(name))
-              || !questions.ask(table.at(line, EVENT, question)).orElse(SKIP).equals(SKIP);
-      return Optional.of(series).filter(any -> isTaken);
+      var question = Questions.about(name, "OTHER_SERIES", "other-series", text, TAKE, SKIP);
+      int index = table.index(EVENT);
+      boolean isOwn = index < 0 || names.contains(WordList.plain(name));
+      return Optional.of(series).filter(any -> isOwn || table.takes(line, index, question));
     };
   }
 
@@ -160,13 +170,18 @@ final class EventMatcher {
 
   /** The first three numbers, in whichever order a date has them. */
   private static List<String> dayOf(String text) {
-    var numbers = Stream.of(text.replaceFirst("^\\D+", "").split("\\D+")).limit(3);
-    return numbers.map(number -> number.replaceFirst("^(20(?=..$))?0?", "")).sorted().toList();
+    return numbersOf(text).stream().limit(3).sorted().toList();
+  }
+
+  /** The numbers without leading zeros, and years without their century. */
+  private static List<String> numbersOf(String text) {
+    var numbers = Stream.of(text.replaceFirst("^\\D+", "").split("\\D+"));
+    return numbers.map(number -> number.replaceFirst("^(20(?=..$))?(0(?=.))?", "")).toList();
   }
 
   /** False if the text has two meanings, or none. */
   private static boolean startsAt(KnownEvent event, String when) {
-    var start = startOf(event);
+    var start = startOf(event.getLabel());
     try {
       return TimeReader.read(when, start.getZone()).isEqual(start);
     } catch (InvalidTextException noTime) {
@@ -186,9 +201,13 @@ final class EventMatcher {
     return event.getLabel().getDisplayName();
   }
 
-  private static ZonedDateTime startOf(KnownEvent event) {
-    var label = event.getLabel();
-    return Instant.ofEpochSecond(label.getStartTime().getSeconds())
-        .atZone(ZoneId.of(label.getTimeZone()));
+  /** For example {@code Hamlet, 2030-03-01 19:30}. */
+  public static String title(RecordedEvent label) {
+    return "%s, %tF %<tR".formatted(label.getDisplayName(), startOf(label));
+  }
+
+  private static ZonedDateTime startOf(RecordedEvent label) {
+    var start = Instant.ofEpochSecond(label.getStartTime().getSeconds());
+    return start.atZone(ZoneId.of(label.getTimeZone()));
   }
 }

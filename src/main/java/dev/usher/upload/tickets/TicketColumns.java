@@ -1,9 +1,13 @@
 package dev.usher.upload.tickets;
 
+import static dev.usher.upload.people.PersonColumns.EMAIL;
+import static dev.usher.upload.people.PersonColumns.LAST_NAME;
+import static dev.usher.upload.people.PersonColumns.NAME;
 import static dev.usher.upload.table.TableColumn.optional;
 
 import dev.usher.upload.people.PersonColumns;
 import dev.usher.upload.planfile.SeatListColumns;
+import dev.usher.upload.table.ImportTable;
 import dev.usher.upload.table.TableColumn;
 import java.util.List;
 import java.util.stream.Stream;
@@ -65,6 +69,13 @@ final class TicketColumns {
           "barcode, bar code, qr code, ticket code, ticketcode, ticket secret, secret, strichcode");
   static final TableColumn STATUS =
       optional("status", "attendee status, ticket status", "status, order status, bestellstatus");
+
+  /**
+   * Further columns that can end a ticket, such as the day of a refund. {@link TicketStates}
+   * proposes them.
+   */
+  static final TableColumn OTHER_STATUS = optional("other-status").repeatable();
+
   static final TableColumn KIND =
       optional("kind", "kind, ticket type, product, kartenart, ticketart, produkt");
   static final TableColumn ORDER =
@@ -87,9 +98,16 @@ final class TicketColumns {
 
   private TicketColumns() {}
 
+  /** The fields without which a ticket is imported, but most likely not as it was meant. */
+  static List<TableColumn> wanted(ImportTable table) {
+    boolean isNamed = table.has(LAST_NAME) || table.has(ATTENDEE);
+    return isNamed ? List.of(PRICE, BARCODE, EMAIL) : List.of(PRICE, BARCODE, EMAIL, NAME);
+  }
+
   static List<TableColumn> of(boolean subscribers) {
     var own = subscribers ? PersonColumns.HOME : List.of(EVENT, DATE, TIME);
-    var terms = List.of(SECTION, PRICE, CURRENCY, QUANTITY, STATUS, KIND, PersonColumns.LANGUAGE);
-    return Stream.of(own, NAMING, terms).flatMap(List::stream).toList();
+    var seat = List.of(SECTION, ROW, SEAT, SEAT_ID, QUANTITY, PRICE, CURRENCY, BARCODE, KIND);
+    var rest = List.of(ATTENDEE, PersonColumns.LANGUAGE, ORDER, STATUS, OTHER_STATUS);
+    return Stream.of(own, seat, PersonColumns.NAMING, rest).flatMap(List::stream).toList();
   }
 }

@@ -1,5 +1,13 @@
 package dev.usher.upload.tickets;
 
+import static dev.usher.upload.tickets.TicketColumns.BARCODE;
+import static dev.usher.upload.tickets.TicketColumns.KIND;
+import static dev.usher.upload.tickets.TicketColumns.PRICE;
+import static dev.usher.upload.tickets.TicketColumns.ROW;
+import static dev.usher.upload.tickets.TicketColumns.SEAT;
+import static dev.usher.upload.tickets.TicketColumns.SEAT_ID;
+import static dev.usher.upload.tickets.TicketColumns.SECTION;
+
 import dev.usher.api.imports.v1.EventTickets;
 import dev.usher.api.imports.v1.ReadSoldTicketsResponse;
 import dev.usher.api.imports.v1.SoldTicket;
@@ -15,6 +23,8 @@ import dev.usher.upload.table.ImportTable;
 import dev.usher.upload.table.Questions;
 import dev.usher.upload.table.TableColumn;
 import dev.usher.upload.table.TableLine;
+import dev.usher.upload.table.TableMapping;
+import dev.usher.upload.table.WordList;
 import java.math.BigDecimal;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -26,6 +36,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -33,7 +44,7 @@ import java.util.stream.Stream;
  * line can be taken is left to the import.
  */
 public final class TicketFile {
-  private static final int EXACT_DIGITS = 15;
+
   private static final Pattern ZERO_DECIMAL = Pattern.compile("^(\\d+)[.,]0$");
   private static final Pattern FORMATTED_NUMBER =
       Pattern.compile("(\\d{1,3}(?:[.,'’\\x{202F}]\\d{3}){1,10}|\\d+)(?:[.,]00?)?");
@@ -42,136 +53,119 @@ public final class TicketFile {
   private final ImportTable table;
   private final PersonColumns people;
   private final Questions questions;
-  private final UploadJob job;
   private final Set<Integer> oldSeatHashes;
   private final boolean hasOneKind;
 
-  private TicketFile(UploadJob job) {
-    this.job = job;
-    questions = new Questions(job.getAnswersMap());
-    var columns = TicketColumns.of(job.getTickets().getOfSubscribers());
-    table = ImportTable.read(job.getFile().toByteArray(), columns, questions);
-    people = new PersonColumns(table, questions, text -> text);
+  private final List<Optional<KnownEvent>> eventOfLine;
+  private final TicketStates states;
+  private final SharedAnswers shared;
+  private final ReadSoldTicketsResponse.Builder result = ReadSoldTicketsResponse.newBuilder();
+
+  /** Finds the events, and then the columns that only their values show. */
+  private TicketFile(UploadJob job, ImportTable table) {
+    this.table = table;
+    questions = table.questions();
+    people = new PersonColumns(table, text -> text);
     oldSeatHashes = new HashSet<>(job.getTickets().getOldSeatHashesList());
-    hasOneKind = table.values(table.index(TicketColumns.KIND)).count() <= 1;
-  }
-
-  /**
-   * Has the events in the order of the job.
-   *
-   * @throws InvalidTextException if the file cannot be read
-   * @throws Questions.OpenException unless the answers make it clear
-   */
-  public static UploadResult read(UploadJob job) {
-    var file = new TicketFile(job);
-    file.questions.requireAnswers();
-    if (file.table.lines().isEmpty()) {
-      throw new InvalidTextException("has no lines below its headings");
-    }
-    if (job.getTickets().getEventsCount() == 0) {
-      throw new InvalidTextException("has no event to go to; create the events first");
-    }
-    var tickets = file.sort(job.getTickets().getEventsList());
-    file.questions.requireAnswers();
-    return UploadResult.newBuilder()
-        .setTickets(tickets.putAllColumns(file.table.headings()))
-        .setSurvey(file.table.survey(TicketColumns.PRICE, TicketColumns.NAMING))
-        .build();
-  }
-
-  private void askForMissing(List<KnownEvent> events) {
-    if (!job.getTickets().getOfSubscribers()) {
-      table.askIfMissing(TicketColumns.PRICE, ImportTable.AMOUNT);
-    }
-    if (job.getAttended()) {
-      var sections = new HashSet<String>();
-      events.forEach(
-          event -> event.getSectionsList().forEach(name -> sections.add(Names.key(name))));
-      if (!table.has(TicketColumns.SECTION)) {
-        table.findByValues(TicketColumns.SECTION, name -> sections.contains(Names.key(name)));
-      }
-      table.askIfMissing(TicketColumns.BARCODE, "(?!\\d{4}-\\d\\d-)(?=.*\\d)[\\w-]{6,}");
-      table.askIfMissing(PersonColumns.EMAIL, ".+@.+");
-      if (table.isMostly(table.index(TicketColumns.SEAT), "[\\d\\W]{1,7}")) {
-        table.askIfMissing(TicketColumns.ROW, "\\w{1,3}");
-      } else if (!sections.isEmpty() && !table.has(TicketColumns.SEAT_ID)) {
-        table.askIfMissing(TicketColumns.SEAT, "(?!\\d{4}-)(.{0,60}[^\\d.,:])?\\d{1,4}");
-      }
-    }
-    questions.requireAnswers();
-  }
-
-  private ReadSoldTicketsResponse.Builder sort(List<KnownEvent> events) {
-    var byEvent = new LinkedHashMap<KnownEvent, EventTickets.Builder>();
-    int count = table.lines().size();
-    table.removeTotals(TicketColumns.BARCODE, TicketColumns.SEAT, PersonColumns.EMAIL);
+    hasOneKind = table.values(table.index(KIND)).count() <= 1;
+    result.setSkippedCount(table.removeTotals(BARCODE, SEAT, PersonColumns.EMAIL));
+    var events = job.getTickets().getEventsList();
     Function<TableLine, Optional<KnownEvent>> eventOf =
         job.getTickets().getOfSubscribers()
-            ? EventMatcher.ofSeries(table, questions, events.getFirst())
-            : new EventMatcher(table, questions, events, job.getAttended())::of;
-    var eventOfLine = table.lines().stream().map(eventOf).toList();
-    askForMissing(eventOfLine.stream().flatMap(Optional::stream).distinct().toList());
-    var states = new TicketStates(table, questions, job.getHasFigures());
-    int taken = 0;
+            ? EventMatcher.ofSeries(table, events.getFirst())
+            : new EventMatcher(table, events, job.getAttended())::of;
+    eventOfLine = table.lines().stream().map(eventOf).toList();
+    if (job.getAttended() && !table.has(SECTION)) {
+      var halls = eventOfLine.stream().flatMap(Optional::stream).distinct();
+      var names = halls.flatMap(event -> event.getSectionsList().stream());
+      var sections = names.map(Names::key).collect(Collectors.toSet());
+      table.findByValues(SECTION, name -> sections.contains(Names.key(name)));
+    }
+    states = new TicketStates(table, job.getHasFigures());
+    shared = new SharedAnswers(table, List.of(SECTION), line -> table.text(line, placeField(line)));
+  }
+
+  /** Returns and throws as {@link TableMapping#read} does. The events keep the job's order. */
+  public static UploadResult read(UploadJob job) {
+    var events = job.getTickets().getEventsList();
+    if (events.isEmpty()) {
+      throw new InvalidTextException("has no event to go to; create the events first");
+    }
+    var fields = TicketColumns.of(job.getTickets().getOfSubscribers());
+
+    return TableMapping.read(
+        job, fields, TicketColumns::wanted, table -> new TicketFile(job, table).sort(events));
+  }
+
+  private UploadResult.Builder sort(List<KnownEvent> events) {
+    questions.requireAnswers();
+    var byEvent = new LinkedHashMap<KnownEvent, EventTickets.Builder>();
+    var overlong = table.overlong();
     for (int i = 0; i < eventOfLine.size(); i++) {
       var line = table.lines().get(i);
-      var event = eventOfLine.get(i).orElse(null);
-      if (event == null) {
-        continue;
-      }
-      boolean isValid = states.isValid(line);
-      // The sale that a negative line refunds may be known only by its seat and buyer.
-      var ticket =
-          isValid || table.text(line, TicketColumns.PRICE).matches("\\D*[-−(]\\D*\\d.*")
-              ? place(line, event).map(place -> ticket(line).setPlace(place).setCancelled(!isValid))
-              : Optional.of(bare(line).setCancelled(true));
+      var event = eventOfLine.get(i);
+      var ticket = event.flatMap(found -> ticket(line, found, overlong.test(line)));
       if (ticket.isPresent()) {
-        byEvent
-            .computeIfAbsent(event, first -> EventTickets.newBuilder().setEvent(event.getLabel()))
-            .addTickets(ticket.get());
-        taken++;
+        var tickets = byEvent.computeIfAbsent(event.get(), first -> EventTickets.newBuilder());
+        tickets.setEvent(event.get().getLabel()).addTickets(ticket.get());
+      } else {
+        result.setSkippedCount(result.getSkippedCount() + 1);
       }
     }
-    var result = ReadSoldTicketsResponse.newBuilder().setSkippedCount(count - taken);
     events.stream().map(byEvent::get).filter(Objects::nonNull).forEach(result::addEvents);
-    return result;
+    var survey = table.survey(PRICE, TicketColumns.NAMING);
+    return UploadResult.newBuilder().setTickets(result).setSurvey(survey);
+  }
+
+  /** Empty if an answer skips the line, or a question is open. */
+  private Optional<SoldTicket.Builder> ticket(
+      TableLine line, KnownEvent event, boolean isOverlong) {
+    if (isOverlong) {
+      // Its cells may be shifted, so they raise no question.
+      return Optional.of(ticket(line).setOverlong(true));
+    }
+    boolean isValid = states.isValid(line);
+    // The sale that a negative line refunds may be known only by its seat and buyer.
+    return isValid || table.text(line, PRICE).matches("\\D*[-−(]\\D*\\d.*")
+        ? place(line, event).map(place -> ticket(line).setPlace(place).setCancelled(!isValid))
+        : Optional.of(bare(line).setCancelled(true));
   }
 
   private Optional<String> place(TableLine line, KnownEvent event) {
-    var section = text(line, TicketColumns.SECTION);
-    var number = table.has(TicketColumns.SEAT) ? TicketColumns.SEAT : TicketColumns.SEAT_ID;
-    var seat = joined(whole(line, TicketColumns.ROW), whole(line, number));
-    var oldId = text(line, TicketColumns.SEAT_ID);
-    if (!oldId.isEmpty() && oldSeatHashes.contains(oldId.hashCode())) {
+    var section = text(line, SECTION);
+    var seat = joined(whole(line, ROW), whole(line, table.has(SEAT) ? SEAT : SEAT_ID));
+    var oldId = text(line, SEAT_ID);
+    if ((!oldId.isEmpty() && oldSeatHashes.contains(oldId.hashCode()))
+        || (section.isEmpty() && !seat.isEmpty())) {
       return Optional.of(joined(section, seat));
+    } else if (seat.isEmpty()) {
+      return area(line, event);
     }
-    if (seat.isEmpty()) {
-      return area(line, event, section.isEmpty() ? TicketColumns.KIND : TicketColumns.SECTION);
-    }
-    if (section.isEmpty()) {
-      return Optional.of(seat);
-    }
-    var names =
-        Stream.concat(event.getSectionsList().stream(), event.getAreasList().stream()).toList();
-    var question =
-        Questions.of("TICKET_SECTION", "section", "Which section of the plan is %s?", "*");
-    Predicate<String> isArea =
-        name -> event.getAreasList().contains(name) && !event.getSectionsList().contains(name);
-    return choose(line, TicketColumns.SECTION, names, question)
+    var sections = event.getSectionsList();
+    var names = Stream.concat(sections.stream(), event.getAreasList().stream()).toList();
+    var text = "Which section of the plan is %s?";
+    Predicate<String> isArea = name -> names.contains(name) && !sections.contains(name);
+    return choose(line, names, Questions.of("TICKET_SECTION", "section", text, "*"))
         .map(name -> isArea.test(name) ? name : joined(name, seat));
   }
 
   /** A line without a seat may be a programme or a parking space. */
-  private Optional<String> area(TableLine line, KnownEvent event, TableColumn by) {
+  private Optional<String> area(TableLine line, KnownEvent event) {
     var text = "Lines with %s have no seat. Which standing area are they for?";
     return hasOneKind && event.getSectionsCount() == 0 && event.getAreasCount() == 1
         ? Optional.of(event.getAreas(0))
-        : choose(line, by, event.getAreasList(), Questions.of("TICKET_AREA", "area", text));
+        : choose(line, event.getAreasList(), Questions.of("TICKET_AREA", "area", text));
+  }
+
+  /** Without a section, the kind of ticket may name a standing area. */
+  private TableColumn placeField(TableLine line) {
+    return table.text(line, SECTION).isEmpty() ? KIND : SECTION;
   }
 
   /** The name that a cell or an answer gives. Halls with other names get their own question. */
   private Optional<String> choose(
-      TableLine line, TableColumn column, List<String> names, ImportQuestion.Builder question) {
+      TableLine line, List<String> names, ImportQuestion.Builder question) {
+    var column = placeField(line);
     var cell = text(line, column);
     for (var form : List.of(cell, SECTION_WORD.matcher(cell).replaceFirst(""))) {
       var name = Names.spelledAs(form, names);
@@ -189,12 +183,26 @@ public final class TicketFile {
     question.setKey(key).setText(question.getText().formatted(Characters.quote(cell)));
     names.reversed().forEach(name -> question.addChoices(0, Questions.choice(name, "")));
     question.addChoices(Questions.choice(Questions.SKIP, ""));
+    shared.check(question, line, text -> names.stream().filter(hasWords(text)).toList());
     var answer = questions.ask(table.at(line, column, question)).orElse(Questions.SKIP);
     return answer.equals("*") ? Optional.of("") : Optional.of(answer).filter(names::contains);
   }
 
+  /** Tests whether a name has the words of a cell. A number alone points to no name. */
+  private static Predicate<String> hasWords(String cell) {
+    var words = " " + WordList.plain(cell) + " ";
+    boolean isWord = words.matches(".*\\p{L}{2}.*");
+    return name -> isWord && (" " + WordList.plain(name) + " ").contains(words);
+  }
+
+  /** The buyer tells a cancelled ticket from a later one with the same barcode. */
   private SoldTicket.Builder bare(TableLine line) {
-    return SoldTicket.newBuilder().setLine(line.number()).setBarcode(barcode(line));
+    var buyer = people.read(line);
+    var name = buyer.getDisplayName();
+    var ticket = SoldTicket.newBuilder().setLine(line.number()).setBarcode(barcode(line));
+    ticket.setDisplayName(name.isEmpty() ? text(line, TicketColumns.ATTENDEE) : name);
+    ticket.setEmail(buyer.getEmail()).setLanguage(buyer.getLanguage());
+    return ticket.setPostalAddress(buyer.getPostalAddress()).setTelephone(buyer.getTelephone());
   }
 
   /**
@@ -202,9 +210,8 @@ public final class TicketFile {
    * refuses.
    */
   private String barcode(TableLine line) {
-    var text = text(line, TicketColumns.BARCODE);
-    if (table.cell(line, TicketColumns.BARCODE).type() == TableLine.Type.NUMBER
-        && text.length() > EXACT_DIGITS) {
+    var text = text(line, BARCODE);
+    if (table.cell(line, BARCODE).isRounded()) {
       return new BigDecimal(text).stripTrailingZeros().toString();
     }
     var number = FORMATTED_NUMBER.matcher(text);
@@ -212,9 +219,9 @@ public final class TicketFile {
       return text;
     }
     var digits = number.group(1).replaceAll("\\D", "");
-    var words = "What does a scanner read for " + Characters.quote(text) + "?";
+    var words = "What does a scanner read for %s?";
     var question =
-        table.at(line, TicketColumns.BARCODE, Questions.of("TICKET_BARCODE", "barcodes", words));
+        table.at(line, BARCODE, Questions.about(text, "TICKET_BARCODE", "barcodes", words));
     question.addChoices(Questions.choice("digits", digits));
     question.addChoices(Questions.choice("listed", text));
     return questions.ask(question).orElse("").equals("digits") ? digits : text;
@@ -226,21 +233,14 @@ public final class TicketFile {
   }
 
   private SoldTicket.Builder ticket(TableLine line) {
-    var price = text(line, TicketColumns.PRICE);
+    var price = text(line, PRICE);
     boolean isBareNumber = !price.isEmpty() && Character.isDigit(price.charAt(price.length() - 1));
-    var buyer = people.read(line);
-    var name = buyer.getDisplayName();
     return bare(line)
         .setPrice(isBareNumber ? joined(price, text(line, TicketColumns.CURRENCY)) : price)
-        .setOldSeatId(text(line, TicketColumns.SEAT_ID))
+        .setOldSeatId(text(line, SEAT_ID))
         .setQuantity(whole(line, TicketColumns.QUANTITY))
-        .setKind(text(line, TicketColumns.KIND))
-        .setOrder(text(line, TicketColumns.ORDER))
-        .setLanguage(buyer.getLanguage())
-        .setEmail(buyer.getEmail())
-        .setDisplayName(name.isEmpty() ? text(line, TicketColumns.ATTENDEE) : name)
-        .setPostalAddress(buyer.getPostalAddress())
-        .setTelephone(buyer.getTelephone());
+        .setKind(text(line, KIND))
+        .setOrder(text(line, TicketColumns.ORDER));
   }
 
   private String text(TableLine line, TableColumn column) {

@@ -1,0 +1,71 @@
+package dev.usher.upload.tickets;
+
+import dev.usher.api.table.v1.ImportQuestion;
+import dev.usher.upload.table.ImportTable;
+import dev.usher.upload.table.Questions;
+import dev.usher.upload.table.TableColumn;
+import dev.usher.upload.table.TableHeader;
+import dev.usher.upload.table.TableLine;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Finds the unused columns that divide lines which get one event, or one section. */
+final class SharedAnswers {
+  /** A column with more values among the lines is taken for a detail of each, such as a price. */
+  private static final int MAX_GROUPS = 3;
+
+  private final ImportTable table;
+  private final List<TableColumn> fields;
+  private final List<Integer> unused;
+  private final Function<TableLine, Object> labelOf;
+  private final Map<Object, List<TableLine>> unchecked;
+
+  /**
+   * @param fields those that a dividing column may have
+   * @param labelOf gives equal values for lines that are read alike
+   */
+  SharedAnswers(ImportTable table, List<TableColumn> fields, Function<TableLine, Object> labelOf) {
+    this.table = table;
+    this.fields = fields;
+    this.labelOf = labelOf;
+    unused = table.unused();
+    unchecked = new HashMap<>(table.lines().stream().collect(Collectors.groupingBy(labelOf)));
+  }
+
+  /**
+   * Names in the question each column that divides the lines which are like this one. If all its
+   * cells point to choices, but not to the same ones, the column is a question of its own. If only
+   * some cells do, it is a warning.
+   *
+   * @param fitting gives the choices that a cell points to
+   */
+  void check(ImportQuestion.Builder asked, TableLine line, Function<String, List<?>> fitting) {
+    var lines = unchecked.remove(labelOf.apply(line));
+    var answer = table.questions().given(asked.getKey()).orElse("");
+    if (lines == null || lines.size() < 2 || answer.matches("(?i)skip|\\*")) {
+      return;
+    }
+    for (int index : unused) {
+      var texts = lines.stream().map(each -> each.text(index));
+      var cells = texts.distinct().limit(ImportTable.FEW_VALUES).toList();
+      var fits = cells.stream().map(fitting).distinct().toList();
+      var words = "Lines that are read alike differ here, with %s. Which field is this?";
+      var question = table.whichField(index, words, String.join(", ", cells), fields);
+      question.setCode("LINES_DIFFER").addLines(line.number());
+      if (fits.size() > 1 && !fits.contains(List.of())) {
+        table.questions().leaveOpen(question);
+      } else if (fits.size() > 1) {
+        table.questions().passOver(question, TableHeader.NONE);
+      }
+      boolean hasGroups = cells.size() > 1 && cells.size() < Math.min(lines.size(), MAX_GROUPS + 1);
+      if (hasGroups || fits.size() > 1) {
+        var link = asked.getDifferingColumnsCount() == 0 ? " Its lines differ in " : ", ";
+        asked.addDifferingColumns(question.getColumn());
+        asked.setText(asked.getText() + link + Questions.columnOf(question));
+      }
+    }
+  }
+}
