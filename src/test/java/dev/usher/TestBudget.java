@@ -17,6 +17,7 @@ import java.util.Queue;
 import java.util.StringJoiner;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToLongFunction;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordedEvent;
@@ -38,6 +39,7 @@ public final class TestBudget implements TestExecutionListener {
 
   private final Config limits;
   private final Map<TestIdentifier, Long> allocatedAtStart = new ConcurrentHashMap<>();
+  private final AtomicLong mostAllocated = new AtomicLong();
   private final Queue<String> excesses = new ConcurrentLinkedQueue<>();
 
   /** Registered for every test run in {@code META-INF/services}. */
@@ -115,6 +117,7 @@ public final class TestBudget implements TestExecutionListener {
   }
 
   void allocated(String method, long bytes) {
+    mostAllocated.accumulateAndGet(bytes, Math::max);
     if (limits.hasPath(ALLOCATION) && bytes > limits.getBytes(ALLOCATION)) {
       excesses.add(method + " allocates " + (bytes >> 20) + " MiB");
     }
@@ -135,6 +138,10 @@ public final class TestBudget implements TestExecutionListener {
       if (count > limits.getLong(key)) {
         excesses.add(text);
       }
+    }
+    if (limits.hasPath(ALLOCATION)) {
+      long limit = limits.getBytes(ALLOCATION);
+      used.add("%d of %d MiB in one method".formatted(mostAllocated.get() >> 20, limit >> 20));
     }
     if (!excesses.isEmpty()) {
       throw new IllegalStateException(

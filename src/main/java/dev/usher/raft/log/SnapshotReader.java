@@ -17,8 +17,7 @@ public final class SnapshotReader implements Closeable {
   private final SnapshotMeta meta;
   private final long contentStart;
   // The last block that was read, with its checksum.
-  private final ByteBuffer block =
-      ByteBuffer.allocate(SnapshotFormat.BLOCK_BYTES + SnapshotFormat.CHECKSUM_BYTES);
+  private final ByteBuffer block;
   private long blockNumber = -1;
 
   private SnapshotReader(
@@ -27,6 +26,8 @@ public final class SnapshotReader implements Closeable {
     this.source = source;
     this.meta = meta.withContent(footer.getLong(0), footer.getInt(8));
     this.contentStart = contentStart;
+    int blockBytes = (int) Math.min(SnapshotFormat.BLOCK_BYTES, this.meta.bytes());
+    this.block = ByteBuffer.allocate(blockBytes + SnapshotFormat.CHECKSUM_BYTES);
   }
 
   /**

@@ -42,7 +42,11 @@ public record MemoryBucket(NavigableMap<String, byte[]> objects) implements Obje
   @Override
   public List<String> list(String folder) {
     return objects.subMap(folder, folder + Character.MAX_VALUE).keySet().stream()
-        .map(name -> name.substring(folder.length()).split("/", 2)[0])
+        .map(
+            name -> {
+              int end = name.indexOf('/', folder.length());
+              return name.substring(folder.length(), end < 0 ? name.length() : end);
+            })
         .distinct()
         .toList();
   }

@@ -28,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
@@ -39,6 +40,9 @@ import java.util.stream.Stream;
 public final class StripeContract {
   private static final ObjectMapper MAPPER = new ObjectMapper();
   private static final Map<Class<?>, Map<String, Field>> FIELDS = new ConcurrentHashMap<>();
+
+  /** The paths of the objects in a list. */
+  private static final Set<String> LISTED = Set.of("list.data[]", "search_result.data[]");
 
   private StripeContract() {}
 
@@ -151,11 +155,11 @@ public final class StripeContract {
   }
 
   private static void check(JsonNode json, Type type, String path, List<String> faults) {
-    var raw = TypeToken.of(type).getRawType();
     if (json.isNull()) {
       return;
     }
-    if (raw == JsonObject.class || path.matches("(list|search_result)\\.data\\[]")) {
+    var raw = type instanceof Class<?> plain ? plain : TypeToken.of(type).getRawType();
+    if (raw == JsonObject.class || LISTED.contains(path)) {
       checkObject(json, faults);
     } else if (raw == ExpandableField.class) {
       check(json, json.isTextual() ? String.class : lastArgument(type), path, faults);
