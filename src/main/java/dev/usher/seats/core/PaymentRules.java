@@ -47,6 +47,13 @@ public final class PaymentRules {
     take(booking.addPayments(payment), booking.getCapturedMinor() + payment.getAmountMinor());
   }
 
+  /** For a change of the total, which a card's payment without a row would follow. */
+  public static BookingRecord.Builder withRows(BookingRecord booking) {
+    return booking.getPaymentsCount() == 0 && BookingPayments.takenAtProvider(booking) > 0
+        ? booking.toBuilder().addAllPayments(BookingPayments.of(booking))
+        : booking.toBuilder();
+  }
+
   /** Takes back a payment that was recorded by mistake. */
   public static void remove(BookingRecord.Builder booking, int position) {
     moveRows(booking);

@@ -68,13 +68,16 @@ record CorrectionHandler(
       meant = meant(rows, command, CounterMoney::isRecorded);
     }
     if (meant.length != 1) {
+      // A refusal is part of the log's result, so its words stay as they were in each version.
+      var hint =
+          version.has(ClusterFeature.OPEN_AMOUNTS)
+              ? " that staff have recorded. Only finance corrects a bank transfer; other payments"
+                    + " are refunded."
+              : " at a till.";
       return refused(
           booking,
           meant.length == 0
-              ? " has no such "
-                  + what
-                  + " that staff have recorded. Only finance corrects a bank transfer; other"
-                  + " payments are refunded."
+              ? " has no such " + what + hint
               : " has several; give the number of the " + what + ".");
     }
     var wrong = rows.get(meant[0]);
@@ -222,8 +225,10 @@ record CorrectionHandler(
         || !seatIds.stream().allMatch(id -> Corrections.allowsKind(booking, id))) {
       return refused(
           booking,
-          ": a kind can be corrected only for valid tickets that Usher has sold, without a"
-              + " credit.");
+          ": a kind can be corrected only for valid tickets that "
+              + (isForAllSales
+                  ? "Usher has sold, without a credit."
+                  : "the counter has sold, without a credit or an exchange."));
     }
     var event = events.get(booking.getEventId());
     var cancelled = event.checkNotCancelled();
@@ -288,13 +293,8 @@ record CorrectionHandler(
       return refused(booking, ": these tickets have this kind already.");
     }
     var all = new OrderPrice.Priced(right.list(), lines, right.promo());
-    var repriced = booking.toBuilder();
-    if (booking.getPaymentsCount() == 0 && BookingPayments.takenAtProvider(booking) > 0) {
-      // Without a row, the amount of the card's payment would follow the total.
-      repriced.addAllPayments(BookingPayments.of(booking));
-    }
     return SeatResults.done(
-        repriced
+        PaymentRules.withRows(booking)
             .clearLines()
             .addAllLines(lines)
             .clearKindIds()

@@ -552,7 +552,9 @@ public final class HouseModel {
           mail.to());
       var values = mail.text().amounts(Figure.VOUCHER).stream().filter(left -> left != 0).toList();
       Expect.that(
-          !areUnspent || made.values().containsAll(values),
+          !areUnspent
+              || values.stream()
+                  .allMatch(left -> made.containsValue(left) || payer.formerGifts.contains(left)),
           "the mail %s has vouchers of %s, not of %s",
           mail.id(),
           values,

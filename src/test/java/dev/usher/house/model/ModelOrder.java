@@ -201,6 +201,7 @@ public final class ModelOrder extends ModelPayer {
 
   public void loweredGift(String voucher, long amount) {
     gifts.computeIfPresent(voucher, (name, left) -> left - amount);
+    formerGifts.add(boughtGifts.getOrDefault(voucher, 0L));
     credits.add(boughtGifts.merge(voucher, -amount, Long::sum));
     credits.add(amount);
   }

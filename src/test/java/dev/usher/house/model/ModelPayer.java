@@ -45,6 +45,9 @@ public abstract sealed class ModelPayer permits ModelBooking, ModelOrder {
 
   boolean wantsCredit;
 
+  /** The balances that its gift vouchers had before staff lowered them. */
+  final List<Long> formerGifts = new ArrayList<>();
+
   /** As its refunds say, by the voucher's name. The balances have to bear it out. */
   Map<String, Long> toVouchers = Map.of();
 

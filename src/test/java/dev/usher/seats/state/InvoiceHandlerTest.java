@@ -84,14 +84,15 @@ class InvoiceHandlerTest {
   }
 
   @Test
-  void aSlipIsCorrectedUntilMoneyHasGoneBack() {
+  void aSlipIsCorrectedAlsoAfterMoneyHasGoneBack() {
     group.done(bankTransfer("b1", "t1", 50_000));
     group.done(bankTransfer("b1", "t2", -44_000));
     assertOpenOwedAndKept(0, 1000, 6000);
 
     group.done(payOut("b1", "p1", 1));
-    group.refused(ErrorReason.BANK_TRANSFER_REFUSED, bankTransfer("b1", "t3", -1));
     assertOpenOwedAndKept(0, 0, 5000);
+    group.done(bankTransfer("b1", "t3", -1500));
+    assertOpenOwedAndKept(1500, 0, 3500);
   }
 
   @Test
@@ -101,7 +102,8 @@ class InvoiceHandlerTest {
 
     group.done(bankTransfer("b1", "t2", 1));
     group.done(ExchangeHandlerTest.lock("b1", "a-1", "new"));
-    group.refused(ErrorReason.BANK_TRANSFER_REFUSED, bankTransfer("b1", "t3", -1));
+    group.done(bankTransfer("b1", "t3", -1));
+    assertOpenOwedAndKept(1, 0, 4999);
   }
 
   @Test
