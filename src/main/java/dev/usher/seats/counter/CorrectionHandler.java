@@ -72,7 +72,7 @@ record CorrectionHandler(
       var hint =
           version.has(ClusterFeature.OPEN_AMOUNTS)
               ? " that staff have recorded. Only finance corrects a bank transfer; other payments"
-                    + " are refunded."
+                  + " are refunded."
               : " at a till.";
       return refused(
           booking,
