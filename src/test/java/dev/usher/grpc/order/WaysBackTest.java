@@ -1,5 +1,6 @@
 package dev.usher.grpc.order;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
@@ -303,9 +304,9 @@ class WaysBackTest {
                 "voucher",
                 "vouchers")
             .get(back);
-    move(expected, out, account, part);
+    move(expected, requireNonNull(out), account, part);
     assertThat(books()).isEqualTo(expected);
-    assertThat(receiptsOf(order)).isEqualTo(-expected.get("tickets"));
+    assertThat(receiptsOf(order)).isEqualTo(-requireNonNull(expected.get("tickets")));
 
     if (RECORDED.contains(way)) {
       takeThePaymentBackAfterTheCount(way, tickets + extra);
@@ -348,7 +349,7 @@ class WaysBackTest {
         act("FINANCE", "CreditTickets", "name: '$part' amount " + eur(1070) + WHY);
       }
       case "fees" -> {
-        long vat = balances().get("vat");
+        long vat = requireNonNull(balances().get("vat"));
         act("FINANCE", "CreditTickets", "name: '$part' fee_only: true" + WHY);
         assertThat(balances().getOrDefault("vat", 0L) - vat).isEqualTo(19);
         return 119;
