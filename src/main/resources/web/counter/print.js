@@ -51,12 +51,12 @@ export async function printPdf(pdf) {
   else savePdf(pdf);
 }
 
-/** Several bookings in one file. @type {(bookings: (string | undefined)[], content?: Content, paper?: Paper) => Promise<BookingPdfJson>} */
-export const loadPdfOfAll = (bookings, content, paper) =>
+/** Several bookings in one file. @type {(bookings: (string | undefined)[], content?: Content, paper?: Paper, coverPages?: boolean) => Promise<BookingPdfJson>} */
+export const loadPdfOfAll = (bookings, content, paper, coverPages) =>
   api(
     'order.CounterOrderService',
     'GetBookingsPdf',
-    { bookings: bookings.map(String), content, paper },
+    { bookings: bookings.map(String), content, paper, coverPages },
     { attemptMs: 60_000, timeoutMs: 60_000 },
   );
 

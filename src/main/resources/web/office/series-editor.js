@@ -70,7 +70,14 @@ function Editor({ series, events }) {
     );
   const { values, field, change, conflict, save } = useEditing({
     resource: series,
-    valuesOf: (stored) => ({ ...stored, etag: undefined, renewedSeries: undefined, renewEndTime: undefined }),
+    valuesOf: (stored) => ({
+      ...stored,
+      etag: undefined,
+      renewedSeries: undefined,
+      renewEndTime: undefined,
+      renewBlockEndTime: undefined,
+      invitationText: undefined,
+    }),
     labels,
     load: async () => (await loadSeries(lastPart(series.name))).series,
     store,

@@ -2,12 +2,15 @@
 import { loadPdfOfAll, printPdf } from '../counter/print.js';
 import { useAction } from '../shared/action.js';
 import { lastPart, newRequestId } from '../shared/ids.js';
+import { serverNow } from '../shared/rpc.js';
 import { Note } from '../shared/parts.js';
 import { html, useRef, useState } from '../shared/preact.js';
-import { SERIES } from '../shared/series.js';
+import { navigate } from '../shared/router.js';
+import { listSeries, SERIES } from '../shared/series.js';
 import { useLoaded } from '../shared/store.js';
 import { dateAndTime, describeSeats, w } from '../shared/words.js';
 import { api, hasRole } from '../staff/api.js';
+import { Confirm } from '../staff/dialog.js';
 import { CheckField, Form, SelectField, TextField, TimeField, useValues } from '../staff/fields.js';
 import { Icon } from '../staff/icons.js';
 import { Card } from '../staff/layout.js';
@@ -24,7 +27,9 @@ import { t } from './series-words.js';
 /** @import { Column } from '../staff/table.js' */
 
 const ROWS_PER_PAGE = 50;
-const LETTERS_PER_FILE = 200;
+/** The limits of GetBookingsPdf. */
+const BOOKINGS_PER_FILE = 200;
+const TICKETS_PER_FILE = 500;
 
 /** By name. @param {string} [name] of the series @param {string} [renewingSeries] */
 export async function listSubscribers(name, renewingSeries) {
@@ -36,6 +41,9 @@ export async function listSubscribers(name, renewingSeries) {
 
 /** @param {SubscriberJson} subscriber */
 export const nameOf = ({ displayName, email }) => displayName ?? email ?? t.unknown;
+
+/** @param {SubscriberJson} subscriber */
+const stageOf = ({ renewal = 'RENEWAL_UNSPECIFIED', lapsed }) => (lapsed ? 'LAPSED' : renewal);
 
 /** @type {(query: string) => (subscriber: SubscriberJson) => boolean} */
 export const matching =
@@ -70,12 +78,12 @@ export function Subscribers({ series, renewed }) {
       ? [
           {
             title: t.renewal,
-            cell: (/** @type {SubscriberJson} */ { renewal = 'RENEWAL_UNSPECIFIED' }) => Reflect.get(t.stages, renewal),
+            cell: (/** @type {SubscriberJson} */ each) => Reflect.get(t.stages, stageOf(each)),
           },
         ]
       : []),
   ];
-  const countOf = (stage = '') => all?.filter(({ renewal }) => renewal === stage).length ?? 0;
+  const countOf = (stage = '') => all?.filter((each) => stageOf(each) === stage).length ?? 0;
   const stages = Object.entries(t.stages)
     .filter(([each]) => countOf(each) > 0)
     .map(([each, text]) => [each, `${text}: ${countOf(each)}`]);
@@ -83,27 +91,100 @@ export function Subscribers({ series, renewed }) {
   const download = () => savePeople(`subscribers-${lastPart(series.name)}.csv`, columns, all ?? []);
   /** @type {Column<SubscriberJson>} */
   const telephone = { title: contactWords.telephone, isMinor: true, cell: ({ contact }) => contact?.telephone };
-  const found = all?.filter(matching(query)).filter(({ renewal }) => !stage || renewal === stage);
+  const found = all?.filter(matching(query)).filter((each) => !stage || stageOf(each) === stage);
+  /** @type {Column<SubscriberJson>} */
+  const actions = {
+    title: t.renewal,
+    kind: 'actions',
+    cell: (subscriber) =>
+      subscriber.canReserveAgain && html`<${ReserveAgain} key=${subscriber.user} ...${{ series, renewed, subscriber }} />`,
+  };
   return html`
     <${Card} title="${title}${all ? `: ${all.length}` : ''}" text=${stages.map(([, text]) => text).join(' · ')} actions=${all?.[0] && html`<button class="quiet" onClick=${download}><${Icon} name="download" />CSV</button>`}>
       ${all?.[0] && html`<${TextField} label=${t.find} type="search" value=${query} onChange=${setQuery} />`}
       ${stages.length > 1 && html`<${SelectField} label=${t.renewal} options=${[['', t.allStages], ...stages]} value=${stage} onChange=${setStage} />`}
-      <${Letters} subscribers=${all?.filter(({ renewal, email }) => renewal === 'RENEWAL_OPEN' && !email) ?? []} />
-      <${Table} label=${title} rows=${found?.slice(0, count)} columns=${[...columns, telephone]} ...${{ error, reload }} empty=${query ? undefined : t.noSubscribers}
+      <${Letters} subscribers=${all ?? []} />
+      <${Table} label=${title} rows=${found?.slice(0, count)} columns=${[...columns, telephone, Boolean(renewed) && actions]} ...${{ error, reload }} empty=${query ? undefined : t.noSubscribers}
         href=${(/** @type {SubscriberJson} */ { booking, renewalBooking }) => `/office/${renewalBooking ?? booking}`} more=${found?.[count] && (() => setCount(2 * count))} />
     <//>`;
 }
 
-/** @param {{ subscribers: SubscriberJson[] }} props those without an email address */
+/**
+ * Reserves a lapsed subscriber's seats until the block ends, and opens the reservation. After that end it asks for a deadline.
+ *
+ * @param {{ series: SeriesJson, renewed: string, subscriber: SubscriberJson }} props
+ */
+function ReserveAgain({ series: { name, renewBlockEndTime = '' }, renewed, subscriber }) {
+  const { values, field } = useValues({ renewEndTime: '' });
+  const [isAsking, setAsking] = useState(false);
+  const [problems, setProblems] = useState(/** @type {string[] | undefined} */ (undefined));
+  const requestId = useRef(newRequestId());
+  /** @param {string} renewEndTime */
+  const reserve = async (renewEndTime) => {
+    const request = { name, renewedSeries: renewed, renewEndTime, reserve: true, subscriber: subscriber.user };
+    const answer = await api(SERIES, 'RenewSeries', { ...request, requestId: requestId.current }, SCAN);
+    requestId.current = newRequestId();
+    const now = (await listSubscribers(renewed, name)).find(({ user }) => user === subscriber.user);
+    if (now?.renewalBooking && now.renewal !== 'RENEWAL_ENDED') navigate(`/office/${now.renewalBooking}`);
+    else setProblems(answer.problems ?? [t.notReserved]);
+  };
+  const { run, isBusy, error } = useAction(reserve);
+  const press = () => (Date.parse(renewBlockEndTime) > serverNow() ? run(renewBlockEndTime) : setAsking(true));
+  return html`
+    <button class="quiet" aria-busy=${isBusy} onClick=${press}>${t.reserveAgain}</button>
+    <${Problem} error=${error} />
+    ${problems && html`<${Note}>${problems.join(' ')}<//>`}
+    ${
+      isAsking &&
+      html`<${Confirm} title=${nameOf(subscriber)} text=${t.blockEnded} label=${t.reserveAgain} action=${() => reserve(values.renewEndTime)} onClose=${() => setAsking(false)}>
+        <${TimeField} label=${t.labels.renewEndTime} required zone=${houseZone()} ...${field('renewEndTime')} />
+      <//>`
+    }`;
+}
+
+/** @typedef {{ from: number, to: number, bookings: (string | undefined)[], tickets: number }} PostFile */
+
+/** Divides the letters, or the tickets, into files. A subscriber's tickets stay together. @param {SubscriberJson[]} subscribers */
+function filesOf(subscribers) {
+  const files = /** @type {PostFile[]} */ ([]);
+  for (const [i, { renewalBooking, bookingsToPost = [renewalBooking], ticketsToPost = 0 }] of subscribers.entries()) {
+    let file = files.at(-1);
+    if (
+      !file ||
+      file.bookings.length + bookingsToPost.length > BOOKINGS_PER_FILE ||
+      file.tickets + ticketsToPost > TICKETS_PER_FILE
+    ) {
+      file = { from: i + 1, to: i + 1, bookings: [], tickets: 0 };
+      files.push(file);
+    }
+    file.to = i + 1;
+    file.bookings.push(...bookingsToPost);
+    file.tickets += ticketsToPost;
+  }
+  return files;
+}
+
+/** What goes by post to subscribers without an email address: invitations, and tickets. @param {{ subscribers: SubscriberJson[] }} props */
 function Letters({ subscribers }) {
-  const { run, isBusy, error } = useAction(async (/** @type {number} */ from) => {
-    const names = subscribers.slice(from, from + LETTERS_PER_FILE).map(({ renewalBooking }) => renewalBooking);
-    await printPdf(await loadPdfOfAll(names, 'CONTENT_RESERVATION'));
+  const { run, isBusy, error } = useAction(async (/** @type {PostFile} */ { bookings, tickets }) => {
+    const content = tickets ? undefined : 'CONTENT_RESERVATION';
+    await printPdf(await loadPdfOfAll(bookings, content, undefined, tickets > 0));
   });
-  const firsts = subscribers.map((_, i) => i).filter((i) => i % LETTERS_PER_FILE === 0);
-  const button = (from = 0) =>
-    html`<button class="quiet" aria-busy=${isBusy} onClick=${() => run(from)}>${t.letters(from + 1, Math.min(from + LETTERS_PER_FILE, subscribers.length))}</button>`;
-  return firsts.length > 0 && html`<div class="cluster">${firsts.map(button)}</div><${Problem} error=${error} />`;
+  const byPost = subscribers.filter((each) => !each.email && (each.renewal === 'RENEWAL_OPEN' || each.bookingsToPost));
+  const unreached = byPost.filter(({ contact }) => !contact?.postalAddress);
+  const reached = byPost.filter(({ contact }) => contact?.postalAddress);
+  const invited = reached.filter(({ bookingsToPost }) => !bookingsToPost);
+  const renewed = reached.filter(({ bookingsToPost }) => bookingsToPost);
+  /** @param {PostFile} file */
+  const button = (file) =>
+    html`<button class="quiet" aria-busy=${isBusy} onClick=${() => run(file)}>${(file.tickets ? t.tickets : t.letters)(file.from, file.to)}</button>`;
+  /** @param {SubscriberJson} subscriber */
+  const link = (subscriber) => html`<a href="/office/${subscriber.renewalBooking}"><bdi>${nameOf(subscriber)}</bdi></a>`;
+  return html`
+    ${unreached[0] && html`<div class="note"><strong>${t.noAddress}: ${unreached.length}</strong><p>${t.noAddressText}</p><div class="cluster">${unreached.map(link)}</div></div>`}
+    ${renewed[0] && html`<p>${t.ticketsToPost(renewed.length)}</p>`}
+    ${reached[0] && html`<div class="cluster">${[...filesOf(invited), ...filesOf(renewed)].map(button)}</div>`}
+    <${Problem} error=${error} />`;
 }
 
 /** @param {{ series: SeriesJson, others: SeriesJson[] }} props */
@@ -112,9 +193,10 @@ export function Renewal({ series, others }) {
   const { values, field } = useValues({
     renewedSeries: series.renewedSeries,
     renewEndTime: series.renewEndTime,
-    reserve: false,
+    reserve: isClerk && series.renewBlockEndTime !== series.renewEndTime,
+    invitationText: series.invitationText ?? '',
   });
-  const [running, setRunning] = useState({ renewedSeries: series.renewedSeries, renewEndTime: series.renewEndTime });
+  const [running, setRunning] = useState(series);
   const [result, setResult] = useState(/** @type {RenewSeriesResponseJson | undefined} */ (undefined));
   const seatNames = useSeatNames(series);
   // The same after an error, so that the next try finishes what this one has begun.
@@ -135,18 +217,22 @@ export function Renewal({ series, others }) {
       return page;
     });
     requestId.current = newRequestId();
-    setRunning({ ...values });
+    setRunning((await listSeries(api)).find(({ name }) => name === series.name) ?? series);
   };
+  const { renewEndTime: deadline, renewBlockEndTime: blockEnd = deadline } = running;
+  const time = (at = '') => dateAndTime(at, houseZone());
+  const state = deadline && `${t.runsUntil(time(deadline))} ${blockEnd === deadline ? '' : t.blockedUntil(time(blockEnd))}`;
   return html`
-    <${Card} title=${t.renewal} text=${running.renewEndTime ? t.runsUntil(dateAndTime(running.renewEndTime, houseZone())) : t.renewalText}>
+    <${Card} title=${t.renewal} text=${state || t.renewalText}>
       <${Form} action=${renew} label=${values.reserve ? t.invite : t.renew} labels=${t.labels}>
         <div class="field-row">
           <${SelectField} label=${t.labels.renewedSeries} required options=${[['', ''], ...others.map(({ name, displayName }) => [name, displayName])]} ...${field('renewedSeries')} />
           <${TimeField} label=${t.labels.renewEndTime} required zone=${houseZone()} ...${field('renewEndTime')} />
         </div>
         ${isClerk && html`<${CheckField} label=${t.labels.reserve} hint=${t.reserveHint} ...${field('reserve')} />`}
+        ${values.reserve && html`<${TextField} label=${t.labels.invitationText} hint=${t.wordsHint} rows=${4} maxlength="600" ...${field('invitationText')} />`}
       <//>
       ${result && html`<${Note} tone="offer" title=${result.problems ? t.invited(result.reservedCount) : t.kept(result.keptCount)}>${result.problems?.map((text) => html`<p lang="en">${text}</p>`)}${result.takenSeatIds && html`<p>${t.taken} ${seatNames(result.takenSeatIds)}</p>`}<//>`}
     <//>
-    ${isClerk && running.renewedSeries && html`<${Subscribers} key=${running} series=${series} renewed=${running.renewedSeries} />`}`;
+    ${isClerk && running.renewedSeries && html`<${Subscribers} key=${running} series=${running} renewed=${running.renewedSeries} />`}`;
 }

@@ -64,7 +64,7 @@ export function SubscriptionsPage() {
   const { value, error, reload } = useLoaded(listPublished, []);
   const coming = (useProgramme().productions ?? []).flatMap(({ dates }) => dates).sort(byStart);
   const offers = value
-    ?.filter((series) => !hasEnded(series) || isAhead(series.renewEndTime))
+    ?.filter((series) => !hasEnded(series) || isAhead(series.renewBlockEndTime))
     .map((series) => ({
       series,
       dates: coming.filter((date) => series.events?.includes(date.name ?? '') && date.state !== 'STATE_CANCELLED'),
@@ -95,7 +95,7 @@ export function SeriesPage({ id }) {
   const isHeld = useStore(reservations).some((hold) => hold.series === name);
   const { value, error, reload } = useLoaded(async () => {
     const series = (await listPublished()).find((each) => each.name === name);
-    const renews = series && isAhead(series.renewEndTime) && isAccount(user.value);
+    const renews = series && isAhead(series.renewBlockEndTime) && isAccount(user.value);
     const own = renews ? await call(SERIES, 'GetSeriesSeats', { name }).catch(() => undefined) : undefined;
     return { series, dates: await loadDates(series ?? {}), reservation: own?.reservation };
   }, [buyer?.name]);
@@ -119,7 +119,8 @@ export function SeriesPage({ id }) {
       setHolding(false);
     }
   };
-  const until = isAhead(series.renewEndTime) && dateAndTime(series.renewEndTime ?? '');
+  const end = [series.renewEndTime, series.renewBlockEndTime].find(isAhead);
+  const until = end && dateAndTime(end);
   const logIn = !isAccount(buyer) && html`<button class="link" onClick=${() => askForLogin()}>${w.logIn}</button>`;
   const head = (hasKept = false) => html`
     ${title}

@@ -22,6 +22,7 @@ import java.util.stream.IntStream;
  *
  * @param parts one for each item of the bill
  * @param renewal the name of the series if this is the invitation to renew it; otherwise empty
+ * @param ownWords what the house has written for that invitation; empty for nothing
  */
 public record BillPapers(
     Letterhead house,
@@ -29,12 +30,17 @@ public record BillPapers(
     String bankAccount,
     CustomerBill bill,
     List<BookingPapers> parts,
-    String renewal) {
+    String renewal,
+    String ownWords) {
   /** A reservation with more only has their number. */
   private static final int MAX_LISTED_SEATS = 10;
 
-  /** A reservation, or a subscription with all its dates. */
-  public record Entry(String title, List<String> lines) {}
+  /**
+   * A reservation, or a subscription with all its dates.
+   *
+   * @param shortDates a shorter form of the first lines, if these are dates with the same seats
+   */
+  public record Entry(String title, List<String> lines, List<String> shortDates) {}
 
   /**
    * @param bill not empty
@@ -67,7 +73,9 @@ public record BillPapers(
         cause.getCounter().getKeeping().getRenewal()
             ? words.translated(bill.seriesName(cause.getSeriesId()))
             : "";
-    return new BillPapers(house, words, settings.current().getBankAccount(), bill, parts, renewal);
+    var ownWords = renewal.isEmpty() ? "" : bill.invitationText(cause.getSeriesId());
+    return new BillPapers(
+        house, words, settings.current().getBankAccount(), bill, parts, renewal, ownWords);
   }
 
   public String title() {
@@ -131,7 +139,7 @@ public record BillPapers(
             List.of(words.dayAndTime(part.start()), part.event().getVenue().getDisplayName()));
     lines.addAll(seats(part));
     lines.addAll(terms(List.of(part)));
-    return new Entry(part.event().getDisplayName(), lines);
+    return new Entry(part.event().getDisplayName(), lines, List.of());
   }
 
   private Entry subscription(List<BookingPapers> dates) {
@@ -151,7 +159,12 @@ public record BillPapers(
         words.say(
             "order.subscription",
             words.translated(bill.seriesName(dates.getFirst().booking().getSeriesId()))),
-        lines);
+        lines,
+        hasSameSeats ? dates.stream().map(this::shortDate).toList() : List.of());
+  }
+
+  private String shortDate(BookingPapers date) {
+    return words.shortDayAndTime(date.start()) + " · " + date.event().getDisplayName();
   }
 
   private static List<String> seats(BookingPapers part) {

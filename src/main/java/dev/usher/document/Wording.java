@@ -125,6 +125,11 @@ public final class Wording {
     return day(time) + ", " + time(time);
   }
 
+  /** Such as "Fri 5 Mar 2027, 19:30". */
+  public String shortDayAndTime(ZonedDateTime time) {
+    return format("format.short", time);
+  }
+
   private String format(String key, ZonedDateTime time) {
     return DateTimeFormatter.ofPattern(say(key), locale).format(time);
   }

@@ -134,6 +134,8 @@ public enum ClusterFeature {
   EXCHANGE_MARKS(ClusterVersion.V8),
   /** An unpaid reservation gets a reminder before its deadline. */
   PAYMENT_REMINDERS(ClusterVersion.V8),
+  /** A series stores the words of its invitation, and how long its renewal's block lasts. */
+  RENEWAL_TERMS(ClusterVersion.V8),
   /** Any booking can have several payments, not only one of the counter. */
   PAYMENT_ROWS(ClusterVersion.V6);
 

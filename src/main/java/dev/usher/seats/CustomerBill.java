@@ -24,9 +24,9 @@ import java.util.stream.Stream;
  *
  * @param items by the start of their events
  * @param extras those with gifts or a donation that no order has bought or is buying
- * @param seriesNames by id
+ * @param series by id
  */
-public record CustomerBill(List<Item> items, List<Extras> extras, Map<String, String> seriesNames) {
+public record CustomerBill(List<Item> items, List<Extras> extras, Map<String, SeriesRecord> series) {
   public static final int MAX_ITEMS = 200;
 
   /** Of a user's orders, only the newest are asked which extras they have bought. */
@@ -122,7 +122,7 @@ public record CustomerBill(List<Item> items, List<Extras> extras, Map<String, St
         items,
         extras,
         ofOrders.series().stream()
-            .collect(Collectors.toMap(SeriesRecord::getSeriesId, SeriesRecord::getDisplayName)));
+            .collect(Collectors.toMap(SeriesRecord::getSeriesId, each -> each)));
   }
 
   /** A user's open reservations and the recent closed ones, by the start of their events. */
@@ -146,6 +146,11 @@ public record CustomerBill(List<Item> items, List<Extras> extras, Map<String, St
 
   /** Its id if the series is deleted. */
   public String seriesName(String seriesId) {
-    return seriesNames.getOrDefault(seriesId, seriesId);
+    return series.containsKey(seriesId) ? series.get(seriesId).getDisplayName() : seriesId;
+  }
+
+  /** The house's own words in the invitation to renew; empty if it has none. */
+  public String invitationText(String seriesId) {
+    return series.getOrDefault(seriesId, SeriesRecord.getDefaultInstance()).getInvitationText();
   }
 }

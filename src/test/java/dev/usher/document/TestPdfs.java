@@ -8,6 +8,7 @@ import com.google.zxing.RGBLuminanceSource;
 import com.google.zxing.common.HybridBinarizer;
 import com.google.zxing.multi.qrcode.QRCodeMultiReader;
 import dev.usher.mail.transport.Mail;
+import java.awt.geom.Rectangle2D;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ import org.apache.pdfbox.pdmodel.documentinterchange.markedcontent.PDMarkedConte
 import org.apache.pdfbox.rendering.PDFRenderer;
 import org.apache.pdfbox.text.PDFMarkedContentExtractor;
 import org.apache.pdfbox.text.PDFTextStripper;
+import org.apache.pdfbox.text.PDFTextStripperByArea;
 
 /** Reads PDFs as a person and as a scanner would. */
 public final class TestPdfs {
@@ -42,6 +44,30 @@ public final class TestPdfs {
       return new PDFTextStripper().getText(document).replaceAll("[\\s\\u00a0]+", " ");
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    }
+  }
+
+  /** The text of each page. */
+  public static List<String> pages(ByteString pdf) {
+    try (var document = Loader.loadPDF(pdf.toByteArray())) {
+      var stripper = new PDFTextStripper();
+      stripper.setPageEnd("\f");
+      return List.of(stripper.getText(document).split("\f"));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** The lines in a rectangle of the first page, in millimetres from its top left corner. */
+  public static List<String> textIn(
+      ByteString pdf, double left, double top, double width, double height) throws IOException {
+    double points = 72 / 25.4;
+    try (var document = Loader.loadPDF(pdf.toByteArray())) {
+      var stripper = new PDFTextStripperByArea();
+      stripper.addRegion(
+          "", new Rectangle2D.Double(left * points, top * points, width * points, height * points));
+      stripper.extractRegions(document.getPage(0));
+      return stripper.getTextForRegion("").lines().map(String::strip).toList();
     }
   }
 

@@ -4,40 +4,109 @@ import static dev.usher.document.pdf.TextPages.PLAIN;
 import static dev.usher.document.pdf.TextPages.SMALL;
 import static dev.usher.document.pdf.TextPages.STRONG;
 
+import dev.usher.document.BillPapers;
 import dev.usher.document.BookingPapers;
+import dev.usher.document.pdf.PdfSheet.Style;
 import dev.usher.seats.booking.Invoices;
 import java.io.IOException;
+import java.time.ZonedDateTime;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** A bill as a letter, and the page that adds up several invoices. */
+/** A bill as a letter, the cover page of posted tickets, and the page that adds up invoices. */
 record BillPages(TextPages pages) {
-  void draw(PdfPrinter.AddressedBill letter) throws IOException {
+  /** A letter has the first of these sizes at which it fits one page, or else the first. */
+  private static final List<Integer> FONT_SIZES = List.of(10, 9, 8, 7);
+
+  /** A subscription with more dates has them in two columns. */
+  private static final int MAX_DATES_IN_ONE_COLUMN = 12;
+
+  /**
+   * @param columns 1 for lines that wrap
+   */
+  private record Paragraph(List<String> lines, int columns, Style style, float gap) {
+    Paragraph(String text, Style style, float gap) {
+      this(text.lines().toList(), 1, style, text.isEmpty() ? 0 : gap);
+    }
+  }
+
+  void draw(PdfPrinter.AddressedBill letter, ZonedDateTime now) throws IOException {
     var papers = letter.papers();
-    pages.begin(papers.house(), letter.addressee(), papers.title());
-    pages.write(papers.introduction(), PLAIN, 6);
-    pages.write(papers.request(), STRONG, 12);
-    for (var entry : papers.entries()) {
-      pages.write(entry.title(), STRONG, 2);
-      for (var line : entry.lines()) {
-        pages.write(line, PLAIN, 0);
+    var link = papers.house().shopUrl() + letter.link();
+    var caption = papers.words().say("bill.qr");
+    pages.beginLetter(papers.house(), letter.addressee(), papers.words().date(now), papers.title());
+    if (!letter.link().isEmpty() && !pages.isOnRoll()) {
+      pages.codeBesideAddress(link, caption);
+    }
+    var body =
+        FONT_SIZES.stream()
+            .map(size -> body(papers, size))
+            .filter(each -> pages.isOnRoll() || height(each) <= pages.room())
+            .findFirst()
+            .orElseGet(() -> body(papers, FONT_SIZES.getFirst()));
+    for (var each : body) {
+      if (each.columns() > 1) {
+        pages.writeColumns(each.lines(), each.columns(), each.style());
+      } else {
+        for (var line : each.lines()) {
+          pages.write(line, each.style(), 0);
+        }
       }
-      pages.write("", PLAIN, 10);
+      pages.skip(each.gap());
     }
-    for (var sum : papers.sums()) {
-      pages.write(sum.label() + ": " + sum.amount(), PLAIN, 2);
-    }
-    pages.write("", PLAIN, 8);
-    pages.write(papers.transfer(), PLAIN, 4);
-    pages.write(papers.words().say("bill.note"), SMALL, 8);
-    if (!letter.link().isEmpty()) {
-      pages.qrCode(
-          papers.house().shopUrl() + letter.link(),
-          papers.words().say("bill.qr"),
-          papers.words().say("bill.qr"));
+    if (!letter.link().isEmpty() && pages.isOnRoll()) {
+      pages.qrCode(link, caption, caption);
     }
     pages.endPage();
+  }
+
+  private List<Paragraph> body(BillPapers papers, float size) {
+    var plain = new Style(size, false, PdfSheet.INK);
+    var strong = new Style(size + 1, true, PdfSheet.INK);
+    var small = new Style(Math.max(7, size - 1), false, PdfSheet.MUTED);
+    float gap = 0.7f * size;
+    var body = new ArrayList<Paragraph>();
+    body.add(new Paragraph(papers.introduction(), plain, gap));
+    body.add(new Paragraph(papers.ownWords(), plain, gap));
+    body.add(new Paragraph(papers.request(), strong, gap));
+    for (var entry : papers.entries()) {
+      body.add(new Paragraph(entry.title(), strong, 2));
+      var lines = entry.lines();
+      int dates = entry.shortDates().size();
+      if (dates > MAX_DATES_IN_ONE_COLUMN && !pages.isOnRoll()) {
+        body.add(new Paragraph(entry.shortDates(), 2, new Style(small.size(), false, PdfSheet.INK), 2));
+        var seats = String.join("; ", lines.subList(dates, lines.size() - 1));
+        lines = List.of(seats, lines.getLast());
+      }
+      body.add(new Paragraph(lines, 1, plain, gap));
+    }
+    var sums = papers.sums().stream().map(sum -> sum.label() + ": " + sum.amount()).toList();
+    body.add(new Paragraph(sums, 1, plain, gap));
+    body.add(new Paragraph(papers.transfer(), plain, gap));
+    body.add(new Paragraph(papers.words().say("bill.note"), small, gap));
+    return body;
+  }
+
+  private float height(List<Paragraph> body) {
+    float height = 0;
+    for (var each : body) {
+      height +=
+          each.gap()
+              + (each.columns() > 1
+                  ? Math.ceilDiv(each.lines().size(), each.columns()) * each.style().lineHeight()
+                  : pages.height(String.join("\n", each.lines()), each.style()));
+    }
+    return height;
+  }
+
+  void drawCover(PdfPrinter.AddressedTickets post, ZonedDateTime now) throws IOException {
+    var first = post.bookings().getFirst();
+    var words = first.words();
+    pages.beginLetter(first.house(), post.addressee(), words.date(now), words.say("post.subject"));
+    int count = post.bookings().stream().mapToInt(each -> each.tickets().size()).sum();
+    pages.write(words.count("post.text", count), PLAIN, 0);
   }
 
   /**
@@ -47,9 +116,10 @@ record BillPages(TextPages pages) {
     var first = open.getFirst();
     var words = first.words();
     var buyer = first.receipts().getFirst().buyer();
-    pages.begin(
+    pages.beginLetter(
         first.house(),
         BookingPapers.join("\n", buyer.getDisplayName(), buyer.getPostalAddress()),
+        "",
         words.say("invoices"));
     var total = new TreeMap<String, Long>();
     for (var each : open) {

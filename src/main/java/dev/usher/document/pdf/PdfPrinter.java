@@ -14,6 +14,7 @@ import dev.usher.seats.proto.TicketLine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -145,13 +146,33 @@ public final class PdfPrinter {
   public record AddressedBill(BillPapers papers, String addressee, String link) {}
 
   /** At least one; on A4 unless the paper is a roll. */
-  public ByteString printBills(List<AddressedBill> letters, Paper paper) {
+  public ByteString printBills(List<AddressedBill> letters, ZonedDateTime now, Paper paper) {
     var first = letters.getFirst().papers();
     return render(
         new Cover(first.house(), first.words(), Wording.oneLine(first.title())),
         sheet -> {
           for (var letter : letters) {
-            new BillPages(new TextPages(sheet, paper == Paper.ROLL)).draw(letter);
+            new BillPages(new TextPages(sheet, paper == Paper.ROLL)).draw(letter, now);
+          }
+        });
+  }
+
+  /**
+   * @param addressee name and postal address, line by line
+   * @param bookings at least one
+   */
+  public record AddressedTickets(String addressee, List<BookingPapers> bookings) {}
+
+  /** For each addressee a cover page and then the tickets, on A4. Give at least one. */
+  public ByteString printForPost(List<AddressedTickets> all, ZonedDateTime now) {
+    return render(
+        Cover.of(all.getFirst().bookings().getFirst()),
+        sheet -> {
+          for (var post : all) {
+            new BillPages(new TextPages(sheet, false)).drawCover(post, now);
+            for (var each : post.bookings()) {
+              draw(sheet, each, each.tickets(), List.of(), Paper.A4);
+            }
           }
         });
   }

@@ -164,6 +164,11 @@ final class PdfSheet implements AutoCloseable {
     return box.y() + shown * fitting.lineHeight();
   }
 
+  /** The height of wrapped text at its full size. */
+  float height(String text, Style style, float width) {
+    return wrap(text, style, width).size() * style.lineHeight();
+  }
+
   /** One line that ends at {@code right}. */
   void rightAligned(String text, Style style, float right, float y) throws IOException {
     var line = clean(text);

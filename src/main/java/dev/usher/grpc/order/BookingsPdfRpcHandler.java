@@ -12,6 +12,7 @@ import dev.usher.document.BillPapers;
 import dev.usher.document.BookingPapers;
 import dev.usher.document.PapersReader;
 import dev.usher.document.pdf.PdfPrinter;
+import dev.usher.document.pdf.PdfPrinter.AddressedTickets;
 import dev.usher.document.pdf.PdfPrinter.Paper;
 import dev.usher.error.ErrorReason;
 import dev.usher.error.ViolationCode;
@@ -23,15 +24,19 @@ import dev.usher.seats.CustomerBill;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.proto.BookingRef;
 import dev.usher.ticket.BookingName;
+import java.time.InstantSource;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
  * Prints several bookings in one file: the tickets of an order, a customer's invoices, or bills as
  * letters.
  */
-record BookingsPdfRpcHandler(PapersReader papers, PdfRpcHandler pdfs, VoucherLookup vouchers) {
+record BookingsPdfRpcHandler(PapersReader papers, PdfRpcHandler pdfs, VoucherLookup vouchers, InstantSource clock) {
   private static final int MAX_BOOKINGS = 200;
   private static final int MAX_TICKETS = 500;
 
@@ -49,6 +54,16 @@ record BookingsPdfRpcHandler(PapersReader papers, PdfRpcHandler pdfs, VoucherLoo
     }
     if (in.getContent() == Content.UNRECOGNIZED) {
       call.fields().add("content", "is not a known content");
+    }
+    if (in.getCoverPages() && (paper != Paper.A4 || in.getContentValue() != 0)) {
+      call.fields().add("cover_pages", "needs the default paper and content");
+    }
+    if ((in.getCoverPages() || in.getContent() == Content.CONTENT_RESERVATION)
+        && !call.has(Role.BOX_OFFICE)) {
+      throw ApiErrors.of(
+          ErrorReason.ROLE_REQUIRED,
+          "Only the box office prints letters, with addresses and the link of a bill.",
+          Map.of("roles", Role.BOX_OFFICE.name()));
     }
     call.check();
     in.getBookingsList()
@@ -85,20 +100,42 @@ record BookingsPdfRpcHandler(PapersReader papers, PdfRpcHandler pdfs, VoucherLoo
           "None of these bookings has a " + (withTickets ? "valid ticket." : "receipt."),
           Map.of("name", in.getBookings(0)));
     }
+    var posts = in.getCoverPages() ? byCustomer(all, call) : List.<AddressedTickets>of();
     var file =
         pdfs.file(
             PdfPrinter.fileName(all.getFirst(), withTickets),
-            printer -> printer.printAll(all, withTickets, paper));
+            printer ->
+                posts.isEmpty()
+                    ? printer.printAll(all, withTickets, paper)
+                    : printer.printForPost(posts, now()));
     return file.toBuilder().setTicketCount(tickets).build();
   }
 
-  private BookingPdf letters(GetBookingsPdfRequest in, Paper paper, CallContext call) {
-    if (!call.has(Role.BOX_OFFICE)) {
-      throw ApiErrors.of(
-          ErrorReason.ROLE_REQUIRED,
-          "Only the box office prints the link of a bill.",
-          Map.of("roles", Role.BOX_OFFICE.name()));
+  private static List<AddressedTickets> byCustomer(List<BookingPapers> all, CallContext call) {
+    var posts = new LinkedHashMap<String, AddressedTickets>();
+    for (var each : all) {
+      var userId = each.booking().getUserId();
+      var to = call.readDirectory(view -> view.contactOf(userId));
+      var addressee = to.map(BookingsPdfRpcHandler::addressee).orElse("");
+      posts
+          .computeIfAbsent(
+              to.map(Contact::userId).orElse(userId),
+              any -> new AddressedTickets(addressee, new ArrayList<>()))
+          .bookings()
+          .add(each);
     }
+    return List.copyOf(posts.values());
+  }
+
+  private static String addressee(Contact to) {
+    return BookingPapers.join("\n", to.name(), to.postalAddress());
+  }
+
+  private ZonedDateTime now() {
+    return clock.instant().atZone(papers.clusterZone());
+  }
+
+  private BookingPdf letters(GetBookingsPdfRequest in, Paper paper, CallContext call) {
     var settings = call.readDirectory(AccountDirectoryView::house);
     var house = await(papers.letterhead(settings));
     var signer = vouchers.codes(call).signer();
@@ -122,8 +159,7 @@ record BookingsPdfRpcHandler(PapersReader papers, PdfRpcHandler pdfs, VoucherLoo
         letters.add(
             new PdfPrinter.AddressedBill(
                 BillPapers.of(found.bill(), anchor, papers, settings, house, language),
-                to.map(each -> BookingPapers.join("\n", each.name(), each.postalAddress()))
-                    .orElse(""),
+                to.map(BookingsPdfRpcHandler::addressee).orElse(""),
                 payer.map(each -> signer.billLink(each, anchor).pathAndFragment()).orElse("")));
       }
     }
@@ -136,6 +172,6 @@ record BookingsPdfRpcHandler(PapersReader papers, PdfRpcHandler pdfs, VoucherLoo
     var first = letters.getFirst().papers();
     return pdfs.file(
         first.words().say("file.reservation", first.parts().getFirst().number()) + ".pdf",
-        printer -> printer.printBills(letters, paper));
+        printer -> printer.printBills(letters, now(), paper));
   }
 }

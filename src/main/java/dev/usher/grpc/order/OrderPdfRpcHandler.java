@@ -47,7 +47,7 @@ public record OrderPdfRpcHandler(
     rpcs.unary(OrderServiceGrpc.getGetVoucherPdfMethod(), this::voucher);
     rpcs.unary(
         CounterOrderServiceGrpc.getGetBookingsPdfMethod(),
-        new BookingsPdfRpcHandler(papers, pdfs, vouchers)::get);
+        new BookingsPdfRpcHandler(papers, pdfs, vouchers, clock)::get);
   }
 
   private BookingPdf order(GetOrderPdfRequest in, CallContext call) {

@@ -12,6 +12,7 @@ import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.CounterTerms;
 import dev.usher.seats.proto.SeriesRecord;
 import dev.usher.seats.proto.TicketLine;
 import java.util.Comparator;
@@ -19,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -28,9 +30,27 @@ import java.util.stream.Stream;
  */
 final class Renewals {
   /**
-   * @param bookings the open reservations first
+   * @param bookings the open reservations first, then those with tickets, then the newest
+   * @param hasFreeSeats whether the subscriber's seats can be had at all dates
    */
-  record Progress(Renewal status, List<BookingRecord> bookings) {}
+  record Progress(Renewal status, List<BookingRecord> bookings, boolean hasFreeSeats) {
+    /** The terms of the newest reservations, if the renewal has ended because they lapsed. */
+    Optional<CounterTerms> lapsed() {
+      if (status != Renewal.RENEWAL_ENDED) {
+        return Optional.empty();
+      }
+      var newestId = bookings.getFirst().getCounter().getKeeping().getId();
+      return bookings.stream()
+          .map(BookingRecord::getCounter)
+          .filter(terms -> terms.getLapsed() && terms.getKeeping().getId().equals(newestId))
+          .findFirst();
+    }
+
+    /** Whether the subscriber has declined, or has paid and was refunded. */
+    boolean hasDeclined() {
+      return status == Renewal.RENEWAL_ENDED && lapsed().isEmpty();
+    }
+  }
 
   private final ListMultimap<String, BookingRecord> bySubscriber = ArrayListMultimap.create();
   private final Set<String> available;
@@ -124,21 +144,22 @@ final class Renewals {
         bySubscriber.get(userId).stream()
             .sorted(
                 Comparator.comparing((BookingRecord each) -> !Reservations.isOpen(each))
-                    .thenComparing(each -> !BookingStatus.hasTickets(each)))
+                    .thenComparing(each -> !BookingStatus.hasTickets(each))
+                    .thenComparingLong(
+                        each -> BookingStatus.hasSeats(each) ? 0 : -each.getCreateTimeMillis()))
             .toList();
+    boolean isFree = !seatIds.isEmpty() && available.containsAll(seatIds);
     if (own.isEmpty()) {
       return new Progress(
-          !seatIds.isEmpty() && available.containsAll(seatIds)
-              ? Renewal.RENEWAL_NOT_INVITED
-              : Renewal.RENEWAL_SEAT_TAKEN,
-          own);
+          isFree ? Renewal.RENEWAL_NOT_INVITED : Renewal.RENEWAL_SEAT_TAKEN, own, isFree);
     }
     if (Reservations.isOpen(own.getFirst())) {
-      return new Progress(Renewal.RENEWAL_OPEN, own);
+      return new Progress(Renewal.RENEWAL_OPEN, own, isFree);
     }
     return new Progress(
         BookingStatus.hasTickets(own.getFirst()) ? Renewal.RENEWAL_RENEWED : Renewal.RENEWAL_ENDED,
-        own);
+        own,
+        isFree);
   }
 
   private static boolean isSamePerson(

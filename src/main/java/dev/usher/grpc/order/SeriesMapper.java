@@ -37,6 +37,7 @@ final class SeriesMapper {
             .setChoiceCount(series.getChoiceCount())
             .setSameSeat(series.getSameSeat())
             .setBlock(forStaff ? series.getBlock() : "")
+            .setInvitationText(forStaff ? series.getInvitationText() : "")
             .setPublished(series.getPublished())
             .setFreeChange(!series.getNoFreeChange())
             .setEtag(Long.toString(series.getRevision()))
@@ -51,6 +52,7 @@ final class SeriesMapper {
     time(series.getSaleStartTimeMillis()).ifPresent(message::setSaleStartTime);
     time(series.getSaleEndTimeMillis()).ifPresent(message::setSaleEndTime);
     time(series.getRenewEndTimeMillis()).ifPresent(message::setRenewEndTime);
+    time(Subscriptions.renewalBlockEndMs(series)).ifPresent(message::setRenewBlockEndTime);
     return message.build();
   }
 

@@ -4,6 +4,7 @@ import static dev.usher.environment.Waiting.await;
 import static dev.usher.environment.Waiting.awaitAll;
 
 import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
 import com.google.rpc.Code;
 import dev.usher.api.order.v1.RenewSeriesRequest;
 import dev.usher.api.order.v1.RenewSeriesResponse;
@@ -39,22 +40,32 @@ import dev.usher.seats.proto.SeriesRecord;
 import dev.usher.seats.proto.SetSeries;
 import dev.usher.seats.proto.TicketLine;
 import dev.usher.ticket.BookingName;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
  * One call of RenewSeries: blocks the seats of an earlier series' subscribers, and reserves them
  * for some of these. Each subscriber gets all dates or none, and one who has got them is passed
- * over, so any call can be repeated.
+ * over until they lapse, so any call can be repeated.
  */
 record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
+  /** The block outlasts the reservations, since a bank reports a transfer some days late. */
+  private static final Duration GRACE = Duration.ofDays(7);
+
+  /** With these two limits, a letter about 32 dates fits one page. */
+  private static final int MAX_TEXT_LENGTH = 600;
+
+  private static final int MAX_TEXT_LINES = 8;
+
   private static final int SUBSCRIBERS_PER_CALL = 50;
 
   /** Few, so that the logs have room for other sales. */
@@ -98,23 +109,49 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
             SUBSCRIBERS_PER_CALL,
             SUBSCRIBERS_PER_CALL);
     var window = pages.window(0, in.getPageToken(), call.fields());
+    var text = call.fields().lines("invitation_text", in.getInvitationText(), MAX_TEXT_LENGTH);
+    if (text.lines().count() > MAX_TEXT_LINES) {
+      call.fields().add("invitation_text", "must have at most " + MAX_TEXT_LINES + " lines");
+    }
+    boolean isForOne = !in.getSubscriber().isEmpty();
+    if (isForOne && (!in.getReserve() || in.hasInvitationText())) {
+      call.fields().add("subscriber", "needs reserve, and cannot have an invitation_text");
+    }
     call.checkWithRequestId();
+    boolean storesTerms = ClusterFeature.RENEWAL_TERMS.isOn(call.seats().all());
+    ApiErrors.requireSupported(storesTerms || text.isEmpty());
     var series = VisibleSeries.find(in.getName(), "name", call);
     var old = VisibleSeries.find(in.getRenewedSeries(), "renewed_series", call);
     var renewal = new SeriesRenewal(series, endMs, call);
-    renewal.check(old, in.getReserve());
+    long graceMs = renewal.check(old, in.getReserve());
 
     var subscribers = scans.run(() -> Subscribers.bookings(old, BookingStatus::hasTickets, call));
     var answer = RenewSeriesResponse.newBuilder();
-    if (in.getPageToken().isEmpty()) {
-      scans.run(() -> renewal.block(old, subscribers.values(), answer));
+    var served = new TreeMap<>(subscribers.tailMap(window.after(), false));
+    if (isForOne) {
+      served.keySet().removeIf(id -> !ResourceNames.user(id).equals(in.getSubscriber()));
+      if (served.isEmpty()) {
+        throw ApiErrors.notFound(in.getSubscriber());
+      }
+    } else if (in.getPageToken().isEmpty()) {
+      var renewing =
+          series.toBuilder()
+              .setRenewedSeriesId(old.getSeriesId())
+              .setRenewEndTimeMillis(endMs)
+              .setRenewGraceMillis(storesTerms ? graceMs : 0)
+              .setInvitationText(in.hasInvitationText() ? text : series.getInvitationText())
+              .build();
+      scans.run(
+          () ->
+              new SeriesRenewal(renewing, endMs, call)
+                  .block(renewal.seatsToKeep(subscribers, in.getReserve()), answer));
     }
     if (!in.getReserve()) {
       return answer.build();
     }
     var page =
         pages.pageOfNext(
-            List.copyOf(subscribers.tailMap(window.after(), false).entrySet()),
+            List.copyOf(served.entrySet()),
             window,
             Map.Entry::getKey);
     var renewals = scans.run(() -> Renewals.read(series, subscribers, call));
@@ -139,13 +176,14 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
         .addAllProblems(
             outcomes.stream()
                 .map(Outcome::problem)
-                .filter(text -> !text.isEmpty())
+                .filter(problem -> !problem.isEmpty())
                 .distinct()
                 .toList())
         .build();
   }
 
-  private void check(SeriesRecord old, boolean reserves) {
+  /** Returns how long the block may last beyond the deadline, in milliseconds. */
+  private long check(SeriesRecord old, boolean reserves) {
     if (!series.getSameSeat() || !old.getSameSeat() || series.equals(old)) {
       call.fields().add("renewed_series", "must be another series, and both must have same_seat");
     }
@@ -153,7 +191,7 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
       call.fields().add("renew_end_time", "must be in the future");
     }
     if (!reserves) {
-      return;
+      return 0;
     }
     if (!call.has(Role.BOX_OFFICE)) {
       throw ApiErrors.of(
@@ -185,18 +223,21 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
               ViolationCode.ORDER_DUE_OUT_OF_RANGE);
     }
     call.check();
+    return Math.min(GRACE.toMillis(), events.getFirst().startTimeMs() - endMs);
   }
 
-  private RenewSeriesResponse.Builder block(
-      SeriesRecord old,
-      Collection<List<BookingRecord>> subscribers,
-      RenewSeriesResponse.Builder answer) {
-    var theirs =
-        subscribers.stream()
-            .flatMap(own -> Subscriptions.seatsOf(own).stream())
-            .distinct()
-            .sorted()
-            .toList();
+  /** A repeated invitation does not block the seats of subscribers who have declined. */
+  private List<String> seatsToKeep(Map<String, List<BookingRecord>> subscribers, boolean reserves) {
+    var seats = new HashMap<>(Maps.transformValues(subscribers, Subscriptions::seatsOf));
+    if (reserves && !series.getRenewedSeriesId().isEmpty()) {
+      var renewals = Renewals.read(series, subscribers, call);
+      seats.entrySet().removeIf(own -> renewals.of(own.getKey(), own.getValue()).hasDeclined());
+    }
+    return seats.values().stream().flatMap(List::stream).distinct().sorted().toList();
+  }
+
+  /** Blocks the seats, and then stores the series. */
+  private RenewSeriesResponse.Builder block(List<String> theirs, RenewSeriesResponse.Builder answer) {
     var dates = Renewals.dates(series, call);
     var open = SeriesHolds.Hall.inAll(dates, seat -> Renewals.isOpenTo(series, seat));
     var kept = new TreeSet<>(theirs);
@@ -214,12 +255,24 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
       kept.removeAll(taken);
       dates.subList(0, i).forEach(earlier -> undoBlock(earlier, taken));
     }
-    var renewing =
-        series.toBuilder().setRenewedSeriesId(old.getSeriesId()).setRenewEndTimeMillis(endMs);
-    SeriesRpcHandler.propose("", SetSeries.newBuilder().setSeries(renewing), call);
+    if (kept.isEmpty() && series.getRenewGraceMillis() > 0) {
+      dates.forEach(date -> moveRelease(date.event().eventId()));
+    }
+    SeriesRpcHandler.propose("", SetSeries.newBuilder().setSeries(series), call);
     return answer
         .setKeptCount(kept.size())
         .addAllTakenSeatIds(theirs.stream().filter(id -> !kept.contains(id)).toList());
+  }
+
+  /** Gives the new end to a block whose seats are all reserved or sold, if the date has one. */
+  private void moveRelease(String eventId) {
+    try {
+      blockWhatIsFree(eventId, List.of());
+    } catch (ApiErrors.CallException error) {
+      if (error.reason() != ErrorReason.RESOURCE_NOT_FOUND) {
+        throw error;
+      }
+    }
   }
 
   /** Returns the seats that somebody has taken since they were read. */
@@ -228,7 +281,7 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
         BlockSeats.newBuilder()
             .setEventId(eventId)
             .setLabel(Subscriptions.renewalBlock(series.getSeriesId()))
-            .setReleaseTimeMillis(endMs)
+            .setReleaseTimeMillis(Subscriptions.renewalBlockEndMs(series))
             .setSelection(SeatSelection.newBuilder().addAllSeatIds(seatIds));
     if (proposeUnlessTaken(SeatCommand.newBuilder().setBlockSeats(block))) {
       return List.of();
@@ -285,8 +338,9 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
       return switch (subscriber.progress().status()) {
         case RENEWAL_NOT_INVITED -> reserve(subscriber);
         case RENEWAL_OPEN -> extend(subscriber.progress().bookings());
+        case RENEWAL_ENDED ->
+            isInvitedAgain(subscriber.progress()) ? reserve(subscriber) : new Outcome(false, "");
         case RENEWAL_RENEWED,
-            RENEWAL_ENDED,
             RENEWAL_SEAT_TAKEN,
             RENEWAL_UNSPECIFIED,
             UNRECOGNIZED ->
@@ -299,6 +353,11 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
       return new Outcome(
           false, Objects.requireNonNullElse(error.getMessage(), error.reason().name()));
     }
+  }
+
+  private boolean isInvitedAgain(Renewals.Progress progress) {
+    return progress.hasFreeSeats()
+        && progress.lapsed().filter(terms -> terms.getPayByMillis() < endMs).isPresent();
   }
 
   private static boolean isRefusal(ApiErrors.CallException error) {
@@ -329,9 +388,11 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
     if (to == null) {
       return new Outcome(false, "");
     }
+    // A second invitation is a new order, even under the request id of the first.
+    var lapsedId = subscriber.progress().lapsed().map(old -> old.getKeeping().getId()).orElse("");
     var id =
         ResourceIds.renewalId(
-            call.userId(), series.getSeriesId(), subscriber.userId(), call.requestId());
+            call.userId(), series.getSeriesId(), subscriber.userId(), call.requestId() + lapsedId);
     var seatIds = Subscriptions.seatsOf(subscriber.bookings());
     var kindIds = seatIds.stream().map(seatId -> kindOf(seatId, subscriber.bookings())).toList();
     var terms =

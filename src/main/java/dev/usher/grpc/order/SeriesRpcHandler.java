@@ -71,6 +71,8 @@ public final class SeriesRpcHandler {
             .orElse(SeriesRecord.getDefaultInstance());
     series.setRenewedSeriesId(old.getRenewedSeriesId());
     series.setRenewEndTimeMillis(old.getRenewEndTimeMillis());
+    series.setRenewGraceMillis(old.getRenewGraceMillis());
+    series.setInvitationText(old.getInvitationText());
     series.setNoFreeChange(
         in.getSeries().hasFreeChange() ? !in.getSeries().getFreeChange() : old.getNoFreeChange());
     propose(call.requestKey(), SetSeries.newBuilder().setSeries(series), call);

@@ -2,6 +2,7 @@ package dev.usher.grpc.order;
 
 import dev.usher.api.order.v1.ListSubscribersRequest;
 import dev.usher.api.order.v1.ListSubscribersResponse;
+import dev.usher.api.order.v1.Subscriber;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.directory.Contact;
@@ -13,7 +14,6 @@ import dev.usher.grpc.catalog.VisibleSeries;
 import dev.usher.grpc.ledger.ScanPool;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Exchanges;
-import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.SeriesRecord;
@@ -59,6 +59,8 @@ final class Subscribers {
             .setBookingId(booking.getBookingId())
             .setUserId(booking.getUserId())
             .setState(booking.getState())
+            .setCreateTimeMillis(booking.getCreateTimeMillis())
+            .setCounter(booking.getCounter())
             .addAllSeatIds(booking.getSeatIdsList());
     for (var line : booking.getLinesList()) {
       brief
@@ -67,10 +69,7 @@ final class Subscribers {
           .setKindId(line.getKindId())
           .setReturned(line.getReturned());
     }
-    return (Reservations.isOpen(booking) || booking.getCounter().hasOrigin()
-            ? brief.setCounter(booking.getCounter())
-            : brief)
-        .build();
+    return brief.build();
   }
 
   private static List<BookingRecord> page(String eventId, String afterId, CallContext call) {
@@ -139,17 +138,6 @@ final class Subscribers {
               .addAllSeatIds(Subscriptions.seatsOf(own.getValue()))
               .setBooking(Exchanges.name(Exchanges.refOf(first)));
       contacts.next().ifPresent(subscriber::setContact);
-      renewals
-          .map(next -> next.of(own.getKey(), subscriber.getSeatIdsList()))
-          .ifPresent(
-              found -> {
-                subscriber.setRenewal(found.status());
-                found.bookings().stream()
-                    .findFirst()
-                    .ifPresent(
-                        booking ->
-                            subscriber.setRenewalBooking(Exchanges.name(Exchanges.refOf(booking))));
-              });
       users
           .next()
           .ifPresent(
@@ -158,7 +146,29 @@ final class Subscribers {
                       .setDisplayName(to.contact().name())
                       .setAccount(!to.user().guest())
                       .setEmail(to.contact().email()));
+      renewals.ifPresent(
+          next -> describe(next.of(own.getKey(), subscriber.getSeatIdsList()), subscriber));
     }
     return answer.build();
+  }
+
+  private static void describe(Renewals.Progress progress, Subscriber.Builder subscriber) {
+    subscriber
+        .setRenewal(progress.status())
+        .setLapsed(progress.lapsed().isPresent())
+        .setCanReserveAgain(progress.lapsed().isPresent() && progress.hasFreeSeats());
+    for (var booking : progress.bookings()) {
+      var name = Exchanges.name(Exchanges.refOf(booking));
+      if (subscriber.getRenewalBooking().isEmpty()) {
+        subscriber.setRenewalBooking(name);
+      }
+      if (progress.status() == Subscriber.Renewal.RENEWAL_RENEWED
+          && subscriber.getEmail().isEmpty()
+          && BookingStatus.hasTickets(booking)) {
+        subscriber
+            .addBookingsToPost(name)
+            .setTicketsToPost(subscriber.getTicketsToPost() + booking.getSeatIdsCount());
+      }
+    }
   }
 }

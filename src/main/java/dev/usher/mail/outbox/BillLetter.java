@@ -19,6 +19,7 @@ final class BillLetter {
             .heading(title)
             .paragraph(isReminder ? words.say("bill.reminder.text") : "")
             .paragraph(papers.introduction())
+            .paragraph(papers.ownWords())
             .paragraph(papers.request())
             .button(words.say("reservation.button"), link.pathAndFragment());
     for (var entry : papers.entries()) {

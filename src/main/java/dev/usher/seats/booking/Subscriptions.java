@@ -103,6 +103,11 @@ public final class Subscriptions {
     return Arrays.stream(shares).boxed().toList();
   }
 
+  /** Until when a renewal keeps the subscribers' seats off sale; 0 without a renewal. */
+  public static long renewalBlockEndMs(SeriesRecord series) {
+    return series.getRenewEndTimeMillis() + series.getRenewGraceMillis();
+  }
+
   /** The series of a subscription's date, or of the date that a booking was exchanged for. */
   public static String seriesOf(BookingRecord booking) {
     return booking.getLinesList().stream()

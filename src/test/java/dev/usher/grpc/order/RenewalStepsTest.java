@@ -2,7 +2,16 @@ package dev.usher.grpc.order;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.TextFormat;
 import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.booking.v1.BookingPdf;
+import dev.usher.api.catalog.v1.Event;
+import dev.usher.api.order.v1.ListSeriesResponse;
+import dev.usher.api.order.v1.Series;
+import dev.usher.document.TestPdfs;
+import java.io.IOException;
+import org.junit.jupiter.params.provider.ValueSource;
 import dev.usher.api.booking.v1.ListBlocksResponse;
 import dev.usher.api.order.v1.Bill;
 import dev.usher.api.order.v1.ListSubscribersResponse;
@@ -145,27 +154,20 @@ class RenewalStepsTest {
     "cancels both, RENEWAL_ENDED",
     "pays, RENEWAL_RENEWED",
     "pays and cancels one, RENEWAL_RENEWED",
-    "pays and cancels both, RENEWAL_ENDED",
-    "is late, RENEWAL_ENDED"
+    "pays and cancels both, RENEWAL_ENDED"
   })
   void aSecondRenewalInvitesNobodyAgainAndExtendsWhatIsOpen(String ann, Subscriber.Renewal status) {
     var scene = subscribe();
     scene.call("clerk", "RenewSeries", FIRST_CALL);
     var names = reservations(scene, "$Ann").stream().map(Booking::getName).toList();
     if (ann.startsWith("pays")) {
-      scene.call(
-          "clerk",
-          "SellOrder",
-          "items { reservations: ['" + String.join("', '", names) + "'] } $cash request_id: 'p$n'");
+      pay(scene, "$Ann");
     }
     names
         .subList(0, ann.endsWith("both") ? 2 : ann.endsWith("one") ? 1 : 0)
         .forEach(
             name ->
                 scene.call("clerk", "CancelBooking", "name: '" + name + "' reason: 'Moves away'"));
-    if (ann.equals("is late")) {
-      edge.groups().forEach(group -> group.advanceTime(Duration.ofDays(8)));
-    }
     int open = reservations(scene, "$Ann").size();
     int queued = edge.queuedMails();
 
@@ -181,11 +183,230 @@ class RenewalStepsTest {
         .hasSize(edge.queuedMails() - queued);
     assertThat(subscribers(scene))
         .filteredOn(each -> each.getDisplayName().equals("Ann"))
-        .map(Subscriber::getRenewal)
-        .containsExactly(status);
+        .map(each -> each.getRenewal() + " " + each.getLapsed())
+        .containsExactly(status + " false");
     assertThat(reservations(scene, "$Ann"))
         .map(each -> "seconds: " + each.getCounter().getPayByTime().getSeconds())
         .isEqualTo(Collections.nCopies(open, scene.get("$later")));
+  }
+
+  private static void pass(int days) {
+    edge.groups().forEach(group -> group.advanceTime(Duration.ofDays(days)));
+  }
+
+  private static List<String> stages(ApiScene scene) {
+    return subscribers(scene).stream()
+        .map(
+            each ->
+                each.getDisplayName()
+                    + " "
+                    + each.getRenewal().name().replace("RENEWAL_", "")
+                    + (each.getLapsed() ? " lapsed" : "")
+                    + (each.getCanReserveAgain() ? " again" : ""))
+        .sorted()
+        .toList();
+  }
+
+  /** The renewal's block at the first date: its seats without a holder, and its end. */
+  private static List<String> block(ApiScene scene) {
+    return scene
+        .call(ListBlocksResponse.class, "ORGANIZER", "ListBlocks", "parent: '$one'")
+        .getBlocksList()
+        .stream()
+        .map(block -> block.getBlockedCount() + " until seconds: " + block.getReleaseTime().getSeconds())
+        .toList();
+  }
+
+  private static void decline(ApiScene scene, String user) {
+    reservations(scene, user)
+        .forEach(
+            each ->
+                scene.call("clerk", "CancelBooking", "name: '" + each.getName() + "' reason: 'No'"));
+  }
+
+  @Test
+  void aLaterDayInvitesOnceMoreWhoHasLapsedButNotWhoHasDeclined() {
+    var scene = subscribe();
+    scene.call("clerk", "RenewSeries", FIRST_CALL);
+    decline(scene, "$Bob");
+    scene.call("ORGANIZER", "UnblockSeats", "parent: '$one' selector { seats: '$one/seats/A-2' }");
+    pass(8);
+    assertThat(stages(scene)).containsExactly("Ann ENDED lapsed again", "Bob ENDED");
+    assertThat(block(scene)).containsExactly(scene.fill("1 until $later"));
+    int queued = edge.queuedMails();
+
+    var again = FIRST_CALL.replace("$soon", "$later");
+    assertThat(scene.call(RenewSeriesResponse.class, "clerk", "RenewSeries", again))
+        .isEqualTo(RenewSeriesResponse.newBuilder().setKeptCount(1).setReservedCount(1).build());
+    scene.call("clerk", "RenewSeries", again);
+
+    assertThat(terms(scene, "$Ann")).containsExactly("child3", "child3");
+    assertThat(edge.queuedMails()).isEqualTo(queued + 1);
+    decline(scene, "$Ann");
+    assertThat(stages(scene)).containsExactly("Ann ENDED", "Bob ENDED");
+  }
+
+  @Test
+  void oneLapsedSubscriberIsReservedAgainAndTheOthersSeatsGoOnSaleWithTheBlock() {
+    var scene = subscribe();
+    scene.call("clerk", "RenewSeries", FIRST_CALL);
+    pass(8);
+
+    scene.call("clerk", "RenewSeries", RENEW + "renew_end_time { $later } subscriber: '$Ann'");
+
+    assertThat(stages(scene)).containsExactly("Ann OPEN", "Bob ENDED lapsed again");
+    assertThat(block(scene)).containsExactly(scene.fill("1 until $later"));
+    pay(scene, "$Ann");
+    pass(7);
+    assertThat(block(scene)).isEmpty();
+    scene.call(
+        "BOX_OFFICE",
+        "SellTickets",
+        "parent: '$two' choice { seats: '$two/seats/A-2' } free_reason: 'Press' request_id: 's$n'");
+    assertThat(stages(scene)).containsExactly("Ann RENEWED", "Bob ENDED lapsed");
+  }
+
+  private static void pay(ApiScene scene, String user) {
+    var names = reservations(scene, user).stream().map(Booking::getName).toList();
+    scene.call(
+        "clerk",
+        "SellOrder",
+        "items { reservations: ['" + String.join("', '", names) + "'] } $cash request_id: 'p$n'");
+  }
+
+  private static Series stored(ApiScene scene) {
+    return scene.call(ListSeriesResponse.class, "clerk", "ListSeries", "").getSeriesList().stream()
+        .filter(each -> each.getName().equals(scene.fill("series/new$n")))
+        .findAny()
+        .orElseThrow();
+  }
+
+  @Test
+  void theBlockFollowsALaterDayUpToTheFirstDateThoughAllItsSeatsAreReserved() {
+    var scene = subscribe();
+    scene.call("clerk", "RenewSeries", FIRST_CALL);
+    long start = scene.call(Event.class, "clerk", "GetEvent", "name: '$one'").getStartTime().getSeconds();
+
+    scene.call("clerk", "RenewSeries", RENEW + "renew_end_time { seconds: " + (start - 60) + " }");
+
+    assertThat(block(scene)).containsExactly("0 until seconds: " + start);
+    assertThat(stored(scene).getRenewBlockEndTime().getSeconds()).isEqualTo(start);
+  }
+
+  @Test
+  void theWordsOfTheHouseOutlastCallersThatDoNotKnowThem() {
+    var scene = subscribe();
+    scene.call("clerk", "RenewSeries", FIRST_CALL + " invitation_text: 'Welcome back!'");
+    scene.call("clerk", "RenewSeries", FIRST_CALL);
+    var known = stored(scene).toBuilder().clearInvitationText().clearRenewBlockEndTime();
+
+    var saved =
+        scene.call(
+            Series.class,
+            "ORGANIZER",
+            "SaveSeries",
+            "series { " + TextFormat.printer().printToString(known) + " }");
+
+    assertThat(saved.getInvitationText()).isEqualTo("Welcome back!");
+    assertThat("seconds: " + saved.getRenewBlockEndTime().getSeconds()).isEqualTo(scene.get("$later"));
+  }
+
+  /** Ann has four seats at each date, and a postal address. */
+  private static ApiScene inviteByPost(int dates, String words) {
+    var scene = new ApiScene(edge);
+    scene.call(
+        "OPERATOR",
+        "UpdateHouse",
+        "house { display_name: 'The Globe' legal_name: 'Globe Theatre Ltd' postal_address: '21 New"
+            + " Walk\\nLondon SE1 9DT' bank_account: 'Globe Theatre Ltd, IBAN GB33 BUKB 2020 1555"
+            + " 5555 55' } update_mask { paths: ['display_name', 'legal_name', 'postal_address',"
+            + " 'bank_account'] }");
+    for (var series : List.of("old", "new")) {
+      var ids =
+          IntStream.range(0, series.equals("old") ? 2 : dates)
+              .mapToObj(i -> scene.fill(series + "-" + i + "-$n"))
+              .toList();
+      ids.forEach(id -> edge.publishNextMonth(id, 4));
+      scene.call(
+          "ORGANIZER",
+          "SaveSeries",
+          "series { name: 'series/%s$n' display_name: 'Classics' same_seat: true events: ['events/%s'] prices { category: 'stalls' price { $euros } } }"
+              .formatted(series, String.join("', 'events/", ids)));
+    }
+    var ticket =
+        " tickets { place: 'A-%d' order: 'o' display_name: 'Ann Lee' postal_address: '2 Hill Road\\nYork' }";
+    scene.call(
+        "OPERATOR",
+        "ImportTickets",
+        "parent: 'series/old$n'"
+            + IntStream.rangeClosed(1, 4).mapToObj(ticket::formatted).collect(Collectors.joining()));
+    scene.call("clerk", "RenewSeries", FIRST_CALL + " invitation_text: '" + words + "'");
+    var ann = subscribers(scene).getFirst();
+    return scene.put("$Ann", ann.getUser()).put("$renewal", ann.getRenewalBooking());
+  }
+
+  private static ByteString pdf(ApiScene scene, String request) {
+    return scene.call(BookingPdf.class, "clerk", "GetBookingsPdf", request).getContent();
+  }
+
+  /** The address zone of DIN 5008 form B, and the return address above it. */
+  private static void assertAddressed(ByteString pdf) throws IOException {
+    assertThat(TestPdfs.textIn(pdf, 20, 62.7, 85, 27.3)).containsExactly("Ann Lee", "2 Hill Road", "York");
+    assertThat(TestPdfs.textIn(pdf, 20, 45, 85, 17.7))
+        .containsExactly("Globe Theatre Ltd · 21 New Walk · London SE1 9DT");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {10, 32})
+  void aLetterWithTheLongestWordsIsOnePageForAWindowEnvelope(int dates) throws IOException {
+    var words = "Wir freuen uns <b>sehr</b> auf Sie und Ihre Gäste. ".repeat(11) + "Bis bald!";
+    var scene = inviteByPost(dates, words + "\\nAda".repeat(6) + "\\nGlobe");
+
+    for (var language : List.of("en", "de")) {
+      var pdf =
+          pdf(scene, "bookings: '$renewal' content: CONTENT_RESERVATION language: '" + language + "'");
+
+      java.nio.file.Files.write(java.nio.file.Path.of("/tmp/letter-" + dates + language + ".pdf"), pdf.toByteArray()); // LOOK
+      assertThat(TestPdfs.pages(pdf)).hasSize(1);
+      assertAddressed(pdf);
+      assertThat(TestPdfs.textIn(pdf, 125, 85, 75, 10)).singleElement().asString().matches("\\d+\\.? \\S+ 20\\d\\d");
+      assertThat(TestPdfs.text(pdf)).contains(words + " Ada".repeat(6) + " Globe").containsOnlyOnce("A-4");
+      assertThat(TestPdfs.qrCodes(pdf)).singleElement().asString().endsWith(scene.field("clerk", "GetBill link", "name: '$renewal/bill'"));
+    }
+  }
+
+  @Test
+  void furtherPagesOfALongBillHaveTheNameAndNoCode() {
+    var scene = inviteByPost(2, "");
+    edge.publishNextMonth(scene.fill("extra$n"), 20);
+    for (int i = 1; i <= 20; i++) {
+      scene.call(
+          "clerk",
+          "ReserveTickets",
+          "parent: 'events/extra$n' choice { seats: 'events/extra$n/seats/A-%d' } customer { user: '$Ann' } request_id: 'r%1$d-$n'"
+              .formatted(i));
+    }
+
+    var pdf = pdf(scene, "bookings: '$renewal' content: CONTENT_RESERVATION");
+
+    assertThat(TestPdfs.pages(pdf)).hasSizeGreaterThan(1).allMatch(page -> page.contains("Ann Lee"));
+    assertThat(TestPdfs.qrCodes(pdf)).hasSize(1);
+  }
+
+  @Test
+  void theTicketsOfARenewalWithoutEmailFollowACoverPage() throws IOException {
+    var scene = inviteByPost(2, "");
+    pay(scene, "$Ann");
+    var ann = subscribers(scene).getFirst();
+    var request = "cover_pages: true bookings: ['" + String.join("', '", ann.getBookingsToPostList()) + "']";
+
+    var pdf = pdf(scene, request);
+
+    java.nio.file.Files.write(java.nio.file.Path.of("/tmp/letter-post.pdf"), pdf.toByteArray()); // LOOK
+    assertThat(ann.getTicketsToPost()).isEqualTo(8);
+    assertThat(TestPdfs.pages(pdf)).hasSize(9).first().asString().contains("Your 8 tickets");
+    assertAddressed(pdf);
+    assertThat(scene.reason("FINANCE", "GetBookingsPdf", request)).isEqualTo("ROLE_REQUIRED");
   }
 
   @ParameterizedTest
@@ -194,6 +415,8 @@ class RenewalStepsTest {
       quoteCharacter = '"',
       textBlock =
           """
+          clerk | $reserve renew_end_time { $soon } invitation_text: '1\\n2\\n3\\n4\\n5\\n6\\n7\\n8\\n9' | FIELD_INVALID
+          clerk | $reserve renew_end_time { $soon } subscriber: 'users/nobody' | RESOURCE_NOT_FOUND
           clerk | name: 'series/new$n' renewed_series: 'series/new$n' renew_end_time { $soon } | FIELD_INVALID
           clerk | name: 'series/new$n' renewed_series: 'series/old$n' renew_end_time { seconds: 1 } | FIELD_INVALID
           clerk | $reserve renew_end_time { seconds: 9000000000 } | FIELD_INVALID

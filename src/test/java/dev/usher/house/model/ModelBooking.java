@@ -161,6 +161,11 @@ public final class ModelBooking extends ModelPayer {
     return isReserved() && !seated(purchase.clock.getAsLong()).isEmpty();
   }
 
+  /** Whether it is a reservation that nobody has paid or cancelled before its deadline. */
+  public boolean hasLapsed() {
+    return isReserved() && !ticketsLeft().isEmpty() && purchase.clock.getAsLong() >= payByMs;
+  }
+
   public boolean wasReserved() {
     return payByMs != Long.MAX_VALUE
         || (!isPaid && purchase.channel == ModelPurchase.Channel.COUNTER);

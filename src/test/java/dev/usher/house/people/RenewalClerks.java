@@ -4,6 +4,7 @@ import static dev.usher.house.people.SeriesBuyers.FIRST;
 import static dev.usher.house.people.SeriesBuyers.NEXT;
 import static dev.usher.house.people.SimulatedHouse.idOf;
 
+import com.google.common.collect.Lists;
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.ListBlocksRequest;
@@ -44,6 +45,9 @@ import java.util.stream.Stream;
 final class RenewalClerks {
   /** A deadline that outlasts the crowd of the last day. */
   private static final Duration LATE_END = Duration.ofDays(6).plusHours(2);
+
+  /** How long the block may last beyond a deadline. */
+  private static final Duration GRACE = Duration.ofDays(7);
 
   private final SimulatedHouse house;
   private final ApiCaller clerk;
@@ -145,15 +149,19 @@ final class RenewalClerks {
     var before = subscribers();
     var early = invited().filter(each -> each.isOpen() && each.payByMs() < endMs).toList();
     early.forEach(each -> each.mayBeBilled(endMs));
-    RenewSeriesResponse answer =
-        clerk.call(
-            RenewSeriesRequest.newBuilder()
-                .setName(NEXT)
-                .setRenewedSeries(FIRST)
-                .setRenewEndTime(Timestamps.fromMillis(endMs))
-                .setReserve(true));
+    var request =
+        RenewSeriesRequest.newBuilder()
+            .setName(NEXT)
+            .setRenewedSeries(FIRST)
+            .setRenewEndTime(Timestamps.fromMillis(endMs))
+            .setReserve(true);
+    house
+        .any(before.values().stream().filter(Subscriber::getCanReserveAgain))
+        .filter(each -> isQuiet(each.getUser()) && house.chance(40))
+        .ifPresent(one -> request.setSubscriber(one.getUser()));
+    RenewSeriesResponse answer = clerk.call(request);
     catchUp();
-    if (answer.getProblemsCount() > 0) {
+    if (answer.getProblemsCount() > 0 || !request.getSubscriber().isEmpty()) {
       return;
     }
     subscribers()
@@ -166,7 +174,8 @@ final class RenewalClerks {
                       && old.seatsOf(user).equals(seatsBefore.get(user));
               Expect.that(
                   !isUnchanged
-                      || now.getRenewal() != Subscriber.Renewal.RENEWAL_NOT_INVITED
+                      || (now.getRenewal() != Subscriber.Renewal.RENEWAL_NOT_INVITED
+                          && !now.getCanReserveAgain())
                       || !Collections.disjoint(now.getSeatIdsList(), answer.getTakenSeatIdsList()),
                   "the renewal has passed over %s",
                   user);
@@ -221,8 +230,10 @@ final class RenewalClerks {
     }
     made.forEach(
         (user, own) -> {
-          if (!house.isBusy() || (own.size() == dates.size() && !old.datesOf(user).isEmpty())) {
-            enter(user, own);
+          if (!house.isBusy() || (own.size() % dates.size() == 0 && !old.datesOf(user).isEmpty())) {
+            // An invitation that the model has missed may have lapsed, and have a successor.
+            own.sort(Comparator.comparing(Booking::getCreateTime, Timestamps.comparator()));
+            Lists.partition(own, dates.size()).forEach(invitation -> enter(user, invitation));
           } else {
             missedDeadlinesMs.computeIfAbsent(user, any -> new TreeSet<>()).add(endMs);
           }
@@ -270,10 +281,14 @@ final class RenewalClerks {
 
   private void enter(String user, List<Booking> made) {
     Expect.that(!old.datesOf(user).isEmpty(), "%s is invited without a subscription", user);
-    Expect.that(
-        next.renewalsOf(user, old).stream().noneMatch(each -> each.bill().isPresent()),
-        "%s is invited twice",
-        user);
+    var billed = next.renewalsOf(user, old).stream().filter(each -> each.bill().isPresent()).toList();
+    if (!billed.isEmpty()) {
+      Expect.that(
+          billed.stream().anyMatch(each -> each.hasLapsed() && each.bill().equals(billed.getLast().bill())),
+          "%s is invited again, though the last invitation has not lapsed",
+          user);
+      house.count(Reached.LAPSED_SUBSCRIBER_IS_INVITED_AGAIN);
+    }
     Expect.that(!erased.contains(user), "the erased %s is invited", user);
     Expect.equal(made.size(), dates.size(), "the number of dates to which %s is invited", user);
     var buyer = made.getFirst().getUser();
@@ -350,9 +365,7 @@ final class RenewalClerks {
     if (house.loop.millis() >= house.model.shows().getFirst().latestMs(Deadline.START)) {
       return;
     }
-    if (deadlinesMs.stream().allMatch(timeMs -> timeMs < house.loop.millis())) {
-      dates.stream().filter(show -> !show.isCancelled()).forEach(this::requireReleased);
-    }
+    dates.stream().filter(show -> !show.isCancelled()).forEach(this::requireReleasedInTime);
     var listed = subscribers();
     var expected = old.byUser();
     Expect.equal(listed.keySet(), expected.keySet(), "the subscribers of %s", FIRST);
@@ -383,16 +396,27 @@ final class RenewalClerks {
               told.getRenewal(),
               states);
           if (told.getRenewal() == Subscriber.Renewal.RENEWAL_ENDED) {
+            var own = next.renewalsOf(user, old);
+            Expect.that(
+                told.getLapsed()
+                    ? own.stream().anyMatch(ModelBooking::hasLapsed)
+                    : own.stream().anyMatch(each -> !each.hasLapsed() || each.show().isCancelled()),
+                "%s is listed with lapsed = %s",
+                user,
+                told.getLapsed());
             house.count(Reached.RENEWAL_HAS_ENDED_UNPAID);
           }
         });
   }
 
-  private void requireReleased(ModelShow date) {
+  private void requireReleasedInTime(ModelShow date) {
+    long lastMs = deadlinesMs.stream().reduce(Math::max).map(ms -> ms + GRACE.toMillis()).orElse(0L);
     ListBlocksResponse listed = clerk.call(ListBlocksRequest.newBuilder().setParent(date.name()));
     Expect.that(
         listed.getBlocksList().stream()
-            .noneMatch(block -> block.getLabel().equals("Renewal " + idOf(NEXT))),
+            .filter(block -> block.getLabel().equals("Renewal " + idOf(NEXT)))
+            .map(block -> Timestamps.toMillis(block.getReleaseTime()))
+            .allMatch(releaseMs -> house.loop.millis() <= releaseMs && releaseMs <= lastMs),
         "%s keeps seats for the renewal after its end",
         date.name());
   }
