@@ -32,7 +32,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
+import dev.usher.tools.scenario.Poll;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -429,6 +431,68 @@ class OrdersIT {
       PlaywrightAssertions.assertThat(tab.locator(".order .total")).containsText("10");
     } finally {
       staff.call("DeleteSeries", "name: '%s'", series.getName());
+    }
+  }
+
+  @Test
+  void aClerkReservesAgainForALapsedSubscriberAndPrintsWhatGoesByPost(EndToEndFixture fixture)
+      throws IOException {
+    var operator = fixture.sale().operator();
+    var hall =
+        new OrganizerClient(operator)
+            .importVenue("post", Files.readAllBytes(Path.of("conf", "venues", "theatre.json")));
+    saveSeries(fixture, "posted", hall, Series.newBuilder());
+    saveSeries(fixture, "posting", hall, Series.newBuilder());
+    var staff = new TextClient(operator);
+    var token = CounterIT.newClerk(fixture);
+    var clerk = new TextClient(fixture.sale().anonymous().withToken(token));
+    var page = new BrowserCounter(fixture.browser(), fixture.site(), token).page;
+    var list = "name: 'series/posted' renewing_series: 'series/posting'";
+    try {
+      staff.call(
+          "ImportTickets",
+          "parent: 'series/posted' tickets { place: 'stalls-c-5' display_name: 'Ann Lee'"
+              + " postal_address: '2 Hill Road' } tickets { place: 'stalls-c-6' display_name: 'Bob"
+              + " Ray' }");
+      clerk.call(
+          "RenewSeries",
+          "name: 'series/posting' renewed_series: 'series/posted' reserve: true renew_end_time {"
+              + " seconds: %d }",
+          Instant.now().getEpochSecond() + 6);
+      Poll.until(
+              Duration.ofSeconds(30),
+              () ->
+                  Optional.of(clerk.call("ListSubscribers", list))
+                      .filter(answer -> answer.findValues("canReserveAgain").size() == 2))
+          .orElseThrow();
+      for (int lapsed = 2; lapsed > 0; lapsed--) {
+        page.navigate(fixture.site() + "/office/series/posting");
+        page.getByText("the seats stay blocked until").waitFor();
+        page.getByText("Lapsed: " + lapsed).first().waitFor();
+        page.getByText("Reserve again").first().click();
+        page.waitForURL("**/bookings/*");
+      }
+
+      page.navigate(fixture.site() + "/office/series/posting");
+      PlaywrightAssertions.assertThat(page.locator(".note a")).hasText("Bob Ray");
+      var letter = page.waitForResponse("**/GetBookingsPdf", () -> click(page, "Print letter 1"));
+      assertThat(letter.status()).isEqualTo(200);
+      var ann = clerk.call("ListSubscribers", list).findParent("postalAddress").required("user");
+      var bill = clerk.call("GetBill", "name: '%s/bill'", ann.asText());
+      staff.call(
+          "SellOrder",
+          "items { reservations: [%s, %s] } bank_transfer { reference: 'Lee' } request_id: 'post'",
+          bill.at("/reservations/0/booking/name"),
+          bill.at("/reservations/1/booking/name"));
+      page.reload();
+      var tickets =
+          page.waitForResponse(
+              "**/GetBookingsPdf", () -> click(page, "Print the tickets of subscriber 1"));
+      assertThat(tickets.request().postData()).contains("coverPages");
+      assertThat(tickets.status()).isEqualTo(200);
+    } finally {
+      page.context().close();
+      List.of("posted", "posting").forEach(id -> staff.call("DeleteSeries", "name: 'series/%s'", id));
     }
   }
 

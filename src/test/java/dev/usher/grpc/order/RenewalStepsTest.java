@@ -11,6 +11,8 @@ import dev.usher.api.order.v1.ListSeriesResponse;
 import dev.usher.api.order.v1.Series;
 import dev.usher.document.TestPdfs;
 import java.io.IOException;
+import com.google.protobuf.util.Timestamps;
+import dev.usher.api.order.v1.Order;
 import org.junit.jupiter.params.provider.ValueSource;
 import dev.usher.api.booking.v1.ListBlocksResponse;
 import dev.usher.api.order.v1.Bill;
@@ -190,8 +192,12 @@ class RenewalStepsTest {
         .isEqualTo(Collections.nCopies(open, scene.get("$later")));
   }
 
+  /** Takes many steps, since one log entry lapses only a few of the reservations of all tests. */
   private static void pass(int days) {
     edge.groups().forEach(group -> group.advanceTime(Duration.ofDays(days)));
+    for (int i = 0; i < 200; i++) {
+      edge.groups().forEach(group -> group.advanceTime(Duration.ofMillis(1)));
+    }
   }
 
   private static List<String> stages(ApiScene scene) {
@@ -266,6 +272,30 @@ class RenewalStepsTest {
     assertThat(stages(scene)).containsExactly("Ann RENEWED", "Bob ENDED lapsed");
   }
 
+  @Test
+  void aLapsedSubscriberWhoLogsInTakesTheSeatsWhileTheBlockLasts() {
+    var scene = subscribe();
+    save(scene, stored(scene, "old").toBuilder().setPublished(true));
+    var never = Timestamps.fromSeconds(9_000_000_000L);
+    save(scene, stored(scene, "new").toBuilder().setPublished(true).setSaleStartTime(never));
+    var seat = stored(scene, "old").getEvents(0) + "/seats/A-3";
+    var held =
+        scene.call(
+            Order.class, "owner", "HoldSeries", "name: 'series/old$n' choices { seats: '" + seat + "' }");
+    scene.call(
+        "owner",
+        "CreateOrder",
+        "items { holds: ['%s', '%s'] } provider_payment_method: 'pm_card_visa' request_id: 'o$n'"
+            .formatted(held.getParts(0).getHold(), held.getParts(1).getHold()));
+    scene.call("clerk", "RenewSeries", FIRST_CALL);
+    var hold = "name: 'series/new$n' choices { seats: '$one/seats/A-3' }";
+    pass(8);
+
+    assertThat(scene.reason("owner", "HoldSeries", hold)).isEmpty();
+    pass(7);
+    assertThat(scene.reason("owner", "HoldSeries", hold)).isEqualTo("SALE_NOT_STARTED");
+  }
+
   private static void pay(ApiScene scene, String user) {
     var names = reservations(scene, user).stream().map(Booking::getName).toList();
     scene.call(
@@ -274,9 +304,14 @@ class RenewalStepsTest {
         "items { reservations: ['" + String.join("', '", names) + "'] } $cash request_id: 'p$n'");
   }
 
-  private static Series stored(ApiScene scene) {
+  private static Series save(ApiScene scene, Series.Builder series) {
+    var request = "series { " + TextFormat.printer().printToString(series) + " }";
+    return scene.call(Series.class, "ORGANIZER", "SaveSeries", request);
+  }
+
+  private static Series stored(ApiScene scene, String series) {
     return scene.call(ListSeriesResponse.class, "clerk", "ListSeries", "").getSeriesList().stream()
-        .filter(each -> each.getName().equals(scene.fill("series/new$n")))
+        .filter(each -> each.getName().equals(scene.fill("series/" + series + "$n")))
         .findAny()
         .orElseThrow();
   }
@@ -290,7 +325,7 @@ class RenewalStepsTest {
     scene.call("clerk", "RenewSeries", RENEW + "renew_end_time { seconds: " + (start - 60) + " }");
 
     assertThat(block(scene)).containsExactly("0 until seconds: " + start);
-    assertThat(stored(scene).getRenewBlockEndTime().getSeconds()).isEqualTo(start);
+    assertThat(stored(scene, "new").getRenewBlockEndTime().getSeconds()).isEqualTo(start);
   }
 
   @Test
@@ -298,14 +333,9 @@ class RenewalStepsTest {
     var scene = subscribe();
     scene.call("clerk", "RenewSeries", FIRST_CALL + " invitation_text: 'Welcome back!'");
     scene.call("clerk", "RenewSeries", FIRST_CALL);
-    var known = stored(scene).toBuilder().clearInvitationText().clearRenewBlockEndTime();
+    var known = stored(scene, "new").toBuilder().clearInvitationText().clearRenewBlockEndTime();
 
-    var saved =
-        scene.call(
-            Series.class,
-            "ORGANIZER",
-            "SaveSeries",
-            "series { " + TextFormat.printer().printToString(known) + " }");
+    var saved = save(scene, known);
 
     assertThat(saved.getInvitationText()).isEqualTo("Welcome back!");
     assertThat("seconds: " + saved.getRenewBlockEndTime().getSeconds()).isEqualTo(scene.get("$later"));
@@ -326,7 +356,11 @@ class RenewalStepsTest {
           IntStream.range(0, series.equals("old") ? 2 : dates)
               .mapToObj(i -> scene.fill(series + "-" + i + "-$n"))
               .toList();
-      ids.forEach(id -> edge.publishNextMonth(id, 4));
+      for (var id : ids) {
+        edge.publishNextMonth(id, 4);
+        var title = ids.indexOf(id) % 3 == 0 ? "A Midsummer Night Dream, with the music of Mendelssohn" : "Tosca";
+        scene.call("ORGANIZER", "UpdateEvent", "event { name: 'events/%s' display_name: '%s' }".formatted(id, title));
+      }
       scene.call(
           "ORGANIZER",
           "SaveSeries",
@@ -366,11 +400,10 @@ class RenewalStepsTest {
       var pdf =
           pdf(scene, "bookings: '$renewal' content: CONTENT_RESERVATION language: '" + language + "'");
 
-      java.nio.file.Files.write(java.nio.file.Path.of("/tmp/letter-" + dates + language + ".pdf"), pdf.toByteArray()); // LOOK
       assertThat(TestPdfs.pages(pdf)).hasSize(1);
       assertAddressed(pdf);
       assertThat(TestPdfs.textIn(pdf, 125, 85, 75, 10)).singleElement().asString().matches("\\d+\\.? \\S+ 20\\d\\d");
-      assertThat(TestPdfs.text(pdf)).contains(words + " Ada".repeat(6) + " Globe").containsOnlyOnce("A-4");
+      assertThat(TestPdfs.text(pdf)).contains(words + " Ada".repeat(6) + " Globe").containsOnlyOnce("A, " + (language.equals("en") ? "Seat 4" : "Platz 4"));
       assertThat(TestPdfs.qrCodes(pdf)).singleElement().asString().endsWith(scene.field("clerk", "GetBill link", "name: '$renewal/bill'"));
     }
   }
@@ -402,7 +435,6 @@ class RenewalStepsTest {
 
     var pdf = pdf(scene, request);
 
-    java.nio.file.Files.write(java.nio.file.Path.of("/tmp/letter-post.pdf"), pdf.toByteArray()); // LOOK
     assertThat(ann.getTicketsToPost()).isEqualTo(8);
     assertThat(TestPdfs.pages(pdf)).hasSize(9).first().asString().contains("Your 8 tickets");
     assertAddressed(pdf);
