@@ -144,6 +144,8 @@ public enum ClusterFeature {
   KINDS_OF_ALL_SALES(ClusterVersion.V8),
   /** Finance says what a refund at the provider was for, if the order has bought several things. */
   EXPLAINED_REFUNDS(ClusterVersion.V8),
+  /** A series stores the words of its invitation, and how long its renewal's block lasts. */
+  RENEWAL_TERMS(ClusterVersion.V8),
   /** Any booking can have several payments, not only one of the counter. */
   PAYMENT_ROWS(ClusterVersion.V6);
 
