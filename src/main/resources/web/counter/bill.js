@@ -1,7 +1,9 @@
 /** A customer's bill and open invoices, for the pages of staff. */
+
 import { exactMoney } from '../office/amounts.js';
 import { allPages } from '../office/catalog.js';
 import { o } from '../office/order-words.js';
+import { t as subscriptionWords } from '../office/subscription-words.js';
 import { html } from '../shared/preact.js';
 import { describeSeats, isFree, sum } from '../shared/words.js';
 import { api } from '../staff/api.js';
@@ -45,13 +47,23 @@ export const extrasOf = (bill, lines) =>
 /** @param {import('./till.js').Item} item */
 export const extraText = ({ gift, donation }) => `${gift ? o.gift : o.donation} ${exactMoney(gift ?? donation)}`;
 
-/** @param {{ line: Line }} props */
-export const LineText = ({ line: { event, booking: { counter = {} } = {}, seats = [], seriesDisplayName } }) => html`
-  <span class="bill-line">
-    <span><b>${seats.length} × <bdi>${event.displayName}</bdi></b> · ${exactMoney(counter.paymentDue)}</span>
-    <small>${[when(event.startTime, event.timeZone), describeSeats(seats).join('; '), seriesDisplayName].filter(Boolean).join(' · ')}</small>
-    <small>${counter.payingOrder ? t.beingPaid : `${t.payBy} ${when(counter.payByTime, houseZone())}`}</small>
-  </span>`;
+/** @param {{ lines: Line[] }} props one reservation, or the dates of one subscription */
+export function LineText({ lines }) {
+  const [{ event, booking, seats = [], seriesDisplayName }] = lines;
+  const [title, time] = booking?.subscription
+    ? [subscriptionWords.title(seriesDisplayName), subscriptionWords.dates(lines.length)]
+    : [event.displayName, when(event.startTime, event.timeZone)];
+  const [deadline] = lines.flatMap((line) => line.booking?.counter?.payByTime ?? []).sort();
+  return html`
+    <span class="bill-line">
+      <span><b>${seats.length} × <bdi>${title}</bdi></b> · ${exactMoney(totalOf(lines))}</span>
+      <small>${[time, describeSeats(seats).join('; ')].filter(Boolean).join(' · ')}</small>
+      <small>${payingOrderOf(lines) ? t.beingPaid : `${t.payBy} ${when(deadline, houseZone())}`}</small>
+    </span>`;
+}
+
+/** @param {Line[]} lines */
+export const payingOrderOf = (lines) => lines.map(({ booking }) => booking?.counter?.payingOrder).find(Boolean);
 
 /** The same customer's other open invoices, the earliest due first. @type {(booking: BookingJson) => Promise<BookingJson[]>} */
 export async function otherInvoices({ name, user, total }) {

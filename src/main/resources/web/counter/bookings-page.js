@@ -1,24 +1,32 @@
 /** The reservations, orders and payouts that wait. */
 
 import { exactMoney } from '../office/amounts.js';
-import { isOrder } from '../office/booking-parts.js';
+import { EventName, isOrder } from '../office/booking-parts.js';
 import { allPages, listEvents } from '../office/catalog.js';
 import { OpenOrders } from '../office/order-parts.js';
+import {
+  eventOf,
+  foldSubscriptions,
+  rowPath,
+  subscriptionActions,
+  useSubscriptionCell,
+} from '../office/subscription-rows.js';
 import { html } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
+import { w } from '../shared/words.js';
 import { api } from '../staff/api.js';
 import { Card, Loaded } from '../staff/layout.js';
 import { Table } from '../staff/table.js';
 import { when } from '../staff/words.js';
 import { CounterFrame } from './frame.js';
-import { COUNTER, counterPath } from './till.js';
+import { COUNTER } from './till.js';
 import { t } from './words.js';
 
 /** @import { BookingJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
 /** @import { Column } from '../staff/table.js' */
 
-/** @typedef {BookingJson & { customer?: string, email?: string, event?: EventJson }} Row */
+/** @typedef {{ booking?: BookingJson, dateCount?: number, customer?: string, email?: string, event?: EventJson }} Row */
 
 const ALL_EVENTS = 'events/-';
 const PAGE_SIZE = 1000;
@@ -39,48 +47,54 @@ async function loadWaiting() {
     const pages = await allPages((pageToken) =>
       api(COUNTER, method, { parent: ALL_EVENTS, pageSize: PAGE_SIZE, pageToken }),
     );
-    return pages
+    const rows = pages
       .flatMap(({ bookings = [] }) => bookings)
       .map(({ booking, customerDisplayName: customer, customerEmail: email }) => ({
-        ...booking,
+        booking,
         customer,
         email,
-        event: events.get(booking?.name?.split('/bookings/')[0]),
+        event: events.get(eventOf(booking)),
       }))
       .sort((a, b) => `${a.event?.startTime} ${a.customer}`.localeCompare(`${b.event?.startTime} ${b.customer}`));
+    return foldSubscriptions(rows);
   };
   return Promise.all([list('ListReservations'), list('ListPayoutsDue')]);
 }
 
 /** @param {{ reservations: Row[], payouts: Row[] }} props */
 function Lists({ reservations, payouts }) {
+  const subscriptionCell = useSubscriptionCell([...reservations, ...payouts]);
   /** @type {(Column<Row>)[]} */
   const columns = [
-    { title: t.booking, cell: ({ number }) => number },
+    { title: t.booking, cell: ({ booking, dateCount }) => (dateCount ? w.subscription : booking?.number) },
     { title: t.customer, cell: ({ customer, email }) => html`<bdi>${customer || email}</bdi>` },
     {
       title: t.event,
       isMinor: true,
-      cell: ({ name, event }) =>
-        isOrder(name)
-          ? t.order
-          : html`<bdi>${event?.displayName}</bdi><small>${when(event?.startTime, event?.timeZone)}</small>`,
+      cell: (row) => {
+        if (row.dateCount) return subscriptionCell(row);
+        return isOrder(row.booking?.name) ? t.order : html`<${EventName} event=${row.event} />`;
+      },
     },
-    { title: t.amount, kind: 'number', cell: ({ counter }) => exactMoney(counter?.paymentDue ?? counter?.payoutDue) },
+    {
+      title: t.amount,
+      kind: 'number',
+      cell: ({ booking: { counter } = {} }) => exactMoney(counter?.paymentDue ?? counter?.payoutDue),
+    },
   ];
   /** @type {Column<Row>} */
   const payBy = {
     title: t.payBy,
     isMinor: true,
-    cell: ({ counter, event }) => when(counter?.payByTime, event?.timeZone),
+    cell: ({ booking, event }) => when(booking?.counter?.payByTime, event?.timeZone),
   };
   return html`
     ${Math.max(reservations.length, payouts.length) > MAX_SHOWN && html`<p class="hint">${t.onlyFirst(MAX_SHOWN)}</p>`}
     <${Card} title=${t.reservations}>
-      <${Table} label="${t.bookings}: ${t.reservations}" columns=${columns.toSpliced(3, 0, payBy)} rows=${reservations.slice(0, MAX_SHOWN)} href=${counterPath} empty=${t.noReservations} />
+      <${Table} label="${t.bookings}: ${t.reservations}" columns=${[...columns.toSpliced(3, 0, payBy), subscriptionActions(reservations)]} rows=${reservations.slice(0, MAX_SHOWN)} href=${rowPath} empty=${t.noReservations} />
     <//>
     <${OpenOrders} />
     <${Card} title=${t.payouts}>
-      <${Table} label="${t.bookings}: ${t.payouts}" columns=${columns} rows=${payouts.slice(0, MAX_SHOWN)} href=${counterPath} empty=${t.noPayouts} />
+      <${Table} label="${t.bookings}: ${t.payouts}" columns=${columns} rows=${payouts.slice(0, MAX_SHOWN)} href=${rowPath} empty=${t.noPayouts} />
     <//>`;
 }

@@ -3,8 +3,10 @@
 import { exactMoney } from '../office/amounts.js';
 import { listEvents } from '../office/catalog.js';
 import { o } from '../office/order-words.js';
+import { t as subscriptionWords } from '../office/subscription-words.js';
 import { bookingName, lastPart, newRequestId } from '../shared/ids.js';
 import { ownWords } from '../shared/own-words.js';
+import { Note } from '../shared/parts.js';
 import { html, useLayoutEffect, useMemo, useState } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
 import { dateAndTime, difference, isFree } from '../shared/words.js';
@@ -160,11 +162,11 @@ function Exchange({ old, events, parent, shift }) {
   return html`
     <div class="selling exchanging">
       ${oldTickets}
-      ${newEvent && html`<${NewEvent} key=${newEvent} order=${{ name: old.name, seats, newEvent, keepTerms }} kindIds=${kindIds} shift=${shift} onDone=${setResult} />`}
+      ${newEvent && html`<${NewEvent} key=${newEvent} order=${{ name: old.name, seats, newEvent, keepTerms }} kindIds=${kindIds} isExchangeOnly=${old.returnTerms?.rule === 'RULE_EXCHANGE_ONLY'} shift=${shift} onDone=${setResult} />`}
     </div>`;
 }
 
-/** @typedef {{ order: Order, kindIds: string[], shift: ShiftJson, onDone: (result: Result) => void }} Props */
+/** @typedef {{ order: Order, kindIds: string[], isExchangeOnly: boolean, shift: ShiftJson, onDone: (result: Result) => void }} Props */
 
 /** @param {Props} props */
 function NewEvent(props) {
@@ -192,11 +194,17 @@ function NewSeats({ sale, ...props }) {
       <${ChoiceTotal} choice=${choice} />
       <${Problem} error=${preview.error} retry=${preview.reload} texts=${problems()} />
       <div role="status">${sums && html`<${Facts} kind="sums" rows=${rowsOf(sums, Boolean(sums.freeChange))} />`}</div>
+      ${sums && props.isExchangeOnly && html`<${RefundWarning} sums=${sums} />`}
       <button class="primary" name="exchange" disabled=${!sums} onClick=${() => setConfirming({ sums, choice: choice.request })}>${x.begin}</button>
     <//>
     ${sale.plan.numbered > 0 && html`<div class="stack new-seats"><${ChoiceMap} sale=${sale} choice=${choice} /></div>`}
     ${confirming && html`<${ExchangeDialog} ...${props} ...${confirming} event=${sale.event} onClose=${() => setConfirming(undefined)} />`}`;
 }
+
+/** @param {{ sums: ExchangeSumsJson }} props for tickets that can only be exchanged */
+const RefundWarning = ({ sums }) =>
+  !isFree(sums.refund) &&
+  html`<${Note} title=${subscriptionWords.noReturn}><p>${subscriptionWords.noReturnText}</p><//>`;
 
 /** @type {(sums: ExchangeSumsJson, waives: boolean) => FactRows} */
 function rowsOf({ oldValue, newTotal, payment, refund, payout, freeChange }, waives) {
@@ -216,7 +224,7 @@ function rowsOf({ oldValue, newTotal, payment, refund, payout, freeChange }, wai
  *
  * @param {Props & { event: EventJson, sums: ExchangeSumsJson, choice: SeatChoiceJson, onClose: () => void }} props
  */
-function ExchangeDialog({ order, event, shift, sums, choice, onDone, onClose }) {
+function ExchangeDialog({ order, event, isExchangeOnly, shift, sums, choice, onDone, onClose }) {
   const holding = useMemo(
     () => api(COUNTER, 'HoldSeats', { parent: order.newEvent, choice, requestId: newRequestId() }),
     [],
@@ -253,6 +261,7 @@ function ExchangeDialog({ order, event, shift, sums, choice, onDone, onClose }) 
   return html`
     <${Confirm} title=${x.confirm} label=${x.confirm} text=${held.value && x.held} sums=${rowsOf(sums, waives)} action=${exchange} onClose=${close}
       head=${html`<${Performance} event=${event} isSale />`} texts=${problems()} disabled=${!held.value || (!waives && paying.isWrong)}>
+      ${isExchangeOnly && html`<${RefundWarning} sums=${sums} />`}
       <${Problem} error=${held.error} texts=${problems()} />
       ${waives ? html`<${ReasonField} name="reason" value=${reason} onChange=${setReason} />` : way && paying.fields}
       ${way && paying.choice}

@@ -1,8 +1,13 @@
 /** Changes the seats and kinds of a reservation, or moves it to another date. */
+
 import { exactMoney } from '../office/amounts.js';
 import { listEvents } from '../office/catalog.js';
+import { loadHall } from '../office/hall-places.js';
 import { t as r } from '../office/reservation-words.js';
-import { bookingName } from '../shared/ids.js';
+import { subscriptionPath } from '../office/subscription-rows.js';
+import { t as subscriptionWords } from '../office/subscription-words.js';
+import { bookingName, lastPart } from '../shared/ids.js';
+import { Note } from '../shared/parts.js';
 import { html, useState } from '../shared/preact.js';
 import { navigate } from '../shared/router.js';
 import { useLoaded } from '../shared/store.js';
@@ -32,7 +37,8 @@ export function ReservationPage({ id, booking }) {
       api('booking.BookingService', 'GetBooking', { name: bookingName(id, booking) }),
       listEvents({}),
     ]);
-    return { old, events };
+    const hall = old.subscription ? await loadHall(`events/${id}`) : undefined;
+    return { old, events, category: Object(hall?.places?.get(lastPart(old.seats?.[0]))).category };
   }, [id, booking]);
   return html`
     <${UnlessUnanswered}>
@@ -40,8 +46,8 @@ export function ReservationPage({ id, booking }) {
     <//>`;
 }
 
-/** @param {{ old: BookingJson, events: EventJson[], parent: string }} props */
-function Change({ old, events, parent }) {
+/** @param {{ old: BookingJson, events: EventJson[], parent: string, category?: string }} props `category` is that of a subscription's date */
+function Change({ old, events, parent, category }) {
   const [event, setEvent] = useState(parent);
   const sale = useCounterSale(event);
   const own = events.filter(({ name }) => name === parent);
@@ -58,18 +64,21 @@ function Change({ old, events, parent }) {
       <${Card} title=${r.before(old.seats?.length, exactMoney(old.counter?.paymentDue ?? old.total))}>
         <${SelectField} label=${r.date} name="newEvent" value=${event} onChange=${setEvent} options=${options} />
       <//>
-      <${Loaded} state=${sale}>${(/** @type {Sale} */ live) => html`<${Seats} key=${live.name} old=${old} sale=${live} moves=${live.name !== parent} />`}<//>
+      <${Loaded} state=${sale}>${(/** @type {Sale} */ live) => html`<${Seats} key=${live.name} old=${old} category=${category} sale=${live} moves=${live.name !== parent} />`}<//>
     </div>`;
 }
 
 /**
  * The reservation's kinds and places. At another date: the same places if they are free, or else the best.
+ * A subscription's date stays in its category, if the other date has that.
  *
- * @type {(old: BookingJson, sale: Sale, moves: boolean) => Wish}
+ * @type {(old: BookingJson, sale: Sale, moves: boolean, category?: string) => Wish}
  */
-function wishOf({ lines = [] }, sale, moves) {
+function wishOf({ lines = [] }, sale, moves, category) {
   /** @type {Wish} */
   const wish = { counts: {}, seats: [], standing: {}, kinds: new Map() };
+  const isOfCategory = (/** @type {{ category?: string } | undefined} */ seat) => seat?.category === category;
+  const keepsCategory = moves && category && sale.plan.seats.slice(0, sale.plan.numbered).some(isOfCategory);
   let isPossible = true;
   for (const { sold: { seat = '', kindId = '' } = {} } of lines.filter(({ returned }) => !returned)) {
     wish.counts[kindId] = (wish.counts[kindId] ?? 0) + 1;
@@ -80,12 +89,19 @@ function wishOf({ lines = [] }, sale, moves) {
     wish.kinds?.set(index, kindId);
     isPossible &&= index >= 0 && Boolean(!moves || area || sale.isFree(index));
   }
-  return isPossible ? wish : { counts: wish.counts, seats: [], standing: {} };
+  if (keepsCategory) wish.category = category;
+  if (keepsCategory && wish.seats.length > 0) isPossible &&= isOfCategory(sale.plan.seats[wish.seats[0]]);
+  return isPossible ? wish : { counts: wish.counts, seats: [], standing: {}, category: wish.category };
 }
 
-/** @param {{ old: BookingJson, sale: Sale, moves: boolean }} props */
-function Seats({ old, sale, moves }) {
-  const choice = useSeatChoice(sale, wishOf(old, sale, moves), moves ? undefined : old.name);
+/** @param {{ old: BookingJson, sale: Sale, moves: boolean, category?: string }} props */
+function Seats({ old, sale, moves, category }) {
+  const choice = useSeatChoice(
+    sale,
+    wishOf(old, sale, moves, category),
+    moves && !old.subscription ? undefined : old.name,
+  );
+  const needsAllDates = Object(choice.error).reason === 'SUBSCRIPTION_INCOMPLETE';
   const { values, field } = useValues({ payByTime: /** @type {string | undefined} */ (undefined) });
   const save = async () => {
     const request = { name: old.name, etag: old.counter?.etag, newEvent: sale.name, choice: choice.request, ...values };
@@ -93,14 +109,18 @@ function Seats({ old, sale, moves }) {
     notify(r.saved);
   };
   const deadline = html`
-    <${TimeField} label=${t.payBy} hint=${t.payByHint} zone=${sale.event.timeZone ?? houseZone()} ...${field('payByTime')} />
-    <p class="hint">${r.moveHint} ${old.promoCode && r.codeHint(old.promoCode)}</p>`;
+    <${TimeField} label=${t.payBy} hint=${old.subscription ? subscriptionWords.deadlineHint : t.payByHint} zone=${sale.event.timeZone ?? houseZone()} ...${field('payByTime')} />
+    <p class="hint">${old.subscription ? subscriptionWords.moveHint : r.moveHint} ${old.promoCode && r.codeHint(old.promoCode)}</p>`;
   return html`
     <${Card}>
       <${Performance} event=${sale.event} />
       <${ChoiceFields} sale=${sale} choice=${choice} />
       <button class="link" onClick=${choice.clear}>${r.chooseAnew}</button>
-      <${ChoiceTotal} choice=${choice} />
+      ${
+        needsAllDates
+          ? html`<${Note} title=${subscriptionWords.oneDate}><a href="${subscriptionPath(old.name)}/change">${subscriptionWords.changeAll}</a><//>`
+          : html`<${ChoiceTotal} choice=${choice} />`
+      }
       <${Form} action=${save} label=${moves ? r.move : r.save} disabled=${!choice.quote} texts=${{ ...t.problems, ETAG_MISMATCH: r.stale }}>${moves && deadline}<//>
     <//>
     ${sale.plan.numbered > 0 && html`<div class="stack new-seats"><${ChoiceMap} sale=${sale} choice=${choice} /></div>`}`;

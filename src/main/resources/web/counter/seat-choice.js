@@ -11,9 +11,10 @@ import { COUNTER } from './till.js';
 
 /**
  * `counts` are by the id of the kind, and `standing` places by that of their area. Without places, the counts ask for the
- * best seats. `kinds` are those that seats had before. Standing places come from `block` if it is set.
+ * best seats. `kinds` are those that seats had before. Standing places come from `block` if it is set. The best seats
+ * are first sought in `category`.
  *
- * @typedef {{ counts: Record<string, number | undefined>, seats: number[], standing: Record<string, number>, kinds?: Map<number, string>, block?: string }} Wish
+ * @typedef {{ counts: Record<string, number | undefined>, seats: number[], standing: Record<string, number>, kinds?: Map<number, string>, block?: string, category?: string }} Wish
  * @typedef {ReturnType<typeof useSeatChoice>} Choice
  * @typedef {{ areaId: string, displayName: string, seats: number[] }} Area
  */
@@ -46,11 +47,11 @@ export function useCounterSale(name) {
 /**
  * @param {Sale} sale
  * @param {Wish} [first]
- * @param {string} [reservation] the name of the one that has the first seats, and is being changed
+ * @param {string} [reservation] the name of the one that is being changed or moved; at its own event it has the first seats
  */
 export function useSeatChoice(sale, first = NOTHING, reservation = undefined) {
   const [wish, setWish] = useState(first);
-  const [category, setCategory] = useState('');
+  const [category, setCategory] = useState(first.category ?? '');
   // A code is quoted when it is complete, not while it is typed.
   const [{ typedCode, promoCode }, setCode] = useState(NO_CODE);
   const standing = Object.entries(wish.standing).flatMap(([areaId, count]) =>
@@ -113,7 +114,7 @@ export function useSeatChoice(sale, first = NOTHING, reservation = undefined) {
       error: loaded.error,
       reload: loaded.reload,
     },
-    own: reservation ? first.seats : [],
+    own: reservation?.startsWith(`${sale.name}/`) ? first.seats : [],
     canSell: isValid && !loaded.error,
     /** What was quoted: the best seats are named, so that no others are sold. */
     request: isBest ? { seats: quote?.seats, kindIds, promoCode } : asked,

@@ -28,7 +28,7 @@ export function SellSeriesPage({ id }) {
 }
 
 /** @param {{ sale: object }} props */
-const Hall = (props) => html`
+export const Hall = (props) => html`
   <section class="hall" aria-label=${w.hall}><${Legend} sale=${props.sale} format=${exactMoney} /><${HallView} ...${props} format=${exactMoney} /></section>`;
 
 /** @param {Shown} props */

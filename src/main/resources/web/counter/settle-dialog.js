@@ -1,9 +1,11 @@
 /** The one dialog that settles a basket, reservations, or both: at the till, by transfer, later by link, or on invoice. */
+
 import { exactMoney } from '../office/amounts.js';
 import { CustomerField } from '../office/customer-field.js';
 import { useInvoiceTerms } from '../office/invoice-dialogs.js';
 import { t as invoiceWords } from '../office/invoice-words.js';
 import { o } from '../office/order-words.js';
+import { bySubscription } from '../office/subscription-rows.js';
 import { findVoucher } from '../office/voucher-parts.js';
 import { v } from '../office/voucher-words.js';
 import { useAction } from '../shared/action.js';
@@ -20,7 +22,7 @@ import { Facts, Loaded } from '../staff/layout.js';
 import { notify, Problem } from '../staff/notice.js';
 import { Performance } from '../staff/performance.js';
 import { houseZone } from '../staff/words.js';
-import { extrasOf, extraText, LineText, loadBill, totalOf } from './bill.js';
+import { extrasOf, extraText, LineText, loadBill, payingOrderOf, totalOf } from './bill.js';
 import { useTender } from './parts.js';
 import { basket, COUNTER_ORDERS, caller, eventsOf, lastOrder, send, toRequest, useShifts } from './till.js';
 import { t } from './words.js';
@@ -76,9 +78,12 @@ function Settling({ bill: name, about, way: firstWay, shift, loaded: bill, state
   const items = name ? [] : inBasket.filter(({ voucher }) => !voucher);
   const customer = useStore(caller);
   const [picked, setPicked] = useState(() => {
-    const { keeping } = bill.lines.find((line) => line.name === about) ?? {};
+    const { keeping, booking: { subscription } = {} } = bill.lines.find((line) => line.name === about) ?? {};
     const isMeant = (/** @type {Line} */ line) =>
-      !about || line.name === about || (keeping && line.keeping === keeping);
+      !about ||
+      line.name === about ||
+      (keeping && line.keeping === keeping) ||
+      (subscription && line.booking?.subscription === subscription);
     return name ? bill.lines.filter(isMeant).map((line) => line.name) : [];
   });
   const lines = bill.lines.filter((line) => picked.includes(line.name) && !line.booking?.counter?.payingOrder);
@@ -219,18 +224,19 @@ function Settling({ bill: name, about, way: firstWay, shift, loaded: bill, state
 /** All that the customer has reserved, so that nothing is left behind unnoticed. @param {{ lines: Line[], picked: string[], isSole: boolean, onChange: (picked: string[]) => void }} props */
 function Lines({ lines, picked, isSole, onChange }) {
   if (isSole && !lines[0].booking?.counter?.payingOrder) return html`<${Performance} event=${lines[0].event} isSale />`;
-  /** @param {Line} line */
-  const row = (line) => {
-    const order = line.booking?.counter?.payingOrder;
+  /** @param {Line[]} group */
+  const row = (group) => {
+    const order = payingOrderOf(group);
+    const names = group.map(({ name }) => name);
     const toggle = (isOn = false) =>
-      onChange(isOn ? [...picked, line.name] : picked.filter((each) => each !== line.name));
+      onChange([...picked.filter((each) => !names.includes(each)), ...(isOn ? names : [])]);
     return html`
-      <${CheckField} key=${line.name} label=${html`<${LineText} line=${line} />`} disabled=${Boolean(order)} value=${!order && picked.includes(line.name)} onChange=${toggle} />
+      <${CheckField} key=${names[0]} label=${html`<${LineText} lines=${group} />`} disabled=${Boolean(order)} value=${!order && names.every((name) => picked.includes(name))} onChange=${toggle} />
       ${order && html`<a href=${inArea(order)}>${o.show}</a>`}`;
   };
   return (
     lines.length > 0 &&
-    html`<fieldset class="bill-lines"><legend>${t.reservations}</legend>${lines.map(row)}</fieldset>`
+    html`<fieldset class="bill-lines"><legend>${t.reservations}</legend>${bySubscription(lines).map(row)}</fieldset>`
   );
 }
 

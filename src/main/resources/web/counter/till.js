@@ -14,8 +14,8 @@ import { api, staff } from '../staff/api.js';
 /** @import { CallError } from '../shared/rpc.js' */
 /** @import { Money } from '../shared/words.js' */
 
-/** @typedef {{ method: 'SellTickets' | 'ReserveTickets' | 'UpdateReservation' | 'PayBooking' | 'RecordPayout' | 'CorrectKind' | 'ExchangeTickets' | 'SellOrder' | 'PayOrder' | 'ReserveOrder' | 'UpdateBill', request: { requestId: string, items?: OrderItemsJson, customer?: object } }} MoneyCall */
-/** @typedef {BookingJson & { names?: string[] }} Sent of an order only the name; `names` are those of new reservations */
+/** @typedef {{ method: 'SellTickets' | 'ReserveTickets' | 'UpdateReservation' | 'PayBooking' | 'RecordPayout' | 'CorrectKind' | 'ExchangeTickets' | 'SellOrder' | 'PayOrder' | 'ReserveOrder' | 'UpdateBill' | 'ChangeSubscription' | 'DeclineSubscription', request: { requestId: string, name?: string, items?: OrderItemsJson, customer?: object } }} MoneyCall */
+/** @typedef {BookingJson & { names?: string[] }} Sent of an order only the name, of a subscription that of its page; `names` are those of new reservations */
 /** @typedef {{ quote: OrderJson, dates: EventJson[], seats: string[]}} Subscription */
 /** @typedef {{ hold?: HoldJson, event?: EventJson, subscription?: Subscription, gift?: Money, donation?: Money, voucher?: VoucherJson }} Item a hold with its event, or one of the others */
 
@@ -154,6 +154,10 @@ export function send(method, request) {
 /** @type {(call: MoneyCall) => Promise<Sent>} */
 async function make({ method, request }) {
   if (method === 'ExchangeTickets') return (await api(EXCHANGE, method, request)).newBooking ?? {};
+  if (method === 'ChangeSubscription' || method === 'DeclineSubscription') {
+    await api('order.SeriesService', method, request);
+    return { name: `${request.name}/subscription` };
+  }
   if (method === 'ReserveOrder' || method === 'UpdateBill') {
     const { reservations = [] } = await api(COUNTER_ORDERS, method, request);
     const made = reservations.filter(({ booking }) => request.items?.holds?.includes(booking?.hold ?? ''));

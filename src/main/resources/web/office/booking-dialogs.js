@@ -16,6 +16,8 @@ import { exactMoney } from './amounts.js';
 import { seatText, ticketOf } from './booking-parts.js';
 import { b } from './booking-words.js';
 import { o } from './order-words.js';
+import { subscriptionPath } from './subscription-rows.js';
+import { t as subscriptionWords } from './subscription-words.js';
 
 /** @import { BookingJson, CreditJson, RefundJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { Money } from '../shared/words.js' */
@@ -115,6 +117,7 @@ export function ReturnDialog({ booking, event, onDone, onClose }) {
   const hasFees = booking.lines?.some(({ sold }) => !isFree(sold?.fee));
   return html`
     <${MoneyDialog} title=${b.returnTitle} text=${b.returnText} ...${{ event, request, reason, send, onDone, onClose, creditField }}>
+      ${booking.subscription && booking.state === 'STATE_RESERVED' && html`<${Note} title=${subscriptionWords.onlyThisDate}><a href="${subscriptionPath(booking.name)}#decline">${subscriptionWords.declineAll}</a><//>`}
       <${TicketChoice} booking=${booking} seats=${booking.seats} ...${field('seats')}
         hint=${(/** @type {string} */ seat) => ticketOf(booking, seat)?.redeemTime && b.letIn} />
       ${used > 0 && html`<${Note} title=${b.returnsUsed(used)} />`}

@@ -131,10 +131,10 @@ function Booking({ shown, reload }) {
       ${BUTTONS.map(([name, action]) => can(booking, action) && html`<button class="quiet" onClick=${part.open(name)}>${b[name]}</button>`)}
     <//>
     <p><b><bdi>${nameOf(shown.buyer)}</bdi></b>${kindsOf(booking).map((text) => ` · ${text}`)}</p>
+    ${booking.series && html`<${SeriesOfPart} name=${booking.series} booking=${booking.name} />`}
     ${booking.refundFailed && html`<${FailedRefund} payer=${booking} onWriteOff=${!booking.order && part.open('writeOff')} onDone=${onDone} />`}
     ${booking.counter?.successor && html`<p>${reservationWords.replaced}. <a href=${inArea(booking.counter.successor)}>${reservationWords.openNew}</a></p>`}
     ${payingOrder && html`<${Note} title=${counterWords.beingPaid}><a href=${inArea(payingOrder)}>${o.show}</a><//>`}
-    ${booking.series && html`<${SeriesOfPart} name=${booking.series} />`}
     ${booking.order && html`<${OrderOfPart} booking=${booking} />`}
     <${VoucherRefunds} refunds=${booking.orderRefunds ?? booking.refunds} />
     <div class="columns booking">

@@ -1,4 +1,5 @@
 /** One customer, with all that is theirs. */
+
 import { UnlessUnanswered } from '../counter/frame.js';
 import { Settle } from '../counter/settle-dialog.js';
 import { beginSale } from '../counter/till.js';
@@ -30,6 +31,7 @@ import { c } from './customer-words.js';
 import { FoundOrders } from './order-parts.js';
 import { o } from './order-words.js';
 import { SCAN } from './report-parts.js';
+import { foldSubscriptions, rowPath, subscriptionActions, useSubscriptionCell } from './subscription-rows.js';
 
 /** @import { CustomerBookingJson, CustomerFileJson, CustomerRecordJson as Customer, ErasureJson } from '@api/customer/v1/customer_service_pb.js' */
 /** @import { VoucherJson } from '@api/order/v1/order_service_pb.js' */
@@ -77,8 +79,9 @@ function CustomerFile({ file, onDone, onErased }) {
   const props = { customer, onDone, onClose: () => setDialog(null) };
   const download = () =>
     saveFile(new File([JSON.stringify(file, null, 2)], 'customer.json', { type: 'application/json' }));
-  const open = bookings.filter(({ booking }) => booking?.counter?.paymentDue);
-  const others = bookings.filter((row) => !open.includes(row));
+  const rows = foldSubscriptions(bookings);
+  const open = rows.filter(({ booking }) => booking?.counter?.paymentDue);
+  const others = rows.filter((row) => !open.includes(row));
   const hasBill = open.some(({ booking }) => booking?.state === 'STATE_RESERVED');
   /** @param {string} text */
   const onSettled = (text) => {
@@ -150,20 +153,23 @@ function Contact({ customer = {}, subscriptions, waitingFor, newsletterEmails })
   return html`<${Card} title=${c.contact}><${Facts} rows=${rows} /><//>`;
 }
 
-/** @param {{ title: string, rows: CustomerBookingJson[] }} props */
+/** @param {{ title: string, rows: (CustomerBookingJson & { dateCount?: number })[] }} props */
 function Bookings({ title, rows }) {
   const { number, total } = bookingColumns();
-  /** @type {Column<CustomerBookingJson>[]} */
+  const subscriptionCell = useSubscriptionCell(rows);
+  /** @type {Column<(typeof rows)[number]>[]} */
   const columns = [
-    { title: b.event, cell: ({ event }) => html`<${EventName} event=${event} />` },
-    { ...number, isMinor: true },
+    {
+      title: b.event,
+      cell: (row) => (row.dateCount ? subscriptionCell(row) : html`<${EventName} event=${row.event} />`),
+    },
+    { ...number, isMinor: true, cell: (row) => !row.dateCount && number.cell(row) },
     { title: b.tickets, kind: 'number', isMinor: true, cell: ({ booking }) => booking?.seats?.length },
     total,
     {
       title: b.state,
       cell: ({ booking = {}, buyerDisplayName }) => html`
         ${booking.received ? html`<${Badge}>${c.received}<//>` : html`<${BookingBadge} booking=${booking} />`}
-        ${booking.series && html`<small>${c.subscription}</small>`}
         ${booking.counter?.paymentDue && html`<small>${c.unpaid}: ${exactMoney(booking.counter.paymentDue)}</small>`}
         ${booking.refundPending && html`<small>${c.owed}: ${exactMoney(booking.refundPending)}</small>`}
         ${buyerDisplayName && booking.receipts && html`<small>${booking.receipts[0].number} · <bdi>${c.invoiceTo(buyerDisplayName)}</bdi></small>`}`,
@@ -171,8 +177,7 @@ function Bookings({ title, rows }) {
   ];
   return html`
     <${Card} title=${title}>
-      <${Table} label=${title} rows=${rows} columns=${columns} empty=${c.noBookings}
-        href=${(/** @type {CustomerBookingJson} */ { booking }) => inArea(booking?.name)} />
+      <${Table} label=${title} rows=${rows} columns=${[...columns, subscriptionActions(rows)]} empty=${c.noBookings} href=${rowPath} />
     <//>`;
 }
 

@@ -88,7 +88,8 @@ function PartCreditDialog({ part, ...props }) {
     props.onClose();
     props.onDone(text);
   };
-  if (state.value) return html`<${CreditDialog} ...${props} booking=${{ ...state.value, places: hall?.places }} onDone=${onDone} />`;
+  if (state.value)
+    return html`<${CreditDialog} ...${props} booking=${{ ...state.value, places: hall?.places }} onDone=${onDone} />`;
   return (
     state.error && html`<${Dialog} title=${b.creditTitle} onClose=${props.onClose}><${Loaded} state=${state} /><//>`
   );

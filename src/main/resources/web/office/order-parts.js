@@ -21,6 +21,7 @@ import { c } from './customer-words.js';
 import { t as invoiceWords } from './invoice-words.js';
 import { o } from './order-words.js';
 import { methodName } from './report-words.js';
+import { subscriptionPath } from './subscription-rows.js';
 import { VoucherCode } from './voucher-parts.js';
 
 /** @import { BookingJson, RefundJson } from '@api/booking/v1/booking_service_pb.js' */
@@ -115,10 +116,10 @@ export function OrderOfPart({ booking: { order: name, revision, orderRefunds = [
     <//>`;
 }
 
-/** @param {{ name: string }} props */
-export function SeriesOfPart({ name }) {
+/** @param {{ name: string, booking: string }} props the names of the series and of one of the subscription's bookings */
+export function SeriesOfPart({ name, booking }) {
   const series = useLoaded(() => listSeries(api), []).value?.find((each) => each.name === name);
-  return html`<p>${o.subscription(series?.displayName ?? lastPart(name))}</p>`;
+  return html`<p><a href=${subscriptionPath(booking)}>${o.subscription(series?.displayName ?? lastPart(name))}</a></p>`;
 }
 
 /** @param {{ refunds?: RefundJson[] }} props a customer without an address gets the code from the clerk */

@@ -1,4 +1,5 @@
 /** On a reservation's page: its deadline and contact, its link, and its confirmation. */
+
 import { extrasOf, extraText, LineText, loadBill } from '../counter/bill.js';
 import { send } from '../counter/till.js';
 import { t as counterWords } from '../counter/words.js';
@@ -7,6 +8,7 @@ import { statusOf } from '../shared/booking-status.js';
 import { html } from '../shared/preact.js';
 import { site } from '../shared/site.js';
 import { useLoaded } from '../shared/store.js';
+import { w } from '../shared/words.js';
 import { hasRole } from '../staff/api.js';
 import { inArea } from '../staff/area.js';
 import { Confirm } from '../staff/dialog.js';
@@ -16,6 +18,7 @@ import { notify, Problem } from '../staff/notice.js';
 import { houseZone } from '../staff/words.js';
 import { TelephoneField } from './customer-field.js';
 import { t } from './reservation-words.js';
+import { bySubscription, subscriptionPath } from './subscription-rows.js';
 
 /** @import { BookingJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { DialogProps } from './booking-dialogs.js' */
@@ -27,13 +30,18 @@ export const canChange = (booking) =>
 /** @param {{ booking: BookingJson }} props a reservation */
 export function RestOfBill({ booking: { name, revision } }) {
   const { value: bill, error, reload } = useLoaded(() => loadBill(`${name}/bill`), [revision]);
-  const others = bill?.lines.filter((line) => line.name !== name) ?? [];
+  const others = bySubscription(bill?.lines ?? []).filter((lines) => lines.length > 1 || lines[0].name !== name);
   const extras = extrasOf(bill, bill?.lines ?? []);
   if (others.length + extras.length === 0) return html`<${Problem} error=${error} retry=${reload} />`;
+  /** @param {import('../counter/bill.js').Line} line */
+  const linkTo = ({ name, booking }) =>
+    booking?.subscription
+      ? html`<a href=${subscriptionPath(name)}>${w.subscription}</a>`
+      : html`<a class="booking-number" href=${inArea(name)}>${booking?.number}</a>`;
   return html`
     <${Card} title=${counterWords.bill}>
       <ul class="order-items">
-        ${others.map((line) => html`<li><${LineText} line=${line} /><a class="booking-number" href=${inArea(line.name)}>${line.booking?.number}</a></li>`)}
+        ${others.map((lines) => html`<li><${LineText} lines=${lines} />${linkTo(lines[0])}</li>`)}
         ${extras.map((item) => html`<li>${extraText(item)}</li>`)}
       </ul>
     <//>`;

@@ -7,16 +7,17 @@ import { api, staff } from '../staff/api.js';
 import { inArea } from '../staff/area.js';
 import { useFirstControl } from '../staff/first-control.js';
 import { Icon } from '../staff/icons.js';
-import { Badge, Empty, Loaded, PageHeader } from '../staff/layout.js';
+import { Empty, Loaded, PageHeader } from '../staff/layout.js';
 import { Table } from '../staff/table.js';
 import { mayLeave } from '../staff/unsaved.js';
-import { bookingColumns, bookingPath, EventName, nameOf, PersonName } from './booking-parts.js';
+import { bookingColumns, EventName, nameOf, PersonName } from './booking-parts.js';
 import { b } from './booking-words.js';
 import { useCustomerSearch } from './customer-field.js';
 import { c } from './customer-words.js';
 import { FoundCustomers } from './customers-page.js';
 import { FoundOrders } from './order-parts.js';
 import { REPORTS, SCAN } from './report-parts.js';
+import { foldSubscriptions, rowPath, subscriptionActions, useSubscriptionCell } from './subscription-rows.js';
 import { findVoucher } from './voucher-parts.js';
 
 /** @import { FoundBookingJson, SearchBookingsResponseJson } from '@api/report/v1/report_service_pb.js' */
@@ -86,9 +87,11 @@ function Results({ query, bookings = [], orders, incomplete }) {
   const { customers, status } = useCustomerSearch(query);
   const { ref } = useFirstControl('a');
   const { number, total, state: badge } = bookingColumns();
-  /** @type {Column<FoundBookingJson>[]} */
+  const rows = foldSubscriptions(bookings);
+  const subscriptionCell = useSubscriptionCell(rows);
+  /** @type {Column<(typeof rows)[number]>[]} */
   const columns = [
-    number,
+    { ...number, cell: (row) => (row.dateCount ? c.subscription : number.cell(row)) },
     {
       title: b.buyer,
       cell: ({ buyer, holder }) =>
@@ -96,8 +99,7 @@ function Results({ query, bookings = [], orders, incomplete }) {
     },
     {
       title: b.event,
-      cell: ({ event, booking }) =>
-        html`<${EventName} event=${event} />${booking?.series && html`<${Badge} tone="accent">${c.subscription}<//>`}`,
+      cell: (row) => (row.dateCount ? subscriptionCell(row) : html`<${EventName} event=${row.event} />`),
     },
     { title: b.tickets, kind: 'number', isMinor: true, cell: ({ booking }) => booking?.seats?.length ?? 0 },
     total,
@@ -108,7 +110,7 @@ function Results({ query, bookings = [], orders, incomplete }) {
     <div class="stack" ref=${ref}>
       ${
         (bookings.length > 0 || (!orders && !customers && status !== '…')) &&
-        html`<${Table} label=${b.bookings} rows=${bookings} columns=${columns} href=${bookingPath}
+        html`<${Table} label=${b.bookings} rows=${rows} columns=${[...columns, subscriptionActions(rows)]} href=${rowPath}
         empty=${html`<${Empty} title=${b.nothingFound} text=${b.nothingFoundText} />`} />`
       }
       ${orders && html`<${FoundOrders} orders=${orders} />`}

@@ -90,7 +90,7 @@ export function Subscribers({ series, renewed }) {
       ${stages.length > 1 && html`<${SelectField} label=${t.renewal} options=${[['', t.allStages], ...stages]} value=${stage} onChange=${setStage} />`}
       <${Letters} subscribers=${all?.filter(({ renewal, email }) => renewal === 'RENEWAL_OPEN' && !email) ?? []} />
       <${Table} label=${title} rows=${found?.slice(0, count)} columns=${[...columns, telephone]} ...${{ error, reload }} empty=${query ? undefined : t.noSubscribers}
-        href=${(/** @type {SubscriberJson} */ { booking, renewalBooking }) => `/office/${renewalBooking ?? booking}`} more=${found?.[count] && (() => setCount(2 * count))} />
+        href=${(/** @type {SubscriberJson} */ { booking, renewalBooking }) => `/office/${renewalBooking ?? booking}/subscription`} more=${found?.[count] && (() => setCount(2 * count))} />
     <//>`;
 }
 

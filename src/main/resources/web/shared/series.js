@@ -53,12 +53,13 @@ export function obstacleOf({ state, saleState }, isAtCounter = false) {
  *
  * @param {SeriesJson} series its first price of each category is shown
  * @param {string[]} events
+ * @param {import('@api/booking/v1/booking_service_pb.js').SeatMapJson} [known] the free seats, if the caller has them
  */
-export async function loadSeats({ name, prices: all = [] }, events) {
+export async function loadSeats({ name, prices: all = [] }, events, known) {
   const prices = all.filter((price) => price === all.find(({ category }) => category === price.category));
   const sale = await new Sale(events[0], { prices }).ready;
   sale.close();
-  const { map, keptSeatIds = [] } = await call(SERIES, 'GetSeriesSeats', { name, events });
+  const { map = known, keptSeatIds = [] } = known ? {} : await call(SERIES, 'GetSeriesSeats', { name, events });
   const { plan } = sale;
   sale.states = seatStates(map, plan.seats.length).fill(BOOKED, plan.numbered);
   for (let seat = 0; seat < plan.numbered; seat++) {

@@ -12,6 +12,7 @@ import { useLoaded, useStore } from '../shared/store.js';
 import { dateAndTime, describeSeats, price, shortDate, sum, translated, w } from '../shared/words.js';
 import { t } from './series-words.js';
 
+/** @import { SeatMapJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
 /** @import { HoldSeriesRequestJson, SeriesJson, Series_PriceJson } from '@api/order/v1/series_service_pb.js' */
 /** @import { CallError } from '../shared/rpc.js' */
@@ -21,6 +22,12 @@ import { t } from './series-words.js';
  *
  * @typedef {{ events?: string[], seatIds?: string[], category?: string, count?: number, kinds?: Record<string, string> }} Wish
  * @typedef {{ key: string, name: string, offered: Series_PriceJson[], chosen: Series_PriceJson, onRemove?: () => void }} Line
+ */
+
+/**
+ * A subscription whose seats are chosen anew. Only the server knows its sums, so the lines show no prices.
+ *
+ * @typedef {{ wish: Wish, map?: SeatMapJson, seriesEvents: string[], label: string }} Changing `seriesEvents` leave out a night that was changed
  */
 
 const FULL = 'full';
@@ -38,11 +45,12 @@ const kindAt = ({ ticketKinds }, kindId) => ticketKinds?.find((kind) => kind.kin
  * @param {(request: HoldSeriesRequestJson, seats: string[]) => Promise<void>} props.onHold
  * @param {boolean} [props.atCounter]
  * @param {string[]} [props.theirs] at the counter, the seats of the subscriber who renews
+ * @param {Changing} [props.changing]
  * @param {boolean} [props.isClosed] only kept seats can be taken
  * @param {(hasKept: boolean) => unknown} props.children
  */
-export function SeriesChoice({ series, dates, Hall, onHold, atCounter, theirs, isClosed, children }) {
-  const [wish, setWish] = useState(/** @type {Wish} */ (history.state?.wish ?? {}));
+export function SeriesChoice({ series, dates, Hall, onHold, atCounter, theirs, changing, isClosed, children }) {
+  const [wish, setWish] = useState(/** @type {Wish} */ (changing?.wish ?? history.state?.wish ?? {}));
   /** A buyer's survives a reload and Back. @param {Wish} changes */
   const change = (changes) => {
     if (!atCounter) history.replaceState({ wish: { ...wish, ...changes } }, '');
@@ -57,7 +65,7 @@ export function SeriesChoice({ series, dates, Hall, onHold, atCounter, theirs, i
   const hasMap = series.sameSeat && events.length === wanted;
   const seats = useLoaded(async () => {
     if (!hasMap) return undefined;
-    const { sale, keptSeatIds } = await loadSeats({ ...series, prices }, events);
+    const { sale, keptSeatIds } = await loadSeats({ ...series, prices }, events, changing?.map);
     for (const seat of sale.indexesOf(theirs ?? [])) if (sale.price(seat)) sale.states[seat] = FREE;
     return { sale, kept: theirs ?? keptSeatIds };
   }, [events.join(), useStore(user)?.name]);
@@ -87,7 +95,12 @@ export function SeriesChoice({ series, dates, Hall, onHold, atCounter, theirs, i
   const [isUnmet, setUnmet] = useState(false);
   const [focus, setFocus] = useState(/** @type {number[]} */ ([]));
   const findBest = useAction(async () => {
-    const asked = { name: series.name, events, bestCount: count, bestCategory: category };
+    const asked = {
+      name: series.name,
+      events: changing?.seriesEvents ?? events,
+      bestCount: count,
+      bestCategory: category,
+    };
     const { bestSeatIds } = await call(SERIES, 'GetSeriesSeats', asked);
     setUnmet(!bestSeatIds);
     if (!bestSeatIds) return;
@@ -135,9 +148,9 @@ export function SeriesChoice({ series, dates, Hall, onHold, atCounter, theirs, i
   const summary = html`
     <div class="choice">
       <h2>${w.yourSeats}</h2>
-      <ul>${lines.map((each) => html`<${SeatLine} ...${each} date=${dates[0]} onKind=${(kindId = '') => change({ kinds: { ...wish.kinds, [each.key]: kindId } })} />`)}</ul>
+      <ul>${lines.map((each) => html`<${SeatLine} ...${each} date=${dates[0]} hasPrice=${!changing} onKind=${(kindId = '') => change({ kinds: { ...wish.kinds, [each.key]: kindId } })} />`)}</ul>
       <button class="primary" disabled=${hold.isBusy || (isClosed && !isRenewal)} onClick=${hold.run}>
-        ${(isRenewal ? t.renew : t.reserve)(price(sum(lines.map((each) => each.chosen.price ?? {}))))}
+        ${changing?.label ?? (isRenewal ? t.renew : t.reserve)(price(sum(lines.map((each) => each.chosen.price ?? {}))))}
       </button>
     </div>`;
   return html`
@@ -189,8 +202,8 @@ const BestFields = ({ prices, category, count, limit, onChange, children }) => h
     ${children}
   </div>`;
 
-/** @param {Line & { date: EventJson, onKind: (kindId: string) => void }} props */
-function SeatLine({ name, offered, chosen, date, onKind, onRemove }) {
+/** @param {Line & { date: EventJson, hasPrice: boolean, onKind: (kindId: string) => void }} props */
+function SeatLine({ name, offered, chosen, date, hasPrice, onKind, onRemove }) {
   const options = offered.map(({ kindId }) => [
     kindId,
     kindId === FULL ? w.fullPrice : translated(kindAt(date, kindId)?.displayName ?? kindId),
@@ -198,10 +211,10 @@ function SeatLine({ name, offered, chosen, date, onKind, onRemove }) {
   return html`
     <li>
       <span>${name}</span>
-      <span>${price(chosen.price)}</span>
+      <span>${hasPrice && price(chosen.price)}</span>
       ${onRemove && html`<button class="remove" aria-label=${w.remove(name)} onClick=${onRemove}>×</button>`}
       ${offered.some(({ kindId }) => kindId !== FULL) && html`<${Select} label=${w.kindOf(name)} value=${chosen.kindId} options=${options} onChange=${onKind} />`}
-      ${chosen.saving && html`<small>${t.less(price(chosen.saving))}</small>`}
+      ${hasPrice && chosen.saving && html`<small>${t.less(price(chosen.saving))}</small>`}
       ${kindAt(date, chosen.kindId)?.needsProof && html`<small>${w.bringProof}</small>`}
     </li>`;
 }

@@ -244,6 +244,12 @@ final class FullHouse implements AutoCloseable {
     names.addAll(List.of(series, "subscriptions/" + ID));
     var held = customer.call("HoldSeries", "name: '%s' choices { %s }", series, seat(first));
     buy("holds: " + held.findValues("hold"));
+    var date = staff.call("ListSubscribers", "name: '%s'", series).findValue("booking").asText();
+    for (var area : List.of("/counter/", "/office/")) {
+      for (var page : List.of("/subscription", "/subscription/change")) {
+        onlyAddresses.put(area + "events/:event/bookings/:booking" + page, area + date + page);
+      }
+    }
   }
 
   private void sellAtTheCounter(String show, String cancelled) {

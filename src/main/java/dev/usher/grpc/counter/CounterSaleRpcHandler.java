@@ -23,6 +23,7 @@ import dev.usher.grpc.booking.ReservationLinks;
 import dev.usher.grpc.booking.SeatRequests;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.proto.CreateHold;
+import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SellTickets;
 import java.util.HexFormat;
@@ -38,11 +39,14 @@ record CounterSaleRpcHandler(CounterLog log, Predicate<User> isUnproved) {
             ? null
             : ResourceNames.parseEventResource(
                 in.getReservation(), "bookings", "reservation", call.fields());
-    if (changed != null && !changed.eventId().equals(seats.getEventId())) {
-      call.fields().add("reservation", "must be a reservation of the same event");
-    }
     call.check();
     var spelled = SeatRequests.spell(seats, call);
+    if (changed != null && !changed.eventId().equals(spelled.getEventId())) {
+      var old =
+          call.read(changed.eventId(), view -> view.booking(changed.eventId(), changed.id()))
+              .orElseThrow(() -> ApiErrors.notFound(in.getReservation()));
+      return asQuote(ReservationMove.quote(old, spelled, call));
+    }
     var result =
         call.read(
             spelled.getEventId(),
@@ -54,7 +58,11 @@ record CounterSaleRpcHandler(CounterLog log, Predicate<User> isUnproved) {
     if (result.hasRefusal()) {
       throw ApiErrors.refusal(result.getRefusal());
     }
-    return BookingProtoMapper.hold(result.getDone().getHold()).toBuilder()
+    return asQuote(result.getDone().getHold());
+  }
+
+  private static Hold asQuote(HoldRecord hold) {
+    return BookingProtoMapper.hold(hold).toBuilder()
         .clearName()
         .clearState()
         .clearExpireTime()

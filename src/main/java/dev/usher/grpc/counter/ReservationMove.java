@@ -9,11 +9,18 @@ import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Reservations;
+import dev.usher.seats.booking.Subscriptions;
+import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.ChangeReservation;
+import dev.usher.seats.proto.CreateHold;
+import dev.usher.seats.proto.HoldRecord;
+import dev.usher.seats.proto.OrderPart;
 import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.proto.SeatShare;
 import dev.usher.seats.proto.SellTickets;
 import dev.usher.ticket.BookingName;
+import java.util.List;
 
 /**
  * Moves a reservation to another event, which may be in another group: makes the new one, then ends
@@ -34,16 +41,14 @@ record ReservationMove(BookingRecord old, ChangeReservation change, CallContext 
             .setUserId(old.getUserId())
             .setNoCustomer(old.getCounter().getNoCustomer())
             .setPayByMillis(change.getPayByMillis());
-    if (old.getCounter().hasKeeping() && isInSameCurrency(eventId)) {
+    if (old.getCounter().hasKeeping() && isInSameCurrency(old, eventId, call)) {
       next.setKeeping(old.getCounter().getKeeping());
     }
     var sale = CounterSaleRpcHandler.withDigest(next).build();
     boolean isRepeated = call.read(eventId, view -> view.booking(eventId, bookingId).isPresent());
     if (!isRepeated) {
       prepare(sale);
-      if (!old.getSeriesId().isEmpty()
-          && isInSameCurrency(eventId)
-          && ClusterFeature.REBOOKINGS.isOn(call.seats().all())) {
+      if (staysInSubscription(old, eventId, call)) {
         sale = asDateOfSubscription(sale.toBuilder()).build();
       }
     }
@@ -58,21 +63,8 @@ record ReservationMove(BookingRecord old, ChangeReservation change, CallContext 
   private SellTickets.Builder asDateOfSubscription(SellTickets.Builder sale) {
     var seats = sale.getSeats();
     var eventId = seats.getEventId();
-    var quote =
-        call.read(eventId, view -> view.counter().quote(seats, view.revision(), view.timeMs()));
-    if (quote.hasRefusal()) {
-      throw ApiErrors.refusal(quote.getRefusal());
-    }
-    var hold = quote.getDone().getHold();
-    var switchedOff = call.read(BookingName.ORDERS, FreeChange::switchedOff);
-    var change =
-        call.readStale(
-            old.getEventId(),
-            view -> new FreeChange(old, Reservations.lines(old), switchedOff, view));
-    sale.addAllShares(
-        change.take(
-            call.readStale(
-                eventId, view -> FreeChange.tickets(eventId, hold.getLinesList(), view))));
+    var hold = atSinglePrices(seats, call);
+    sale.addAllShares(shares(old, hold, call));
     if (seats.hasBest()) {
       sale.getSeatsBuilder().clearBest().addAllSeatIds(hold.getSeatIdsList());
     }
@@ -85,7 +77,46 @@ record ReservationMove(BookingRecord old, ChangeReservation change, CallContext 
     return sale.setSeriesId(old.getSeriesId());
   }
 
-  private boolean isInSameCurrency(String eventId) {
+  /** The seats and prices that a move of this reservation would have. */
+  static HoldRecord quote(BookingRecord old, CreateHold seats, CallContext call) {
+    requireOpen(old, 0);
+    var hold = atSinglePrices(seats, call);
+    if (!staysInSubscription(old, seats.getEventId(), call)) {
+      return hold;
+    }
+    var part = OrderPart.newBuilder().addAllShares(shares(old, hold, call)).build();
+    var lines = Subscriptions.linesOf(part, hold);
+    return hold.toBuilder().clearLines().addAllLines(lines).setTotalMinor(TicketLines.left(lines)).build();
+  }
+
+  private static boolean staysInSubscription(BookingRecord old, String eventId, CallContext call) {
+    return !old.getSeriesId().isEmpty()
+        && isInSameCurrency(old, eventId, call)
+        && ClusterFeature.REBOOKINGS.isOn(call.seats().all());
+  }
+
+  private static HoldRecord atSinglePrices(CreateHold seats, CallContext call) {
+    var quote =
+        call.read(seats.getEventId(), view -> view.counter().quote(seats, view.revision(), view.timeMs()));
+    if (quote.hasRefusal()) {
+      throw ApiErrors.refusal(quote.getRefusal());
+    }
+    return quote.getDone().getHold();
+  }
+
+  /** The prices of the new tickets that the free change of night covers. */
+  private static List<SeatShare> shares(BookingRecord old, HoldRecord hold, CallContext call) {
+    var eventId = hold.getEventId();
+    var switchedOff = call.read(BookingName.ORDERS, FreeChange::switchedOff);
+    var change =
+        call.readStale(
+            old.getEventId(),
+            view -> new FreeChange(old, Reservations.lines(old), switchedOff, view));
+    return change.take(
+        call.readStale(eventId, view -> FreeChange.tickets(eventId, hold.getLinesList(), view)));
+  }
+
+  private static boolean isInSameCurrency(BookingRecord old, String eventId, CallContext call) {
     return call.read(eventId, view -> view.event(eventId))
         .filter(event -> event.currency().equals(old.getCurrency()))
         .isPresent();

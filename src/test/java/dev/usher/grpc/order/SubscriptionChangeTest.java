@@ -3,7 +3,9 @@ package dev.usher.grpc.order;
 import static dev.usher.grpc.testing.BooksFixture.eur;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.type.Money;
 import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.booking.v1.Hold;
 import dev.usher.api.counter.v1.Shift;
 import dev.usher.api.order.v1.ListSubscribersResponse;
 import dev.usher.api.order.v1.Order;
@@ -301,6 +303,8 @@ class SubscriptionChangeTest {
     subscribe("reserved");
     var before = subscription().getBookings(0).getCounter().getPayByTime();
 
+    assertThat(quoteOfMove("a-3 a-4")).isEqualTo(eur(2 * 3200));
+    assertThat(quoteOfMove("a-3 b-1")).isEqualTo(eur(3200 + 6000));
     var moved =
         scene.call(
             Booking.class,
@@ -318,6 +322,11 @@ class SubscriptionChangeTest {
         "name: '$date' request_id: 'c$n' choice { %s }".formatted(seats("$second", "a-1 a-2 b-1")));
 
     assertThat(dates()).containsExactly("a-3=32 a-4=32 b-1=24", "a-1=16 a-2=16 b-1=12");
+  }
+
+  private Money quoteOfMove(String ids) {
+    var request = "parent: '$second' reservation: '$date' choice { %s }".formatted(seats("$second", ids));
+    return scene.call(Hold.class, "clerk", "QuoteSeats", request).getTotal();
   }
 
   @Test

@@ -1,0 +1,147 @@
+/** Changes the seats, their number or their kinds at all of a subscription's dates to come. */
+import { exactMoney } from '../office/amounts.js';
+import { nameOf } from '../office/booking-parts.js';
+import { loadSubscription, namingDate, problems, Tickets } from '../office/subscription-page.js';
+import { subscriptionPath } from '../office/subscription-rows.js';
+import { t } from '../office/subscription-words.js';
+import { bookingName, lastPart } from '../shared/ids.js';
+import { html, useState } from '../shared/preact.js';
+import { navigate } from '../shared/router.js';
+import { listSeries, SERIES } from '../shared/series.js';
+import { useLoaded } from '../shared/store.js';
+import { isFree, sum } from '../shared/words.js';
+import { SeriesChoice } from '../shop/series-choice.js';
+import { api } from '../staff/api.js';
+import { Confirm, Dialog } from '../staff/dialog.js';
+import { Empty, Facts, Loaded, PageHeader } from '../staff/layout.js';
+import { notify, Problem } from '../staff/notice.js';
+import { UnlessUnanswered } from './frame.js';
+import { useTender } from './parts.js';
+import { Hall } from './series-page.js';
+import { WithShift } from './settle.js';
+import { send } from './till.js';
+import { t as counterWords } from './words.js';
+
+/** @import { SeatChoiceJson, ShiftJson } from '@api/counter/v1/counter_service_pb.js' */
+/** @import { HoldSeriesRequestJson, SeriesJson, SubscriptionChangeJson, SubscriptionJson } from '@api/order/v1/series_service_pb.js' */
+/** @import { Held } from '../office/subscription-page.js' */
+/** @import { CallError } from '../shared/rpc.js' */
+
+/** @typedef {{ choice: SeatChoiceJson, seats: string[] }} Wanted `seats` are their names; best seats have none */
+/** @typedef {Held & Wanted & { reload: () => void, onClose: () => void }} Asked */
+
+/** After these refusals the page shows an outdated subscription or map. */
+const OUTDATED = ['ETAG_MISMATCH', 'NOT_RESERVED', 'PRICE_CHANGED', 'SEAT_UNAVAILABLE'];
+
+/** @param {{ event: string, booking: string }} props */
+export const ChangeSubscriptionPage = ({ event, booking }) =>
+  html`<${UnlessUnanswered}><${LiveChange} key=${booking} name=${bookingName(event, booking)} /><//>`;
+
+/** @param {{ name: string }} props */
+function LiveChange({ name }) {
+  const state = useLoaded(async () => {
+    const [held, all] = await Promise.all([loadSubscription(name), listSeries(api)]);
+    return { ...held, series: all.find((each) => each.name === held.subscription.series) };
+  }, []);
+  return html`<${Loaded} state=${state}>${(/** @type {Held} */ held) => html`<${Change} ...${held} reload=${state.reload} />`}<//>`;
+}
+
+/** A ticket keeps its price, also if the series has none for its category and kind. @type {(series: SeriesJson | undefined, subscription: SubscriptionJson) => SeriesJson['prices']} */
+function pricesOf(series, { tickets = [], bookings = [] }) {
+  const prices = [...(series?.prices ?? [])];
+  const sold = bookings.flatMap(({ lines = [] }) => lines).flatMap((line) => (line.returned ? [] : (line.sold ?? [])));
+  for (const { category, kindId, seat } of tickets) {
+    if (prices.some((each) => each.category === category && each.kindId === kindId)) continue;
+    const shares = sold.filter((each) => lastPart(each.seat) === seat?.seatId).map(({ price = {} }) => price);
+    prices.push({ category, kindId, price: sum(shares) });
+  }
+  return prices;
+}
+
+/** @param {Held & { series?: SeriesJson, reload: () => void }} props */
+function Change({ series, reload, ...held }) {
+  const { name, subscription, events: dates, buyer } = held;
+  const { tickets = [], map, total } = subscription;
+  const [wanted, setWanted] = useState(/** @type {Wanted | undefined} */ (undefined));
+  const sameSeat = !series || series.sameSeat;
+  const seatIds = tickets.map(({ seat }) => seat?.seatId);
+  const events = dates.map((date) => date.name ?? '');
+  const changing = {
+    wish: {
+      category: tickets[0]?.category,
+      count: tickets.length,
+      kinds: Object.fromEntries(tickets.map(({ kindId }, i) => [sameSeat ? seatIds[i] : `#${i}`, kindId])),
+    },
+    map,
+    seriesEvents: events.filter((event) => series?.events?.includes(event)),
+    label: t.check,
+  };
+  /** @type {(request: HoldSeriesRequestJson, seats: string[]) => Promise<void>} */
+  const onHold = async ({ choices = [] }, seats) => setWanted({ choice: choices[0], seats });
+  const choice = html`
+    <${SeriesChoice} series=${{ name: subscription.series, sameSeat, events, prices: pricesOf(series, subscription) }}
+      ...${{ dates, changing, onHold, Hall }} atCounter theirs=${seatIds}>
+      ${() => html`<div><h2>${t.before}: ${exactMoney(total)}</h2><${Tickets} tickets=${tickets} /></div>`}
+    <//>`;
+  return html`
+    <${PageHeader} title=${t.changeTitle} text=${nameOf(buyer)} back=${{ href: subscriptionPath(name), text: t.title(subscription.displayName) }} />
+    ${dates.length > 0 ? choice : html`<${Empty} text=${t.noDates} />`}
+    ${wanted && html`<${ChangeDialog} ...${held} ...${wanted} reload=${reload} onClose=${() => setWanted(undefined)} />`}`;
+}
+
+/** Asks the server for the sums. Only a surcharge needs a shift. @param {Asked} props */
+function ChangeDialog(props) {
+  const { name, subscription, choice, events, reload } = props;
+  const [isOutdated, setOutdated] = useState(false);
+  /** @param {CallError} error */
+  const refused = (error) => {
+    setOutdated(OUTDATED.includes(error.reason));
+    return namingDate(events)(error);
+  };
+  const request = { name, choice, etag: subscription.etag };
+  const preview = useLoaded(
+    () => api(SERIES, 'ChangeSubscription', { ...request, validateOnly: true }).catch(refused),
+    [],
+  );
+  const sums = preview.value;
+  const frame = { title: t.changeTitle, onClose: isOutdated ? reload : props.onClose };
+  if (preview.error) return html`<${Dialog} ...${frame}><${Problem} error=${preview.error} texts=${problems()} /><//>`;
+  if (!sums) return html`<span hidden aria-busy="true"></span>`;
+  /** @param {object} [tender] */
+  const change = (tender) =>
+    send('ChangeSubscription', { ...request, tender, expectedTotal: sums.newTotal }).catch(refused);
+  /** @param {ShiftJson} [shift] */
+  const confirm = (shift) => html`<${Confirmation} ...${props} ...${frame} ...${{ sums, shift, change }} />`;
+  return isFree(sums.payment) ? confirm() : html`<${WithShift} ...${frame}>${confirm}<//>`;
+}
+
+/** @param {Asked & { sums: SubscriptionChangeJson, shift?: ShiftJson, change: (tender?: object) => Promise<unknown> }} props */
+function Confirmation({ name, subscription, events, choice, seats, sums, shift, change, onClose }) {
+  const { newTotal, payment, refund } = sums;
+  const paying = useTender(payment, { shift });
+  const action = async () => {
+    await change(shift && paying.tender);
+    notify(t.changed + (paying.change ? ` ${counterWords.change}: ${exactMoney(paying.change)}` : ''));
+    navigate(`${subscriptionPath(name)}#changed`, { replace: true });
+  };
+  const kinds = events.flatMap(({ ticketKinds = [] }) => ticketKinds);
+  const next = choice.kindIds?.map((id, i) => ({
+    category: seats[i] ?? choice.bestAvailable?.category,
+    kindDisplayName: kinds.find(({ kindId }) => kindId === id)?.displayName,
+  }));
+  const head = html`<${Facts} rows=${[
+    [t.before, html`<${Tickets} tickets=${subscription.tickets} />`],
+    [t.after, html`<${Tickets} tickets=${next} />`],
+  ]} />`;
+  const rows = [
+    [t.oldSum, exactMoney(subscription.total)],
+    [t.newSum, exactMoney(newTotal)],
+    !isFree(refund) && [t.refund, exactMoney(refund)],
+    !isFree(payment) && [t.surcharge, exactMoney(payment)],
+  ];
+  const text = subscription.reserved ? t.staysReserved : `${t.replaces} ${isFree(refund) ? '' : t.refundWay}`;
+  return html`
+    <${Confirm} title=${t.changeTitle} label=${t.change} sums=${rows} ...${{ head, text, action, onClose }} texts=${problems()} disabled=${paying.isWrong}>
+      ${shift && html`${paying.fields}${paying.choice}`}
+    <//>`;
+}

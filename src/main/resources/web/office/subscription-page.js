@@ -1,0 +1,221 @@
+/** One customer's subscription, in the office and at the counter. Its address names any of its bookings. */
+import { UnlessUnanswered } from '../counter/frame.js';
+import { PrintButton } from '../counter/print.js';
+import { SettleButton, SettleDialog } from '../counter/settle.js';
+import { send } from '../counter/till.js';
+import { t as counterWords } from '../counter/words.js';
+import { bookingName } from '../shared/ids.js';
+import { Note } from '../shared/parts.js';
+import { html, useLayoutEffect, useState } from '../shared/preact.js';
+import { SERIES } from '../shared/series.js';
+import { useLoaded } from '../shared/store.js';
+import { describeSeats, sum, w } from '../shared/words.js';
+import { api, hasRole } from '../staff/api.js';
+import { inArea, isAtCounter } from '../staff/area.js';
+import { Confirm } from '../staff/dialog.js';
+import { Badge, Card, Facts, Loaded, PageHeader } from '../staff/layout.js';
+import { notify } from '../staff/notice.js';
+import { Table } from '../staff/table.js';
+import { houseZone, when } from '../staff/words.js';
+import { exactMoney } from './amounts.js';
+import { bookingColumns, bookingPath, EventName, isOrder, nameOf } from './booking-parts.js';
+import { b } from './booking-words.js';
+import { CUSTOMERS, customerPath } from './customer-field.js';
+import { ORDERS } from './order-parts.js';
+import { o } from './order-words.js';
+import { REPORTS, SCAN } from './report-parts.js';
+import { eventOf, subscriptionPath } from './subscription-rows.js';
+import { t } from './subscription-words.js';
+
+/** @import { BookingJson } from '@api/booking/v1/booking_service_pb.js' */
+/** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
+/** @import { OrderJson } from '@api/order/v1/order_service_pb.js' */
+/** @import { Subscription_TicketJson, SubscriptionJson } from '@api/order/v1/series_service_pb.js' */
+/** @import { PersonJson } from '@api/report/v1/report_service_pb.js' */
+/** @import { CallError } from '../shared/rpc.js' */
+/** @import { Content } from '../staff/layout.js' */
+/** @import { Column } from '../staff/table.js' */
+
+/** @typedef {{ name: string, subscription: SubscriptionJson, events: EventJson[], buyer: PersonJson, key?: string }} Held `name` is that of a booking, and `key` its `subscription` */
+/** @typedef {Held & { orders: OrderJson[], invoices: BookingJson[], payouts: BookingJson[] }} Shown */
+
+/** Successors can form a ring if a move was taken back. */
+const MAX_SUCCESSORS = 5;
+
+/** A reservation that was paid online leads to the subscription that it has become. @type {(name: string, hops?: number) => Promise<Held>} */
+export async function loadSubscription(name, hops = 0) {
+  const [subscription, { booking, buyer = {} }] = await Promise.all([
+    api(SERIES, 'GetSubscription', { name }),
+    api(REPORTS, 'GetBookingHistory', { name }),
+  ]);
+  const successor = booking?.counter?.successor;
+  if (!subscription.bookings && successor && hops < MAX_SUCCESSORS) return loadSubscription(successor, hops + 1);
+  const events = await Promise.all(
+    [...new Set(subscription.bookings?.map(eventOf))].map((event) =>
+      api('catalog.CatalogService', 'GetEvent', { name: event }),
+    ),
+  );
+  return { name, subscription, events, buyer, key: booking?.subscription };
+}
+
+/** Bookings that have ended can still have an invoice or a payout, so the customer's file is read too. @type {(name: string) => Promise<Shown>} */
+async function loadWithMoney(name) {
+  const held = await loadSubscription(name);
+  const { user, erased } = held.buyer;
+  const file = user && !erased ? await api(CUSTOMERS, 'GetCustomer', { name: user }, SCAN) : {};
+  const filed = (file.bookings ?? []).flatMap(({ booking }) =>
+    booking && booking.subscription === held.key ? booking : [],
+  );
+  const all = [...new Map([...filed, ...(held.subscription.bookings ?? [])].map((each) => [each.name, each])).values()];
+  const names = [...new Set(all.flatMap(({ order }) => order ?? []))];
+  const [orders, histories] = await Promise.all([
+    Promise.all(names.map((order) => api(ORDERS, 'GetOrder', { name: order }))),
+    Promise.all(names.map((order) => api(REPORTS, 'GetBookingHistory', { name: order }))),
+  ]);
+  return {
+    ...held,
+    orders,
+    invoices: all.filter(({ counter, order }) => counter?.invoiceDueTime && !order),
+    payouts: [...histories.flatMap(({ booking }) => booking ?? []), ...all].filter(({ counter }) => counter?.payoutDue),
+  };
+}
+
+export const problems = () => ({ ...counterWords.problems, ...t.problems });
+
+/** Puts the date that a refusal is about before its title. @type {(events: EventJson[]) => (error: CallError) => never} */
+export const namingDate = (events) => (error) => {
+  const date = events.find(({ name }) => name === error.metadata?.part);
+  throw date ? Object.assign(error, { subject: `${date.displayName}, ${when(date.startTime, date.timeZone)}` }) : error;
+};
+
+/** @param {{ tickets?: Subscription_TicketJson[] }} props */
+export const Tickets = ({ tickets = [] }) =>
+  tickets.map(
+    ({ seat, category, kindDisplayName = w.fullPrice }) =>
+      html`<p>${seat ? describeSeats([seat])[0] : category} · ${kindDisplayName}</p>`,
+  );
+
+/** @param {{ event: string, booking: string }} props */
+export const SubscriptionPage = ({ event, booking }) =>
+  html`<${UnlessUnanswered}><${LiveSubscription} key=${booking} name=${bookingName(event, booking)} /><//>`;
+
+/** @param {{ name: string }} props */
+function LiveSubscription({ name }) {
+  const state = useLoaded(() => loadWithMoney(name), []);
+  return html`<${Loaded} state=${state}>${(/** @type {Shown} */ shown) => html`<${Subscription} ...${shown} reload=${state.reload} />`}<//>`;
+}
+
+/** @param {Shown} shown */
+function stateOf({ subscription: { bookings, reserved }, orders, invoices }) {
+  if (!bookings) return { text: t.ended };
+  const [deadline] = bookings.flatMap(({ counter }) => counter?.payByTime ?? []).sort();
+  if (reserved) return { tone: 'warn', text: t.reservedUntil(when(deadline, houseZone())) };
+  const dues = [...orders, ...invoices.map(({ counter = {} }) => counter)].flatMap(
+    ({ paymentDue }) => paymentDue ?? [],
+  );
+  return dues.length > 0 ? { tone: 'warn', text: t.invoiced(exactMoney(sum(dues))) } : { tone: 'good', text: t.paid };
+}
+
+/** @param {Shown & { reload: () => void }} props */
+function Subscription({ reload, ...shown }) {
+  const { name, subscription, events, buyer, orders, invoices, payouts } = shown;
+  const { bookings = [], reserved, total } = subscription;
+  const [first] = bookings;
+  const mayChange = Boolean(first) && hasRole('BOX_OFFICE');
+  /** @param {string} text */
+  const onDone = (text) => {
+    notify(text);
+    reload();
+  };
+  const props = { onDone, onClose: () => setDialog(null) };
+  const decline = html`<${DeclineDialog} ...${shown} ...${props} reload=${reload} />`;
+  // A list's "Decline" and a finished change say so in the address, which counts only once.
+  const [arrival] = useState(location.hash);
+  useLayoutEffect(() => history.replaceState(history.state, '', location.pathname), []);
+  const [dialog, setDialog] = useState(/** @type {Content} */ (mayChange && arrival === '#decline' && decline));
+  /** @type {(booking: BookingJson, due?: object) => () => void} */
+  const settle = (booking, due) => () => setDialog(html`<${SettleDialog} ...${{ booking, due }} ...${props} />`);
+  const print = reserved ? { booking: first } : { all: bookings.map((each) => each.name) };
+  const isReplaced = arrival === '#changed' && mayChange && !reserved;
+  const payingOrder = bookings.find(({ counter }) => counter?.payingOrder)?.counter?.payingOrder;
+  const state = stateOf(shown);
+  const columns = bookingColumns();
+  /** @type {Column<{ booking?: BookingJson }>[]} */
+  const dateColumns = [
+    {
+      title: b.event,
+      cell: ({ booking }) => html`<${EventName} event=${events.find((each) => each.name === eventOf(booking))} />`,
+    },
+    { ...columns.number, isMinor: true },
+    { title: b.tickets, kind: 'number', cell: ({ booking }) => booking?.seats?.length },
+    columns.total,
+  ];
+  const customer = html`<bdi>${nameOf(buyer)}</bdi>`;
+  const papers = [
+    ...orders.map((order) => [order.name, o.title(order.number)]),
+    ...invoices.map((each) => [each.name, t.invoice(each.receipts?.[0].number ?? each.number)]),
+  ];
+  return html`
+    <${PageHeader} title=${t.title(subscription.displayName)} badge=${html`<${Badge} tone=${state.tone}>${state.text}<//>`}
+      back=${isAtCounter() && { href: '/counter/bookings', text: counterWords.bookings }}>
+      ${reserved && !payingOrder && html`<${SettleButton} title=${counterWords.settle} onClick=${settle(first)} />`}
+      ${mayChange && html`<a class="button quiet" href="${subscriptionPath(name)}/change">${t.change}</a>`}
+      ${mayChange && html`<button class="quiet" onClick=${() => setDialog(decline)}>${t.decline}</button>`}
+      ${mayChange && !isReplaced && html`<${PrintButton} ...${print} />`}
+    <//>
+    <div class="stack subscription-page">
+      ${payingOrder && html`<${Note} title=${counterWords.beingPaid}><a href=${inArea(payingOrder)}>${o.show}</a><//>`}
+      ${isReplaced && html`<${Card} title=${t.printNew} text=${t.printNewText}><${PrintButton} ...${print} /><//>`}
+      ${payouts.length > 0 && html`<${Payouts} payouts=${payouts} settle=${settle} />`}
+      <${Card}>
+        <${Facts} rows=${[
+          [
+            counterWords.customer,
+            buyer.user && !buyer.erased ? html`<a href=${customerPath(buyer.user)}>${customer}</a>` : customer,
+          ],
+          [t.seats, first && html`<${Tickets} tickets=${subscription.tickets} />`],
+          [t.sum, total && html`<b>${exactMoney(total)}</b>`],
+          [
+            b.money,
+            papers.length > 0 && papers.map(([paper, text]) => html`<p><a href=${inArea(paper)}>${text}</a></p>`),
+          ],
+        ]} />
+      <//>
+      <${Card} title=${t.toCome}>
+        <${Table} label=${t.toCome} rows=${bookings.map((booking) => ({ booking }))} columns=${dateColumns} href=${bookingPath} empty=${t.noDates} />
+      <//>
+    </div>
+    ${dialog}`;
+}
+
+/** @param {{ payouts: BookingJson[], settle: (booking: BookingJson, due: object) => () => void }} props */
+function Payouts({ payouts, settle }) {
+  const title = counterWords.payOut;
+  /** @param {BookingJson} payer */
+  const row = (payer) => html`
+    <li>
+      <a href=${inArea(payer.name)}>${(isOrder(payer.name) ? o.title : b.title)(payer.number ?? '')}</a>
+      ${hasRole('BOX_OFFICE') && html`<button class=${payer === payouts[0] ? 'primary' : 'quiet'} onClick=${settle(payer, { title, total: payer.counter?.payoutDue })}>${title}: ${exactMoney(payer.counter?.payoutDue)}</button>`}
+    </li>`;
+  return html`
+    <${Card} title=${t.owed(exactMoney(sum(payouts.map(({ counter }) => counter?.payoutDue ?? {}))))}>
+      <ul class="order-items">${payouts.map(row)}</ul>
+    <//>`;
+}
+
+/** @param {Held & { reload: () => void, onDone: (text: string) => void, onClose: () => void }} props */
+function DeclineDialog({ name, subscription, events, buyer, reload, onDone, onClose }) {
+  const { displayName, etag, reserved, tickets, total } = subscription;
+  const [isRefused, setRefused] = useState(false);
+  const action = async () => {
+    await send('DeclineSubscription', { name, etag }).catch((error) => {
+      setRefused(true);
+      namingDate(events)(error);
+    });
+    onDone(t.declined);
+  };
+  const head = html`<div><p><b><bdi>${nameOf(buyer)}</bdi></b> · <bdi>${displayName}</bdi> · ${t.dates(events.length)}</p><${Tickets} tickets=${tickets} /></div>`;
+  return html`
+    <${Confirm} isDanger title=${t.declineTitle} label=${t.decline} text="${reserved ? t.endsReserved : t.endsSold} ${t.final}"
+      sums=${[[reserved ? t.dropped : t.refund, exactMoney(total)]]} ...${{ head, action }} onClose=${isRefused ? reload : onClose} texts=${problems()} />`;
+}
