@@ -87,7 +87,10 @@ function Results({ query, bookings = [], orders, incomplete }) {
   const { customers, status } = useCustomerSearch(query);
   const { ref } = useFirstControl('a');
   const { number, total, state: badge } = bookingColumns();
-  const rows = foldSubscriptions(bookings);
+  // Somebody who was sent a ticket has that booking, and not the subscription.
+  const rows = foldSubscriptions(
+    bookings.map((row) => (row.holder ? { ...row, booking: { ...row.booking, subscription: undefined } } : row)),
+  );
   const subscriptionCell = useSubscriptionCell(rows);
   /** @type {Column<(typeof rows)[number]>[]} */
   const columns = [

@@ -174,7 +174,7 @@ function Subscription({ reload, ...shown }) {
             buyer.user && !buyer.erased ? html`<a href=${customerPath(buyer.user)}>${customer}</a>` : customer,
           ],
           [t.seats, first && html`<${Tickets} tickets=${subscription.tickets} />`],
-          [t.sum, total && html`<b>${exactMoney(total)}</b>`],
+          [t.sum, total && html`<b>${exactMoney(total)}</b> · ${t.dates(events.length)}`],
           [
             b.money,
             papers.length > 0 && papers.map(([paper, text]) => html`<p><a href=${inArea(paper)}>${text}</a></p>`),

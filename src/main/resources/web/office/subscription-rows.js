@@ -47,8 +47,11 @@ export function bySubscription(rows) {
  * @param {Each[]} rows
  * @returns {(Each & Row)[]}
  */
-export const foldSubscriptions = (rows) =>
-  bySubscription(rows).map((all) => {
+export function foldSubscriptions(rows) {
+  const names = new Set(rows.map(({ booking }) => booking?.name));
+  // A reservation that was moved or paid online would look like a second subscription beside its successor.
+  const current = rows.filter(({ booking }) => !(booking?.subscription && names.has(booking.counter?.successor ?? '')));
+  return bySubscription(current).map((all) => {
     if (!all[0].booking?.subscription) return all[0];
     const standing = all.filter(({ booking = {} }) => hasSeats(booking));
     const last = all.filter(({ booking }) => !booking?.exchanged && !booking?.counter?.successor);
@@ -72,6 +75,7 @@ export const foldSubscriptions = (rows) =>
       dateCount: new Set(dates.map(({ booking }) => eventOf(booking))).size,
     };
   });
+}
 
 /** Returns what shows a subscription's series and its number of dates in a cell. @param {Row[]} rows */
 export function useSubscriptionCell(rows) {

@@ -111,10 +111,14 @@ export function SeriesChoice({ series, dates, Hall, onHold, atCounter, theirs, c
     setFocus(found);
     requestAnimationFrame(() => document.querySelector('.subscribing .choice')?.scrollIntoView({ block: 'nearest' }));
   });
+  const added = chosen.map(idOf).filter((id) => !kept.includes(id));
+  const givenUp = kept.filter((id) => !chosen.map(idOf).includes(id));
+  /** In a change, a new seat first has the kind of the seat that it replaces. @param {string} key */
+  const kindOf = (key) => wish.kinds?.[key] ?? changing?.wish.kinds?.[givenUp[added.indexOf(key)]];
   /** @type {(key: string, name: string, of?: string) => Line} */
   const line = (key, name, of) => {
     const offered = prices.filter((each) => each.category === of);
-    return { key, name, offered, chosen: offered.find(({ kindId }) => kindId === wish.kinds?.[key]) ?? offered[0] };
+    return { key, name, offered, chosen: offered.find(({ kindId }) => kindId === kindOf(key)) ?? offered[0] };
   };
   const isBest = !series.sameSeat && events.length === wanted && !isClosed && category;
   const lines = isBest

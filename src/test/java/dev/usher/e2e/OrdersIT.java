@@ -432,6 +432,129 @@ class OrdersIT {
     }
   }
 
+  @Test
+  void aClerkChangesAndDeclinesASubscriptionAsOneThing(EndToEndFixture fixture) {
+    var staff = new TextClient(fixture.sale().operator());
+    var series = saveSeriesWithTwoCategories(fixture);
+    var token = CounterIT.newClerk(fixture);
+    var clerk = new TextClient(fixture.sale().anonymous().withToken(token));
+    var held =
+        clerk.call(
+            "HoldSeries",
+            "name: '%s' at_counter: true choices { seats: 'events/whole90/seats/hall-a-1'"
+                + " kind_ids: 'senior' }",
+            series);
+    clerk.call(
+        "ReserveOrder",
+        "items { holds: %s } customer { display_name: 'Wilma Whole' } pay_by_time { seconds: %d }",
+        held.findValues("hold"),
+        Instant.now().plus(Duration.ofDays(1)).getEpochSecond());
+    var counter = new BrowserCounter(fixture.browser(), fixture.site(), token);
+    var page = counter.page;
+    try {
+      counter.openShift("whole", "100");
+      page.navigate(fixture.site() + "/counter/bookings");
+      var row = page.locator("tr", new Page.LocatorOptions().setHasText("Wilma Whole"));
+      PlaywrightAssertions.assertThat(row).containsText("Subscription: Whole2 dates");
+      row.getByText("Change").click();
+      assertThat(chooseBest(page, "circle")).contains("€60.00", "€40.00", "stay reserved");
+      page.locator("dialog .primary").click();
+      page.locator(".subscription-page").getByText("row b, seat 1 · Senior").waitFor();
+      assertThat(Chromium.barriers(page)).isEmpty();
+
+      page.locator(".subscription-page tbody a").first().click();
+      page.getByText("Seats and date").click();
+      page.locator("[name=count-senior]").fill("0");
+      page.getByText("Change the whole subscription").waitFor();
+      page.locator("[name=newEvent]").selectOption("events/whole92");
+      page.getByText("Move to this date").waitFor();
+      PlaywrightAssertions.assertThat(page.locator(".choice-total b")).hasText("€20.00");
+      click(page, "Move to this date");
+      counter.awaitBooking("");
+      page.locator("p > a[href$='/subscription']").click();
+      page.locator(".subscription-page").waitFor();
+      page.locator("[name=settle]").click();
+      PlaywrightAssertions.assertThat(page.locator(".bill-lines input")).hasCount(1);
+      page.locator("dialog .primary:enabled").click();
+      page.getByText("Show booking").first().click();
+      page.locator("p > a[href$='/subscription']").click();
+      page.locator(".page-header a[href$='/subscription/change']").click();
+      assertThat(chooseBest(page, "stalls")).contains("To pay now", "€20.00", "are replaced");
+      page.locator("dialog .primary").click();
+      page.getByText("Print the new tickets").waitFor();
+      assertThat(counter.print().toStringUtf8()).startsWith("%PDF");
+
+      page.locator("[name=query]").fill("Wilma Whole");
+      counter.press("Enter");
+      page.locator("tbody a[href$='#decline']").waitFor();
+      page.locator("tbody a[href$='#decline']").click();
+      PlaywrightAssertions.assertThat(page.locator("dialog .sums")).hasText("Refund€60.00");
+      page.locator("dialog .primary").click();
+      // The order owes its price, and each date its surcharge.
+      for (var owed : List.of("€60.00", "€20.00", "€10.00")) {
+        page.getByText(owed + " is owed at the counter").waitFor();
+        page.locator(".subscription-page .primary").click();
+        page.locator("dialog .primary").click();
+      }
+      PlaywrightAssertions.assertThat(page.locator(".subscription-page .card")).hasCount(2);
+      page.locator(".subscription-page").getByText("Wilma Whole").click();
+      PlaywrightAssertions.assertThat(page.locator("tbody a[href$='/subscription']")).hasCount(1);
+      assertThat(counter.closeShift("100")).containsPattern("Expected cash\\s+€100.00");
+      assertThat(counter.scriptErrors).isEmpty();
+    } finally {
+      page.context().close();
+      staff.call("DeleteSeries", "name: '%s'", series);
+    }
+  }
+
+  /** Asks for the best seats of a category, and returns the text of the confirmation. */
+  private static String chooseBest(Page page, String category) {
+    page.locator(".subscribing .choice li").waitFor();
+    page.locator(".wish").getByLabel("Category").selectOption(category);
+    click(page, "Find the best seats");
+    page.locator(".choice")
+        .getByText(category.equals("circle") ? "row b" : "row a")
+        .first()
+        .waitFor();
+    click(page, "Check the change");
+    page.locator("dialog .sums").waitFor();
+    return page.locator("dialog").innerText();
+  }
+
+  /** The series has two of three nights. It costs 60 in row a and 40 in row b, for seniors. */
+  private static String saveSeriesWithTwoCategories(EndToEndFixture fixture) {
+    var staff = new TextClient(fixture.sale().operator());
+    staff.call(
+        "CreateVenue",
+        "venue_id: 'whole' venue { display_name: 'Studio' }"
+            + " seating_plan: 'section,row,seat,category"
+            + "\\nHall,a,1,stalls\\nHall,a,2,stalls\\nHall,b,1,circle\\nHall,b,2,circle\\n'");
+    for (int day : List.of(90, 91, 92)) {
+      var event =
+          staff.make(
+              "CreateEvent",
+              "event_id: 'whole%d' event { display_name: 'Lear' run: 'whole' venue: 'venues/whole'"
+                  + " start_time { seconds: %d } %s ticket_kinds { kind_id: 'senior' display_name:"
+                  + " 'Senior' %s } }",
+              day,
+              Instant.now().plus(Duration.ofDays(day)).getEpochSecond(),
+              prices("", 50, 40),
+              prices("", 45, 35));
+      staff.call("PublishEvent", "name: '%s'", event);
+    }
+    return staff.make(
+        "SaveSeries",
+        "series { name: 'series/whole' display_name: 'Whole' same_seat: true"
+            + " events: ['events/whole90', 'events/whole91'] %s %s }",
+        prices("", 80, 70),
+        prices("kind_id: 'senior'", 60, 40));
+  }
+
+  private static String prices(String kind, int stalls, int circle) {
+    return "prices { category: 'stalls' %s price %s } prices { category: 'circle' %s price %s }"
+        .formatted(kind, TextClient.euros(stalls), kind, TextClient.euros(circle));
+  }
+
   private static void theOfficeSaysThatANewAddressReplacesTheCode(
       EndToEndFixture fixture, String order) {
     var page =

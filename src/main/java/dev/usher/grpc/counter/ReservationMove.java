@@ -86,7 +86,11 @@ record ReservationMove(BookingRecord old, ChangeReservation change, CallContext 
     }
     var part = OrderPart.newBuilder().addAllShares(shares(old, hold, call)).build();
     var lines = Subscriptions.linesOf(part, hold);
-    return hold.toBuilder().clearLines().addAllLines(lines).setTotalMinor(TicketLines.left(lines)).build();
+    return hold.toBuilder()
+        .clearLines()
+        .addAllLines(lines)
+        .setTotalMinor(TicketLines.left(lines))
+        .build();
   }
 
   private static boolean staysInSubscription(BookingRecord old, String eventId, CallContext call) {
@@ -97,7 +101,9 @@ record ReservationMove(BookingRecord old, ChangeReservation change, CallContext 
 
   private static HoldRecord atSinglePrices(CreateHold seats, CallContext call) {
     var quote =
-        call.read(seats.getEventId(), view -> view.counter().quote(seats, view.revision(), view.timeMs()));
+        call.read(
+            seats.getEventId(),
+            view -> view.counter().quote(seats, view.revision(), view.timeMs()));
     if (quote.hasRefusal()) {
       throw ApiErrors.refusal(quote.getRefusal());
     }

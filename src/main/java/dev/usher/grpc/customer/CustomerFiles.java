@@ -26,6 +26,7 @@ import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.StoredOrder;
@@ -261,9 +262,13 @@ record CustomerFiles(ReportSources sources, CustomerRpcHandler records) {
   private static void addSubscriptions(
       CustomerFile.Builder file, List<BookingRecord> bookings, CallContext call) {
     var dates = new LinkedHashMap<String, Integer>();
-    for (var booking : bookings) {
-      if (!booking.getSeriesId().isEmpty()
-          && (BookingStatus.hasTickets(booking) || booking.getExchangesCount() > 0)) {
+    var ofSeries = bookings.stream().filter(each -> !each.getSeriesId().isEmpty()).toList();
+    var refs = ofSeries.stream().map(Exchanges::refOf).toList();
+    for (var booking : ofSeries) {
+      // A change of the whole subscription replaces a date by a booking that counts itself.
+      if (BookingStatus.hasTickets(booking)
+          || booking.getExchangesList().stream()
+              .anyMatch(each -> !refs.contains(each.getNewBooking()))) {
         dates.merge(booking.getSeriesId(), 1, Integer::sum);
       }
     }

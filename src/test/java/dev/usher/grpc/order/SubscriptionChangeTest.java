@@ -7,6 +7,7 @@ import com.google.type.Money;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.Hold;
 import dev.usher.api.counter.v1.Shift;
+import dev.usher.api.customer.v1.CustomerFile;
 import dev.usher.api.order.v1.ListSubscribersResponse;
 import dev.usher.api.order.v1.Order;
 import dev.usher.api.order.v1.Subscription;
@@ -325,7 +326,8 @@ class SubscriptionChangeTest {
   }
 
   private Money quoteOfMove(String ids) {
-    var request = "parent: '$second' reservation: '$date' choice { %s }".formatted(seats("$second", ids));
+    var request =
+        "parent: '$second' reservation: '$date' choice { %s }".formatted(seats("$second", ids));
     return scene.call(Hold.class, "clerk", "QuoteSeats", request).getTotal();
   }
 
@@ -338,6 +340,20 @@ class SubscriptionChangeTest {
     assertThat(
             scene.reason("clerk", "UpdateReservation", change("a-3 a-4", "").replace("c$n", "e$n")))
         .isEmpty();
+  }
+
+  @Test
+  void theCustomersFileCountsAChangedDateOnceAndADeclinedOneNotAtAll() {
+    subscribe("cash");
+    var customer = "name: '%s'".formatted(subscription().getBookings(0).getUser());
+
+    scene.call("clerk", "ChangeSubscription", change("a-3 a-4", ""));
+    var changed = scene.call(CustomerFile.class, "clerk", "GetCustomer", customer);
+    scene.call("clerk", "DeclineSubscription", "name: '$date' request_id: 'd$n'");
+    var declined = scene.call(CustomerFile.class, "clerk", "GetCustomer", customer);
+
+    assertThat(changed.getSubscriptions(0).getDateCount()).isEqualTo(2);
+    assertThat(declined.getSubscriptionsList()).isEmpty();
   }
 
   @Test
