@@ -95,7 +95,7 @@ function Order({ shown, reload }) {
       ${order.expireTime && html`<button class="quiet" onClick=${open(CancelDialog)}>${o.cancel}</button>`}
     <//>
     ${change && html`<${Card} title="${t.change}: ${exactMoney(change)}" />`}
-    ${order.refundFailed && html`<${FailedRefund} payer=${order} entries=${entries} onWriteOff=${open(WriteOffDialog)} onDone=${onDone} />`}
+    ${order.refundFailed && html`<${FailedRefund} payer=${order} onWriteOff=${open(WriteOffDialog)} onDone=${onDone} />`}
     ${order.unexplainedRefund && html`<${RefundQuestion} ...${shown} open=${open} />`}
     <${VoucherRefunds} refunds=${order.refunds} />
     <div class="columns booking">

@@ -105,7 +105,7 @@ export function Subscribers({ series, renewed }) {
       ${stages.length > 1 && html`<${SelectField} label=${t.renewal} options=${[['', t.allStages], ...stages]} value=${stage} onChange=${setStage} />`}
       <${Letters} subscribers=${all ?? []} />
       <${Table} label=${title} rows=${found?.slice(0, count)} columns=${[...columns, telephone, Boolean(renewed) && actions]} ...${{ error, reload }} empty=${query ? undefined : t.noSubscribers}
-        href=${(/** @type {SubscriberJson} */ { booking, renewalBooking }) => `/office/${renewalBooking ?? booking}`} more=${found?.[count] && (() => setCount(2 * count))} />
+        href=${(/** @type {SubscriberJson} */ { booking, renewalBooking }) => `/office/${renewalBooking ?? booking}/subscription`} more=${found?.[count] && (() => setCount(2 * count))} />
     <//>`;
 }
 
@@ -125,7 +125,7 @@ function ReserveAgain({ series: { name, renewBlockEndTime = '' }, renewed, subsc
     const answer = await api(SERIES, 'RenewSeries', { ...request, requestId: requestId.current }, SCAN);
     requestId.current = newRequestId();
     const now = (await listSubscribers(renewed, name)).find(({ user }) => user === subscriber.user);
-    if (now?.renewalBooking && now.renewal !== 'RENEWAL_ENDED') navigate(`/office/${now.renewalBooking}`);
+    if (now?.renewalBooking && now.renewal !== 'RENEWAL_ENDED') navigate(`/office/${now.renewalBooking}/subscription`);
     else setProblems(answer.problems ?? [t.notReserved]);
   };
   const { run, isBusy, error } = useAction(reserve);

@@ -3,8 +3,11 @@ package dev.usher.grpc.order;
 import static dev.usher.grpc.testing.BooksFixture.eur;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.type.Money;
 import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.booking.v1.Hold;
 import dev.usher.api.counter.v1.Shift;
+import dev.usher.api.customer.v1.CustomerFile;
 import dev.usher.api.order.v1.ListSubscribersResponse;
 import dev.usher.api.order.v1.Order;
 import dev.usher.api.order.v1.Subscription;
@@ -301,6 +304,8 @@ class SubscriptionChangeTest {
     subscribe("reserved");
     var before = subscription().getBookings(0).getCounter().getPayByTime();
 
+    assertThat(quoteOfMove("a-3 a-4")).isEqualTo(eur(2 * 3200));
+    assertThat(quoteOfMove("a-3 b-1")).isEqualTo(eur(3200 + 6000));
     var moved =
         scene.call(
             Booking.class,
@@ -320,6 +325,12 @@ class SubscriptionChangeTest {
     assertThat(dates()).containsExactly("a-3=32 a-4=32 b-1=24", "a-1=16 a-2=16 b-1=12");
   }
 
+  private Money quoteOfMove(String ids) {
+    var request =
+        "parent: '$second' reservation: '$date' choice { %s }".formatted(seats("$second", ids));
+    return scene.call(Hold.class, "clerk", "QuoteSeats", request).getTotal();
+  }
+
   @Test
   void oneDateDoesNotChangeToTheSinglePrice() {
     subscribe("reserved");
@@ -329,6 +340,20 @@ class SubscriptionChangeTest {
     assertThat(
             scene.reason("clerk", "UpdateReservation", change("a-3 a-4", "").replace("c$n", "e$n")))
         .isEmpty();
+  }
+
+  @Test
+  void theCustomersFileCountsAChangedDateOnceAndADeclinedOneNotAtAll() {
+    subscribe("cash");
+    var customer = "name: '%s'".formatted(subscription().getBookings(0).getUser());
+
+    scene.call("clerk", "ChangeSubscription", change("a-3 a-4", ""));
+    var changed = scene.call(CustomerFile.class, "clerk", "GetCustomer", customer);
+    scene.call("clerk", "DeclineSubscription", "name: '$date' request_id: 'd$n'");
+    var declined = scene.call(CustomerFile.class, "clerk", "GetCustomer", customer);
+
+    assertThat(changed.getSubscriptions(0).getDateCount()).isEqualTo(2);
+    assertThat(declined.getSubscriptionsList()).isEmpty();
   }
 
   @Test
