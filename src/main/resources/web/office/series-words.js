@@ -66,7 +66,8 @@ export const t = ownWords({
       RENEWAL_NOT_INVITED: 'Not invited',
     },
     letters: (from = 0, to = 0) => (from === to ? `Print letter ${to}` : `Print the letters ${from} to ${to}`),
-    ticketsToPost: (count = 0) => `Renewed, and without an email address: ${count}. Each gets a cover page and the tickets.`,
+    ticketsToPost: (count = 0) =>
+      `Renewed, and without an email address: ${count}. Each gets a cover page and the tickets.`,
     tickets: (from = 0, to = 0) =>
       from === to ? `Print the tickets of subscriber ${to}` : `Print the tickets of subscribers ${from} to ${to}`,
     noAddress: 'Neither an email nor a postal address',
@@ -146,7 +147,8 @@ export const t = ownWords({
       RENEWAL_NOT_INVITED: 'Nicht eingeladen',
     },
     letters: (from = 0, to = 0) => (from === to ? `Brief ${to} drucken` : `Briefe ${from} bis ${to} drucken`),
-    ticketsToPost: (count = 0) => `Verlängert und ohne E-Mail-Adresse: ${count}. Vor den Karten steht je ein Deckblatt.`,
+    ticketsToPost: (count = 0) =>
+      `Verlängert und ohne E-Mail-Adresse: ${count}. Vor den Karten steht je ein Deckblatt.`,
     tickets: (from = 0, to = 0) =>
       from === to ? `Karten für Abo ${to} drucken` : `Karten für die Abos ${from} bis ${to} drucken`,
     noAddress: 'Weder E-Mail-Adresse noch Anschrift',

@@ -2,10 +2,10 @@
 import { loadPdfOfAll, printPdf } from '../counter/print.js';
 import { useAction } from '../shared/action.js';
 import { lastPart, newRequestId } from '../shared/ids.js';
-import { serverNow } from '../shared/rpc.js';
 import { Note } from '../shared/parts.js';
 import { html, useRef, useState } from '../shared/preact.js';
 import { navigate } from '../shared/router.js';
+import { serverNow } from '../shared/rpc.js';
 import { listSeries, SERIES } from '../shared/series.js';
 import { useLoaded } from '../shared/store.js';
 import { dateAndTime, describeSeats, w } from '../shared/words.js';
@@ -97,7 +97,8 @@ export function Subscribers({ series, renewed }) {
     title: t.renewal,
     kind: 'actions',
     cell: (subscriber) =>
-      subscriber.canReserveAgain && html`<${ReserveAgain} key=${subscriber.user} ...${{ series, renewed, subscriber }} />`,
+      subscriber.canReserveAgain &&
+      html`<${ReserveAgain} key=${subscriber.user} ...${{ series, renewed, subscriber }} />`,
   };
   return html`
     <${Card} title="${title}${all ? `: ${all.length}` : ''}" text=${stages.map(([, text]) => text).join(' · ')} actions=${all?.[0] && html`<button class="quiet" onClick=${download}><${Icon} name="download" />CSV</button>`}>
@@ -179,7 +180,8 @@ function Letters({ subscribers }) {
   const button = (file) =>
     html`<button class="quiet" aria-busy=${isBusy} onClick=${() => run(file)}>${(file.tickets ? t.tickets : t.letters)(file.from, file.to)}</button>`;
   /** @param {SubscriberJson} subscriber */
-  const link = (subscriber) => html`<a href="/office/${subscriber.renewalBooking}"><bdi>${nameOf(subscriber)}</bdi></a>`;
+  const link = (subscriber) =>
+    html`<a href="/office/${subscriber.renewalBooking}"><bdi>${nameOf(subscriber)}</bdi></a>`;
   return html`
     ${unreached[0] && html`<div class="note"><strong>${t.noAddress}: ${unreached.length}</strong><p>${t.noAddressText}</p><div class="cluster">${unreached.map(link)}</div></div>`}
     ${renewed[0] && html`<p>${t.ticketsToPost(renewed.length)}</p>`}
@@ -221,7 +223,8 @@ export function Renewal({ series, others }) {
   };
   const { renewEndTime: deadline, renewBlockEndTime: blockEnd = deadline } = running;
   const time = (at = '') => dateAndTime(at, houseZone());
-  const state = deadline && `${t.runsUntil(time(deadline))} ${blockEnd === deadline ? '' : t.blockedUntil(time(blockEnd))}`;
+  const state =
+    deadline && `${t.runsUntil(time(deadline))} ${blockEnd === deadline ? '' : t.blockedUntil(time(blockEnd))}`;
   return html`
     <${Card} title=${t.renewal} text=${state || t.renewalText}>
       <${Form} action=${renew} label=${values.reserve ? t.invite : t.renew} labels=${t.labels}>

@@ -76,7 +76,8 @@ record BillPages(TextPages pages) {
       var lines = entry.lines();
       int dates = entry.shortDates().size();
       if (dates > MAX_DATES_IN_ONE_COLUMN && !pages.isOnRoll()) {
-        body.add(new Paragraph(entry.shortDates(), 2, new Style(small.size(), false, PdfSheet.INK), 2));
+        body.add(
+            new Paragraph(entry.shortDates(), 2, new Style(small.size(), false, PdfSheet.INK), 2));
         var seats = String.join("; ", lines.subList(dates, lines.size() - 1));
         lines = List.of(seats, lines.getLast());
       }

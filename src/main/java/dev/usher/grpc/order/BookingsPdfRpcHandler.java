@@ -36,7 +36,8 @@ import java.util.Map;
  * Prints several bookings in one file: the tickets of an order, a customer's invoices, or bills as
  * letters.
  */
-record BookingsPdfRpcHandler(PapersReader papers, PdfRpcHandler pdfs, VoucherLookup vouchers, InstantSource clock) {
+record BookingsPdfRpcHandler(
+    PapersReader papers, PdfRpcHandler pdfs, VoucherLookup vouchers, InstantSource clock) {
   private static final int MAX_BOOKINGS = 200;
   private static final int MAX_TICKETS = 500;
 

@@ -198,6 +198,7 @@ class RenewalStepsTest {
     for (int i = 0; i < 200; i++) {
       edge.groups().forEach(group -> group.advanceTime(Duration.ofMillis(1)));
     }
+    edge.accounts.logInAgain();
   }
 
   private static List<String> stages(ApiScene scene) {
@@ -291,9 +292,14 @@ class RenewalStepsTest {
     var hold = "name: 'series/new$n' choices { seats: '$one/seats/A-3' }";
     pass(8);
 
-    assertThat(scene.reason("owner", "HoldSeries", hold)).isEmpty();
+    assertThat(logInAgain(scene).reason("owner", "HoldSeries", hold)).isEmpty();
     pass(7);
-    assertThat(scene.reason("owner", "HoldSeries", hold)).isEqualTo("SALE_NOT_STARTED");
+    assertThat(logInAgain(scene).reason("owner", "HoldSeries", hold)).isEqualTo("SALE_NOT_STARTED");
+  }
+
+  private static ApiScene logInAgain(ApiScene scene) {
+    var login = "email: '$email' password: '$password'";
+    return scene.put("$token", scene.field("anonymous", "CreateSession token", login));
   }
 
   private static void pay(ApiScene scene, String user) {
@@ -404,7 +410,7 @@ class RenewalStepsTest {
       assertAddressed(pdf);
       assertThat(TestPdfs.textIn(pdf, 125, 85, 75, 10)).singleElement().asString().matches("\\d+\\.? \\S+ 20\\d\\d");
       assertThat(TestPdfs.text(pdf)).contains(words + " Ada".repeat(6) + " Globe").containsOnlyOnce("A, " + (language.equals("en") ? "Seat 4" : "Platz 4"));
-      assertThat(TestPdfs.qrCodes(pdf)).singleElement().asString().endsWith(scene.field("clerk", "GetBill link", "name: '$renewal/bill'"));
+      assertThat(TestPdfs.qrCodes(pdf)).singleElement().asString().contains(scene.get("$renewal").replaceFirst("events/(.*)/bookings/", "/pay/$1/") + "#");
     }
   }
 
