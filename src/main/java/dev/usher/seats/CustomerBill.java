@@ -26,7 +26,8 @@ import java.util.stream.Stream;
  * @param extras those with gifts or a donation that no order has bought or is buying
  * @param series by id
  */
-public record CustomerBill(List<Item> items, List<Extras> extras, Map<String, SeriesRecord> series) {
+public record CustomerBill(
+    List<Item> items, List<Extras> extras, Map<String, SeriesRecord> series) {
   public static final int MAX_ITEMS = 200;
 
   /** Of a user's orders, only the newest are asked which extras they have bought. */

@@ -25,6 +25,7 @@ import dev.usher.api.order.v1.SeriesServiceGrpc;
 import dev.usher.cli.term.Amounts;
 import dev.usher.grpc.testing.TextClient;
 import dev.usher.tools.scenario.OrganizerClient;
+import dev.usher.tools.scenario.Poll;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -34,7 +35,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import dev.usher.tools.scenario.Poll;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -492,7 +492,8 @@ class OrdersIT {
       assertThat(tickets.status()).isEqualTo(200);
     } finally {
       page.context().close();
-      List.of("posted", "posting").forEach(id -> staff.call("DeleteSeries", "name: 'series/%s'", id));
+      List.of("posted", "posting")
+          .forEach(id -> staff.call("DeleteSeries", "name: 'series/%s'", id));
     }
   }
 

@@ -79,7 +79,8 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
 
   private List<String> keptSeats(SeriesRecord series, CallContext call) {
     var oldId = series.getRenewedSeriesId();
-    if (call.user().isEmpty() || reads.clock().millis() >= Subscriptions.renewalBlockEndMs(series)) {
+    if (call.user().isEmpty()
+        || reads.clock().millis() >= Subscriptions.renewalBlockEndMs(series)) {
       return List.of();
     }
     var old =

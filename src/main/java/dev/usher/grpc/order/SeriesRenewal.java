@@ -149,11 +149,7 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
     if (!in.getReserve()) {
       return answer.build();
     }
-    var page =
-        pages.pageOfNext(
-            List.copyOf(served.entrySet()),
-            window,
-            Map.Entry::getKey);
+    var page = pages.pageOfNext(List.copyOf(served.entrySet()), window, Map.Entry::getKey);
     var renewals = scans.run(() -> Renewals.read(series, subscribers, call));
     var candidates =
         page.items().stream()
@@ -237,7 +233,8 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
   }
 
   /** Blocks the seats, and then stores the series. */
-  private RenewSeriesResponse.Builder block(List<String> theirs, RenewSeriesResponse.Builder answer) {
+  private RenewSeriesResponse.Builder block(
+      List<String> theirs, RenewSeriesResponse.Builder answer) {
     var dates = Renewals.dates(series, call);
     var open = SeriesHolds.Hall.inAll(dates, seat -> Renewals.isOpenTo(series, seat));
     var kept = new TreeSet<>(theirs);
@@ -340,10 +337,7 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
         case RENEWAL_OPEN -> extend(subscriber.progress().bookings());
         case RENEWAL_ENDED ->
             isInvitedAgain(subscriber.progress()) ? reserve(subscriber) : new Outcome(false, "");
-        case RENEWAL_RENEWED,
-            RENEWAL_SEAT_TAKEN,
-            RENEWAL_UNSPECIFIED,
-            UNRECOGNIZED ->
+        case RENEWAL_RENEWED, RENEWAL_SEAT_TAKEN, RENEWAL_UNSPECIFIED, UNRECOGNIZED ->
             new Outcome(false, "");
       };
     } catch (ApiErrors.CallException error) {

@@ -4,25 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.TextFormat;
+import com.google.protobuf.util.Timestamps;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.BookingPdf;
-import dev.usher.api.catalog.v1.Event;
-import dev.usher.api.order.v1.ListSeriesResponse;
-import dev.usher.api.order.v1.Series;
-import dev.usher.document.TestPdfs;
-import java.io.IOException;
-import com.google.protobuf.util.Timestamps;
-import dev.usher.api.order.v1.Order;
-import org.junit.jupiter.params.provider.ValueSource;
 import dev.usher.api.booking.v1.ListBlocksResponse;
+import dev.usher.api.catalog.v1.Event;
 import dev.usher.api.order.v1.Bill;
+import dev.usher.api.order.v1.ListSeriesResponse;
 import dev.usher.api.order.v1.ListSubscribersResponse;
+import dev.usher.api.order.v1.Order;
 import dev.usher.api.order.v1.RenewSeriesResponse;
+import dev.usher.api.order.v1.Series;
 import dev.usher.api.order.v1.Subscriber;
 import dev.usher.booking.recovery.OrderRecovery;
+import dev.usher.document.TestPdfs;
 import dev.usher.grpc.testing.ApiScene;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.Interruption;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -34,6 +33,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Ann has a child's seat A-1 at both dates of a series, and Bob has A-2. The series is renewed. */
 class RenewalStepsTest {
@@ -220,7 +220,9 @@ class RenewalStepsTest {
         .call(ListBlocksResponse.class, "ORGANIZER", "ListBlocks", "parent: '$one'")
         .getBlocksList()
         .stream()
-        .map(block -> block.getBlockedCount() + " until seconds: " + block.getReleaseTime().getSeconds())
+        .map(
+            block ->
+                block.getBlockedCount() + " until seconds: " + block.getReleaseTime().getSeconds())
         .toList();
   }
 
@@ -228,7 +230,8 @@ class RenewalStepsTest {
     reservations(scene, user)
         .forEach(
             each ->
-                scene.call("clerk", "CancelBooking", "name: '" + each.getName() + "' reason: 'No'"));
+                scene.call(
+                    "clerk", "CancelBooking", "name: '" + each.getName() + "' reason: 'No'"));
   }
 
   @Test
@@ -282,7 +285,10 @@ class RenewalStepsTest {
     var seat = stored(scene, "old").getEvents(0) + "/seats/A-3";
     var held =
         scene.call(
-            Order.class, "owner", "HoldSeries", "name: 'series/old$n' choices { seats: '" + seat + "' }");
+            Order.class,
+            "owner",
+            "HoldSeries",
+            "name: 'series/old$n' choices { seats: '" + seat + "' }");
     scene.call(
         "owner",
         "CreateOrder",
@@ -326,7 +332,8 @@ class RenewalStepsTest {
   void theBlockFollowsALaterDayUpToTheFirstDateThoughAllItsSeatsAreReserved() {
     var scene = subscribe();
     scene.call("clerk", "RenewSeries", FIRST_CALL);
-    long start = scene.call(Event.class, "clerk", "GetEvent", "name: '$one'").getStartTime().getSeconds();
+    long start =
+        scene.call(Event.class, "clerk", "GetEvent", "name: '$one'").getStartTime().getSeconds();
 
     scene.call("clerk", "RenewSeries", RENEW + "renew_end_time { seconds: " + (start - 60) + " }");
 
@@ -344,7 +351,8 @@ class RenewalStepsTest {
     var saved = save(scene, known);
 
     assertThat(saved.getInvitationText()).isEqualTo("Welcome back!");
-    assertThat("seconds: " + saved.getRenewBlockEndTime().getSeconds()).isEqualTo(scene.get("$later"));
+    assertThat("seconds: " + saved.getRenewBlockEndTime().getSeconds())
+        .isEqualTo(scene.get("$later"));
   }
 
   /** Ann has four seats at each date, and a postal address. */
@@ -364,8 +372,14 @@ class RenewalStepsTest {
               .toList();
       for (var id : ids) {
         edge.publishNextMonth(id, 4);
-        var title = ids.indexOf(id) % 3 == 0 ? "A Midsummer Night Dream, with the music of Mendelssohn" : "Tosca";
-        scene.call("ORGANIZER", "UpdateEvent", "event { name: 'events/%s' display_name: '%s' }".formatted(id, title));
+        var title =
+            ids.indexOf(id) % 3 == 0
+                ? "A Midsummer Night Dream, with the music of Mendelssohn"
+                : "Tosca";
+        scene.call(
+            "ORGANIZER",
+            "UpdateEvent",
+            "event { name: 'events/%s' display_name: '%s' }".formatted(id, title));
       }
       scene.call(
           "ORGANIZER",
@@ -374,12 +388,16 @@ class RenewalStepsTest {
               .formatted(series, String.join("', 'events/", ids)));
     }
     var ticket =
-        " tickets { place: 'A-%d' order: 'o' display_name: 'Ann Lee' postal_address: '2 Hill Road\\nYork' }";
+        " tickets { place: 'A-%d' order: 'o' display_name: 'Ann Lee' postal_address: '2 Hill"
+            + " Road\\n"
+            + "York' }";
     scene.call(
         "OPERATOR",
         "ImportTickets",
         "parent: 'series/old$n'"
-            + IntStream.rangeClosed(1, 4).mapToObj(ticket::formatted).collect(Collectors.joining()));
+            + IntStream.rangeClosed(1, 4)
+                .mapToObj(ticket::formatted)
+                .collect(Collectors.joining()));
     scene.call("clerk", "RenewSeries", FIRST_CALL + " invitation_text: '" + words + "'");
     var ann = subscribers(scene).getFirst();
     return scene.put("$Ann", ann.getUser()).put("$renewal", ann.getRenewalBooking());
@@ -391,7 +409,8 @@ class RenewalStepsTest {
 
   /** The address zone of DIN 5008 form B, and the return address above it. */
   private static void assertAddressed(ByteString pdf) throws IOException {
-    assertThat(TestPdfs.textIn(pdf, 20, 62.7, 85, 27.3)).containsExactly("Ann Lee", "2 Hill Road", "York");
+    assertThat(TestPdfs.textIn(pdf, 20, 62.7, 85, 27.3))
+        .containsExactly("Ann Lee", "2 Hill Road", "York");
     assertThat(TestPdfs.textIn(pdf, 20, 45, 85, 17.7))
         .containsExactly("Globe Theatre Ltd · 21 New Walk · London SE1 9DT");
   }
@@ -404,13 +423,23 @@ class RenewalStepsTest {
 
     for (var language : List.of("en", "de")) {
       var pdf =
-          pdf(scene, "bookings: '$renewal' content: CONTENT_RESERVATION language: '" + language + "'");
+          pdf(
+              scene,
+              "bookings: '$renewal' content: CONTENT_RESERVATION language: '" + language + "'");
 
       assertThat(TestPdfs.pages(pdf)).hasSize(1);
       assertAddressed(pdf);
-      assertThat(TestPdfs.textIn(pdf, 125, 85, 75, 10)).singleElement().asString().matches("\\d+\\.? \\S+ 20\\d\\d");
-      assertThat(TestPdfs.text(pdf)).contains(words + " Ada".repeat(6) + " Globe").containsOnlyOnce("A, " + (language.equals("en") ? "Seat 4" : "Platz 4"));
-      assertThat(TestPdfs.qrCodes(pdf)).singleElement().asString().contains(scene.get("$renewal").replaceFirst("events/(.*)/bookings/", "/pay/$1/") + "#");
+      assertThat(TestPdfs.textIn(pdf, 125, 85, 75, 10))
+          .singleElement()
+          .asString()
+          .matches("\\d+\\.? \\S+ 20\\d\\d");
+      assertThat(TestPdfs.text(pdf))
+          .contains(words + " Ada".repeat(6) + " Globe")
+          .containsOnlyOnce("A, " + (language.equals("en") ? "Seat 4" : "Platz 4"));
+      assertThat(TestPdfs.qrCodes(pdf))
+          .singleElement()
+          .asString()
+          .contains(scene.get("$renewal").replaceFirst("events/(.*)/bookings/", "/pay/$1/") + "#");
     }
   }
 
@@ -428,7 +457,9 @@ class RenewalStepsTest {
 
     var pdf = pdf(scene, "bookings: '$renewal' content: CONTENT_RESERVATION");
 
-    assertThat(TestPdfs.pages(pdf)).hasSizeGreaterThan(1).allMatch(page -> page.contains("Ann Lee"));
+    assertThat(TestPdfs.pages(pdf))
+        .hasSizeGreaterThan(1)
+        .allMatch(page -> page.contains("Ann Lee"));
     assertThat(TestPdfs.qrCodes(pdf)).hasSize(1);
   }
 
@@ -437,7 +468,8 @@ class RenewalStepsTest {
     var scene = inviteByPost(2, "");
     pay(scene, "$Ann");
     var ann = subscribers(scene).getFirst();
-    var request = "cover_pages: true bookings: ['" + String.join("', '", ann.getBookingsToPostList()) + "']";
+    var request =
+        "cover_pages: true bookings: ['" + String.join("', '", ann.getBookingsToPostList()) + "']";
 
     var pdf = pdf(scene, request);
 

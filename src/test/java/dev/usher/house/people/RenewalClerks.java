@@ -281,10 +281,12 @@ final class RenewalClerks {
 
   private void enter(String user, List<Booking> made) {
     Expect.that(!old.datesOf(user).isEmpty(), "%s is invited without a subscription", user);
-    var billed = next.renewalsOf(user, old).stream().filter(each -> each.bill().isPresent()).toList();
+    var billed =
+        next.renewalsOf(user, old).stream().filter(each -> each.bill().isPresent()).toList();
     if (!billed.isEmpty()) {
       Expect.that(
-          billed.stream().anyMatch(each -> each.hasLapsed() && each.bill().equals(billed.getLast().bill())),
+          billed.stream()
+              .anyMatch(each -> each.hasLapsed() && each.bill().equals(billed.getLast().bill())),
           "%s is invited again, though the last invitation has not lapsed",
           user);
       house.count(Reached.LAPSED_SUBSCRIBER_IS_INVITED_AGAIN);
@@ -410,7 +412,8 @@ final class RenewalClerks {
   }
 
   private void requireReleasedInTime(ModelShow date) {
-    long lastMs = deadlinesMs.stream().reduce(Math::max).map(ms -> ms + GRACE.toMillis()).orElse(0L);
+    long lastMs =
+        deadlinesMs.stream().reduce(Math::max).map(ms -> ms + GRACE.toMillis()).orElse(0L);
     ListBlocksResponse listed = clerk.call(ListBlocksRequest.newBuilder().setParent(date.name()));
     Expect.that(
         listed.getBlocksList().stream()
