@@ -15,12 +15,12 @@ record OrderPages(TextPages pages) {
   void draw(OrderPapers papers) throws IOException {
     boolean isOpen = papers.order().isOpen();
     var buyer = papers.buyer();
-    pages.begin(
-        papers.house(),
-        papers.isInvoice()
-            ? BookingPapers.join("\n", buyer.getDisplayName(), buyer.getPostalAddress())
-            : "",
-        papers.title());
+    if (papers.isInvoice()) {
+      var addressee = BookingPapers.join("\n", buyer.getDisplayName(), buyer.getPostalAddress());
+      pages.beginLetter(papers.house(), addressee, "", papers.title());
+    } else {
+      pages.begin(papers.house(), papers.title());
+    }
     pages.write(papers.date(), PLAIN, 14);
     if (isOpen || papers.isInvoice()) {
       pages.write(isOpen ? papers.paymentRequest() : papers.invoiceRequest(), STRONG, 4);

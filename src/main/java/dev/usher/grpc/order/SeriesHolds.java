@@ -79,8 +79,11 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
 
   private List<String> keptSeats(SeriesRecord series, CallContext call) {
     var oldId = series.getRenewedSeriesId();
+    long endMs = Subscriptions.renewalBlockEndMs(series);
+    // The log's time releases the block, and may be ahead of this node's clock.
     if (call.user().isEmpty()
-        || reads.clock().millis() >= Subscriptions.renewalBlockEndMs(series)) {
+        || reads.clock().millis() >= endMs
+        || call.readStale(BookingName.ORDERS, SeatGroupView::timeMs) >= endMs) {
       return List.of();
     }
     var old =
