@@ -4,7 +4,8 @@ import { exactMoney } from '../office/amounts.js';
 import { isOrder } from '../office/booking-parts.js';
 import { methodName } from '../office/report-words.js';
 import { can } from '../shared/booking-status.js';
-import { html } from '../shared/preact.js';
+import { html, useRef } from '../shared/preact.js';
+import { difference, nanos } from '../shared/words.js';
 import { Confirm, Dialog } from '../staff/dialog.js';
 import { useFirstControl } from '../staff/first-control.js';
 import { Loaded } from '../staff/layout.js';
@@ -20,7 +21,7 @@ import { t } from './words.js';
 /** @import { DialogProps } from '../office/booking-dialogs.js' */
 /** @import { Money } from '../shared/words.js' */
 
-/** @typedef {{ title: string, total?: Money, isPayment?: boolean }} Due */
+/** @typedef {{ title: string, total?: Money, isPayment?: boolean, payers?: BookingJson[] }} Due `payers` owe the total together */
 
 /** @type {(booking: BookingJson) => Due | undefined} */
 export function dueOf(booking) {
@@ -62,7 +63,9 @@ export function WithShift({ title, onClose, children }) {
 export const paymentText = ({ method, amount }) => `${methodName(method)} ${exactMoney(amount)}`;
 
 /** @param {DialogProps & Due & { shift: ShiftJson }} props */
-function AtTill({ booking: { name, counter }, event, title, total, isPayment, shift, onDone, onClose }) {
+function AtTill({ booking, event, title, total, isPayment, payers = [booking], shift, onDone, onClose }) {
+  const { name, counter } = booking;
+  const paidOut = useRef(new Set()).current;
   const wasByTerminal = counter?.payments?.some(({ method }) => method === 'terminal');
   const paying = useTender(total, {
     shift,
@@ -70,10 +73,25 @@ function AtTill({ booking: { name, counter }, event, title, total, isPayment, sh
     givesChange: Boolean(isPayment),
   });
   const paid = !isPayment && [t.paid, counter?.payments?.map(paymentText).join(', ')];
+  /** Each payer records its own share. The cash part goes to the first ones. */
+  const payOut = async () => {
+    let cash = paying.tender.cashPart;
+    for (const payer of payers) {
+      const due = payers.length > 1 ? payer.counter?.payoutDue : total;
+      const tender =
+        cash && nanos(cash) >= nanos(due)
+          ? { method: 'METHOD_CASH', shift: shift.name }
+          : { ...paying.tender, cashPart: nanos(cash) > 0 ? cash : undefined };
+      cash &&= difference(cash, due);
+      if (!paidOut.has(payer.name)) await send('RecordPayout', { name: payer.name, tender, expectedTotal: due });
+      paidOut.add(payer.name);
+    }
+  };
   const record = async () => {
     const request = { name, tender: paying.tender };
     if (isPayment && isOrder(name) && !counter?.invoiceDueTime) await send('PayOrder', request);
-    else await send(isPayment ? 'PayBooking' : 'RecordPayout', { ...request, expectedTotal: total });
+    else if (isPayment) await send('PayBooking', { ...request, expectedTotal: total });
+    else await payOut();
     const change = paying.change ? ` ${t.change}: ${exactMoney(paying.change)}` : '';
     onDone(isPayment ? t.paymentTaken + change : t.paidOut);
   };

@@ -191,15 +191,14 @@ function Subscription({ reload, ...shown }) {
 /** @param {{ payouts: BookingJson[], settle: (booking: BookingJson, due: object) => () => void }} props */
 function Payouts({ payouts, settle }) {
   const title = counterWords.payOut;
+  const total = sum(payouts.map(({ counter }) => counter?.payoutDue ?? {}));
   /** @param {BookingJson} payer */
-  const row = (payer) => html`
-    <li>
-      <a href=${inArea(payer.name)}>${(isOrder(payer.name) ? o.title : b.title)(payer.number ?? '')}</a>
-      ${hasRole('BOX_OFFICE') && html`<button class=${payer === payouts[0] ? 'primary' : 'quiet'} onClick=${settle(payer, { title, total: payer.counter?.payoutDue })}>${title}: ${exactMoney(payer.counter?.payoutDue)}</button>`}
-    </li>`;
+  const link = (payer) =>
+    html`<a href=${inArea(payer.name)}>${(isOrder(payer.name) ? o.title : b.title)(payer.number ?? '')}</a>`;
   return html`
-    <${Card} title=${t.owed(exactMoney(sum(payouts.map(({ counter }) => counter?.payoutDue ?? {}))))}>
-      <ul class="order-items">${payouts.map(row)}</ul>
+    <${Card} title=${t.owed(exactMoney(total))}>
+      <div class="cluster">${payouts.map(link)}</div>
+      ${hasRole('BOX_OFFICE') && html`<button class="primary" onClick=${settle(payouts[0], { title, total, payers: payouts })}>${title}: ${exactMoney(total)}</button>`}
     <//>`;
 }
 

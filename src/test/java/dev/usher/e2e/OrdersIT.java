@@ -556,11 +556,9 @@ class OrdersIT {
       PlaywrightAssertions.assertThat(page.locator("dialog .sums")).hasText("Refund€60.00");
       page.locator("dialog .primary").click();
       // The order owes its price, and each date its surcharge.
-      for (var owed : List.of("€60.00", "€20.00", "€10.00")) {
-        page.getByText(owed + " is owed at the counter").waitFor();
-        page.locator(".subscription-page .primary").click();
-        page.locator("dialog .primary").click();
-      }
+      page.getByText("€60.00 is owed at the counter").waitFor();
+      page.locator(".subscription-page .primary").click();
+      page.locator("dialog .primary").click();
       PlaywrightAssertions.assertThat(page.locator(".subscription-page .card")).hasCount(2);
       page.locator(".subscription-page").getByText("Wilma Whole").click();
       PlaywrightAssertions.assertThat(page.locator("tbody a[href$='/subscription']")).hasCount(1);

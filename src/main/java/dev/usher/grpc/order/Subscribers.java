@@ -18,6 +18,7 @@ import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.SeriesRecord;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,21 +35,25 @@ final class Subscribers {
   /** By user. Of each booking only what says who has which seats and kinds, and until when. */
   static TreeMap<String, List<BookingRecord>> bookings(
       SeriesRecord series, Predicate<BookingRecord> isWanted, CallContext call) {
-    var byUser = new TreeMap<String, List<BookingRecord>>();
+    var stored = new HashMap<String, List<BookingRecord>>();
     for (var eventId : series.getEventIdsList()) {
       for (var page = page(eventId, "", call);
           !page.isEmpty();
           page = page(eventId, page.getLast().getBookingId(), call)) {
-        for (var stored : page) {
-          var booking = Subscriptions.asSubscribed(stored);
-          if (booking.getSeriesId().equals(series.getSeriesId()) && isWanted.test(booking)) {
-            byUser
+        for (var booking : page) {
+          if (booking.getSeriesId().equals(series.getSeriesId())) {
+            stored
                 .computeIfAbsent(booking.getUserId(), id -> new ArrayList<>())
                 .add(brief(booking));
           }
         }
       }
     }
+    var byUser = new TreeMap<String, List<BookingRecord>>();
+    stored.forEach(
+        (userId, own) ->
+            byUser.put(userId, Subscriptions.asSubscribed(own).stream().filter(isWanted).toList()));
+    byUser.values().removeIf(List::isEmpty);
     return byUser;
   }
 
@@ -61,6 +66,8 @@ final class Subscribers {
             .setState(booking.getState())
             .setCreateTimeMillis(booking.getCreateTimeMillis())
             .setCounter(booking.getCounter())
+            .addAllExchanges(booking.getExchangesList())
+            .setInLedger(booking.getInLedger())
             .addAllSeatIds(booking.getSeatIdsList());
     for (var line : booking.getLinesList()) {
       brief

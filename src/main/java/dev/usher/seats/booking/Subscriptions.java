@@ -136,10 +136,18 @@ public final class Subscriptions {
   }
 
   /**
-   * A date as it counts for a renewal: with the tickets that were exchanged for another event. So a
-   * subscriber who changes every night is still one, and keeps the seats.
+   * One subscriber's dates as they count for a renewal: with the tickets that were exchanged for
+   * another event. So a subscriber who changes every night is still one, and keeps the seats,
+   * unless the other dates were given up.
    */
-  public static BookingRecord asSubscribed(BookingRecord date) {
+  public static List<BookingRecord> asSubscribed(List<BookingRecord> dates) {
+    boolean hasGivenUp =
+        dates.stream().noneMatch(BookingStatus::hasSeats)
+            && dates.stream().anyMatch(each -> each.getInLedger() && each.getExchangesCount() == 0);
+    return hasGivenUp ? dates : dates.stream().map(Subscriptions::asSubscribed).toList();
+  }
+
+  private static BookingRecord asSubscribed(BookingRecord date) {
     var changed =
         date.getExchangesList().stream()
             .filter(each -> !each.getNewBooking().getEventId().equals(date.getEventId()))
@@ -165,11 +173,7 @@ public final class Subscriptions {
    * @param bookings the subscriber's, of one series
    */
   public static List<String> seatsOf(List<BookingRecord> bookings) {
-    var all =
-        bookings.stream()
-            .map(Subscriptions::asSubscribed)
-            .filter(BookingStatus::hasTickets)
-            .toList();
+    var all = asSubscribed(bookings).stream().filter(BookingStatus::hasTickets).toList();
     // Only such a change makes a booking that has both a series and an origin.
 
     var changedEvents =

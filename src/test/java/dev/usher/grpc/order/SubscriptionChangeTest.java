@@ -374,6 +374,26 @@ class SubscriptionChangeTest {
   }
 
   @Test
+  void aSubscriberWhoChangesANightAndThenDeclinesIsNotRenewed() {
+    subscribe("cash");
+    scene.call(
+        "clerk",
+        "ExchangeTickets",
+        "name: '$date' new_event: '$second' choice { %s } waive: true reason: 'Free' request_id: 'x$n'"
+            .formatted(seats("$second", "a-3 a-4")));
+    assertThat(dates()).containsExactly("a-3=32 a-4=32", "a-1=16 a-2=16");
+
+    scene.call("clerk", "DeclineSubscription", "name: '$date' request_id: 'd$n'");
+
+    assertThat(
+            scene
+                .call(
+                    ListSubscribersResponse.class, "clerk", "ListSubscribers", "name: 'series/s$n'")
+                .getSubscribersList())
+        .isEmpty();
+  }
+
+  @Test
   void aStaleEtagAnotherSumAndAKindWithoutAPriceChangeNothing() {
     subscribe("reserved");
     var etag = subscription().getEtag();
