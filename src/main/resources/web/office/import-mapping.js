@@ -32,6 +32,8 @@ const t = ownWords({
     provisional: 'The first lines, as far as they are read',
     show: 'Show',
     tickets: 'Tickets',
+    differing: 'Its lines differ in',
+    exists: 'This exists already. The stored values stay.',
     fault: 'The file cannot be read with these columns',
     overlong: (lines = '') => `Lines with more cells than the header: ${lines}`,
     overlongHint: 'In the file, put a text that has the separator into quotation marks.',
@@ -49,6 +51,8 @@ const t = ownWords({
     provisional: 'Die ersten Zeilen, soweit sie gelesen sind',
     show: 'Vorstellung',
     tickets: 'Karten',
+    differing: 'Ihre Zeilen unterscheiden sich in',
+    exists: 'Das gibt es schon. Die gespeicherten Angaben bleiben.',
     fault: 'Mit diesen Spalten ist die Datei nicht lesbar',
     overlong: (lines = '') => `Zeilen mit mehr Zellen als die Kopfzeile: ${lines}`,
     overlongHint: 'Setzen Sie in der Datei einen Text, der das Trennzeichen enthält, in Anführungszeichen.',
@@ -165,19 +169,25 @@ function FieldChoice({ field, letters, columns, isOpen, onChange }) {
 function Lines({ lineKeys = [], lines, shows, provisional, isBusy }) {
   if (!lines || lineKeys.length === 0) return null;
   const title = provisional ? t.provisional : t.stored;
+  const differing = {
+    title: t.differing,
+    cell: (/** @type {Show} */ show) => html`<bdi>${show.differingColumns?.map(withSamples).join(' · ')}</bdi>`,
+  };
   const counts = [
     { title: t.show, cell: (/** @type {Show} */ show) => html`<bdi>${show.title}</bdi>` },
     { title: t.tickets, kind: 'number', cell: (/** @type {Show} */ show) => number(show.count ?? 0) },
+    ...(shows?.some((show) => show.differingColumns) ? [differing] : []),
   ];
   return html`
     <div class="stack" role="group" aria-label=${title} aria-busy=${isBusy}>
       <h3>${title}</h3>
       <div class="mapping">
         ${lines.map(
-          ({ line, values = [] }) => html`
+          ({ line, values = [], exists }) => html`
           <div class="mapped-line">
             ${line && html`<strong>${q.line} ${line}</strong>`}
             <${Facts} rows=${lineKeys.map((key, i) => [nameOf(key), html`<bdi>${values[i] || '–'}</bdi>`])} />
+            ${exists && html`<p class="hint">${t.exists}</p>`}
           </div>`,
         )}
       </div>

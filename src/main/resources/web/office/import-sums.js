@@ -128,7 +128,7 @@ export function Sums({ things, sums: fresh, isBusy, value: answers, onChange }) 
     { title: t.sum, kind: 'number', cell: (each) => exactMoney(each.sum) },
   ];
   return html`
-    <${Note} tone=${differs ? undefined : verdict ? 'offer' : 'question'} title=${differs ? t.differ : verdict ? t.agree : t.uncompared}>
+    <${Note} tone=${differs ? undefined : verdict ? 'good' : 'question'} title=${differs ? t.differ : verdict ? t.agree : t.uncompared}>
       <p>${t.found(t.counts[things], number(count), exactMoney(sum))} ${differs && t.differHint}</p>
       ${cancelledCount && html`<p>${t.cancelled(number(cancelledCount))}</p>`}
       ${expiredCount && html`<p>${t.expired(number(expiredCount))}</p>`}

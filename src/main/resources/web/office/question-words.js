@@ -45,6 +45,7 @@ export const q = ownWords({
       COLUMN: (field = '') => `Which column has the field “${field}”?`,
       COLUMN_USE: (values = '') => `What is the column with “${values}”?`,
       LINES_DIFFER: (values = '') => `Lines that are read alike differ in a column with “${values}”. What is it?`,
+      OTHER_START: (values = '') => `A column has “${values}”, but the event does not start then. What is it?`,
       HIDDEN_LINES: () => 'Take the lines that are hidden?',
       STRUCK_OUT_LINES: () => 'Take the lines that are struck out?',
       SEAT_CELL: (text = '') => `Which seats does a cell such as “${text}” stand for?`,
@@ -177,6 +178,7 @@ export const q = ownWords({
       COLUMN_USE: (values = '') => `Was steht in der Spalte mit „${values}“?`,
       LINES_DIFFER: (values = '') =>
         `Gleich gelesene Zeilen unterscheiden sich in einer Spalte mit „${values}“. Was steht darin?`,
+      OTHER_START: (values = '') => `In einer Spalte steht „${values}“, ein anderer Termin. Was steht darin?`,
       HIDDEN_LINES: () => 'Ausgeblendete Zeilen übernehmen?',
       STRUCK_OUT_LINES: () => 'Durchgestrichene Zeilen übernehmen?',
       SEAT_CELL: (text = '') => `Für welche Plätze steht eine Zelle wie „${text}“?`,

@@ -112,11 +112,19 @@ public final class MappingReview {
               ? "The first lines, as far as they are read:\n"
               : "The first lines, as they would be stored:\n");
       text.append(table.render());
+      for (var line : mapping.getLinesList()) {
+        if (line.getExists()) {
+          var name =
+              line.getLine() == 0 ? line.getValues(0) : "The customer of line " + line.getLine();
+          text.append(name).append(" exists already, and the stored values stay.\n");
+        }
+      }
     }
     if (mapping.getShowsCount() > 0) {
       var table = Table.of("SHOW", "TICKETS");
       mapping.getShowsList().forEach(show -> table.row(show.getTitle(), show.getCount()));
       text.append('\n').append(table.render());
+      mapping.getShowsList().forEach(show -> text.append(differences(show)));
     }
     if (mapping.getOverlongLinesCount() > 0) {
       text.append("\nLines with more cells than the header: ")
@@ -127,6 +135,22 @@ public final class MappingReview {
           .append(". Put a text that has the separator into quotation marks.\n");
     }
     return text.toString();
+  }
+
+  private static String differences(ImportMapping.Show show) {
+    var columns =
+        show.getDifferingColumnsList().stream()
+            .map(
+                each ->
+                    "%s (%s)"
+                        .formatted(
+                            title(each.getLetter(), each.getHeading()),
+                            String.join(", ", each.getSamplesList())))
+            .collect(Collectors.joining("; "));
+    return columns.isEmpty()
+        ? ""
+        : "The lines of %s differ in %s.\n"
+            .formatted(Characters.printable(show.getTitle()), columns);
   }
 
   static String title(String letter, String heading) {

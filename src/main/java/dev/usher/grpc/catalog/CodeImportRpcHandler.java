@@ -57,7 +57,8 @@ record CodeImportRpcHandler(UploadCalls uploads, Clock clock) {
       } else {
         file.addCodes(
             code.setTicketLimit(Math.max(0, code.getTicketLimit() - code.getUsedCount())));
-        TableMapping.addLine(mapping, 0, shown(code, zone));
+        TableMapping.addLine(mapping, 0, shown(code, zone))
+            .setExists(keys.contains(PromoCodeKeys.of(code.getCode())));
       }
     }
     if (read.getColumnsMap().containsKey("code")) {

@@ -144,17 +144,23 @@ public final class CustomerListImport {
         .forEach(report::addProblems);
     var mapping = TableMapping.forStored(file, "name", "email", "address", "telephone", "note");
     for (var line : lines.stream().limit(TableMapping.SHOWN_LINES).toList()) {
-      var each = line.details();
-      report.addSamples(each);
+      report.addSamples(line.details());
+      var person = people.get(line.ids().getFirst());
+      if (person == null) {
+        // The line names an erased customer, so nothing of it is stored.
+        continue;
+      }
+      var each = person.isNew || Contacts.areVisibleTo(call) ? person.details : line.details();
       TableMapping.addLine(
-          mapping,
-          line.number(),
-          Stream.of(
-              each.getDisplayName(),
-              each.getEmail(),
-              each.getPostalAddress(),
-              each.getTelephone(),
-              each.getNote()));
+              mapping,
+              line.number(),
+              Stream.of(
+                  each.getDisplayName(),
+                  each.getEmail(),
+                  each.getPostalAddress(),
+                  each.getTelephone(),
+                  each.getNote()))
+          .setExists(!person.isNew);
     }
     return report
         .setMapping(mapping)

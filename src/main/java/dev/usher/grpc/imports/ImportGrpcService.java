@@ -19,7 +19,7 @@ import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.plan.SeatPlan;
 import dev.usher.upload.proto.KnownEvent;
 import dev.usher.upload.proto.UploadJob;
-import java.time.ZoneId;
+import java.time.Clock;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -28,7 +28,7 @@ import java.util.List;
 
 /** Reads and imports sold tickets, on threads that no sale needs. */
 public record ImportGrpcService(
-    ScanPool pool, UploadCalls uploads, LinkSigners signers, ZoneId clusterZone) {
+    ScanPool pool, UploadCalls uploads, LinkSigners signers, Clock clock) {
   /** The largest hall, and lines that were cancelled. */
   private static final int MAX_TICKETS = 30_000;
 
@@ -59,7 +59,9 @@ public record ImportGrpcService(
       tickets.addEvents(known);
       targets.put(known.getLabel().getName(), dates);
     }
-    tickets.addAllOldSeatHashes(pool.run(() -> oldSeatHashes(targets.values())));
+    tickets
+        .setTimeMillis(clock.millis())
+        .addAllOldSeatHashes(pool.run(() -> oldSeatHashes(targets.values())));
     job.setAttended(in.getAttended() || in.hasExpected());
     // A sum alone does not show a ticket that was passed on for nothing.
     job.setHasFigures(in.getExpected().hasCount());
@@ -105,7 +107,7 @@ public record ImportGrpcService(
         known.addSections(section.getKey());
       }
     }
-    return known.setLabel(LedgerMapper.event(event, clusterZone));
+    return known.setLabel(LedgerMapper.event(event, clock.getZone()));
   }
 
   private ImportTicketsResponse importTickets(ImportTicketsRequest in, CallContext call) {

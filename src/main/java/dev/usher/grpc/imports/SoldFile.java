@@ -1,5 +1,9 @@
 package dev.usher.grpc.imports;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toList;
+
 import com.google.common.base.Suppliers;
 import dev.usher.api.imports.v1.EventTickets;
 import dev.usher.api.imports.v1.ReadSoldTicketsRequest;
@@ -99,25 +103,57 @@ final class SoldFile {
       var label = event.getEvent();
       var title = in.getSeries().isEmpty() ? EventMatcher.title(label) : label.getDisplayName();
       var valid = event.getTicketsList().stream().filter(each -> !each.getCancelled()).toList();
-      mapping.addShowsBuilder().setTitle(title).setCount(valid.size());
-      for (var each : valid.stream().limit(TableMapping.SHOWN_LINES).toList()) {
-        var address = each.getPostalAddress() + "\n" + each.getEmail();
-        var price = ImportTally.shown(each.getPrice(), datesOf(event).currency());
-        first.putIfAbsent(
-            each.getLine(),
-            Stream.of(
-                title, each.getPlace(), each.getDisplayName(), address, each.getBarcode(), price));
+      var show = file.getShowsOrDefault(label.getName(), ImportMapping.Show.getDefaultInstance());
+      mapping.addShows(show.toBuilder().setTitle(title).setCount(valid.size()));
+      var byLine = valid.stream().collect(groupingBy(SoldTicket::getLine, TreeMap::new, toList()));
+      for (var line : byLine.values().stream().limit(TableMapping.SHOWN_LINES).toList()) {
+        first.put(line.getFirst().getLine(), shown(title, line, datesOf(event)));
       }
     }
-    first.forEach((line, values) -> TableMapping.addLine(mapping, line, values));
+    if (file.containsColumns("kind")) {
+      mapping.addLineKeys("kind");
+    }
+    first.forEach(
+        (line, values) ->
+            TableMapping.addLine(mapping, line, values.limit(mapping.getLineKeysCount())));
     return mapping;
   }
 
-  private List<SoldTicket> tickets(List<SoldTicket> lines, ImportDates dates) {
+  /** The values of {@link #SHOWN} for all tickets of a line, and then their kind. */
+  private Stream<String> shown(String title, List<SoldTicket> line, ImportDates dates) {
+    var one = line.getFirst();
+    var barcodes = line.stream().map(SoldTicket::getBarcode).filter(code -> !code.isEmpty());
+    return Stream.of(
+        title,
+        line.stream().map(SoldTicket::getPlace).collect(joining(", ")),
+        one.getDisplayName(),
+        one.getPostalAddress() + "\n" + one.getEmail(),
+        barcodes.collect(joining(", ")),
+        line.stream().map(each -> shownPrice(each, dates)).collect(joining(" + ")),
+        one.getKind());
+  }
+
+  private String shownPrice(SoldTicket ticket, ImportDates dates) {
+    boolean isListed = ticket.getPrice().isEmpty() && dates.isSeries();
+    var listed = isListed ? reader(dates).listedMinor(ticket) : OptionalLong.empty();
+    var price =
+        listed.isEmpty()
+            ? ticket.getPrice()
+            : ImportTally.text(listed.getAsLong(), dates.currency());
+    return ImportTally.shown(price, dates.currency());
+  }
+
+  private OldSeats seats(ImportDates dates) {
     var plan = dates.first().plan();
-    Supplier<OldSeats> seats =
-        () -> seatsByPlan.computeIfAbsent(plan.id(), id -> new OldSeats(plan.definition()));
-    var reader = Suppliers.memoize(() -> new SoldLineReader(dates, seats.get(), problem -> {}));
+    return seatsByPlan.computeIfAbsent(plan.id(), id -> new OldSeats(plan.definition()));
+  }
+
+  private SoldLineReader reader(ImportDates dates) {
+    return new SoldLineReader(dates, seats(dates), problem -> {});
+  }
+
+  private List<SoldTicket> tickets(List<SoldTicket> lines, ImportDates dates) {
+    var reader = Suppliers.memoize(() -> reader(dates));
     var marked = new ArrayList<>(lines);
     marked.replaceAll(line -> tally.leftOutBy(line.getLine()).isEmpty() ? line : cancelled(line));
     var refunded = RefundedSales.among(marked);
@@ -135,7 +171,7 @@ final class SoldFile {
         tally.addCancelled();
         tickets.add(cancelled(line));
       } else {
-        var each = priced(line, places(line, seats), dates, reader);
+        var each = priced(line, places(line, dates), dates, reader);
         if (leftOutBy.isEmpty()) {
           each.forEach(ticket -> tickets.add(withOwnBarcode(ticket, firsts)));
         } else if (Collections.disjoint(leftOutBy, OF_EVENTS)) {
@@ -173,18 +209,18 @@ final class SoldFile {
   }
 
   /** A quantity must agree with the seats, or the line stays whole and is faulty. */
-  private static List<String> places(SoldTicket line, Supplier<OldSeats> seats) {
+  private List<String> places(SoldTicket line, ImportDates dates) {
     var place = Characters.singleSpaced(line.getPlace());
     int quantity =
         line.getQuantity().matches("\\d{1,3}") ? Integer.parseInt(line.getQuantity()) : 0;
     if (quantity > 1
         && quantity <= SeatLimits.MAX_SEATS_PER_BOOKING
-        && seats.get().area(place).isPresent()) {
+        && seats(dates).area(place).isPresent()) {
       return Collections.nCopies(quantity, place);
     }
-    if (OldSeats.mayBeSeveral(place) && seats.get().withOldId(line.getOldSeatId()).isEmpty()) {
+    if (OldSeats.mayBeSeveral(place) && seats(dates).withOldId(line.getOldSeatId()).isEmpty()) {
       for (int step = 1; step <= 2; step++) {
-        var names = seats.get().split(place, step);
+        var names = seats(dates).split(place, step);
         if (names.size() > 1 && (quantity <= 1 || quantity == names.size())) {
           return names;
         }
@@ -234,7 +270,6 @@ final class SoldFile {
               : OptionalLong.of(sum.getAsLong() + own.getAsLong());
       tickets.add(ticket.build());
     }
-
     tally.add(line.getLine(), count, sum, false);
     return tickets;
   }

@@ -50,7 +50,6 @@ final class SoldLineReader {
   }
 
   private final ImportDates dates;
-
   private final Consumer<LineProblem> problems;
   private final OldSeats seats;
   private final Map<String, String> kinds = new HashMap<>();
@@ -58,7 +57,6 @@ final class SoldLineReader {
 
   SoldLineReader(ImportDates dates, OldSeats seats, Consumer<LineProblem> problems) {
     this.dates = dates;
-
     this.problems = problems;
     this.seats = seats;
     kinds.put(TicketPrice.FULL, "");

@@ -230,16 +230,18 @@ public final class CodeFile {
     return code;
   }
 
-  /** An empty cell beside limits, or a 0, could mean none as well as any number. */
+  /**
+   * Returns 0 for the import's own limit. A 0 beside limits could mean none as well as any number.
+   */
   private int limit(TableLine line) {
     var text = table.text(line, LIMIT);
-    if (VoucherFile.NEVER.is(WordList.plain(text))
-        || (text.matches("0?")
-            && table.values(table.index(LIMIT)).allMatch("0"::equals)
-            && table.header().doubt(LIMIT) > 0)) {
-      return 0;
-    }
-    return table.has(LIMIT) ? number(line, LIMIT, 1) : 0;
+    boolean isNone =
+        text.isEmpty()
+            || VoucherFile.NEVER.is(WordList.plain(text))
+            || (table.header().doubt(LIMIT) > 0
+                && text.equals("0")
+                && table.values(table.index(LIMIT)).allMatch("0"::equals));
+    return isNone ? 0 : number(line, LIMIT, 1);
   }
 
   private int number(TableLine line, TableColumn column, int least) {

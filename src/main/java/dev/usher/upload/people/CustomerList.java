@@ -121,6 +121,9 @@ public final class CustomerList {
     // This import cannot be taken back, so a warning would come too late.
     if (Stream.of(NAME, LAST_NAME, COMPANY).allMatch(table::lacks) && !table.unused().isEmpty()) {
       table.askForColumn(NAME, table.unused(), true);
+    } else {
+      PersonColumns.lackingPartOfName(table)
+          .ifPresent(part -> table.askForColumn(part, table.unused(), true));
     }
     var overlong = table.overlong();
     table.lines().forEach(row -> result.addLines(list.read(row).setOverlong(overlong.test(row))));

@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -81,6 +82,7 @@ public final class PersonColumns {
 
   private static final WordList NUMBER_HEADING = new WordList("nr, no, nummer, number");
   private static final Pattern BARE_NUMBER = Pattern.compile("\\d[\\d/ -]{0,8}\\p{L}?");
+  private static final String WORDS = "\\p{L}[^\\d@]*";
   private static final Pattern TAG = Pattern.compile("[A-Za-z]{2}([-_].*)?");
 
   private final ImportTable table;
@@ -108,6 +110,14 @@ public final class PersonColumns {
       ranks.put(
           index, heading.matches("plz|postleitzahl") ? -1 : heading.startsWith("haus") ? 1 : 0);
     }
+  }
+
+  /** The first or the last name, if only the other is read and an unused column has words. */
+  public static Optional<TableColumn> lackingPartOfName(ImportTable table) {
+    boolean isHalf = !table.has(NAME) && table.has(FIRST_NAME) != table.has(LAST_NAME);
+    var part = Stream.of(FIRST_NAME, LAST_NAME).filter(table::lacks).findFirst();
+    return part.filter(
+        any -> isHalf && table.unused().stream().anyMatch(index -> table.isMostly(index, WORDS)));
   }
 
   private static Predicate<String> beginningWith(String words) {

@@ -338,6 +338,13 @@ public final class ImportTable {
     return questions.given("dates").isEmpty() && TWO_MEANINGS.matcher(when).find();
   }
 
+  /** The text, or both meanings of a date such as 01/02/2030. */
+  public static Stream<String> meaningsOf(String when) {
+    return Stream.of("$1.$2.$3", "$2.$1.$3")
+        .map(TWO_MEANINGS.matcher(when)::replaceFirst)
+        .distinct();
+  }
+
   /** Asks what a date such as 01/02/2030 means, and gives it one meaning. */
   public String withDayFirst(TableLine line, TableColumn column, String when) {
     var parts = TWO_MEANINGS.matcher(when);
@@ -511,7 +518,6 @@ public final class ImportTable {
 
   /** The columns with values that no field reads, and that no answer has set aside. */
   public List<Integer> unused() {
-
     return filledColumns().stream()
         .filter(index -> fieldAt(index).isEmpty() && !TableHeader.isIgnored(index, questions))
         .filter(index -> header.meaning(index).filter(this::isAnswered).isEmpty())

@@ -203,7 +203,6 @@ public final class Questions {
       place.add("sheet " + Characters.quote(question.getSheet()));
     }
     if (question.getLinesCount() > 0) {
-
       var numbers = question.getLinesList().stream().map(String::valueOf).toList();
       var word = question.getLineCount() > 1 ? "lines " : "line ";
       place.add(word + some(numbers, question.getLineCount()));

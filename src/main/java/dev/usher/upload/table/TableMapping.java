@@ -61,10 +61,9 @@ public final class TableMapping {
       table.indexes(field).forEach(index -> shown.addColumns(TableSheet.columnName(index)));
     }
     for (int index = 0; index < table.width(); index++) {
-      var samples = table.values(index).limit(SHOWN_LINES).map(Questions::shown).toList();
-      if (!samples.isEmpty() || !table.heading(index).isEmpty()) {
-        var column = mapping.addColumnsBuilder().setLetter(TableSheet.columnName(index));
-        column.setHeading(Questions.shown(table.heading(index))).addAllSamples(samples);
+      var column = column(table, index, table.values(index));
+      if (column.getSamplesCount() > 0 || !column.getHeading().isEmpty()) {
+        mapping.addColumns(column);
       }
     }
     mapping.addAllWarnings(table.questions().passedOver());
@@ -84,11 +83,20 @@ public final class TableMapping {
     return mapping.clearLineKeys().addAllLineKeys(List.of(keys));
   }
 
-  /** Adds a line unless the mapping has enough. */
-  public static void addLine(ImportMapping.Builder mapping, int number, Stream<String> values) {
-    if (mapping.getLinesCount() < SHOWN_LINES) {
-      var texts = values.map(text -> Questions.shown(text.strip().replace("\n", ", ")));
-      mapping.addLinesBuilder().setLine(number).addAllValues(texts.toList());
-    }
+  /** A column with the first of these values. */
+  public static ImportMapping.Column.Builder column(
+      ImportTable table, int index, Stream<String> values) {
+    var column = ImportMapping.Column.newBuilder().setLetter(TableSheet.columnName(index));
+    column.addAllSamples(values.limit(SHOWN_LINES).map(Questions::shown).toList());
+    return column.setHeading(Questions.shown(table.heading(index)));
+  }
+
+  /** Adds a line unless the mapping has enough. Returns it in either case. */
+  public static ImportMapping.Line.Builder addLine(
+      ImportMapping.Builder mapping, int number, Stream<String> values) {
+    boolean hasRoom = mapping.getLinesCount() < SHOWN_LINES;
+    var line = hasRoom ? mapping.addLinesBuilder() : ImportMapping.Line.newBuilder();
+    var texts = values.map(text -> Questions.shown(text.strip().replace("\n", ", ")));
+    return line.setLine(number).addAllValues(texts.toList());
   }
 }

@@ -25,7 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** Finds the event of a line: first the show by its name, then the date among those of the show. */
 public final class EventMatcher {
@@ -34,13 +33,13 @@ public final class EventMatcher {
   private final List<KnownEvent> events;
   private final Map<List<String>, Optional<KnownEvent>> decided = new HashMap<>();
   private final Map<String, List<KnownEvent>> byName = new HashMap<>();
-
   private final SharedAnswers shared;
+  private final UnusedDates unusedDates;
 
   /** What to do if several dates fit no event: ask about each, skip their lines, or ignore all. */
   private String otherDates = "ask";
 
-  EventMatcher(ImportTable table, List<KnownEvent> events, boolean isAttended) {
+  EventMatcher(ImportTable table, List<KnownEvent> events, boolean isAttended, Instant now) {
     this.table = table;
     questions = table.questions();
     this.events = events;
@@ -52,8 +51,7 @@ public final class EventMatcher {
       table.findByValues(EVENT, name -> names.contains(WordList.plain(name)));
     }
     if (isAttended && !table.has(DATE)) {
-      var starts = events.stream().map(each -> startOf(each.getLabel()).toString());
-      var days = starts.map(EventMatcher::dayOf).collect(toSet());
+      var days = startsOf(events).stream().map(at -> dayOf(at.toString())).collect(toSet());
       table.findByValues(DATE, text -> days.contains(dayOf(text)));
     }
     var seen = new HashSet<List<String>>();
@@ -66,6 +64,7 @@ public final class EventMatcher {
       otherDates = questions.require(table.at(strays.getFirst(), DATE, question));
     }
     shared = new SharedAnswers(table, List.of(DATE, TicketColumns.TIME), this::label);
+    unusedDates = new UnusedDates(now, table.has(DATE));
   }
 
   /** Empty if it is skipped, or a question is open. That names only its first line. */
@@ -104,7 +103,14 @@ public final class EventMatcher {
         label.isEmpty()
             ? Questions.of("TICKET_NO_EVENT", key, "Which event are the lines for that name none?")
             : Questions.about(label, "TICKET_EVENT", key, "Which event is %s?");
-    shared.check(question, line, cell -> pointedTo(cell, isClear ? fitting : dates));
+    var starts = startsOf(isClear ? fitting : dates);
+    var given = questions.given(key).orElse("");
+    var named = startsOf(dates.stream().filter(each -> each.getEventId().equals(given)).toList());
+    shared.check(
+        question,
+        line,
+        cell -> starts.stream().filter(start -> UnusedDates.fits(cell, start)).toList(),
+        cells -> unusedDates.contradict(cells, named.isEmpty() ? starts : named));
     if (isClear) {
       return Optional.of(fitting.getFirst());
     }
@@ -115,15 +121,8 @@ public final class EventMatcher {
     return dates.stream().filter(event -> event.getEventId().equals(answer)).findFirst();
   }
 
-  /** The events whose start has all the numbers of a cell that looks like a time or a date. */
-  private static List<KnownEvent> pointedTo(String cell, List<KnownEvent> dates) {
-    var numbers = numbersOf(cell);
-    boolean isTime = numbers.size() >= (cell.contains(":") ? 2 : 3);
-    Predicate<ZonedDateTime> hasAll =
-        start -> numbersOf("%tF %<tR %<tI 0".formatted(start)).containsAll(numbers);
-    return dates.stream()
-        .filter(event -> isTime && hasAll.test(startOf(event.getLabel())))
-        .toList();
+  private static List<ZonedDateTime> startsOf(List<KnownEvent> dates) {
+    return dates.stream().map(event -> startOf(event.getLabel())).toList();
   }
 
   private List<KnownEvent> datesOfShow(TableLine line, String name) {
@@ -170,13 +169,7 @@ public final class EventMatcher {
 
   /** The first three numbers, in whichever order a date has them. */
   private static List<String> dayOf(String text) {
-    return numbersOf(text).stream().limit(3).sorted().toList();
-  }
-
-  /** The numbers without leading zeros, and years without their century. */
-  private static List<String> numbersOf(String text) {
-    var numbers = Stream.of(text.replaceFirst("^\\D+", "").split("\\D+"));
-    return numbers.map(number -> number.replaceFirst("^(20(?=..$))?(0(?=.))?", "")).toList();
+    return UnusedDates.numbersOf(text).stream().limit(3).sorted().toList();
   }
 
   /** False if the text has two meanings, or none. */

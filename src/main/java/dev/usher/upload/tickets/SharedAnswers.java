@@ -1,15 +1,18 @@
 package dev.usher.upload.tickets;
 
+import dev.usher.api.table.v1.ImportMapping;
 import dev.usher.api.table.v1.ImportQuestion;
 import dev.usher.upload.table.ImportTable;
 import dev.usher.upload.table.Questions;
 import dev.usher.upload.table.TableColumn;
 import dev.usher.upload.table.TableHeader;
 import dev.usher.upload.table.TableLine;
+import dev.usher.upload.table.TableMapping;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Finds the unused columns that divide lines which get one event, or one section. */
@@ -41,21 +44,28 @@ final class SharedAnswers {
    * some cells do, it is a warning.
    *
    * @param fitting gives the choices that a cell points to
+   * @param contradict tests whether a column's different cells are a question in any case
    */
-  void check(ImportQuestion.Builder asked, TableLine line, Function<String, List<?>> fitting) {
+  void check(
+      ImportQuestion.Builder asked,
+      TableLine line,
+      Function<String, List<?>> fitting,
+      Predicate<List<String>> contradict) {
     var lines = unchecked.remove(labelOf.apply(line));
     var answer = table.questions().given(asked.getKey()).orElse("");
-    if (lines == null || lines.size() < 2 || answer.matches("(?i)skip|\\*")) {
+    if (lines == null || answer.matches("(?i)skip|\\*")) {
       return;
     }
     for (int index : unused) {
-      var texts = lines.stream().map(each -> each.text(index));
-      var cells = texts.distinct().limit(ImportTable.FEW_VALUES).toList();
+      var cells = cells(lines, index);
       var fits = cells.stream().map(fitting).distinct().toList();
-      var words = "Lines that are read alike differ here, with %s. Which field is this?";
+      var words =
+          fits.size() > 1
+              ? "Lines that are read alike differ here, with %s. Which field is this?"
+              : "The event does not start at %s. Which field is this?";
       var question = table.whichField(index, words, String.join(", ", cells), fields);
-      question.setCode("LINES_DIFFER").addLines(line.number());
-      if (fits.size() > 1 && !fits.contains(List.of())) {
+      question.setCode(fits.size() > 1 ? "LINES_DIFFER" : "OTHER_START").addLines(line.number());
+      if ((fits.size() > 1 && !fits.contains(List.of())) || contradict.test(cells)) {
         table.questions().leaveOpen(question);
       } else if (fits.size() > 1) {
         table.questions().passOver(question, TableHeader.NONE);
@@ -67,5 +77,25 @@ final class SharedAnswers {
         asked.setText(asked.getText() + link + Questions.columnOf(question));
       }
     }
+  }
+
+  /** The columns that may tell the performances of a show's lines apart, unless a time is read. */
+  static ImportMapping.Show differences(ImportTable table, List<TableLine> lines) {
+    var show = ImportMapping.Show.newBuilder();
+    boolean hasTime =
+        table.has(TicketColumns.TIME)
+            || UnusedDates.HAS_CLOCK.test(table.text(lines.getFirst(), TicketColumns.DATE));
+    for (int index : hasTime ? List.<Integer>of() : table.unused()) {
+      var cells = cells(lines, index);
+      if (cells.size() > 1 && cells.size() <= MAX_GROUPS) {
+        show.addDifferingColumns(TableMapping.column(table, index, cells.stream()));
+      }
+    }
+    return show.build();
+  }
+
+  private static List<String> cells(List<TableLine> lines, int index) {
+    var texts = lines.stream().map(each -> each.text(index));
+    return texts.distinct().limit(ImportTable.FEW_VALUES).toList();
   }
 }

@@ -101,7 +101,8 @@ final class TicketColumns {
   /** The fields without which a ticket is imported, but most likely not as it was meant. */
   static List<TableColumn> wanted(ImportTable table) {
     boolean isNamed = table.has(LAST_NAME) || table.has(ATTENDEE);
-    return isNamed ? List.of(PRICE, BARCODE, EMAIL) : List.of(PRICE, BARCODE, EMAIL, NAME);
+    var name = isNamed ? PersonColumns.lackingPartOfName(table).stream() : Stream.of(NAME);
+    return Stream.concat(Stream.of(PRICE, BARCODE, EMAIL), name).toList();
   }
 
   static List<TableColumn> of(boolean subscribers) {

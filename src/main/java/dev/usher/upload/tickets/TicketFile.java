@@ -26,6 +26,8 @@ import dev.usher.upload.table.TableLine;
 import dev.usher.upload.table.TableMapping;
 import dev.usher.upload.table.WordList;
 import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -44,7 +46,6 @@ import java.util.stream.Stream;
  * line can be taken is left to the import.
  */
 public final class TicketFile {
-
   private static final Pattern ZERO_DECIMAL = Pattern.compile("^(\\d+)[.,]0$");
   private static final Pattern FORMATTED_NUMBER =
       Pattern.compile("(\\d{1,3}(?:[.,'’\\x{202F}]\\d{3}){1,10}|\\d+)(?:[.,]00?)?");
@@ -55,7 +56,6 @@ public final class TicketFile {
   private final Questions questions;
   private final Set<Integer> oldSeatHashes;
   private final boolean hasOneKind;
-
   private final List<Optional<KnownEvent>> eventOfLine;
   private final TicketStates states;
   private final SharedAnswers shared;
@@ -70,10 +70,11 @@ public final class TicketFile {
     hasOneKind = table.values(table.index(KIND)).count() <= 1;
     result.setSkippedCount(table.removeTotals(BARCODE, SEAT, PersonColumns.EMAIL));
     var events = job.getTickets().getEventsList();
+    var now = Instant.ofEpochMilli(job.getTickets().getTimeMillis());
     Function<TableLine, Optional<KnownEvent>> eventOf =
         job.getTickets().getOfSubscribers()
             ? EventMatcher.ofSeries(table, events.getFirst())
-            : new EventMatcher(table, events, job.getAttended())::of;
+            : new EventMatcher(table, events, job.getAttended(), now)::of;
     eventOfLine = table.lines().stream().map(eventOf).toList();
     if (job.getAttended() && !table.has(SECTION)) {
       var halls = eventOfLine.stream().flatMap(Optional::stream).distinct();
@@ -87,19 +88,18 @@ public final class TicketFile {
 
   /** Returns and throws as {@link TableMapping#read} does. The events keep the job's order. */
   public static UploadResult read(UploadJob job) {
-    var events = job.getTickets().getEventsList();
-    if (events.isEmpty()) {
+    if (job.getTickets().getEventsCount() == 0) {
       throw new InvalidTextException("has no event to go to; create the events first");
     }
     var fields = TicketColumns.of(job.getTickets().getOfSubscribers());
-
     return TableMapping.read(
-        job, fields, TicketColumns::wanted, table -> new TicketFile(job, table).sort(events));
+        job, fields, TicketColumns::wanted, table -> new TicketFile(job, table).sort(job));
   }
 
-  private UploadResult.Builder sort(List<KnownEvent> events) {
+  private UploadResult.Builder sort(UploadJob job) {
     questions.requireAnswers();
     var byEvent = new LinkedHashMap<KnownEvent, EventTickets.Builder>();
+    var linesByEvent = new LinkedHashMap<String, List<TableLine>>();
     var overlong = table.overlong();
     for (int i = 0; i < eventOfLine.size(); i++) {
       var line = table.lines().get(i);
@@ -108,13 +108,23 @@ public final class TicketFile {
       if (ticket.isPresent()) {
         var tickets = byEvent.computeIfAbsent(event.get(), first -> EventTickets.newBuilder());
         tickets.setEvent(event.get().getLabel()).addTickets(ticket.get());
+        linesByEvent
+            .computeIfAbsent(tickets.getEvent().getName(), first -> new ArrayList<>())
+            .add(line);
       } else {
         result.setSkippedCount(result.getSkippedCount() + 1);
       }
     }
-    events.stream().map(byEvent::get).filter(Objects::nonNull).forEach(result::addEvents);
-    var survey = table.survey(PRICE, TicketColumns.NAMING);
-    return UploadResult.newBuilder().setTickets(result).setSurvey(survey);
+    job.getTickets().getEventsList().stream()
+        .map(byEvent::get)
+        .filter(Objects::nonNull)
+        .forEach(result::addEvents);
+    var read = UploadResult.newBuilder().setSurvey(table.survey(PRICE, TicketColumns.NAMING));
+    if (!job.getTickets().getOfSubscribers()) {
+      linesByEvent.forEach(
+          (name, lines) -> read.putShows(name, SharedAnswers.differences(table, lines)));
+    }
+    return read.setTickets(result);
   }
 
   /** Empty if an answer skips the line, or a question is open. */
@@ -183,7 +193,8 @@ public final class TicketFile {
     question.setKey(key).setText(question.getText().formatted(Characters.quote(cell)));
     names.reversed().forEach(name -> question.addChoices(0, Questions.choice(name, "")));
     question.addChoices(Questions.choice(Questions.SKIP, ""));
-    shared.check(question, line, text -> names.stream().filter(hasWords(text)).toList());
+    shared.check(
+        question, line, text -> names.stream().filter(hasWords(text)).toList(), cells -> false);
     var answer = questions.ask(table.at(line, column, question)).orElse(Questions.SKIP);
     return answer.equals("*") ? Optional.of("") : Optional.of(answer).filter(names::contains);
   }

@@ -121,6 +121,18 @@ class AddressFileTest {
     return scene.field("clerk", "SaveCustomer name", "customer { " + fields + " }");
   }
 
+  @Test
+  void thePreviewOfAKnownCustomerHasTheValuesThatStay() {
+    imported("Elm$n;elm$n@example.org;;;");
+
+    var request = file("Kit Elm$n;elm$n@example.org;;;Aisle\nJo Ash$n;ash$n@example.org;;;");
+    var lines = send(request.setValidateOnly(true), "clerk").getMapping().getLinesList();
+
+    assertThat(lines)
+        .map(line -> line.getValues(0) + "|" + line.getValues(4) + "|" + line.getExists())
+        .containsExactly(scene.fill("Elm$n|Aisle|true"), scene.fill("Jo Ash$n||false"));
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

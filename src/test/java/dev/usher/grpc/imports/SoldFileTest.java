@@ -189,9 +189,13 @@ class SoldFileTest {
     for (var line : read.getMapping().getLinesList()) {
       lines.add("line " + line.getLine() + ": " + String.join(" | ", line.getValuesList()));
     }
-    read.getMapping()
-        .getShowsList()
-        .forEach(show -> lines.add(show.getTitle() + " gets " + show.getCount()));
+    for (var show : read.getMapping().getShowsList()) {
+      var differing =
+          show.getDifferingColumnsList().stream()
+              .map(each -> ", differing in " + each.getLetter() + " " + each.getSamplesList());
+      lines.add(
+          show.getTitle() + " gets " + show.getCount() + differing.collect(Collectors.joining()));
+    }
     return lines;
   }
 

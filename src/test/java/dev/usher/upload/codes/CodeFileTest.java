@@ -61,6 +61,12 @@ class CodeFileTest {
   }
 
   @Test
+  void anEmptyCellLeavesItsTermToTheImport() {
+    assertThat(read("Code,Limit,Expires,Taken\nFREE1,4,2031-06-30,1\nFREE2,,,", "column.uses=D"))
+        .containsExactly("FREE1/4 2031-06-30T21:59:59Z", "FREE2/0");
+  }
+
+  @Test
   void underUnknownHeadingsTheMappingTellsOfTheirLack() {
     var file = "Code;Kertaa;Päättyy\nFREE1;1;30.6.2031\nFREE2;1;30.6.2031";
 

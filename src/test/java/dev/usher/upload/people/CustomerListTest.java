@@ -104,6 +104,20 @@ class CustomerListTest {
         .isEqualTo("column.name");
   }
 
+  @ParameterizedTest
+  @CsvSource({"Given;Surname, column.first-name, A", "Vorname;Sippe;Firma, column.last-name, B"})
+  void halfANameBesideUnusedWordsIsAQuestion(String headings, String key, String letter) {
+    var job = job(headings + "\\Max;Fry");
+
+    assertThat(CustomerList.read(job.build()).getQuestions(0).getKey()).isEqualTo(key);
+    assertThat(CustomerList.read(job.putAnswers(key, letter).build()).getCustomers().getLinesList())
+        .map(CustomerListTest::text)
+        .containsExactly("Max Fry");
+    assertThat(CustomerList.read(job.putAnswers(key, "none").build()).getQuestionsList()).isEmpty();
+    assertThat(CustomerList.read(job("Surname;Visits\\Fry;3").build()).getQuestionsList())
+        .isEmpty();
+  }
+
   @Test
   void aLineWithMoreCellsThanTheHeaderIsMarked() {
     var job = job("Name,City\\Max Fry,Otley\\Fry, Sam,Otley");

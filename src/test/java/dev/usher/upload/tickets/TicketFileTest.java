@@ -56,6 +56,7 @@ class TicketFileTest {
   private static ReadSoldTicketsResponse response(byte[] file, String... answers) {
     var job = UploadJob.newBuilder().setFile(ByteString.copyFrom(file)).setAttended(true);
     job.putAllAnswers(TestAnswers.of(answers)).getTicketsBuilder().addAllEvents(EVENTS);
+    job.getTicketsBuilder().setTimeMillis(Instant.parse("2030-01-01T00:00:00Z").toEpochMilli());
     try {
       var read = TicketFile.read(job.build());
       return read.getTickets().toBuilder().addAllQuestions(read.getQuestionsList()).build();
