@@ -114,7 +114,9 @@ function KindForm({ booking, event, shift, onDone, onClose }) {
     [values],
   );
   const more = preview.value && difference(preview.value.total, booking.total);
-  const takes = Boolean(shift) && nanos(more) > 0;
+  // Without a tender, the server sets the difference off against what the counter owes.
+  const isSetOff = nanos(more) > 0 && nanos(booking.counter?.payoutDue) >= nanos(more);
+  const takes = Boolean(shift) && nanos(more) > 0 && !isSetOff;
   const paying = useTender(more, { shift });
   const correct = async () => {
     await send('CorrectKind', {
@@ -131,6 +133,7 @@ function KindForm({ booking, event, shift, onDone, onClose }) {
       <${SelectField} label=${t.really} options=${[['', ''], [FULL, w.fullPrice], ...kinds]} ...${field('kindId')} />
       <${Problem} error=${listed.error ?? preview.error} texts=${{ ...t.problems, KIND_NOT_SOLD: t.noOtherPrice }} />
       ${more && html`<${Facts} kind="sums" rows=${[[takes ? t.takePayment : t.difference, exactMoney(more)]]} />`}
+      ${isSetOff && html`<p>${t.setOff}</p>`}
       ${takes && [paying.fields, paying.choice]}
       <${ReasonField} name="reason" value=${reason} onChange=${setReason} />
     <//>`;

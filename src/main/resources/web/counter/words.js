@@ -153,7 +153,7 @@ export const t = ownWords({
     correctMethod: 'Correct the method',
     notPaid: 'Not paid',
     notPaidText:
-      'The tickets stay valid, and the amount is listed under Open invoices. If somebody else has paid it, choose this here, and then record the payment on their booking or order.',
+      'No ticket is cancelled, and what is left to pay is listed under Open invoices. If somebody else has paid it, choose this here, and then record the payment on their booking or order.',
     transferIsForFinance: 'Only finance corrects a bank transfer.',
     shiftWithMoney: 'Shift that had the money',
     noOtherPrice: [
@@ -162,6 +162,7 @@ export const t = ownWords({
     ],
     methodText: 'No money moves. The correction belongs to the shift of the wrong entry.',
     correctKind: 'Correct the kind of ticket',
+    setOff: 'The difference is taken off what the customer can still collect.',
     kindText:
       'Seats, codes and fees stay. A lower price goes back the way it was paid. Print the tickets again afterwards.',
     recordedAs: 'Recorded as',
@@ -362,7 +363,7 @@ export const t = ownWords({
     correctMethod: 'Zahlart korrigieren',
     notPaid: 'Nicht bezahlt',
     notPaidText:
-      'Die Karten bleiben gültig, und der Betrag steht unter Offene Rechnungen. Hat jemand anderes gezahlt, wählen Sie dies hier und buchen Sie die Zahlung dann bei dessen Buchung oder Bestellung.',
+      'Keine Karte wird storniert, und was zu zahlen bleibt, steht unter Offene Rechnungen. Hat jemand anderes gezahlt, wählen Sie dies hier und buchen Sie die Zahlung dann bei dessen Buchung oder Bestellung.',
     transferIsForFinance: 'Eine Überweisung korrigiert nur die Buchhaltung.',
     shiftWithMoney: 'Schicht, die das Geld hatte',
     noOtherPrice: [
@@ -371,6 +372,7 @@ export const t = ownWords({
     ],
     methodText: 'Es fließt kein Geld. Die Korrektur gehört zur Schicht des falschen Eintrags.',
     correctKind: 'Kartenart korrigieren',
+    setOff: 'Die Differenz wird mit dem Betrag verrechnet, der noch auszuzahlen ist.',
     kindText:
       'Plätze, Codes und Gebühren bleiben. Ein niedrigerer Preis geht auf dem Weg der Zahlung zurück. Drucken Sie die Karten danach neu.',
     recordedAs: 'Gebucht als',

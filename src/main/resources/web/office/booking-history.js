@@ -46,16 +46,19 @@ function Entry({ booking, record = {}, staff, holder, mailQueued }) {
   const seats = lines.map(({ seat }) => seatText(booking, seat));
   const kinds = lines.map(({ kindDisplayName }) => kindDisplayName ?? t.fullPrice);
   const value = sum(lines.flatMap(({ ticket, fee }) => [ticket?.gross ?? [], fee?.gross ?? []].flat()));
-  const amount = !isFree(value)
+  const isInvoiced =
+    type === 'order' && booking.counter?.invoiceDueTime && money.every(({ method }) => method === 'voucher');
+  const moved = !isFree(value)
     ? value
     : money.length > 0
       ? sum(money.map((each) => each.amount ?? {}))
       : (record.donation ?? record.refund);
+  const amount = isInvoiced ? booking.total : moved;
   const types = {
     ...b.types,
     ...(isOrder(booking.name) && { hand_back: b.handedBack }),
     ...(booking.order && { refund_made: o.passedOn }),
-    ...(booking.counter?.invoiceDueTime && money.every(({ method }) => method === 'voucher') && { order: o.invoiced }),
+    ...(isInvoiced && { order: o.invoiced }),
   };
   const linkText = isOrder(record.exchangeBooking) ? o.show : isOrder(booking.name) ? b.partOfOrder : b.otherOfExchange;
   // The ledger calls a friend who sends a ticket on the buyer, too.

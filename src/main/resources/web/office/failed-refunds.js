@@ -29,6 +29,7 @@ export const f = ownWords({
       declined: 'The buyer’s bank has declined it.',
       disputed: 'The payment was disputed meanwhile.',
       tooLate: 'The payment is too old for a refund through the provider.',
+      refused: 'The provider has refused it.',
       unknown: 'The provider gives no reason.',
     },
     other: (/** @type {string} */ code) => `The provider says: ${code}`,
@@ -57,6 +58,7 @@ export const f = ownWords({
       declined: 'Die Bank des Empfängers hat abgelehnt.',
       disputed: 'Die Zahlung wurde inzwischen angefochten.',
       tooLate: 'Die Zahlung ist zu alt für eine Erstattung über den Zahlungsdienst.',
+      refused: 'Der Zahlungsdienst hat sie abgelehnt.',
       unknown: 'Der Zahlungsdienst nennt keinen Grund.',
     },
     other: (code) => `Der Zahlungsdienst meldet: ${code}`,
@@ -79,6 +81,7 @@ const REASONS = {
   charge_for_pending_refund_disputed: 'disputed',
   charge_not_refundable: 'tooLate',
   too_late: 'tooLate',
+  invalid_request_error: 'refused',
   unknown: 'unknown',
 };
 

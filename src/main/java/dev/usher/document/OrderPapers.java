@@ -13,7 +13,6 @@ import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.proto.BookingRecord;
-import dev.usher.seats.proto.GiftRecord;
 import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.OrderPart;
 import dev.usher.seats.proto.TicketLine;
@@ -217,12 +216,8 @@ public record OrderPapers(
     if (order.isOpen()) {
       sums.add(sum("order.due", Orders.moneyMinor(terms)));
     }
-    long credited =
-        isInvoice()
-            ? Orders.totalMinor(terms) - Invoices.charged(order.record())
-            : terms.getDonationCreditedMinor()
-                + terms.getGiftsList().stream().mapToLong(GiftRecord::getCreditedMinor).sum();
-    if (credited > 0) {
+    long credited = Orders.totalMinor(terms) - Invoices.charged(order.record());
+    if (credited > 0 && Orders.isPaid(order.record())) {
       sums.add(sum("order.credited", credited));
     }
     if (isInvoice()) {

@@ -122,7 +122,12 @@ public final class ReceiptCommand extends ApiCommand {
     if (!receipt.getTaxExemption().isEmpty()) {
       lines.add("At 0 %: " + receipt.getTaxExemption());
     }
-    for (var payment : receipt.getPaymentsList()) {
+    boolean isCorrected = receipt.hasPaymentCorrectTime();
+    if (isCorrected) {
+      lines.add("The payment was corrected on " + time(receipt.getPaymentCorrectTime(), zone));
+    }
+    for (var payment :
+        isCorrected ? receipt.getCorrectedPaymentsList() : receipt.getPaymentsList()) {
       lines.add("Paid by " + ShortNames.method(payment) + ": " + Amounts.text(payment.getAmount()));
     }
     if (receipt.hasDueTime()) {

@@ -17,6 +17,7 @@ import dev.usher.document.pdf.PdfPrinter.Paper;
 import dev.usher.document.pdf.PdfSheet.Box;
 import dev.usher.document.pdf.PdfSheet.Style;
 import dev.usher.document.receipt.ReceiptDocument;
+import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.proto.TaxedAmount;
@@ -186,14 +187,25 @@ final class ReceiptPages {
       var text = OrderPapers.paidWith(words, payment, WayToPay.ofField(payment.getWayToPay()));
       row(text, "", money(payment.getAmountMinor()), PLAIN);
     }
-    if (receipt.refundMinor() > 0) {
-      var key = Orders.isPart(papers.booking()) ? "receipt.to-order" : "refund";
-      row(words.say(key), "", money(receipt.refundMinor()), PLAIN);
+    if (receipt.isCreditNote() && receipt.refundMinor() > 0) {
+      row(words.say(refundKey()), "", money(receipt.refundMinor()), PLAIN);
+    }
+    if (receipt.correctedPayments().isPresent()) {
+      var day = words.date(papers.at(receipt.correctedPayments().get().timeMs()));
+      row(words.say("receipt.payment-corrected", day), "", "", SMALL);
     }
     long open = Invoices.open(papers.booking());
-    if (open > 0 && !receipt.isInvoice() && !receipt.payments().isEmpty()) {
+    if (open > 0 && !receipt.isInvoice() && receipt.record().getMoneyCount() > 0) {
       row(words.say("receipt.unpaid"), "", money(open), STRONG);
     }
+  }
+
+  private String refundKey() {
+    if (Orders.isPart(papers.booking())) {
+      return "receipt.to-order";
+    }
+    int number = receipt.record().getRefund().getNumber();
+    return CounterMoney.isSetOff(papers.booking(), number) ? "receipt.to-booking" : "refund";
   }
 
   private void row(String text, String vat, String amount, Style style) throws IOException {

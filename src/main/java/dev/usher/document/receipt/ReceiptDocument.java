@@ -13,11 +13,13 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
  * A receipt or credit note as it was issued: with the seller's details and the event of that time.
- * Only its buyer can be named later. Amounts are in minor units, and negative on a credit note.
+ * Later, only its buyer can be named and its payments corrected. Amounts are in minor units, and
+ * negative on a credit note.
  *
  * @param record has a receipt number
  * @param correctedNumber on a credit note, the number of the booking's receipt; otherwise empty, as
@@ -29,6 +31,7 @@ public record ReceiptDocument(
     SellerRecord seller,
     ReceiptBuyer buyer,
     String correctedNumber,
+    Optional<CorrectedPayments> correctedPayments,
     ZoneId zone) {
   /**
    * @param ofBooking the records of the same booking, from {@code LedgerView.ofBooking}
@@ -54,6 +57,7 @@ public record ReceiptDocument(
         parties.house().sellerAt(record.getTimeMillis()),
         parties.buyer(),
         corrected.orElse(""),
+        CorrectedPayments.of(record, ofBooking),
         zone.isEmpty() ? clusterZone : ZoneId.of(zone));
   }
 
@@ -128,9 +132,9 @@ public record ReceiptDocument(
     return TicketLines.gross(lines());
   }
 
-  /** How a receipt was paid. */
+  /** How a receipt was paid, after all corrections. */
   public List<MoneyMovement> payments() {
-    return record.getMoneyList();
+    return correctedPayments.map(CorrectedPayments::payments).orElse(record.getMoneyList());
   }
 
   /** What a credit note makes due to the buyer. Not negative. */

@@ -114,6 +114,13 @@ public final class LedgerMapper {
             .addAllLines(lines(record))
             .setTotal(MoneyCodec.toProto(document.totalMinor(), currency))
             .addAllPayments(money(record));
+    document
+        .correctedPayments()
+        .ifPresent(
+            corrected ->
+                message
+                    .setPaymentCorrectTime(Timestamps.fromMillis(corrected.timeMs()))
+                    .addAllCorrectedPayments(money(corrected.payments(), currency)));
     document.vatTotals().forEach(total -> message.addVatTotals(taxed(total, currency)));
     if (document.isInvoice()) {
       message
@@ -285,8 +292,12 @@ public final class LedgerMapper {
   }
 
   private static List<MoneyMovement> money(dev.usher.seats.proto.LedgerRecord record) {
-    var currency = record.getEvent().getCurrency();
-    return record.getMoneyList().stream()
+    return money(record.getMoneyList(), record.getEvent().getCurrency());
+  }
+
+  private static List<MoneyMovement> money(
+      List<dev.usher.seats.proto.MoneyMovement> movements, String currency) {
+    return movements.stream()
         .map(
             money ->
                 movement(money.getMethod(), money.getAmountMinor(), currency)

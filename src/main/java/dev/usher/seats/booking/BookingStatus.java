@@ -144,7 +144,7 @@ public record BookingStatus(
       case ACTION_CREDIT -> !isUnpaid(booking) && hasRoomForRefund(booking) && hasValue(unlocked);
       case ACTION_PAY ->
           (status() == Status.STATUS_RESERVED && !booking.hasLock())
-              || (Invoices.open(booking) > 0 && !event.hasCancellation());
+              || (Invoices.open(booking) > 0 && (!isPaid || !event.hasCancellation()));
       case ACTION_BANK_TRANSFER ->
           Invoices.takes(booking, Invoices.open(booking)) || CounterMoney.payoutDue(booking) > 0;
       case ACTION_PAY_OUT -> CounterMoney.payoutDue(booking) > 0;

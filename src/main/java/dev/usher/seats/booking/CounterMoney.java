@@ -73,6 +73,14 @@ public final class CounterMoney {
         .sum();
   }
 
+  /** Whether a correction has set a refund off, so that it is not paid out as it was made due. */
+  public static boolean isSetOff(BookingRecordOrBuilder booking, int refundNumber) {
+    return booking.getRefundsList().stream()
+        .filter(refund -> refund.getNumber() == refundNumber && isRecorded(refund.getMethod()))
+        .anyMatch(
+            refund -> refund.getState() == State.STATE_REPLACED && refund.getSuccessor() == 0);
+  }
+
   /** What a reservation costs, or what is left to pay of an invoice. */
   public static long paymentDue(BookingRecordOrBuilder booking) {
     return booking.getState() == BookingRecord.State.STATE_RESERVED

@@ -303,7 +303,7 @@ record CorrectionHandler(
             .build());
   }
 
-  /** Takes the difference, makes it due, or leaves it to an open invoice. */
+  /** Takes the difference, makes it due, sets it off, or leaves it to an open invoice. */
   private SeatResult settle(
       long index,
       long timeMs,
@@ -311,7 +311,13 @@ record CorrectionHandler(
       BookingRecord.Builder corrected,
       CorrectKind command) {
     long more = Math.max(0, BookingMoney.value(corrected) - BookingMoney.value(booking));
-    long due = Invoices.open(booking) > 0 ? 0 : more;
+    boolean isInvoiced = more > 0 && Invoices.open(booking) > 0;
+    boolean isSetOff =
+        more > 0
+            && command.getPaymentsCount() == 0
+            && CounterMoney.payoutDue(booking) >= more
+            && version.has(ClusterFeature.KINDS_OF_ALL_SALES);
+    long due = isInvoiced || isSetOff ? 0 : more;
     if (due > 0 && command.getPaymentsCount() == 0) {
       return refused(
           booking, ": this kind costs more; take the difference in cash or by terminal.");
@@ -336,7 +342,10 @@ record CorrectionHandler(
         Bookkeeper.record(LedgerRecord.Type.TYPE_KIND_CORRECTION)
             .addAllLines(outAndIn(booking, corrected.getLinesList()))
             .addAllMoney(money)
-            .setInvoiceDueMillis(more > due ? Invoices.dueMs(booking) : 0);
+            .setInvoiceDueMillis(isInvoiced ? Invoices.dueMs(booking) : 0);
+    if (isSetOff) {
+      InvoiceHandler.dropPayouts(corrected);
+    }
     RefundRules.balance(corrected, timeMs, record);
     return store(index, timeMs, booking, corrected, record, command.getCorrection());
   }

@@ -1,6 +1,7 @@
 package dev.usher.seats.counter;
 
 import dev.usher.error.ErrorReason;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.CounterView;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.CounterMoney;
@@ -60,6 +61,7 @@ final class CounterHandler implements CounterView {
   private final BookingTable bookings;
   private final BookingRejections rejections;
   private final Bookkeeper books;
+  private final GroupVersion version;
   private final CounterSeats seats;
   private final CounterItems items;
   private final ShiftTotalsTable shifts;
@@ -73,6 +75,7 @@ final class CounterHandler implements CounterView {
     this.bookings = core.bookings();
     this.rejections = rejections;
     this.books = core.books();
+    this.version = core.version();
     this.seats = new CounterSeats(events, holds, core.version());
     this.items = new CounterItems(core.tables(), core.version());
     this.shifts = new ShiftTotalsTable(core.tables());
@@ -269,7 +272,7 @@ final class CounterHandler implements CounterView {
                     : Reservations.checkOpen(booking))
         .or(
             () ->
-                booking.hasOrder()
+                booking.hasOrder() || isDebtAfterItsEnd(booking)
                     ? Optional.empty()
                     : events.get(booking.getEventId()).checkNotCancelled())
         .or(() -> MoneyChecks.expected(command.getExpected(), dueMinor, booking.getCurrency()))
@@ -278,6 +281,11 @@ final class CounterHandler implements CounterView {
                 days == 0
                     ? checks.paid(dueMinor, booking.getCurrency(), payments, command.getShift())
                     : invoices.check(days, !payments.isEmpty()));
+  }
+
+  /** A payout out of a payment that never came is to be paid, also for a cancelled show. */
+  private boolean isDebtAfterItsEnd(BookingRecord booking) {
+    return booking.getState() == State.STATE_CANCELLED && version.has(ClusterFeature.OPEN_AMOUNTS);
   }
 
   private SeatResult pay(long index, long timeMs, BookingRecord booking, PayBooking command) {

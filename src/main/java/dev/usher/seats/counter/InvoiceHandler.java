@@ -54,7 +54,7 @@ record InvoiceHandler(Bookkeeper books, CounterItems items, GroupVersion version
     }
   }
 
-  /** For a payment that is taken back: what the counter owes may have come out of that payment. */
+  /** Forgets what the counter owes, so that balancing the booking can work it out anew. */
   static void dropPayouts(BookingRecord.Builder booking) {
     booking.getRefundsBuilderList().stream()
         .filter(owed -> owed.getState() == RefundRecord.State.STATE_AT_COUNTER)

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.entry;
 import com.google.common.base.Splitter;
 import com.google.type.Money;
 import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.booking.v1.BookingPdf;
 import dev.usher.api.counter.v1.CounterBooking;
 import dev.usher.api.counter.v1.ListOpenInvoicesResponse;
 import dev.usher.api.counter.v1.Shift;
@@ -576,9 +577,7 @@ class WaysBackTest {
     if (!isCancelledFirst) {
       act("FINANCE", "CreditOrder", answer);
     }
-    scene.call("ORGANIZER", "CancelEvent", once("name: '$event'" + WHY));
-    // Any entry takes a step of the cancellation.
-    act("ORGANIZER", "CancelEvent", "name: '$event'" + WHY);
+    cancelTheShow();
     if (isCancelledFirst) {
       assertThat(mailText()).contains("checking an earlier refund").doesNotContain("paid back");
       assertThat(listed()).extracting(PendingSettlement::getUnexplained).containsExactly(true);
@@ -622,5 +621,99 @@ class WaysBackTest {
         .containsOnly(
             entry("provider", 5329L), entry("tickets", -2329L), entry("vouchers", -3000L));
     assertThat(mailText()).contains("€20.00 off a gift voucher", "Our earlier refund of €33.29");
+  }
+
+  private String receiptsPdf() {
+    return TestPdfs.text(
+        scene.call(BookingPdf.class, "clerk", "GetBookingPdf", "name: '$it'").getContent());
+  }
+
+  private void sellForCash() {
+    var request = "parent: '$event' choice { seats: '$event/seats/A-1' } $cash";
+    scene.put("$it", scene.field("clerk", "SellTickets name", once(request)));
+  }
+
+  private void cancelTheShow() {
+    scene.call("ORGANIZER", "CancelEvent", once("name: '$event'" + WHY));
+    // Any entry takes a step of the cancellation.
+    act("ORGANIZER", "CancelEvent", "name: '$event'" + WHY);
+  }
+
+  @Test
+  void aReceiptSaysHowItWasReallyPaid() {
+    sellForCash();
+    act(
+        "clerk",
+        "CorrectMethod",
+        "name: '$it' tender { method: METHOD_TERMINAL slip_number: '99' }" + WHY);
+    assertThat(receiptsPdf())
+        .contains("slip 99", "payment was corrected")
+        .doesNotContain("in cash");
+    var receipt =
+        scene
+            .call(ListReceiptsResponse.class, "clerk", "ListReceipts", "parent: '$it'")
+            .getReceipts(0);
+    assertThat(receipt.getPaymentsList())
+        .extracting(each -> each.getMethod())
+        .containsExactly("cash");
+    assertThat(receipt.getCorrectedPaymentsList())
+        .extracting(each -> each.getMethod())
+        .containsExactly("terminal");
+
+    cancelTheShow();
+    act("clerk", "CorrectMethod", "name: '$it' not_paid: true" + WHY);
+    assertThat(receiptsPdf()).contains("Credited to the booking").doesNotContain("Paid", "Refund");
+    assertThat(books()).isEmpty();
+
+    act("FINANCE", "RecordBankTransfer", "name: '$it' kind: KIND_RECEIVED amount " + eur(3210));
+    act(
+        "FINANCE",
+        "CorrectMethod",
+        "name: '$it' shift: '$shift' tender { method: METHOD_CASH }" + WHY);
+    assertThat(receiptsPdf()).contains("Paid in cash").doesNotContain("slip 99", "transfer");
+    assertThat(books()).containsOnly(entry("cash", 3210L), entry("owed", -3210L));
+  }
+
+  @Test
+  void aPayoutOfMoneyThatNeverCameIsPaidAtTheTillOfACancelledShow() {
+    sellForCash();
+    cancelTheShow();
+    act("clerk", "RecordPayout", "name: '$it' $cash");
+    act("clerk", "CorrectMethod", "name: '$it' not_paid: true" + WHY);
+    assertThat(scene.call(Booking.class, "clerk", "GetBooking", "name: '$it'").getActionsList())
+        .contains(Booking.Action.ACTION_PAY);
+
+    act("clerk", "PayBooking", "name: '$it' $cash");
+
+    assertThat(books()).isEmpty();
+  }
+
+  @Test
+  void aKindThatIsCorrectedBackIsSetOffAgainstWhatWasNotCollected() {
+    var request =
+        "parent: '$event' choice { seats: '$event/seats/A-1' seats: '$event/seats/A-2' } $cash";
+    scene.put("$it", scene.field("clerk", "SellTickets name", once(request)));
+    var first = "name: '$it' seats: '$event/seats/A-1'" + WHY;
+    var second = "name: '$it' seats: '$event/seats/A-2'" + WHY;
+    act("clerk", "CorrectKind", first + "seats: '$event/seats/A-2' kind_id: 'reduced'");
+
+    act("clerk", "CorrectKind", first + "kind_id: 'full'");
+    assertThat(books())
+        .containsOnly(entry("cash", 6420L), entry("owed", -1070L), entry("tickets", -5350L));
+
+    act("clerk", "RecordPayout", "name: '$it' $cash");
+    assertThat(refusal("clerk", "CorrectKind", once(second + "kind_id: 'full'")).toString())
+        .contains("take the difference");
+  }
+
+  @Test
+  void aConfirmationCountsReturnedTicketsWithALoweredDonation() {
+    var order = buy("card", items("donations", true));
+    giveBack("donations", order, 4500);
+    act("clerk", "ReturnTickets", "name: '$part'" + WHY);
+
+    var pdf = scene.call(BookingPdf.class, "owner", "GetOrderPdf", "name: '$it'").getContent();
+
+    assertThat(TestPdfs.text(pdf)).contains("Returned or credited since: €78.29");
   }
 }
