@@ -27,8 +27,8 @@ public interface Replica<V> {
   /**
    * A linearizable read: sees every write that was acknowledged before this call, by any node.
    *
-   * @param query runs on the state machine's thread, so it must be short. It must not return or
-   *     keep the view
+   * @param query runs at most once. It runs on the state machine's thread, so it must be short. It
+   *     must not return or keep the view
    * @return fails with {@link GroupUnavailableException} when no leader answers in time
    */
   <R> CompletionStage<R> read(Function<V, R> query, Duration timeout);

@@ -138,6 +138,9 @@ abstract sealed class ReplicaCall {
     private final Executor callbacks;
     private final CompletableFuture<R> result = new CompletableFuture<>();
 
+    /** Only the state machine's thread uses it. */
+    private boolean hasRun;
+
     ReadCall(GroupId group, Function<V, R> query, Executor callbacks, long deadlineMs) {
       super(deadlineMs);
       this.group = group;
@@ -149,8 +152,15 @@ abstract sealed class ReplicaCall {
       return result;
     }
 
-    /** Runs the query. The caller's continuations run on the callbacks executor. */
+    /**
+     * Runs the query, unless an attempt that was taken for lost has done so. The caller's
+     * continuations run on the callbacks executor.
+     */
     void run(V view) {
+      if (hasRun) {
+        return;
+      }
+      hasRun = true;
       try {
         R answer = query.apply(view);
         callbacks.execute(() -> result.complete(answer));

@@ -18,6 +18,7 @@ import dev.usher.replica.peer.ProposalForwarder;
 import dev.usher.replica.peer.TestPeerNetwork;
 import dev.usher.replica.statemachine.ListStateMachine;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -237,6 +238,24 @@ class GroupReplicaTest {
         .isCompletedWithValue(new ProposalOutcome.Rejected(ProposalOutcome.Reason.OVERLOADED));
     nextAttempt().reply().accept(new ProposalAttemptResult.Completed(DONE));
     assertThat(propose("d")).isNotDone();
+  }
+
+  @Test
+  @SuppressWarnings("unchecked") // the replica reads only its own view
+  void aSlowReadThatIsTriedAgainRunsItsQueryOnce() {
+    leaderIs(SELF, 1);
+    var seen = new ArrayList<String>();
+    var result = replica.read(seen::addAll, TIMEOUT).toCompletableFuture();
+    advanceTime(Duration.ofMillis(ATTEMPT_TIMEOUT_MS + 1));
+
+    for (int attempt = 0; attempt < 2; attempt++) {
+      ((RaftActor.Read) raft.receiveMessage()).ready().accept(appliedIndex);
+      var call = ((StateMachineActor.Read) stateMachine.receiveMessage()).call();
+      ((ReplicaCall.ReadCall<List<String>, ?>) call).run(List.of("line"));
+    }
+
+    assertThat(result).isCompleted();
+    assertThat(seen).containsExactly("line");
   }
 
   @Test
