@@ -22,6 +22,7 @@ import { ChoiceFields, ChoiceTotal } from './choice-fields.js';
 import { ChoiceMap } from './choice-map.js';
 import { onOffer } from './events-page.js';
 import { CounterFrame } from './frame.js';
+import { categoryOf, wishOf } from './old-wish.js';
 import { nameOfSeat, ReasonField, useTender } from './parts.js';
 import { PrintButton } from './print.js';
 import { useCounterSale, useSeatChoice } from './seat-choice.js';
@@ -35,6 +36,7 @@ import { t } from './words.js';
 /** @import { Sale } from '../shared/sale.js' */
 /** @import { Money } from '../shared/words.js' */
 /** @import { FactRows } from '../staff/layout.js' */
+/** @import { Wish } from './seat-choice.js' */
 
 /**
  * @typedef {{ name?: string, seats: string[], newEvent: string, keepTerms: boolean }} Order
@@ -125,7 +127,7 @@ export function ExchangePage({ id, booking }) {
       api('booking.BookingService', 'GetBooking', { name: bookingName(id, booking), includeSeats: true }),
       listEvents({}),
     ]);
-    return { old, events };
+    return { old, events, category: await categoryOf(old, `events/${id}`) };
   }, [id, booking]);
   return html`
     <${CounterFrame} title=${t.bookings}>${(/** @type {ShiftJson} */ shift) => html`
@@ -133,8 +135,8 @@ export function ExchangePage({ id, booking }) {
     <//>`;
 }
 
-/** @param {{ old: BookingJson, events: EventJson[], parent: string, shift: ShiftJson }} props */
-function Exchange({ old, events, parent, shift }) {
+/** @param {{ old: BookingJson, events: EventJson[], category?: string, parent: string, shift: ShiftJson }} props */
+function Exchange({ old, events, category, parent, shift }) {
   const seatOf = (/** @type {TicketJson} */ ticket) => `${parent}/seats/${lastPart(ticket.name)}`;
   const kindOf = (/** @type {TicketJson} */ ticket) =>
     old.lines?.find(({ sold }) => sold?.seat === seatOf(ticket))?.sold?.kindDisplayName;
@@ -149,7 +151,13 @@ function Exchange({ old, events, parent, shift }) {
     each.name,
     `${each.displayName} · ${when(each.startTime, each.timeZone)}`,
   ]);
-  const kindIds = (old.lines ?? []).flatMap(({ sold }) => (seats.includes(sold?.seat ?? '') ? [sold?.kindId] : []));
+  const lines = (old.lines ?? []).filter(({ sold }) => seats.includes(sold?.seat ?? ''));
+  const kindIds = lines.map(({ sold }) => sold?.kindId);
+  // A subscriber's other night begins with the same seats, or the best of their category.
+  const propose =
+    old.subscription && newEvent !== parent
+      ? (/** @type {Sale} */ sale) => wishOf({ lines }, sale, true, category)
+      : undefined;
   const oldTickets = html`
     <${Card} title=${x.title(old.number)} text=${event && `${event.displayName} · ${dateAndTime(event.startTime ?? 0, event.timeZone)}`}
       actions=${html`<a href=${counterPath(old)}>${t.showBooking}</a>`}>
@@ -162,20 +170,20 @@ function Exchange({ old, events, parent, shift }) {
   return html`
     <div class="selling exchanging">
       ${oldTickets}
-      ${newEvent && html`<${NewEvent} key=${newEvent} order=${{ name: old.name, seats, newEvent, keepTerms }} kindIds=${kindIds} isExchangeOnly=${old.returnTerms?.rule === 'RULE_EXCHANGE_ONLY'} shift=${shift} onDone=${setResult} />`}
+      ${newEvent && html`<${NewEvent} key=${newEvent} order=${{ name: old.name, seats, newEvent, keepTerms }} ...${{ kindIds, propose }} isExchangeOnly=${old.returnTerms?.rule === 'RULE_EXCHANGE_ONLY'} shift=${shift} onDone=${setResult} />`}
     </div>`;
 }
 
-/** @typedef {{ order: Order, kindIds: string[], isExchangeOnly: boolean, shift: ShiftJson, onDone: (result: Result) => void }} Props */
+/** @typedef {{ order: Order, kindIds: string[], propose?: (sale: Sale) => Wish, isExchangeOnly: boolean, shift: ShiftJson, onDone: (result: Result) => void }} Props */
 
 /** @param {Props} props */
 function NewEvent(props) {
-  return html`<${Loaded} state=${useCounterSale(props.order.newEvent)}>${(/** @type {Sale} */ sale) => html`<${NewSeats} ...${props} sale=${sale} />`}<//>`;
+  return html`<${Loaded} state=${useCounterSale(props.order.newEvent)}>${(/** @type {Sale} */ sale) => html`<${NewSeats} key=${props.propose && props.order.seats.join()} ...${props} sale=${sale} />`}<//>`;
 }
 
 /** @param {Props & { sale: Sale }} props */
 function NewSeats({ sale, ...props }) {
-  const choice = useSeatChoice(sale);
+  const choice = useSeatChoice(sale, props.propose?.(sale));
   useLayoutEffect(() => choice.askFor(props.kindIds), [props.kindIds.join()]);
   const request = choice.quote && props.order.seats.length > 0 ? { ...props.order, choice: choice.request } : undefined;
   const key = JSON.stringify([request, choice.quote?.total]);

@@ -2,11 +2,10 @@
 
 import { exactMoney } from '../office/amounts.js';
 import { listEvents } from '../office/catalog.js';
-import { loadHall } from '../office/hall-places.js';
 import { t as r } from '../office/reservation-words.js';
 import { subscriptionPath } from '../office/subscription-rows.js';
 import { t as subscriptionWords } from '../office/subscription-words.js';
-import { bookingName, lastPart } from '../shared/ids.js';
+import { bookingName } from '../shared/ids.js';
 import { Note } from '../shared/parts.js';
 import { html, useState } from '../shared/preact.js';
 import { navigate } from '../shared/router.js';
@@ -21,6 +20,7 @@ import { ChoiceFields, ChoiceTotal } from './choice-fields.js';
 import { ChoiceMap } from './choice-map.js';
 import { onOffer } from './events-page.js';
 import { UnlessUnanswered } from './frame.js';
+import { categoryOf, wishOf } from './old-wish.js';
 import { useCounterSale, useSeatChoice } from './seat-choice.js';
 import { counterPath, send } from './till.js';
 import { t } from './words.js';
@@ -28,7 +28,6 @@ import { t } from './words.js';
 /** @import { BookingJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
 /** @import { Sale } from '../shared/sale.js' */
-/** @import { Wish } from './seat-choice.js' */
 
 /** @param {{ id: string, booking: string }} props */
 export function ReservationPage({ id, booking }) {
@@ -37,8 +36,7 @@ export function ReservationPage({ id, booking }) {
       api('booking.BookingService', 'GetBooking', { name: bookingName(id, booking) }),
       listEvents({}),
     ]);
-    const hall = old.subscription ? await loadHall(`events/${id}`) : undefined;
-    return { old, events, category: Object(hall?.places?.get(lastPart(old.seats?.[0]))).category };
+    return { old, events, category: await categoryOf(old, `events/${id}`) };
   }, [id, booking]);
   return html`
     <${UnlessUnanswered}>
@@ -66,32 +64,6 @@ function Change({ old, events, parent, category }) {
       <//>
       <${Loaded} state=${sale}>${(/** @type {Sale} */ live) => html`<${Seats} key=${live.name} old=${old} category=${category} sale=${live} moves=${live.name !== parent} />`}<//>
     </div>`;
-}
-
-/**
- * The reservation's kinds and places. At another date: the same places if they are free, or else the best.
- * A subscription's date stays in its category, if the other date has that.
- *
- * @type {(old: BookingJson, sale: Sale, moves: boolean, category?: string) => Wish}
- */
-function wishOf({ lines = [] }, sale, moves, category) {
-  /** @type {Wish} */
-  const wish = { counts: {}, seats: [], standing: {}, kinds: new Map() };
-  const isOfCategory = (/** @type {{ category?: string } | undefined} */ seat) => seat?.category === category;
-  const keepsCategory = moves && category && sale.plan.seats.slice(0, sale.plan.numbered).some(isOfCategory);
-  let isPossible = true;
-  for (const { sold: { seat = '', kindId = '' } = {} } of lines.filter(({ returned }) => !returned)) {
-    wish.counts[kindId] = (wish.counts[kindId] ?? 0) + 1;
-    const [index = -1] = sale.indexesOf([seat.replace(/.*(?=\/seats\/)/, sale.name)]);
-    const area = sale.plan.seats[index]?.standingArea;
-    if (area) wish.standing[area] = (wish.standing[area] ?? 0) + 1;
-    else wish.seats.push(index);
-    wish.kinds?.set(index, kindId);
-    isPossible &&= index >= 0 && Boolean(!moves || area || sale.isFree(index));
-  }
-  if (keepsCategory) wish.category = category;
-  if (keepsCategory && wish.seats.length > 0) isPossible &&= isOfCategory(sale.plan.seats[wish.seats[0]]);
-  return isPossible ? wish : { counts: wish.counts, seats: [], standing: {}, category: wish.category };
 }
 
 /** @param {{ old: BookingJson, sale: Sale, moves: boolean, category?: string }} props */

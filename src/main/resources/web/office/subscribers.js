@@ -73,7 +73,7 @@ export function Subscribers({ series, renewed }) {
   const columns = [
     { title: t.labels.displayName, cell: nameOf },
     { title: w.email, isMinor: true, cell: ({ email }) => email },
-    { title: t.seats, cell: ({ seatIds }) => series.sameSeat && seatNames(seatIds) },
+    { title: t.seats, cell: ({ seatIds, renewalSeatIds = seatIds }) => series.sameSeat && seatNames(renewalSeatIds) },
     ...(renewed
       ? [
           {

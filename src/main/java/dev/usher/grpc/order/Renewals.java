@@ -15,6 +15,7 @@ import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CounterTerms;
 import dev.usher.seats.proto.SeriesRecord;
 import dev.usher.seats.proto.TicketLine;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -22,6 +23,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -31,25 +35,48 @@ import java.util.stream.Stream;
 final class Renewals {
   /**
    * @param bookings the open reservations first, then those with tickets, then the newest
-   * @param hasFreeSeats whether the subscriber's seats can be had at all dates
+   * @param kinds by seat, the tickets that the renewal keeps for the subscriber: those of the
+   *     earlier series, or those that were agreed before they lapsed, and none that were given up
+   * @param hasFreeSeats whether these seats can be had at all dates
    */
-  record Progress(Renewal status, List<BookingRecord> bookings, boolean hasFreeSeats) {
+  record Progress(
+      Renewal status,
+      List<BookingRecord> bookings,
+      SortedMap<String, String> kinds,
+      boolean hasFreeSeats) {
     /** The terms of the newest reservations, if the renewal has ended because they lapsed. */
     Optional<CounterTerms> lapsed() {
-      if (status != Renewal.RENEWAL_ENDED) {
-        return Optional.empty();
-      }
-      var newestId = bookings.getFirst().getCounter().getKeeping().getId();
-      return bookings.stream()
-          .map(BookingRecord::getCounter)
-          .filter(terms -> terms.getLapsed() && terms.getKeeping().getId().equals(newestId))
-          .findFirst();
+      return lapsedAmong(bookings).stream().map(BookingRecord::getCounter).findFirst();
     }
 
-    /** Whether the subscriber has declined, or has paid and was refunded. */
-    boolean hasDeclined() {
-      return status == Renewal.RENEWAL_ENDED && lapsed().isEmpty();
+    /** The seats that the subscriber has, or had until they lapsed, at most of the dates. */
+    List<String> newSeatIds() {
+      var held = bookings.stream().filter(BookingStatus::hasSeats).toList();
+      return usual(held.isEmpty() ? lapsedAmong(bookings) : held)
+          .<List<String>>map(BookingRecord::getSeatIdsList)
+          .orElse(List.of());
     }
+  }
+
+  /** The newest reservations, if they have lapsed and the subscriber has nothing else. */
+  private static List<BookingRecord> lapsedAmong(List<BookingRecord> sorted) {
+    if (sorted.isEmpty() || BookingStatus.hasSeats(sorted.getFirst())) {
+      return List.of();
+    }
+    var newestId = sorted.getFirst().getCounter().getKeeping().getId();
+    return sorted.stream()
+        .filter(each -> each.getCounter().getLapsed())
+        .filter(each -> each.getCounter().getKeeping().getId().equals(newestId))
+        .toList();
+  }
+
+  /** The first date that has the most frequent seats. */
+  private static Optional<BookingRecord> usual(List<BookingRecord> dates) {
+    var seats = dates.stream().map(each -> Set.copyOf(each.getSeatIdsList())).toList();
+    return dates.stream()
+        .max(
+            Comparator.comparingInt(
+                each -> Collections.frequency(seats, Set.copyOf(each.getSeatIdsList()))));
   }
 
   private final ListMultimap<String, BookingRecord> bySubscriber = ArrayListMultimap.create();
@@ -83,7 +110,7 @@ final class Renewals {
             own -> Subscriptions.seatsOf(own).forEach(id -> formerBySeat.put(id, own.getFirst())));
     for (var own : Subscribers.bookings(series, Renewals::hadSeats, call).values()) {
       for (var booking : own) {
-        renewedBy(booking, formerBySeat, call)
+        renewedBy(booking, formerBySeat, subscribers.keySet(), call)
             .forEach(id -> renewals.bySubscriber.put(id, booking));
       }
     }
@@ -95,7 +122,10 @@ final class Renewals {
    * customer renews for its duplicates, and a guest may come back with an account.
    */
   private static List<String> renewedBy(
-      BookingRecord booking, Map<String, BookingRecord> formerBySeat, CallContext call) {
+      BookingRecord booking,
+      Map<String, BookingRecord> formerBySeat,
+      Set<String> subscribers,
+      CallContext call) {
     var ids =
         Stream.concat(
                 booking.getSeatIdsList().stream(),
@@ -112,7 +142,15 @@ final class Renewals {
                                 .readStale(view -> isSamePerson(view, former, booking))))
             .map(BookingRecord::getUserId)
             .toList();
-    return ids.isEmpty() ? List.of(booking.getUserId()) : ids;
+    if (!ids.isEmpty()) {
+      return ids;
+    }
+    var userId = booking.getUserId();
+    // An invitation that went to the customer of a duplicate may have got other seats since.
+    return subscribers.contains(userId) || !booking.getCounter().getKeeping().getRenewal()
+        ? List.of(userId)
+        : await(
+            call.directory().replica().readStale(view -> List.copyOf(view.idsOfCustomer(userId))));
   }
 
   private static boolean hadSeats(BookingRecord booking) {
@@ -137,9 +175,9 @@ final class Renewals {
   }
 
   /**
-   * @param seatIds the subscriber's in the earlier series
+   * @param former the subscriber's bookings of the earlier series
    */
-  Progress of(String userId, List<String> seatIds) {
+  Progress of(String userId, List<BookingRecord> former) {
     var own =
         bySubscriber.get(userId).stream()
             .sorted(
@@ -148,18 +186,42 @@ final class Renewals {
                     .thenComparingLong(
                         each -> BookingStatus.hasSeats(each) ? 0 : -each.getCreateTimeMillis()))
             .toList();
-    boolean isFree = !seatIds.isEmpty() && available.containsAll(seatIds);
-    if (own.isEmpty()) {
-      return new Progress(
-          isFree ? Renewal.RENEWAL_NOT_INVITED : Renewal.RENEWAL_SEAT_TAKEN, own, isFree);
+    var kinds = formerKinds(former);
+    var agreed = usual(lapsedAmong(own));
+    if (agreed.isPresent()) {
+      kinds.clear();
+      agreed.get().getLinesList().forEach(line -> kinds.put(line.getSeatId(), line.getKindId()));
+    } else if (!own.isEmpty()) {
+      var held =
+          own.stream()
+              .filter(BookingStatus::hasSeats)
+              .flatMap(each -> each.getSeatIdsList().stream());
+      kinds.keySet().retainAll(held.collect(Collectors.toSet()));
     }
-    if (Reservations.isOpen(own.getFirst())) {
-      return new Progress(Renewal.RENEWAL_OPEN, own, isFree);
+    boolean isFree = !kinds.isEmpty() && available.containsAll(kinds.keySet());
+    return new Progress(statusOf(own, isFree), own, kinds, isFree);
+  }
+
+  private static Renewal statusOf(List<BookingRecord> sorted, boolean isFree) {
+    if (sorted.isEmpty()) {
+      return isFree ? Renewal.RENEWAL_NOT_INVITED : Renewal.RENEWAL_SEAT_TAKEN;
     }
-    return new Progress(
-        BookingStatus.hasTickets(own.getFirst()) ? Renewal.RENEWAL_RENEWED : Renewal.RENEWAL_ENDED,
-        own,
-        isFree);
+    if (Reservations.isOpen(sorted.getFirst())) {
+      return Renewal.RENEWAL_OPEN;
+    }
+    return BookingStatus.hasTickets(sorted.getFirst())
+        ? Renewal.RENEWAL_RENEWED
+        : Renewal.RENEWAL_ENDED;
+  }
+
+  /** A seat has the first kind that any date gives it, and else the full price. */
+  private static SortedMap<String, String> formerKinds(List<BookingRecord> former) {
+    var kinds = new TreeMap<String, String>();
+    Subscriptions.seatsOf(former).forEach(id -> kinds.put(id, ""));
+    former.stream()
+        .flatMap(booking -> Reservations.lines(booking).stream())
+        .forEach(line -> kinds.replace(line.getSeatId(), "", line.getKindId()));
+    return kinds;
   }
 
   private static boolean isSamePerson(

@@ -4,7 +4,6 @@ import static dev.usher.environment.Waiting.await;
 import static dev.usher.environment.Waiting.awaitAll;
 
 import com.google.common.collect.Lists;
-import com.google.common.collect.Maps;
 import com.google.rpc.Code;
 import dev.usher.api.order.v1.RenewSeriesRequest;
 import dev.usher.api.order.v1.RenewSeriesResponse;
@@ -38,12 +37,10 @@ import dev.usher.seats.proto.SeatSelection;
 import dev.usher.seats.proto.SeriesMark;
 import dev.usher.seats.proto.SeriesRecord;
 import dev.usher.seats.proto.SetSeries;
-import dev.usher.seats.proto.TicketLine;
 import dev.usher.ticket.BookingName;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -156,9 +153,7 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
             .map(
                 own ->
                     new Candidate(
-                        own.getKey(),
-                        own.getValue(),
-                        renewals.of(own.getKey(), Subscriptions.seatsOf(own.getValue()))))
+                        own.getKey(), own.getValue(), renewals.of(own.getKey(), own.getValue())))
             .toList();
     var outcomes = new ArrayList<Outcome>();
     for (var some : Lists.partition(candidates, AT_ONCE)) {
@@ -222,14 +217,16 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
     return Math.min(GRACE.toMillis(), events.getFirst().startTimeMs() - endMs);
   }
 
-  /** A repeated invitation does not block the seats of subscribers who have declined. */
+  /** A repeated invitation blocks no seat that its subscriber has given up. */
   private List<String> seatsToKeep(Map<String, List<BookingRecord>> subscribers, boolean reserves) {
-    var seats = new HashMap<>(Maps.transformValues(subscribers, Subscriptions::seatsOf));
+    var seats = new TreeSet<String>();
     if (reserves && !series.getRenewedSeriesId().isEmpty()) {
       var renewals = Renewals.read(series, subscribers, call);
-      seats.entrySet().removeIf(own -> renewals.of(own.getKey(), own.getValue()).hasDeclined());
+      subscribers.forEach((userId, own) -> seats.addAll(renewals.of(userId, own).kinds().keySet()));
+    } else {
+      subscribers.values().forEach(own -> seats.addAll(Subscriptions.seatsOf(own)));
     }
-    return seats.values().stream().flatMap(List::stream).distinct().sorted().toList();
+    return List.copyOf(seats);
   }
 
   /** Blocks the seats, and then stores the series. */
@@ -387,8 +384,10 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
     var id =
         ResourceIds.renewalId(
             call.userId(), series.getSeriesId(), subscriber.userId(), call.requestId() + lapsedId);
-    var seatIds = Subscriptions.seatsOf(subscriber.bookings());
-    var kindIds = seatIds.stream().map(seatId -> kindOf(seatId, subscriber.bookings())).toList();
+    var kinds = subscriber.progress().kinds();
+    var seatIds = kinds.keySet();
+    var kindIds =
+        kinds.entrySet().stream().map(each -> kindOf(each.getKey(), each.getValue())).toList();
     var terms =
         OrderTerms.newBuilder()
             .setStaffUserId(call.userId())
@@ -446,22 +445,13 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
   }
 
   /** The kind that the seat had, unless the new series has no price for it. */
-  private String kindOf(String seatId, List<BookingRecord> bookings) {
+  private String kindOf(String seatId, String oldKindId) {
     var eventId = series.getEventIds(0);
-    return bookings.stream()
-        .flatMap(booking -> booking.getLinesList().stream())
-        .filter(
-            line ->
-                line.getSeatId().equals(seatId)
-                    && !line.getReturned()
-                    && !line.getKindId().isEmpty())
-        .map(TicketLine::getKindId)
-        .findFirst()
-        .filter(
-            kindId ->
-                call.readStale(eventId, view -> view.seat(eventId, seatId))
-                    .flatMap(seat -> Subscriptions.priceOf(series, seat.category(), kindId))
-                    .isPresent())
-        .orElse("");
+    boolean isSold =
+        !oldKindId.isEmpty()
+            && call.readStale(eventId, view -> view.seat(eventId, seatId))
+                .flatMap(seat -> Subscriptions.priceOf(series, seat.category(), oldKindId))
+                .isPresent();
+    return isSold ? oldKindId : "";
   }
 }

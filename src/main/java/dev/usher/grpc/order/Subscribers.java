@@ -153,8 +153,7 @@ final class Subscribers {
                       .setDisplayName(to.contact().name())
                       .setAccount(!to.user().guest())
                       .setEmail(to.contact().email()));
-      renewals.ifPresent(
-          next -> describe(next.of(own.getKey(), subscriber.getSeatIdsList()), subscriber));
+      renewals.ifPresent(next -> describe(next.of(own.getKey(), own.getValue()), subscriber));
     }
     return answer.build();
   }
@@ -162,6 +161,7 @@ final class Subscribers {
   private static void describe(Renewals.Progress progress, Subscriber.Builder subscriber) {
     subscriber
         .setRenewal(progress.status())
+        .addAllRenewalSeatIds(progress.newSeatIds())
         .setLapsed(progress.lapsed().isPresent())
         .setCanReserveAgain(progress.lapsed().isPresent() && progress.hasFreeSeats());
     for (var booking : progress.bookings()) {

@@ -133,9 +133,18 @@ record SubscriptionMailer(OrderMailer orders) {
     if (next.isEmpty()) {
       letter.paragraph(
           old.stream()
-              .map(date -> date.event().getDisplayName() + ", " + words.dayAndTime(date.start()))
+              .map(
+                  date ->
+                      "%s, %s (%s %s)"
+                          .formatted(
+                              date.event().getDisplayName(),
+                              words.dayAndTime(date.start()),
+                              words.say("booking"),
+                              date.number()))
               .collect(Collectors.joining("\n")));
     } else {
+      long minor = next.stream().mapToLong(date -> date.booking().getTotalMinor()).sum();
+      letter.paragraph(words.say("subscription.changed.total", next.getFirst().money(minor)));
       addTickets(letter, next, refunds);
     }
     if (old.stream().anyMatch(date -> !date.receipts().isEmpty())) {

@@ -107,7 +107,7 @@ public record RefundTrail(BookingRecord booking, Optional<RefundTrail> payer) {
     return new RefundTrail(booking, Optional.empty());
   }
 
-  /** Reads nothing unless a refund leads through an order. */
+  /** Reads nothing unless a refund leads on to a payer. */
   public static CompletionStage<RefundTrail> read(
       BookingRecord booking,
       Function<BookingRef, CompletionStage<Optional<BookingRecord>>> reader) {
@@ -132,13 +132,13 @@ public record RefundTrail(BookingRecord booking, Optional<RefundTrail> payer) {
                         .thenApply(payer -> new RefundTrail(booking, Optional.of(payer))));
   }
 
-  /** Whether a refund of a part or an order goes to its payer. */
+  /** Whether a refund of a part, an order or a changed subscription goes to its payer. */
   private static boolean leadsOn(BookingRecord booking) {
     return booking.getRefundsList().stream().anyMatch(refund -> leadsOn(booking, refund));
   }
 
   private static boolean leadsOn(BookingRecord booking, RefundRecord refund) {
-    return (Orders.isPart(booking) || booking.hasOrder())
+    return (Orders.isPart(booking) || booking.hasOrder() || Subscriptions.isRebooked(booking))
         && refund.getMethod() == Exchanges.methodOfPayer(booking);
   }
 

@@ -53,6 +53,13 @@ public final class Subscriptions {
     return !booking.getSeriesId().isEmpty() || booking.getNoReturn();
   }
 
+  /**
+   * Whether a change of the whole subscription has made the booking. No other has both of these.
+   */
+  public static boolean isRebooked(BookingRecordOrBuilder booking) {
+    return !booking.getSeriesId().isEmpty() && booking.getCounter().hasOrigin();
+  }
+
   public static int dateCount(SeriesRecord series) {
     return series.getChoiceCount() == 0 ? series.getEventIdsCount() : series.getChoiceCount();
   }
@@ -174,8 +181,6 @@ public final class Subscriptions {
    */
   public static List<String> seatsOf(List<BookingRecord> bookings) {
     var all = asSubscribed(bookings).stream().filter(BookingStatus::hasTickets).toList();
-    // Only such a change makes a booking that has both a series and an origin.
-
     var changedEvents =
         all.stream()
             .filter(each -> each.getCounter().hasOrigin())

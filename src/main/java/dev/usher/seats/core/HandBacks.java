@@ -30,7 +30,9 @@ public final class HandBacks {
       RefundRules.forbidPayout(payer, first);
     }
     long withheld = command.getExplains() || BookingMoney.unexplained(payer) == 0 ? 0 : minor;
-    if (payer.hasOrder() || Orders.isOrder(command.getNewBooking().getEventId())) {
+    if (payer.hasOrder()
+        || exchange.getRebooked()
+        || Orders.isOrder(command.getNewBooking().getEventId())) {
       for (var refund : payer.getRefundsBuilderList().subList(first, payer.getRefundsCount())) {
         if (refund.getPartId().isEmpty()) {
           withheld -= named(refund, command).getAmountMinor();

@@ -212,6 +212,23 @@ public final class BlockHandler {
     put(index, withSeats(row.build(), all));
   }
 
+  /** Adds those seats to an existing block that are in no block. Taken seats stay taken. */
+  public void join(long index, LiveEvent event, String label, List<String> seatIds) {
+    blocks
+        .find(new ResourceKey(event.id(), label))
+        .ifPresent(
+            row -> {
+              var seats = seatsOf(row);
+              seatIds.stream()
+                  .mapToInt(event.plan()::requirePosition)
+                  .filter(seat -> event.seats().blockOf(seat).isEmpty())
+                  .forEach(seats::set);
+              if (blocks.hasRoomFor(withSeats(row, seats))) {
+                put(index, withSeats(row, seats));
+              }
+            });
+  }
+
   /** In the past while a release is under way. */
   public OptionalLong nextReleaseMs() {
     return releases.nextMs().stream().filter(timeMs -> timeMs != NEVER).findFirst();

@@ -20,7 +20,6 @@ import dev.usher.seats.proto.EndHoldLock;
 import dev.usher.seats.proto.ExchangeCommand;
 import dev.usher.seats.proto.HoldLock;
 import dev.usher.seats.proto.LedgerRecord;
-import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.MoneyMovement.Method;
 import dev.usher.seats.proto.OrderPart;
 import dev.usher.seats.proto.Rebooking;
@@ -233,7 +232,7 @@ record RebookingHandler(
     } else {
       after = exchange(index, timeMs, booking, change);
     }
-    unblockWhatIsGivenUp(index, booking, change);
+    moveBlock(index, booking, change);
     if (change.getMails() && !booking.getCounter().getNoCustomer()) {
       mail.queueAll(
           timeMs,
@@ -268,6 +267,7 @@ record RebookingHandler(
         .addAllSeatIds(old.getSeatIdsList())
         .setValueMinor(valueMinor)
         .setCarriedMinor(carriedMinor)
+        .setRebooked(true)
         .setStaffUserId(change.getStaffUserId());
     var returned =
         Bookkeeper.addMoney(cause(change), Method.METHOD_EXCHANGE, -carriedMinor, "")
@@ -293,15 +293,19 @@ record RebookingHandler(
     var sale = cause(change);
     var payments =
         Bookkeeper.addMoney(LedgerRecord.newBuilder(), Method.METHOD_EXCHANGE, carriedMinor, "")
-            .addAllMoney(counter.till().takeLate(change.getPaymentsList(), change.getShift(), sale));
+            .addAllMoney(
+                counter.till().takeLate(change.getPaymentsList(), change.getShift(), sale));
     return core.books().sell(index, timeMs, draft, payments.getMoneyList(), sale);
   }
 
-  /** A renewal keeps no seat for a subscriber who has given it up. */
-  private void unblockWhatIsGivenUp(long index, BookingRecord old, Rebooking change) {
+  /** A renewal keeps no seat that is given up, and keeps those that are reserved in its place. */
+  private void moveBlock(long index, BookingRecord old, Rebooking change) {
     var event = core.events().get(old.getEventId());
     var label = Subscriptions.renewalBlock(old.getSeriesId());
     var kept = change.getLinesList().stream().map(TicketLine::getSeatId).toList();
+    if (Reservations.isOpen(old) && old.getCounter().getKeeping().getRenewal()) {
+      holds.blocks().join(index, event, label, kept);
+    }
     var unblock = UnblockSeats.newBuilder().setEventId(event.id()).setLabel(label);
     old.getSeatIdsList().stream()
         .filter(id -> !kept.contains(id))

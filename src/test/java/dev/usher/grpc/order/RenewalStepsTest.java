@@ -276,6 +276,43 @@ class RenewalStepsTest {
     assertThat(stages(scene)).containsExactly("Ann RENEWED", "Bob ENDED lapsed");
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void whatWasAgreedBeforeTheLapseStaysBlockedAndIsReservedAgain(boolean isMerged) {
+    var scene = subscribe();
+    scene.put("$payer", scene.get("$Bob"));
+    if (isMerged) {
+      scene.put(
+          "$payer",
+          scene.field(
+              "clerk",
+              "SaveCustomer name",
+              "customer { display_name: 'Robert' } request_id: 'r$n'"));
+      scene.call("clerk", "MergeCustomer", "name: '$payer' other: '$Bob'");
+    }
+    scene.call("clerk", "RenewSeries", FIRST_CALL);
+    scene.put("$date", reservations(scene, "$payer").getFirst().getName());
+    scene.put("$first", scene.get("$date").replaceFirst("/bookings/.*", ""));
+    scene.call(
+        "clerk",
+        "ChangeSubscription",
+        "name: '$date' choice { seats: '$first/seats/A-3' kind_ids: 'child' } request_id: 'c$n'");
+    pass(8);
+    assertThat(block(scene)).containsExactly(scene.fill("2 until $later"));
+
+    var again =
+        scene.call(
+            RenewSeriesResponse.class, "clerk", "RenewSeries", RENEW + "renew_end_time { $later }");
+
+    assertThat(again)
+        .isEqualTo(RenewSeriesResponse.newBuilder().setKeptCount(2).setReservedCount(2).build());
+    assertThat(terms(scene, "$payer")).containsExactly("child3", "child3");
+    assertThat(subscribers(scene))
+        .map(each -> each.getSeatIdsList() + " " + each.getRenewalSeatIdsList())
+        .containsExactlyInAnyOrder("[A-1] [A-1]", "[A-2] [A-3]");
+    assertThat(block(scene)).singleElement().asString().startsWith("0 until");
+  }
+
   @Test
   void aLapsedSubscriberWhoLogsInTakesTheSeatsWhileTheBlockLasts() {
     var scene = subscribe();

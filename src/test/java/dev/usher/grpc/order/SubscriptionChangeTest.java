@@ -331,6 +331,31 @@ class SubscriptionChangeTest {
     return scene.call(Hold.class, "clerk", "QuoteSeats", request).getTotal();
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "$school, €72.00 has been taken off what is left to pay",
+    "$cash, You can collect €72.00"
+  })
+  void theRefundOfAChangedSubscriptionIsFollowedToItsPayment(String tender, String told) {
+    subscribe("reserved");
+    scene.get("$bankAccount");
+    var dates =
+        subscription().getBookingsList().stream()
+            .map(each -> " reservations: '" + each.getName() + "'");
+    scene.call(
+        "clerk",
+        "SellOrder",
+        "items { " + dates.collect(Collectors.joining()) + " } request_id: 'p$n' " + tender);
+    scene.call("clerk", "ChangeSubscription", change("a-3 a-4", ""));
+    outbox.send();
+    scene.call("clerk", "ChangeSubscription", change("b-1 b-2", "").replace("c$n", "e$n"));
+    assertThat(mails().getLast().text()).contains("The new tickets cost €72.00 in all.");
+
+    scene.call("clerk", "DeclineSubscription", "name: '$date' request_id: 'd$n'");
+
+    assertThat(mails().getLast().text()).contains(told).doesNotContain("will go back");
+  }
+
   @Test
   void oneDateDoesNotChangeToTheSinglePrice() {
     subscribe("reserved");
