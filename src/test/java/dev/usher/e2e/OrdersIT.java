@@ -459,12 +459,13 @@ class OrdersIT {
           "name: 'series/posting' renewed_series: 'series/posted' reserve: true renew_end_time {"
               + " seconds: %d }",
           Instant.now().getEpochSecond() + 6);
-      Poll.until(
+      var bothLapsed =
+          Poll.until(
               Duration.ofSeconds(30),
               () ->
                   Optional.of(clerk.call("ListSubscribers", list))
-                      .filter(answer -> answer.findValues("canReserveAgain").size() == 2))
-          .orElseThrow();
+                      .filter(answer -> answer.findValues("canReserveAgain").size() == 2));
+      assertThat(bothLapsed).isPresent();
       for (int lapsed = 2; lapsed > 0; lapsed--) {
         page.navigate(fixture.site() + "/office/series/posting");
         page.getByText("the seats stay blocked until").waitFor();

@@ -40,7 +40,7 @@ class SubscriptionChangeTest {
   @AutoClose private static final EdgeFixture edge = new EdgeFixture();
   private static TestOutbox outbox;
 
-  private ApiScene scene;
+  private ApiScene scene = new ApiScene(edge);
 
   @BeforeAll
   static void prepare() {
