@@ -116,7 +116,7 @@ final class TextPages {
     y += gap;
   }
 
-  private void begin(Letterhead house, String addressee, String title) throws IOException {
+  void begin(Letterhead house, String addressee, String title) throws IOException {
     beginPage();
     if (isOnRoll) {
       write(house.name(), STRONG, 4);
