@@ -32,6 +32,7 @@ import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.SeriesRecord;
 import dev.usher.ticket.BookingName;
 import java.util.ArrayList;
@@ -39,6 +40,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -262,16 +264,19 @@ record CustomerFiles(ReportSources sources, CustomerRpcHandler records) {
   private static void addSubscriptions(
       CustomerFile.Builder file, List<BookingRecord> bookings, CallContext call) {
     var dates = new LinkedHashMap<String, Integer>();
-    var ofSeries = bookings.stream().filter(each -> !each.getSeriesId().isEmpty()).toList();
-    var refs = ofSeries.stream().map(Exchanges::refOf).toList();
-    for (var booking : ofSeries) {
-      // A change of the whole subscription replaces a date by a booking that counts itself.
-      if (BookingStatus.hasTickets(booking)
-          || booking.getExchangesList().stream()
-              .anyMatch(each -> !refs.contains(each.getNewBooking()))) {
-        dates.merge(booking.getSeriesId(), 1, Integer::sum);
-      }
-    }
+    var ofSeries = new LinkedHashMap<BookingRef, BookingRecord>();
+    bookings.stream()
+        .filter(each -> !each.getSeriesId().isEmpty())
+        .forEach(each -> ofSeries.put(Exchanges.refOf(each), each));
+    ofSeries.values().stream()
+        .filter(
+            booking ->
+                BookingStatus.hasTickets(booking)
+                    || booking.getExchangesList().stream()
+                        .anyMatch(each -> !ofSeries.containsKey(each.getNewBooking())))
+        .flatMap(booking -> asFirstSold(booking, ofSeries).stream())
+        .distinct()
+        .forEach(date -> dates.merge(date.getSeriesId(), 1, Integer::sum));
     dates.forEach(
         (id, count) ->
             file.addSubscriptionsBuilder()
@@ -281,6 +286,18 @@ record CustomerFiles(ReportSources sources, CustomerRpcHandler records) {
                     call.readStale(BookingName.ORDERS, view -> view.orders().series(id))
                         .map(SeriesRecord::getDisplayName)
                         .orElse("")));
+  }
+
+  /**
+   * The date that changes of the whole subscription have replaced by this booking. Empty for a
+   * changed night, which counts as the date that it was exchanged for.
+   */
+  private static Optional<BookingRecord> asFirstSold(
+      BookingRecord booking, Map<BookingRef, BookingRecord> ofSeries) {
+    return booking.getCounter().hasOrigin()
+        ? Optional.ofNullable(ofSeries.get(Exchanges.oldBooking(booking)))
+            .flatMap(old -> asFirstSold(old, ofSeries))
+        : Optional.of(booking);
   }
 
   private static List<String> readers(List<KnownUser> contacts, AccountDirectoryView view) {

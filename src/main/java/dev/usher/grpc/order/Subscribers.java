@@ -16,8 +16,10 @@ import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.SeriesRecord;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,7 +42,7 @@ final class Subscribers {
           !page.isEmpty();
           page = page(eventId, page.getLast().getBookingId(), call)) {
         for (var stored : page) {
-          var booking = Subscriptions.asSubscribed(stored);
+          var booking = asSubscribed(stored, series, call);
           if (booking.getSeriesId().equals(series.getSeriesId()) && isWanted.test(booking)) {
             byUser
                 .computeIfAbsent(booking.getUserId(), id -> new ArrayList<>())
@@ -50,6 +52,29 @@ final class Subscribers {
       }
     }
     return byUser;
+  }
+
+  /**
+   * A reserved date that has moved to another night counts with its old seats once that is paid.
+   */
+  private static BookingRecord asSubscribed(
+      BookingRecord date, SeriesRecord series, CallContext call) {
+    if (!date.getSeriesId().equals(series.getSeriesId()) || !date.getCounter().hasSuccessor()) {
+      return Subscriptions.asSubscribed(date);
+    }
+    var night = date;
+    var seen = new HashSet<BookingRef>();
+    while (night.getCounter().hasSuccessor() && seen.add(night.getCounter().getSuccessor())) {
+      night = call.readBooking(night.getCounter().getSuccessor()).orElse(night);
+    }
+    if (series.getEventIdsList().contains(night.getEventId())
+        || !night.getSeriesId().equals(series.getSeriesId())
+        || !BookingStatus.hasTickets(Subscriptions.asSubscribed(night))) {
+      return date;
+    }
+    var whole = date.toBuilder().setState(BookingRecord.State.STATE_CONFIRMED).clearSeatIds();
+    whole.getLinesBuilderList().forEach(line -> whole.addSeatIds(line.clearReturned().getSeatId()));
+    return whole.build();
   }
 
   private static BookingRecord brief(BookingRecord booking) {

@@ -240,8 +240,10 @@ final class SubscriptionPlan {
                         .map(TicketPrice::priceMinor)
                         .orElse(line.getPriceMinor()))
             .toList();
-    return Subscriptions.split(price.getPriceMinor(), listed)
-        .get(evenings.indexOf(eveningOf.get(eventId)));
+    // Who has more dates than the series sells for its price pays for the further ones too.
+    int sold = Subscriptions.dateCount(held.series());
+    long minor = price.getPriceMinor() * Math.max(sold, evenings.size()) / sold;
+    return Subscriptions.split(minor, listed).get(evenings.indexOf(eveningOf.get(eventId)));
   }
 
   static ApiErrors.CallException refusal(String eventId, Refusal refusal) {

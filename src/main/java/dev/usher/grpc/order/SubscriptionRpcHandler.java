@@ -97,23 +97,26 @@ public record SubscriptionRpcHandler(BookingCoordinator bookings, Environment en
     var terms = order.getTermsBuilder().setStaffUserId(call.userId());
     terms.setRequestDigest(ByteString.copyFrom(digest, 0, SeatLimits.MAX_ORDER_DIGEST_BYTES));
     terms.getKeepingBuilder().setId(id);
-    // A repeated call sends only its digest, and goes on with the order of the first.
-    if (in.getValidateOnly() || await(saga.read(id)).isEmpty()) {
+    if (in.getValidateOnly()) {
       var changes = plan(in, declines, held, call);
-      var parts = parts(id, changes, call);
-      var sums = sums(held, changes);
-      if (in.getValidateOnly()) {
-        return sums;
+      parts(id, changes, call);
+      return sums(held, changes);
+    }
+    // A repeated call sends only its digest, and goes on with the order of the first.
+    if (await(saga.read(id)).isEmpty()) {
+      try {
+        var parts = prepare(in, id, plan(in, declines, held, call), held, call);
+        if (parts.isEmpty()) {
+          return outcome(held, call);
+        }
+        parts.forEach(terms::addParts);
+        order.setCurrency(held.currency());
+      } catch (ApiErrors.CallException refused) {
+        // A copy of this call may have begun meanwhile, and have locked what this one has read.
+        if (await(saga.read(id)).isEmpty()) {
+          throw refused;
+        }
       }
-      requireExpected(in.getExpectedTotal(), sums.getNewTotal(), call);
-      if (parts.isEmpty()) {
-        return outcome(held, call);
-      }
-      pay(in, changes, parts, call);
-      parts.getLast().getRebookingBuilder().setMails(true);
-      parts.forEach(terms::addParts);
-      order.setCurrency(held.currency());
-      passAddressesOn(held.bookings().getFirst().getUserId(), parts, call);
     }
     var decided = await(saga.keep(await(saga.begin(id, order.build()))));
     await(saga.finish(decided));
@@ -125,6 +128,23 @@ public record SubscriptionRpcHandler(BookingCoordinator bookings, Environment en
           refund(decided.terms().getPartsList(), call);
           return outcome(HeldSubscription.read(in.getName(), call), call);
         });
+  }
+
+  /** The parts of the order with their payments; none if nothing changes. */
+  private static List<OrderPart.Builder> prepare(
+      ChangeSubscriptionRequest in,
+      String orderId,
+      Map<BookingRecord, List<TicketLine>> changes,
+      HeldSubscription held,
+      CallContext call) {
+    var parts = parts(orderId, changes, call);
+    requireExpected(in.getExpectedTotal(), sums(held, changes).getNewTotal(), call);
+    if (!parts.isEmpty()) {
+      pay(in, changes, parts, call);
+      parts.getLast().getRebookingBuilder().setMails(true);
+      passAddressesOn(held.bookings().getFirst().getUserId(), parts, call);
+    }
+    return parts;
   }
 
   private static SubscriptionChange outcome(HeldSubscription held, CallContext call) {

@@ -8,6 +8,7 @@ import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.Hold;
 import dev.usher.api.counter.v1.Shift;
 import dev.usher.api.customer.v1.CustomerFile;
+import dev.usher.api.ledger.v1.ListEventBookingsResponse;
 import dev.usher.api.order.v1.ListSubscribersResponse;
 import dev.usher.api.order.v1.Order;
 import dev.usher.api.order.v1.Subscription;
@@ -23,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -46,6 +48,7 @@ class SubscriptionChangeTest {
   static void prepare() {
     ApiScene.prepare(edge);
     outbox = new TestOutbox(edge);
+    new ApiScene(edge).call("OPERATOR", "UpdateHouse", "house { bank_account: 'IBAN 1' }");
     new ApiScene(edge)
         .call(
             "ORGANIZER",
@@ -81,7 +84,7 @@ class SubscriptionChangeTest {
     scene.put("$" + id, name).call("ORGANIZER", "PublishEvent", "name: '" + name + "'");
   }
 
-  /** Ann gets the seats a-1 and a-2, reserved or paid in one of three ways. */
+  /** Ann gets the seats a-1 and a-2, reserved, on an invoice or for cash. */
   private void subscribe(String way) {
     scene = new ApiScene(edge);
     publish("lear", "lear", 40, 40, 32);
@@ -106,12 +109,19 @@ class SubscriptionChangeTest {
             .formatted(held.getParts(0).getHold(), held.getParts(1).getHold());
     scene.put(
         "$date",
-        way.equals("cash")
-            ? scene.field("clerk", "SellOrder parts.booking", order + "$cash")
-            : scene.field(
-                "clerk",
-                "ReserveOrder reservations.booking.name",
-                order + "pay_by_time { $soon }"));
+        switch (way) {
+          case "cash" -> scene.field("clerk", "SellOrder parts.booking", order + "$cash");
+          case "invoice" ->
+              scene.field(
+                  "clerk",
+                  "SellOrder parts.booking",
+                  order + "invoice { buyer_display_name: 'Ann' buyer_postal_address: 'Leeds' }");
+          default ->
+              scene.field(
+                  "clerk",
+                  "ReserveOrder reservations.booking.name",
+                  order + "pay_by_time { $soon }");
+        });
     outbox.send();
     edge.inbox.take(scene.fill("ann-$n@example.org"));
   }
@@ -271,6 +281,52 @@ class SubscriptionChangeTest {
   }
 
   @Test
+  void aCopyOfACallThatOvertakesItDoesNotMakeItFail() {
+    Interruption.atEachStep(
+        step -> {
+          subscribe("invoice");
+          Supplier<String> call =
+              () -> scene.reason("clerk", "ChangeSubscription", change("a-2 a-3", ""));
+
+          assertThat(step.raceAtReads(edge.groups(), call, call))
+              .isEqualTo(new Interruption.Reasons("", ""));
+          assertThat(dates()).containsExactly("a-2=32 a-3=32", "a-2=16 a-3=16");
+          assertThat(mails()).hasSize(1);
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"reserved", "invoice"})
+  void aDateThatIsCancelledDuringAChangeKeepsNoTickets(String way) {
+    Interruption.atEachStep(
+        step -> {
+          subscribe(way);
+
+          var reasons =
+              step.race(
+                  edge.groups(),
+                  () -> scene.reason("clerk", "ChangeSubscription", change("a-2 b-1", "")),
+                  () -> scene.reason("ORGANIZER", "CancelEvent", "name: '$tosca' reason: 'Storm'"));
+
+          // A cancellation ends its bookings in later entries.
+          edge.groups().forEach(group -> group.advanceTime(Duration.ofSeconds(1)));
+          assertThat(dates())
+              .containsExactly(reasons.procedure().isEmpty() ? "a-2=32 b-1=24" : "a-1=32 a-2=32");
+          assertThat(
+                  scene
+                      .call(
+                          ListEventBookingsResponse.class,
+                          "FINANCE",
+                          "ListEventBookings",
+                          "parent: '$tosca'")
+                      .getBookingsList())
+              .isNotEmpty()
+              .allMatch(each -> each.getBooking().getState() == Booking.State.STATE_CANCELLED);
+        });
+    assertBooksAgree();
+  }
+
+  @Test
   void recoveryFinishesOrUndoesACallThatIsNeverRepeated() {
     Interruption.atEachStep(
         step -> {
@@ -356,6 +412,72 @@ class SubscriptionChangeTest {
     assertThat(declined.getSubscriptionsList()).isEmpty();
   }
 
+  private void exchangeForTheSecondNight(String ids) {
+    scene.call(
+        "clerk",
+        "ExchangeTickets",
+        "name: '$date' %s new_event: '$second' choice { %s } waive: true reason: 'Ill' request_id: 'x$n'"
+            .formatted(seats("$lear", ids), seats("$second", ids)));
+  }
+
+  @Test
+  void theCustomersFileCountsAChangedNightOnceAfterAChangeOfAllDates() {
+    subscribe("cash");
+    var customer = "name: '%s'".formatted(subscription().getBookings(0).getUser());
+    exchangeForTheSecondNight("a-1 a-2");
+
+    scene.call(
+        "clerk",
+        "ChangeSubscription",
+        "name: '$date' request_id: 'c$n' choice { %s }".formatted(seats("$second", "a-3 a-4")));
+
+    assertThat(dates()).containsExactly("a-3=32 a-4=32", "a-3=16 a-4=16");
+    assertThat(
+            scene
+                .call(CustomerFile.class, "clerk", "GetCustomer", customer)
+                .getSubscriptions(0)
+                .getDateCount())
+        .isEqualTo(2);
+  }
+
+  @Test
+  void aFurtherSeatAtThreeDatesCostsMoreThanTheSeriesAsksForTwo() {
+    subscribe("cash");
+    exchangeForTheSecondNight("a-1");
+
+    var sums =
+        scene.call(
+            SubscriptionChange.class,
+            "clerk",
+            "ChangeSubscription",
+            change("a-2 b-1", "") + " validate_only: true");
+
+    assertThat(sums.getPayment()).isEqualTo(eur(3600 * 3 / 2));
+  }
+
+  @Test
+  void aReservedDateThatHasChangedNightCountsWithItsOldSeatsOnceItIsPaid() {
+    subscribe("reserved");
+    scene.call("ORGANIZER", "CancelEvent", "name: '$tosca' reason: 'Storm'");
+    var moved =
+        scene.field(
+            "clerk",
+            "UpdateReservation name",
+            "name: '$date' new_event: '$second' choice { %s } request_id: 'm$n'"
+                .formatted(seats("$second", "a-3 a-4")));
+    assertThat(subscribers().getSubscribersList()).isEmpty();
+
+    scene.call("clerk", "PayBooking", "name: '" + moved + "' request_id: 'p$n' $cash");
+
+    assertThat(subscribers().getSubscribers(0).getSeatIdsList())
+        .containsExactly("hall-a-1", "hall-a-2");
+  }
+
+  private ListSubscribersResponse subscribers() {
+    return scene.call(
+        ListSubscribersResponse.class, "clerk", "ListSubscribers", "name: 'series/s$n'");
+  }
+
   @Test
   void aCancelledDateKeepsItsShare() {
     subscribe("cash");
@@ -364,12 +486,7 @@ class SubscriptionChangeTest {
     scene.call("clerk", "ChangeSubscription", change("b-1 b-2", ""));
 
     assertThat(dates()).containsExactly("b-1=24 b-2=24");
-    assertThat(
-            scene
-                .call(
-                    ListSubscribersResponse.class, "clerk", "ListSubscribers", "name: 'series/s$n'")
-                .getSubscribers(0)
-                .getSeatIdsList())
+    assertThat(subscribers().getSubscribers(0).getSeatIdsList())
         .containsExactly("hall-b-1", "hall-b-2");
   }
 

@@ -57,6 +57,21 @@ public final class Interruption {
     return new Reasons(reason, Futures.getUnchecked(acting));
   }
 
+  /** The same, but the reads of the procedure count as steps too. */
+  public Reasons raceAtReads(
+      List<LocalReplica<?>> groups, Supplier<String> procedure, Supplier<String> rival) {
+    var acting = new FutureTask<>(rival::get);
+    groups.forEach(group -> group.beforeRead(countStep(acting)));
+    String reason;
+    try {
+      reason = run(groups, procedure, acting);
+    } finally {
+      groups.forEach(group -> group.beforeRead(() -> {}));
+    }
+    acting.run();
+    return new Reasons(reason, Futures.getUnchecked(acting));
+  }
+
   /**
    * All groups lose their leader before this round's proposal. They get it back when the procedure
    * has answered, and a procedure that has failed is repeated and must succeed.
@@ -71,16 +86,18 @@ public final class Interruption {
     assertThat(wasReached() && !reason.isEmpty() ? procedure.get() : reason).isEmpty();
   }
 
+  private Runnable countStep(Runnable between) {
+    return () -> {
+      // An actor must not wait for a rival, who may need it.
+      if (!(Thread.currentThread() instanceof ForkJoinWorkerThread)
+          && proposals.getAndIncrement() == step) {
+        between.run();
+      }
+    };
+  }
+
   private String run(List<LocalReplica<?>> groups, Supplier<String> procedure, Runnable between) {
-    Runnable count =
-        () -> {
-          // An actor must not wait for a rival, who may need it.
-          if (!(Thread.currentThread() instanceof ForkJoinWorkerThread)
-              && proposals.getAndIncrement() == step) {
-            between.run();
-          }
-        };
-    groups.forEach(group -> group.beforeProposal(count));
+    groups.forEach(group -> group.beforeProposal(countStep(between)));
     try {
       return procedure.get();
     } finally {

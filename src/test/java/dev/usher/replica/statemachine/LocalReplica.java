@@ -40,6 +40,7 @@ public final class LocalReplica<V> implements Replica<V> {
   private long logTimeMs = START_MS;
   private boolean available = true;
   private volatile Runnable beforeProposal = () -> {};
+  private volatile Runnable beforeRead = () -> {};
 
   public LocalReplica(GroupId group, StateMachine<V> stateMachine) {
     this(group, stateMachine, () -> {});
@@ -93,8 +94,18 @@ public final class LocalReplica<V> implements Replica<V> {
             : new ProposalOutcome.Rejected(ProposalOutcome.Reason.NO_LEADER));
   }
 
+  /** The same for each later linearizable read. */
+  public void beforeRead(Runnable action) {
+    beforeRead = action;
+  }
+
   @Override
-  public synchronized <R> CompletionStage<R> read(Function<V, R> query, Duration timeout) {
+  public <R> CompletionStage<R> read(Function<V, R> query, Duration timeout) {
+    beforeRead.run();
+    return readIfAvailable(query);
+  }
+
+  private synchronized <R> CompletionStage<R> readIfAvailable(Function<V, R> query) {
     return available
         ? readStale(query)
         : CompletableFuture.failedFuture(new GroupUnavailableException(group));
