@@ -20,6 +20,10 @@ final class MailSums {
   private final Set<Long> reservedTotals = new TreeSet<>();
   private final Set<Long> payByTimesMs = new TreeSet<>();
   private final List<Long> credits = new ArrayList<>();
+
+  /** What the changes of a whole subscription, whose mails this booking has, give back. */
+  final List<ModelSubscription.Refund> subscriptionRefunds = new ArrayList<>();
+
   private long paidTotal;
   private long paidMs = Long.MAX_VALUE;
 
@@ -77,6 +81,13 @@ final class MailSums {
         Expect.that(text.fitsTime(" by ", payByTimesMs), "%s has a wrong time to pay", mail.id());
       }
       return;
+    }
+    if (mail.kind().equals("subscription")
+        && !subscriptionRefunds.isEmpty()
+        && subscriptionRefunds.stream().allMatch(ModelSubscription.Refund::isPlain)) {
+      mail.expectOneOf(
+          Figure.REFUND,
+          subscriptionRefunds.stream().map(ModelSubscription.Refund::amount).toList());
     }
     if (text.sum(Figure.PAID) != 0) {
       var first = new TreeSet<>(Set.of(booking.isOnInvoice ? 0 : paidTotal));

@@ -89,6 +89,12 @@ public final class ModelBooking extends ModelPayer {
   /** Its series, or that of the tickets that have paid for it. */
   String markedSeries;
 
+  /** The booking that it replaces since a change of the whole subscription. */
+  Optional<ModelBooking> rebookedFrom = Optional.empty();
+
+  /** The reservation for another show that this one has become. */
+  private Optional<ModelBooking> successor = Optional.empty();
+
   /** A returned ticket has given its seat up, so its category is no longer that of its sale. */
   boolean hasSwappedSeats;
 
@@ -256,9 +262,24 @@ public final class ModelBooking extends ModelPayer {
 
   /** The tickets that count for a renewal: those that are left, or were changed to another show. */
   List<ModelTicket> subscribed() {
+    if (successor.isPresent()) {
+      return successor.get().subscribed().isEmpty() ? List.of() : tickets;
+    }
     return tickets.stream()
         .filter(each -> each.isChanged || (isPaid && !each.isReturned && !show.isCancelled()))
         .toList();
+  }
+
+  /** The date as it was first sold, if this booking counts for one in its customer's file. */
+  public Optional<ModelBooking> dateInFile() {
+    var first = this;
+    while (first.rebookedFrom.isPresent()) {
+      first = first.rebookedFrom.get();
+    }
+    boolean counts =
+        (isPaid && !ticketsLeft().isEmpty() && !show.isCancelled())
+            || tickets.stream().anyMatch(each -> each.isExchanged && !each.isRebooked);
+    return Optional.of(first).filter(date -> counts && !date.series().isEmpty());
   }
 
   public long payByMs() {
@@ -329,7 +350,7 @@ public final class ModelBooking extends ModelPayer {
     return purchase.channel == ModelPurchase.Channel.IMPORT;
   }
 
-  private void handOut() {
+  void handOut() {
     isPaid = true;
     mail.sums.paid();
     tickets.forEach(ticket -> ticket.heldSince = moments.getAsLong());
@@ -365,6 +386,7 @@ public final class ModelBooking extends ModelPayer {
 
   /** This reservation has become one for another show. */
   public void movedTo(ModelBooking next) {
+    successor = Optional.of(next);
     next.bill = bill;
     next.telephone = telephone;
     endedUnpaid();
@@ -603,6 +625,11 @@ public final class ModelBooking extends ModelPayer {
       ticket.friend = friend;
       ticket.heldSince = moments.getAsLong();
     }
+  }
+
+  /** Call it before all tickets are returned. */
+  void tellFriendsOfTheEnd() {
+    friendsOf(ticketsLeft()).forEach(friend -> mail.expect("withdrawn", friend));
   }
 
   private static Stream<String> friendsOf(List<ModelTicket> given) {

@@ -41,6 +41,7 @@ public final class ModelPurchase {
   private final int firstTariff;
   private List<Tariff> tariffs = List.of();
   private boolean isPresale;
+  private boolean isMove;
   private boolean isBlockReleased;
   Optional<Promo> promo = Optional.empty();
 
@@ -78,6 +79,17 @@ public final class ModelPurchase {
 
   void isPaidWith(ModelBooking old, List<ModelTicket> given) {
     isExchange = true;
+    changesNight(old, given);
+  }
+
+  /** A reserved date stays in its series, and what the free change does not cover is a sale. */
+  public void replaces(ModelBooking reservation) {
+    series = reservation.series();
+    isMove = true;
+    changesNight(reservation, reservation.tickets);
+  }
+
+  private void changesNight(ModelBooking old, List<ModelTicket> given) {
     if (old.hasFreeChange() && !old.show.equals(show) && !ModelShow.runOf(show.name()).isEmpty()) {
       freelyChanged = old.tickets.stream().filter(given::contains).toList();
     }
@@ -209,7 +221,7 @@ public final class ModelPurchase {
     Expect.that(
         channel == Channel.EXCHANGE
             || channel == Channel.LINK
-            || (isShare() && tickets.stream().allMatch(ticket -> ticket.fee() == 0))
+            || (isShare() && !isMove && tickets.stream().allMatch(ticket -> ticket.fee() == 0))
             || tariffs.stream()
                 .anyMatch(tariff -> listed.stream().allMatch(ticket -> costs(ticket, tariff))),
         "%s was sold (%s, %s) as %s, which fits none of %s",

@@ -8,26 +8,38 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Who has which seats of a series, and how far each subscriber has got with its renewal. */
-public record ModelSubscribers(HouseModel house, String series) {
+public record ModelSubscribers(HouseModel house, String series, List<ModelShow> shows) {
+  /** A changed night counts as the date that it has replaced. */
+  private boolean isDate(ModelBooking booking) {
+    return booking.series().equals(series) && shows.contains(booking.show);
+  }
+
   private static boolean hasTickets(ModelBooking booking) {
     return !booking.subscribed().isEmpty();
   }
 
   /** One user's bookings of the series, in any state. */
   public List<ModelBooking> datesOf(String user) {
-    return house.bookingsOf(user).stream().filter(each -> each.series().equals(series)).toList();
+    return house.bookingsOf(user).stream().filter(this::isDate).toList();
   }
 
   /** The bookings that still have tickets, by their user. */
   public SortedMap<String, List<ModelBooking>> byUser() {
     return house.bookings().stream()
-        .filter(each -> each.series().equals(series) && hasTickets(each))
+        .filter(each -> isDate(each) && hasTickets(each))
         .collect(Collectors.groupingBy(ModelBooking::owner, TreeMap::new, Collectors.toList()));
   }
 
-  /** The kind of ticket for each seat that the subscriber has at most of its dates. */
+  /**
+   * The kind of ticket for each seat that the subscriber has at most of its dates. After a change
+   * of the whole subscription, only the dates that it has changed count.
+   */
   public SortedMap<String, String> seatsOf(String user) {
-    var dates = datesOf(user).stream().filter(ModelSubscribers::hasTickets).toList();
+    var all = datesOf(user).stream().filter(ModelSubscribers::hasTickets).toList();
+    var changed =
+        all.stream().filter(each -> each.rebookedFrom.isPresent()).map(ModelBooking::show).toList();
+    var dates =
+        all.stream().filter(each -> changed.isEmpty() || changed.contains(each.show)).toList();
     var tickets = dates.stream().flatMap(each -> each.subscribed().stream()).toList();
     var kinds = new TreeMap<String, String>();
     for (var ticket : tickets) {
@@ -40,7 +52,7 @@ public record ModelSubscribers(HouseModel house, String series) {
   }
 
   /** The address of the first date that still has tickets, or else of any. */
-  public String addressOf(String user, List<ModelShow> shows) {
+  public String addressOf(String user) {
     return datesOf(user).stream()
         .min(
             Comparator.comparing((ModelBooking each) -> !hasTickets(each))
@@ -57,7 +69,7 @@ public record ModelSubscribers(HouseModel house, String series) {
   public List<ModelBooking> renewalsOf(String user, ModelSubscribers old) {
     var subscribers = old.byUser();
     return house.bookings().stream()
-        .filter(each -> each.series().equals(series))
+        .filter(this::isDate)
         .filter(
             each -> {
               var renewed =
@@ -88,9 +100,8 @@ public record ModelSubscribers(HouseModel house, String series) {
    * blocks, so seats that no booking has may be taken too.
    *
    * @param old the earlier series
-   * @param shows the dates of this series
    */
-  public Set<String> statesOf(String user, ModelSubscribers old, List<ModelShow> shows) {
+  public Set<String> statesOf(String user, ModelSubscribers old) {
     var seats = old.seatsOf(user).keySet();
     var own = renewalsOf(user, old);
     if (own.stream().anyMatch(ModelBooking::isOpen)) {

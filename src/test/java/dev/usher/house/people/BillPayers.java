@@ -129,7 +129,7 @@ record BillPayers(
     }
   }
 
-  private List<ModelBooking> keep(Cart cart, Visitor visitor, Duration time) {
+  List<ModelBooking> keep(Cart cart, Visitor visitor, Duration time) {
     var payBy = house.in(time);
     long payByMs = Timestamps.toMillis(payBy);
     var request =

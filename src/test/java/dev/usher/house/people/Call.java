@@ -20,8 +20,11 @@ final class Call {
   static final String ORDERS = "QuoteOrder CreateOrder QuoteCounterOrder SellOrder ";
   static final String PAYMENTS = "CreateBooking CreateOrder PayReservation ";
   static final String RETURNS = "ReturnTickets CancelBooking ";
-  static final String EXCHANGES = "ExchangeTickets QuoteOrder CreateOrder ChangeNight ";
-  static final String CHANGES = RETURNS + EXCHANGES + "TransferTicket ReissueTicket MoveTicket ";
+  static final String EXCHANGES =
+      "ExchangeTickets QuoteOrder CreateOrder ChangeNight ChangeSubscription ";
+  static final String REBOOKINGS = "ChangeSubscription DeclineSubscription ";
+  static final String CHANGES =
+      RETURNS + EXCHANGES + REBOOKINGS + "TransferTicket ReissueTicket MoveTicket ";
   static final String CODES = ONLINE + COUNTER + "UpdateHold CheckPromoCode ";
 
   final ApiCaller caller;
@@ -42,6 +45,9 @@ final class Call {
 
   /** The last response or {@link CallRefused}. */
   Optional<Object> answer = Optional.empty();
+
+  /** The bookings of the subscription that it changes. */
+  List<String> dates = List.of();
 
   /** By the name of their field, at any depth. */
   private final Map<String, List<Object>> values = new TreeMap<>();
@@ -95,18 +101,20 @@ final class Call {
 
   /** The resources that it is about, apart from seats. */
   List<String> names() {
-    return texts(
-        "name",
-        "parent",
-        "event",
-        "events",
-        "new_event",
-        "hold",
-        "holds",
-        "exchange",
-        "reservation",
-        "reservations",
-        "voucher");
+    return !dates.isEmpty()
+        ? dates
+        : texts(
+            "name",
+            "parent",
+            "event",
+            "events",
+            "new_event",
+            "hold",
+            "holds",
+            "exchange",
+            "reservation",
+            "reservations",
+            "voucher");
   }
 
   boolean isAbout(ModelShow show) {

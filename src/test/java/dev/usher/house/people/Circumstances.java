@@ -15,6 +15,7 @@ import com.google.protobuf.util.Timestamps;
 import dev.usher.api.booking.v1.Hold;
 import dev.usher.api.exchange.v1.ExchangeTicketsRequest;
 import dev.usher.api.exchange.v1.MoveTicketRequest;
+import dev.usher.api.order.v1.ChangeSubscriptionRequest;
 import dev.usher.api.order.v1.Voucher;
 import dev.usher.api.room.v1.RoomEntry;
 import dev.usher.house.model.HouseModel;
@@ -47,6 +48,7 @@ final class Circumstances {
   private final Map<Message, Call> byRequest = new HashMap<>();
   private final Map<ModelShow, SeatHistory> halls = new HashMap<>();
   private final Map<String, Voucher> vouchersByCode = new HashMap<>();
+  private final Map<String, List<String>> datesByEtag = new HashMap<>();
   private final Set<String> badCards = new HashSet<>();
 
   /**
@@ -72,6 +74,9 @@ final class Circumstances {
     var call = byRequest.get(request);
     if (call == null) {
       call = new Call(caller, request, method, house);
+      if (call.is(Call.REBOOKINGS)) {
+        call.dates = datesByEtag.get(call.text("etag"));
+      }
       calls.add(call);
       if (hasId) {
         byRequest.put(request, call);
@@ -86,6 +91,10 @@ final class Circumstances {
 
   void noteCode(Voucher voucher) {
     vouchersByCode.put(voucher.getCode(), voucher);
+  }
+
+  void noteSubscription(String etag, List<ModelBooking> dates) {
+    datesByEtag.put(etag, dates.stream().map(ModelBooking::name).toList());
   }
 
   void noteBadCard(String paymentMethod) {
@@ -158,7 +167,7 @@ final class Circumstances {
     return booking(call)
         .flatMap(
             booking ->
-                seats.isEmpty()
+                seats.isEmpty() || call.is(Call.REBOOKINGS)
                     ? booking.ticketsLeft().stream()
                     : booking.tickets().stream()
                         .filter(ticket -> seats.containsAll(seatNames(booking, List.of(ticket)))));
@@ -171,7 +180,7 @@ final class Circumstances {
 
   /** The lock of a failed exchange may outlast its answer. */
   boolean mayBeLocked(Call call) {
-    return forTheSameTickets(call, EXCHANGES).findAny().isPresent()
+    return forTheSameTickets(call, EXCHANGES + Call.REBOOKINGS).findAny().isPresent()
         || (call.is("CancelBooking")
             && today(call, EXCHANGES).anyMatch(other -> other.names().contains(call.text("name"))));
   }
@@ -231,6 +240,10 @@ final class Circumstances {
         switch (call.request) {
           case ExchangeTicketsRequest exchange -> exchange.getChoice().getSeatsList();
           case MoveTicketRequest move -> move.getNewSeatsList();
+          case ChangeSubscriptionRequest change ->
+              change.getChoice().getSeatsList().stream()
+                  .filter(seat -> tickets(call).noneMatch(own -> own.seat().equals(idOf(seat))))
+                  .toList();
           default -> call.texts("seats", "seat_id");
         };
     var ids = wanted.stream().map(SimulatedHouse::idOf).toList();
@@ -277,7 +290,9 @@ final class Circumstances {
                         : each.ticketsLeft().size())
             .sum();
     return booked
-        + Stream.concat(others(call, WISHES), today(call, ONLINE + "SendMessage ExchangeTickets"))
+        + Stream.concat(
+                others(call, WISHES),
+                today(call, ONLINE + "SendMessage ExchangeTickets ChangeSubscription"))
             .filter(other -> other.isAbout(show) && !other.hasFailed())
             .filter(
                 other ->
@@ -403,7 +418,7 @@ final class Circumstances {
   /** An order locks reservations until a moment after its end. */
   boolean mayBeLockedByAnOrder(Call call) {
     var own = booking(call).toList();
-    return today(call, ORDERS).flatMap(this::booking).anyMatch(own::contains);
+    return today(call, ORDERS + Call.REBOOKINGS).flatMap(this::booking).anyMatch(own::contains);
   }
 
   private Stream<ModelImport> imports(Call call) {

@@ -1,7 +1,6 @@
 package dev.usher.house.people;
 
 import static dev.usher.house.people.SimulatedHouse.cents;
-import static dev.usher.house.people.SimulatedHouse.hasTickets;
 
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.booking.v1.Booking;
@@ -142,7 +141,8 @@ record CustomerLists(SimulatedHouse house, ApiCaller clerk) {
             .collect(
                 Collectors.toMap(each -> each.getSeries(), each -> (long) each.getDateCount())),
         bookings.stream()
-            .filter(each -> !each.series().isEmpty() && (hasTickets(each) || each.hasExchanged()))
+            .flatMap(each -> each.dateInFile().stream())
+            .distinct()
             .collect(Collectors.groupingBy(ModelBooking::series, Collectors.counting())),
         "the subscriptions of %s",
         name);

@@ -207,7 +207,10 @@ public final class HouseFaults {
     }
     if (isOn
         && kinds.contains(Kind.STEP)
-        && method.method().getName().matches("(Create|Sell|Pay)Order")) {
+        && method
+            .method()
+            .getName()
+            .matches("(Create|Sell|Pay)Order|(Change|Decline)Subscription")) {
       if (loop.chance(CRASHED_ORDERS_PERCENT)) {
         crashAround(loop.anyOf(List.of(OrderStep.values())).toString());
       }

@@ -118,6 +118,24 @@ record OrderClerks(
     }
   }
 
+  /** Sells at once, for money or on an invoice. */
+  ModelOrder sellNow(Cart cart, Visitor visitor, boolean onInvoice) {
+    cart.choice().customer = visitor.user();
+    var sale = SellOrderRequest.newBuilder().setItems(cart.items()).setCustomer(visitor.customer());
+    Order told =
+        clerk.call(onInvoice ? sale.setInvoice(Clerks.SCHOOL) : sale.setTender(till.anyTender()));
+    var order =
+        house.model.add(new ModelOrder(told.getName(), "", visitor.address(), cart.choice(), ""));
+    order.reserved(cents(told.getTotal()), cents(told.getMoney()));
+    if (onInvoice) {
+      order.invoiced();
+    } else {
+      order.paidLater(till.take(sale.getTender(), cents(told.getMoney())));
+    }
+    book.await(order, told, clerk);
+    return order;
+  }
+
   private void pay(ModelOrder order, long amount) {
     var request = PayOrderRequest.newBuilder().setName(order.name());
     Order told =

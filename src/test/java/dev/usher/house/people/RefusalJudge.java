@@ -118,7 +118,10 @@ final class RefusalJudge {
                     .anyMatch(
                         show ->
                             show.mayHaveBeenSince(Kind.OPEN_ROOM, Kind.END_ROOM, call.begunAt)));
-    allow("SEAT_UNAVAILABLE", ONLINE + COUNTER + "MoveTicket", known::wasASeatTaken);
+    allow(
+        "SEAT_UNAVAILABLE",
+        ONLINE + COUNTER + "MoveTicket ChangeSubscription",
+        known::wasASeatTaken);
     allow(
         "SOLD_OUT|NOT_ENOUGH_ADJACENT_SEATS",
         ONLINE + COUNTER,
@@ -182,7 +185,7 @@ final class RefusalJudge {
     // A corrected plan reaches the shows one by one, and no cancelled one.
     allow(
         "RESOURCE_NOT_FOUND",
-        "HoldSeries",
+        "HoldSeries ChangeSubscription",
         call -> call.texts("seats").stream().anyMatch(seat -> seat.endsWith("-10")));
     allow("PROMO_CODE_USED_UP", CODES, known::mayBeUsedUp);
     allow(
@@ -394,6 +397,20 @@ final class RefusalJudge {
         call ->
             known.mayBePast(
                 Timestamps.toMillis(((ReserveTicketsRequest) call.request).getPayByTime())));
+    // A scan, a refund, a dispute or a renewal's extension gives a date another revision.
+    allow(
+        "ETAG_MISMATCH",
+        Call.REBOOKINGS,
+        call ->
+            known
+                .booking(call)
+                .anyMatch(
+                    each ->
+                        each.wasVisitedSince(call.begunAt)
+                            || each.hasChanged()
+                            || !each.hasPlainMoney()
+                            || (each.isReserved()
+                                && known.today(call, "RenewSeries").findAny().isPresent())));
     allow("INVOICE_OPEN", EXCHANGES, call -> known.booking(call).anyMatch(known::mayOweItsInvoice));
     allow(
         "NOT_RESERVED|PRICE_CHANGED|BANK_TRANSFER_REFUSED|NO_PAYOUT_DUE",

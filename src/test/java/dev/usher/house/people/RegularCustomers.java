@@ -49,7 +49,9 @@ record RegularCustomers(
                 name, customer.getEmail(), Customer.newBuilder().setUser(name).build()));
     if (house.chance(50)) {
       // The model does not know this customer, who would get the renewal of a subscriber.
-      var subscribers = new ModelSubscribers(house.model, SeriesBuyers.FIRST);
+      var subscribers =
+          new ModelSubscribers(
+              house.model, SeriesBuyers.FIRST, SeriesBuyers.showsOf(house, SeriesBuyers.FIRST));
       patrons.with(
           each -> subscribers.datesOf(each.user).isEmpty(),
           patron -> mergeAndUndo(customer, invoice, patron, () -> {}));

@@ -85,9 +85,9 @@ final class RenewalClerks {
     this.house = house;
     this.clerk = clerk;
     this.finance = finance;
-    this.old = new ModelSubscribers(house.model, FIRST);
-    this.next = new ModelSubscribers(house.model, NEXT);
     this.dates = SeriesBuyers.showsOf(house, NEXT);
+    this.old = new ModelSubscribers(house.model, FIRST, SeriesBuyers.showsOf(house, FIRST));
+    this.next = new ModelSubscribers(house.model, NEXT, dates);
   }
 
   /**
@@ -193,9 +193,11 @@ final class RenewalClerks {
             });
   }
 
+  /** A subscriber who has left an order may have more seats than the model knows. */
   private boolean isQuiet(String user) {
-    return old.datesOf(user).stream()
-        .noneMatch(each -> each.isTaken() || each.show().wasAsked(ModelShow.Kind.CANCEL));
+    return !house.model.hasOpenPurchase(user)
+        && old.datesOf(user).stream()
+            .noneMatch(each -> each.isTaken() || each.show().wasAsked(ModelShow.Kind.CANCEL));
   }
 
   private Stream<ModelBooking> invited() {
@@ -309,7 +311,7 @@ final class RenewalClerks {
             .model
             .customer(buyer)
             .map(saved -> house.model.mailboxOf(saved).address)
-            .orElseGet(() -> old.addressOf(user, SeriesBuyers.showsOf(house, FIRST)));
+            .orElseGet(() -> old.addressOf(user));
     var reservations = new ArrayList<ModelBooking>();
     for (var purchase : purchases) {
       var listed =
@@ -385,12 +387,11 @@ final class RenewalClerks {
                               .model
                               .customer(user)
                               .map(saved -> house.model.mailboxOf(saved.root()).address)
-                              .orElseGet(
-                                  () -> old.addressOf(user, SeriesBuyers.showsOf(house, FIRST)))),
+                              .orElseGet(() -> old.addressOf(user))),
               "the subscriber %s is listed with the address '%s'",
               user,
               told.getEmail());
-          var states = next.statesOf(user, old, dates);
+          var states = next.statesOf(user, old);
           Expect.that(
               states.contains(told.getRenewal().name().replace("RENEWAL_", "")),
               "%s is listed as %s, not as one of %s",

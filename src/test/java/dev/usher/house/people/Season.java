@@ -63,6 +63,9 @@ public final class Season {
   private OrderClerks orderClerks;
   private SeriesBuyers subscribers;
   private NightChangers nights;
+  private TelephoneOrders orders;
+  private BillPayers bills;
+  private SubscriptionClerks subscriptions;
   private RenewalClerks renewals;
   private CustomerClerks customers;
   private OldSystem oldSystem;
@@ -77,8 +80,6 @@ public final class Season {
 
   /** A new action of the product gets its line here, and its rule in the model. */
   private List<Errand> errands() {
-    var orders = new TelephoneOrders(house, clerks, customers, boxOffice);
-    var bills = new BillPayers(house, orderClerks, subscribers, orders);
     return List.of(
         new Errand(shoppers::browse, 1, 1, 1),
         new Errand(shoppers::shopAsGuest, 15, 7, 4),
@@ -97,6 +98,8 @@ public final class Season {
         new Errand(subscribers::subscribeAtTheCounter, 2, 1, 0),
         new Errand(() -> patrons.withAccount(nights::changeOwn), 3, 3, 1),
         new Errand(nights::changeByAddress, 2, 1, 0),
+        new Errand(subscriptions::serve, 5, 5, 3),
+        new Errand(subscriptions::sellAndServe, 3, 1, 0),
         new Errand(bills::keepForDays, 4, 0, 0),
         new Errand(subscribers::renew, 2, 4, 1),
         new Errand(renewals::invite, 3, 2, 2),
@@ -228,7 +231,10 @@ public final class Season {
     // Subscribers come early, since the small hall soon has no seat that is free at two dates.
     Stream<Runnable> early =
         Stream.of(nights::changeByAddress, () -> patrons.withAccount(nights::changeOwn));
-    day(0, Stream.concat(early.filter(any -> house.chance(60)), entrants.stream()).toList());
+    var first = new ArrayList<>(early.filter(any -> house.chance(60)).toList());
+    first.add(subscriptions::sellAndServe);
+    first.addAll(entrants);
+    day(0, first);
     organizers.endRoom(
         gala,
         house.customers.values().stream()
@@ -287,6 +293,9 @@ public final class Season {
     subscribers = new SeriesBuyers(house, patrons, baskets, orderClerks);
     nights = new NightChangers(house, patrons, subscribers, orderClerks);
     customers = new CustomerClerks(house, patrons, boxOffice, operators.caller());
+    orders = new TelephoneOrders(house, clerks, customers, boxOffice);
+    bills = new BillPayers(house, orderClerks, subscribers, orders);
+    subscriptions = new SubscriptionClerks(house, orderClerks, subscribers, bills, orders);
     oldSystem = new OldSystem(house, patrons, clerks, operators.caller(), boxOffice);
     reports = new ReportReaders(house, finance);
     auditor =

@@ -16,6 +16,7 @@ import dev.usher.house.model.Expect;
 import dev.usher.house.model.ModelBooking;
 import dev.usher.house.model.ModelPurchase;
 import dev.usher.house.model.ModelPurchase.Channel;
+import dev.usher.house.model.ModelShow;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -118,7 +119,11 @@ record TelephoneOrders(
   }
 
   private void move(ModelBooking old) {
-    var show = house.anyShow();
+    move(old, house.anyShow());
+  }
+
+  /** A date of a subscription keeps its series and its deadline. */
+  void move(ModelBooking old, ModelShow show) {
     if (show.equals(old.show())) {
       return;
     }
@@ -129,13 +134,27 @@ record TelephoneOrders(
     var request =
         update(before).setNewEvent(show.name()).setChoice(clerks.choose(show, house.upTo(2)));
     var purchase = house.model.begin(show, Channel.COUNTER, old.user(), old.mail().buyer());
+    long payByMs =
+        old.series().isEmpty() ? Timestamps.toMillis(request.getPayByTime()) : old.payByMs();
+    if (!old.series().isEmpty()) {
+      request.clearPayByTime();
+      purchase.replaces(old);
+    }
     // If the old one ends meanwhile, the new one is made and cancelled.
     house.model.leaveOpen(purchase);
     Booking moved = clerk.call(request);
     house.model.close(purchase);
     var next = house.sold(purchase, moved);
     old.movedTo(next);
-    next.reserved(Timestamps.toMillis(request.getPayByTime()));
+    next.reserved(payByMs);
+    if (!old.series().isEmpty() && moved.getState() == Booking.State.STATE_RESERVED) {
+      Expect.equal(
+          List.of(moved.getSeries(), Timestamps.toMillis(moved.getCounter().getPayByTime())),
+          List.of(old.series(), payByMs),
+          "the series and the deadline of %s",
+          moved.getName());
+      house.count(Reached.RESERVED_DATE_CHANGES_NIGHT);
+    }
     try (var errand = next.take()) {
       BookingHistory history =
           clerk.call(GetBookingHistoryRequest.newBuilder().setName(moved.getName()));
