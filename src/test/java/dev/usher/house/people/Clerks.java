@@ -374,7 +374,14 @@ final class Clerks {
     // Another clerk may have paid the surplus out before the answer.
     var done =
         preview.act(
-            answer -> answer.getSums().toBuilder().clearPayout().build(), purchase::hadOneTariff);
+            answer -> answer.getSums().toBuilder().clearPayout().clearFreeChange().build(),
+            purchase::hadOneTariff);
+    Expect.that(
+        preview.shown().filter(shown -> shown.getSums().getFreeChange()).isEmpty()
+            || (old.hasFreeChange() && !ModelShow.runOf(show.name()).isEmpty()),
+        "the exchange of %s for %s is said to be free",
+        old.name(),
+        show.name());
     preview
         .shown()
         .map(ExchangeTicketsResponse::getSums)
