@@ -16,9 +16,11 @@ import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.SeriesRecord;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,7 +46,7 @@ final class Subscribers {
           if (booking.getSeriesId().equals(series.getSeriesId())) {
             stored
                 .computeIfAbsent(booking.getUserId(), id -> new ArrayList<>())
-                .add(brief(booking));
+                .add(brief(withMovedNight(booking, series, call)));
           }
         }
       }
@@ -55,6 +57,28 @@ final class Subscribers {
             byUser.put(userId, Subscriptions.asSubscribed(own).stream().filter(isWanted).toList()));
     byUser.values().removeIf(List::isEmpty);
     return byUser;
+  }
+
+  /**
+   * A reserved date that has moved to another night counts with its old seats once that is paid.
+   */
+  private static BookingRecord withMovedNight(
+      BookingRecord date, SeriesRecord series, CallContext call) {
+    if (!date.getCounter().hasSuccessor()) { return date;
+    }
+    var night = date;
+    var seen = new HashSet<BookingRef>();
+    while (night.getCounter().hasSuccessor() && seen.add(night.getCounter().getSuccessor())) {
+      night = call.readBooking(night.getCounter().getSuccessor()).orElse(night);
+    }
+    if (series.getEventIdsList().contains(night.getEventId())
+        || !night.getSeriesId().equals(series.getSeriesId())
+        || !BookingStatus.hasTickets(Subscriptions.asSubscribed(List.of(night)).getFirst())) {
+      return date;
+    }
+    var whole = date.toBuilder().setState(BookingRecord.State.STATE_CONFIRMED).clearSeatIds();
+    whole.getLinesBuilderList().forEach(line -> whole.addSeatIds(line.clearReturned().getSeatId()));
+    return whole.build();
   }
 
   private static BookingRecord brief(BookingRecord booking) {
