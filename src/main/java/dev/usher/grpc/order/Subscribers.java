@@ -64,7 +64,8 @@ final class Subscribers {
    */
   private static BookingRecord withMovedNight(
       BookingRecord date, SeriesRecord series, CallContext call) {
-    if (!date.getCounter().hasSuccessor()) { return date;
+    if (!date.getCounter().hasSuccessor()) {
+      return date;
     }
     var night = date;
     var seen = new HashSet<BookingRef>();

@@ -270,6 +270,13 @@ public final class ModelBooking extends ModelPayer {
         .toList();
   }
 
+  /** A reserved date that has moved has them once the other night is paid. */
+  boolean hasSeatsInItsSeries() {
+    return successor.isPresent()
+        ? !subscribed().isEmpty()
+        : isOpen() || (isPaid && !ticketsLeft().isEmpty() && !show.isCancelled());
+  }
+
   /** The date as it was first sold, if this booking counts for one in its customer's file. */
   public Optional<ModelBooking> dateInFile() {
     var first = this;

@@ -18,6 +18,13 @@ public record ModelSubscribers(HouseModel house, String series, List<ModelShow> 
     return !booking.subscribed().isEmpty();
   }
 
+  /** Changed nights do not count once the other dates are gone. */
+  private boolean hasGivenUp(String user) {
+    var dates = datesOf(user);
+    return dates.stream().noneMatch(ModelBooking::hasSeatsInItsSeries)
+        && dates.stream().anyMatch(each -> each.isPaid && !each.hasExchanged());
+  }
+
   /** One user's bookings of the series, in any state. */
   public List<ModelBooking> datesOf(String user) {
     return house.bookingsOf(user).stream().filter(this::isDate).toList();
@@ -26,7 +33,7 @@ public record ModelSubscribers(HouseModel house, String series, List<ModelShow> 
   /** The bookings that still have tickets, by their user. */
   public SortedMap<String, List<ModelBooking>> byUser() {
     return house.bookings().stream()
-        .filter(each -> isDate(each) && hasTickets(each))
+        .filter(each -> isDate(each) && hasTickets(each) && !hasGivenUp(each.owner()))
         .collect(Collectors.groupingBy(ModelBooking::owner, TreeMap::new, Collectors.toList()));
   }
 
@@ -35,7 +42,7 @@ public record ModelSubscribers(HouseModel house, String series, List<ModelShow> 
    * of the whole subscription, only the dates that it has changed count.
    */
   public SortedMap<String, String> seatsOf(String user) {
-    var all = datesOf(user).stream().filter(ModelSubscribers::hasTickets).toList();
+    var all = datesOf(user).stream().filter(each -> hasTickets(each) && !hasGivenUp(user)).toList();
     var changed =
         all.stream().filter(each -> each.rebookedFrom.isPresent()).map(ModelBooking::show).toList();
     var dates =
@@ -80,19 +87,32 @@ public record ModelSubscribers(HouseModel house, String series, List<ModelShow> 
                               each.tickets.stream()
                                   .anyMatch(ticket -> old.seatsOf(other).containsKey(ticket.seat)))
                       .toList();
-              return renewed.isEmpty() ? each.owner().equals(user) : renewed.contains(user);
+              boolean isForDuplicate =
+                  !subscribers.containsKey(each.owner())
+                      && each.bill().filter(bill -> bill.isRenewal).isPresent()
+                      && isSameCustomer(user, each.owner());
+              return renewed.isEmpty()
+                  ? each.owner().equals(user) || isForDuplicate
+                  : renewed.contains(user);
             })
         .toList();
   }
 
   private boolean isSamePerson(ModelBooking one, ModelBooking other) {
-    var customer = house.customer(one.owner()).map(ModelCustomer::root);
     return one.owner().equals(other.owner())
+        || isSameCustomer(one.owner(), other.owner())
         || (!house.isErased(one.owner())
             && !house.isErased(other.owner())
-            && ((customer.isPresent()
-                    && customer.equals(house.customer(other.owner()).map(ModelCustomer::root)))
-                || (!one.mail.buyer().isEmpty() && one.mail.buyer().equals(other.mail.buyer()))));
+            && !one.mail.buyer().isEmpty()
+            && one.mail.buyer().equals(other.mail.buyer()));
+  }
+
+  private boolean isSameCustomer(String one, String other) {
+    var customer = house.customer(one).map(ModelCustomer::root);
+    return !house.isErased(one)
+        && !house.isErased(other)
+        && customer.isPresent()
+        && customer.equals(house.customer(other).map(ModelCustomer::root));
   }
 
   /**

@@ -176,7 +176,9 @@ final class RenewalClerks {
                   !isUnchanged
                       || (now.getRenewal() != Subscriber.Renewal.RENEWAL_NOT_INVITED
                           && !now.getCanReserveAgain())
-                      || !Collections.disjoint(now.getSeatIdsList(), answer.getTakenSeatIdsList()),
+                      || !Collections.disjoint(
+                          now.getLapsed() ? now.getRenewalSeatIdsList() : now.getSeatIdsList(),
+                          answer.getTakenSeatIdsList()),
                   "the renewal has passed over %s",
                   user);
               Expect.that(
@@ -350,10 +352,20 @@ final class RenewalClerks {
       reservations.forEach(
           each -> each.mail().mayHaveGoneToBuyersOf(old.datesOf(user).getFirst().mail()));
     }
-    var kinds =
-        reservations.getFirst().tickets().stream()
-            .collect(Collectors.toMap(ModelTicket::seat, ModelTicket::kind));
-    if (isQuiet(user) && old.seatsOf(user).equals(seatsBefore.get(user))) {
+    var kinds = kindsOf(reservations.getFirst());
+    if (!billed.isEmpty()) {
+      var agreed =
+          billed.stream()
+              .filter(each -> each.hasLapsed() && each.bill().equals(billed.getLast().bill()))
+              .map(RenewalClerks::kindsOf)
+              .toList();
+      Expect.that(
+          agreed.contains(kinds),
+          "%s is invited again to %s, not to one of %s",
+          user,
+          kinds,
+          agreed);
+    } else if (isQuiet(user) && old.seatsOf(user).equals(seatsBefore.get(user))) {
       Expect.equal(kinds, old.seatsOf(user), "the seats and kinds that are renewed for %s", user);
     }
     Expect.equal(
@@ -362,6 +374,10 @@ final class RenewalClerks {
         "G27: the price of the renewal of %s",
         user);
     house.count(Reached.SUBSCRIBER_IS_INVITED);
+  }
+
+  private static Map<String, String> kindsOf(ModelBooking date) {
+    return date.tickets().stream().collect(Collectors.toMap(ModelTicket::seat, ModelTicket::kind));
   }
 
   /** When all is quiet, and until the first show. */
