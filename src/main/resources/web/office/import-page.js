@@ -77,7 +77,12 @@ function useDryRun(file, expected, series) {
       );
       show({ read });
       if (!read.questions && read.sums && read.sums?.verdict !== 'VERDICT_DIFFER')
-        await sendEach(read.events ?? [], { validateOnly: true }, (results) => show({ results }), end.signal);
+        await sendEach(
+          read.events ?? [],
+          { validateOnly: true, importName: read.importName, wholeFile: true },
+          (results) => show({ results }),
+          end.signal,
+        );
     };
     run().then(
       () => show({ isBusy: false }),
@@ -133,7 +138,9 @@ function Import({ events, tried, importName, onImported }) {
   const [sendMail, setSendMail] = useState(false);
   const [skipFaulty, setSkipFaulty] = useState(false);
   const [done, setDone] = useState(/** @type {Result[]} */ ([]));
-  const start = useAction(() => sendEach(events, { sendMail, skipFaulty, importName }, setDone).finally(onImported));
+  const start = useAction(() =>
+    sendEach(events, { sendMail, skipFaulty, importName, wholeFile: true }, setDone).finally(onImported),
+  );
   useUnsaved(Boolean(start.isBusy));
   const results = [...done, ...tried.slice(done.length)];
   const left = tried.filter((_, i) => !done[i]?.imported);

@@ -67,6 +67,7 @@ export function ImportResults({ results }) {
     <${Card} title=${s.events}>
       <${Table} label=${s.events} rows=${results} columns=${columns} />
       <p class="hint">${t.without(number(countOf(results, 'noBarcodeCount')), number(countOf(results, 'noEmailCount')))}</p>
+      ${countOf(results, 'knownCount') > 0 && html`<p>${t.knownStay}</p>`}
       <${Problem} error=${results.find(({ error }) => error)?.error} texts=${t.refusals} />
     <//>
     ${problems.length > 0 && html`<${Lines} problems=${problems} />`}`;

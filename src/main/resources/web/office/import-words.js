@@ -18,6 +18,8 @@ export const t = ownWords({
     new: 'New',
     paid: 'Paid',
     known: 'Already here',
+    knownStay:
+      'Tickets that are already here keep the buyers, kinds and bookings of their first import. To correct those, take that import back first.',
     cancelled: 'Cancelled',
     faulty: 'Faulty',
     stopped: 'Stopped',
@@ -78,6 +80,8 @@ export const t = ownWords({
       QUANTITY: 'The quantity is not that of the line’s seats. Export one line for each ticket.',
       TEXT_INVALID: 'The text is too long, or has a broken character.',
       CHANGED: 'The ticket was imported with another seat or price. Return it, then import it again.',
+      READ_DIFFERENTLY:
+        'This file was imported with other columns or answers, so the ticket may be here already. Take that import back first.',
       CANCELLED_SINCE: 'Cancelled in the file, but imported earlier and still valid. Return the ticket.',
       CONTACT_INVALID: 'The postal address or telephone number is too long or garbled, so both are left out.',
       EMAIL_INVALID: 'This is no email address, so this person gets no mail.',
@@ -109,6 +113,8 @@ export const t = ownWords({
     new: 'Neu',
     paid: 'Bezahlt',
     known: 'Schon da',
+    knownStay:
+      'Karten, die schon da sind, behalten Käufer, Kartenart und Buchung ihres ersten Imports. Um diese zu korrigieren, nehmen Sie jenen Import zuerst zurück.',
     cancelled: 'Storniert',
     faulty: 'Fehlerhaft',
     stopped: 'Angehalten',
@@ -175,6 +181,8 @@ export const t = ownWords({
       TEXT_INVALID: 'Der Text ist zu lang oder enthält ein defektes Zeichen.',
       CHANGED:
         'Die Karte wurde mit anderem Platz oder Preis importiert. Nehmen Sie sie zurück und importieren Sie sie erneut.',
+      READ_DIFFERENTLY:
+        'Diese Datei wurde mit anderen Spalten oder Antworten importiert; die Karte ist vielleicht schon da. Nehmen Sie jenen Import zuerst zurück.',
       CANCELLED_SINCE: 'In der Datei storniert, aber früher importiert und noch gültig. Nehmen Sie die Karte zurück.',
       CONTACT_INVALID: 'Anschrift oder Telefonnummer ist zu lang oder fehlerhaft; beide werden ausgelassen.',
       EMAIL_INVALID: 'Das ist keine E-Mail-Adresse; es gehen keine E-Mails an diese Person.',

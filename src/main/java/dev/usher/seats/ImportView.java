@@ -6,6 +6,7 @@ import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.TakeBackImport;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Read access to imported tickets. Use it only inside a query of a {@code Replica}. */
@@ -20,6 +21,9 @@ public interface ImportView {
 
   /** At all events of the group: a season ticket has one barcode for many. */
   List<Found> find(String key);
+
+  /** By key, the places of an import's valid tickets at an event. */
+  Map<String, String> places(String eventId, String importId);
 
   /** Of all imports that have a name. */
   List<ImportPart> parts();

@@ -36,6 +36,11 @@ public final class ImportText {
     if (read.getSkippedCount() > 0) {
       text.add("Lines with totals, or skipped by an answer: " + read.getSkippedCount() + ".");
     }
+    if (sum(results, ImportTicketsResponse::getKnownCount) > 0) {
+      text.add(
+          "Known tickets keep the buyers, kinds and bookings of their first import. To correct"
+              + " those, take that import back first.");
+    }
     results.stream()
         .filter(each -> each.getImported() && each.getNewCount() > 0)
         .findFirst()

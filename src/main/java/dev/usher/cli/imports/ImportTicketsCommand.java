@@ -135,6 +135,7 @@ public final class ImportTicketsCommand extends ApiCommand {
             .setParent(event.getEvent().getName())
             .addAllTickets(event.getTicketsList())
             .setImportName(importName)
+            .setWholeFile(true)
             .setValidateOnly(dryRun)
             .setSendMail(sendMail)
             .setSkipFaulty(skipFaulty);

@@ -82,7 +82,11 @@ final class EventImport {
     for (var date : dates.booked()) {
       var eventId = date.event().eventId();
       var bookings = asBookings(lines.stream().map(line -> dates.at(date, line)).toList());
-      fresh.put(eventId, keepNew(eventId, bookings, preview(eventId, command(eventId, bookings))));
+      var added = keepNew(eventId, bookings, preview(eventId, command(eventId, bookings)));
+      fresh.put(eventId, added);
+      if (in.getWholeFile()) {
+        refuseDoubles(eventId, lines, added);
+      }
     }
     fresh.values().forEach(some -> some.removeIf(line -> refused.contains(line.source())));
     checkCancelled(dates.booked().getLast().event().eventId(), refunded.refunds(), lines);
@@ -187,6 +191,19 @@ final class EventImport {
       }
     }
     return fresh;
+  }
+
+  /** A standing ticket has no seat that would show it to be there already under another key. */
+  private void refuseDoubles(String eventId, List<SoldLine> lines, List<SoldLine> added) {
+    var id = PastImports.idOf(response.getImportName());
+    var unmatched = new HashMap<>(call.read(eventId, view -> view.imports().places(eventId, id)));
+    lines.forEach(line -> unmatched.remove(line.ticket().getKey()));
+    var places = Set.copyOf(unmatched.values());
+    for (var line : added) {
+      if (places.contains(line.ticket().getPlaceId()) && refused.add(line.source())) {
+        problems.add(LineFault.READ_DIFFERENTLY.at(line.source(), line.source().getPlace()));
+      }
+    }
   }
 
   private void checkCancelled(String eventId, Set<SoldTicket> refunds, List<SoldLine> sold) {

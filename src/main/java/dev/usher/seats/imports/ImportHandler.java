@@ -32,10 +32,12 @@ import dev.usher.seats.proto.TicketLine;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 
 /**
  * Books the tickets that another system has sold for one event. They come in one entry, so that the
@@ -254,6 +256,18 @@ record ImportHandler(SeatCore core, ImportedTicketTable tickets) implements Impo
   @Override
   public List<Found> find(String key) {
     return tickets.find(key).stream().map(this::found).toList();
+  }
+
+  @Override
+  public Map<String, String> places(String eventId, String importId) {
+    return tickets
+        .ofEvent(eventId)
+        .filter(
+            row ->
+                !importId.isEmpty()
+                    && row.getImportId().equals(importId)
+                    && !found(row).isReturned())
+        .collect(Collectors.toMap(ImportedTicket::getKey, ImportedTicket::getPlaceId));
   }
 
   @Override

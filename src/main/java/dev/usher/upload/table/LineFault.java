@@ -37,6 +37,9 @@ public enum LineFault {
   CHANGED(
       "the ticket was imported with another seat or price; return it in Usher, then import it"
           + " again"),
+  READ_DIFFERENTLY(
+      "this file was imported with other columns or answers, so the ticket may be here already;"
+          + " take that import back first"),
   NAME_MISSING("the line has neither a name nor an email address"),
   ERASED("this person was erased in Usher; remove the line"),
   CODE_LENGTH("a code needs 8 to 64 characters; a shorter one could be guessed"),

@@ -35,6 +35,8 @@ public final class EventMatcher {
   private final Map<String, List<KnownEvent>> byName = new HashMap<>();
   private final SharedAnswers shared;
   private final UnusedDates unusedDates;
+  private final Map<Integer, String> datesAbove;
+  private final Map<Integer, String> showsAbove;
 
   /** What to do if several dates fit no event: ask about each, skip their lines, or ignore all. */
   private String otherDates = "ask";
@@ -46,12 +48,21 @@ public final class EventMatcher {
     var names = new HashSet<String>();
     events.forEach(each -> names.add(WordList.plain(each.getEventId())));
     events.forEach(each -> names.add(WordList.plain(nameOf(each))));
+    var starts = startsOf(events);
+    datesAbove =
+        Subheadings.remove(
+            table,
+            text -> !table.has(DATE) && UnusedDates.isDate(text, starts.getFirst()),
+            text -> starts.stream().anyMatch(start -> UnusedDates.fits(text, start)));
+    showsAbove =
+        Subheadings.remove(
+            table, text -> !table.has(EVENT), text -> names.contains(WordList.plain(text)));
     var keys = table.values(table.index(EVENT)).map(name -> Questions.key("show", name));
     if (keys.allMatch(key -> questions.given(key).isEmpty())) {
       table.findByValues(EVENT, name -> names.contains(WordList.plain(name)));
     }
     if (isAttended && !table.has(DATE)) {
-      var days = startsOf(events).stream().map(at -> dayOf(at.toString())).collect(toSet());
+      var days = starts.stream().map(at -> dayOf(at.toString())).collect(toSet());
       table.findByValues(DATE, text -> days.contains(dayOf(text)));
     }
     var seen = new HashSet<List<String>>();
@@ -73,8 +84,10 @@ public final class EventMatcher {
   }
 
   private List<String> label(TableLine line) {
-    var when = TicketFile.joined(table.text(line, DATE), table.text(line, TicketColumns.TIME));
-    return List.of(table.text(line, EVENT), otherDates.equals("ignore") ? "" : when);
+    var date = datesAbove.getOrDefault(line.number(), table.text(line, DATE));
+    var when = TicketFile.joined(date, table.text(line, TicketColumns.TIME));
+    var show = showsAbove.getOrDefault(line.number(), table.text(line, EVENT));
+    return List.of(show, otherDates.equals("ignore") ? "" : when);
   }
 
   private boolean isStray(TableLine line) {

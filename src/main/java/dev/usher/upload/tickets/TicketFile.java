@@ -69,6 +69,7 @@ public final class TicketFile {
     oldSeatHashes = new HashSet<>(job.getTickets().getOldSeatHashesList());
     hasOneKind = table.values(table.index(KIND)).count() <= 1;
     result.setSkippedCount(table.removeTotals(BARCODE, SEAT, PersonColumns.EMAIL));
+    int lineCount = table.lines().size();
     var events = job.getTickets().getEventsList();
     var now = Instant.ofEpochMilli(job.getTickets().getTimeMillis());
     Function<TableLine, Optional<KnownEvent>> eventOf =
@@ -76,6 +77,7 @@ public final class TicketFile {
             ? EventMatcher.ofSeries(table, events.getFirst())
             : new EventMatcher(table, events, job.getAttended(), now)::of;
     eventOfLine = table.lines().stream().map(eventOf).toList();
+    result.setSkippedCount(result.getSkippedCount() + lineCount - eventOfLine.size());
     if (job.getAttended() && !table.has(SECTION)) {
       var halls = eventOfLine.stream().flatMap(Optional::stream).distinct();
       var names = halls.flatMap(event -> event.getSectionsList().stream());

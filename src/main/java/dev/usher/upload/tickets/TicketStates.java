@@ -59,7 +59,7 @@ final class TicketStates {
       Predicate<TableLine> isTaken = line -> ask("marked", table.heading(index), line, index);
       Predicate<TableLine> isUnmarked = line -> !YesNo.isSet(line.text(index));
       boolean isStatus = open.contains(index) && heading.contains("status");
-      boolean isMark = YesNo.ENDED.isIn(heading);
+      boolean isMark = YesNo.ENDED.isIn(heading) || isChosenMark(index);
       if (open.contains(index) && (isMark || (isStatus && speaksOfTickets(index)))) {
         table.assign(OTHER_STATUS, index);
       }
@@ -71,6 +71,18 @@ final class TicketStates {
         tests.add(line -> passesOver(line, index));
       }
     }
+  }
+
+  /** A column that was chosen by hand marks the lines that it fills, unless it has states. */
+  private boolean isChosenMark(int index) {
+    var words = table.values(index).map(WordList::plain);
+    return isChosen(index)
+        && table.lines().stream().anyMatch(line -> !YesNo.isSet(line.text(index)))
+        && words.noneMatch(word -> VALID.is(word) || CANCELLED.is(word) || OPEN.is(word));
+  }
+
+  private boolean isChosen(int index) {
+    return table.isAnswered(OTHER_STATUS) && table.indexes(OTHER_STATUS).contains(index);
   }
 
   /** A membership or a delivery can be pending or expired too, but is neither paid nor refunded. */
@@ -111,7 +123,8 @@ final class TicketStates {
     if (CANCELLED.is(plain)) {
       return !isFirst && isAsked && ask("status", text, line, index);
     }
-    boolean isInDoubt = !VALID.is(plain) && (OPEN.is(plain) || (isFirst && isAsked));
+    boolean isTrusted = isFirst || (isChosen(index) && !text.isEmpty());
+    boolean isInDoubt = !VALID.is(plain) && (OPEN.is(plain) || (isTrusted && isAsked));
     return !isInDoubt || ask("status", text, line, index);
   }
 

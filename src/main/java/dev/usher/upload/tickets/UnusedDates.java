@@ -59,6 +59,10 @@ record UnusedDates(Instant now, boolean hasDate) {
         : readings.stream().anyMatch(start::isEqual);
   }
 
+  static boolean isDate(String cell, ZonedDateTime anyStart) {
+    return HAS_CLOCK.test(cell) || !readings(cell, anyStart).isEmpty();
+  }
+
   /** What a cell can mean. The base gives a time its day, and a day its time. */
   private static List<ZonedDateTime> readings(String cell, ZonedDateTime base) {
     return ImportTable.meaningsOf(cell).flatMap(text -> read(text, base)).toList();

@@ -298,4 +298,30 @@ class ImportServiceTest {
                 .reason())
         .isEqualTo("SALE_NOT_STARTED");
   }
+
+  @Test
+  void aFileThatIsReadDifferentlyDoesNotDoubleItsStandingTickets() {
+    var pit =
+        CreateEvent.newBuilder()
+            .setEventId("pit")
+            .setVenueId("globe")
+            .setCurrency("EUR")
+            .setStartTimeMillis(4_000_000_000_000L)
+            .addPrices(PriceRecord.newBuilder().setCategory("Pit").setPriceMinor(500))
+            .setPlan(StandingAreas.add(Plan.getDefaultInstance(), "Pit", "Pit", 9, List.of()));
+    books.edge.propose(SeatCommand.newBuilder().setCreateEvent(pit).build());
+    request.setParent("events/pit").setImportName("imports/t00000000000a").setWholeFile(true);
+    line("Pit", "5", "").setDisplayName("Web");
+    send();
+    line("Pit", "5", "").setDisplayName("Skipped at first");
+    assertThat(send().getNewCount()).isEqualTo(1);
+
+    request.getTicketsBuilder(0).setDisplayName("Ann Lee");
+    var corrected = send();
+
+    assertThat(problems(corrected)).containsExactly("1 READ_DIFFERENTLY");
+    assertThat(corrected.getImported()).isFalse();
+    request.setImportName("imports/t00000000000b");
+    assertThat(send().getNewCount()).as("another file").isEqualTo(1);
+  }
 }

@@ -16,6 +16,7 @@ public record MailText(String text) {
     GIFT("Gift voucher|Geschenkgutschein"),
     DONATION("Donation|Spende"),
     TOTAL("Total|Summe"),
+    NEW_TOTAL("The new tickets cost|Die neuen Karten kosten"),
     VOUCHER("Voucher no|Gutschein Nr"),
     VOUCHER_REST("Left on voucher|Rest auf Gutschein"),
     PAID_BY_VOUCHER("Paid with a voucher|Bezahlt mit Gutschein"),
