@@ -8,6 +8,7 @@ import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.StoredOrder;
@@ -149,10 +150,21 @@ public record OrderPapers(
             booking.getLinesCount() == 0
                 ? ""
                 : words.count("reservation.seats", booking.getLinesCount()),
-            money(booking.getTotalMinor()),
+            money(orderedMinor(booking)),
             Orders.isPart(booking) ? words.say("booking") + " " + part.number() : "",
             isInvoice() ? receipts(part) : ""),
         seats.collect(Collectors.joining("\n")));
+  }
+
+  /**
+   * The price in the order, to which the sums add up. A corrected kind has changed the booking's.
+   */
+  private long orderedMinor(BookingRecord booking) {
+    return order.terms().getPartsList().stream()
+        .filter(part -> part.getBooking().equals(Exchanges.refOf(booking)))
+        .mapToLong(OrderPart::getAmountMinor)
+        .findFirst()
+        .orElse(booking.getTotalMinor());
   }
 
   private String kind(TicketLine line) {

@@ -187,8 +187,8 @@ final class ReceiptPages {
       var text = OrderPapers.paidWith(words, payment, WayToPay.ofField(payment.getWayToPay()));
       row(text, "", money(payment.getAmountMinor()), PLAIN);
     }
-    if (receipt.isCreditNote() && receipt.refundMinor() > 0) {
-      row(words.say(refundKey()), "", money(receipt.refundMinor()), PLAIN);
+    if (receipt.isCreditNote()) {
+      refunds();
     }
     if (receipt.correctedPayments().isPresent()) {
       var day = words.date(papers.at(receipt.correctedPayments().get().timeMs()));
@@ -200,12 +200,17 @@ final class ReceiptPages {
     }
   }
 
-  private String refundKey() {
-    if (Orders.isPart(papers.booking())) {
-      return "receipt.to-order";
+  /** A part of an order owes by itself only what was paid for it at the till. */
+  private void refunds() throws IOException {
+    var refund = receipt.record().getRefund();
+    long own = Orders.isPart(papers.booking()) ? refund.getPayoutMinor() : receipt.refundMinor();
+    if (receipt.refundMinor() > own) {
+      row(words.say("receipt.to-order"), "", money(receipt.refundMinor() - own), PLAIN);
     }
-    int number = receipt.record().getRefund().getNumber();
-    return CounterMoney.isSetOff(papers.booking(), number) ? "receipt.to-booking" : "refund";
+    if (own > 0) {
+      boolean isSetOff = CounterMoney.isSetOff(papers.booking(), refund.getNumber());
+      row(words.say(isSetOff ? "receipt.to-booking" : "refund"), "", money(own), PLAIN);
+    }
   }
 
   private void row(String text, String vat, String amount, Style style) throws IOException {

@@ -1,9 +1,13 @@
 package dev.usher.grpc.counter;
 
+import static dev.usher.environment.Waiting.awaitOrElse;
+
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.counter.v1.CorrectKindRequest;
 import dev.usher.api.counter.v1.CorrectMethodRequest;
 import dev.usher.auth.Role;
+import dev.usher.booking.BookingCoordinator;
+import dev.usher.environment.Environment;
 import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
@@ -11,15 +15,17 @@ import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.booking.BookingProtoMapper;
 import dev.usher.grpc.ledger.ShiftName;
 import dev.usher.seats.SeatLimits;
+import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.price.TicketPrice;
+import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CorrectKind;
 import dev.usher.seats.proto.CorrectMethod;
 import dev.usher.seats.proto.Correction;
 import dev.usher.seats.proto.SeatCommand;
 
 /** Corrects a wrong method or a wrong kind of ticket. */
-record CorrectionRpcHandler(CounterLog log) {
+record CorrectionRpcHandler(CounterLog log, BookingCoordinator bookings, Environment environment) {
   /** Finance may call it too, so the booking has no ticket codes. */
   Booking method(CorrectMethodRequest in, CallContext call) {
 
@@ -83,7 +89,19 @@ record CorrectionRpcHandler(CounterLog log) {
       var payment = TillPayment.parse(in.getTender(), call.fields());
       command.addAllPayments(payment.payments()).setShift(payment.findShift(call));
     }
-    return log.change(SeatCommand.newBuilder().setCorrectKind(command), call);
+    var corrected =
+        call.propose("", SeatCommand.newBuilder().setCorrectKind(command).build()).getBooking();
+    return log.show(refund(corrected, call), call);
+  }
+
+  /** Tries the refund once, so that an order has its new sum at once. Recovery does the rest. */
+  private BookingRecord refund(BookingRecord corrected, CallContext call) {
+    return BookingPayments.awaitsRefund(corrected)
+        ? awaitOrElse(
+            environment.orElseAfter(
+                bookings.refund(corrected), call.timeout().dividedBy(2), corrected),
+            corrected)
+        : corrected;
   }
 
   private static Booking preview(CorrectKind command, CallContext call) {

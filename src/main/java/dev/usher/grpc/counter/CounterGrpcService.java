@@ -1,6 +1,8 @@
 package dev.usher.grpc.counter;
 
 import dev.usher.api.counter.v1.CounterServiceGrpc;
+import dev.usher.booking.BookingCoordinator;
+import dev.usher.environment.Environment;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.RpcRegistry;
@@ -14,7 +16,12 @@ public final class CounterGrpcService {
   private CounterGrpcService() {}
 
   public static void register(
-      RpcRegistry all, LinkMailer links, TicketCodeService ticketCodes, Clock clock) {
+      RpcRegistry all,
+      LinkMailer links,
+      TicketCodeService ticketCodes,
+      Clock clock,
+      BookingCoordinator bookings,
+      Environment environment) {
     var log = new CounterLog(ticketCodes);
     var sales = new CounterSaleRpcHandler(log, links::isUnproved);
     var open = new OpenBookingRpcHandler(log, clock);
@@ -38,7 +45,7 @@ public final class CounterGrpcService {
     rpcs.unary(CounterServiceGrpc.getGetShiftMethod(), shifts::get);
     rpcs.unary(CounterServiceGrpc.getListShiftsMethod(), shifts::list);
     rpcs.unary(CounterServiceGrpc.getCloseShiftMethod(), shifts::close);
-    var corrections = new CorrectionRpcHandler(log);
+    var corrections = new CorrectionRpcHandler(log, bookings, environment);
     var newer = all.requiring(CounterGrpcService::requireTill);
     newer.unary(CounterServiceGrpc.getAddShiftEntryMethod(), shifts::addEntry);
     newer.unary(CounterServiceGrpc.getCorrectMethodMethod(), corrections::method);

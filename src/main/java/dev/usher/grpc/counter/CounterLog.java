@@ -4,6 +4,7 @@ import dev.usher.api.booking.v1.Booking;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.booking.HolderViews;
 import dev.usher.grpc.booking.TicketCodeService;
+import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.SeatCommand;
 
 /** Proposes the commands of the counter. A refusal throws its error. */
@@ -11,8 +12,11 @@ record CounterLog(TicketCodeService ticketCodes) {
 
   /** Returns the booking that an idempotent command has made or changed, with its codes. */
   Booking change(SeatCommand.Builder command, CallContext call) {
-    var done = call.propose("", command.build());
-    var booking = HolderViews.of(done.getBooking(), call.userId(), true).orElseThrow();
+    return show(call.propose("", command.build()).getBooking(), call);
+  }
+
+  Booking show(BookingRecord record, CallContext call) {
+    var booking = HolderViews.of(record, call.userId(), true).orElseThrow();
     return ticketCodes.sign(booking, call.timeout());
   }
 }

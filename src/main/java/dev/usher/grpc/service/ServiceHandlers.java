@@ -160,7 +160,7 @@ final class ServiceHandlers {
     new WithdrawalRpcHandler(deps.mail().accounts(), links, deps.bookings(), clock).register(rpcs);
     new ImportGrpcService(scans, uploads, signers, clock).register(rpcs);
     CustomerListImport.register(rpcs, scans, uploads, signers, links::isUnproved);
-    CounterGrpcService.register(rpcs, links, ticketCodes, clock);
+    CounterGrpcService.register(rpcs, links, ticketCodes, clock, deps.bookings(), environment);
     new ExchangeRpcHandler(deps.bookings(), ticketCodes, environment).register(rpcs);
     new SubscriptionRpcHandler(deps.bookings(), environment).register(rpcs);
     new GateGrpcService(deps.seats(), ticketCodes, environment).register(rpcs);

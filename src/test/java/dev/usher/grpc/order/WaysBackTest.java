@@ -707,6 +707,34 @@ class WaysBackTest {
   }
 
   @Test
+  void aCorrectedKindLowersTheOrdersInvoiceAtOnceAndItsLinesStillAddUp() {
+    buy("invoice", items("donations", false));
+
+    scene.call(
+        "clerk",
+        "CorrectKind",
+        once("name: '$part' seats: '$event/seats/A-1' kind_id: 'reduced'" + WHY));
+
+    assertThat(openInvoices()).containsExactly(7140L);
+    var pdf = scene.call(BookingPdf.class, "clerk", "GetOrderPdf", "name: '$it'").getContent();
+    assertThat(TestPdfs.text(pdf))
+        .contains("1 seat · €32.10", "credited since: €10.70", "To pay: €71.40");
+  }
+
+  @Test
+  void aCreditNoteKeepsTheOrdersShareApartFromThatOfTheTill() {
+    buy("card", items("donations", true));
+    var seat = "name: '$part' seats: '$event/seats/A-1'" + WHY;
+    act("clerk", "CorrectKind", seat + "kind_id: 'reduced'");
+    act("clerk", "CorrectKind", seat + "kind_id: 'full' $cash");
+
+    act("clerk", "ReturnTickets", "name: '$part'" + WHY);
+
+    scene.put("$it", scene.get("$part"));
+    assertThat(receiptsPdf()).contains("Credited to the order €22.59 Refund €10.70");
+  }
+
+  @Test
   void aConfirmationCountsReturnedTicketsWithALoweredDonation() {
     var order = buy("card", items("donations", true));
     giveBack("donations", order, 4500);
