@@ -160,7 +160,8 @@ export const b = ownWords({
     feeOnly: 'Only the fee',
     amountEachHint: 'Leave it empty for all that is left of the price.',
     writeOff: 'Record as paid',
-    writeOffText: 'This moves no money. It records that the buyer was paid outside Usher, and cannot be undone. No till counts it: if the cash came out of one, also record it in that shift with “To the safe”.',
+    writeOffText:
+      'This moves no money. It records that the buyer was paid outside Usher, and cannot be undone. No till counts it: if the cash came out of one, also record it in that shift with “To the safe”.',
     resend: 'Send tickets again',
     correctHint:
       'With a corrected address this booking gets a new link, and its tickets and vouchers new codes. The earlier mail stops working. The buyer’s other purchases at the wrong address, and later ones, go to the new address too.',
@@ -344,7 +345,8 @@ export const b = ownWords({
     feeOnly: 'Nur die Gebühr',
     amountEachHint: 'Leer lassen für den ganzen restlichen Preis.',
     writeOff: 'Als ausgezahlt vermerken',
-    writeOffText: 'Es fließt kein Geld. Vermerkt wird endgültig, dass außerhalb von Usher ausgezahlt wurde. Keine Kasse zählt es: Kam das Bargeld aus einer Kasse, buchen Sie es in deren Schicht zusätzlich mit „In den Tresor“.',
+    writeOffText:
+      'Es fließt kein Geld. Vermerkt wird endgültig, dass außerhalb von Usher ausgezahlt wurde. Keine Kasse zählt es: Kam das Bargeld aus einer Kasse, buchen Sie es in deren Schicht zusätzlich mit „In den Tresor“.',
     resend: 'Karten erneut senden',
     correctHint:
       'Mit einer korrigierten Adresse bekommt diese Buchung einen neuen Link, ihre Karten und Gutscheine neue Codes. Die frühere E-Mail gilt nicht mehr. Andere Käufe dieser Person an die falsche Adresse und spätere gehen ebenfalls an die neue.',

@@ -101,7 +101,8 @@ export function OrderOfPart({ booking: { name: part, order: name, revision, orde
   const due = sumOf(order?.refunds ?? [], 'STATE_AT_COUNTER');
   // Old tickets have paid for the order, so their booking owes this.
   const further = orderRefunds.find(
-    ({ payer, state }) => payer !== name && payer !== part && (state === 'STATE_AT_COUNTER' || state === 'STATE_FAILED'),
+    ({ payer, state }) =>
+      payer !== name && payer !== part && (state === 'STATE_AT_COUNTER' || state === 'STATE_FAILED'),
   );
   const taken = (order?.payments ?? []).filter(({ state }) => state === 'STATE_TAKEN');
   const methods = new Set(taken.map(({ method }) => methodName(method, order?.wayToPay)));

@@ -46,7 +46,8 @@ const t = ownWords({
     outcomes: {
       OUTCOME_PAID: 'Paid.',
       OUTCOME_INVOICED: 'Please pay the invoice by bank transfer.',
-      OUTCOME_LAPSED: 'The reservation was not paid in time, and has lapsed. The box office can help you.',
+      OUTCOME_LAPSED:
+        'The reservation was not paid in time, and has lapsed. The box office can help you. If it reserves the seats again, only its new letter or email opens them.',
       OUTCOME_CANCELLED: 'Cancelled.',
       OUTCOME_MOVED: 'Moved to another date.',
     },
@@ -72,7 +73,7 @@ const t = ownWords({
       OUTCOME_PAID: 'Bezahlt.',
       OUTCOME_INVOICED: 'Bitte überweisen Sie den Betrag der Rechnung.',
       OUTCOME_LAPSED:
-        'Die Reservierung wurde nicht rechtzeitig bezahlt und ist verfallen. Die Theaterkasse hilft Ihnen weiter.',
+        'Die Reservierung wurde nicht rechtzeitig bezahlt und ist verfallen. Die Theaterkasse hilft Ihnen weiter. Reserviert sie die Plätze erneut, öffnet sie nur der neue Brief oder die neue E-Mail.',
       OUTCOME_CANCELLED: 'Storniert.',
       OUTCOME_MOVED: 'Auf einen anderen Termin verlegt.',
     },

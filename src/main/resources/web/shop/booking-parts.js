@@ -8,7 +8,7 @@ import { Refusal } from '../shared/parts.js';
 import { html } from '../shared/preact.js';
 import { call, isScriptError } from '../shared/rpc.js';
 import { listSeries } from '../shared/series.js';
-import { askForLogin, sendsMail } from '../shared/session.js';
+import { askForLogin, sendsMail, user } from '../shared/session.js';
 import { useLoaded } from '../shared/store.js';
 import { clock, dateRange, isFree, language, money, shortDate, translated, w } from '../shared/words.js';
 import { keepPages } from './offline-pages.js';
@@ -83,7 +83,8 @@ export const NewBookings = ({ booking: { exchanges = [] } }) =>
   exchanges.map(({ locked, seats = [], newBooking }) =>
     newBooking?.startsWith('orders/')
       ? html`<p>${locked ? `${w.refusals.TICKET_LOCKED.title}.` : t.exchangedOnline(seats.length)} <a href="/${newBooking}">${t.openExchange}</a></p>`
-      : !locked && html`<p>${t.exchangedText(seats.length)} <a href="/${newBooking}">${t.openNew}</a></p>`,
+      : !locked &&
+        html`<p>${t.exchangedText(seats.length)} ${user.value ? html`<a href="/${newBooking}">${t.openNew}</a>` : t.whereNew}</p>`,
   );
 
 /** @param {{ source: BookingSource, look: string, children: unknown }} props */

@@ -19,7 +19,8 @@ const t = ownWords({
   en: {
     choose: 'Choose another night',
     none: 'This production has no other night.',
-    sameSeats: 'Your usual seats',
+    usualSeats: 'Your usual seats',
+    sameSeats: 'The same seats',
     otherSeats: 'Other seats in your category',
     noSeats: 'No seats like yours are on offer',
     notOnSale: 'Not on sale',
@@ -30,7 +31,8 @@ const t = ownWords({
   de: {
     choose: 'Wählen Sie einen anderen Termin',
     none: 'Diese Produktion hat keinen anderen Termin.',
-    sameSeats: 'Ihre gewohnten Plätze',
+    usualSeats: 'Ihre gewohnten Plätze',
+    sameSeats: 'Dieselben Plätze',
     otherSeats: 'Andere Plätze Ihrer Kategorie',
     noSeats: 'Keine Plätze wie Ihre im Angebot',
     notOnSale: 'Nicht im Verkauf',
@@ -53,6 +55,7 @@ async function load(name) {
 export function Nights({ name, from }) {
   const loaded = useLoaded(() => load(name), []);
   const [picked, setPicked] = useState('');
+  const [tried, setTried] = useState('');
   // The list stays while it is read again after a refusal.
   const last = useRef(loaded.value);
   last.current = loaded.value ?? last.current;
@@ -60,6 +63,7 @@ export function Nights({ name, from }) {
   // A call without an answer is repeated under its id. A refusal brings new offers, and with them a new id.
   const requestId = useMemo(newRequestId, [offer]);
   const change = useAction(async () => {
+    setTried(picked);
     const order = await withSession(() => call(SERIES, 'ChangeNight', { name, night: offer, requestId })).catch(
       (error) => {
         if (['failed_precondition', 'aborted', 'already_exists', 'not_found'].includes(error.code)) loaded.reload();
@@ -77,7 +81,8 @@ export function Nights({ name, from }) {
     const { tickets, startTime = '', onSale } = night;
     const isHere = event.venue === from.venue;
     const isSame = isHere && tickets?.every(({ oldSeatId, seat }) => oldSeatId === seat?.seatId);
-    const what = tickets ? (isSame ? t.sameSeats : t.otherSeats) : onSale ? t.noSeats : t.notOnSale;
+    const seats = night.usualSeats ? t.usualSeats : isSame ? t.sameSeats : t.otherSeats;
+    const what = tickets ? seats : onSale ? t.noSeats : t.notOnSale;
     const isPicked = night === offer;
     return html`
       <div key=${night.event} class="basket-part">
@@ -86,7 +91,7 @@ export function Nights({ name, from }) {
             onChange=${() => setPicked(night.event ?? '')} />
           <span>${dateAndTime(startTime, event.timeZone)}<br /><small class="hint">${!isHere && `${translated(event.venueDisplayName)} · `}${what}</small></span>
         </label>
-        ${isPicked && change.error && html`<${Refusal} error=${change.error} />`}
+        ${isPicked && picked === tried && change.error && html`<${Refusal} error=${change.error} />`}
         ${isPicked && tickets && html`<${Offer} tickets=${tickets} isBusy=${change.isBusy || !loaded.value} onConfirm=${() => change.run()} />`}
       </div>`;
   };

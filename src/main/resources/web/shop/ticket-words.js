@@ -12,6 +12,7 @@ export const t = ownWords({
     exchanged: 'Exchanged',
     exchangedText: (/** @type {number} */ count) =>
       `The box office has exchanged ${count === 1 ? 'a ticket' : `${count} tickets`} of this booking.`,
+    whereNew: 'You get the new ones by email, or from the box office.',
     openNew: 'Open the new booking',
     number: 'Booking number',
     mailedTo: (/** @type {string} */ email) => `We also send the tickets to ${email}.`,
@@ -114,6 +115,7 @@ export const t = ownWords({
     exchanged: 'Umgetauscht',
     exchangedText: (count) =>
       `Die Kasse hat ${count === 1 ? 'eine Karte' : `${count} Karten`} dieser Buchung umgetauscht.`,
+    whereNew: 'Die neuen erhalten Sie per E-Mail oder von der Theaterkasse.',
     openNew: 'Neue Buchung öffnen',
     number: 'Buchungsnummer',
     mailedTo: (email) => `Wir senden die Karten auch an ${email}.`,

@@ -77,7 +77,7 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory, 
               || call.has(Role.BOX_OFFICE)
               || call.has(Role.FINANCE)
           ? CompletableFuture.completedStage(call)
-          : call.start(() -> byAddress(call, email.get(), eventOf(ids), ids.group(2)));
+          : call.start(() -> byAddress(call, email.get(), ids));
     }
     if (!ids.matches() || token.length() > MAX_TOKEN_LENGTH) {
       throw ApiErrors.of(
@@ -125,16 +125,35 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory, 
         () -> BookingRecord.newBuilder().setEventId(eventId).setBookingId(bookingId).build());
   }
 
-  private CallContext byAddress(CallContext call, String email, String eventId, String bookingId) {
+  private CallContext byAddress(CallContext call, String email, Matcher ids) {
     var users = directory.replica();
     if (await(users.readStale(view -> view.guestsByEmail(email).findAny().isEmpty()))) {
       return call;
     }
-    var booking = read(eventId, bookingId, call);
+    var booking = read(eventOf(ids), ids.group(2), call);
+    // Whoever has paid one reservation of a bill gets no access to the others.
+    boolean isBill = BookingName.BILL.equals(ids.group(3));
     return await(users.readStale(view -> view.user(booking.getUserId())))
-        .filter(buyer -> isGuestBooking(buyer, Exchanges.refOf(booking), email, call))
+        .filter(
+            buyer ->
+                isGuestBooking(
+                    buyer,
+                    isBill ? Exchanges.refOf(booking) : addressedAs(buyer, booking),
+                    email,
+                    call))
         .map(buyer -> as(buyer, call))
         .orElse(call);
+  }
+
+  /**
+   * The purchase whose address finds a booking. A part without any has that of its order, which the
+   * payer of a posted bill may have typed.
+   */
+  public static BookingRef addressedAs(User buyer, BookingRecord booking) {
+    return Orders.isPart(booking)
+            && buyer.hasNoEmailFor(booking.getEventId(), booking.getBookingId())
+        ? Orders.ref(booking.getOrderId())
+        : Exchanges.refOf(booking);
   }
 
   /**
@@ -186,7 +205,7 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory, 
                         guest.userId(), page.limit() + guest.account().getBookingAddressesCount()))
                 .stream()
                 .map(booking -> new UserBooking(guest, view.status(booking))),
-        found -> Exchanges.refOf(found.booking()),
+        found -> addressedAs(found.user(), found.booking()),
         Comparator.comparing(UserBooking::booking, page.order()),
         page.limit(),
         call);

@@ -132,10 +132,11 @@ record LinkFinder(BookingAccess bookings, Clock clock) {
 
   private static boolean goesTo(
       String email, User user, BookingRecord booking, Set<User> atCustomersAddress) {
-    var address = user.addressOf(booking.getEventId(), booking.getBookingId()).getEmail();
-    return address.isEmpty()
-        ? atCustomersAddress.contains(user)
-        : mailbox(address).equals(mailbox(email));
+    var purchase = BookingAccess.addressedAs(user, booking);
+    var address = user.addressOf(purchase.getEventId(), purchase.getBookingId()).getEmail();
+    return (!address.isEmpty() && mailbox(address).equals(mailbox(email)))
+        || (user.hasNoEmailFor(booking.getEventId(), booking.getBookingId())
+            && atCustomersAddress.contains(user));
   }
 
   /** Those of these users' bookings that go to this address. */

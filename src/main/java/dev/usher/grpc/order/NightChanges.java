@@ -20,6 +20,7 @@ import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.account.BookingAccess;
 import dev.usher.grpc.booking.BuyerRules;
 import dev.usher.raft.Bytes;
 import dev.usher.seats.EventSeatList;
@@ -29,6 +30,7 @@ import dev.usher.seats.SeatGroupView.Seat;
 import dev.usher.seats.SeatOffers;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.ScannedTickets;
+import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.event.EventRows;
 import dev.usher.seats.price.TicketPrice;
@@ -44,6 +46,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
@@ -119,15 +122,30 @@ record NightChanges(
                     .filter(event -> event.published() && !event.row().hasCancellation())
                     .filter(event -> event.startTimeMs() > nowMs(view))
                     .toList());
+    var usual = others.isEmpty() ? List.<String>of() : usualSeatIds(in.getName(), old, call);
     var answer = ListNightsResponse.newBuilder();
     others.stream()
         .sorted(Comparator.comparingLong(Event::startTimeMs))
         .limit(MAX_NIGHTS)
-        .forEach(event -> answer.addNights(night(old, event, call)));
+        .forEach(event -> answer.addNights(night(old, usual, event, call)));
     return answer.build();
   }
 
-  private Night night(Old old, Event event, CallContext call) {
+  /**
+   * The seats that the subscriber has at most dates to come; none for a ticket of no known series.
+   */
+  private static List<String> usualSeatIds(String name, Old old, CallContext call) {
+    return Optional.of(old.booking())
+        .filter(booking -> !Subscriptions.seriesOf(booking).isEmpty())
+        .map(booking -> HeldSubscription.read(name, call))
+        .filter(held -> !held.dates().isEmpty())
+        .map(HeldSubscription::usual)
+        .filter(date -> date.event().venueId().equals(old.venueId()))
+        .map(HeldSubscription.Date::seatIds)
+        .orElse(List.of());
+  }
+
+  private Night night(Old old, List<String> usual, Event event, CallContext call) {
     var id = event.eventId();
     var night =
         Night.newBuilder()
@@ -138,8 +156,13 @@ record NightChanges(
       return night.build();
     }
     var hall = call.readStale(id, view -> view.seats(id));
-    var offer =
-        event.venueId().equals(old.venueId()) ? sameSeats(old, hall) : Map.<Ticket, Seat>of();
+    boolean isHere = event.venueId().equals(old.venueId());
+    var offer = isHere ? namedSeats(old, usual, hall) : Map.<Ticket, Seat>of();
+    night.setUsualSeats(offer.size() == old.tickets().size());
+    if (isHere && offer.size() < old.tickets().size()) {
+      offer =
+          namedSeats(old, old.tickets().stream().map(each -> each.seat().seatId()).toList(), hall);
+    }
     if (offer.size() < old.tickets().size()) {
       offer = bestSeats(old, hall);
     }
@@ -168,18 +191,35 @@ record NightChanges(
         .isPresent();
   }
 
-  private static Map<Ticket, Seat> sameSeats(Old old, EventSeatList hall) {
-    var byId = old.tickets().stream().collect(Collectors.toMap(t -> t.seat().seatId(), t -> t));
-    var offer = new HashMap<Ticket, Seat>();
+  /**
+   * A ticket keeps its own seat if that is among them, and else takes one of its category and
+   * access.
+   */
+  private static Map<Ticket, Seat> namedSeats(Old old, List<String> seatIds, EventSeatList hall) {
+    var free = new ArrayList<Seat>();
     for (var seat : hall) {
-      var ticket = byId.get(seat.seatId());
-      if (ticket != null
+      if (seatIds.contains(seat.seatId())
           && seat.state() == SeatGroupView.SeatState.FREE
           && seat.block().isEmpty()
-          && !seat.isStanding()
-          && seat.category().equals(ticket.seat().category())) {
-        offer.put(ticket, seat);
+          && !seat.isStanding()) {
+        free.add(seat);
       }
+    }
+    var offer = new HashMap<Ticket, Seat>();
+    var keepersFirst =
+        Comparator.comparing((Ticket each) -> !seatIds.contains(each.seat().seatId()));
+    for (var ticket : old.tickets().stream().sorted(keepersFirst).toList()) {
+      var own = ticket.seat();
+      free.stream()
+          .filter(seat -> seat.category().equals(own.category()))
+          .filter(
+              seat ->
+                  seatIds.contains(own.seatId())
+                      ? seat.seatId().equals(own.seatId())
+                      : seat.access() == own.access())
+          .findFirst()
+          .ifPresent(seat -> offer.put(ticket, seat));
+      free.removeAll(offer.values());
     }
     return offer;
   }
@@ -291,11 +331,9 @@ record NightChanges(
         List.of(
             User.bookingKey(BookingName.ORDERS, orderId),
             User.bookingKey(eventId, ResourceIds.partId(orderId, eventId)));
-    owner
-        .user()
-        .orElseThrow()
-        .passAddressOn(
-            User.bookingKey(old.booking().getEventId(), old.booking().getBookingId()), purchases)
+    var user = owner.user().orElseThrow();
+    var from = BookingAccess.addressedAs(user, old.booking());
+    user.passAddressOn(User.bookingKey(from.getEventId(), from.getBookingId()), purchases)
         .ifPresent(command -> call.propose("", Bytes.EMPTY, command));
   }
 }

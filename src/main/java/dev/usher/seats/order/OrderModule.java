@@ -39,6 +39,8 @@ public record OrderModule(OrderView view) {
     var orders = new OrderHandler(table, vouchers, sale, core, counter.till(), mail);
     var credits = new OrderCreditHandler(table, vouchers, core.books());
     cancellations.waitFor(counter.reservations()::hasLocks);
+    core.books()
+        .afterRecord((timeMs, record, before, after) -> rebookings.afterRecord(record, before));
     on.command(
         CommandCase.ORDER,
         SeatCommand::getOrder,
@@ -49,7 +51,15 @@ public record OrderModule(OrderView view) {
                         .map(SeatResults::refused)
                         .orElseGet(
                             () ->
-                                apply(index, timeMs, command, orders, credits, locks, reserved, rebookings))));
+                                apply(
+                                    index,
+                                    timeMs,
+                                    command,
+                                    orders,
+                                    credits,
+                                    locks,
+                                    reserved,
+                                    rebookings))));
     on.command(
         CommandCase.ISSUE_VOUCHERS,
         SeatCommand::getIssueVouchers,

@@ -1,5 +1,6 @@
 package dev.usher.seats.order;
 
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.ExchangeView;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Orders;
@@ -19,6 +20,7 @@ import dev.usher.seats.proto.CreateHold;
 import dev.usher.seats.proto.EndHoldLock;
 import dev.usher.seats.proto.ExchangeCommand;
 import dev.usher.seats.proto.HoldLock;
+import dev.usher.seats.proto.LedgerLine;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.MoneyMovement.Method;
 import dev.usher.seats.proto.OrderPart;
@@ -33,6 +35,7 @@ import dev.usher.seats.refund.ExchangeLocks;
 import dev.usher.seats.refund.RefundModule;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Changes one date of a subscription for the order that changes them all (G24). The lock sets the
@@ -298,6 +301,18 @@ record RebookingHandler(
     return core.books().sell(index, timeMs, draft, payments.getMoneyList(), sale);
   }
 
+  /** The seats of a night that is exchanged for another go on sale, also while a renewal runs. */
+  void afterRecord(LedgerRecord record, BookingRecord before) {
+    if (!before.getSeriesId().isEmpty()
+        && record.getType() == LedgerRecord.Type.TYPE_RETURN
+        && !record.getExchangeBooking().isEmpty()
+        && !record.getRebooked()
+        && core.version().has(ClusterFeature.REBOOKINGS)) {
+      unblock(
+          record.getRevision(), before, record.getLinesList().stream().map(LedgerLine::getSeatId));
+    }
+  }
+
   /** A renewal keeps no seat that is given up, and keeps those that are reserved in its place. */
   private void moveBlock(long index, BookingRecord old, Rebooking change) {
     var event = core.events().get(old.getEventId());
@@ -306,9 +321,14 @@ record RebookingHandler(
     if (Reservations.isOpen(old) && old.getCounter().getKeeping().getRenewal()) {
       holds.blocks().join(index, event, label, kept);
     }
+    unblock(index, old, old.getSeatIdsList().stream().filter(id -> !kept.contains(id)));
+  }
+
+  private void unblock(long index, BookingRecord date, Stream<String> seatIds) {
+    var event = core.events().get(date.getEventId());
+    var label = Subscriptions.renewalBlock(date.getSeriesId());
     var unblock = UnblockSeats.newBuilder().setEventId(event.id()).setLabel(label);
-    old.getSeatIdsList().stream()
-        .filter(id -> !kept.contains(id))
+    seatIds
         .filter(id -> event.seats().blockOf(event.plan().requirePosition(id)).equals(label))
         .forEach(unblock.getSelectionBuilder()::addSeatIds);
     if (unblock.getSelection().getSeatIdsCount() > 0) {

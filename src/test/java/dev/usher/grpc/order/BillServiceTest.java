@@ -576,6 +576,27 @@ class BillServiceTest {
   }
 
   @Test
+  void thePayersAddressReachesWhatItHasPaidButNotTheRestOfTheBill() {
+    keep(KEEP);
+    var things = scene.things;
+    things.get("$confirmed");
+    var address = things.get("$email");
+    byLink(Order.getDefaultInstance(), "CreateOrder", PAY_FIRST + " email: '" + address + "'");
+
+    things.call("anonymous", "SendBookingLinks", "email: '$email'");
+
+    assertThat(scene.edge.inbox.take(address).text())
+        .contains(booking("$first").getNumber())
+        .doesNotContain(booking("$second").getNumber());
+    assertThat(things.reason("owner", "GetBooking", "name: '$first'")).isEmpty();
+    assertThat(
+            List.of(
+                things.reason("owner", "GetBooking", "name: '$second'"),
+                things.reason("owner", "GetBill", "name: '$first/bill'")))
+        .containsOnly("RESOURCE_NOT_FOUND");
+  }
+
+  @Test
   void aLinkCannotSendTheTicketsOfABillWithAnAddressElsewhere() {
     keep(WITH_ADDRESS);
 

@@ -256,6 +256,27 @@ class FreeChangeTest {
   }
 
   @Test
+  void aLaterChangeOffersTheUsualSeatThoughItsRenewalHadBlockedIt() {
+    scene.call(
+        "ORGANIZER",
+        "BlockSeats",
+        "parent: 'events/lear-1' label: 'Renewal two' selector { seats: 'events/lear-1/seats/a-3'"
+            + " }");
+    scene.call(
+        "ORGANIZER",
+        "BlockSeats",
+        "parent: 'events/lear-2' label: 'Press' selector { seats: 'events/lear-2/seats/a-3' }");
+    var name = subscribeAtTheCounter().getFirst();
+    scene.get("$confirmed");
+    assertThat(night("owner", name, "lear-2").getUsualSeats()).isFalse();
+
+    var second = changeNight(name, "lear-2").getName();
+
+    assertThat(List.of(night("owner", second, "lear-1"), night("owner", second, "lear-3")))
+        .allMatch(each -> each.getUsualSeats() && seatIds(each).equals(List.of("a-3")));
+  }
+
+  @Test
   void aConfirmedAddressChangesEveryNightAndTheTicketsStayThoseOfTheSubscriber() {
     var dates = subscribeAtTheCounter();
     var subscriber = booking(dates.getFirst()).getUser();
