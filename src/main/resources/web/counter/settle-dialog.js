@@ -188,7 +188,7 @@ function Settling({ bill: name, about, way: firstWay, shift, loaded: bill, state
   const fields = {
     cash: paying.fields,
     terminal: html`${!isFree(quote?.money) && html`<p>${o.terminalText}</p>`}${paying.fields}`,
-    transfer: html`<p>${o.transferText}</p><${TextField} label=${invoiceWords.reference} hint=${invoiceWords.referenceHint} maxlength="60" ...${field('reference')} />`,
+    transfer: html`<p>${o.transferText} ${t.otherAmount}</p><${TextField} label=${invoiceWords.reference} hint=${invoiceWords.referenceHint} maxlength="60" ...${field('reference')} />`,
     later: html`
       <${TimeField} label=${t.payBy} hint=${items.length > 0 ? o.payByHint : t.deadlinesStay} required=${items.length > 0} zone=${houseZone()} ...${field('payByTime')} />
       <p class="hint">${payer?.email ? t.getsLink(payer.email) : t.getsNoMail}</p>`,

@@ -162,6 +162,7 @@ export const t = ownWords({
     ],
     methodText: 'No money moves. The correction belongs to the shift of the wrong entry.',
     correctKind: 'Correct the kind of ticket',
+    otherAmount: 'If another amount has arrived, choose the invoice, and record the transfer on that.',
     setOff: 'The difference is taken off what the customer can still collect.',
     kindText:
       'Seats, codes and fees stay. A lower price goes back the way it was paid. Print the tickets again afterwards.',
@@ -372,6 +373,7 @@ export const t = ownWords({
     ],
     methodText: 'Es fließt kein Geld. Die Korrektur gehört zur Schicht des falschen Eintrags.',
     correctKind: 'Kartenart korrigieren',
+    otherAmount: 'Ist ein anderer Betrag eingegangen, wählen Sie die Rechnung und buchen Sie die Überweisung dort.',
     setOff: 'Die Differenz wird mit dem Betrag verrechnet, der noch auszuzahlen ist.',
     kindText:
       'Plätze, Codes und Gebühren bleiben. Ein niedrigerer Preis geht auf dem Weg der Zahlung zurück. Drucken Sie die Karten danach neu.',

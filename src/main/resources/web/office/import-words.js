@@ -79,7 +79,7 @@ export const t = ownWords({
       BARCODE_TWICE: 'Another line has the same barcode.',
       QUANTITY: 'The quantity is not that of the line’s seats. Export one line for each ticket.',
       TEXT_INVALID: 'The text is too long, or has a broken character.',
-      CHANGED: 'The ticket was imported with another seat or price. Return it, then import it again.',
+      CHANGED: 'The ticket was imported with another seat or price. Take that import back or return the ticket, then import it again.',
       READ_DIFFERENTLY:
         'This file was imported with other columns or answers, so the ticket may be here already. Take that import back first.',
       CANCELLED_SINCE: 'Cancelled in the file, but imported earlier and still valid. Return the ticket.',
@@ -180,7 +180,7 @@ export const t = ownWords({
       QUANTITY: 'Die Anzahl passt nicht zu den Plätzen der Zeile. Exportieren Sie eine Zeile je Karte.',
       TEXT_INVALID: 'Der Text ist zu lang oder enthält ein defektes Zeichen.',
       CHANGED:
-        'Die Karte wurde mit anderem Platz oder Preis importiert. Nehmen Sie sie zurück und importieren Sie sie erneut.',
+        'Die Karte wurde mit anderem Platz oder Preis importiert. Nehmen Sie jenen Import oder die Karte zurück und importieren Sie erneut.',
       READ_DIFFERENTLY:
         'Diese Datei wurde mit anderen Spalten oder Antworten importiert; die Karte ist vielleicht schon da. Nehmen Sie jenen Import zuerst zurück.',
       CANCELLED_SINCE: 'In der Datei storniert, aber früher importiert und noch gültig. Nehmen Sie die Karte zurück.',

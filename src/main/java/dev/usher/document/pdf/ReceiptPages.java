@@ -197,6 +197,17 @@ final class ReceiptPages {
     long open = Invoices.open(papers.booking());
     if (open > 0 && !receipt.isInvoice() && receipt.record().getMoneyCount() > 0) {
       row(words.say("receipt.unpaid"), "", money(open), STRONG);
+      var first = papers.receipts().getFirst();
+      row(
+          OrderPapers.invoiceRequest(
+              words,
+              papers.booking(),
+              papers.zone(),
+              first.number(),
+              first.seller().getBankAccount()),
+          "",
+          "",
+          PLAIN);
     }
   }
 

@@ -82,11 +82,15 @@ final class EventImport {
     for (var date : dates.booked()) {
       var eventId = date.event().eventId();
       var bookings = asBookings(lines.stream().map(line -> dates.at(date, line)).toList());
-      var added = keepNew(eventId, bookings, preview(eventId, command(eventId, bookings)));
-      fresh.put(eventId, added);
-      if (in.getWholeFile()) {
-        refuseDoubles(eventId, lines, added);
-      }
+      var strays = in.getWholeFile() ? strayPlaces(eventId, lines) : Set.<String>of();
+      // Lines that are left out may be the stray ones, so then only the same place is a double.
+      Predicate<SoldLine> isDouble =
+          line ->
+              strays.contains(line.ticket().getPlaceId())
+                  || (!strays.isEmpty() && lines.size() == in.getTicketsCount());
+      fresh.put(
+          eventId,
+          keepNew(eventId, bookings, preview(eventId, command(eventId, bookings)), isDouble));
     }
     fresh.values().forEach(some -> some.removeIf(line -> refused.contains(line.source())));
     checkCancelled(dates.booked().getLast().event().eventId(), refunded.refunds(), lines);
@@ -167,13 +171,23 @@ final class EventImport {
   }
 
   /** Reports the first fault of each line. */
-  private List<SoldLine> keepNew(String eventId, List<List<SoldLine>> bookings, List<Fate> fates) {
+  private List<SoldLine> keepNew(
+      String eventId,
+      List<List<SoldLine>> bookings,
+      List<Fate> fates,
+      Predicate<SoldLine> isDouble) {
     var fresh = new ArrayList<SoldLine>();
     var next = fates.iterator();
     for (var line : bookings.stream().flatMap(List::stream).toList()) {
       var ticket = line.source();
       var place = (dates.isSeries() ? eventId + ": " : "") + ticket.getPlace();
       var fate = next.next();
+      if ((fate == Fate.FATE_NEW || fate == Fate.FATE_SEAT_TAKEN) && isDouble.test(line)) {
+        if (refused.add(ticket)) {
+          problems.add(LineFault.READ_DIFFERENTLY.at(ticket, place));
+        }
+        continue;
+      }
       if (fate != Fate.FATE_NEW && fate != Fate.FATE_KNOWN && !refused.add(ticket)) {
         continue;
       }
@@ -193,17 +207,12 @@ final class EventImport {
     return fresh;
   }
 
-  /** A standing ticket has no seat that would show it to be there already under another key. */
-  private void refuseDoubles(String eventId, List<SoldLine> lines, List<SoldLine> added) {
+  /** The places of the tickets that the same file has stored, and that none of its lines is now. */
+  private Set<String> strayPlaces(String eventId, List<SoldLine> lines) {
     var id = PastImports.idOf(response.getImportName());
-    var unmatched = new HashMap<>(call.read(eventId, view -> view.imports().places(eventId, id)));
-    lines.forEach(line -> unmatched.remove(line.ticket().getKey()));
-    var places = Set.copyOf(unmatched.values());
-    for (var line : added) {
-      if (places.contains(line.ticket().getPlaceId()) && refused.add(line.source())) {
-        problems.add(LineFault.READ_DIFFERENTLY.at(line.source(), line.source().getPlace()));
-      }
-    }
+    var stored = new HashMap<>(call.read(eventId, view -> view.imports().places(eventId, id)));
+    lines.forEach(line -> stored.remove(line.ticket().getKey()));
+    return Set.copyOf(stored.values());
   }
 
   private void checkCancelled(String eventId, Set<SoldTicket> refunds, List<SoldLine> sold) {
@@ -233,7 +242,7 @@ final class EventImport {
           command.getImportBookings().getBookings(i).getUserId(), bookings.get(i).getFirst());
     }
     buyers.store();
-    return keepNew(eventId, bookings, call.propose("", command).getFatesList());
+    return keepNew(eventId, bookings, call.propose("", command).getFatesList(), line -> false);
   }
 
   private ImportTicketsResponse summary(Collection<List<SoldLine>> byDate, int validCount) {

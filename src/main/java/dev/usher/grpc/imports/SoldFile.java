@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
 
 import com.google.common.base.Suppliers;
+import com.google.common.collect.Sets;
 import dev.usher.api.imports.v1.EventTickets;
 import dev.usher.api.imports.v1.ReadSoldTicketsRequest;
 import dev.usher.api.imports.v1.ReadSoldTicketsResponse;
@@ -92,7 +93,31 @@ final class SoldFile {
       response.clearEvents();
     }
     response.setImportName(PastImports.ofTickets(in.getSeries(), in.getFile()));
+    refuseOtherEvents();
     return response.addAllQuestions(questions.open()).build();
+  }
+
+  /** If no line is skipped, the file cannot also have tickets for an event that it lacks now. */
+  private void refuseOtherEvents() {
+    int read =
+        file.getTickets().getEventsList().stream().mapToInt(EventTickets::getTicketsCount).sum();
+    if (!in.getSeries().isEmpty()
+        || response.getEventsCount() == 0
+        || read < file.getSurvey().getLinesCount()
+        || response.getSkippedCount() > file.getTickets().getSkippedCount()) {
+      return;
+    }
+    var id = PastImports.idOf(response.getImportName());
+    var names = response.getEventsList().stream().map(each -> each.getEvent().getName()).toList();
+    for (var name : Sets.difference(targets.keySet(), Set.copyOf(names))) {
+      var eventId = PastImports.idOf(name);
+      if (!call.readStale(eventId, view -> view.imports().places(eventId, id)).isEmpty()) {
+        throw ImportDates.invalid(
+            "file",
+            "was imported before with tickets for %s, and has none for it now; take the import %s back first"
+                .formatted(name, id));
+      }
+    }
   }
 
   /** Has the first valid tickets of the file, whichever their events are. */

@@ -13,6 +13,7 @@ import dev.usher.grpc.imports.ImportTally;
 import dev.usher.grpc.imports.PastImports;
 import dev.usher.grpc.ledger.ScanPool;
 import dev.usher.seats.SeatLimits;
+import dev.usher.seats.booking.ImportPart;
 import dev.usher.seats.booking.VoucherStatus;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.VoucherRecord;
@@ -115,6 +116,7 @@ record VoucherImport(VoucherLookup vouchers, UploadCalls uploads, ScanPool pool,
     return questions.open().isEmpty() && sums.getVerdict() != ImportSums.Verdict.VERDICT_DIFFER
         ? add(
             balances,
+            file.getVouchers().getLinesCount() - balances.size(),
             report.setSums(sums).setMapping(mapping),
             currency,
             in.getValidateOnly(),
@@ -138,8 +140,12 @@ record VoucherImport(VoucherLookup vouchers, UploadCalls uploads, ScanPool pool,
     }
   }
 
+  /**
+   * @param otherLines those that are faulty or left out
+   */
   private ImportVouchersResponse add(
       List<Balance> balances,
+      int otherLines,
       ImportVouchersResponse.Builder report,
       String currency,
       boolean validateOnly,
@@ -150,6 +156,11 @@ record VoucherImport(VoucherLookup vouchers, UploadCalls uploads, ScanPool pool,
             SeatLimits.MAX_VOUCHERS
                 - call.read(BookingName.ORDERS, view -> view.orders().voucherCount()));
     var added = findNew(balances, currency, report, call);
+    if (!added.isEmpty()
+        && storedCount(report.getImportName(), call) > report.getKnownCount() + otherLines) {
+      var first = balances.getFirst().line();
+      report(LineFault.READ_DIFFERENTLY.at(first.getNumber(), first.getCode()).build(), report);
+    }
     if (added.size() > room) {
       call.fields()
           .add(
@@ -175,6 +186,14 @@ record VoucherImport(VoucherLookup vouchers, UploadCalls uploads, ScanPool pool,
       call.propose(call.seats().groupOf(BookingName.ORDERS), "", command.build());
     }
     return report.setImported(true).build();
+  }
+
+  /** How many vouchers the same file has made before. */
+  private static int storedCount(String importName, CallContext call) {
+    return call.readStale(BookingName.ORDERS, view -> view.orders().importParts()).stream()
+        .filter(part -> part.importId().equals(PastImports.idOf(importName)))
+        .mapToInt(ImportPart::count)
+        .sum();
   }
 
   /** After a linearizable read. A code that Usher has made is known too. */
@@ -214,6 +233,8 @@ record VoucherImport(VoucherLookup vouchers, UploadCalls uploads, ScanPool pool,
           report.setKnownCount(report.getKnownCount() + 1);
           if (known.getInitialMinor() != minor || !known.getCurrency().equals(currency)) {
             report(LineFault.BALANCE_CHANGED.at(line.getNumber(), line.getCode()).build(), report);
+          } else if (known.getExpireTimeMillis() != line.getExpireTimeMillis()) {
+            report(LineFault.EXPIRY_CHANGED.at(line.getNumber(), line.getCode()).build(), report);
           }
         }
       }

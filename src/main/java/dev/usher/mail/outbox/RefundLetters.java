@@ -7,24 +7,33 @@ import dev.usher.document.pdf.PdfPrinter;
 import dev.usher.mail.letter.Letter;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.FailedRefunds;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.RefundTrail;
+import dev.usher.seats.booking.RefundTrail.Share;
 import dev.usher.seats.outbox.MailRules;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.ticket.BookingNumber;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Optional;
 
 /** Writes the mails about money of a booking or order that name no tickets. */
 record RefundLetters(Letterhead house, Wording words, RefundParagraphs refunds) {
   /** Empty if nothing is owed any more. */
   Optional<Letter> owed() {
-    var shares =
-        refunds.trail().all().stream()
-            .filter(share -> share.destination() == RefundTrail.Destination.OWED)
-            .toList();
-    return shares.isEmpty()
+    var sums = new LinkedHashMap<List<?>, Share>();
+    for (var share : refunds.trail().all()) {
+      if (share.destination() == RefundTrail.Destination.OWED) {
+        sums.merge(
+            List.of(Exchanges.refOf(share.payer()), FailedRefunds.isForLowBalance(share.refund())),
+            share,
+            Share::plus);
+      }
+    }
+    return sums.isEmpty()
         ? Optional.empty()
-        : Optional.of(end(refunds.addTo(begin("owed"), words, shares)));
+        : Optional.of(end(refunds.addTo(begin("owed"), words, List.copyOf(sums.values()))));
   }
 
   /**

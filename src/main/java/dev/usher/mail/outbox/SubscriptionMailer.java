@@ -108,8 +108,7 @@ record SubscriptionMailer(OrderMailer orders) {
                   sums.merge(
                       List.of(share.destination(), BookingPayments.way(share.payer())),
                       share,
-                      (sum, more) ->
-                          new Share(sum.payer(), sum.refund(), sum.minor() + more.minor())));
+                      Share::plus));
     }
     return List.copyOf(sums.values());
   }

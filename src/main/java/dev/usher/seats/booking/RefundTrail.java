@@ -76,6 +76,11 @@ public record RefundTrail(BookingRecord booking, Optional<RefundTrail> payer) {
       };
     }
 
+    /** For a sentence about several shares that go the same way. */
+    public Share plus(Share other) {
+      return new Share(payer, refund, minor + other.minor);
+    }
+
     public boolean isMade() {
       return refund.getState() == State.STATE_MADE;
     }

@@ -32,6 +32,8 @@ public final class VoucherFile {
   /** A code that is formatted as an amount, or has a broken character. */
   private static final String SPOILT = "\\d{1,3}([.,'’]\\d{3})+([.,]00?)?|\\d+[.,]00?|.*\uFFFD.*";
 
+  private static final String USED = "(?iu)(redeemed|used|eingelöst).*";
+
   private static final TableColumn CODE =
       required(
           "code",
@@ -70,12 +72,21 @@ public final class VoucherFile {
   private VoucherFile(UploadJob job, ImportTable table) {
     this.job = job;
     this.table = table;
+    // A value that is no balance does not show that the voucher was used.
+    if (table.header().doubt(BALANCE) > 0 && !table.isAnswered(STATUS)) {
+      table.unused().stream()
+          .filter(
+              index ->
+                  table.heading(index).matches(USED)
+                      || YesNo.ENDED.isIn(WordList.plain(table.heading(index))))
+          .forEach(index -> table.assign(STATUS, index));
+    }
     overlong = table.overlong();
     spent = table.indexes(STATUS).stream().filter(this::hasAmounts).findFirst().orElse(-1);
   }
 
   private boolean hasAmounts(int index) {
-    return table.heading(index).matches("(?iu)(redeemed|used|eingelöst).*")
+    return table.heading(index).matches(USED)
         && table.isMostly(index, ImportTable.AMOUNT)
         && table.values(index).anyMatch(text -> text.length() > 1);
   }

@@ -35,10 +35,10 @@ public enum LineFault {
   QUANTITY("the quantity is not that of the line's seats; export one line for each ticket"),
   TEXT_INVALID("the text is too long, or has a broken character"),
   CHANGED(
-      "the ticket was imported with another seat or price; return it in Usher, then import it"
-          + " again"),
+      "the ticket was imported with another seat or price; take that import back or return the"
+          + " ticket, then import it again"),
   READ_DIFFERENTLY(
-      "this file was imported with other columns or answers, so the ticket may be here already;"
+      "this file was imported with other columns or answers, so the line may be stored already;"
           + " take that import back first"),
   NAME_MISSING("the line has neither a name nor an email address"),
   ERASED("this person was erased in Usher; remove the line"),
@@ -52,6 +52,8 @@ public enum LineFault {
   // From here on they are warnings, and the line is imported.
   SEAT_RENAMED("the seat's id belongs to a seat with another name; the ticket gets that one"),
   BALANCE_CHANGED("the voucher was imported with another balance, and stays as it is"),
+  EXPIRY_CHANGED(
+      "the voucher has another end in Usher, and keeps it; take its import back to correct that"),
   CANCELLED_SINCE(
       "the ticket is cancelled in the file, but was imported earlier and still admits; return it in"
           + " Usher"),

@@ -122,7 +122,8 @@ class ReturnTicketsTest {
             Action.ACTION_REISSUE,
             Action.ACTION_MOVE,
             Action.ACTION_EXCHANGE,
-            Action.ACTION_RESEND);
+            Action.ACTION_RESEND,
+            Action.ACTION_CORRECT_KIND);
   }
 
   @Test

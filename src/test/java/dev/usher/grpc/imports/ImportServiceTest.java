@@ -321,6 +321,8 @@ class ImportServiceTest {
 
     assertThat(problems(corrected)).containsExactly("1 READ_DIFFERENTLY");
     assertThat(corrected.getImported()).isFalse();
+    request.getTicketsBuilder(0).setDisplayName("Web").setBarcode("now-with-a-code");
+    assertThat(problems(send())).containsExactly("1 READ_DIFFERENTLY");
     request.setImportName("imports/t00000000000b");
     assertThat(send().getNewCount()).as("another file").isEqualTo(1);
   }

@@ -3,6 +3,7 @@ package dev.usher.grpc.imports;
 import static dev.usher.grpc.testing.TestAccounts.OPERATOR;
 import static dev.usher.grpc.testing.TestAccounts.ORGANIZER;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
@@ -100,6 +101,29 @@ class SoldFileTest {
         .filteredOn(seat -> !seat.getOldId().isEmpty())
         .map(seat -> seat.getRow() + " " + seat.getOldId())
         .containsExactly("N 4711");
+  }
+
+  @Test
+  void aFileThatHasGoneToOneEventDoesNotGoToAnother() {
+    var file = ByteString.copyFromUtf8("Show,Seat,Price\nThe play,K 12,11");
+    var request = ReadSoldTicketsRequest.newBuilder().setFile(file);
+    var read =
+        call(
+            "ReadSoldTickets",
+            request.putAnswers("show.the_play", "Medea"),
+            ReadSoldTicketsResponse.getDefaultInstance());
+    var tickets =
+        ImportTicketsRequest.newBuilder()
+            .setParent("events/medea")
+            .setImportName(read.getImportName());
+    call(
+        "ImportTickets",
+        tickets.addAllTickets(read.getEvents(0).getTicketsList()),
+        ImportTicketsResponse.getDefaultInstance());
+
+    assertThat(outcome(request, List.of())).containsExactly("Medea: 0 for 0");
+    assertThatThrownBy(() -> outcome(request.putAnswers("show.the_play", "Faust"), List.of()))
+        .hasMessageContaining("was imported before with tickets for events/medea");
   }
 
   @TestFactory

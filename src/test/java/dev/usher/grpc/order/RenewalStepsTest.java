@@ -16,6 +16,7 @@ import dev.usher.api.order.v1.Order;
 import dev.usher.api.order.v1.RenewSeriesResponse;
 import dev.usher.api.order.v1.Series;
 import dev.usher.api.order.v1.Subscriber;
+import dev.usher.api.order.v1.Subscription;
 import dev.usher.booking.recovery.OrderRecovery;
 import dev.usher.document.TestPdfs;
 import dev.usher.grpc.testing.ApiScene;
@@ -292,7 +293,9 @@ class RenewalStepsTest {
     }
     scene.call("clerk", "RenewSeries", FIRST_CALL);
     scene.put("$date", reservations(scene, "$payer").getFirst().getName());
-    scene.put("$first", scene.get("$date").replaceFirst("/bookings/.*", ""));
+    var usual =
+        scene.call(Subscription.class, "clerk", "GetSubscription", "name: '$date'").getBookings(0);
+    scene.put("$first", usual.getName().replaceFirst("/bookings/.*", ""));
     scene.call(
         "clerk",
         "ChangeSubscription",

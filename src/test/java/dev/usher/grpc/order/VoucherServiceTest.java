@@ -138,6 +138,31 @@ class VoucherServiceTest {
   }
 
   @Test
+  void aFileThatIsReadDifferentlyMakesNoSecondVoucherAndSaysWhatStays() {
+    var file = "Code,Printed,Balance,Until\n20260002,JJ81KQ27AB,60.00,2090-01-31";
+    importFile(file, "");
+
+    var otherCode = importFile(file, "answers { key: 'column.code' value: 'B' }");
+    var otherEnd = importFile(file, "answers { key: 'column.expiry' value: 'D' }");
+
+    assertThat(List.of(otherCode, otherEnd))
+        .flatMap(ImportVouchersResponse::getProblemsList)
+        .map(LineProblem::getCode)
+        .containsExactly("READ_DIFFERENTLY", "EXPIRY_CHANGED");
+    assertThat(list("").getVouchersList()).hasSize(1);
+  }
+
+  @Test
+  void aValueThatIsNoBalanceAsksAboutTheVouchersThatWereRedeemed() {
+    var file = "Gutscheincode;Wert;Eingelöst am\nGS-4711-AB;50;\nGS-4712-AB;30;01.02.2020";
+
+    assertThat(importFile(file, "").getQuestionsList())
+        .map(question -> question.getSubject())
+        .containsExactly("", "01.02.2020");
+    assertThat(importFile(file.replace("Wert", "Restwert"), "").getNewCount()).isEqualTo(2);
+  }
+
+  @Test
   void anImportKeepsCodesAndLastDaysAndCanBeRepeated() {
     var file =
         """

@@ -682,6 +682,7 @@ class WaysBackTest {
     act("clerk", "CorrectMethod", "name: '$it' not_paid: true" + WHY);
     assertThat(scene.call(Booking.class, "clerk", "GetBooking", "name: '$it'").getActionsList())
         .contains(Booking.Action.ACTION_PAY);
+    assertThat(receiptsPdf()).contains("Please transfer €32.10", "IBAN 1");
 
     act("clerk", "PayBooking", "name: '$it' $cash");
 

@@ -568,8 +568,14 @@ public final class HouseModel {
       if (mail.kind().equals("owed") && payer.hasPlainMoney()) {
         var refunds = chainOf(payer).flatMap(each -> each.refunds.stream()).toList();
         var owed = mail.text().amounts(Figure.REFUND);
+        // The mail adds up those that have failed.
+        var sums = new HashSet<Long>();
+        for (long refund : refunds) {
+          sums.addAll(sums.stream().map(sum -> sum + refund).toList());
+          sums.add(refund);
+        }
         Expect.that(
-            !owed.isEmpty() && refunds.containsAll(owed),
+            !owed.isEmpty() && sums.containsAll(owed),
             "the mail %s owes %s of the refunds %s",
             mail.id(),
             owed,
