@@ -193,6 +193,9 @@ public record OrderPapers(
       case STATUS_PARTLY_RETURNED -> words.say("order.part.returned");
       case STATUS_EVENT_CANCELLED -> words.say("order.part.cancelled");
       case STATUS_SENT_ON -> words.say("tickets.sent");
+      case STATUS_EXCHANGED ->
+          words.say(
+              "order.part.exchanged", Exchanges.newNumbers(part.booking().getExchangesList()));
       default -> words.say("tickets.gone");
     };
   }

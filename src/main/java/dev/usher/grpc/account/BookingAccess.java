@@ -7,6 +7,7 @@ import dev.usher.auth.AuthActorMessages.Principal;
 import dev.usher.auth.Role;
 import dev.usher.auth.link.LinkKind;
 import dev.usher.auth.link.LinkSigner;
+import dev.usher.auth.link.PurchaseAddress;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryLimits;
 import dev.usher.directory.AccountDirectoryView.User;
@@ -138,22 +139,11 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory, 
             buyer ->
                 isGuestBooking(
                     buyer,
-                    isBill ? Exchanges.refOf(booking) : addressedAs(buyer, booking),
+                    isBill ? Exchanges.refOf(booking) : PurchaseAddress.of(buyer, booking),
                     email,
                     call))
         .map(buyer -> as(buyer, call))
         .orElse(call);
-  }
-
-  /**
-   * The purchase whose address finds a booking. A part without any has that of its order, which the
-   * payer of a posted bill may have typed.
-   */
-  public static BookingRef addressedAs(User buyer, BookingRecord booking) {
-    return Orders.isPart(booking)
-            && buyer.hasNoEmailFor(booking.getEventId(), booking.getBookingId())
-        ? Orders.ref(booking.getOrderId())
-        : Exchanges.refOf(booking);
   }
 
   /**
@@ -205,7 +195,7 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory, 
                         guest.userId(), page.limit() + guest.account().getBookingAddressesCount()))
                 .stream()
                 .map(booking -> new UserBooking(guest, view.status(booking))),
-        found -> addressedAs(found.user(), found.booking()),
+        found -> PurchaseAddress.of(found.user(), found.booking()),
         Comparator.comparing(UserBooking::booking, page.order()),
         page.limit(),
         call);

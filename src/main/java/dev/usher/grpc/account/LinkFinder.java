@@ -4,6 +4,7 @@ import static dev.usher.environment.Waiting.await;
 
 import dev.usher.auth.CredentialFormat;
 import dev.usher.auth.link.LinkSigner;
+import dev.usher.auth.link.PurchaseAddress;
 import dev.usher.auth.link.WaitlistTokens;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.AccountDirectoryView.User;
@@ -132,7 +133,7 @@ record LinkFinder(BookingAccess bookings, Clock clock) {
 
   private static boolean goesTo(
       String email, User user, BookingRecord booking, Set<User> atCustomersAddress) {
-    var purchase = BookingAccess.addressedAs(user, booking);
+    var purchase = PurchaseAddress.of(user, booking);
     var address = user.addressOf(purchase.getEventId(), purchase.getBookingId()).getEmail();
     return (!address.isEmpty() && mailbox(address).equals(mailbox(email)))
         || (user.hasNoEmailFor(booking.getEventId(), booking.getBookingId())

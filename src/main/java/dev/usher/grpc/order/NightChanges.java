@@ -11,6 +11,7 @@ import dev.usher.api.order.v1.ListNightsRequest;
 import dev.usher.api.order.v1.ListNightsResponse;
 import dev.usher.api.order.v1.Night;
 import dev.usher.api.order.v1.Order;
+import dev.usher.auth.link.PurchaseAddress;
 import dev.usher.booking.ResourceIds;
 import dev.usher.booking.order.FreeChange;
 import dev.usher.directory.AccountDirectoryView.User;
@@ -20,7 +21,6 @@ import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
-import dev.usher.grpc.account.BookingAccess;
 import dev.usher.grpc.booking.BuyerRules;
 import dev.usher.raft.Bytes;
 import dev.usher.seats.EventSeatList;
@@ -332,8 +332,7 @@ record NightChanges(
             User.bookingKey(BookingName.ORDERS, orderId),
             User.bookingKey(eventId, ResourceIds.partId(orderId, eventId)));
     var user = owner.user().orElseThrow();
-    var from = BookingAccess.addressedAs(user, old.booking());
-    user.passAddressOn(User.bookingKey(from.getEventId(), from.getBookingId()), purchases)
+    user.passAddressOn(PurchaseAddress.keyOf(user, old.booking()), purchases)
         .ifPresent(command -> call.propose("", Bytes.EMPTY, command));
   }
 }

@@ -4,6 +4,7 @@ import static dev.usher.environment.Waiting.await;
 import static dev.usher.environment.Waiting.awaitAll;
 
 import com.google.common.collect.Lists;
+import com.google.common.collect.Sets;
 import com.google.rpc.Code;
 import dev.usher.api.order.v1.RenewSeriesRequest;
 import dev.usher.api.order.v1.RenewSeriesResponse;
@@ -217,30 +218,43 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
     return Math.min(GRACE.toMillis(), events.getFirst().startTimeMs() - endMs);
   }
 
+  /**
+   * @param held those that their subscribers have reserved or bought. They stay as they are, so
+   *     that a night which was changed is not blocked again.
+   */
+  private record Seats(Set<String> all, Set<String> held) {}
+
   /** A repeated invitation blocks no seat that its subscriber has given up. */
-  private List<String> seatsToKeep(Map<String, List<BookingRecord>> subscribers, boolean reserves) {
+  private Seats seatsToKeep(Map<String, List<BookingRecord>> subscribers, boolean reserves) {
     var seats = new TreeSet<String>();
+    var held = new TreeSet<String>();
     if (reserves && !series.getRenewedSeriesId().isEmpty()) {
       var renewals = Renewals.read(series, subscribers, call);
-      subscribers.forEach((userId, own) -> seats.addAll(renewals.of(userId, own).kinds().keySet()));
+      for (var own : subscribers.entrySet()) {
+        var progress = renewals.of(own.getKey(), own.getValue());
+        seats.addAll(progress.kinds().keySet());
+        if (progress.bookings().stream().anyMatch(BookingStatus::hasSeats)) {
+          held.addAll(progress.kinds().keySet());
+        }
+      }
     } else {
       subscribers.values().forEach(own -> seats.addAll(Subscriptions.seatsOf(own)));
     }
-    return List.copyOf(seats);
+    return new Seats(seats, held);
   }
 
   /** Blocks the seats, and then stores the series. */
-  private RenewSeriesResponse.Builder block(
-      List<String> theirs, RenewSeriesResponse.Builder answer) {
+  private RenewSeriesResponse.Builder block(Seats theirs, RenewSeriesResponse.Builder answer) {
     var dates = Renewals.dates(series, call);
     var open = SeriesHolds.Hall.inAll(dates, seat -> Renewals.isOpenTo(series, seat));
-    var kept = new TreeSet<>(theirs);
+    var kept = new TreeSet<>(theirs.all());
     kept.retainAll(open);
+    var toBlock = Sets.difference(kept, theirs.held());
     for (int i = 0; i < dates.size(); i++) {
       var eventId = dates.get(i).event().eventId();
       var taken =
           awaitAll(
-                  Lists.partition(List.copyOf(kept), SeatLimits.MAX_SEATS_PER_BOOKING).stream()
+                  Lists.partition(List.copyOf(toBlock), SeatLimits.MAX_SEATS_PER_BOOKING).stream()
                       .map(some -> call.start(() -> blockWhatIsFree(eventId, some)))
                       .toList())
               .stream()
@@ -249,13 +263,13 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
       kept.removeAll(taken);
       dates.subList(0, i).forEach(earlier -> undoBlock(earlier, taken));
     }
-    if (kept.isEmpty() && series.getRenewGraceMillis() > 0) {
+    if (toBlock.isEmpty() && (!kept.isEmpty() || series.getRenewGraceMillis() > 0)) {
       dates.forEach(date -> moveRelease(date.event().eventId()));
     }
     SeriesRpcHandler.propose("", SetSeries.newBuilder().setSeries(series), call);
     return answer
         .setKeptCount(kept.size())
-        .addAllTakenSeatIds(theirs.stream().filter(id -> !kept.contains(id)).toList());
+        .addAllTakenSeatIds(theirs.all().stream().filter(id -> !kept.contains(id)).toList());
   }
 
   /** Gives the new end to a block whose seats are all reserved or sold, if the date has one. */

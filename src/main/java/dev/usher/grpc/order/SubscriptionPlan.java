@@ -1,5 +1,6 @@
 package dev.usher.grpc.order;
 
+import com.google.common.collect.Maps;
 import dev.usher.booking.order.OrderSaga;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
@@ -63,7 +64,40 @@ final class SubscriptionPlan {
         .entrySet()
         .removeIf(
             each -> places(each.getValue()).equals(places(Reservations.lines(each.getKey()))));
+    setOff(changes);
     return changes;
+  }
+
+  /** Moves shares between paid dates, so that none asks for money while another gives some back. */
+  private static void setOff(Map<BookingRecord, List<TicketLine>> changes) {
+    var paid =
+        Maps.filterEntries(
+            changes, each -> !Reservations.isOpen(each.getKey()) && !each.getValue().isEmpty());
+    for (var dearer : paid.entrySet()) {
+      for (var cheaper : paid.entrySet()) {
+        long minor = Math.min(more(dearer), -more(cheaper));
+        if (minor > 0) {
+          addToPrices(dearer.getValue(), -minor);
+          addToPrices(cheaper.getValue(), minor);
+        }
+      }
+    }
+  }
+
+  private static long more(Map.Entry<BookingRecord, List<TicketLine>> change) {
+    return TicketLines.left(change.getValue())
+        - TicketLines.left(Reservations.lines(change.getKey()));
+  }
+
+  /** Begins with the last ticket, since the new ones come last. No price falls below its fee. */
+  private static void addToPrices(List<TicketLine> lines, long minor) {
+    long left = minor;
+    for (int i = lines.size() - 1; i >= 0; i--) {
+      var line = lines.get(i);
+      long share = Math.max(left, line.getFeeMinor() - line.getPriceMinor());
+      lines.set(i, line.toBuilder().setPriceMinor(line.getPriceMinor() + share).build());
+      left -= share;
+    }
   }
 
   private static Map<String, String> places(List<TicketLine> lines) {
@@ -80,7 +114,8 @@ final class SubscriptionPlan {
     var unclaimed =
         new ArrayList<>(
             call.readAll(
-                view -> ids.stream().flatMap(id -> view.event(id).stream()).toList(), byStart));
+                view -> ids.stream().flatMap(id -> view.event(id).stream()).toList(),
+                Comparator.comparingInt(each -> ids.indexOf(each.eventId()))));
     var own = held.dates().stream().map(Date::event).toList();
     unclaimed.removeIf(
         each -> own.stream().anyMatch(date -> date.eventId().equals(each.eventId())));
@@ -120,6 +155,10 @@ final class SubscriptionPlan {
               .setPriceMinor(TicketLines.left(ticket.line()))
               .setFeeMinor(TicketLines.feeLeft(ticket.line()))
               .clearFeeCreditedMinor();
+      // An imported ticket has no VAT, but the new booking is a sale of this house.
+      if (ticket.booking().getCounter().getImported() && date.event().priceList().hasVatRate()) {
+        line.setVatRate(date.event().priceList().getVatRate());
+      }
       Objects.requireNonNull(lines.get(ticket.booking()))
           .add(line.clearCreditedMinor().clearOldCodeDigest().build());
     }

@@ -3,11 +3,13 @@ package dev.usher.grpc.order;
 import static dev.usher.environment.Waiting.await;
 import static dev.usher.environment.Waiting.awaitAll;
 
+import com.google.common.collect.Maps;
 import com.google.protobuf.ByteString;
 import com.google.type.Money;
 import dev.usher.api.order.v1.ChangeSubscriptionRequest;
 import dev.usher.api.order.v1.SeriesServiceGrpc;
 import dev.usher.api.order.v1.SubscriptionChange;
+import dev.usher.auth.link.PurchaseAddress;
 import dev.usher.booking.BookingCoordinator;
 import dev.usher.booking.BookingOrder;
 import dev.usher.booking.BookingRefusals;
@@ -142,7 +144,7 @@ public record SubscriptionRpcHandler(BookingCoordinator bookings, Environment en
     if (!parts.isEmpty()) {
       pay(in, changes, parts, call);
       parts.getLast().getRebookingBuilder().setMails(true);
-      passAddressesOn(held.bookings().getFirst().getUserId(), parts, call);
+      passAddressesOn(held.bookings(), parts, call);
     }
     return parts;
   }
@@ -303,17 +305,18 @@ public record SubscriptionRpcHandler(BookingCoordinator bookings, Environment en
 
   /** A new booking goes to the address of the one that it replaces. */
   private static void passAddressesOn(
-      String userId, List<OrderPart.Builder> parts, CallContext call) {
-    var user = call.readDirectory(view -> view.user(userId));
+      List<BookingRecord> old, List<OrderPart.Builder> parts, CallContext call) {
+    var user = call.readDirectory(view -> view.user(old.getFirst().getUserId())).orElse(null);
+    var byRef = Maps.uniqueIndex(old, Exchanges::refOf);
     for (var part : parts) {
-      var old = part.getBooking();
-      var next = User.bookingKey(old.getEventId(), part.getRebooking().getNewBookingId());
-      user.filter(any -> !part.getRebooking().getNewBookingId().isEmpty())
-          .flatMap(
-              found ->
-                  found.passAddressOn(
-                      User.bookingKey(old.getEventId(), old.getBookingId()), List.of(next)))
-          .ifPresent(command -> call.propose("", Bytes.EMPTY, command));
+      var nextId = part.getRebooking().getNewBookingId();
+      var booking = byRef.get(part.getBooking());
+      if (user != null && booking != null && !nextId.isEmpty()) {
+        user.passAddressOn(
+                PurchaseAddress.keyOf(user, booking),
+                List.of(User.bookingKey(booking.getEventId(), nextId)))
+            .ifPresent(command -> call.propose("", Bytes.EMPTY, command));
+      }
     }
   }
 

@@ -2,6 +2,7 @@ package dev.usher.mail.outbox;
 
 import static dev.usher.mail.outbox.JobMailer.TIMEOUT;
 
+import dev.usher.auth.link.PurchaseAddress;
 import dev.usher.auth.link.VoucherCodes;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.AccountDirectoryView.User;
@@ -295,10 +296,7 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
                     to.user()
                             .hasSameEmail(
                                 User.bookingKey(other.getEventId(), other.getBookingId()), key)
-                        // The payer by a pay link can give an address to an order whose parts have
-                        // none.
-                        || (Orders.isPartOf(other, job.getBookingId())
-                            && to.user().hasNoEmailFor(other.getEventId(), other.getBookingId())));
+                        || to.user().hasSameEmail(PurchaseAddress.keyOf(to.user(), other), key));
   }
 
   private Optional<VoucherPaper> voucher(String id, Letterhead house, Addressee to) {

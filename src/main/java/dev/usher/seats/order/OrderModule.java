@@ -39,6 +39,7 @@ public record OrderModule(OrderView view) {
     var orders = new OrderHandler(table, vouchers, sale, core, counter.till(), mail);
     var credits = new OrderCreditHandler(table, vouchers, core.books());
     cancellations.waitFor(counter.reservations()::hasLocks);
+    core.books().afterChange(rebookings::afterChange);
     core.books()
         .afterRecord((timeMs, record, before, after) -> rebookings.afterRecord(record, before));
     on.command(

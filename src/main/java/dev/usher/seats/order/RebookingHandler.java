@@ -313,6 +313,16 @@ record RebookingHandler(
     }
   }
 
+  /** The same for a reserved night that has moved. */
+  void afterChange(BookingRecord booking) {
+    if (!booking.getSeriesId().isEmpty()
+        && booking.getCounter().hasSuccessor()
+        && Reservations.paidBy(booking).isEmpty()
+        && core.version().has(ClusterFeature.REBOOKINGS)) {
+      unblock(booking.getRevision(), booking, booking.getSeatIdsList().stream());
+    }
+  }
+
   /** A renewal keeps no seat that is given up, and keeps those that are reserved in its place. */
   private void moveBlock(long index, BookingRecord old, Rebooking change) {
     var event = core.events().get(old.getEventId());

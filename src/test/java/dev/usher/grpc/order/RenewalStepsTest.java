@@ -317,6 +317,30 @@ class RenewalStepsTest {
   }
 
   @Test
+  void aNightThatHasMovedStaysOnSaleAlsoAfterASecondInvitation() {
+    var scene = subscribe();
+    scene.call("clerk", "RenewSeries", FIRST_CALL);
+    var date =
+        reservations(scene, "$Bob").stream()
+            .map(Booking::getName)
+            .filter(name -> name.startsWith(scene.get("$one") + "/"));
+    scene.call(
+        "clerk",
+        "UpdateReservation",
+        "name: '%s' new_event: '$event' choice { seats: '$event/seats/A-2' } request_id: 'm$n'"
+            .formatted(date.findAny().orElseThrow()));
+    assertThat(block(scene)).singleElement().asString().startsWith("0 until");
+
+    scene.call("clerk", "RenewSeries", RENEW + "renew_end_time { $later }");
+
+    assertThat(block(scene))
+        .singleElement()
+        .asString()
+        .startsWith("0 until")
+        .doesNotEndWith(scene.get("$later"));
+  }
+
+  @Test
   void aLapsedSubscriberWhoLogsInTakesTheSeatsWhileTheBlockLasts() {
     var scene = subscribe();
     save(scene, stored(scene, "old").toBuilder().setPublished(true));

@@ -15,11 +15,13 @@ import dev.usher.api.order.v1.Subscription;
 import dev.usher.api.order.v1.SubscriptionChange;
 import dev.usher.api.payment.v1.ReconcilePaymentsResponse;
 import dev.usher.booking.recovery.OrderRecovery;
+import dev.usher.grpc.CallAuthorizer;
 import dev.usher.grpc.testing.ApiScene;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.Interruption;
 import dev.usher.mail.outbox.TestOutbox;
 import dev.usher.mail.transport.Mail;
+import io.grpc.Metadata;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -410,6 +412,66 @@ class SubscriptionChangeTest {
     scene.call("clerk", "DeclineSubscription", "name: '$date' request_id: 'd$n'");
 
     assertThat(mails().getLast().text()).contains(told).doesNotContain("will go back");
+  }
+
+  @Test
+  void aChangeAtTheSameTotalMovesNoMoney() {
+    subscribe("cash");
+    scene.call("clerk", "ChangeSubscription", change("a-1 a-2", "kind_ids: ['full', 'child']"));
+    assertThat(dates()).containsExactly("a-1=32 a-2=12", "a-1=16 a-2=12");
+
+    scene.call("clerk", "ChangeSubscription", change("b-1 b-2", "").replace("c$n", "e$n"));
+
+    assertThat(dates()).containsExactly("b-1=24 b-2=20", "b-1=12 b-2=16");
+  }
+
+  @Test
+  void whoPaidALetterGetsTheChangedTicketsAtTheAddressThatWasTyped() {
+    subscribe("reserved");
+    var user = subscription().getBookings(0).getUser();
+    scene.call("clerk", "SaveCustomer", "customer { name: '" + user + "' display_name: 'Ann' }");
+    scene.call("clerk", "UpdateContact", "name: '" + user + "' remove_email: true");
+    var dates =
+        subscription().getBookingsList().stream()
+            .map(each -> " reservations: '" + each.getName() + "'");
+    var pay = ApiScene.policyOf("CreateOrder");
+    var link = new Metadata();
+    link.put(
+        Metadata.Key.of(CallAuthorizer.LINK_HEADER, Metadata.ASCII_STRING_MARSHALLER),
+        ApiScene.tokenOf(scene.field("clerk", "GetBill link", "name: '$date/bill'")));
+    var order =
+        "bill: '$date/bill' items { %s } provider_payment_method: 'pm_card_visa' email: 'typed-$n@example.org' request_id: 'p$n'"
+            .formatted(dates.collect(Collectors.joining()));
+    edge.client.call(pay.name(), scene.request(pay, order), Order.getDefaultInstance(), link);
+
+    scene.call("clerk", "ChangeSubscription", change("b-1 b-2", ""));
+
+    outbox.send();
+    assertThat(edge.inbox.to(scene.fill("typed-$n@example.org")))
+        .filteredOn(mail -> mail.subject().endsWith("has changed"))
+        .singleElement()
+        .extracting(Mail::text)
+        .asString()
+        .contains("cost €72.00 in all", "€24.00 will go back to the card");
+  }
+
+  @Test
+  void anImportedTicketThatIsKeptGetsTheVatOfItsNewSale() {
+    subscribe("reserved");
+    scene.call("ORGANIZER", "UpdateEvent", "event { name: '$lear' vat_percent: '7' }");
+    scene.call(
+        "OPERATOR",
+        "ImportTickets",
+        "parent: 'series/s$n' tickets { place: 'hall-a-3' display_name: 'Imported' }");
+    var subscribers =
+        scene.call(ListSubscribersResponse.class, "clerk", "ListSubscribers", "name: 'series/s$n'");
+    scene.put("$date", subscribers.getSubscribers(0).getBooking());
+
+    scene.call("clerk", "ChangeSubscription", change("a-3 a-4", "") + " $cash");
+
+    assertThat(subscription().getBookings(0).getLinesList())
+        .map(line -> line.getSold().getVat().getAmount())
+        .containsExactly(eur(209), eur(209));
   }
 
   @Test
