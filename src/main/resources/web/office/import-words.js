@@ -79,7 +79,8 @@ export const t = ownWords({
       BARCODE_TWICE: 'Another line has the same barcode.',
       QUANTITY: 'The quantity is not that of the line’s seats. Export one line for each ticket.',
       TEXT_INVALID: 'The text is too long, or has a broken character.',
-      CHANGED: 'The ticket was imported with another seat or price. Take that import back or return the ticket, then import it again.',
+      CHANGED:
+        'The ticket was imported with another seat or price. Take that import back or return the ticket, then import it again.',
       READ_DIFFERENTLY:
         'This file was imported with other columns or answers, so the ticket may be here already. Take that import back first.',
       CANCELLED_SINCE: 'Cancelled in the file, but imported earlier and still valid. Return the ticket.',

@@ -67,7 +67,8 @@ export const v = ownWords({
       CODE_TWICE: 'A line above has the same code.',
       BALANCE_INVALID: 'This is not a clear amount in this currency.',
       EXPIRY_INVALID: 'This is not a clear date.',
-      READ_DIFFERENTLY: 'This file was imported with other columns or answers, so its vouchers may be here already. Take that import back first.',
+      READ_DIFFERENTLY:
+        'This file was imported with other columns or answers, so its vouchers may be here already. Take that import back first.',
       EXPIRY_CHANGED: 'It has another end in Usher, and keeps it. Take its import back to correct that.',
       BALANCE_CHANGED: 'It was imported with another balance, and stays as it is.',
     },
@@ -138,8 +139,10 @@ export const v = ownWords({
       CODE_TWICE: 'Eine Zeile darüber hat denselben Code.',
       BALANCE_INVALID: 'Das ist kein eindeutiger Betrag in dieser Währung.',
       EXPIRY_INVALID: 'Das ist kein eindeutiges Datum.',
-      READ_DIFFERENTLY: 'Diese Datei wurde mit anderen Spalten oder Antworten importiert; ihre Gutscheine sind vielleicht schon da. Nehmen Sie jenen Import zuerst zurück.',
-      EXPIRY_CHANGED: 'Er hat in Usher ein anderes Ende und behält es. Nehmen Sie seinen Import zurück, um das zu korrigieren.',
+      READ_DIFFERENTLY:
+        'Diese Datei wurde mit anderen Spalten oder Antworten importiert; ihre Gutscheine sind vielleicht schon da. Nehmen Sie jenen Import zuerst zurück.',
+      EXPIRY_CHANGED:
+        'Er hat in Usher ein anderes Ende und behält es. Nehmen Sie seinen Import zurück, um das zu korrigieren.',
       BALANCE_CHANGED: 'Er wurde mit einem anderen Guthaben importiert und bleibt, wie er ist.',
     },
   },
