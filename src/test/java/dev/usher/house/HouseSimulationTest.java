@@ -17,7 +17,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Order(Integer.MAX_VALUE)
 @Tag("slow")
 class HouseSimulationTest {
-  /** {@link OneSeasonTest} plays seed 42, and CI plays seed 2 through {@code bin/usher}. */
+  /** {@link OneSeasonTest} plays seed 47, and CI plays seed 2 through {@code bin/usher}. */
   @Test
   void everySeasonAddsUp() {
     play(LongStream.rangeClosed(3, 30));

@@ -14,7 +14,7 @@ class OneSeasonTest {
   /** The cost of a seed changes with the errands. Choose another if this one exceeds the budget. */
   @Test
   void aSeasonWithFaultsAddsUp() {
-    var run = HouseRun.of(42);
+    var run = HouseRun.of(47);
 
     assertThat(run.failure()).withFailMessage(run::report).isEmpty();
   }

@@ -4,6 +4,7 @@ import dev.usher.house.model.ModelPurchase.Channel;
 import dev.usher.house.model.ModelPurchase.Told;
 import dev.usher.house.model.ModelShow.Kind;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -185,6 +186,7 @@ public final class ModelSubscription {
       Wish wish, ToLongFunction<String> seriesPrice, Function<ModelBooking, Outcome> read) {
     var outcomes = new LinkedHashMap<ModelBooking, Outcome>();
     var ended = new ArrayList<ModelBooking>();
+    var directions = new HashSet<Boolean>();
     long price = seriesPrice.applyAsLong(wish.kind()) * evenings().size() / DATES_SOLD;
     for (var date : dates) {
       var wanted = kindsAfter(date, wish);
@@ -197,10 +199,17 @@ public final class ModelSubscription {
             wanted,
             "G24: the tickets that replace those of %s",
             date.name);
-        outcome.tickets().forEach(told -> checkPrice(date, wish, told, price));
+        long more =
+            outcome.tickets().stream().mapToLong(Told::price).sum()
+                - date.ticketsLeft().stream().mapToLong(ModelTicket::value).sum();
+        outcome.tickets().forEach(told -> checkPrice(date, wish, told, price, more));
+        if (date.isPaid && more != 0) {
+          directions.add(more > 0);
+        }
         outcomes.put(date, outcome);
       }
     }
+    Expect.that(directions.size() < 2, "G27: %s costs more at one date and less at another", wish);
     if (shares.size() == evenings().size()) {
       Expect.equal(ModelPayer.sum(shares), price, "G27: the sum of the new shares for %s", wish);
     }
@@ -222,8 +231,13 @@ public final class ModelSubscription {
     return new Sums(payment, refund);
   }
 
-  /** A ticket that keeps its category and kind keeps its price, and any other gets its share. */
-  private void checkPrice(ModelBooking date, Wish wish, Told told, long price) {
+  /**
+   * A ticket that keeps its category and kind keeps its price, and any other gets its share. The
+   * share of a paid date may shift towards what that date cost before, but never past it.
+   *
+   * @param more what the date costs beyond its old tickets
+   */
+  private void checkPrice(ModelBooking date, Wish wish, Told told, long price, long more) {
     var old =
         date.ticketsLeft().stream()
             .filter(each -> each.seat.equals(told.seat()))
@@ -241,13 +255,14 @@ public final class ModelSubscription {
             .map(show -> priceLists.get(show).prices(told.kind(), told.seat()))
             .toList();
     var own = listed.get(dates.indexOf(date));
+    long least = price * own.getMin() / listed.stream().mapToLong(each -> each.getMax()).sum();
+    long most =
+        Math.ceilDiv(price * own.getMax(), listed.stream().mapToLong(each -> each.getMin()).sum());
+    boolean mayShift = date.isPaid && dates.size() > 1;
     Expect.that(
         told.fee() == 0
-            && told.price()
-                >= price * own.getMin() / listed.stream().mapToLong(each -> each.getMax()).sum()
-            && told.price()
-                <= Math.ceilDiv(
-                    price * own.getMax(), listed.stream().mapToLong(each -> each.getMin()).sum()),
+            && (told.price() >= least || (mayShift && more >= 0))
+            && (told.price() <= most || (mayShift && more <= 0)),
         "G27: %s for %s is no share of %d at %s",
         told,
         date.name,

@@ -61,6 +61,7 @@ final class Circumstances {
   private final Map<String, Integer> usesLeft = new HashMap<>();
 
   private final Set<ModelBooking> settled = new HashSet<>();
+  private final Set<ModelBooking> notPaidToday = new HashSet<>();
   private Set<String> emptyVouchers = Set.of();
   private long morning;
 
@@ -97,6 +98,10 @@ final class Circumstances {
     datesByEtag.put(etag, dates.stream().map(ModelBooking::name).toList());
   }
 
+  void noteNotPaid(ModelBooking booking) {
+    notPaidToday.add(booking);
+  }
+
   void noteBadCard(String paymentMethod) {
     badCards.add(paymentMethod);
   }
@@ -119,6 +124,7 @@ final class Circumstances {
     morning = model.nextMoment();
     linksAreNewMs.replaceAll((name, timeMs) -> Math.min(timeMs, house.loop.millis()));
     model.bookings().stream().filter(ModelBooking::isPaid).forEach(settled::add);
+    notPaidToday.clear();
     for (var show : model.shows()) {
       var uses = model.usesOfCodes(show);
       show.promos()
@@ -376,7 +382,7 @@ final class Circumstances {
   }
 
   boolean mayOweItsInvoice(ModelBooking booking) {
-    return booking.isOnInvoice() && !settled.contains(booking);
+    return (booking.isOnInvoice() && !settled.contains(booking)) || notPaidToday.contains(booking);
   }
 
   /** An account logs in again. A guest's session lasts at least while the day's crowd does. */

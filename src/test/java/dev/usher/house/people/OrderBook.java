@@ -266,7 +266,8 @@ final class OrderBook {
   void compareWhatBuyersSee() {
     var mails = house.mailboxes.byOrderId();
     for (var order : house.model.orders()) {
-      if (order.user().isEmpty() || !house.customers.get(order.user()).isErased) {
+      var buyer = house.customers.get(order.user());
+      if (buyer == null || !buyer.isErased) {
         var mailed = mails.getOrDefault(idOf(order.name()), List.of());
         order.checkMail(mailed, Mailboxes::isReachable);
         house.model.compareDebts(order, mailed);

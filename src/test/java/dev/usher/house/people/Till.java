@@ -161,6 +161,7 @@ final class Till {
                 && booking.total() > 0,
         (booking, errand) -> {
           booking.mayBeNotPaid();
+          house.circumstances.noteNotPaid(booking);
           takeBack(booking, sales.remove(booking.name()), booking.total());
         });
   }
