@@ -40,7 +40,7 @@ const t = ownWords({
     goTo: (email = '') => `Your tickets go to ${email}, and are shown here once you have paid.`,
     shownHere: 'Once you have paid, your tickets are shown here, and this link opens them again.',
     email: 'Email address (optional)',
-    emailHint: 'We mail you the tickets, and nothing else.',
+    emailHint: 'We use it only for mails about these tickets.',
     mailedTo: (email = '') => `Your tickets were sent to ${email}.`,
     atCounter: 'The box office has your tickets.',
     outcomes: {
@@ -66,7 +66,7 @@ const t = ownWords({
     goTo: (email = '') => `Ihre Karten gehen an ${email} und erscheinen nach der Zahlung auch hier.`,
     shownHere: 'Nach der Zahlung erscheinen Ihre Karten hier, und dieser Link öffnet sie wieder.',
     email: 'E-Mail-Adresse (freiwillig)',
-    emailHint: 'Wir schicken Ihnen die Karten und sonst nichts.',
+    emailHint: 'Wir nutzen sie nur für E-Mails zu diesen Karten.',
     mailedTo: (email = '') => `Ihre Karten gingen an ${email}.`,
     atCounter: 'Ihre Karten erhalten Sie von der Theaterkasse.',
     outcomes: {
