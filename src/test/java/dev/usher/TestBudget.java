@@ -17,7 +17,7 @@ import java.util.Queue;
 import java.util.StringJoiner;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.ToLongFunction;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordedEvent;
@@ -39,8 +39,10 @@ public final class TestBudget implements TestExecutionListener {
 
   private final Config limits;
   private final Map<TestIdentifier, Long> allocatedAtStart = new ConcurrentHashMap<>();
-  private final AtomicLong mostAllocated = new AtomicLong();
+  private final AtomicReference<Allocation> largest = new AtomicReference<>(new Allocation("", 0));
   private final Queue<String> excesses = new ConcurrentLinkedQueue<>();
+
+  private record Allocation(String method, long bytes) {}
 
   /** Registered for every test run in {@code META-INF/services}. */
   public static final class OfPhase implements LauncherSessionListener {
@@ -117,7 +119,7 @@ public final class TestBudget implements TestExecutionListener {
   }
 
   void allocated(String method, long bytes) {
-    mostAllocated.accumulateAndGet(bytes, Math::max);
+    largest.updateAndGet(known -> bytes > known.bytes() ? new Allocation(method, bytes) : known);
     if (limits.hasPath(ALLOCATION) && bytes > limits.getBytes(ALLOCATION)) {
       excesses.add(method + " allocates " + (bytes >> 20) + " MiB");
     }
@@ -141,7 +143,8 @@ public final class TestBudget implements TestExecutionListener {
     }
     if (limits.hasPath(ALLOCATION)) {
       long limit = limits.getBytes(ALLOCATION);
-      used.add("%d of %d MiB in one method".formatted(mostAllocated.get() >> 20, limit >> 20));
+      var most = Objects.requireNonNull(largest.get());
+      used.add("%d of %d MiB in %s".formatted(most.bytes() >> 20, limit >> 20, most.method()));
     }
     if (!excesses.isEmpty()) {
       throw new IllegalStateException(

@@ -20,7 +20,7 @@ class TestBudgetTest {
     budget.allocated("SomeTest#small", 1 << 20);
 
     assertThat(budget.check(cost -> 2))
-        .contains("2 of 3 classes", "2 of 2 node-starts", "1 of 1 MiB");
+        .contains("2 of 3 classes", "2 of 2 node-starts", "1 of 1 MiB in SomeTest#small");
   }
 
   @Test
