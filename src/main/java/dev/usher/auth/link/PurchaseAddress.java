@@ -15,7 +15,8 @@ public final class PurchaseAddress {
 
   /** The booking itself, or its order. */
   public static BookingRef of(User buyer, BookingRecord booking) {
-    return Orders.isPart(booking) && buyer.hasNoEmailFor(booking.getEventId(), booking.getBookingId())
+    return Orders.isPart(booking)
+            && buyer.hasNoEmailFor(booking.getEventId(), booking.getBookingId())
         ? Orders.ref(booking.getOrderId())
         : Exchanges.refOf(booking);
   }

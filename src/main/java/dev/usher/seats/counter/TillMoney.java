@@ -42,8 +42,8 @@ public final class TillMoney {
   }
 
   /**
-   * The same for payments that an earlier entry has checked. A shift that was closed since keeps its
-   * sums, and lists the record after its count.
+   * The same for payments that an earlier entry has checked. A shift that was closed since keeps
+   * its sums, and lists the record after its count.
    */
   public List<MoneyMovement> takeLate(
       List<MoneyMovement> payments, ShiftRef shift, LedgerRecord.Builder record) {

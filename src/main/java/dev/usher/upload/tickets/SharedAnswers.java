@@ -8,6 +8,8 @@ import dev.usher.upload.table.TableColumn;
 import dev.usher.upload.table.TableHeader;
 import dev.usher.upload.table.TableLine;
 import dev.usher.upload.table.TableMapping;
+import dev.usher.upload.table.WordList;
+import dev.usher.upload.table.YesNo;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +36,11 @@ final class SharedAnswers {
     this.table = table;
     this.fields = fields;
     this.labelOf = labelOf;
-    unused = table.unused();
+    // A column such as "Refunded on" says whether a ticket has ended, and not where it belongs.
+    unused =
+        table.unused().stream()
+            .filter(index -> !YesNo.ENDED.isIn(WordList.plain(table.heading(index))))
+            .toList();
     unchecked = new HashMap<>(table.lines().stream().collect(Collectors.groupingBy(labelOf)));
   }
 

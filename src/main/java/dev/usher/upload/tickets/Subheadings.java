@@ -19,7 +19,9 @@ final class Subheadings {
     Predicate<TableLine> isOne = line -> line.filled().size() == 1 && mayBeOne.test(textOf(line));
     var texts = table.lines().stream().filter(isOne).map(Subheadings::textOf).distinct().toList();
     var above = new HashMap<Integer, String>();
-    if (texts.size() > 1 && table.filledColumns().size() > 2 && texts.stream().anyMatch(namesAnEvent)) {
+    if (texts.size() > 1
+        && table.filledColumns().size() > 2
+        && texts.stream().anyMatch(namesAnEvent)) {
       var last = "";
       for (var line : table.lines()) {
         last = isOne.test(line) ? textOf(line) : last;

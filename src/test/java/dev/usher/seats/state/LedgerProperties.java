@@ -219,7 +219,9 @@ class LedgerProperties {
             + booking.getWrittenOffMinor()
             + Exchanges.carriedOut(booking)
             + (Orders.isPaid(booking)
-                ? Orders.giftsMinor(booking) + booking.getOrder().getDonationMinor()
+                ? Orders.giftsMinor(booking)
+                    + booking.getOrder().getDonationMinor()
+                    - booking.getOrder().getDonationCreditedMinor()
                 : 0)
             + outstanding
             - Invoices.open(booking);

@@ -8,6 +8,7 @@ import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.PaymentStandings;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.StoredOrder;
@@ -15,6 +16,7 @@ import dev.usher.seats.booking.VoucherStatus;
 import dev.usher.seats.core.BookingTable;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.ChangeVoucher;
+import dev.usher.seats.proto.CreditOrder;
 import dev.usher.seats.proto.HoldLock;
 import dev.usher.seats.proto.MoneyMovement.Method;
 import dev.usher.seats.proto.OpenOrder;
@@ -214,6 +216,8 @@ record RandomOrders(SeatGroupView view, Random random, RandomChoices choose) {
           .setCapturedMinor(order.getTotalMinor());
     } else if (view.orders().undelivered().contains(id) && !hasLock(id)) {
       return Stream.of(step(id, OrderCommand.Builder::getRecordDeliveryBuilder));
+    } else if (Orders.isPaid(order) && choose.oneIn(10)) {
+      return Stream.of(credit(order));
     } else if (!choose.oneIn(8)) {
       return Stream.empty();
     } else if (choose.oneIn(2)) {
@@ -237,6 +241,24 @@ record RandomOrders(SeatGroupView view, Random random, RandomChoices choose) {
                       ReversalRecord.State.STATE_DISPUTE_WON))));
     }
     return Stream.of(command);
+  }
+
+  /** Lowers the donation or the gift, or refunds at the provider what finance may then explain. */
+  private SeatCommand.Builder credit(BookingRecord order) {
+    var id = order.getBookingId();
+    if (BookingMoney.leftAtProvider(order) >= 200 && choose.oneIn(4)) {
+      return reversal(order, 0, 200, ReversalRecord.State.STATE_REFUND_SUCCEEDED);
+    }
+    var credit =
+        CreditOrder.newBuilder()
+            .setStaffUserId("finance")
+            .setRequestId("credit-" + random.nextInt(4))
+            .setAmountMinor(200)
+            .setCurrency(currency())
+            .setExplains(BookingMoney.unexplained(order) > 0);
+    return Orders.donationMinor(order.getOrder()) > 0
+        ? step(id, each -> each.setCredit(credit))
+        : step(id, each -> each.getReturnGiftBuilder().setVoucherId("v-" + id).setCredit(credit));
   }
 
   private static SeatCommand.Builder reversal(
