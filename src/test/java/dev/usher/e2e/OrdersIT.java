@@ -554,7 +554,7 @@ class OrdersIT {
       counter.press("Enter");
       page.locator("tbody a[href$='#decline']").waitFor();
       page.locator("tbody a[href$='#decline']").click();
-      PlaywrightAssertions.assertThat(page.locator("dialog .sums")).hasText("Refund€60.00");
+      PlaywrightAssertions.assertThat(page.locator("dialog .sums")).hasText("Credited€60.00");
       page.locator("dialog .primary").click();
       // The order owes its price, and each date its surcharge.
       page.getByText("€60.00 is owed at the counter").waitFor();
