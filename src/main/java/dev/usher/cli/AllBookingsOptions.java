@@ -25,7 +25,7 @@ final class AllBookingsOptions {
   @Option(
       names = "--all",
       description =
-          "The event's bookings of all buyers, with their names. Requires the role box-office or"
+          "List all buyers' bookings of the event, with names. Requires the role box-office or"
               + " finance.")
   boolean all;
 
@@ -33,7 +33,8 @@ final class AllBookingsOptions {
       names = "--number",
       paramLabel = "NUMBER",
       description =
-          "Find any buyer's booking by its number, such as 7KQ2-M9XD. Roles as for --all.")
+          "Find any buyer's booking by its number, such as 7KQ2-M9XD. Requires the role box-office"
+              + " or finance.")
   Optional<String> number = Optional.empty();
 
   boolean isGiven() {

@@ -109,14 +109,14 @@ final class BookingCommands {
     @Option(
         names = "--unattended",
         description =
-            "Nobody can open the bank's page: decline a card that needs authentication. The default"
-                + " without a terminal.",
+            "Decline a card that needs authentication at its bank. The default without a terminal.",
         order = 23)
     boolean unattended;
 
     @Option(
         names = "--attended",
-        description = "Wait for the bank also without a terminal, for --timeout seconds.",
+        description =
+            "Wait up to --timeout seconds for authentication at the bank, even without a terminal.",
         order = 24)
     boolean attended;
 
@@ -336,7 +336,7 @@ final class BookingCommands {
 
   @Command(
       name = "bookings",
-      header = "List your bookings and unfinished payments; for staff, all of an event.",
+      header = "List your bookings and unfinished payments; for staff, all bookings of an event.",
       footer = {
         "",
         "Examples:",
@@ -465,8 +465,8 @@ final class BookingCommands {
         names = "--reason",
         paramLabel = "TEXT",
         description =
-            "Cancel the booking of a buyer, who can read the reason. Requires the role"
-                + " box-office or finance.")
+            "Cancel another buyer's booking for this reason, which the buyer can read. Requires the"
+                + " role box-office or finance.")
     String reason = "";
 
     @Option(

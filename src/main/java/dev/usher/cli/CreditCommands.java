@@ -52,15 +52,15 @@ final class CreditCommands {
         description = "Seats to give up.")
     List<String> seats = List.of();
 
-    @Option(names = "--all", description = "All tickets that are left. Cancels the booking.")
+    @Option(names = "--all", description = "Return all remaining tickets, and cancel the booking.")
     boolean all;
 
     @Option(
         names = "--reason",
         paramLabel = "TEXT",
         description =
-            "Return the tickets of a buyer, also late or redeemed ones. Name no person. Requires"
-                + " the role box-office or finance.")
+            "Return any buyer's tickets for this reason, also late or redeemed ones. Name no"
+                + " person. Requires the role box-office or finance.")
     String reason = "";
 
     @Option(names = "--keep-fee", description = "With --reason: do not give the fees back.")
@@ -69,7 +69,7 @@ final class CreditCommands {
     @Option(names = "--as-credit", description = "Take a voucher instead of money.")
     boolean asCredit;
 
-    @Option(names = "--dry-run", description = "Only show what would go back.")
+    @Option(names = "--dry-run", description = "Only show the refund.")
     boolean dryRun;
 
     @Mixin final RequestIdOption requestId = new RequestIdOption();
@@ -138,26 +138,26 @@ final class CreditCommands {
         split = ",",
         paramLabel = "SEAT",
         hideParamSyntax = true,
-        description = "Default: all seats of the booking.")
+        description = "Seats to credit (default: all of the booking).")
     List<String> seats = List.of();
 
     @Option(
         names = "--amount",
         paramLabel = "AMOUNT",
-        description = "For each ticket, in the booking's currency.")
+        description = "Amount to give back for each ticket, in the booking's currency.")
     Optional<String> amount = Optional.empty();
 
-    @Option(names = "--full", description = "All that is left of each price, with the fee.")
+    @Option(names = "--full", description = "Give back the whole remaining price, with the fee.")
     boolean full;
 
     @Option(
         names = "--reason",
         paramLabel = "TEXT",
         required = true,
-        description = "Kept in the ledger for good. Name no person.")
+        description = "Reason, kept in the ledger for good. Name no person.")
     String reason = "";
 
-    @Option(names = "--dry-run", description = "Only show what would go back.")
+    @Option(names = "--dry-run", description = "Only show the refund.")
     boolean dryRun;
 
     @Mixin final RequestIdOption requestId = new RequestIdOption();

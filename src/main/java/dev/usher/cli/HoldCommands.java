@@ -198,7 +198,7 @@ final class HoldCommands {
   static final class Release extends ApiCommand {
     @Parameters(
         paramLabel = "HOLD",
-        description = "Full name, events/EVENT/holds/ID. `usher holds` shows it.")
+        description = "The hold's full name, events/EVENT/holds/ID, as `usher holds` shows it.")
     String name = "";
 
     @Mixin final RequestIdOption requestId = new RequestIdOption();
@@ -218,8 +218,8 @@ final class HoldCommands {
                       new CliException(
                           ExitCode.REFUSED,
                           name
-                              + " holds no seats of yours. Whether it was booked is not known; see"
-                              + " usher bookings"));
+                              + " holds no seats of yours. To see whether it was booked: usher"
+                              + " bookings"));
       if (hold.getState() == Hold.State.STATE_BOOKED) {
         throw new CliException(ExitCode.REFUSED, wasBooked(hold));
       }

@@ -18,9 +18,9 @@ import picocli.CommandLine.Option;
     header = "Make test payments, take them back, and say what is wrong with the set-up.",
     description = {
       "",
-      "Checks the settings of the node that answers: keys, webhook, return address and rate limits."
-          + " It tries each form of request and each way to pay. With a live key nobody finishes"
-          + " its payments, so no money moves.",
+      "Checks the answering node's keys, webhook, return address and rate limits. Tries each form"
+          + " of request and each way to pay. With a live key the payments stay unfinished, so no"
+          + " money moves.",
       "",
       "Requires the role finance or operator. Exit code 3: something failed."
     })

@@ -285,9 +285,9 @@ final class PaymentCommands {
       header = "List pending settlements, oldest first.",
       description = {
         "",
-        "They run automatically, except refunds that have failed: send those again under Money owed"
-            + " in the office, or pay another way and write them off. Also lists refunds and"
-            + " disputes at the payment provider that are undecided or need a decision.",
+        "Settlements run automatically, except failed refunds: send those again under Money owed in"
+            + " the office, or pay another way and write them off. Also lists refunds and disputes"
+            + " at the payment provider that are undecided or need a decision.",
         "",
         "Requires the role finance or operator."
       })
@@ -337,7 +337,8 @@ final class PaymentCommands {
       header = "Write off a void or refund that cannot be completed, or a lost dispute.",
       description = {
         "",
-        "Also accepts a refund that staff made at the payment provider for a booking that stays.",
+        "Also accepts a refund that staff made at the payment provider for a booking that stays"
+            + " valid.",
         "",
         "Moves no money. Requires the role finance."
       },
@@ -457,8 +458,8 @@ final class PaymentCommands {
         converter = DurationOption.Days.class,
         paramLabel = "N",
         description =
-            "Compare only payments and bookings of the last N days. Default: all, which can take"
-                + " hours. It has no time limit unless --timeout is given.")
+            "Compare only payments and bookings of the last N days (default: all, which can take"
+                + " hours). Only --timeout limits the time.")
     int days;
 
     @Override

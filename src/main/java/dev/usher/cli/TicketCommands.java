@@ -84,7 +84,7 @@ final class TicketCommands {
 
     @Option(
         names = "--prices",
-        description = "Instead of the codes: prices, credits, refunds and the numbers of receipts.")
+        description = "Show prices, credits, refunds and receipt numbers instead of the codes.")
     boolean prices;
 
     @Option(
@@ -93,13 +93,14 @@ final class TicketCommands {
         arity = "0..1",
         fallbackValue = ".",
         description =
-            "Save tickets and receipts as PDF, to a file or directory. Default: this one.")
+            "Save tickets and receipts as PDF, to a file or directory (default: the current"
+                + " directory).")
     Optional<Path> pdf = Optional.empty();
 
     @Option(
         names = "--language",
         paramLabel = "en|de",
-        description = "Of the PDF. Default: the buyer's.")
+        description = "Language of the PDF (default: the buyer's).")
     String language = "";
 
     @Option(
@@ -191,7 +192,10 @@ final class TicketCommands {
   @Command(
       name = "resend",
       header = "Mail the tickets of a booking again.",
-      description = {"", "They go to the booking's address. Requires the role box-office."},
+      description = {
+        "",
+        "The tickets go to the booking's email address. Requires the role box-office."
+      },
       footer = {"", "Example:", "  usher mail resend events/hamlet/bookings/b52…"})
   static final class Resend extends ApiCommand {
     @Mixin final BookingNameParameter booking = new BookingNameParameter();
@@ -200,8 +204,8 @@ final class TicketCommands {
         names = "--to",
         paramLabel = "EMAIL",
         description =
-            "Correct the address of a guest's booking or order. Its link and ticket codes are"
-                + " replaced.",
+            "Correct the email address of a guest's booking or order. Replaces its link and ticket"
+                + " codes.",
         order = 1)
     Optional<String> to = Optional.empty();
 
@@ -267,7 +271,10 @@ final class TicketCommands {
         "  usher redeem events/hamlet/bookings/b52… stalls-a-1 stalls-a-2"
       })
   static final class Redeem extends ApiCommand {
-    @Parameters(arity = "1..*", paramLabel = "TICKET", description = "CODE…, or BOOKING SEAT…")
+    @Parameters(
+        arity = "1..*",
+        paramLabel = "TICKET",
+        description = "Tickets to redeem: CODE…, or BOOKING SEAT…")
     List<String> tickets = List.of();
 
     @Option(

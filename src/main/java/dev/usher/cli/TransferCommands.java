@@ -31,13 +31,13 @@ final class TransferCommands {
         names = "--to",
         paramLabel = "EMAIL",
         required = true,
-        description = "The friend's address.")
+        description = "The friend's email address.")
     String email = "";
 
     @Option(
         names = "--language",
         paramLabel = "en|de",
-        description = "Of the friend's mails. Default: yours.")
+        description = "Language of the friend's mails (default: yours).")
     String language = "";
 
     @Override

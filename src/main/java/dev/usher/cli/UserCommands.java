@@ -137,7 +137,7 @@ final class UserCommands {
     @Option(
         names = "--guests",
         paramLabel = "EMAIL",
-        description = "List the guests with this address instead.",
+        description = "List the guests with this email address instead of accounts.",
         order = 3)
     Optional<String> guestEmail = Optional.empty();
 
@@ -181,7 +181,7 @@ final class UserCommands {
     @Parameters(
         arity = "0..1",
         paramLabel = "USER",
-        description = "Email address or id (default: your account).")
+        description = "Email address or id of the account (default: yours).")
     String user = ME;
 
     String name(UsherClient client) {
@@ -218,7 +218,7 @@ final class UserCommands {
     @Parameters(index = "0", paramLabel = "GUEST", description = "Id of the guest.")
     String guest = "";
 
-    @Parameters(index = "1", paramLabel = "EMAIL", description = "The right address.")
+    @Parameters(index = "1", paramLabel = "EMAIL", description = "The correct email address.")
     String email = "";
 
     @Override
@@ -241,7 +241,10 @@ final class UserCommands {
 
   /** A change by an operator. */
   abstract static class Update extends ApiCommand {
-    @Parameters(index = "0", paramLabel = "USER", description = "Email address or id.")
+    @Parameters(
+        index = "0",
+        paramLabel = "USER",
+        description = "Email address or id of the account.")
     String user = "";
 
     int update(UsherClient client, User.Builder values, String field) {
@@ -267,7 +270,7 @@ final class UserCommands {
             + " customer need a password of 15 characters or a second factor; the next login asks"
             + " for it.",
         "",
-        "An address names an account here only once it is confirmed; otherwise give the id.",
+        "Name the account by its id if its email address is not confirmed.",
       },
       footer = {"", "Example:", "  usher user roles gate@example.org gate,box-office"})
   static final class Roles extends Update {
@@ -277,7 +280,7 @@ final class UserCommands {
         split = ",",
         hideParamSyntax = true,
         paramLabel = "ROLE,…",
-        description = RoleNames.ALL)
+        description = "New roles: " + RoleNames.ALL)
     List<String> roles = List.of();
 
     @Override
@@ -381,7 +384,7 @@ final class UserCommands {
       },
       footer = {"", "Example:", "  usher user reset-password ada@example.org"})
   static final class ResetPassword extends ApiCommand {
-    @Parameters(paramLabel = "USER", description = "Email address or id.")
+    @Parameters(paramLabel = "USER", description = "Email address or id of the account.")
     String user = "";
 
     @Override
@@ -487,8 +490,8 @@ final class UserCommands {
         names = "--code",
         paramLabel = "CODE",
         description =
-            "One-time code of the app that is replaced, if your login is older than 10 minutes"
-                + " (default: prompt).",
+            "One-time code from your old app, if your login is older than 10 minutes (default:"
+                + " prompt).",
         order = 3)
     Optional<String> code = Optional.empty();
 
@@ -583,7 +586,7 @@ final class UserCommands {
       },
       footer = {"", "Example:", "  usher user erase ada@example.org"})
   static final class Erase extends ApiCommand {
-    @Parameters(paramLabel = "USER", description = "Email address or id, or me.")
+    @Parameters(paramLabel = "USER", description = "Email address or id of the account, or me.")
     String user = "";
 
     @Option(names = "--yes", description = "Do not ask for confirmation.", order = 1)

@@ -107,7 +107,7 @@ final class Interview {
   }
 
   private void email() {
-    var prompt = "Your email address, for your login and for news of faults";
+    var prompt = "Your email address, for your login and for mails about faults";
     var address =
         EmailAddresses.read(prompter.ask("--email", prompt, before.getString("doctor.email")));
     files.set("doctor.email", address);
@@ -177,12 +177,12 @@ final class Interview {
     var user = before.getString("mail.smtp.user");
     user =
         prompter.ask(
-            "--smtp-user", "Its user, or none", host.isEmpty() ? user : presentOrNone(user));
+            "--smtp-user", "User name at the relay, or none", host.isEmpty() ? user : presentOrNone(user));
     boolean logsIn = !user.equalsIgnoreCase(NONE);
     files.set("mail.smtp.user", logsIn ? user : "");
     var password =
         logsIn && files.get("mail.smtp.oauth.token-url").isEmpty()
-            ? prompter.askSecret("--smtp-password-file", "Its password", presentPassword)
+            ? prompter.askSecret("--smtp-password-file", "Password for the relay", presentPassword)
             : "";
     files.setSecret(NodeFiles.SMTP_PASSWORD, password, "mail.smtp.password-file");
     var from = prompter.ask("--mail-from", "The sender's address", before.getString("mail.from"));
@@ -284,8 +284,8 @@ final class Interview {
           prompter.ask(
               "$AWS_REGION",
               guess.isPresent()
-                  ? "Its region"
-                  : "Its region, as the provider names it; us-east-1 only if it names none",
+                  ? "The bucket's region"
+                  : "The bucket's region, as the provider names it; us-east-1 only if it names none",
               old.filter(sheet -> sheet.target().equals(target))
                   .map(RecoverySheet::region)
                   .or(() -> guess)
@@ -293,12 +293,12 @@ final class Interview {
       keyId =
           prompter.ask(
               "$AWS_ACCESS_KEY_ID",
-              "Its access key id",
+              "The bucket's access key id",
               old.map(RecoverySheet::accessKeyId).orElse(""));
       secret =
           prompter.askSecret(
               "$AWS_SECRET_ACCESS_KEY",
-              "Its secret key",
+              "The bucket's secret key",
               old.map(RecoverySheet::secretKey).orElse(""));
     }
     return present.isPresent()
@@ -340,7 +340,7 @@ final class Interview {
       int status =
           client.sendAsync(request, HttpResponse.BodyHandlers.discarding()).join().statusCode();
       if (status / 100 != 2) {
-        throw new IOException("it answers with HTTP " + status);
+        throw new IOException("the URL answers with HTTP " + status);
       }
     } catch (CompletionException e) {
       throw new IOException(CopyStore.describe(e), e);

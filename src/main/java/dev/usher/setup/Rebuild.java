@@ -47,7 +47,7 @@ final class Rebuild implements AutoCloseable {
     var config = fetchedFiles().resolve("node.conf");
     if (!Files.exists(config) || !NodeFiles.isOfSetup(Files.readString(config))) {
       throw CliException.usage(
-          "this copy is of nodes that were set up by hand. Follow docs/operating/restore.md");
+          "this copy comes from nodes that were set up by hand. Follow docs/operating/restore.md");
     }
     return output.text().replaceFirst("^Saved \\S+ ", "");
   }

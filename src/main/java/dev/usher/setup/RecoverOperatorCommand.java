@@ -31,7 +31,8 @@ public final class RecoverOperatorCommand implements Callable<Integer>, UsherCli
   @Parameters(
       arity = "0..1",
       paramLabel = "EMAIL",
-      description = "The operator's address. Without it, the command only lists the operators.")
+      description =
+          "The operator's email address. Without it, the command only lists the operators.")
   String email = "";
 
   @Option(

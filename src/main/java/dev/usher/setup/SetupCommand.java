@@ -52,13 +52,13 @@ public final class SetupCommand implements Callable<Integer>, UsherCli.ForOperat
   private static final Set<String> CONSENTS = Set.of("--agree-tos", "--replace-nginx");
   private static final Set<String> FETCH_OPTIONS = Set.of("--until", "--history");
 
-  @Option(names = "--domain", paramLabel = "NAME", description = "The shop's name in DNS.")
+  @Option(names = "--domain", paramLabel = "NAME", description = "The shop's domain name, such as tickets.example.org.")
   String domain = "";
 
   @Option(
       names = "--email",
       paramLabel = "ADDRESS",
-      description = "Yours, for your login and for news of faults.")
+      description = "Your email address, for your login and for mails about faults.")
   String email = "";
 
   @Option(
@@ -70,43 +70,43 @@ public final class SetupCommand implements Callable<Integer>, UsherCli.ForOperat
   @Option(
       names = "--stripe-key-file",
       paramLabel = "FILE",
-      description = "Has Stripe's secret key.")
+      description = "File with Stripe's secret key.")
   String stripeKeyFile = "";
 
   @Option(
       names = "--stripe-publishable-key",
       paramLabel = "KEY",
-      description = "Of the same account and mode.")
+      description = "Stripe's publishable key, from the same account and mode as the secret key.")
   String publishableKey = "";
 
   @Option(
       names = "--provider-url",
       paramLabel = "URL",
-      description = "A payment sandbox to use instead of Stripe.")
+      description = "URL of a payment sandbox to use instead of Stripe.")
   Optional<String> providerUrl = Optional.empty();
 
   @Option(names = "--smtp", paramLabel = "HOST[:PORT]", description = "The mail relay, or none.")
   String smtp = "";
 
-  @Option(names = "--smtp-user", paramLabel = "USER", description = "Its login, or none.")
+  @Option(names = "--smtp-user", paramLabel = "USER", description = "User name at the mail relay, or none.")
   String smtpUser = "";
 
-  @Option(names = "--smtp-password-file", paramLabel = "FILE", description = "Has its password.")
+  @Option(names = "--smtp-password-file", paramLabel = "FILE", description = "File with the password for the mail relay.")
   String smtpPasswordFile = "";
 
-  @Option(names = "--mail-from", paramLabel = "ADDRESS", description = "The sender of all mail.")
+  @Option(names = "--mail-from", paramLabel = "ADDRESS", description = "Email address from which mail is sent.")
   String mailFrom = "";
 
   @Option(
       names = "--backup",
       paramLabel = "TARGET",
-      description = "https://HOST/BUCKET[/FOLDER], a directory on another machine's disk, or none.")
+      description = "Target of the continuous copy: https://HOST/BUCKET[/FOLDER], a directory on another machine's disk, or none.")
   String backup = "";
 
   @Option(
       names = "--heartbeat",
       paramLabel = "URL",
-      description = "Is called while all is well (default: none).")
+      description = "URL that the node calls every minute while its checks pass (default: none).")
   String heartbeat = "";
 
   @Option(names = "--agree-tos", description = "Accept the subscriber agreement of Let's Encrypt.")
@@ -118,23 +118,21 @@ public final class SetupCommand implements Callable<Integer>, UsherCli.ForOperat
   @Option(
       names = "--restore",
       paramLabel = "SHEET",
-      description = "Rebuild a lost machine from its recovery sheet. It starts closed.")
+      description = "Rebuild a lost machine from its recovery sheet. It sells nothing until `usher cluster open`.")
   Optional<Path> restore = Optional.empty();
 
   @Option(
       names = "--until",
       paramLabel = "TIME",
       description =
-          "With --restore, leave out all changes after this time. Unless it names a zone, it is the"
-              + " house's time on a terminal, and this computer's time in a script.")
+          "With --restore: leave out all changes after this time. Default zone: the house's on a terminal, this machine's in a script.")
   String until = "";
 
   @Option(
       names = "--history",
       paramLabel = "ID",
       description =
-          "With --restore, take the copy of an earlier cluster than the one that was opened last,"
-              + " or a copy that has moved to another target.")
+          "With --restore: take the copy of this history (default: the one opened last), even if it has moved to another target.")
   String history = "";
 
   @Mixin final CommonOptions common = new CommonOptions();

@@ -57,8 +57,8 @@ public final class HouseCommands {
       header = "Change the settings that shop, mails and receipts use.",
       description = {
         "",
-        "All settings are public. An empty value or `none` removes one. Receipts that were issued"
-            + " before keep the details of their time. Requires the role organizer or operator."
+        "All settings are public. An empty value or `none` removes one. Receipts already issued do"
+            + " not change. Requires the role organizer or operator."
       },
       footer = {
         "",
@@ -69,10 +69,16 @@ public final class HouseCommands {
       })
   static final class UpdateHouse extends ApiCommand {
 
-    @Option(names = "--name", paramLabel = "NAME", description = "The name that buyers know.")
+    @Option(
+        names = "--name",
+        paramLabel = "NAME",
+        description = "The house's name, as buyers know it.")
     Optional<String> name = Optional.empty();
 
-    @Option(names = "--legal-name", paramLabel = "NAME", description = "The seller on receipts.")
+    @Option(
+        names = "--legal-name",
+        paramLabel = "NAME",
+        description = "The seller's name on receipts.")
     Optional<String> legalName = Optional.empty();
 
     @Option(
@@ -87,25 +93,26 @@ public final class HouseCommands {
     @Option(
         names = "--tax-exemption",
         paramLabel = "TEXT",
-        description = "What receipts say about amounts with a VAT rate of 0.")
+        description = "Reason that receipts give for a VAT rate of 0.")
     Optional<String> taxExemption = Optional.empty();
 
     @Option(
         names = "--bank-account",
         paramLabel = "TEXT",
-        description = "Where invoices are paid to, such as holder and IBAN.")
+        description = "Bank account for paying invoices, such as holder and IBAN.")
     Optional<String> bankAccount = Optional.empty();
 
     @Option(
         names = "--receipt-years",
         paramLabel = "N",
-        description = "Years for which a receipt keeps its buyer's name. Default: 10.")
+        description = "Years for which a receipt keeps its buyer's name, 3 to 30 (default: 10).")
     Optional<String> receiptYears = Optional.empty();
 
     @Option(
         names = "--newsletter",
         paramLabel = "TEXT",
-        description = "What buyers agree to with the newsletter's box. Without it there is no box.")
+        description =
+            "Consent text beside the newsletter's checkbox. Without it there is no checkbox.")
     Optional<String> newsletter = Optional.empty();
 
     @Option(
@@ -123,7 +130,7 @@ public final class HouseCommands {
     @Option(
         names = "--donation-purpose",
         paramLabel = "TEXT",
-        description = "Take donations online, and say what they are for.")
+        description = "Take donations online for this purpose.")
     Optional<String> donationPurpose = Optional.empty();
 
     @Option(
@@ -132,28 +139,31 @@ public final class HouseCommands {
         description = "Suggested donations, such as '2 5 10'.")
     Optional<String> donationAmounts = Optional.empty();
 
-    @Option(names = "--email", paramLabel = "ADDRESS", description = "Where buyers can write to.")
+    @Option(
+        names = "--email",
+        paramLabel = "ADDRESS",
+        description = "Email address that buyers can write to.")
     Optional<String> email = Optional.empty();
 
     @Option(
         names = {"--telephone", "--phone"},
         paramLabel = "NUMBER",
-        description = "Of the box office.")
+        description = "Telephone number of the box office.")
     Optional<String> telephone = Optional.empty();
 
     @Option(
         names = "--hours",
         paramLabel = "LINE",
-        description = "When the box office is open. Repeat the option for each line.")
+        description = "Opening hours of the box office. Repeat the option for each line.")
     List<String> hours = List.of();
 
-    @Option(names = "--website", paramLabel = "URL", description = "The house's own site.")
+    @Option(names = "--website", paramLabel = "URL", description = "The house's own website.")
     Optional<String> website = Optional.empty();
 
     @Option(
         names = "--shop-url",
         paramLabel = "URL",
-        description = "Where buyers reach the shop. Links in mails begin with it.")
+        description = "Public URL of the shop. Links in mails begin with it.")
     Optional<String> shopUrl = Optional.empty();
 
     @Option(
@@ -165,7 +175,7 @@ public final class HouseCommands {
     @Option(
         names = "--language",
         paramLabel = "en|de",
-        description = "For buyers whose language is not known.")
+        description = "Language for buyers whose own is not known.")
     Optional<String> language = Optional.empty();
 
     @Option(
@@ -174,7 +184,10 @@ public final class HouseCommands {
         description = "Time zone of new venues and of the ledger's days, such as Europe/Berlin.")
     Optional<String> zone = Optional.empty();
 
-    @Option(names = "--mail-sender", paramLabel = "ADDRESS", description = "Sender of mails.")
+    @Option(
+        names = "--mail-sender",
+        paramLabel = "ADDRESS",
+        description = "Email address from which mails are sent.")
     Optional<String> mailSender = Optional.empty();
 
     @Option(
@@ -183,10 +196,16 @@ public final class HouseCommands {
         description = "Terms of sale: plain text, with empty lines between paragraphs.")
     Optional<String> terms = Optional.empty();
 
-    @Option(names = "--privacy", paramLabel = "FILE", description = "Privacy policy, likewise.")
+    @Option(
+        names = "--privacy",
+        paramLabel = "FILE",
+        description = "Privacy policy, as plain text.")
     Optional<String> privacy = Optional.empty();
 
-    @Option(names = "--legal-notice", paramLabel = "FILE", description = "Legal notice, likewise.")
+    @Option(
+        names = "--legal-notice",
+        paramLabel = "FILE",
+        description = "Legal notice, as plain text.")
     Optional<String> legalNotice = Optional.empty();
 
     @Mixin final AnswerOption answers = new AnswerOption();
@@ -194,19 +213,19 @@ public final class HouseCommands {
     @Option(
         names = "--accessibility",
         paramLabel = "FILE",
-        description = "Accessibility statement, likewise.")
+        description = "Accessibility statement, as plain text.")
     Optional<String> accessibility = Optional.empty();
 
     @Option(
         names = "--withdrawal",
         paramLabel = "FILE",
-        description = "Instructions on withdrawing from a gift voucher, likewise.")
+        description = "Instructions on withdrawing from a gift voucher, as plain text.")
     Optional<String> withdrawal = Optional.empty();
 
     @Option(
         names = "--logo",
         paramLabel = "FILE",
-        description = "PNG, JPEG or WebP. A large one is made smaller.")
+        description = "Logo as PNG, JPEG or WebP. A large one is scaled down.")
     Optional<String> logo = Optional.empty();
 
     @Mixin final RequestIdOption requestId = new RequestIdOption();

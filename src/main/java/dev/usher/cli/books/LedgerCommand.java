@@ -84,7 +84,10 @@ public final class LedgerCommand extends ApiCommand {
       description = "Only records of these types, such as sale,return,credit.")
   List<String> types = List.of();
 
-  @Option(names = "--group", paramLabel = "GROUP", description = "Only this seat group: seats-0 ….")
+  @Option(
+      names = "--group",
+      paramLabel = "GROUP",
+      description = "Only records of this seat group, such as seats-0.")
   String group = "";
 
   @Option(
@@ -93,7 +96,7 @@ public final class LedgerCommand extends ApiCommand {
       description = "Records from this number on. Each seat group numbers its own.")
   long firstNumber;
 
-  @Option(names = "--totals", description = "Only the totals.")
+  @Option(names = "--totals", description = "Show only the totals.")
   boolean totalsOnly;
 
   @Mixin final CsvOptions csv = new CsvOptions();

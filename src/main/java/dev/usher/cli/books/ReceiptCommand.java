@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "receipt",
     header = "Show a receipt or credit note as it was issued.",
-    description = {"", "Box office and finance can read those of every buyer."},
+    description = {"", "Box office and finance can read every buyer's receipts."},
     footer = {
       "",
       "Examples:",
@@ -51,7 +51,9 @@ public final class ReceiptCommand extends ApiCommand {
   @Option(
       names = "--buyer",
       paramLabel = "NAME",
-      description = "First name this buyer on all documents of the booking; `none` for nobody.")
+      description =
+          "Set the buyer's name on all documents of the booking before showing them; `none` removes"
+              + " it.")
   Optional<String> buyer = Optional.empty();
 
   @Option(

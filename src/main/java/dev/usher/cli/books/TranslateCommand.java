@@ -55,7 +55,7 @@ final class TranslateCommand extends ApiCommand {
       index = "2",
       arity = "0..1",
       paramLabel = "TEXT",
-      description = "Its translation; none removes it.")
+      description = "The translation; none removes it.")
   Optional<String> text = Optional.empty();
 
   @Option(

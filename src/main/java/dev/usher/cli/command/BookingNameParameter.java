@@ -7,7 +7,8 @@ public final class BookingNameParameter {
   @Parameters(
       index = "0",
       paramLabel = "BOOKING",
-      description = "Full name, events/EVENT/bookings/ID. `usher bookings` shows it.")
+      description =
+          "The booking's full name, events/EVENT/bookings/ID, as `usher bookings` shows it.")
   private String name = "";
 
   public String validated() {

@@ -32,7 +32,8 @@ public record ErrorExplanation(
               "Check that the hold was not booked: usher bookings. Then hold seats again: usher"
                   + " hold EVENT --best N"),
           Map.entry(
-              "EVENT_CANCELLED", "Its bookings are refunded. Choose another event: usher events"),
+              "EVENT_CANCELLED",
+              "The event's bookings are refunded. Choose another event: usher events"),
           Map.entry("SALE_PAUSED", "Try again later. Organizers: usher event resume EVENT"),
           Map.entry("CLOSED_AFTER_RESTORE", "Only an operator can end this: usher doctor"),
           Map.entry(
@@ -63,7 +64,7 @@ public record ErrorExplanation(
           Map.entry("WAITLIST_FULL", "Try again later, or choose another date"),
           Map.entry("PROMO_CODE_EXISTS", "Choose another code, or add --replace to change it"),
           Map.entry("TOTAL_BELOW_MINIMUM", "Book more seats together, or ask the box office"),
-          Map.entry("BLOCK_LIMIT", "See the labels that it has: usher event show EVENT"),
+          Map.entry("BLOCK_LIMIT", "See the event's blocks: usher event show EVENT"),
           Map.entry("KIND_NOT_SOLD", "See the kinds and their prices: usher event show EVENT"),
           Map.entry("EVENT_MOVED", "Check the new date: usher event show EVENT"),
           Map.entry("PRICE_CHANGED", "Check the new price: usher seats EVENT --list"),
@@ -90,7 +91,7 @@ public record ErrorExplanation(
               "PAYMENT_METHOD_LIMIT",
               "Delete a card you no longer need. To list them: usher payment-methods"),
           Map.entry("PAYMENT_OF_BOOKING", "Cancel the booking instead: usher cancel BOOKING"),
-          Map.entry("SETTLEMENT_NOT_PENDING", "List them: usher settlement list"),
+          Map.entry("SETTLEMENT_NOT_PENDING", "See the pending settlements: usher settlement list"),
           Map.entry("PAYMENT_STATE", "Check the payment's state: usher payments"),
           Map.entry("TICKET_ALREADY_REDEEMED", "Send the visitor to the box office"),
           Map.entry("TICKET_CANCELLED", "Send the visitor to the box office"),
@@ -117,14 +118,15 @@ public record ErrorExplanation(
           Map.entry("TICKET_OF_OTHER_EVENT", "Send the visitor to the entrance of that event"),
           Map.entry(
               "QUEUE_TURN_REQUIRED", "Enter the room, or see your place: usher room enter ROOM"),
-          Map.entry("ROOM_STATE", "See its state: usher room show ROOM"),
+          Map.entry("ROOM_STATE", "See the room's state: usher room show ROOM"),
           Map.entry("ROOM_FULL", "Try again when the room has ended"),
           Map.entry("VOUCHER_UNKNOWN", "Check the code"),
           Map.entry(
               "VOUCHER_SPENT", "Pay without the voucher, or end the order that has reserved it"),
-          Map.entry("VOUCHER_EXPIRED", "The box office can extend it"),
+          Map.entry("VOUCHER_EXPIRED", "The box office can extend the voucher"),
           Map.entry(
-              "IMPORT_IN_USE", "Return its wrong tickets, or void its wrong vouchers, one by one"),
+              "IMPORT_IN_USE",
+              "Return the import's wrong tickets, or void its wrong vouchers, one by one"),
           Map.entry("VOUCHER_BLOCKED", "Pay without the voucher"),
           Map.entry("ORDER_CURRENCY", "Make one order for each currency"),
           Map.entry("NOT_SOLD_ONLINE", "Ask the box office"),
@@ -160,7 +162,9 @@ public record ErrorExplanation(
           Map.entry(
               "API_KEY_INVALID", "Check USHER_API_KEY or the key's file, or ask for a new key"),
           Map.entry("EVENT_NOT_ALLOWED", "Name one of the key's events, or use another key"),
-          Map.entry("INTEGRATION_LIMIT", "Remove one that is no longer needed"),
+          Map.entry(
+              "INTEGRATION_LIMIT",
+              "Remove an API key or webhook endpoint that is no longer needed"),
           Map.entry("ROLE_REQUIRED", "Log in with an account that has the role"),
           Map.entry("RESOURCE_NOT_FOUND", "Check the name"),
           Map.entry(
@@ -178,7 +182,8 @@ public record ErrorExplanation(
           Map.entry("SALE_ENDED", "Ask the box office, or choose another event: usher events"),
           Map.entry("REFUND_WINDOW_CLOSED", "Ask the box office"),
           Map.entry("BOOKING_FENCED", "Book again without --request-id"),
-          Map.entry("NO_BANK_ACCOUNT", "Name one: usher house update --bank-account TEXT"),
+          Map.entry(
+              "NO_BANK_ACCOUNT", "Set the bank account: usher house update --bank-account TEXT"),
           Map.entry("INVOICE_OPEN", "See what is left to pay: usher invoice list"),
           Map.entry(
               "CORRECTION_REFUSED",

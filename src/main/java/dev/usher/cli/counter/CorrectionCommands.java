@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code usher counter correct-method} and {@code correct-kind}. */
 final class CorrectionCommands {
-  private static final String REASON = "Stays in the ledger for good, so name no person.";
+  private static final String REASON = "Reason, kept in the ledger for good. Name no person.";
 
   private CorrectionCommands() {}
 
@@ -33,7 +33,7 @@ final class CorrectionCommands {
 
   @Command(
       name = "correct-method",
-      header = "Say how a payment or payout was really made.",
+      header = "Correct the method of a payment or payout.",
       footer = {
         "",
         "Example:",
@@ -46,7 +46,10 @@ final class CorrectionCommands {
     @Option(names = "--payout", description = "Correct a payout instead of a payment.")
     boolean payout;
 
-    @Option(names = "--number", paramLabel = "N", description = "Which of several, from 1.")
+    @Option(
+        names = "--number",
+        paramLabel = "N",
+        description = "Position of the wrong payment or payout, from 1, if there are several.")
     int number;
 
     @Option(names = "--reason", required = true, paramLabel = "TEXT", description = REASON)
@@ -81,10 +84,11 @@ final class CorrectionCommands {
 
   @Command(
       name = "correct-kind",
-      header = "Give tickets of the counter another kind.",
+      header = "Correct the kind of tickets sold at the counter.",
       description = {
         "",
-        "If they cost more, give --cash or --terminal. What they cost less is owed at the counter."
+        "If the tickets then cost more, give --cash or --terminal. If they cost less, the"
+            + " difference is owed at the counter."
       },
       footer = {
         "",
@@ -100,15 +104,19 @@ final class CorrectionCommands {
         split = ",",
         paramLabel = "SEAT",
         hideParamSyntax = true,
-        description = "The tickets.")
+        description = "Seats of the tickets to correct.")
     List<String> seats = List.of();
 
-    @Option(names = "--kind", required = true, paramLabel = "KIND", description = "The right kind.")
+    @Option(
+        names = "--kind",
+        required = true,
+        paramLabel = "KIND",
+        description = "The correct kind of ticket, such as reduced.")
     String kind = "";
 
     @Mixin final CounterCommands.TenderOptions payment = new CounterCommands.TenderOptions();
 
-    @Option(names = "--reason", paramLabel = "TEXT", description = "Required. " + REASON)
+    @Option(names = "--reason", paramLabel = "TEXT", description = REASON + " Required.")
     String reason = "";
 
     @Option(names = "--dry-run", description = "Only show the new total.")

@@ -84,7 +84,8 @@ public final class CounterCommands {
     @Option(
         names = "--free",
         paramLabel = "REASON",
-        description = "Give the tickets away. The reason is kept for good, so name no person.",
+        description =
+            "Give the tickets away for this reason. It is kept for good, so name no person.",
         order = 12)
     Optional<String> freeReason = Optional.empty();
 
@@ -154,11 +155,11 @@ public final class CounterCommands {
 
   @Command(
       name = "payout",
-      header = "Record that a booking got all that it is owed at the counter.",
+      header = "Record the payout of all that a booking is owed at the counter.",
       description = {
         "",
-        "`usher return` and a cancelled event make it owed. If an order has paid, name that:"
-            + " orders/ID."
+        "Money becomes owed by `usher return` or a cancelled event. If an order paid for the"
+            + " booking, name the order: orders/ID."
       })
   static final class PayOut extends ApiCommand {
     @Mixin final BookingNameParameter booking = new BookingNameParameter();
@@ -168,12 +169,12 @@ public final class CounterCommands {
         names = "--amount",
         required = true,
         paramLabel = "AMOUNT",
-        description = "What you pay. It must be what `usher counter owed` shows.")
+        description = "Amount paid out. Must equal what `usher counter owed` shows.")
     String amount = "";
 
     @Option(
         names = "--elsewhere",
-        description = "For an imported booking: it was paid back outside Usher.")
+        description = "Record that an imported booking was paid back outside Usher.")
     boolean elsewhere;
 
     @Mixin final RequestIdOption requestId = new RequestIdOption();
@@ -212,7 +213,7 @@ public final class CounterCommands {
   }
 
   abstract static class ListWaiting extends ApiCommand {
-    @Parameters(arity = "0..1", paramLabel = "EVENT", description = "Only those of this event.")
+    @Parameters(arity = "0..1", paramLabel = "EVENT", description = "Only bookings of this event.")
     Optional<String> event = Optional.empty();
 
     abstract List<CounterBooking> fetch(UsherClient client, String parent);

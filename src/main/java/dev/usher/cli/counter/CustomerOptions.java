@@ -11,7 +11,7 @@ final class CustomerOptions {
   @Option(
       names = "--email",
       paramLabel = "ADDRESS",
-      description = "Gets the tickets once they are paid.",
+      description = "The buyer's email address. It gets the tickets once they are paid.",
       order = 17)
   String email = "";
 

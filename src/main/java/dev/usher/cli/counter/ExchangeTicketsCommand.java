@@ -43,7 +43,7 @@ public final class ExchangeTicketsCommand extends ApiCommand {
       split = ",",
       paramLabel = "SEAT",
       hideParamSyntax = true,
-      description = "The old tickets (default: all that are left).")
+      description = "Seats of the old tickets (default: all remaining).")
   List<String> seats = List.of();
 
   @Option(
@@ -66,14 +66,14 @@ public final class ExchangeTicketsCommand extends ApiCommand {
 
   @Option(
       names = "--waive",
-      description = "Take a shortfall off the new prices. Needs --reason.",
+      description = "Waive a shortfall by lowering the new prices. Needs --reason.",
       order = 24)
   boolean waive;
 
   @Option(
       names = "--reason",
       paramLabel = "TEXT",
-      description = "Stays in the ledger for good, so name no person.",
+      description = "Reason, kept in the ledger for good. Name no person.",
       order = 25)
   String reason = "";
 

@@ -61,17 +61,24 @@ public final class InvoiceCommands {
   static final class CreateInvoice extends ApiCommand {
     @Mixin final BookingNameParameter booking = new BookingNameParameter();
 
-    @Option(names = "--to", required = true, paramLabel = "NAME", description = "Who pays.")
+    @Option(
+        names = "--to",
+        required = true,
+        paramLabel = "NAME",
+        description = "Name of the payer.")
     String buyer = "";
 
     @Option(
         names = "--address",
         required = true,
         paramLabel = "LINE",
-        description = "Their postal address; repeat it for each line.")
+        description = "The payer's postal address. Repeat the option for each line.")
     List<String> address = new ArrayList<>();
 
-    @Option(names = "--days", paramLabel = "N", description = "The time to pay (default: 14).")
+    @Option(
+        names = "--days",
+        paramLabel = "N",
+        description = "Days until the invoice is due (default: 14).")
     Optional<Integer> days = Optional.empty();
 
     @Mixin final RequestIdOption requestId = new RequestIdOption();
@@ -100,7 +107,7 @@ public final class InvoiceCommands {
 
   @Command(name = "list", header = "List the open invoices, the earliest due first.")
   static final class ListInvoices extends ApiCommand {
-    @Parameters(arity = "0..1", paramLabel = "EVENT", description = "Only those of this event.")
+    @Parameters(arity = "0..1", paramLabel = "EVENT", description = "Only invoices of this event.")
     Optional<String> event = Optional.empty();
 
     @Override
@@ -153,21 +160,26 @@ public final class InvoiceCommands {
         names = "--amount",
         required = true,
         paramLabel = "AMOUNT",
-        description = "What has arrived.")
+        description = "Amount of the bank transfer.")
     String amount = "";
 
     @Option(
         names = "--reference",
         paramLabel = "TEXT",
-        description = "Such as the statement's number. It is kept for good, so name no person.")
+        description =
+            "The transfer's reference, such as the bank statement's number. It is kept for good, so"
+                + " name no person.")
     String reference = "";
 
-    @Option(names = "--correction", description = "The amount was recorded by mistake.")
+    @Option(
+        names = "--correction",
+        description = "Take back an amount that was recorded by mistake.")
     boolean isCorrection;
 
     @Option(
         names = "--paid-back",
-        description = "The house has sent it: all that the booking is owed at the counter.")
+        description =
+            "Record that the house has transferred all that it owes the buyer at the counter.")
     boolean isPaidBack;
 
     @Mixin final RequestIdOption requestId = new RequestIdOption();

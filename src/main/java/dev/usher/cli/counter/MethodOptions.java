@@ -8,13 +8,13 @@ import picocli.CommandLine.Option;
 
 /** Cash, the terminal, or both. */
 final class MethodOptions {
-  @Option(names = "--cash", description = "In cash.", order = 10)
+  @Option(names = "--cash", description = "The money is paid in cash.", order = 10)
   boolean cash;
 
   @Option(
       names = "--terminal",
       paramLabel = "SLIP",
-      description = "By the card terminal, with the number on its slip.",
+      description = "The money is paid by card terminal; SLIP is the number on its slip.",
       order = 11)
   Optional<String> slip = Optional.empty();
 

@@ -28,7 +28,7 @@ public final class MoveTicketCommand extends NewCodesCommand {
       required = true,
       split = ",",
       paramLabel = "SEAT",
-      description = "The new seats, in the same order. They may be blocked.")
+      description = "The new seats, in the order of the old ones. They may be blocked.")
   List<String> newSeats = List.of();
 
   @Option(

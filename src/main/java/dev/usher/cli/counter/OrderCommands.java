@@ -149,26 +149,34 @@ public final class OrderCommands {
         "  usher order sell --gift 50 --terminal 4711"
       })
   static final class SellBasket extends ApiCommand {
-    @Parameters(paramLabel = "EVENT", description = "The options for seats apply to each.")
+    @Parameters(
+        paramLabel = "EVENT",
+        description = "Events to sell. The seat options apply to each.")
     List<String> events = List.of();
 
     @Mixin final SeatChoiceOptions seats = new SeatChoiceOptions();
     @Mixin final CustomerOptions buyer = new CustomerOptions();
     @Mixin final CounterCommands.TenderOptions payment = new CounterCommands.TenderOptions();
 
-    @Option(names = "--gift", paramLabel = "AMOUNT", description = "Sell a voucher. Repeatable.")
+    @Option(
+        names = "--gift",
+        paramLabel = "AMOUNT",
+        description = "Sell a voucher of this amount. Repeatable.")
     List<String> gifts = List.of();
 
     @Option(names = "--donation", paramLabel = "AMOUNT", description = "Add a donation.")
     Optional<String> donation = Optional.empty();
 
-    @Option(names = "--voucher", paramLabel = "CODE", description = "Pays first. Repeatable.")
+    @Option(
+        names = "--voucher",
+        paramLabel = "CODE",
+        description = "Pay with this voucher first. Repeatable.")
     List<String> codes = List.of();
 
     @Option(
         names = "--until",
         paramLabel = "DAY",
-        description = "Take no money now: it is due by this day or time.")
+        description = "Take no money now; the payment is due by this day or time.")
     Optional<String> until = Optional.empty();
 
     @Mixin final RequestIdOption requestId = new RequestIdOption();
@@ -179,7 +187,7 @@ public final class OrderCommands {
         throw CliException.usage("give one of --cash, --terminal SLIP and --until DAY");
       }
       if (events.isEmpty() && seats.namesSeats()) {
-        throw CliException.usage("name the events of these seats");
+        throw CliException.usage("name the events for which to sell these seats");
       }
       var request =
           SellOrderRequest.newBuilder().setCustomer(buyer.customer()).setRequestId(requestId.id());
@@ -253,7 +261,9 @@ public final class OrderCommands {
   }
 
   abstract static class OnOneOrder extends ApiCommand {
-    @Parameters(paramLabel = "ORDER", description = "orders/ID. Staff can give its number instead.")
+    @Parameters(
+        paramLabel = "ORDER",
+        description = "The order, as orders/ID. Staff can give its number instead.")
     String typed = "";
 
     abstract Order call(UsherClient client, String name);
@@ -303,13 +313,15 @@ public final class OrderCommands {
     @Option(
         names = "--transfer",
         paramLabel = "AMOUNT",
-        description = "What has arrived; it must be what is due. Requires the role finance.")
+        description =
+            "Record a bank transfer of this amount, which must equal what is due. Requires the role"
+                + " finance.")
     Optional<String> transfer = Optional.empty();
 
     @Option(
         names = "--reference",
         paramLabel = "TEXT",
-        description = "Of the transfer. It is kept for good, so name no person.")
+        description = "The bank transfer's reference. It is kept for good, so name no person.")
     String reference = "";
 
     @Mixin final RequestIdOption requestId = new RequestIdOption();

@@ -42,8 +42,8 @@ final class ReservationCommands {
         names = "--until",
         paramLabel = "TIME",
         description =
-            "When the seats go back on sale, in the event's zone (at first: 30 minutes before its"
-                + " start).",
+            "When unpaid seats go back on sale, in the event's time zone (default for a new"
+                + " reservation: 30 minutes before the start).",
         order = 19)
     Optional<String> until = Optional.empty();
 
@@ -54,7 +54,11 @@ final class ReservationCommands {
         order = 19)
     Optional<String> telephone = Optional.empty();
 
-    @Option(names = "--note", paramLabel = "TEXT", description = "Only staff see it.", order = 19)
+    @Option(
+        names = "--note",
+        paramLabel = "TEXT",
+        description = "A note that only staff see.",
+        order = 19)
     Optional<String> note = Optional.empty();
 
     Optional<Timestamp> deadline(UsherClient client, String event) {
@@ -127,8 +131,8 @@ final class ReservationCommands {
       header = "Change the seats, deadline, contact or date of a reservation.",
       description = {
         "",
-        "Name all seats that it is to have. Without --kind they take the old kinds in their order,"
-            + " and further seats the full price."
+        "Name all seats that the reservation should have. Without --kind they take the old kinds in"
+            + " order, and further seats the full price."
       },
       footer = {
         "",
@@ -144,13 +148,16 @@ final class ReservationCommands {
     @Option(
         names = "--to",
         paramLabel = "EVENT",
-        description = "Move it to this event; by default to the same seats.")
+        description = "Move the reservation to this event, by default to the same seats.")
     Optional<String> newEvent = Optional.empty();
 
     @Option(names = "--name", paramLabel = "TEXT", description = "The buyer's name.")
     Optional<String> name = Optional.empty();
 
-    @Option(names = "--email", paramLabel = "ADDRESS", description = "Gets the confirmation.")
+    @Option(
+        names = "--email",
+        paramLabel = "ADDRESS",
+        description = "The buyer's email address. It gets the confirmation.")
     Optional<String> email = Optional.empty();
 
     @Mixin final RequestIdOption requestId = new RequestIdOption();

@@ -90,48 +90,73 @@ public final class SeriesCommands {
     }
   }
 
-  @Command(name = "save", header = "Make a series, or change what the options name.")
+  @Command(name = "save", header = "Create a series, or change the given settings of one.")
   static final class SaveSeries extends ApiCommand {
-    @Parameters(paramLabel = "SERIES", description = "Its id, such as classics-2030.")
+    @Parameters(paramLabel = "SERIES", description = "Id of the series, such as classics-2030.")
     String id = "";
 
-    @Option(names = "--name", paramLabel = "TEXT", description = "What buyers see.")
+    @Option(names = "--name", paramLabel = "TEXT", description = "Name that buyers see.")
     Optional<String> displayName = Optional.empty();
 
-    @Option(names = "--description", paramLabel = "TEXT", description = "For its page.")
+    @Option(
+        names = "--description",
+        paramLabel = "TEXT",
+        description = "Text for the series' page.")
     Optional<String> description = Optional.empty();
 
-    @Option(names = "--events", paramLabel = "EVENT", split = ",", description = "2 to 32 dates.")
+    @Option(
+        names = "--events",
+        paramLabel = "EVENT",
+        split = ",",
+        description = "The series' 2 to 32 events, separated by commas.")
     List<String> events = List.of();
 
-    @Option(names = "--choose", paramLabel = "N", description = "Dates a buyer takes; 0 for all.")
+    @Option(
+        names = "--choose",
+        paramLabel = "N",
+        description = "Number of dates that a buyer chooses; 0 for all.")
     Optional<Integer> choose = Optional.empty();
 
-    @Option(names = "--same-seat", negatable = true, description = "At each date (the default).")
+    @Option(
+        names = "--same-seat",
+        negatable = true,
+        description = "Subscribers have the same seat at each date (the default).")
     Optional<Boolean> sameSeat = Optional.empty();
 
     @Option(
         names = "--price",
         paramLabel = "[KIND:]CATEGORY=AMOUNT",
-        description = "Of one seat at all dates. Repeatable; replaces all prices.")
+        description = "Price of one seat for all its dates. Repeatable; replaces all prices.")
     Map<String, String> prices = Map.of();
 
-    @Option(names = "--sale-start", paramLabel = "TIME", description = "Online; or none.")
+    @Option(
+        names = "--sale-start",
+        paramLabel = "TIME",
+        description = "Start of the online sale, or none.")
     Optional<String> saleStart = Optional.empty();
 
-    @Option(names = "--sale-end", paramLabel = "TIME", description = "Online; or none.")
+    @Option(
+        names = "--sale-end",
+        paramLabel = "TIME",
+        description = "End of the online sale, or none.")
     Optional<String> saleEnd = Optional.empty();
 
-    @Option(names = "--block", paramLabel = "LABEL", description = "Opens its seats too.")
+    @Option(
+        names = "--block",
+        paramLabel = "LABEL",
+        description = "Let subscribers also take the seats of this block.")
     Optional<String> block = Optional.empty();
 
-    @Option(names = "--published", negatable = true, description = "Sell it in the shop too.")
+    @Option(
+        names = "--published",
+        negatable = true,
+        description = "Sell the series in the shop too.")
     Optional<Boolean> published = Optional.empty();
 
     @Option(
         names = "--free-change",
         negatable = true,
-        description = "Another night of a production costs nothing more (the default).")
+        description = "Subscribers change to another night of a production for free (the default).")
     Optional<Boolean> freeChange = Optional.empty();
 
     @Override
@@ -198,7 +223,7 @@ public final class SeriesCommands {
 
   @Command(name = "delete", header = "Delete a series. Its tickets stay, but cannot be renewed.")
   static final class DeleteSeries extends ApiCommand {
-    @Parameters(paramLabel = "SERIES", description = "Its id.")
+    @Parameters(paramLabel = "SERIES", description = "Id of the series.")
     String id = "";
 
     @Override
@@ -209,9 +234,11 @@ public final class SeriesCommands {
     }
   }
 
-  @Command(name = "subscribers", header = "List who has which seats. Requires the role box office.")
+  @Command(
+      name = "subscribers",
+      header = "List a series' subscribers and their seats. Requires the role box-office.")
   static final class ListSubscribers extends ApiCommand {
-    @Parameters(paramLabel = "SERIES", description = "Its id.")
+    @Parameters(paramLabel = "SERIES", description = "Id of the series.")
     String id = "";
 
     @Mixin final CsvOptions csv = new CsvOptions();
@@ -244,15 +271,19 @@ public final class SeriesCommands {
     }
   }
 
-  @Command(name = "renew", header = "Keep the seats of a series' subscribers in the next one.")
+  @Command(name = "renew", header = "Keep subscribers' seats for them in the next series.")
   static final class RenewSeries extends ApiCommand {
-    @Parameters(index = "0", paramLabel = "OLD", description = "The series that they have.")
+    @Parameters(index = "0", paramLabel = "OLD", description = "The subscribers' current series.")
     String old = "";
 
-    @Parameters(index = "1", paramLabel = "NEW", description = "The one that they can buy.")
+    @Parameters(index = "1", paramLabel = "NEW", description = "The next series.")
     String next = "";
 
-    @Option(names = "--until", required = true, paramLabel = "DAY", description = "Their last day.")
+    @Option(
+        names = "--until",
+        required = true,
+        paramLabel = "DAY",
+        description = "Last day on which subscribers can renew.")
     String until = "";
 
     @Override

@@ -94,7 +94,7 @@ public final class ShiftCommands {
       header = "Open the next shift of a till.",
       footer = {"", "Example:", "  usher shift open main --float 100"})
   static final class OpenTill extends ApiCommand {
-    @Parameters(paramLabel = "TILL", description = "A new name makes a new till.")
+    @Parameters(paramLabel = "TILL", description = "Name of the till. A new name creates a till.")
     String till = "";
 
     @Option(
@@ -102,7 +102,8 @@ public final class ShiftCommands {
         required = true,
         paramLabel = "AMOUNT",
         description =
-            "The cash in the till, such as 100 or '100 CHF'. Default currency: the events'.")
+            "Cash in the till at the start, such as 100 or '100 CHF' (default currency: the"
+                + " events').")
     String cash = "";
 
     @Mixin final RequestIdOption requestId = new RequestIdOption();
@@ -135,9 +136,11 @@ public final class ShiftCommands {
     }
   }
 
-  @Command(name = "list", header = "List the newest shift of every till, or all shifts of one.")
+  @Command(
+      name = "list",
+      header = "List the newest shift of every till, or all shifts of one till.")
   static final class ListTills extends ApiCommand {
-    @Parameters(arity = "0..1", paramLabel = "TILL", description = "All shifts of this till.")
+    @Parameters(arity = "0..1", paramLabel = "TILL", description = "List all shifts of this till.")
     Optional<String> till = Optional.empty();
 
     @Override
@@ -171,7 +174,7 @@ public final class ShiftCommands {
     @Parameters(
         arity = "0..1",
         paramLabel = "SHIFT",
-        description = "Its number (default: the newest).")
+        description = "Number of the shift (default: the newest).")
     Optional<Long> number = Optional.empty();
 
     @Mixin final TillOption till = new TillOption();
@@ -214,19 +217,25 @@ public final class ShiftCommands {
 
   @Command(
       name = "add",
-      header = "Record cash for the safe, or a note, in a till's newest shift.",
+      header = "Record cash moved to or from the safe, or a note, in a till's newest shift.",
       footer = {"", "Example:", "  usher shift add --to-safe 500 --note 'bag 17'"})
   static final class AddEntry extends ApiCommand {
-    @Option(names = "--to-safe", paramLabel = "AMOUNT", description = "Cash that leaves the till.")
+    @Option(
+        names = "--to-safe",
+        paramLabel = "AMOUNT",
+        description = "Cash moved from the till to the safe.")
     Optional<String> toSafe = Optional.empty();
 
-    @Option(names = "--from-safe", paramLabel = "AMOUNT", description = "Cash that is put into it.")
+    @Option(
+        names = "--from-safe",
+        paramLabel = "AMOUNT",
+        description = "Cash moved from the safe to the till.")
     Optional<String> fromSafe = Optional.empty();
 
     @Option(
         names = "--note",
         paramLabel = "TEXT",
-        description = "Also after the close. Name no person.")
+        description = "A note on the shift, even a closed one. Name no person.")
     String note = "";
 
     @Mixin final TillOption till = new TillOption();

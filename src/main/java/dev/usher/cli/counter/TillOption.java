@@ -18,7 +18,7 @@ final class TillOption {
   @Option(
       names = "--till",
       paramLabel = "NAME",
-      description = "Default: the only till, or the only one with an open shift.",
+      description = "The till to use (default: the only till, or the only one with an open shift).",
       order = 20)
   private Optional<String> till = Optional.empty();
 

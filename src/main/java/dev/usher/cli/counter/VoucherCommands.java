@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code usher voucher}. */
 public final class VoucherCommands {
-  private static final String REASON = "Stays in the ledger for good, so name no person.";
+  private static final String REASON = "Reason, kept in the ledger for good. Name no person.";
 
   private VoucherCommands() {}
 
@@ -79,7 +79,9 @@ public final class VoucherCommands {
   }
 
   static final class VoucherParameter {
-    @Parameters(paramLabel = "VOUCHER", description = "Its number, its code, or vouchers/ID.")
+    @Parameters(
+        paramLabel = "VOUCHER",
+        description = "The voucher's number, its code, or vouchers/ID.")
     String typed = "";
 
     String name(UsherClient client) {
@@ -130,7 +132,9 @@ public final class VoucherCommands {
   static final class ShowVoucher extends ApiCommand {
     @Mixin final VoucherParameter voucher = new VoucherParameter();
 
-    @Option(names = "--code", description = "Show its code instead. The audit log records that.")
+    @Option(
+        names = "--code",
+        description = "Show the voucher's code instead of its history. The audit log records this.")
     boolean code;
 
     @Override
@@ -162,10 +166,15 @@ public final class VoucherCommands {
 
   @Command(name = "issue", header = "Give a voucher away. To sell one: usher order sell --gift.")
   static final class GiveVoucher extends ApiCommand {
-    @Parameters(paramLabel = "AMOUNT", description = "Such as 25 or '25 CHF'.")
+    @Parameters(
+        paramLabel = "AMOUNT",
+        description = "Value of the voucher, such as 25 or '25 CHF'.")
     String amount = "";
 
-    @Option(names = "--until", paramLabel = "DAY", description = "Its last day. Default: none.")
+    @Option(
+        names = "--until",
+        paramLabel = "DAY",
+        description = "Last day on which the voucher is valid (default: no expiry).")
     Optional<String> until = Optional.empty();
 
     @Option(names = "--reason", required = true, paramLabel = "TEXT", description = REASON)
@@ -204,11 +213,15 @@ public final class VoucherCommands {
     }
   }
 
-  @Command(name = "extend", header = "Let a voucher expire later, also one that has expired.")
+  @Command(name = "extend", header = "Extend a voucher's validity, even after it has expired.")
   static final class ExtendLife extends ApiCommand {
     @Mixin final VoucherParameter voucher = new VoucherParameter();
 
-    @Option(names = "--until", required = true, paramLabel = "DAY", description = "Or never.")
+    @Option(
+        names = "--until",
+        required = true,
+        paramLabel = "DAY",
+        description = "New last day on which the voucher is valid, or never.")
     String until = "";
 
     @Option(names = "--reason", required = true, paramLabel = "TEXT", description = REASON)
@@ -250,17 +263,20 @@ public final class VoucherCommands {
 
   @Command(
       name = "import",
-      header = "Take over the vouchers of another system, with their codes.",
+      header = "Import the vouchers of another system, with their codes.",
       description = {
         "",
-        "A faulty line stops all. Repeating it adds only what is missing. Requires the role"
-            + " finance."
+        "If a line is faulty, nothing is imported. Repeating the command adds only what is missing."
+            + " Requires the role finance."
       })
   static final class ImportBalances extends ApiCommand {
     @Parameters(paramLabel = "FILE", description = "CSV or xlsx with the columns Code and Balance.")
     Path file = Path.of("");
 
-    @Option(names = "--currency", paramLabel = "CODE", description = "Default: the events'.")
+    @Option(
+        names = "--currency",
+        paramLabel = "CODE",
+        description = "Currency of the balances, ISO 4217 (default: the events').")
     Optional<String> currency = Optional.empty();
 
     @Option(names = "--dry-run", description = "Only check the file.")

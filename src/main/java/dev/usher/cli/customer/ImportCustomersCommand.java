@@ -23,15 +23,15 @@ import picocli.CommandLine.Parameters;
 /** {@code usher user import}. */
 @Command(
     name = "import",
-    header = "Create accounts for the customers of an earlier system.",
+    header = "Create accounts for the buyers of an earlier system.",
     description = {
       "",
       "Reads the email addresses in a text, CSV or xlsx file of up to 50,000 lines, with name,"
-          + " language and state where it has them. Nobody gets a mail; the owners choose a"
-          + " password by the link for a forgotten one. Accounts that exist stay as they are."
-          + " Requires the role operator.",
+          + " language and state if it has them. Nobody gets a mail; owners set a password as if"
+          + " they had forgotten it. Existing accounts do not change. Requires the role operator.",
       "",
-      "usher customer import keeps postal addresses, telephone numbers and people without email."
+      "For postal addresses, telephone numbers and people without email, use `usher customer"
+          + " import`."
     },
     footer = {
       "",
@@ -44,13 +44,15 @@ public final class ImportCustomersCommand extends ApiCommand {
   private static final int ADDRESSES_PER_CALL = 200;
   private static final int MAX_NAMED_LINES = 10;
 
-  @Parameters(paramLabel = "FILE", description = "A list of addresses, or a table that has them.")
+  @Parameters(
+      paramLabel = "FILE",
+      description = "A list of email addresses, or a table that contains them.")
   Path file = Path.of("");
 
   @Option(
       names = "--column",
       paramLabel = "HEADING",
-      description = "Of the addresses, or its letter.")
+      description = "Heading or letter of the column with the email addresses.")
   Optional<String> column = Optional.empty();
 
   @Option(

@@ -20,8 +20,8 @@ import picocli.CommandLine.Parameters;
     header = "Add performances to a run.",
     description = {
       "",
-      "Each is a draft with the texts, prices, picture, blocks and promo codes of an existing"
-          + " one. Repeating the command adds what is missing."
+      "Each new performance is a draft with the texts, prices, picture, blocks and promo codes of"
+          + " an existing one. Repeating the command adds what is missing."
     },
     footer = {"", "Example:", "  usher event add-dates lear --start 2030-05-03T20:00"})
 final class AddDatesCommand extends ApiCommand {

@@ -41,7 +41,7 @@ final class BlockCommands {
 
     @Option(
         names = "--run",
-        description = "EVENT is a run: take each of its performances.",
+        description = "Treat EVENT as a run, and act on all its performances.",
         order = 20)
     boolean isRun;
 
@@ -107,8 +107,8 @@ final class BlockCommands {
         names = "--label",
         paramLabel = "TEXT",
         description =
-            "Of a new block, or of one to add to (default: ${DEFAULT-VALUE}). Only staff see it."
-                + " Name no person.",
+            "Label of a new or existing block (default: ${DEFAULT-VALUE}). Only staff see it. Name"
+                + " no person.",
         order = 1)
     String label = "house";
 
@@ -245,17 +245,25 @@ final class BlockCommands {
         order = 2)
     List<String> seats = List.of();
 
-    @Option(names = "--section", paramLabel = "NAME", description = "A section.", order = 3)
+    @Option(
+        names = "--section",
+        paramLabel = "NAME",
+        description = "The seats of this section.",
+        order = 3)
     String section = "";
 
     @Option(
         names = "--row",
         paramLabel = "NAME",
-        description = "A row; without --section, in every section that has it.",
+        description = "The seats of this row; without --section, in every section that has it.",
         order = 4)
     String row = "";
 
-    @Option(names = "--category", paramLabel = "NAME", description = "A price category.", order = 5)
+    @Option(
+        names = "--category",
+        paramLabel = "NAME",
+        description = "The seats of this price category.",
+        order = 5)
     String category = "";
 
     @Option(

@@ -40,10 +40,10 @@ final class CancelEventCommand extends ApiCommand {
       names = "--reason",
       paramLabel = "TEXT",
       required = true,
-      description = "Shown to buyers and kept for good. Name no person.")
+      description = "Reason, shown to buyers and kept for good. Name no person.")
   String reason = "";
 
-  @Option(names = "--yes", description = "Do not ask.")
+  @Option(names = "--yes", description = "Do not ask for confirmation.")
   boolean yes;
 
   @Option(names = "--dry-run", description = "Only show the sums.")

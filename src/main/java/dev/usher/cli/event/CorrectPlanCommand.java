@@ -34,11 +34,11 @@ import picocli.CommandLine.Parameters;
       "",
       "Corrects the plan of a venue and of its events that have not begun. Sold tickets stay valid"
           + " and keep their price, and their holders are mailed if a seat's name changes. A seat's"
-          + " id never changes. Without options, it gives the venue's plan to events that lack it."
+          + " id never changes. Without options, applies the venue's plan to events that lack it."
     },
     footer = {
       "",
-      "Exit code 3: an event has refused. Remove the cause, and repeat the command.",
+      "Exit code 3: an event refused the correction. Remove the cause, and repeat the command.",
       "",
       "Examples:",
       "  usher venue correct playhouse --section Stalls --row A --add 21-22",
@@ -64,14 +64,14 @@ final class CorrectPlanCommand extends ApiCommand {
       names = "--seats",
       paramLabel = "SEAT",
       split = ",",
-      description = "These seats, such as 'Stalls A 5-8'.",
+      description = "Seats to correct, such as 'Stalls A 5-8'.",
       order = 1)
   List<String> seats = List.of();
 
   @Option(
       names = "--section",
       paramLabel = "NAME",
-      description = "The seats of this section.",
+      description = "Correct the seats of this section.",
       order = 2)
   String section = "";
 
@@ -93,31 +93,39 @@ final class CorrectPlanCommand extends ApiCommand {
   @Option(
       names = "--access",
       paramLabel = "USE",
-      description = "Of added seats: wheelchair or companion.",
+      description = "Mark the added seats as wheelchair or companion.",
       order = 5)
   Optional<Access> access = Optional.empty();
 
-  @Option(names = "--to-section", paramLabel = "NAME", description = "New section.", order = 6)
+  @Option(
+      names = "--to-section",
+      paramLabel = "NAME",
+      description = "New section of the seats.",
+      order = 6)
   String newSection = "";
 
-  @Option(names = "--to-row", paramLabel = "NAME", description = "New row.", order = 7)
+  @Option(names = "--to-row", paramLabel = "NAME", description = "New row of the seats.", order = 7)
   String newRow = "";
 
   @Option(
       names = "--to-numbers",
       paramLabel = "NUMBER",
       split = ",",
-      description = "New numbers, one for each seat in their order: 12-1, or 1,3,5.",
+      description = "New seat numbers, one for each seat in order, such as 12-1 or 1,3,5.",
       order = 8)
   List<String> newNumbers = List.of();
 
-  @Option(names = "--category", paramLabel = "NAME", description = "New price category.", order = 9)
+  @Option(
+      names = "--category",
+      paramLabel = "NAME",
+      description = "New price category of the seats.",
+      order = 9)
   String category = "";
 
   @Option(
       names = "--price",
       paramLabel = "CATEGORY=AMOUNT",
-      description = "For events that have no price for the category. Repeatable.",
+      description = "Price of a category, for events that have none for it. Repeatable.",
       order = 10)
   List<String> prices = List.of();
 

@@ -20,7 +20,7 @@ abstract class EventChangeCommand extends ApiCommand {
 
   @Option(
       names = "--run",
-      description = "EVENT is a run: change each of its performances.",
+      description = "Treat EVENT as a run, and change all its performances.",
       order = 50)
   boolean isRun;
 

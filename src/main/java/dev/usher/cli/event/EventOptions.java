@@ -27,14 +27,14 @@ final class EventOptions {
   @Option(
       names = "--description",
       paramLabel = "TEXT",
-      description = "Plain text for buyers.",
+      description = "Description for buyers, as plain text.",
       order = 20)
   Optional<String> description = Optional.empty();
 
   @Option(
       names = "--picture",
       paramLabel = "FILE",
-      description = "JPEG, PNG or WebP, or none. A large one is made smaller.",
+      description = "Picture as JPEG, PNG or WebP, or none. A large one is scaled down.",
       order = 21)
   Optional<String> picture = Optional.empty();
 
@@ -56,28 +56,28 @@ final class EventOptions {
   @Option(
       names = "--age",
       paramLabel = "YEARS",
-      description = "Youngest age that it is for, shown to buyers; 0 for none.",
+      description = "Minimum age, shown to buyers; 0 for none.",
       order = 23)
   Optional<Integer> age = Optional.empty();
 
   @Option(
       names = "--sale-start",
       paramLabel = "TIME",
-      description = "Start of the sale, or none for the publication.",
+      description = "Start of the sale, or none to start at publication.",
       order = 24)
   Optional<String> saleStart = Optional.empty();
 
   @Option(
       names = "--sale-end",
       paramLabel = "TIME",
-      description = "End of the sale, or none for the start of the event.",
+      description = "End of the sale, or none to sell until the event starts.",
       order = 25)
   Optional<String> saleEnd = Optional.empty();
 
   @Option(
       names = "--refund-end",
       paramLabel = "TIME",
-      description = "End of returns by buyers, or none for the start of the event.",
+      description = "Deadline for returns by buyers, or none for the event's start.",
       order = 26)
   Optional<String> refundEnd = Optional.empty();
 

@@ -68,7 +68,7 @@ final class EventStateCommands {
   @Command(
       name = "delete",
       header = "Delete an event that has never sold a ticket.",
-      description = {"", "Its id can be used again."})
+      description = {"", "The event's id can be used again."})
   static final class Delete extends EventChangeCommand {
     @Override
     Event change(CatalogCalls catalog, Event before) {

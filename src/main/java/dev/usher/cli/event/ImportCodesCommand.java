@@ -25,18 +25,18 @@ import picocli.CommandLine.Parameters;
 /** {@code usher code import}. */
 @Command(
     name = "import",
-    header = "Create the codes of a file, all with the same terms.",
+    header = "Create promo codes from a file, all with the same terms.",
     description = {
       "",
-      "Reads a plain list, or a table as CSV or xlsx with the column Code. A column Limit comes"
-          + " before --limit, and a column Valid until ends a code. Codes that the event has stay"
-          + " as they are. Requires the role organizer."
+      "Reads a plain list, or a CSV or xlsx table with the column Code. A column Limit overrides"
+          + " --limit, and a column Valid until sets a code's end. Existing codes do not change."
+          + " Requires the role organizer."
     },
     footer = {"", "Example:", "  usher code import hamlet sponsor.xlsx --percent 100 --limit 2"})
 final class ImportCodesCommand extends PromoCodeCommands.TermsCommand {
   private static final int MAX_FILE_BYTES = 1 << 20;
 
-  @Parameters(index = "1", paramLabel = "FILE", description = "With at most 1,000 codes.")
+  @Parameters(index = "1", paramLabel = "FILE", description = "File with at most 1,000 codes.")
   Path file = Path.of("");
 
   @Option(names = "--dry-run", description = "Only list the codes.", order = 8)

@@ -44,7 +44,11 @@ final class MessageHoldersCommand extends ApiCommand {
   @Parameters(paramLabel = "EVENT", description = "Event, for example hamlet.")
   String event = "";
 
-  @Option(names = "--subject", paramLabel = "TEXT", required = true, description = "One line.")
+  @Option(
+      names = "--subject",
+      paramLabel = "TEXT",
+      required = true,
+      description = "Subject of the mail, on one line.")
   String subject = "";
 
   @Option(names = "--text", paramLabel = "TEXT", description = "The message, as plain text.")
@@ -53,12 +57,13 @@ final class MessageHoldersCommand extends ApiCommand {
   @Option(names = "--text-file", paramLabel = "FILE", description = "Read the message from a file.")
   Optional<Path> textFile = Optional.empty();
 
-  @Option(names = "--yes", description = "Do not ask.")
+  @Option(names = "--yes", description = "Do not ask for confirmation.")
   boolean yes;
 
   @Option(
       names = "--dry-run",
-      description = "Only count the recipients, and list who has to be told by hand.")
+      description =
+          "Only count the recipients, and list the holders that staff must contact themselves.")
   boolean dryRun;
 
   @Mixin final RequestIdOption requestId = new RequestIdOption();

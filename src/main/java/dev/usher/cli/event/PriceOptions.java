@@ -35,7 +35,7 @@ final class PriceOptions {
   @Option(
       names = "--kind-name",
       paramLabel = "KIND=NAME",
-      description = "What buyers see for a kind (default: its id).",
+      description = "Name that buyers see for a kind of ticket (default: its id).",
       order = 12)
   Map<String, String> kindNames = Map.of();
 
@@ -43,7 +43,7 @@ final class PriceOptions {
       names = "--staff-kinds",
       paramLabel = "KIND",
       split = ",",
-      description = "The kinds that only the box office sells, or none.",
+      description = "Kinds of ticket that only the box office sells, or none.",
       order = 13)
   List<String> staffKinds = List.of();
 
@@ -51,14 +51,14 @@ final class PriceOptions {
       names = "--proof-kinds",
       paramLabel = "KIND",
       split = ",",
-      description = "The kinds that need a proof at the door, or none.",
+      description = "Kinds of ticket that need proof at the door, or none.",
       order = 14)
   List<String> proofKinds = List.of();
 
   @Option(
       names = "--remove-kind",
       paramLabel = "KIND",
-      description = "Stop selling a kind. Repeatable.",
+      description = "Stop selling a kind of ticket. Repeatable.",
       order = 15)
   List<String> removedKinds = List.of();
 
@@ -72,14 +72,14 @@ final class PriceOptions {
   @Option(
       names = "--vat",
       paramLabel = "PERCENT",
-      description = "VAT inside the prices, or none.",
+      description = "VAT rate included in the prices, or none.",
       order = 17)
   Optional<String> vat = Optional.empty();
 
   @Option(
       names = "--fee-vat",
       paramLabel = "PERCENT",
-      description = "VAT inside the fee (default: as --vat).",
+      description = "VAT rate included in the fee (default: as --vat).",
       order = 18)
   Optional<String> feeVat = Optional.empty();
 

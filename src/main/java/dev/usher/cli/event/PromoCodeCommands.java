@@ -44,7 +44,7 @@ final class PromoCodeCommands {
 
     @Option(
         names = "--run",
-        description = "EVENT is a run: take each of its performances.",
+        description = "Treat EVENT as a run, and act on all its performances.",
         order = 20)
     boolean isRun;
 
@@ -102,35 +102,35 @@ final class PromoCodeCommands {
 
     @Option(
         names = "--presale",
-        description = "Its holders can buy before the sale starts.",
+        description = "The code lets buyers book before the sale starts.",
         order = 3)
     boolean presale;
 
     @Option(
         names = "--block",
         paramLabel = "LABEL",
-        description = "Its holders can buy the seats of this block.",
+        description = "The code lets buyers book the seats of this block.",
         order = 4)
     String block = "";
 
     @Option(
         names = "--limit",
         paramLabel = "N",
-        description = "Tickets for each performance.",
+        description = "Maximum number of tickets with the code, for each performance.",
         order = 5)
     Optional<Integer> limit = Optional.empty();
 
     @Option(
         names = "--from",
         paramLabel = "TIME",
-        description = "Valid from this time or day.",
+        description = "The code is valid from this time or day.",
         order = 6)
     Optional<String> from = Optional.empty();
 
     @Option(
         names = "--until",
         paramLabel = "TIME",
-        description = "Valid until this time, or through this day.",
+        description = "The code is valid until this time, or through this day.",
         order = 7)
     Optional<String> until = Optional.empty();
 
@@ -200,7 +200,7 @@ final class PromoCodeCommands {
     @Parameters(
         index = "1",
         paramLabel = "CODE",
-        description = "3 to 40 characters. Name no person.")
+        description = "The promo code, 3 to 40 characters. Name no person.")
     String code = "";
 
     Optional<PromoCode> find(UsherClient client, Event found) {
@@ -361,7 +361,10 @@ final class PromoCodeCommands {
       description = {"", "Requires the role organizer."},
       footer = {"", "Example:", "  usher code delete hamlet SPRING"})
   static final class DeleteCode extends CodeCommand {
-    @Parameters(index = "1", paramLabel = "CODE", description = "The code, in any case.")
+    @Parameters(
+        index = "1",
+        paramLabel = "CODE",
+        description = "The promo code, in upper or lower case.")
     String code = "";
 
     @Override

@@ -24,7 +24,8 @@ final class RunDates {
       paramLabel = "TIME",
       required = true,
       description =
-          "Time at the venue such as 2030-03-01T20:00, or with an offset. Repeat it for a run.",
+          "Start in the venue's time, such as 2030-03-01T20:00, or with an offset. Repeat the"
+              + " option for a run.",
       order = 3)
   List<String> starts = List.of();
 
@@ -39,8 +40,7 @@ final class RunDates {
       names = "--on",
       paramLabel = "DAY",
       split = ",",
-      description =
-          "With --until: on these weekdays instead, such as fri,sat or tue-sun, or daily.",
+      description = "With --until: repeat on these weekdays, such as fri,sat or tue-sun, or daily.",
       order = 5)
   List<String> days = List.of();
 
@@ -75,7 +75,7 @@ final class RunDates {
     if (distinct.isEmpty() || distinct.size() > MAX_EVENTS) {
       throw new IllegalArgumentException(
           distinct.isEmpty()
-              ? "there is no such day from --start to --until"
+              ? "no day from --start to --until matches --on"
               : "a run has at most " + MAX_EVENTS + " performances");
     }
     return distinct;

@@ -38,7 +38,7 @@ final class UpdateEventCommand extends EventChangeCommand {
   @Option(
       names = "--start",
       paramLabel = "TIME",
-      description = "New time at the venue such as 2030-03-01T20:00, or with an offset.",
+      description = "New start in the venue's time, such as 2030-03-01T20:00, or with an offset.",
       order = 2)
   Optional<String> start = Optional.empty();
 

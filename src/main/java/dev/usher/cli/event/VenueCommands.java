@@ -62,7 +62,10 @@ final class VenueCommands {
   @Command(
       name = "update",
       header = "Change the texts, the time zone or the best seat of a venue.",
-      description = {"", "Its events show the change too. For its seats: usher venue correct."},
+      description = {
+        "",
+        "The venue's events show the change too. To change seats: usher venue correct."
+      },
       footer = {"", "Example:", "  usher venue update playhouse --zone Europe/Amsterdam"})
   static final class Update extends ApiCommand {
     @Parameters(paramLabel = "VENUE", description = "Venue, for example playhouse.")
@@ -102,7 +105,7 @@ final class VenueCommands {
         names = "--best-seat",
         paramLabel = "SEAT",
         description =
-            "The best seats are around this one, such as 'Stalls F 10'. none: nearest to the"
+            "Centre of the best seats, such as 'Stalls F 10', or none for those nearest to the"
                 + " stage.",
         order = 7)
     Optional<String> bestSeat = Optional.empty();

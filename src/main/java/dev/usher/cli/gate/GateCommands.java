@@ -72,7 +72,10 @@ public final class GateCommands {
         description = "Ticket codes. Default: one on each line of standard input.")
     List<String> codes = List.of();
 
-    @Option(names = "--gate", paramLabel = "NAME", description = "The entrance. Name no person.")
+    @Option(
+        names = "--gate",
+        paramLabel = "NAME",
+        description = "Name of the entrance. Name no person.")
     String gate = "";
 
     @Mixin final RequestIdOption requestId = new RequestIdOption();
@@ -134,7 +137,7 @@ public final class GateCommands {
       header = "Record the codes of people who were let in without a network.",
       description = {
         "",
-        "Each becomes its ticket's redemption, or a conflict. To send the same codes again, give"
+        "Each code redeems its ticket, or becomes a conflict. To send the same codes again, give"
             + " the same --request-id. Requires the role gate or box-office."
       },
       footer = {"", "Example:", "  usher gate record hamlet --request-id north-1 < codes.txt"})
@@ -217,7 +220,7 @@ public final class GateCommands {
 
   @Command(
       name = "conflicts",
-      header = "List who was let in without a network, and should not have been.",
+      header = "List the scans that were wrongly admitted without a network.",
       description = {"", "Requires the role gate, box-office or organizer."},
       footer = {"", "Example:", "  usher gate conflicts hamlet"})
   static final class ListConflicts extends GateCommand {

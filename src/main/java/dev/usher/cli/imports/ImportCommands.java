@@ -34,7 +34,7 @@ public final class ImportCommands {
   @Command(
       name = "list",
       header = "List the imports that are not taken back.",
-      description = {"", "An operator sees those of tickets, and finance those of vouchers."})
+      description = {"", "Operators see ticket imports, and finance sees voucher imports."})
   static final class ListPast extends ApiCommand {
     @Override
     protected int run(UsherClient client) {
@@ -62,12 +62,14 @@ public final class ImportCommands {
       header = "Undo an import of tickets, subscribers or vouchers.",
       description = {
         "",
-        "Its seats are free again, and its barcodes and codes unknown. Nothing is owed, and no"
-            + " buyer is told. Refused once one of them has been used or changed. Requires the role"
-            + " operator for tickets, and finance for vouchers."
+        "The import's seats become free, and its barcodes and codes invalid. Nothing is owed, and"
+            + " no buyer is told. Refused once any of its tickets or vouchers has been used or"
+            + " changed. Requires the role operator for tickets, and finance for vouchers."
       })
   static final class TakeBack extends ApiCommand {
-    @Parameters(paramLabel = "IMPORT", description = "As the import or usher import list names it.")
+    @Parameters(
+        paramLabel = "IMPORT",
+        description = "Id of the import, as `usher import list` shows it.")
     String id = "";
 
     TakeBack() {

@@ -22,9 +22,9 @@ import picocli.CommandLine.Parameters;
     description = {
       "",
       "Reads a CSV or xlsx file with one line for each person: name, email address, postal address,"
-          + " telephone number, language and note. Of a person whom the house knows it only fills"
-          + " empty fields, so repeating the command adds nothing. It makes no account, records no"
-          + " consent and sends no mail. Requires the role box-office or operator."
+          + " telephone number, language and note. For a known person it fills only empty fields,"
+          + " so repeating the command adds nothing. It creates no account, records no consent and"
+          + " sends no mail. Requires the role box-office or operator."
     },
     footer = {
       "",
@@ -33,15 +33,13 @@ import picocli.CommandLine.Parameters;
       "  usher customer import addresses.xlsx --answer use.H=note"
     })
 public final class ImportCustomerListCommand extends ApiCommand {
-  @Parameters(paramLabel = "FILE", description = "A table with up to 50,000 lines.")
+  @Parameters(paramLabel = "FILE", description = "CSV or xlsx file with up to 50,000 lines.")
   Path file = Path.of("");
 
   @Option(names = "--dry-run", description = "Show what would be imported, and change nothing.")
   boolean dryRun;
 
-  @Option(
-      names = "--skip-faulty",
-      description = "Import the file without the lines that cannot be taken.")
+  @Option(names = "--skip-faulty", description = "Import the file without its faulty lines.")
   boolean skipFaulty;
 
   @Mixin final AnswerOption answers = new AnswerOption();

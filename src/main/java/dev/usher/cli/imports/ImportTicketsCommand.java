@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
 /** {@code usher ticket import}. */
 @Command(
     name = "import",
-    header = "Take over the tickets that an earlier system has sold.",
+    header = "Import the tickets that an earlier system has sold.",
     description = {
       "",
       "Reads a CSV or xlsx file with one line for each ticket: event, seat, buyer, price paid and"
@@ -57,13 +57,13 @@ public final class ImportTicketsCommand extends ApiCommand {
           Status.Code.ABORTED,
           Status.Code.NOT_FOUND);
 
-  @Parameters(paramLabel = "FILE", description = "With up to 50,000 lines.")
+  @Parameters(paramLabel = "FILE", description = "CSV or xlsx file with up to 50,000 lines.")
   Path file = Path.of("");
 
   @Option(
       names = "--series",
       paramLabel = "SERIES",
-      description = "Each line is a subscriber's seat at all dates of this series.")
+      description = "Import each line as a subscriber's seat at all dates of this series.")
   Optional<String> series = Optional.empty();
 
   @Option(names = "--dry-run", description = "Show what would be imported, and change nothing.")
@@ -74,8 +74,7 @@ public final class ImportTicketsCommand extends ApiCommand {
 
   @Option(
       names = "--skip-faulty",
-      description =
-          "Import an event without the lines that cannot be taken. Their seats stay on sale.")
+      description = "Import an event without its faulty lines. Their seats stay on sale.")
   boolean skipFaulty;
 
   @Mixin final ProofOptions proof = new ProofOptions();
@@ -163,7 +162,7 @@ public final class ImportTicketsCommand extends ApiCommand {
     }
     if (packed.size() > MAX_UPLOAD_BYTES) {
       throw new InvalidTextException(
-          "has more than 8 MB when it is compressed; export it as CSV, or in parts");
+          "is larger than 8 MB even when compressed; export it as CSV, or in parts");
     }
     return packed.toByteString();
   }

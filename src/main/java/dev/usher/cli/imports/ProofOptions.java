@@ -32,14 +32,17 @@ public final class ProofOptions {
   @Option(
       names = "--expect-count",
       paramLabel = "N",
-      description = "The count in the old system's report. A terminal asks for it.",
+      description =
+          "Number of tickets or vouchers in the old system's report. Asked for on a terminal.",
       order = 48)
   Optional<Integer> count = Optional.empty();
 
   @Option(
       names = "--expect-sum",
       paramLabel = "AMOUNT",
-      description = "The sum in that report. If the file gives other figures, nothing is imported.",
+      description =
+          "Sum in the old system's report. If the file's count or sum differs, nothing is"
+              + " imported.",
       order = 49)
   Optional<String> sum = Optional.empty();
 

@@ -71,7 +71,7 @@ public final class ApiKeyCommands {
         "  usher api-key create 'North door' --role gate --event hamlet"
       })
   static final class CreateKey extends ApiCommand {
-    @Parameters(paramLabel = "NAME", description = "What the key is for.")
+    @Parameters(paramLabel = "NAME", description = "Name that says what the key is for.")
     String name = "";
 
     @Option(
@@ -79,7 +79,9 @@ public final class ApiKeyCommands {
         paramLabel = "ROLE",
         required = true,
         split = ",",
-        description = "customer, box-office, gate, organizer, finance or auditor. Repeatable.")
+        description =
+            "Role of the key: customer, box-office, gate, organizer, finance or auditor."
+                + " Repeatable.")
     List<String> roles = new ArrayList<>();
 
     @Option(
@@ -161,7 +163,8 @@ public final class ApiKeyCommands {
     @Option(
         names = "--expires",
         paramLabel = "TIME",
-        description = "A new expiry, in this machine's zone. Required for an expired key.")
+        description =
+            "When the key stops working, in this machine's zone. Required for an expired key.")
     Optional<String> expires = Optional.empty();
 
     @Mixin final RequestIdOption requestId = new RequestIdOption();

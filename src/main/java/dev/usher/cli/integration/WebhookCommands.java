@@ -126,17 +126,23 @@ public final class WebhookCommands {
   @Command(
       name = "create",
       header = "Add an endpoint, and print the secret that signs its messages.",
-      description = {"", "It gets the records that are written from now on. " + WHO},
+      description = {
+        "",
+        "The endpoint gets the ledger records that are written from now on. " + WHO
+      },
       footer = {
         "",
         "Example:",
         "  usher webhook create https://crm.example.org/usher --name CRM --type sale"
       })
   static final class AddEndpoint extends ApiCommand {
-    @Parameters(paramLabel = "URL", description = "Where the messages are posted.")
+    @Parameters(paramLabel = "URL", description = "URL to which messages are posted.")
     String url = "";
 
-    @Option(names = "--name", paramLabel = "NAME", description = "What the endpoint is for.")
+    @Option(
+        names = "--name",
+        paramLabel = "NAME",
+        description = "Name that says what the endpoint is for.")
     String name = "";
 
     @Option(names = "--type", paramLabel = "TYPE", split = ",", description = TYPES)
@@ -155,7 +161,7 @@ public final class WebhookCommands {
 
   @Command(
       name = "list",
-      header = "List the endpoints, how far each has got, and its last error.",
+      header = "List the endpoints with their progress and last error.",
       description = {"", WHO},
       footer = {"", "Example:", "  usher webhook list"})
   static final class ListEndpoints extends ApiCommand {
@@ -169,8 +175,8 @@ public final class WebhookCommands {
 
   @Command(
       name = "test",
-      header = "Send a signed test message, and show what became of it.",
-      description = {"", "The node that is asked sends it. " + WHO},
+      header = "Send a signed test message, and show the result.",
+      description = {"", "The answering node sends the message. " + WHO},
       footer = {"", "Example:", "  usher webhook test CRM"})
   static final class TestEndpoint extends EndpointCommand {
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(15);
@@ -189,13 +195,16 @@ public final class WebhookCommands {
   @Command(
       name = "update",
       header = "Change an endpoint's URL, name or types.",
-      description = {"", "Its secret and its place in the ledger stay. " + WHO},
+      description = {"", "The endpoint keeps its secret and its place in the ledger. " + WHO},
       footer = {"", "Example:", "  usher webhook update CRM --type sale,return"})
   static final class UpdateEndpoint extends EndpointCommand {
-    @Option(names = "--url", paramLabel = "URL", description = "Where the messages are posted.")
+    @Option(names = "--url", paramLabel = "URL", description = "URL to which messages are posted.")
     Optional<String> url = Optional.empty();
 
-    @Option(names = "--name", paramLabel = "NAME", description = "What the endpoint is for.")
+    @Option(
+        names = "--name",
+        paramLabel = "NAME",
+        description = "Name that says what the endpoint is for.")
     Optional<String> name = Optional.empty();
 
     @Option(
@@ -231,7 +240,7 @@ public final class WebhookCommands {
   @Command(
       name = "rotate",
       header = "Give an endpoint a new secret, and print it.",
-      description = {"", "For a day, messages are also signed with the old one. " + WHO},
+      description = {"", "For a day, messages are also signed with the old secret. " + WHO},
       footer = {"", "Example:", "  usher webhook rotate CRM > crm.secret"})
   static final class RotateSecret extends EndpointCommand {
     @Mixin final RequestIdOption requestId = new RequestIdOption();
@@ -249,7 +258,7 @@ public final class WebhookCommands {
 
   @Command(
       name = "resume",
-      header = "Switch an endpoint on and try again, where it stands or from another record.",
+      header = "Switch an endpoint on and retry, from where it stopped or from another record.",
       description = {"", WHO},
       footer = {
         "",
@@ -258,7 +267,10 @@ public final class WebhookCommands {
         "  usher webhook resume CRM --first 1 --group seats-0"
       })
   static final class ResumeEndpoint extends EndpointCommand {
-    @Option(names = "--first", paramLabel = "NUMBER", description = "Go on with this record.")
+    @Option(
+        names = "--first",
+        paramLabel = "NUMBER",
+        description = "Resume at the ledger record with this number.")
     Optional<Long> first = Optional.empty();
 
     @Option(
@@ -271,7 +283,7 @@ public final class WebhookCommands {
         names = "--from",
         paramLabel = "TIME",
         description =
-            "Go on with the records from this time on, in this machine's zone. `now` skips the"
+            "Resume at the records from this time, in this machine's zone. `now` skips the"
                 + " backlog.")
     Optional<String> from = Optional.empty();
 
@@ -299,7 +311,7 @@ public final class WebhookCommands {
 
   @Command(
       name = "delete",
-      header = "Delete an endpoint. What it has not got yet is not sent.",
+      header = "Delete an endpoint, and drop its unsent messages.",
       description = {"", WHO},
       footer = {"", "Example:", "  usher webhook delete CRM"})
   static final class DeleteEndpoint extends EndpointCommand {

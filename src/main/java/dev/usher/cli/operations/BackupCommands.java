@@ -56,7 +56,7 @@ public final class BackupCommands {
         names = "--sheet",
         paramLabel = "FILE",
         required = true,
-        description = "The recovery sheet.",
+        description = "File of the recovery sheet.",
         order = 1)
     Path sheet = Path.of("");
 
@@ -125,7 +125,7 @@ public final class BackupCommands {
   static final class Init extends SheetCommand {
     @Parameters(
         paramLabel = "TARGET",
-        description = "https://HOST/BUCKET[/FOLDER], or a directory on another machine's disk.")
+        description = "Target of the copy: https://HOST/BUCKET[/FOLDER], or a directory on another machine's disk.")
     String target = "";
 
     Init(CliContext cli) {
@@ -158,7 +158,7 @@ public final class BackupCommands {
 
   @Command(
       name = "check",
-      header = "Prove that the copy can be restored with this sheet.",
+      header = "Check that the continuous copy can be restored with a recovery sheet.",
       description = {
         "",
         "Restores the newest copy into a temporary directory, and compares its digests with those"
@@ -198,7 +198,7 @@ public final class BackupCommands {
 
   @Command(
       name = "fetch",
-      header = "Make a backup for `usher snapshot restore` from the copy.",
+      header = "Make a backup for `usher snapshot restore` from the continuous copy.",
       description = {
         "",
         "Exit code 3: the backup was made, but the copy is damaged and may have had later changes."
@@ -217,8 +217,7 @@ public final class BackupCommands {
         names = "--until",
         paramLabel = "TIME",
         description =
-            "Leave out all changes after this time. Unless it names a zone, it is the house's time"
-                + " on a terminal, and this computer's time in a script.",
+            "Leave out all changes after this time. Default zone: the house's on a terminal, this machine's in a script.",
         order = 2)
     Optional<String> until = Optional.empty();
 
@@ -226,9 +225,7 @@ public final class BackupCommands {
         names = "--history",
         paramLabel = "ID",
         description =
-            "Take the copy of an earlier cluster. Each restore begins a history, and the default is"
-                + " the one that was opened last. Naming a history also accepts a copy that has"
-                + " moved to another target.",
+            "Fetch the copy of this history (default: the one opened last). Each restore begins a history. Naming one also accepts a copy that has moved to another target.",
         order = 3)
     Optional<String> history = Optional.empty();
 
@@ -316,7 +313,7 @@ public final class BackupCommands {
       var matching = ids.stream().filter(id -> typed.filter(id::startsWith).isPresent()).toList();
       if (matching.size() != 1) {
         throw CliException.usage(
-            "name one of these with --history, usually the last that is not replaced:\n"
+            "name one of these histories with --history, usually the last that is not replaced:\n"
                 + table.render());
       }
       return matching.getFirst();

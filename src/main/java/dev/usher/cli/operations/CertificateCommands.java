@@ -111,7 +111,7 @@ public final class CertificateCommands {
         names = "--days",
         converter = DurationOption.Days.class,
         paramLabel = "N",
-        description = "Lifetime (default: ${DEFAULT-VALUE}).",
+        description = "Days for which the authority is valid (default: ${DEFAULT-VALUE}).",
         order = 2)
     int days = (int) CertificateAuthority.LIFETIME.toDays();
 
@@ -148,7 +148,7 @@ public final class CertificateCommands {
         index = "1..*",
         arity = "0..*",
         paramLabel = "HOST",
-        description = "Host names and IP addresses at which clients reach it.")
+        description = "Host names and IP addresses at which clients reach the node.")
     List<String> hosts = new ArrayList<>();
 
     @Mixin final IssueOptions options = new IssueOptions();
@@ -205,7 +205,7 @@ public final class CertificateCommands {
         names = "--days",
         converter = DurationOption.Days.class,
         paramLabel = "N",
-        description = "Lifetime (default: ${DEFAULT-VALUE}).",
+        description = "Days for which the certificate is valid (default: ${DEFAULT-VALUE}).",
         order = 2)
     int days = (int) CertificateAuthority.CERTIFICATE_LIFETIME.toDays();
 

@@ -294,7 +294,7 @@ public final class ClusterCommands {
     @Parameters(
         index = "1",
         paramLabel = "HOST:PORT",
-        description = "Address for other nodes: its host and peer-port.")
+        description = "Host and peer-port at which other nodes reach the new node.")
     String peerAddress = "";
 
     @Override

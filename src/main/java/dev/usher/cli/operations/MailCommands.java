@@ -32,7 +32,7 @@ public final class MailCommands {
   public static CommandGroup group(ApiCommand resend) {
     return CommandGroup.of(
         "mail",
-        "See how far mail has got, test the mail server, and send tickets again.",
+        "Show the status of mail, test the mail server, and send tickets again.",
         new Status(),
         new SendTest(),
         resend,
@@ -109,7 +109,7 @@ public final class MailCommands {
 
   @Command(
       name = "status",
-      header = "Show how far mail has got, and which mails have failed.",
+      header = "Show the progress of outgoing mail, and the failed mails.",
       description = {"", "Requires the role operator or box-office."},
       footer = {"", "Example:", "  usher mail status"})
   static final class Status extends ApiCommand {
@@ -123,10 +123,10 @@ public final class MailCommands {
   @Command(
       name = "test",
       header = "Send a test mail, and show the mail server's answer.",
-      description = {"", "The node that is asked sends it. Requires the role operator."},
+      description = {"", "The answering node sends the mail. Requires the role operator."},
       footer = {"", "Example:", "  usher mail test me@example.org"})
   static final class SendTest extends ApiCommand {
-    @Parameters(paramLabel = "ADDRESS", description = "The recipient.")
+    @Parameters(paramLabel = "ADDRESS", description = "The recipient's email address.")
     String address = "";
 
     @Override
@@ -169,7 +169,7 @@ public final class MailCommands {
       header = "Send the quarantined mails again.",
       description = {
         "",
-        "Nodes have died while they sent these mails, and will again unless the cause is gone."
+        "Nodes died while sending these mails, and will die again unless the cause is gone."
             + " Requires the role operator."
       },
       footer = {"", "Example:", "  usher mail release"})
@@ -194,7 +194,7 @@ public final class MailCommands {
       },
       footer = {"", "Example:", "  usher mail skip"})
   static final class Skip extends ApiCommand {
-    @Option(names = "--yes", description = "Do not ask.")
+    @Option(names = "--yes", description = "Do not ask for confirmation.")
     boolean yes;
 
     @Override

@@ -20,12 +20,13 @@ import picocli.CommandLine.Option;
     header = "Open a cluster that was restored with --closed.",
     description = {
       "",
-      "Shows what the payment provider has and the backup lacks, and asks. Then blocks those seats,"
-          + " pauses events that may have changed, and starts to sell. Requires the role operator."
+      "Shows the provider's payments that the backup lacks, and asks for confirmation. Then blocks"
+          + " their seats, pauses events that may have changed, and starts to sell. Requires the"
+          + " role operator."
     },
     footer = {"", "Examples:", "  usher cluster open --dry-run", "  usher cluster open"})
 final class OpenClusterCommand extends ApiCommand {
-  @Option(names = "--yes", description = "Do not ask.")
+  @Option(names = "--yes", description = "Do not ask for confirmation.")
   boolean yes;
 
   @Option(names = "--dry-run", description = "Only show what was lost.")
@@ -33,7 +34,7 @@ final class OpenClusterCommand extends ApiCommand {
 
   @Option(
       names = "--force",
-      description = "Open although the old cluster has worked since the restore.")
+      description = "Open even if the old cluster has been active since the restore.")
   boolean force;
 
   @Override

@@ -84,7 +84,7 @@ public final class SandboxCommands {
         names = "--millis",
         converter = DurationOption.Millis.class,
         paramLabel = "MS",
-        description = "Length of the delay.")
+        description = "Length of the delay, in milliseconds.")
     Optional<Integer> millis = Optional.empty();
 
     Fault(CliContext cli) {
@@ -115,7 +115,10 @@ public final class SandboxCommands {
         "  usher sandbox refund pi_… --status failed"
       })
   static final class Refund extends SandboxCommand {
-    @Parameters(index = "0", paramLabel = "PAYMENT", description = "pi_… or payments/pi_…")
+    @Parameters(
+        index = "0",
+        paramLabel = "PAYMENT",
+        description = "The payment's id: pi_… or payments/pi_…")
     String payment = "";
 
     @Option(
@@ -127,7 +130,7 @@ public final class SandboxCommands {
     @Option(
         names = "--status",
         paramLabel = "STATUS",
-        description = "Make no refund, but end the newest one as succeeded or failed.")
+        description = "End the newest refund as succeeded or failed, instead of making one.")
     Optional<String> status = Optional.empty();
 
     Refund(CliContext cli) {
@@ -156,15 +159,18 @@ public final class SandboxCommands {
         "  usher sandbox dispute pi_… lost"
       })
   static final class Dispute extends SandboxCommand {
-    @Parameters(index = "0", paramLabel = "PAYMENT", description = "pi_… or payments/pi_…")
+    @Parameters(
+        index = "0",
+        paramLabel = "PAYMENT",
+        description = "The payment's id: pi_… or payments/pi_…")
     String payment = "";
 
     @Parameters(
         index = "1",
         paramLabel = "STATUS",
         description =
-            "open, won (the seller keeps the money), lost, or partly-won (lost, but what was"
-                + " refunded before comes back).")
+            "State of the dispute: open, won (the seller keeps the money), lost, or partly-won"
+                + " (lost, but earlier refunds come back).")
     String status = "";
 
     Dispute(CliContext cli) {

@@ -312,7 +312,7 @@ public final class SnapshotCommands {
   static final class Inspect implements Callable<Integer> {
     @Mixin final CommonOptions common = new CommonOptions();
 
-    @Parameters(paramLabel = "BACKUP", description = "Written by `usher snapshot save`.")
+    @Parameters(paramLabel = "BACKUP", description = "Directory written by `usher snapshot save`.")
     Path backup = Path.of("");
 
     private final CliContext cli;
@@ -411,8 +411,8 @@ public final class SnapshotCommands {
         paramLabel = "BACKUP",
         arity = "1..*",
         description =
-            "Written by `usher snapshot save`. If several are given, the newest snapshot of each"
-                + " group is used.")
+            "Directories written by `usher snapshot save`. The newest snapshot of each group is"
+                + " used.")
     List<Path> backups = new ArrayList<>();
 
     @Option(

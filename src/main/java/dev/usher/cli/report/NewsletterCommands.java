@@ -47,7 +47,9 @@ public final class NewsletterCommands {
   }
 
   abstract static class OfAddress extends ApiCommand {
-    @Parameters(paramLabel = "EMAIL", description = "Requires the role box-office or operator.")
+    @Parameters(
+        paramLabel = "EMAIL",
+        description = "The email address. Requires the role box-office or operator.")
     String email = "";
 
     abstract Consent send(UsherClient client);
@@ -69,7 +71,9 @@ public final class NewsletterCommands {
     }
   }
 
-  @Command(name = "show", header = "Show when an address has consented, and to which words.")
+  @Command(
+      name = "show",
+      header = "Show when an address consented to the newsletter, and to which text.")
   static final class Show extends OfAddress {
     @Override
     Consent send(UsherClient client) {

@@ -56,7 +56,7 @@ public final class ReportCommands {
     @Option(names = "--from", paramLabel = "DAY", description = "Sales from this day on.")
     String from = "";
 
-    @Option(names = "--to", paramLabel = "DAY", description = "Up to and including this day.")
+    @Option(names = "--to", paramLabel = "DAY", description = "Sales up to and including this day.")
     String to = "";
 
     @Option(names = "--shows-from", paramLabel = "DAY", description = "Events from this day on.")
@@ -150,7 +150,7 @@ public final class ReportCommands {
 
   @Command(
       name = "sales",
-      header = "Sales by day, event or category, with VAT and methods of payment.",
+      header = "Show sales by day, event or category, with VAT and methods of payment.",
       description = {"", FOR_SALES},
       footer = {
         "",
@@ -181,8 +181,8 @@ public final class ReportCommands {
         names = "--by",
         paramLabel = "ROWS",
         description =
-            "hour, day (default) or month of sale; performance, for its day; event; run; channel;"
-                + " or category, with the kind of ticket.")
+            "Group the rows by hour, day (default) or month of sale; performance (its day); event;"
+                + " run; channel; or category (with the kind of ticket).")
     By by = By.DAY;
 
     @Mixin final Selection selection = new Selection();
@@ -204,7 +204,7 @@ public final class ReportCommands {
 
   @Command(
       name = "methods",
-      header = "Money received and paid back, by method of payment.",
+      header = "Show money received and paid back, by method of payment.",
       description = {"", FOR_SALES})
   static final class Methods extends Report {
     @Mixin final Selection selection = new Selection();
@@ -222,7 +222,7 @@ public final class ReportCommands {
 
   @Command(
       name = "vat",
-      header = "Sales by VAT rate.",
+      header = "Show sales by VAT rate.",
       description = {"", FOR_SALES})
   static final class Vat extends Report {
     @Mixin final Selection selection = new Selection();
@@ -258,7 +258,7 @@ public final class ReportCommands {
 
   @Command(
       name = "owed",
-      header = "Money that is due to buyers: pending, returned by the bank, or at the counter.",
+      header = "List money due to buyers: pending, returned by the bank, or at the counter.",
       description = {"", FOR_NAMES})
   static final class Owed extends Report {
     @Override
@@ -280,7 +280,7 @@ public final class ReportCommands {
 
   @Command(
       name = "door",
-      header = "Who holds the tickets of an event, by name.",
+      header = "List the ticket holders of an event by name.",
       description = {"", FOR_NAMES})
   static final class Door extends Report {
     @Parameters(paramLabel = "EVENT", description = "The event.")
@@ -313,12 +313,14 @@ public final class ReportCommands {
 
   @Command(
       name = "history",
-      header = "All that has happened to a booking.",
+      header = "Show the history of a booking.",
       description = {"", FOR_NAMES})
   static final class History extends ApiCommand {
     @Parameters(
         paramLabel = "BOOKING",
-        description = "events/EVENT/bookings/ID or orders/ID, as search shows it.")
+        description =
+            "The booking or order, as `usher search` shows it: events/EVENT/bookings/ID or"
+                + " orders/ID.")
     String booking = "";
 
     @Override

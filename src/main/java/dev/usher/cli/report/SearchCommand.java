@@ -20,8 +20,8 @@ import picocli.CommandLine.Parameters;
     header = "Find bookings by name, address, booking number, receipt or ticket code.",
     description = {
       "",
-      "Parts of a name or address are enough, in any case and with or without accents. Also finds"
-          + " those to whom a ticket was sent. Requires the role box-office or finance."
+      "Parts of a name or address are enough; case and accents do not matter. Also finds the"
+          + " recipients of transferred tickets. Requires the role box-office or finance."
     },
     footer = {
       "",
@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
       "  usher search A-128"
     })
 public final class SearchCommand extends ApiCommand {
-  @Parameters(arity = "1..*", paramLabel = "WORD", description = "What the buyer can tell you.")
+  @Parameters(arity = "1..*", paramLabel = "WORD", description = "Words or numbers to search for.")
   List<String> words = List.of();
 
   @Override

@@ -69,8 +69,9 @@ public final class RoomCommands {
       header = "Sell events through a waiting room, in an order that is drawn.",
       description = {
         "",
-        "From now on the events need a turn. Whoever enters before the close takes part in the"
-            + " draw. Turns begin after it, once the sale is open. Requires the role organizer."
+        "From now on buyers need a turn for these events. Everybody who enters before the close"
+            + " takes part in the draw. Turns begin after the draw, once the sale is open. Requires"
+            + " the role organizer."
       },
       footer = {
         "",
@@ -83,14 +84,14 @@ public final class RoomCommands {
         arity = "1..*",
         split = ",",
         paramLabel = "EVENT",
-        description = "Its events.")
+        description = "Events to sell through the room.")
     List<String> events = List.of();
 
     @Option(
         names = "--close",
         required = true,
         paramLabel = "TIME",
-        description = "End of the entries for the draw, in the zone of the first event.")
+        description = "Deadline for entering the draw, in the first event's time zone.")
     String close = "";
 
     @Override
@@ -152,18 +153,22 @@ public final class RoomCommands {
       header = "Type in the beacon's round when the nodes cannot reach it.",
       description = {
         "",
-        "Only the announced round is accepted, and it cannot be corrected: copy it from a relay."
-            + " Requires the role operator."
+        "Only the announced round is accepted, and it cannot be corrected: copy it from a drand"
+            + " relay. Requires the role operator."
       })
   static final class TypeRound extends OneRoom {
-    @Option(names = "--round", required = true, paramLabel = "N", description = "Its number.")
+    @Option(
+        names = "--round",
+        required = true,
+        paramLabel = "N",
+        description = "Number of the beacon's round.")
     long round;
 
     @Option(
         names = "--randomness",
         required = true,
         paramLabel = "HEX",
-        description = "Its 64 hexadecimal digits.")
+        description = "The round's random value, as 64 hexadecimal digits.")
     String randomness = "";
 
     @Override
@@ -182,7 +187,8 @@ public final class RoomCommands {
       header = "Sell a room's events to everybody again.",
       description = {
         "",
-        "Those who still wait lose their places. It cannot be undone. Requires the role organizer."
+        "Buyers who still wait lose their places. This cannot be undone. Requires the role"
+            + " organizer."
       })
   static final class End extends OneRoom {
     @Override
@@ -197,8 +203,8 @@ public final class RoomCommands {
       header = "Delete a room that has ended.",
       description = {
         "",
-        "Afterwards its draw can be checked only with saved files: usher draw verify ROOM --save"
-            + " DIR. Requires the role organizer."
+        "Afterwards the room's draw can be checked only with files saved before: usher draw verify"
+            + " ROOM --save DIR. Requires the role organizer."
       })
   static final class DeleteRoom extends OneRoom {
     @Override

@@ -59,10 +59,15 @@ final class VerifyDrawCommand extends ApiCommand {
   @Option(
       names = "--from",
       paramLabel = "DIR",
-      description = "Read room.json, list.json and, if it is there, stub.json. Calls no node.")
+      description =
+          "Read room.json, list.json and, if present, stub.json from this directory. Calls no"
+              + " node.")
   Optional<Path> from = Optional.empty();
 
-  @Option(names = "--save", paramLabel = "DIR", description = "Write these files.")
+  @Option(
+      names = "--save",
+      paramLabel = "DIR",
+      description = "Save the files for --from to this directory.")
   Optional<Path> save = Optional.empty();
 
   @Option(names = "--stub", paramLabel = "FILE", description = "A saved stub to check.")
@@ -71,7 +76,7 @@ final class VerifyDrawCommand extends ApiCommand {
   @Option(
       names = "--randomness",
       paramLabel = "HEX",
-      description = "Of the round, as you have read it at a relay.")
+      description = "The round's random value, as you have read it at a drand relay.")
   Optional<String> randomness = Optional.empty();
 
   @Option(names = "--order", description = "Also print place, entry number and lot of every entry.")

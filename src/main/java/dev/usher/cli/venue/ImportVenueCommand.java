@@ -38,8 +38,8 @@ import picocli.CommandLine.Parameters;
       "",
       "Reads a plan in pretix format (JSON), or a spreadsheet (xlsx or CSV) with the columns"
           + " Section, Row, Seat and Category. Prints what it found and repaired, and stops with a"
-          + " question where the file can be meant in several ways. A file that cannot be repaired"
-          + " is rejected, with the position of every error.",
+          + " question where the file is ambiguous. A file that cannot be repaired is rejected,"
+          + " with the position of every error.",
     },
     footer = {
       "",
@@ -59,7 +59,8 @@ public final class ImportVenueCommand extends ApiCommand {
   @Parameters(
       arity = "0..1",
       paramLabel = "FILE",
-      description = "With at most 20,000 seats. A hall with only standing areas needs none.")
+      description =
+          "Plan or list of at most 20,000 seats. A hall with only standing areas needs no file.")
   Optional<Path> file = Optional.empty();
 
   @Option(

@@ -18,7 +18,8 @@ final class PlanOptionFlags {
   @Option(
       names = "--stage",
       paramLabel = "WHERE",
-      description = "top, bottom, left, right, centre, a position X,Y, or the text of an area.",
+      description =
+          "Position of the stage: top, bottom, left, right, centre, X,Y, or the text of an area.",
       order = 10)
   String stage = "";
 
@@ -51,7 +52,7 @@ final class PlanOptionFlags {
   @Option(
       names = "--ordinary",
       paramLabel = "SEATS",
-      description = "Mark seats as neither of these. Repeatable.",
+      description = "Mark seats as neither wheelchair places nor companion seats. Repeatable.",
       order = 15)
   List<String> ordinary = new ArrayList<>();
 
@@ -82,7 +83,7 @@ final class PlanOptionFlags {
       names = "--column",
       paramLabel = "FIELD=HEADING",
       description =
-          "Column of a list, by heading, letter or position from 1; nothing to ignore it. Fields:"
+          "Column of a field, by heading, letter or position from 1; empty to ignore it. Fields:"
               + " level, section, block, row, seat, last, step, category, x, y, access, wheelchair,"
               + " companion, capacity, status. Repeatable.",
       order = 20)
@@ -91,7 +92,9 @@ final class PlanOptionFlags {
   @Option(
       names = "--encoding",
       paramLabel = "NAME",
-      description = "Such as windows-1250 (default: UTF-8, UTF-16 or Windows-1252, as detected).",
+      description =
+          "Encoding of the file, such as windows-1250 (default: UTF-8, UTF-16 or Windows-1252, as"
+              + " detected).",
       order = 21)
   String encoding = "";
 

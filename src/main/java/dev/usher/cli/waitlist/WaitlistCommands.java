@@ -85,7 +85,7 @@ public final class WaitlistCommands {
 
     @Option(
         names = "--accessible",
-        description = "A wheelchair space, and seats for companions beside it.",
+        description = "Wait for a wheelchair space, with companion seats beside it.",
         order = 4)
     boolean accessible;
 
@@ -183,7 +183,10 @@ public final class WaitlistCommands {
       description = {"", "Requires the role box-office. The person gets no mail."},
       footer = {"", "Example:", "  usher waitlist remove hamlet ann@example.org"})
   static final class Remove extends ListCommand {
-    @Parameters(index = "1", paramLabel = "WHO", description = "The address, or the wish's id.")
+    @Parameters(
+        index = "1",
+        paramLabel = "WHO",
+        description = "The buyer's email address, or the wish's id.")
     String who = "";
 
     @Override

@@ -69,7 +69,7 @@ public final class BenchCommand implements Callable<Integer> {
       names = "--seconds",
       converter = DurationOption.Seconds.class,
       paramLabel = "N",
-      description = "Length of the measurement (default: ${DEFAULT-VALUE}).")
+      description = "Seconds of measurement (default: ${DEFAULT-VALUE}).")
   int seconds = 20;
 
   @Option(

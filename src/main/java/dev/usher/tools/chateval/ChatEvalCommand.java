@@ -57,7 +57,8 @@ public final class ChatEvalCommand implements Callable<Integer> {
       names = "--predict",
       arity = "2",
       paramLabel = "FILE",
-      description = "Input file and output file.")
+      description =
+          "Interpret the rows of the first TSV file, and write the results to the second.")
   List<Path> predict = List.of();
 
   private final CliContext cli;

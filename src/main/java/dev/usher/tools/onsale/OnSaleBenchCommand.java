@@ -66,13 +66,13 @@ public final class OnSaleBenchCommand implements Callable<Integer> {
   @Option(
       names = "--buyers",
       paramLabel = "N",
-      description = "People who want tickets (default: ${DEFAULT-VALUE}).")
+      description = "Visitors who want tickets (default: ${DEFAULT-VALUE}).")
   int buyers = 600;
 
   @Option(
       names = "--lookers",
       paramLabel = "N",
-      description = "For each buyer, those who only look (default: ${DEFAULT-VALUE}).")
+      description = "Visitors who only look, for each buyer (default: ${DEFAULT-VALUE}).")
   int lookers = 10;
 
   @Option(
@@ -97,7 +97,8 @@ public final class OnSaleBenchCommand implements Callable<Integer> {
   @Option(
       names = "--three-d-secure",
       paramLabel = "F",
-      description = "Share of buyers whose bank asks them, 0 to 1 (default: ${DEFAULT-VALUE}).")
+      description =
+          "Share of buyers whose bank asks for authentication, 0 to 1 (default: ${DEFAULT-VALUE}).")
   double threeDSecure = 0.1;
 
   @Option(
@@ -149,8 +150,8 @@ public final class OnSaleBenchCommand implements Callable<Integer> {
   @Option(
       names = "--browsers-first",
       description =
-          "Give the simulated browsers the processors before nginx. The crowd then queues at nginx,"
-              + " as when every visitor has their own device, and not in this program.")
+          "Give the simulated browsers priority over nginx for the processors. The crowd then"
+              + " queues at nginx, as with real devices, and not in this program.")
   boolean browsersFirst;
 
   @Option(

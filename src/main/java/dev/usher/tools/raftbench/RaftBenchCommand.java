@@ -51,7 +51,7 @@ public final class RaftBenchCommand implements Callable<Integer> {
       names = "--seconds",
       converter = DurationOption.Seconds.class,
       paramLabel = "N",
-      description = "Length of each measurement (default: ${DEFAULT-VALUE}).")
+      description = "Seconds of each measurement (default: ${DEFAULT-VALUE}).")
   int seconds = 10;
 
   @Option(
@@ -64,13 +64,14 @@ public final class RaftBenchCommand implements Callable<Integer> {
   @Option(
       names = "--bytes",
       paramLabel = "N",
-      description = "Size of a command (default: ${DEFAULT-VALUE}).")
+      description = "Size of a command in bytes (default: ${DEFAULT-VALUE}).")
   int bytes = 128;
 
   @Option(
       names = "--grow",
       paramLabel = "N",
-      description = "Instead, measure at every power of ten up to N commands in the log.")
+      description =
+          "Instead of the usual run, measure at every power of ten up to N commands in the log.")
   long grow;
 
   private final CliContext cli;

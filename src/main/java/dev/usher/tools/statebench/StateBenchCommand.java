@@ -54,7 +54,7 @@ public final class StateBenchCommand implements Callable<Integer> {
   @Option(
       names = "--hours",
       paramLabel = "N",
-      description = "Instead of years: hours of a sale at full speed, 2.3 million bookings each.")
+      description = "Instead of --years: hours of a sale at full speed, 2.3 million bookings each.")
   @Nullable Integer hours;
 
   /**
