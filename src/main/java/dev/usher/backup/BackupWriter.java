@@ -4,6 +4,7 @@ import com.google.protobuf.util.JsonFormat;
 import dev.usher.api.cluster.v1.ExportSnapshotResponse;
 import dev.usher.api.cluster.v1.SnapshotEnd;
 import dev.usher.api.cluster.v1.SnapshotHeader;
+import dev.usher.environment.Directories;
 import dev.usher.raft.SnapshotMeta;
 import dev.usher.raft.log.FileDisk;
 import dev.usher.raft.log.SnapshotStore;
@@ -16,9 +17,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Comparator;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -122,17 +121,6 @@ public final class BackupWriter implements Closeable {
   @Override
   public void close() throws IOException {
     closeContent();
-    delete(unfinished);
-  }
-
-  /** Deletes a directory with its files, if it exists. */
-  public static void delete(Path directory) throws IOException {
-    if (Files.exists(directory)) {
-      try (Stream<Path> files = Files.walk(directory)) {
-        for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-          Files.delete(file);
-        }
-      }
-    }
+    Directories.delete(unfinished);
   }
 }

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import dev.usher.directory.AccountDirectoryState;
+import dev.usher.environment.Directories;
 import dev.usher.environment.Environment;
 import dev.usher.raft.Bytes;
 import dev.usher.raft.Configuration;
@@ -229,7 +230,7 @@ public final class SnapshotRestore {
       // Replaces an empty directory, and fails for any other.
       disk.rename(temporary, directory);
     } catch (IOException | RuntimeException e) {
-      BackupWriter.delete(temporary);
+      Directories.delete(temporary);
       throw e;
     }
   }

@@ -1,5 +1,6 @@
 /**
- * The reasons of errors, for all layers: {@link dev.usher.error.ErrorReason}. Depends on nothing.
+ * The reasons of errors, for all layers: {@link dev.usher.error.ErrorReason}. {@link
+ * dev.usher.error.FailureText} words an exception for an operator. Depends on nothing.
  */
 @NullMarked
 package dev.usher.error;

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import dev.usher.backup.copy.CopyStore;
 import dev.usher.backup.copy.RecoverySheet;
+import dev.usher.error.FailureText;
 import dev.usher.mail.transport.Mail;
 import dev.usher.mail.transport.MailTransport;
 import dev.usher.node.MailSettings;
@@ -48,7 +49,7 @@ final class Interview {
           "(?<=\\.)[a-z]{2}-[a-z]+-\\d+(?=\\.)|[a-z]{2}-[a-z]{3}(?=\\.scw\\.cloud)"
               + "|[a-z]+\\d(?=\\.your-objectstorage\\.com)");
 
-  /** {@code usher.service} hides these from the node. */
+  /** The directories that {@code usher.service} hides from the node. */
   private static final List<String> HIDDEN =
       List.of("/home", "/root", "/run/user", "/var/tmp", "/tmp");
 
@@ -81,7 +82,10 @@ final class Interview {
     return !files.settings().getValue(setting).equals(before.getValue(setting));
   }
 
-  /** An optional answer as it was given before; a new house must give it. */
+  /**
+   * Returns the default for an optional setting. An empty setting of an existing house was answered
+   * with "none"; a new house has no default, and must answer.
+   */
   private String presentOrNone(String value) {
     return value.isEmpty() && !files.isNew() ? NONE : value;
   }
@@ -116,7 +120,7 @@ final class Interview {
     }
   }
 
-  /** Servers often run in UTC, which is then no hint. */
+  /** Suggests the machine's zone unless it is UTC, which servers use wherever the house is. */
   private void zone() {
     var own = ZoneId.systemDefault();
     var suggestion = own.normalized().equals(ZoneOffset.UTC) ? "" : own.getId();
@@ -177,7 +181,9 @@ final class Interview {
     var user = before.getString("mail.smtp.user");
     user =
         prompter.ask(
-            "--smtp-user", "User name at the relay, or none", host.isEmpty() ? user : presentOrNone(user));
+            "--smtp-user",
+            "User name at the relay, or none",
+            host.isEmpty() ? user : presentOrNone(user));
     boolean logsIn = !user.equalsIgnoreCase(NONE);
     files.set("mail.smtp.user", logsIn ? user : "");
     var password =
@@ -258,21 +264,25 @@ final class Interview {
       }
     }
     if (present.equals(Optional.of(sheet))) {
-      // Each release would write its own name on the sheet, and a changed file restarts the node.
+      // An unchanged sheet is not rewritten: its text names the release, and a changed file
+      // restarts the node.
       files.set("backup.sheet-file", files.secretFile(NodeFiles.SHEET).toString());
     } else {
       files.setSheet(sheet);
     }
   }
 
-  /** Empty if the address does not show the region. */
+  /** Returns a bucket's region, or empty if the target's URL does not show it. */
   static Optional<String> regionOf(String target) {
     return target.contains(".r2.cloudflarestorage.com")
         ? Optional.of("auto")
         : REGION.matcher(target).results().map(MatchResult::group).findFirst();
   }
 
-  /** Keeps the key, so that the printed sheet opens all copies of this house. */
+  /**
+   * Returns the recovery sheet for a target. Keeps the existing encryption key, so that the printed
+   * sheet opens all copies of this house.
+   */
   private RecoverySheet sheetFor(String target, Optional<RecoverySheet> present) {
     var region = "";
     var keyId = "";
@@ -285,7 +295,8 @@ final class Interview {
               "$AWS_REGION",
               guess.isPresent()
                   ? "The bucket's region"
-                  : "The bucket's region, as the provider names it; us-east-1 only if it names none",
+                  : "The bucket's region, as the provider names it; us-east-1 only if it names"
+                        + " none",
               old.filter(sheet -> sheet.target().equals(target))
                   .map(RecoverySheet::region)
                   .or(() -> guess)
@@ -343,7 +354,7 @@ final class Interview {
         throw new IOException("the URL answers with HTTP " + status);
       }
     } catch (CompletionException e) {
-      throw new IOException(CopyStore.describe(e), e);
+      throw new IOException(FailureText.describe(e), e);
     }
   }
 }

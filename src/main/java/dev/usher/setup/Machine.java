@@ -23,10 +23,13 @@ import java.util.Set;
 record Machine(Path root) {
   static final String PUBLIC = "rw-r--r--";
 
-  /** For root, and for the group that {@code usher.service} gives the file at its start. */
+  /**
+   * Permissions of a secret: root can read it, and so can the group that {@code usher.service}
+   * gives the file when it starts.
+   */
   static final String SECRET = "rw-r-----";
 
-  /** What a program has printed, on both streams. */
+  /** A program's exit code and captured output. */
   record Output(int code, String text) {}
 
   Path path(String absolute) {
@@ -41,7 +44,7 @@ record Machine(Path root) {
     return !list(dataDir()).isEmpty();
   }
 
-  /** Empty if the directory is missing. */
+  /** Returns the sorted names in a directory, or none if the directory is missing. */
   static List<String> list(Path directory) throws IOException {
     if (!Files.isDirectory(directory)) {
       return List.of();
@@ -64,7 +67,7 @@ record Machine(Path root) {
     return true;
   }
 
-  /** Fails with the program's output unless it succeeds. */
+  /** Runs a program. If it fails, throws an exception with the program's output. */
   static void run(String... command) throws IOException {
     var output = attempt(command);
     if (output.code() != 0) {
@@ -79,7 +82,7 @@ record Machine(Path root) {
     return finish(process);
   }
 
-  /** For a program that may ask. Its errors go to the terminal. */
+  /** Runs a program that may ask questions on the terminal. Captures only its standard output. */
   static Output interact(String... command) throws IOException {
     return finish(
         builder(command).inheritIO().redirectOutput(ProcessBuilder.Redirect.PIPE).start());
@@ -87,7 +90,7 @@ record Machine(Path root) {
 
   private static ProcessBuilder builder(String... command) {
     var builder = new ProcessBuilder(command);
-    // `usher` then reads /etc/default/usher as it is now.
+    // Without these variables, `usher` takes their current values from /etc/default/usher.
     builder.environment().keySet().removeAll(Set.of("USHER_NODES", "USHER_CA", "USHER_API_KEY"));
     builder.environment().put("DEBIAN_FRONTEND", "noninteractive");
     return builder;

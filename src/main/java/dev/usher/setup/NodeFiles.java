@@ -7,9 +7,9 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
 import com.typesafe.config.parser.ConfigDocument;
 import com.typesafe.config.parser.ConfigDocumentFactory;
-import dev.usher.backup.BackupWriter;
 import dev.usher.backup.copy.RecoverySheet;
 import dev.usher.cli.command.CliException;
+import dev.usher.environment.Directories;
 import dev.usher.environment.Environment;
 import dev.usher.text.TextFiles;
 import dev.usher.tls.CertificateAuthority;
@@ -44,7 +44,10 @@ final class NodeFiles {
   private static final int MAX_FILE_BYTES = 1 << 20;
   private static final Duration RENEWAL_MARGIN = Duration.ofDays(365);
 
-  /** Below this, the usual heap leaves too little for uploads, the copy's check and nginx. */
+  /**
+   * With less memory than this, the usual heap leaves too little for uploads, the copy's check and
+   * nginx.
+   */
   private static final long SMALL_MEMORY_BYTES = 3L << 30;
 
   private static final String MARK = "# Written by `usher setup`";
@@ -95,7 +98,10 @@ final class NodeFiles {
     this.document = ConfigDocumentFactory.parseString(existing.orElse(TEMPLATE));
   }
 
-  /** Refuses a node that was set up by hand, or has been joined by others. */
+  /**
+   * Reads the node's files, or prepares new ones. Refuses a node that was set up by hand, or that
+   * other nodes have joined.
+   */
   static NodeFiles open(Machine machine) throws IOException {
     var text = read(machine.path("/etc/usher/node.conf"));
     if (isOfSetup(text)) {
@@ -146,7 +152,7 @@ final class NodeFiles {
     return machine.path("/etc/usher/certs");
   }
 
-  /** Those below {@code usher}, with the defaults. */
+  /** Returns the settings below {@code usher}, with their defaults. */
   Config settings() {
     return ConfigFactory.parseString(document.render())
         .withFallback(ConfigFactory.parseResources("usher.conf"))
@@ -168,13 +174,16 @@ final class NodeFiles {
     }
   }
 
-  /** Empty if there is none. */
+  /** Returns a secret, including an unsaved change, or an empty string if there is none. */
   String secret(String name) throws IOException {
     var file = secretFile(name);
     return secrets.getOrDefault(name, Files.exists(file) ? TextFiles.readSecret(file) : "");
   }
 
-  /** Also names the file in a setting. An empty value removes both. */
+  /**
+   * Sets a secret, and points a setting at its file. An empty value removes the file and clears the
+   * setting.
+   */
   void setSecret(String name, String value, String setting) {
     setSecret(name, value);
     set(setting, value.isEmpty() ? "" : secretFile(name).toString());
@@ -184,7 +193,7 @@ final class NodeFiles {
     secrets.put(name, value);
   }
 
-  /** The saved one, also while the copy is switched off. */
+  /** Returns the saved recovery sheet, even if the copy is switched off. */
   Optional<RecoverySheet> sheet() throws IOException {
     return Files.exists(secretFile(SHEET))
         ? Optional.of(RecoverySheet.read(secretFile(SHEET)))
@@ -199,14 +208,16 @@ final class NodeFiles {
     return !get("backup.sheet-file").isEmpty();
   }
 
-  /** The copy's directory, if it is on the disk of the data and so is lost with them. */
+  /**
+   * Returns the copy's directory if it is on the same disk as the data, and would be lost with it.
+   */
   Optional<Path> targetOnOwnDisk() throws IOException {
     return sheet()
         .filter(sheet -> hasCopy() && sheet.isOnDiskOf(machine.path("/var/lib/usher")))
         .map(sheet -> Path.of(sheet.target()));
   }
 
-  /** Returns whether a running node must restart. */
+  /** Writes all changed files. Returns whether a running node must restart. */
   boolean save(long memoryBytes, Instant now) throws IOException {
     boolean changed = false;
     for (var secret : secrets.entrySet()) {
@@ -231,7 +242,7 @@ final class NodeFiles {
     if (isNew && Files.exists(config())) {
       write(config().resolveSibling("node.conf.before-setup"), read(config()), Machine.PUBLIC);
     }
-    // Last, since a later run takes this file as the sign that the others exist.
+    // node.conf is written last, since a later run takes it as the sign that the other files exist.
     return write(config(), document.render(), Machine.PUBLIC) || changed;
   }
 
@@ -251,7 +262,11 @@ final class NodeFiles {
         Machine.PUBLIC);
   }
 
-  /** The service may write only to its own directory. It must start without the target, too. */
+  /**
+   * Writes the systemd drop-in that lets the service write to the copy's directory. The dash before
+   * the path lets the service start while that directory is missing. Returns whether the file
+   * changed.
+   */
   private boolean saveDropIn() throws IOException {
     var file = machine.path("/etc/systemd/system/usher.service.d/copy.conf");
     var directory = sheet().filter(sheet -> hasCopy() && sheet.isDirectory());
@@ -265,7 +280,10 @@ final class NodeFiles {
         Machine.PUBLIC);
   }
 
-  /** No other machine needs a certificate, so the authority's key is not kept. */
+  /**
+   * Creates a new authority and node certificate unless the current certificate is valid for
+   * another year. No other machine needs a certificate, so the authority's key is not kept.
+   */
   private boolean renewCertificates(Instant now) throws IOException {
     if (hasCertificatesUntil(now.plus(RENEWAL_MARGIN))) {
       return false;
@@ -283,7 +301,7 @@ final class NodeFiles {
       }
       return true;
     } finally {
-      BackupWriter.delete(scratch);
+      Directories.delete(scratch);
     }
   }
 

@@ -3,14 +3,16 @@ package dev.usher.setup;
 import dev.usher.backup.copy.CopyStore;
 import dev.usher.backup.copy.RecoverySheet;
 import dev.usher.environment.Environment;
+import dev.usher.error.FailureText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The target that a node's copy has left. Older snapshots of the disk still ask that target whether
- * they may sell, and the printed sheet still leads there.
+ * Marks the previous target after the continuous copy has moved to another. A node started from an
+ * older snapshot of the disk still asks the previous target whether it may sell, and the printed
+ * recovery sheet still names that target. Both must learn that its data is out of date.
  */
 final class OldTarget {
   private static final Duration MAX_WAIT = Duration.ofMinutes(2);
@@ -21,8 +23,8 @@ final class OldTarget {
   /**
    * Notes the move at the old target. Call it after the node has restarted.
    *
-   * @param now empty if the node has no copy any more
-   * @return what the operator has to know; empty if the target is the same
+   * @param now the new recovery sheet; empty if the node has no copy any more
+   * @return a message for the operator; empty if the target has not changed
    */
   static Optional<String> leave(RecoverySheet old, Optional<RecoverySheet> now) {
     if (now.filter(sheet -> sheet.target().equals(old.target())).isPresent()) {
@@ -39,7 +41,7 @@ final class OldTarget {
           Warning: %s does not know that the copy has left it: %s. An older snapshot of this machine would sell \
           seats twice, and the old recovery sheet gives old data. Delete those snapshots, and destroy that sheet.\
           """
-              .formatted(old.target(), CopyStore.describe(e)));
+              .formatted(old.target(), FailureText.describe(e)));
     }
   }
 

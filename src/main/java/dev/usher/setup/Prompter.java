@@ -1,8 +1,8 @@
 package dev.usher.setup;
 
-import dev.usher.backup.copy.CopyStore;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.term.Terminal;
+import dev.usher.error.FailureText;
 import dev.usher.node.NodeSettings;
 import dev.usher.text.Characters;
 import java.io.IOException;
@@ -11,7 +11,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Takes each answer from its flag, or else from the terminal, or else keeps the present one. */
+/** Takes each answer from its flag, or else from the terminal, or else keeps the current value. */
 final class Prompter {
   private static final int MAX_ATTEMPTS = 5;
 
@@ -19,7 +19,9 @@ final class Prompter {
   private final Map<String, String> flags;
   private final boolean asksAgain;
 
-  /** Offered again after a failed try, so that only the wrong answer is typed twice. */
+  /**
+   * The typed answers by flag. A repeated step offers them, so that only the wrong one is retyped.
+   */
   private final Map<String, String> typed = new HashMap<>();
 
   private boolean wasAsked;
@@ -31,7 +33,7 @@ final class Prompter {
 
   /**
    * @param flags the answers that were given, by the name of their flag
-   * @param asksAgain whether a question that has a present answer is asked too
+   * @param asksAgain whether to ask even if the setting already has a value
    */
   Prompter(Terminal terminal, Map<String, String> flags, boolean asksAgain) {
     this.terminal = terminal;
@@ -39,7 +41,9 @@ final class Prompter {
     this.asksAgain = asksAgain;
   }
 
-  /** Repeats a step that fails, if somebody can correct it. */
+  /**
+   * Runs a step. If it fails after a question on the terminal, repeats it, up to five runs in all.
+   */
   void untilItWorks(String subject, Step step) {
     for (int attempt = 1; ; attempt++) {
       wasAsked = false;
@@ -50,7 +54,7 @@ final class Prompter {
           | UncheckedIOException
           | IllegalArgumentException
           | NodeSettings.ConfigurationException e) {
-        var problem = subject + ": " + CopyStore.describe(e);
+        var problem = subject + ": " + FailureText.describe(e);
         if (!wasAsked || attempt == MAX_ATTEMPTS) {
           throw CliException.usage(problem + "\nNothing was changed.");
         }

@@ -1,9 +1,9 @@
 package dev.usher.setup;
 
-import dev.usher.backup.BackupWriter;
 import dev.usher.backup.copy.RecoverySheet;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.ExitCode;
+import dev.usher.environment.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,16 +31,17 @@ final class Rebuild implements AutoCloseable {
   }
 
   /**
-   * Changes nothing on the machine. Returns when the copy ends, as a sentence.
+   * Fetches the copy into the scratch directory, and changes nothing else on the machine. Returns a
+   * sentence that says at what time the copy ends.
    *
-   * @param options of {@code usher backup fetch}
+   * @param options further options for {@code usher backup fetch}
    */
   String fetch(Path sheetFile, List<String> options) throws IOException {
     var command = new ArrayList<>(List.of("usher", "backup", "fetch", backup().toString()));
     command.addAll(List.of("--sheet", sheetFile.toString(), "--files", scratch + "/files"));
     command.addAll(options);
     var output = Machine.interact(command.toArray(String[]::new));
-    // A damaged copy has been reported, and is restored as far as it goes.
+    // REFUSED means a damaged copy. The fetch has reported it, and its intact part is restored.
     if (output.code() != ExitCode.OK && output.code() != ExitCode.REFUSED) {
       throw new CliException(output.code(), "the copy was not fetched. Nothing was changed.");
     }
@@ -53,8 +54,9 @@ final class Rebuild implements AutoCloseable {
   }
 
   /**
-   * Writes only below {@code /etc/usher}: a node that somebody has taken over could have put any
-   * file into the copy. The sheet in hand may have newer credentials than the copied one.
+   * Restores configuration and secrets. Writes only below {@code /etc/usher}, since a compromised
+   * node could have put any file into the copy. The given recovery sheet replaces the copied one,
+   * since it may have newer credentials.
    */
   NodeFiles restoreFiles() throws IOException {
     try (var walk = Files.walk(fetchedFiles())) {
@@ -92,9 +94,9 @@ final class Rebuild implements AutoCloseable {
   }
 
   /**
-   * Returns the commands that open the shop. The user {@code usher} may have had another number on
-   * the lost machine. The target gets its new owner only then, since this may be a trial beside a
-   * live node.
+   * Returns the commands that open the shop. They include a {@code chown} of the target if the user
+   * {@code usher} had another id on the lost machine. The rebuild does not change the owner itself,
+   * since it may be a trial beside a live node.
    */
   static String openingCommands(Machine machine, RecoverySheet sheet) throws IOException {
     boolean isForeign =
@@ -114,6 +116,6 @@ final class Rebuild implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    BackupWriter.delete(scratch);
+    Directories.delete(scratch);
   }
 }

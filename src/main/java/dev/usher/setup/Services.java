@@ -14,7 +14,10 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.stream.Stream;
 
-/** The node, nginx and certbot, under systemd. Each step can be repeated. */
+/**
+ * Installs nginx and certbot, and starts the node and nginx under systemd. Each step can be
+ * repeated.
+ */
 record Services(Machine machine) {
   private static final Duration START_TIME = Duration.ofMinutes(10);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
@@ -57,7 +60,7 @@ record Services(Machine machine) {
     }
   }
 
-  /** Whether a name or a port was entered into the files that Debian ships. */
+  /** Whether somebody has added a server name or a proxy to Debian's default files for nginx. */
   private boolean hasOwnServer() throws IOException {
     for (var name : new String[] {"nginx.conf", "sites-enabled/default"}) {
       var file = machine.path("/etc/nginx").resolve(name);
@@ -93,14 +96,15 @@ record Services(Machine machine) {
     Machine.run("systemctl", "stop", "usher");
   }
 
-  /** Returns when the node serves. */
+  /** Starts or restarts the node, and waits until it is ready. */
   void startNode(NodeFiles files, boolean restart) throws IOException {
     var directory =
         files.sheet().filter(sheet -> files.hasCopy()).filter(RecoverySheet::isDirectory);
     // The node must not write into the mount point of a share that is not mounted.
     var onOwnDisk = files.targetOnOwnDisk();
     boolean isMountPoint = onOwnDisk.isPresent() && Machine.list(onOwnDisk.get()).isEmpty();
-    // A closed restore may be a trial, and the target's owner a node that still sells.
+    // A restored node that is closed may be a trial. The target may then belong to a node that
+    // still sells, and must keep its owner.
     boolean isClosed = Files.exists(RestoreMarker.fileIn(machine.dataDir()));
     if (directory.isPresent() && restart && !isMountPoint && !isClosed) {
       Machine.run("chown", "usher:", directory.get().target());

@@ -5,13 +5,13 @@ import ch.qos.logback.classic.Logger;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.management.OperatingSystemMXBean;
 import com.typesafe.config.ConfigException;
-import dev.usher.backup.copy.CopyStore;
 import dev.usher.backup.copy.RecoverySheet;
 import dev.usher.cli.UsherCli;
 import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommonOptions;
 import dev.usher.cli.command.ExitCode;
+import dev.usher.error.FailureText;
 import dev.usher.payment.stripe.StripeAccount;
 import dev.usher.text.TextFiles;
 import java.io.IOException;
@@ -32,6 +32,7 @@ import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
@@ -49,35 +50,41 @@ import picocli.CommandLine.Spec;
     },
     footer = {"", "Examples:", "  usher setup", "  usher setup --restore sheet.txt"})
 public final class SetupCommand implements Callable<Integer>, UsherCli.ForOperators {
-  private static final Set<String> CONSENTS = Set.of("--agree-tos", "--replace-nginx");
-  private static final Set<String> FETCH_OPTIONS = Set.of("--until", "--history");
+  private static final Set<String> RESTORE_OPTIONS = Set.of("--restore", "--until", "--history");
 
-  @Option(names = "--domain", paramLabel = "NAME", description = "The shop's domain name, such as tickets.example.org.")
-  String domain = "";
+  /** The options that are valid with and without {@code --restore}. */
+  private static final Set<String> SHARED_OPTIONS =
+      Set.of("--agree-tos", "--replace-nginx", "--output");
+
+  @Option(
+      names = "--domain",
+      paramLabel = "NAME",
+      description = "The shop's domain name, such as tickets.example.org.")
+  Optional<String> domain = Optional.empty();
 
   @Option(
       names = "--email",
       paramLabel = "ADDRESS",
       description = "Your email address, for your login and for mails about faults.")
-  String email = "";
+  Optional<String> email = Optional.empty();
 
   @Option(
       names = "--zone",
       paramLabel = "ZONE",
       description = "Time zone of your venues, such as Europe/Berlin.")
-  String zone = "";
+  Optional<String> zone = Optional.empty();
 
   @Option(
       names = "--stripe-key-file",
       paramLabel = "FILE",
       description = "File with Stripe's secret key.")
-  String stripeKeyFile = "";
+  Optional<String> stripeKeyFile = Optional.empty();
 
   @Option(
       names = "--stripe-publishable-key",
       paramLabel = "KEY",
       description = "Stripe's publishable key, from the same account and mode as the secret key.")
-  String publishableKey = "";
+  Optional<String> publishableKey = Optional.empty();
 
   @Option(
       names = "--provider-url",
@@ -86,54 +93,69 @@ public final class SetupCommand implements Callable<Integer>, UsherCli.ForOperat
   Optional<String> providerUrl = Optional.empty();
 
   @Option(names = "--smtp", paramLabel = "HOST[:PORT]", description = "The mail relay, or none.")
-  String smtp = "";
+  Optional<String> smtp = Optional.empty();
 
-  @Option(names = "--smtp-user", paramLabel = "USER", description = "User name at the mail relay, or none.")
-  String smtpUser = "";
+  @Option(
+      names = "--smtp-user",
+      paramLabel = "USER",
+      description = "User name at the mail relay, or none.")
+  Optional<String> smtpUser = Optional.empty();
 
-  @Option(names = "--smtp-password-file", paramLabel = "FILE", description = "File with the password for the mail relay.")
-  String smtpPasswordFile = "";
+  @Option(
+      names = "--smtp-password-file",
+      paramLabel = "FILE",
+      description = "File with the password for the mail relay.")
+  Optional<String> smtpPasswordFile = Optional.empty();
 
-  @Option(names = "--mail-from", paramLabel = "ADDRESS", description = "Email address from which mail is sent.")
-  String mailFrom = "";
+  @Option(
+      names = "--mail-from",
+      paramLabel = "ADDRESS",
+      description = "Email address from which mail is sent.")
+  Optional<String> mailFrom = Optional.empty();
 
   @Option(
       names = "--backup",
       paramLabel = "TARGET",
-      description = "Target of the continuous copy: https://HOST/BUCKET[/FOLDER], a directory on another machine's disk, or none.")
-  String backup = "";
+      description =
+          "Target of the continuous copy: https://HOST/BUCKET[/FOLDER], a directory on another"
+              + " machine's disk, or none.")
+  Optional<String> backup = Optional.empty();
 
   @Option(
       names = "--heartbeat",
       paramLabel = "URL",
       description = "URL that the node calls every minute while its checks pass (default: none).")
-  String heartbeat = "";
+  Optional<String> heartbeat = Optional.empty();
 
   @Option(names = "--agree-tos", description = "Accept the subscriber agreement of Let's Encrypt.")
-  boolean agreesToTerms;
+  Optional<Boolean> agreesToTerms = Optional.empty();
 
   @Option(names = "--replace-nginx", description = "Let nginx stop serving its other sites.")
-  boolean replacesNginx;
+  Optional<Boolean> replacesNginx = Optional.empty();
 
   @Option(
       names = "--restore",
       paramLabel = "SHEET",
-      description = "Rebuild a lost machine from its recovery sheet. It sells nothing until `usher cluster open`.")
+      description =
+          "Rebuild a lost machine from its recovery sheet. It sells nothing until `usher cluster"
+              + " open`.")
   Optional<Path> restore = Optional.empty();
 
   @Option(
       names = "--until",
       paramLabel = "TIME",
       description =
-          "With --restore: leave out all changes after this time. Default zone: the house's on a terminal, this machine's in a script.")
-  String until = "";
+          "With --restore: leave out all changes after this time. Default zone: the house's on a"
+              + " terminal, this machine's in a script.")
+  Optional<String> until = Optional.empty();
 
   @Option(
       names = "--history",
       paramLabel = "ID",
       description =
-          "With --restore: take the copy of this history (default: the one opened last), even if it has moved to another target.")
-  String history = "";
+          "With --restore: take the copy of this history (default: the one opened last), even if it"
+              + " has moved to another target.")
+  Optional<String> history = Optional.empty();
 
   @Mixin final CommonOptions common = new CommonOptions();
 
@@ -152,31 +174,31 @@ public final class SetupCommand implements Callable<Integer>, UsherCli.ForOperat
   @Override
   public Integer call() {
     services.requireInstalled();
-    // The node's code logs what this command says in its own words.
+    // The node's code would log the failures that this command reports itself.
     ((Logger) LoggerFactory.getLogger("dev.usher")).setLevel(Level.OFF);
     try {
-      var flags = flags();
+      checkOptions();
       if (restore.isPresent()) {
-        rebuild(restore.get(), flags);
+        rebuild(restore.get());
       } else {
-        setUp(flags);
+        setUp();
       }
       return ExitCode.OK;
     } catch (IOException | UncheckedIOException | ConfigException e) {
-      throw new CliException(ExitCode.FAILED, CopyStore.describe(e));
+      throw new CliException(ExitCode.FAILED, FailureText.describe(e));
     }
   }
 
-  /** By their names. That of a file has the file's content. */
-  private Map<String, String> flags() {
-    var flags = new HashMap<String, String>();
-    for (var option : spec.commandLine().getParseResult().matchedOptions()) {
+  private List<OptionSpec> givenOptions() {
+    return spec.commandLine().getParseResult().matchedOptions();
+  }
+
+  /** Refuses a setting together with {@code --restore}, and a restore's option without it. */
+  private void checkOptions() {
+    for (var option : givenOptions()) {
       var name = option.longestName();
-      var value = String.join("", option.stringValues());
-      boolean isOfRestore = name.equals("--restore") || FETCH_OPTIONS.contains(name);
-      if (isOfRestore != restore.isPresent()
-          && !CONSENTS.contains(name)
-          && !name.equals("--output")) {
+      boolean isOfRestore = RESTORE_OPTIONS.contains(name);
+      if (isOfRestore != restore.isPresent() && !SHARED_OPTIONS.contains(name)) {
         throw CliException.usage(
             isOfRestore
                 ? name + " needs --restore"
@@ -184,26 +206,51 @@ public final class SetupCommand implements Callable<Integer>, UsherCli.ForOperat
                     + name
                     + " …` after it");
       }
-      try {
-        flags.put(name, name.endsWith("-file") ? TextFiles.readSecret(Path.of(value)) : value);
-      } catch (IOException e) {
-        throw CliException.usage(name + ": " + CopyStore.describe(e));
-      }
     }
-    return flags;
   }
 
-  private void setUp(Map<String, String> flags) throws IOException {
+  /**
+   * Returns the answers that the options give, by the names under which {@link Prompter} asks for
+   * them. An option that names a file gives the file's first line.
+   */
+  Map<String, String> answers() {
+    var answers = new HashMap<String, String>();
+    domain.ifPresent(value -> answers.put("--domain", value));
+    email.ifPresent(value -> answers.put("--email", value));
+    zone.ifPresent(value -> answers.put("--zone", value));
+    stripeKeyFile.ifPresent(file -> putSecret(answers, "--stripe-key-file", file));
+    publishableKey.ifPresent(value -> answers.put("--stripe-publishable-key", value));
+    smtp.ifPresent(value -> answers.put("--smtp", value));
+    smtpUser.ifPresent(value -> answers.put("--smtp-user", value));
+    smtpPasswordFile.ifPresent(file -> putSecret(answers, "--smtp-password-file", file));
+    mailFrom.ifPresent(value -> answers.put("--mail-from", value));
+    backup.ifPresent(value -> answers.put("--backup", value));
+    heartbeat.ifPresent(value -> answers.put("--heartbeat", value));
+    agreesToTerms.ifPresent(value -> answers.put("--agree-tos", value.toString()));
+    replacesNginx.ifPresent(value -> answers.put("--replace-nginx", value.toString()));
+    return answers;
+  }
+
+  private static void putSecret(Map<String, String> answers, String option, String file) {
+    try {
+      answers.put(option, TextFiles.readSecret(Path.of(file)));
+    } catch (IOException e) {
+      throw CliException.usage(option + ": " + FailureText.describe(e));
+    }
+  }
+
+  private void setUp() throws IOException {
+    var answers = answers();
     var files = NodeFiles.open(machine);
-    boolean asksAgain = files.isNew() || flags.isEmpty();
-    // Credentials for other programs must not replace those of the copy.
-    if (flags.containsKey("--backup")) {
+    boolean asksAgain = files.isNew() || givenOptions().isEmpty();
+    // Without --backup, these variables may be another program's, and must not replace the copy's.
+    if (backup.isPresent()) {
       for (var name : List.of("AWS_REGION", "AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY")) {
         Optional.ofNullable(cli.environment().get(name))
-            .ifPresent(value -> flags.put("$" + name, value));
+            .ifPresent(value -> answers.put("$" + name, value));
       }
     }
-    var prompter = new Prompter(cli.terminal(), flags, asksAgain);
+    var prompter = new Prompter(cli.terminal(), answers, asksAgain);
     var sheetBefore = files.sheet();
     boolean hasCopied = !files.isNew() && files.hasCopy() && machine.hasData();
     boolean isFirst = files.isNew() || !services.hasCertificate();
@@ -217,14 +264,13 @@ public final class SetupCommand implements Callable<Integer>, UsherCli.ForOperat
     printResult(files, isFirst, isFirst || !files.sheet().equals(sheetBefore));
   }
 
-  private void rebuild(Path sheetFile, Map<String, String> flags) throws IOException {
+  private void rebuild(Path sheetFile) throws IOException {
     var options = new ArrayList<String>();
-    FETCH_OPTIONS.stream()
-        .filter(flags::containsKey)
-        .forEach(name -> options.add(name + "=" + flags.get(name)));
+    until.ifPresent(time -> options.add("--until=" + time));
+    history.ifPresent(id -> options.add("--history=" + id));
     NodeFiles files;
     try (var rebuild = new Rebuild(machine, RecoverySheet.read(sheetFile))) {
-      services.askForConsent(new Prompter(cli.terminal(), flags, false));
+      services.askForConsent(new Prompter(cli.terminal(), answers(), false));
       progress("Fetching the copy");
       cli.terminal().err().println("  " + rebuild.fetch(sheetFile, options));
       installPrograms();
@@ -250,7 +296,10 @@ public final class SetupCommand implements Callable<Integer>, UsherCli.ForOperat
     }
   }
 
-  /** A secret without an endpoint's id is that of an endpoint that was added by hand. */
+  /**
+   * Creates or updates the webhook endpoint at Stripe, and returns a warning if that fails. A saved
+   * secret without an endpoint id means that the endpoint was added by hand; it is left alone.
+   */
   static Optional<String> addWebhook(NodeFiles files) throws IOException {
     var id = files.secret(NodeFiles.WEBHOOK_ID);
     var secret = files.secret(NodeFiles.WEBHOOK_SECRET);
@@ -283,7 +332,7 @@ public final class SetupCommand implements Callable<Integer>, UsherCli.ForOperat
   }
 
   /**
-   * @param copiedTo the sheet with which the node has run until now
+   * @param copiedTo the recovery sheet that the node used before this run; empty if it had no copy
    */
   private void start(NodeFiles files, boolean restart, Optional<RecoverySheet> copiedTo)
       throws IOException {
@@ -304,7 +353,10 @@ public final class SetupCommand implements Callable<Integer>, UsherCli.ForOperat
     services.startProxy(files);
   }
 
-  /** What they find does not fail the set-up: a new house has no legal texts yet. */
+  /**
+   * Runs the commands as the operator and prints their output. A failed check does not fail the
+   * set-up, since a new house has no legal texts yet.
+   */
   @SafeVarargs
   private void runChecks(NodeFiles files, List<String>... commands) throws IOException {
     var email = files.get("auth.operator-email");

@@ -3,7 +3,8 @@
  * rebuilds it from the continuous copy. Start with {@link dev.usher.setup.SetupCommand}. The other
  * command for root is {@link dev.usher.setup.RecoverOperatorCommand}.
  *
- * <p>It tries its answers with the node's own code, so it lies above {@code node} and {@code cli}.
+ * <p>The set-up tests each answer with the node's own code, so this package depends on {@code node}
+ * and {@code cli}.
  */
 @NullMarked
 package dev.usher.setup;

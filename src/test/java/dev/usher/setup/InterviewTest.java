@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.usher.backup.BackupWriter;
 import dev.usher.backup.copy.Generation;
 import dev.usher.backup.copy.RecoverySheet;
+import dev.usher.cli.client.JumpingClock;
+import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.local.ClusterLayoutWriter;
 import dev.usher.cli.term.TestTerminal;
+import dev.usher.environment.Directories;
 import dev.usher.environment.Environment;
 import dev.usher.mail.TestMailServer;
 import dev.usher.node.NodeSettings;
@@ -25,6 +27,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
 
 /** From the answers to the node's files. {@code bin/check-setup} runs the whole command. */
 class InterviewTest {
@@ -99,6 +103,27 @@ class InterviewTest {
 
   private void startNode() throws IOException {
     Files.createDirectories(machine.dataDir().resolve("log"));
+  }
+
+  @Test
+  void optionsBecomeAnswersAndAFileGivesItsContent() throws IOException {
+    flags.put("--stripe-publishable-key", "pk_test_1");
+    flags.put("--heartbeat", "");
+    var arguments = new ArrayList<>(List.of("--agree-tos", "--replace-nginx"));
+    for (var flag : flags.entrySet()) {
+      var value = flag.getValue();
+      if (flag.getKey().endsWith("-file")) {
+        value = Files.writeString(root.resolve(flag.getKey()), value + "\n").toString();
+      }
+      arguments.addAll(List.of(flag.getKey(), value));
+    }
+    var terminal = TestTerminal.piped("").terminal();
+    var command = new SetupCommand(new CliContext(terminal, Map.of(), new JumpingClock()));
+
+    new CommandLine(command).parseArgs(arguments.toArray(String[]::new));
+
+    flags.putAll(Map.of("--agree-tos", "true", "--replace-nginx", "true"));
+    assertThat(command.answers()).isEqualTo(flags);
   }
 
   @Test
@@ -334,7 +359,7 @@ class InterviewTest {
     startNode();
     assertThatThrownBy(this::setUp).hasMessageContaining("by hand");
 
-    BackupWriter.delete(machine.dataDir());
+    Directories.delete(machine.dataDir());
     setUp();
     Files.writeString(
         machine.path("/etc/usher/node.conf"),

@@ -3,6 +3,7 @@ package dev.usher.backup.copy;
 import com.google.protobuf.ByteString;
 import dev.usher.backup.SnapshotExportIterator;
 import dev.usher.backup.proto.CopyHead;
+import dev.usher.error.FailureText;
 import dev.usher.replica.statemachine.StateExport;
 import dev.usher.text.TextFiles;
 import java.io.ByteArrayOutputStream;
@@ -67,7 +68,7 @@ final class BaseWriter {
       head.putFiles(name, ByteString.copyFrom(content));
       return List.of();
     } catch (IOException | UncheckedIOException e) {
-      return List.of(CopyStore.describe(e));
+      return List.of(FailureText.describe(e));
     }
   }
 

@@ -12,6 +12,7 @@ import com.google.common.base.Ascii;
 import com.google.protobuf.ByteString;
 import dev.usher.environment.Backoff;
 import dev.usher.environment.Environment;
+import dev.usher.error.FailureText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -262,7 +263,7 @@ final class BucketStore implements ObjectStore {
         }
       } catch (RuntimeException e) {
         if (isLast(attempt, startMs, limit) || Thread.currentThread().isInterrupted()) {
-          throw new IOException("cannot reach " + host + ": " + CopyStore.describe(e), e);
+          throw new IOException("cannot reach " + host + ": " + FailureText.describe(e), e);
         }
       }
       environment.sleep(environment.jitter(PAUSES.after(attempt)));

@@ -2,8 +2,9 @@ package dev.usher.backup.copy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.usher.backup.BackupWriter;
+import dev.usher.environment.Directories;
 import dev.usher.environment.Environment;
+import dev.usher.error.FailureText;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -25,7 +26,7 @@ public record CheckProcess(Path sheetFile, Path scratch) implements ContinuousCo
 
   @Override
   public void check(Generation generation) throws IOException {
-    BackupWriter.delete(scratch);
+    Directories.delete(scratch);
     Files.createDirectory(scratch);
     var process =
         new ProcessBuilder(command(generation))
@@ -48,7 +49,7 @@ public record CheckProcess(Path sheetFile, Path scratch) implements ContinuousCo
       throw new IOException("interrupted", e);
     } finally {
       process.destroyForcibly().onExit().join();
-      BackupWriter.delete(scratch);
+      Directories.delete(scratch);
     }
   }
 
@@ -87,7 +88,7 @@ public record CheckProcess(Path sheetFile, Path scratch) implements ContinuousCo
           .check(Generation.parse(args[2]).orElseThrow());
       System.exit(0);
     } catch (IOException | RuntimeException e) {
-      out.println(CopyStore.describe(e));
+      out.println(FailureText.describe(e));
       System.exit(1);
     }
   }

@@ -5,6 +5,7 @@ import dev.usher.environment.BackgroundLoop;
 import dev.usher.environment.Backoff;
 import dev.usher.environment.Environment;
 import dev.usher.environment.Waiting;
+import dev.usher.error.FailureText;
 import dev.usher.raft.Bytes;
 import dev.usher.raft.HistoryId;
 import dev.usher.raft.NodeId;
@@ -247,7 +248,7 @@ public final class ContinuousCopy implements AutoCloseable {
     try {
       storeBase(generation);
     } catch (IOException | RuntimeException e) {
-      baseFailure = CopyStore.describe(e);
+      baseFailure = FailureText.describe(e);
       log.warn("copy={} base=failed cause={}", generation, baseFailure);
       return BASE_RETRY.after(++failedBases);
     }
@@ -334,7 +335,7 @@ public final class ContinuousCopy implements AutoCloseable {
     try {
       readBack.check(generation);
     } catch (IOException | RuntimeException e) {
-      return "reading it back failed: " + CopyStore.describe(e);
+      return "reading it back failed: " + FailureText.describe(e);
     }
     checked = environment.instant();
     checkDeadlineMs =
@@ -359,7 +360,7 @@ public final class ContinuousCopy implements AutoCloseable {
       }
     } catch (IOException | RuntimeException e) {
       // The witness reports a target that cannot be listed.
-      log.debug("copy={} lookup=failed cause={}", generation, CopyStore.describe(e));
+      log.debug("copy={} lookup=failed cause={}", generation, FailureText.describe(e));
     }
   }
 
@@ -369,7 +370,7 @@ public final class ContinuousCopy implements AutoCloseable {
       pruningFailure = "";
       nextPruningMs = nowMs + GENERATION_TIME.toMillis();
     } catch (IOException | RuntimeException e) {
-      pruningFailure = "old generations cannot be deleted: " + CopyStore.describe(e);
+      pruningFailure = "old generations cannot be deleted: " + FailureText.describe(e);
       nextPruningMs = nowMs + CHECK_RETRY.after(1).toMillis();
     }
   }

@@ -3,6 +3,7 @@ package dev.usher.backup.copy;
 import com.google.protobuf.ByteString;
 import dev.usher.backup.copy.CopyStore.DamagedCopyException;
 import dev.usher.backup.proto.CopyHead;
+import dev.usher.error.FailureText;
 import dev.usher.seats.proto.LedgerRecord;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -138,7 +139,7 @@ public record CopyReader(
         }
         later.remove(foreign.get());
       } catch (DamagedCopyException e) {
-        damage.add(CopyStore.describe(e));
+        damage.add(FailureText.describe(e));
         return Optional.empty();
       }
     }
@@ -177,7 +178,7 @@ public record CopyReader(
           replay.apply(each, 1, store.lastLogNumber(each));
         }
       } catch (DamagedCopyException e) {
-        damage.add(CopyStore.describe(e));
+        damage.add(FailureText.describe(e));
         if (e instanceof CopyReplay.OtherPastException && !each.equals(loaded)) {
           return Optional.of(each);
         }
@@ -235,7 +236,7 @@ public record CopyReader(
       try {
         base(generation).ifPresent(bases::add);
       } catch (DamagedCopyException e) {
-        damage.add(CopyStore.describe(e));
+        damage.add(FailureText.describe(e));
       }
     }
     bases.sort(Comparator.comparingLong(base -> base.head().getIndexSum()));

@@ -10,6 +10,7 @@ import dev.usher.backup.copy.CopyStore.DamagedCopyException;
 import dev.usher.backup.proto.CopyBatch;
 import dev.usher.backup.proto.CopyEntry;
 import dev.usher.backup.proto.CopyHead;
+import dev.usher.environment.Directories;
 import dev.usher.raft.Bytes;
 import dev.usher.raft.LogEntry;
 import dev.usher.raft.NodeId;
@@ -121,7 +122,7 @@ final class CopyReplay implements Closeable {
       }
       groups.put(saved.group().value(), new Group(host, saved.meta()));
     }
-    BackupWriter.delete(base);
+    Directories.delete(base);
     apply(generation, 1, head.getLogObjects());
   }
 
@@ -280,6 +281,6 @@ final class CopyReplay implements Closeable {
   @Override
   public void close() throws IOException {
     release();
-    BackupWriter.delete(scratch);
+    Directories.delete(scratch);
   }
 }

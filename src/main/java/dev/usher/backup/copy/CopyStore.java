@@ -7,10 +7,9 @@ import dev.usher.backup.proto.CopyEntry;
 import dev.usher.backup.proto.CopyMove;
 import dev.usher.backup.proto.CopySuccession;
 import dev.usher.environment.Environment;
+import dev.usher.error.FailureText;
 import java.io.IOException;
-import java.net.ConnectException;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
@@ -24,7 +23,6 @@ import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -103,7 +101,7 @@ public final class CopyStore {
       }
       return deleteProbe(target, name);
     } catch (AccessDeniedException e) {
-      throw new IOException(describe(e), e);
+      throw new IOException(FailureText.describe(e), e);
     }
   }
 
@@ -122,18 +120,6 @@ public final class CopyStore {
               + ". The lock must end within 30 days, or old copies cannot be deleted"
               + " (docs/operating/buckets.md).");
     }
-  }
-
-  /** For the operator. */
-  public static String describe(Exception failure) {
-    return switch (failure) {
-      case AccessDeniedException denied -> "no permission for " + denied.getFile();
-      case NoSuchFileException missing -> "there is no " + missing.getFile();
-      case ConnectException refused -> "no connection";
-      case RuntimeException wrapper when wrapper.getCause() instanceof Exception cause ->
-          describe(cause);
-      default -> Objects.requireNonNullElse(failure.getMessage(), failure.toString());
-    };
   }
 
   void put(String name, byte[] content) throws IOException {

@@ -9,6 +9,7 @@ import dev.usher.backup.proto.WitnessNote.Verdict;
 import dev.usher.environment.BackgroundLoop;
 import dev.usher.environment.Environment;
 import dev.usher.environment.Waiting;
+import dev.usher.error.FailureText;
 import dev.usher.replica.Replica;
 import dev.usher.seats.proto.LedgerRecord;
 import java.io.IOException;
@@ -138,7 +139,7 @@ final class CopyWitness implements AutoCloseable {
         failingSinceMs = Long.MAX_VALUE;
         nextRoundMs = nowMs + INTERVAL.toMillis();
       } catch (IOException | RuntimeException e) {
-        fail(CopyStore.describe(e));
+        fail(FailureText.describe(e));
         nextRoundMs = environment.monotonicMillis() + RETRY.toMillis();
       }
     }
@@ -315,7 +316,7 @@ final class CopyWitness implements AutoCloseable {
       try {
         original.dataDir().put(NOTE, note.toByteArray());
       } catch (IOException e) {
-        log.warn("cannot write the file {}: cause={}", NOTE, CopyStore.describe(e));
+        log.warn("cannot write the file {}: cause={}", NOTE, FailureText.describe(e));
       }
     }
   }

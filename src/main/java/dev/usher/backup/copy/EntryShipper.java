@@ -5,6 +5,7 @@ import dev.usher.environment.BackgroundLoop;
 import dev.usher.environment.Backoff;
 import dev.usher.environment.Environment;
 import dev.usher.environment.Waiting;
+import dev.usher.error.FailureText;
 import dev.usher.replica.Replica;
 import java.io.IOException;
 import java.time.Duration;
@@ -111,7 +112,7 @@ final class EntryShipper implements AutoCloseable {
       failures = 0;
       return MIN_INTERVAL.minusMillis(environment.monotonicMillis() - startMs);
     } catch (IOException | RuntimeException e) {
-      failure = CopyStore.describe(e);
+      failure = FailureText.describe(e);
       if (failures++ == 0) {
         log.warn("copy=failing cause={}", failure);
       }

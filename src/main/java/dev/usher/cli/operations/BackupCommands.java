@@ -3,7 +3,6 @@ package dev.usher.cli.operations;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.usher.backup.BackupWriter;
 import dev.usher.backup.copy.CopyReader;
 import dev.usher.backup.copy.CopyStore;
 import dev.usher.backup.copy.Generation;
@@ -15,6 +14,8 @@ import dev.usher.cli.command.CommonOptions;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.term.Table;
 import dev.usher.cli.term.Times;
+import dev.usher.environment.Directories;
+import dev.usher.error.FailureText;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -77,7 +78,7 @@ public final class BackupCommands {
       } catch (IllegalArgumentException e) {
         throw CliException.usage(String.valueOf(e.getMessage()));
       } catch (IOException | UncheckedIOException e) {
-        throw new CliException(ExitCode.FAILED, CopyStore.describe(e));
+        throw new CliException(ExitCode.FAILED, FailureText.describe(e));
       }
     }
 
@@ -125,7 +126,9 @@ public final class BackupCommands {
   static final class Init extends SheetCommand {
     @Parameters(
         paramLabel = "TARGET",
-        description = "Target of the copy: https://HOST/BUCKET[/FOLDER], or a directory on another machine's disk.")
+        description =
+            "Target of the copy: https://HOST/BUCKET[/FOLDER], or a directory on another machine's"
+                + " disk.")
     String target = "";
 
     Init(CliContext cli) {
@@ -217,7 +220,8 @@ public final class BackupCommands {
         names = "--until",
         paramLabel = "TIME",
         description =
-            "Leave out all changes after this time. Default zone: the house's on a terminal, this machine's in a script.",
+            "Leave out all changes after this time. Default zone: the house's on a terminal, this"
+                + " machine's in a script.",
         order = 2)
     Optional<String> until = Optional.empty();
 
@@ -225,7 +229,8 @@ public final class BackupCommands {
         names = "--history",
         paramLabel = "ID",
         description =
-            "Fetch the copy of this history (default: the one opened last). Each restore begins a history. Naming one also accepts a copy that has moved to another target.",
+            "Fetch the copy of this history (default: the one opened last). Each restore begins a"
+                + " history. Naming one also accepts a copy that has moved to another target.",
         order = 3)
     Optional<String> history = Optional.empty();
 
@@ -266,7 +271,7 @@ public final class BackupCommands {
       }
       var move = store.moveAfter(chosen, fetched.time());
       if (move.isPresent() && history.isEmpty()) {
-        BackupWriter.delete(backup);
+        Directories.delete(backup);
         throw new IOException(
             move.get()
                 + ". To take the old copy and lose all changes since the move, add --history "

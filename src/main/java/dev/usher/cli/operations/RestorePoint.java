@@ -6,6 +6,7 @@ import dev.usher.backup.proto.CopyHead;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.term.Terminal;
 import dev.usher.cli.term.Times;
+import dev.usher.error.FailureText;
 import dev.usher.seats.proto.LedgerRecord.Type;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -65,7 +66,7 @@ record RestorePoint(Terminal terminal, CopyStore store, String history, Path scr
     try {
       later = reader.changesAfter(history, until.toEpochMilli());
     } catch (IOException e) {
-      return "It drops all later changes, which cannot be counted: " + CopyStore.describe(e);
+      return "It drops all later changes, which cannot be counted: " + FailureText.describe(e);
     }
     if (!later.time().isAfter(until)) {
       return "It drops nothing: the copy's last change is from %s."

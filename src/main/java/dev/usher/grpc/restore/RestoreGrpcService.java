@@ -15,11 +15,11 @@ import dev.usher.api.restore.v1.RestoreServiceGrpc;
 import dev.usher.backup.RestoreMarker;
 import dev.usher.backup.SalesClosure;
 import dev.usher.backup.copy.ContinuousCopy;
-import dev.usher.backup.copy.CopyStore;
 import dev.usher.booking.audit.PaymentReconciliation;
 import dev.usher.directory.Contact;
 import dev.usher.environment.Environment;
 import dev.usher.error.ErrorReason;
+import dev.usher.error.FailureText;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
@@ -173,7 +173,8 @@ public final class RestoreGrpcService {
     } catch (IOException e) {
       throw ApiErrors.of(
           ErrorReason.OLD_CLUSTER_ACTIVE,
-          "Cannot tell whether the old cluster still writes to the copy: " + CopyStore.describe(e));
+          "Cannot tell whether the old cluster still writes to the copy: "
+              + FailureText.describe(e));
     }
   }
 

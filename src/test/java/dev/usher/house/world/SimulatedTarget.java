@@ -1,11 +1,11 @@
 package dev.usher.house.world;
 
-import dev.usher.backup.BackupWriter;
 import dev.usher.backup.copy.ContinuousCopy;
 import dev.usher.backup.copy.CopyStore;
 import dev.usher.backup.copy.Generation;
 import dev.usher.backup.copy.MemoryBucket;
 import dev.usher.backup.copy.ObjectStore;
+import dev.usher.environment.Directories;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -64,7 +64,7 @@ public final class SimulatedTarget implements AutoCloseable {
   @Override
   public void close() {
     try {
-      BackupWriter.delete(scratch);
+      Directories.delete(scratch);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
