@@ -2,7 +2,7 @@ package dev.usher.node;
 
 import dev.usher.api.cluster.v1.SetupFinding;
 import dev.usher.environment.Environment;
-import dev.usher.grpc.setup.Diagnosis;
+import dev.usher.grpc.doctor.Diagnosis;
 import dev.usher.payment.PaymentActor;
 import dev.usher.payment.PaymentSetupCheck;
 import dev.usher.payment.PaymentSetupCheck.Finding;

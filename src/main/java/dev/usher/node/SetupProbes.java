@@ -1,9 +1,9 @@
 package dev.usher.node;
 
 import dev.usher.api.cluster.v1.SetupFinding;
-import dev.usher.grpc.setup.AddressProbe;
-import dev.usher.grpc.setup.Diagnosis;
-import dev.usher.grpc.setup.SetupRpcHandler;
+import dev.usher.grpc.doctor.AddressProbe;
+import dev.usher.grpc.doctor.Diagnosis;
+import dev.usher.grpc.doctor.SetupRpcHandler;
 import dev.usher.mail.transport.MailTransport;
 import java.net.URI;
 import java.security.GeneralSecurityException;

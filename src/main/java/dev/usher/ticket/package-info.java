@@ -1,7 +1,10 @@
 /**
- * The signed codes on tickets. Start with {@link dev.usher.ticket.TicketCode}. Used by nodes, which
- * sign them, and by the command line, which verifies them without a connection. Also the names of
- * bookings and of the ways to pay, and an event's default length, which every layer needs.
+ * Ticket codes, and the few values of a sale that every layer needs.
+ *
+ * <p>Start with {@link dev.usher.ticket.TicketCode}: nodes sign these codes, and the command line
+ * verifies them without a connection. {@link dev.usher.ticket.OldCode} is the barcode of an
+ * imported ticket. The shared values are a booking's name and number, the ways to pay, and an
+ * event's default length.
  *
  * <p>Depends on no other package.
  */

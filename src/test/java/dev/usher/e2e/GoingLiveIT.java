@@ -16,7 +16,7 @@ import dev.usher.cli.client.TestCard;
 import dev.usher.cli.local.ClusterLayout;
 import dev.usher.cli.local.ClusterLayoutWriter;
 import dev.usher.environment.Environment;
-import dev.usher.grpc.setup.AddressProbe;
+import dev.usher.grpc.doctor.AddressProbe;
 import dev.usher.tls.TlsCredentials;
 import dev.usher.tools.scenario.Buyer;
 import dev.usher.tools.scenario.Poll;

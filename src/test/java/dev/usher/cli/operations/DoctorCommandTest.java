@@ -6,7 +6,7 @@ import dev.usher.api.cluster.v1.CheckSetupResponse;
 import dev.usher.api.cluster.v1.ClusterServiceGrpc;
 import dev.usher.cli.TestCli;
 import dev.usher.cli.client.FakeNode;
-import dev.usher.grpc.setup.Diagnosis;
+import dev.usher.grpc.doctor.Diagnosis;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

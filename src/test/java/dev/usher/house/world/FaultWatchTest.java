@@ -7,7 +7,7 @@ import dev.usher.directory.AccountDirectoryState;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.environment.Waiting;
-import dev.usher.grpc.setup.Diagnosis;
+import dev.usher.grpc.doctor.Diagnosis;
 import dev.usher.mail.transport.Mail;
 import dev.usher.raft.GroupId;
 import dev.usher.raft.NodeId;

@@ -1,4 +1,4 @@
-package dev.usher.grpc.setup;
+package dev.usher.grpc.doctor;
 
 import static dev.usher.api.cluster.v1.SetupFinding.Status.STATUS_FAILED;
 import static dev.usher.environment.Waiting.await;

@@ -1,4 +1,4 @@
-package dev.usher.grpc.setup;
+package dev.usher.grpc.doctor;
 
 import com.google.common.base.Ascii;
 import com.google.common.base.Enums;

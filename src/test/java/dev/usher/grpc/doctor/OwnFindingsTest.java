@@ -1,4 +1,4 @@
-package dev.usher.grpc.setup;
+package dev.usher.grpc.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

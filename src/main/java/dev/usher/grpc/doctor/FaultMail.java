@@ -1,4 +1,4 @@
-package dev.usher.grpc.setup;
+package dev.usher.grpc.doctor;
 
 import dev.usher.api.cluster.v1.SetupFinding;
 import dev.usher.directory.AccountDirectoryView.User;
