@@ -4,20 +4,27 @@ import static java.util.stream.Collectors.toMap;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.replica.ClusterVersion;
+import dev.usher.ticket.WayToPay;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The files, headings and tests that the Markdown documents refer to exist. */
+/**
+ * The files, headings and tests that the Markdown documents refer to exist, and the facts that they
+ * repeat agree with the code.
+ */
 class DocumentsTest {
   private static final Pattern LINK = Pattern.compile("(?:]\\(|<img src=\")([^)\"\\s]+)[)\"]");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
@@ -26,6 +33,41 @@ class DocumentsTest {
   /** A test class, and optionally a method or the beginning of one: {@code FooTest#bar*}. */
   private static final Pattern TEST =
       Pattern.compile("\\b([A-Z]\\w*[a-z0-9](?:Test|IT|Properties))\\b(?:#(\\w+)(\\*)?)?");
+
+  private static final Pattern CONSTANT = Pattern.compile("\\{(\\w+)\\.(\\w+)}");
+
+  /** Pages in docs/operating, each with a phrase in which {Class.CONSTANT} stands for its value. */
+  private static final String FIGURES =
+      """
+      accounts    | have at least {PasswordPolicy.MIN_LENGTH} characters
+      accounts    | Staff need {PasswordPolicy.MIN_STAFF_LENGTH} characters
+      accounts    | the account itself, by up to {CredentialCheck.MAX_CODE_DELAY}
+      backups     | at each start, and keeps {ContinuousCopy.RETENTION}
+      backups     | the copies of at most {CopyStore.MAX_PRUNED_DAYS} days
+      backups     | keeps the last {CopyStore.MIN_KEPT_DAYS} days
+      backups     | a starting node waits {CopyWitness.MAX_FIRST_WAIT}
+      backups     | payment waits up to {EntryShipper.MAX_WAIT}
+      buckets     | Keep it below {ContinuousCopy.RETENTION}
+      buckets     | keeps trying for {BucketStore.PATIENCE}
+      cluster     | warns {OwnFindings.RENEWAL_TIME} before
+      install     | takes {AccountDirectoryLimits.MAX_USERS} accounts
+      mail        | newest {MailDirectory.MAX_MAILS} mails
+      mail        | up to {RelayConnections.MAX_CONNECTIONS} connections
+      mail        | answer it within {SmtpDialogue.LAST_ANSWER_TIMEOUT}
+      monitoring  | saved in the last {NodeFindings.MAX_BACKUP_AGE}
+      monitoring  | have {OwnFindings.RENEWAL_TIME} left
+      monitoring  | at most {OwnFindings.MAX_HEAP_PERCENT} % is in use
+      monitoring  | below {StateFindings.NEAR_PERCENT} % of their limits
+      monitoring  | up to {FaultMail.MAX_RECIPIENTS} operators
+      monitoring  | only after {Faults.CALM}
+      moving-in   | up to {TableSheet.MAX_LINES} lines and {SoldFile.MAX_TICKETS} seats
+      moving-in   | keeps {ImportedTicketTable.MAX_TICKETS} imported tickets
+      restore     | jump by {RestoreGrpcService.MIN_SKIPPED_VOUCHER_NUMBERS} or more
+      restore     | takes {RestoreView.MAX_LOST_PAYMENTS} payments
+      upgrade     | more than {CounterItems.EARLIER_MAX_RESERVATIONS} reservations
+      upgrade     | or {AccountDirectoryLimits.EARLIER_MAX_RECEIPT_BUYERS} receipts
+      ways-to-pay | {HouseWays.REFUND_MARGIN} before Stripe's limit
+      """;
 
   @Test
   void everyRelativeLinkLeadsToAFileAndAHeading() throws IOException {
@@ -51,13 +93,7 @@ class DocumentsTest {
 
   @Test
   void everyTestThatIsNamedExists() throws IOException {
-    var sources =
-        files("src", ".java").stream()
-            .collect(
-                toMap(
-                    file -> file.getFileName().toString().replace(".java", ""),
-                    file -> file,
-                    (first, second) -> first));
+    var sources = sourcesByClassName("src");
     var faults = new ArrayList<String>();
     for (var document : documents()) {
       var text = read(document);
@@ -69,6 +105,98 @@ class DocumentsTest {
       }
     }
     assertThat(faults).as("tests that were renamed or deleted; update the documents").isEmpty();
+  }
+
+  @Test
+  void theUpgradePageAndTheChangelogKnowEveryReleaseAndTheNewestClusterVersion() {
+    var upgrade = operatingPage("upgrade");
+    var changelog = unwrapped(Path.of("CHANGELOG.md"));
+
+    assertThat(changelog).contains("the cluster version rises to " + ClusterVersion.NEWEST + ",");
+    assertThat(upgrade).contains("| this release | " + ClusterVersion.NEWEST + " |");
+    // The oldest release that can run beside this one has version 4.
+    for (int version = ClusterVersion.V5; version <= ClusterVersion.NEWEST; version++) {
+      assertThat(upgrade).contains("### Below version " + version + " ");
+    }
+    for (var release : read(Path.of("src/build/releases.txt")).strip().split("\\s+")) {
+      assertThat(changelog).contains("## From " + release);
+      assertThat(upgrade).contains("`" + release + "`");
+    }
+  }
+
+  @Test
+  void theOperatingPagesGiveTheFiguresOfTheCode() throws IOException {
+    var sources = sourcesByClassName("src/main/java");
+    var faults = new ArrayList<String>();
+    for (var row : FIGURES.lines().toList()) {
+      var cells = row.split(" +\\| ");
+      var phrase =
+          CONSTANT
+              .matcher(cells[1])
+              .replaceAll(name -> inWords(constant(sources, name.group(1), name.group(2))));
+      if (!operatingPage(cells[0]).contains(phrase)) {
+        faults.add(cells[0] + ".md does not say: " + phrase);
+      }
+    }
+    assertThat(faults).as("outdated figures; correct the page, or its row in FIGURES").isEmpty();
+  }
+
+  @Test
+  void theTableOfWaysToPayHasTheTermsOfEachWay() {
+    var page = read(Path.of("docs/operating/ways-to-pay.md"));
+    for (var way : WayToPay.values()) {
+      var rows = page.lines().filter(line -> line.startsWith("| `" + way.id() + "`")).toList();
+      assertThat(rows).as("rows of %s", way).hasSize(1);
+      var cells = rows.getFirst().split(" \\| ");
+      var currencies = Pattern.compile("[A-Z]{3}").matcher(cells[2]).results();
+
+      assertThat(cells[1]).isEqualTo(way.paysFirst() ? "paid first" : "reserved");
+      assertThat(currencies.map(MatchResult::group)).hasSameElementsAs(way.currencies());
+      assertThat(cells[3])
+          .isEqualTo(way.refundPeriod().isZero() ? "no limit" : inWords(way.refundPeriod()));
+    }
+  }
+
+  /** Reads a constant by reflection, since most limits are private to the class that has them. */
+  private static Object constant(Map<String, Path> sources, String className, String name) {
+    assertThat(sources.keySet()).as("classes").contains(className);
+    var file = Path.of("src/main/java").relativize(sources.get(className)).toString();
+    try {
+      var field = Class.forName(file.replace(".java", "").replace('/', '.')).getDeclaredField(name);
+      field.setAccessible(true);
+      return field.get(null);
+    } catch (ReflectiveOperationException e) {
+      throw new LinkageError(className + " has no constant " + name, e);
+    }
+  }
+
+  /** Writes a number or a duration as the pages do: "50,000" or "25 hours". */
+  private static String inWords(Object value) {
+    if (!(value instanceof Duration duration)) {
+      return String.format(Locale.ROOT, "%,d", ((Number) value).longValue());
+    } else if (duration.toSecondsPart() > 0) {
+      return duration.toSeconds() + " seconds";
+    } else if (duration.toMinutesPart() > 0) {
+      return duration.toMinutes() + " minutes";
+    }
+    return duration.toHoursPart() > 0 ? duration.toHours() + " hours" : duration.toDays() + " days";
+  }
+
+  private static String operatingPage(String name) {
+    return unwrapped(Path.of("docs/operating", name + ".md"));
+  }
+
+  private static String unwrapped(Path document) {
+    return read(document).replaceAll("\\s+", " ");
+  }
+
+  private static Map<String, Path> sourcesByClassName(String directory) throws IOException {
+    return files(directory, ".java").stream()
+        .collect(
+            toMap(
+                file -> file.getFileName().toString().replace(".java", ""),
+                file -> file,
+                (first, second) -> first));
   }
 
   private static boolean hasMethod(Path source, MatchResult test) {
