@@ -76,7 +76,9 @@ final class AuthErrors {
 
   static Refused apiKeyInvalid() {
     return new Refused(
-        "API_KEY_INVALID", "This API key is incomplete, expired, rotated or revoked.", NO_RETRY);
+        "API_KEY_INVALID",
+        "This API key is incomplete, expired, rotated or revoked. Ask for a new one.",
+        NO_RETRY);
   }
 
   static Refused linkInvalid() {
@@ -95,7 +97,7 @@ final class AuthErrors {
   /** Follows the name of the field. */
   static Refused passwordRequired() {
     return new Refused(
-        "FIELD_INVALID", "is required, because the login is not of the last minutes", NO_RETRY);
+        "FIELD_INVALID", "is required, because the login is more than a few minutes old", NO_RETRY);
   }
 
   static Refused noUser(String userId) {

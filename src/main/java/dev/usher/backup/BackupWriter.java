@@ -86,7 +86,7 @@ public final class BackupWriter implements Closeable {
 
   private SnapshotWriter openContent() throws IOException {
     if (content == null) {
-      throw new IOException("a part of a snapshot without its header");
+      throw new IOException("a part of a snapshot arrived before its header: save it again");
     }
     return content;
   }
@@ -94,7 +94,7 @@ public final class BackupWriter implements Closeable {
   /** Makes the backup durable under its final name. */
   public void finish() throws IOException {
     if (content != null) {
-      throw new IOException("the snapshot of " + header.getGroup() + " has no end");
+      throw new IOException("the snapshot of " + header.getGroup() + " has no end: save it again");
     }
     disk.writeAtomically(
         unfinished.resolve(SavedSnapshot.MANIFEST),
@@ -102,7 +102,7 @@ public final class BackupWriter implements Closeable {
     disk.rename(unfinished, directory);
   }
 
-  /** On the disk of the backup. */
+  /** Returns a factory of scratch files on the disk that holds the backup. */
   ScratchFile.Factory scratchFiles() {
     return ScratchFile.Factory.in(unfinished);
   }

@@ -132,7 +132,7 @@ public final class OfflineExport {
     return position;
   }
 
-  /** The last entry that the node ever had, as far as it is known. */
+  /** Returns the index of the last entry that the node ever had, as far as it is known. */
   private static long reached(RecoveredState log) {
     long snapshot = log.snapshot().map(meta -> meta.lastIndex()).orElse(0L);
     long last = log.entries().isEmpty() ? 0 : log.entries().getLast().index();

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param revisions the last entry of each group in the backup
  * @param oldestMs log time of the earliest of these entries
- * @param newestMs and of the latest
+ * @param newestMs log time of the latest of these entries
  * @param restoredMs when the directory was created
  * @param cluster the name of the cluster that made the backup; null if the backup does not say
  */
@@ -30,8 +30,8 @@ public record RestoreMarker(
     long restoredMs,
     @Nullable String cluster) {
   /**
-   * A restore that is not closed leaves this empty file instead, until the node has compared itself
-   * with the copy of the old cluster.
+   * The name of the empty file that a restore leaves instead of the marker if it does not close the
+   * node. The file stays until the node has compared its data with the copy of the old cluster.
    */
   public static final String UNCHECKED_FILE = "restored";
 

@@ -11,9 +11,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Whether this node may sell. A restored node is closed until each seat group has an opening after
- * its {@link RestoreMarker}. A node with a continuous copy also asks the copy's target, which can
- * close it for good. Safe for any thread.
+ * Decides whether this node may sell. A restored node is closed until the log of each seat group
+ * records an opening after the revision in the {@link RestoreMarker}. A node with a continuous copy
+ * also compares its data with the copy's target, and the result can close the node for good. Safe
+ * for any thread.
  */
 public final class SalesClosure implements AutoCloseable {
   public enum State {
@@ -63,7 +64,8 @@ public final class SalesClosure implements AutoCloseable {
   }
 
   public State state() {
-    // A verdict ends the comparison, so the comparison is read first.
+    // A verdict is set before the comparison ends, so reading the comparison first cannot miss a
+    // verdict.
     var unlessEnded =
         awaitsOpening() ? State.RESTORED : compared.isDone() ? State.OPEN : State.COMPARING;
     return ended.getNow(unlessEnded);
@@ -77,7 +79,7 @@ public final class SalesClosure implements AutoCloseable {
     return !opened.isDone();
   }
 
-  /** Empty once an operator has opened the cluster. */
+  /** Returns the marker of the restore; empty once an operator has opened the cluster. */
   public Optional<RestoreMarker> marker() {
     return marker.filter(any -> awaitsOpening());
   }

@@ -87,7 +87,8 @@ public final class SnapshotRestore {
   }
 
   /**
-   * The same for a node that stays {@linkplain SalesClosure closed} until its cluster is opened.
+   * Restores as {@link #restore}, but the node stays {@linkplain SalesClosure closed} until an
+   * operator opens its cluster.
    */
   public static List<RestoredGroup> restoreClosed(
       Path directory, NewCluster cluster, List<Path> backups, boolean keepName)
@@ -121,7 +122,10 @@ public final class SnapshotRestore {
     return restored;
   }
 
-  /** On the disk that the node will use: the temporary directory may be too small. */
+  /**
+   * Returns scratch files on the disk that the node will use, since the temporary directory may be
+   * too small.
+   */
   private static ScratchFile.Factory scratchFilesBeside(Path directory) {
     Path existing = directory.toAbsolutePath();
     while (!Files.isDirectory(existing)) {
@@ -164,7 +168,8 @@ public final class SnapshotRestore {
         clusters.add(group.header().getCluster());
       }
     }
-    clusters.remove(""); // saved from a stopped node
+    // A backup that was saved from a stopped node names no cluster.
+    clusters.remove("");
     if (clusters.size() > 1) {
       throw new RestoreException("the backups are from different clusters: " + clusters);
     }

@@ -68,7 +68,7 @@ public interface BookingCoordinator {
       String bookingId,
       String staffReason,
       boolean unfinishedOnly) {
-    /** For the owner. */
+    /** Creates the request of an owner who cancels a booking. */
     public CancellationRequest(
         Principal owner, String requestId, String eventId, String bookingId) {
       this(owner, requestId, eventId, bookingId, "", false);
@@ -97,10 +97,14 @@ public interface BookingCoordinator {
    */
   record Booked(BookingRecord booking) implements Result {}
 
-  /** If it {@linkplain #isOutcome is the outcome}, no node captures anything for the order. */
+  /**
+   * The call was refused. If the refusal {@linkplain #isOutcome is the order's outcome}, no node
+   * captures anything for the order.
+   */
   record Refused(Refusal refusal) implements Result {
     /**
-     * False if only this call was refused, for its form or by a limit: an earlier one may go on.
+     * Whether the refusal is the order's final outcome. It is false if only this call was refused,
+     * for its form or by a limit; an earlier call with the same request id may still book.
      */
     public boolean isOutcome() {
       return !BookingRefusals.isOfCall(refusal);
@@ -122,7 +126,8 @@ public interface BookingCoordinator {
   record Authorizing(String eventId, String bookingId, String nextActionUri) implements Result {}
 
   /**
-   * Not completed in time, or the outcome is not known. Safe to repeat with the same request id.
+   * The call was not completed in time, or its outcome is not known. It is safe to repeat with the
+   * same request id.
    *
    * @param reason NO_LEADER, OVERLOADED, DISK_FULL, NOT_READY, PROVIDER_UNAVAILABLE or
    *     OUTCOME_UNKNOWN

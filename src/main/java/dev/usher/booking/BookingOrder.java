@@ -54,7 +54,10 @@ public record BookingOrder(
     String promoKey,
     String reservationId,
     long expectedStartMs) {
-  /** A saga that an earlier release saved has no kinds, standing places, code or reservation. */
+  /**
+   * Sorts the seats and fills in defaults. A saga that an earlier release saved has no kinds,
+   * standing places, code or reservation.
+   */
   public BookingOrder {
     var sorted = seatIds.stream().sorted().toList();
     kindIds = Objects.requireNonNullElse(kindIds, List.of());
@@ -78,7 +81,7 @@ public record BookingOrder(
     }
   }
 
-  /** For full-price tickets or a hold. */
+  /** Creates an order for full-price tickets, or for a hold. */
   public BookingOrder(
       String userId,
       String bookingId,
@@ -125,7 +128,7 @@ public record BookingOrder(
 
   /** The total of the seats, in minor units of the event's currency. */
   public record Price(long totalMinor, String currency) {
-    /** Of an order that was refused before it had a price. */
+    /** The price of an order that was refused before its price was known. */
     static final Price NONE = new Price(0, "");
   }
 
@@ -183,7 +186,7 @@ public record BookingOrder(
           0);
     }
 
-    /** For an order that this saga has not paid. */
+    /** Creates the intent of an order for which this saga has requested no payment. */
     BookingIntent(BookingOrder order, Price price) {
       this(order, price, 0, false, 0, CardUse.SAVED);
     }
@@ -318,7 +321,9 @@ public record BookingOrder(
         .build();
   }
 
-  /** The same before cluster version 5: the log keeps no reason. */
+  /**
+   * The command that makes a refusal final before cluster version 5. The log then keeps no reason.
+   */
   SeatCommand fenceCommand() {
     return SeatCommand.newBuilder()
         .setFence(Fence.newBuilder().setEventId(eventId).setBookingId(bookingId))

@@ -62,7 +62,9 @@ public final class BookingRefusals {
   }
 
   /**
-   * @param ofCard the message for a card
+   * Returns the refusal of a declined payment.
+   *
+   * @param ofCard the message to use if the way to pay is a card
    */
   static Refusal declined(WayToPay way, String declineCode, String ofCard) {
     return way == WayToPay.CARD
@@ -106,7 +108,10 @@ public final class BookingRefusals {
     return of(ErrorReason.PAYMENT_CANCELLED.name(), "The order was cancelled.", "name", name);
   }
 
-  /** Only after the provider has confirmed the cancellation. */
+  /**
+   * Returns the refusal of a payment that took too long. Use it only after the provider has
+   * confirmed the cancellation.
+   */
   static Refusal timedOut(String name) {
     return of(
         ErrorReason.PAYMENT_TIMED_OUT.name(),
@@ -115,7 +120,7 @@ public final class BookingRefusals {
         name);
   }
 
-  /** For an account with too many declined cards. */
+  /** Returns the refusal for an account that has had too many declined cards. */
   public static Refusal tooManyDeclines(Duration waitingTime) {
     return of(
         THROTTLED,
@@ -126,7 +131,9 @@ public final class BookingRefusals {
         Long.toString(waitingTime.toSeconds() + 1));
   }
 
-  /** For a decline that was found by a query, which has no message. */
+  /**
+   * Returns the message for a decline that a query has found, since a query gives only the code.
+   */
   static String declinedMessage(String declineCode) {
     return "The card was declined (" + declineCode + "); use a new request_id for another card.";
   }

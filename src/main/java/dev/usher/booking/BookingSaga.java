@@ -93,7 +93,7 @@ public final class BookingSaga {
             Duration.ofMinutes(15));
   }
 
-  /** Further callers are answered with OVERLOADED. */
+  /** The most callers that wait for one saga. Further callers are answered with OVERLOADED. */
   static final int MAX_CALLERS = 64;
 
   private final ActorContext<Command> context;

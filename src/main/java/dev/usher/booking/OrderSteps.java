@@ -42,7 +42,7 @@ record OrderSteps(BookingOrder order, BookingDependencies backend) {
     return SagaStep.last(StepKind.SUSPEND, order, result);
   }
 
-  /** Of the order's seat group. */
+  /** Returns the cluster version of the order's seat group. */
   int clusterVersion() {
     return backend.seats().groupOf(order.eventId()).clusterVersion();
   }
@@ -64,7 +64,10 @@ record OrderSteps(BookingOrder order, BookingDependencies backend) {
     return lookup.thenApply(found -> found.orElse(reason -> logUnknown(step, reason)));
   }
 
-  /** The same for a routine check of a known payment, which may fail when the provider is busy. */
+  /**
+   * Looks up a known payment as a routine check. The result is empty if the provider does not
+   * answer, or is too busy for such checks.
+   */
   CompletionStage<Optional<List<Payment>>> pollPayment(BookingIntent intent) {
     return backend
         .payments()

@@ -23,13 +23,16 @@ import java.util.concurrent.CompletionStage;
  * @param byEvent seat ids; none for an event whose seats are not known
  */
 public record PaidSeats(SortedMap<String, List<String>> byEvent) {
-  /** For an order of vouchers or a donation. */
+  /** The text for a payment without seats: an order of only vouchers or a donation. */
   private static final String NONE = "-";
 
-  /** Twenty values of Stripe's metadata. */
+  /** The longest text, in characters. It fills twenty values of Stripe's metadata. */
   private static final int MAX_LENGTH = 10_000;
 
-  /** Standing places without a hold are chosen only by the commit. */
+  /**
+   * Returns the seats of one booking. It names none if the booking has standing places without a
+   * hold, since only the commit chooses those.
+   */
   static PaidSeats of(BookingOrder order, SeatGroupView view) {
     var seatIds =
         view.hold(order.eventId(), order.holdId())
@@ -44,7 +47,10 @@ public record PaidSeats(SortedMap<String, List<String>> byEvent) {
     return new PaidSeats(new TreeMap<>(Map.of(order.eventId(), seatIds)));
   }
 
-  /** Of an order whose holds are locked. Linearizable, so that each node finds the same. */
+  /**
+   * Returns the seats of an order whose holds are locked. The reads are linearizable, so that each
+   * node finds the same seats.
+   */
   static CompletionStage<PaidSeats> ofOrder(String orderId, SeatGroups seats, Duration timeout) {
     var byEvent = new TreeMap<String, List<String>>();
     return seats
@@ -65,7 +71,10 @@ public record PaidSeats(SortedMap<String, List<String>> byEvent) {
             });
   }
 
-  /** Empty for the payment of an earlier release. */
+  /**
+   * Reads the result of {@link #text}. It returns empty for an empty text, which the payments of
+   * earlier releases have.
+   */
   public static Optional<PaidSeats> parse(String text) {
     var byEvent = new TreeMap<String, List<String>>();
     for (var event : text.split(",", -1)) {
@@ -76,7 +85,10 @@ public record PaidSeats(SortedMap<String, List<String>> byEvent) {
     return text.isEmpty() ? Optional.empty() : Optional.of(new PaidSeats(byEvent));
   }
 
-  /** Names only the events if the seats are too many. */
+  /**
+   * Returns the text to store at the provider. It names only the events if the seats would make it
+   * too long.
+   */
   String text() {
     var text = new StringJoiner(",").setEmptyValue(NONE);
     byEvent.forEach(

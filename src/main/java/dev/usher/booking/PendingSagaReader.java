@@ -92,7 +92,10 @@ public final class PendingSagaReader {
                     actor.persistenceId().substring(PERSISTENCE_ID_PREFIX.length()), home));
   }
 
-  /** Only the event that starts a saga has the tag, not the one that ends it. */
+  /**
+   * Returns the node that started a saga, from the tags of a journal event. The event that ends a
+   * saga has no such tag.
+   */
   private static Optional<NodeId> homeOf(List<String> tags) {
     return tags.stream()
         .filter(tag -> tag.startsWith(HOME_TAG_PREFIX))

@@ -148,7 +148,10 @@ final class PreflightCheck {
                         BookingRefusals.notFound("paymentMethods/" + order.paymentMethodId())));
   }
 
-  /** A guest gives the address just before paying, so this node may not have it yet. */
+  /**
+   * Adds the buyer's email address and the seats to the payment's label. A guest gives the address
+   * just before paying, so this node's copy may not have it yet.
+   */
   private CompletionStage<PreflightResult> completeLabel(
       PreflightResult result, String knownEmail, BookingOrder order, Duration timeout) {
     if (!(result instanceof Passed passed) || passed.label().equals(PaymentLabel.NONE)) {
@@ -174,7 +177,10 @@ final class PreflightCheck {
         .orElse("");
   }
 
-  /** The buyer of an order with one part sees only the number of that booking. */
+  /**
+   * Returns the label that the payment gets at the provider. For an order with one part it has that
+   * booking's number, which is the only number that the buyer sees.
+   */
   private PaymentLabel label(SeatGroupView view, BookingOrder order) {
     if (!ClusterFeature.PAYMENT_LABELS.isOn(backend.seats().groupOf(order.eventId()))) {
       return PaymentLabel.NONE;
@@ -223,7 +229,10 @@ final class PreflightCheck {
     };
   }
 
-  /** Log time stands still in a quiet group, so a sale or a code may have started since. */
+  /**
+   * Prices the selection. Log time stands still in a quiet group, so if it is too early for the
+   * sale or the promo code, this asks again with the node's clock.
+   */
   private SeatGroupView.Quote quote(SeatGroupView view, CommitBooking selection) {
     var quote = view.quote(selection);
     return quote instanceof SeatGroupView.Refused(var refusal)
@@ -233,8 +242,8 @@ final class PreflightCheck {
   }
 
   /**
-   * Listed prices are checked when they are set, so only a discount can lead below the minimum, or
-   * a reservation, which has the counter's prices.
+   * Refuses a total below the provider's minimum. Listed prices are checked when they are set, so
+   * only a discount or a reservation, which has the counter's prices, can be below it.
    */
   private static Optional<PreflightResult> checkMinimum(
       SeatGroupView view, BookingOrder order, Price price) {

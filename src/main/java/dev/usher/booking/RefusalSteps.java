@@ -31,7 +31,9 @@ final class RefusalSteps {
   /** What the provider may have for the order. */
   enum Reserved {
     NOTHING,
-    /** The intent's payment or, if it has none, one that has to be looked up. */
+    /**
+     * The provider may have a payment: the one in the intent, or else one that must be looked up.
+     */
     MAYBE
   }
 
@@ -56,7 +58,10 @@ final class RefusalSteps {
     this.ifBooked = ifBooked;
   }
 
-  /** Repeated until the outcome is known. */
+  /**
+   * Returns the step that records the refusal in the seat log. The step is repeated until its
+   * outcome is known.
+   */
   SagaStep refuse(BookingIntent intent, Refusal refusal, Reserved reserved) {
     if (BookingRefusals.isOfCall(refusal)) {
       return steps.end(new Refused(refusal));
@@ -123,8 +128,8 @@ final class RefusalSteps {
   }
 
   /**
-   * Only looks: a refused order is never paid again. A payment that the provider makes after this
-   * lookup is an orphan, which recovery voids.
+   * Returns the step that looks for the payment of a refused order. It never authorizes again. A
+   * payment that the provider makes after this lookup is an orphan, which recovery voids.
    */
   private SagaStep findRefused(BookingIntent intent, Refusal refusal, Duration pause) {
     return steps.step(
@@ -153,7 +158,9 @@ final class RefusalSteps {
         || (payment.way().paysFirst() && payment.state() == PaymentState.CAPTURED);
   }
 
-  /** As for a capture, recovery makes the void if this attempt fails. */
+  /**
+   * Returns the step that tries once to void the payment. If that fails, recovery makes the void.
+   */
   SagaStep voidPayment(String paymentId, Refusal refusal) {
     var booking =
         BookingRecord.newBuilder()

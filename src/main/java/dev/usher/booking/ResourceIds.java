@@ -12,22 +12,30 @@ import java.util.HexFormat;
 public final class ResourceIds {
   private ResourceIds() {}
 
-  /** {@code b} and 32 hex digits. */
+  /** Returns the id of a booking made online: {@code b} and 32 hex digits. */
   public static String bookingId(String userId, String requestId) {
     return "b" + digest("booking", userId, requestId);
   }
 
-  /** Of a booking that pays a reservation. Its link must not reach the user's other bookings. */
+  /**
+   * Returns the id of a booking that pays a reservation. It includes the reservation, because the
+   * reservation's link must not reach the user's other bookings.
+   */
   public static String reservationPaymentId(String userId, String reservationId, String requestId) {
     return "b" + digest("reservation payment", userId, reservationId, requestId);
   }
 
-  /** Of a sale or reservation at the counter. Never the id of a booking made online. */
+  /**
+   * Returns the id of a sale or reservation at the counter. It never equals the id of a booking
+   * made online.
+   */
   public static String counterBookingId(String staffUserId, String eventId, String requestId) {
     return "b" + digest("counter booking", staffUserId, eventId, requestId);
   }
 
-  /** Of a payment, a payout or a shift: {@code c} and 32 hex digits. */
+  /**
+   * Returns the id of a payment, a payout or a shift at the counter: {@code c} and 32 hex digits.
+   */
   public static String counterRequestId(String staffUserId, String requestId) {
     return "c" + digest("counter request", staffUserId, requestId);
   }
@@ -38,43 +46,49 @@ public final class ResourceIds {
     return "b" + digest("exchange", userId, oldBookingId, newEventId, requestId);
   }
 
-  /** {@code o} and 32 hex digits. */
+  /** Returns the id of an order: {@code o} and 32 hex digits. */
   public static String orderId(String userId, String requestId) {
     return "o" + digest("order", userId, requestId);
   }
 
-  /** Of an order that pays a bill. Its link must not reach the user's other orders. */
+  /**
+   * Returns the id of an order that pays a bill. It includes the bill, because the bill's link must
+   * not reach the user's other orders.
+   */
   public static String billPaymentId(String userId, String bill, String requestId) {
     return "o" + digest("bill payment", userId, bill, requestId);
   }
 
-  /** Of the order that reserves a subscriber's seats in the next series. */
+  /** Returns the id of the order that reserves a subscriber's seats in the next series. */
   public static String renewalId(
       String staffUserId, String seriesId, String subscriberId, String requestId) {
     return "o" + digest("renewal", staffUserId, seriesId, subscriberId, requestId);
   }
 
-  /** Of the booking that an order makes at an event. */
+  /** Returns the id of the booking that an order makes at one of its events. */
   public static String partId(String orderId, String eventId) {
     return "b" + digest("part", orderId, eventId);
   }
 
-  /** {@code v} and 32 hex digits. */
+  /** Returns the id of a voucher: {@code v} and 32 hex digits. */
   public static String voucherId(String maker, String name) {
     return "v" + digest("voucher", maker, name);
   }
 
-  /** {@code h} and 32 hex digits. */
+  /** Returns the id of a hold: {@code h} and 32 hex digits. */
   public static String holdId(String userId, String requestId) {
     return "h" + digest("hold", userId, requestId);
   }
 
-  /** {@code w} and 32 hex digits. The hold that is offered to the wish has the same id. */
+  /**
+   * Returns the id of a wish: {@code w} and 32 hex digits. The hold that is offered to the wish has
+   * the same id.
+   */
   public static String wishId(String userId, String requestId) {
     return "w" + digest("wish", userId, requestId);
   }
 
-  /** {@code r} and 32 hex digits. */
+  /** Returns the id of a redemption: {@code r} and 32 hex digits. */
   public static String redemptionId(String userId, String requestId) {
     return "r" + digest("redemption", userId, requestId);
   }

@@ -39,10 +39,13 @@ import org.apache.pekko.actor.typed.javadsl.AskPattern;
  * which recovery makes if this node crashes.
  */
 public final class SagaBookingCoordinator implements BookingCoordinator {
-  /** Further calls are answered with OVERLOADED. */
+  /** The most calls that this node handles at once. Further calls are answered with OVERLOADED. */
   private static final int MAX_IN_FLIGHT = 10_000;
 
-  /** Sagas of buyers who authenticate their cards can stay for 15 minutes. */
+  /**
+   * The most sagas on this node. It is high because a saga can wait 15 minutes for its buyer to
+   * authenticate a card.
+   */
   public static final int MAX_SAGAS = 50_000;
 
   /**
@@ -101,7 +104,10 @@ public final class SagaBookingCoordinator implements BookingCoordinator {
         .resumeAfter(limitInFlight(() -> book(request, sagaTimeout, timeout)));
   }
 
-  /** The log ends a payment that is cancelled or late; its saga learns that with its next step. */
+  /**
+   * Replaces an interim result with the refusal in the log, if there is one. The log ends a payment
+   * that is cancelled or late, and the saga learns that only with its next step.
+   */
   private CompletionStage<Result> unlessRefused(Result result) {
     return switch (result) {
       case Authorizing(var eventId, var bookingId, var uri) ->
@@ -126,7 +132,9 @@ public final class SagaBookingCoordinator implements BookingCoordinator {
   CompletionStage<Result> book(BookingRequest request, Duration sagaTimeout, Duration timeout) {
     var result =
         new AtomicReference<>(
-            done(new Unavailable("OVERLOADED", "This node has too many bookings in progress.")));
+            done(
+                new Unavailable(
+                    "OVERLOADED", "This node has too many bookings in progress. Try again.")));
     send(
         request.order().bookingId(),
         saga ->

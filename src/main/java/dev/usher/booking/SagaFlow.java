@@ -96,7 +96,10 @@ public final class SagaFlow {
   private static final Set<String> FAILED_ATTEMPTS =
       Set.of("attempt_failed", RequestRejected.TOO_OLD, RequestRejected.CARD_UNUSABLE);
 
-  /** In log time, which may run at half speed: a quarter of the time for which keys are kept. */
+  /**
+   * The age up to which an authorization may be sent again: a quarter of the time for which the
+   * provider keeps idempotency keys. It is measured in log time, which may run at half speed.
+   */
   private static final Duration MAX_ATTEMPT_AGE = Duration.ofHours(6);
 
   /** A hold that ends sooner is extended before the payment: a card payment can take this long. */
@@ -374,7 +377,8 @@ public final class SagaFlow {
     }
 
     /**
-     * T3. A card that is declined immediately puts nothing into the seat log (G5).
+     * Returns the step that authorizes the payment (T3). A card that is declined immediately puts
+     * nothing into the seat log (G5).
      *
      * @param before what earlier requests of this saga may have reserved
      */
@@ -428,8 +432,9 @@ public final class SagaFlow {
     }
 
     /**
-     * A node cannot tell a jump of its clock from a suspension, so log time decides whether an
-     * attempt is too old. The attempt is open in the log, so the last entry is recent.
+     * Returns the step that authorizes again, unless the attempt is really too old. A node cannot
+     * tell a jump of its clock from a suspension, so log time decides whether an attempt is too
+     * old. The attempt is open in the log, so the last entry is recent.
      */
     private SagaStep checkAge(BookingIntent intent, Refusal tooOld, Duration pause) {
       // Taken before the read, so that a suspension after the read adds to the age.
@@ -492,13 +497,17 @@ public final class SagaFlow {
     }
 
     /**
-     * Buyers are sent to their card's issuer only after the journal and the log know the payment.
+     * Saves the saga and records its payment attempt before a slow step. Buyers are sent to their
+     * card's issuer only after the journal and the log know the payment.
      */
     private SagaStep openBefore(BookingIntent intent, SagaStep slowStep) {
       return saveBefore(intent, recordAttempt(intent, slowStep, Duration.ZERO), Duration.ZERO);
     }
 
-    /** Before cluster version 5 the log knows no attempts, and only the hold is extended. */
+    /**
+     * Returns the step that records the unfinished payment in the seat log. Before cluster version
+     * 5 the log knows no attempts, and the step only extends the hold.
+     */
     private SagaStep recordAttempt(BookingIntent intent, SagaStep then, Duration pause) {
       boolean hasAttempts = ClusterFeature.FINAL_REFUSALS.isOn(steps.clusterVersion());
       if (!hasAttempts && order.holdId().isEmpty()) {
@@ -546,10 +555,11 @@ public final class SagaFlow {
     }
 
     /**
-     * Polls never come faster because they fail. Only a read that the provider's event asked for is
-     * repeated soon.
+     * Returns the step that polls the payment while the buyer authenticates. A failed poll does not
+     * make the next one come sooner; only a read that the provider's event asked for is repeated
+     * soon.
      *
-     * @param endMs by this node's monotonic clock
+     * @param endMs when the buyer's time is up, by this node's monotonic clock
      */
     private SagaStep awaitBuyer(BookingIntent intent, long endMs) {
       return awaitBuyer(intent, endMs, settings.authenticationPollInterval(), false);
@@ -586,7 +596,10 @@ public final class SagaFlow {
           });
     }
 
-    /** For a wait that begins now, on this node: the clocks of two nodes are not compared. */
+    /**
+     * Returns the end of a wait that begins now, by this node's monotonic clock. The clocks of two
+     * nodes are never compared.
+     */
     private long authenticationEndMs() {
       return environment().monotonicMillis() + settings.authenticationTimeout().toMillis();
     }
@@ -647,8 +660,9 @@ public final class SagaFlow {
     }
 
     /**
-     * The buyer may pay at any moment, so the provider decides before the log. Repeated until the
-     * order's deadline.
+     * Returns the step that cancels a payment that pays first, once the buyer's time is up. The
+     * buyer may still pay at any moment, so the provider decides before the log does. The step is
+     * repeated until the order's deadline.
      */
     private SagaStep giveUp(BookingIntent intent, Duration pause) {
       return steps.step(
@@ -675,7 +689,7 @@ public final class SagaFlow {
       return commit(intent, Duration.ZERO, settings.backoff().first());
     }
 
-    /** T4. Repeated until the outcome is known. */
+    /** Returns the step that commits the seats (T4). It is repeated until its outcome is known. */
     private SagaStep commit(BookingIntent intent, Duration pause, Duration backoff) {
       return steps.step(
           StepKind.COMMIT,
@@ -702,7 +716,10 @@ public final class SagaFlow {
               });
     }
 
-    /** The provider keeps a card that its bank has accepted, whatever becomes of the seats. */
+    /**
+     * Adds a step after the settlement that saves the new card, if the buyer asked for that. The
+     * provider keeps a card that its bank has accepted, whatever becomes of the seats.
+     */
     private SagaStep keepCardAfter(BookingIntent intent, SagaStep settlement) {
       if (intent.cardUse() != CardUse.SAVE || intent.isFree()) {
         return settlement;
@@ -750,7 +767,10 @@ public final class SagaFlow {
       };
     }
 
-    /** T5, T6: tried once. A settlement that stays pending is in the log, for recovery. */
+    /**
+     * Returns the step that tries once to capture the payment and record it (T5, T6). If that
+     * fails, the capture stays pending in the log, and recovery makes it.
+     */
     private SagaStep capture(BookingRecord booking) {
       return steps.step(
           StepKind.CAPTURE,

@@ -25,7 +25,10 @@ record SagaStep(StepKind kind, BookingOrder order, Result interim, Duration paus
     CompletionStage<SagaStep> run(boolean paymentChanged);
   }
 
-  /** Hears of the steps of all sagas of a node. The crash matrix breaks things at these moments. */
+  /**
+   * Is told of the steps of all sagas of a node. The crash matrix, a test, injects its faults at
+   * these moments.
+   */
   interface Listener {
     Listener NONE = new Listener() {};
 

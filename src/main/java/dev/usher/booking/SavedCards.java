@@ -24,7 +24,7 @@ final class SavedCards {
   }
 
   /**
-   * Tried once: without it the buyer enters the card again next time.
+   * Tries once to store the card. If that fails, the buyer enters the card again next time.
    *
    * @return whether the card is stored; never fails
    */

@@ -17,8 +17,9 @@ import java.util.function.Supplier;
 
 /**
  * Gives a command the mark that an event with a waiting room needs, if it is the user's turn (G22).
- * The system group is asked only after the seat group has missed the mark, so other events pay
- * nothing. The log keeps no refusal, so both proposals have the same request key.
+ * The system group is asked only after the seat group has refused the command for lack of the mark,
+ * so events without a room cost no further read. The log keeps no refusal, so both proposals have
+ * the same request key.
  */
 public record TurnCheck(SeatGroups seats, AccountDirectoryClient directory) {
   public CompletionStage<SeatOutcome> hold(String requestKey, CreateHold hold, Duration timeout) {
@@ -29,7 +30,10 @@ public record TurnCheck(SeatGroups seats, AccountDirectoryClient directory) {
         timeout);
   }
 
-  /** Nobody has to watch the queue of a sold-out event: a turn that is over counts too. */
+  /**
+   * Joins a waiting list. A turn that is over counts too, so that nobody has to watch the queue of
+   * a sold-out event.
+   */
   public CompletionStage<SeatOutcome> joinWaitlist(
       String requestKey, JoinWaitlist join, Duration timeout) {
     return propose(
@@ -65,7 +69,10 @@ public record TurnCheck(SeatGroups seats, AccountDirectoryClient directory) {
     return passes(eventId, userId, Set.of(Turn.RUNNING), timeout);
   }
 
-  /** Linearizable. Also true if the room has ended, and the seat group does not know it yet. */
+  /**
+   * Whether the user's turn is in one of the accepted states, by a linearizable read. It is also
+   * true if the room has ended, which the seat group may not know yet.
+   */
   private CompletionStage<Boolean> passes(
       String eventId, String userId, Set<Turn> accepted, Duration timeout) {
     return directory.read(

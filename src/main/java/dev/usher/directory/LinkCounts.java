@@ -15,7 +15,10 @@ public final class LinkCounts {
   /** A user who would have more bookings with ended links has all links ended instead. */
   public static final int MAX_BOOKINGS = 200;
 
-  /** Of the guests that have one address, only the newest lose their links with a customer. */
+  /**
+   * How many guests with one address, the newest first, lose their links when all links of a
+   * customer at that address are ended.
+   */
   private static final int MAX_GUESTS_PER_ADDRESS = 1_000;
 
   private final UserTable users;
@@ -31,6 +34,8 @@ public final class LinkCounts {
   }
 
   /**
+   * Returns how often the user's links of this booking were ended.
+   *
    * @param booking as {@link User#bookingKey}
    */
   public static int ofBooking(User user, String booking) {
@@ -40,7 +45,10 @@ public final class LinkCounts {
         .sum();
   }
 
-  /** A mailbox also has the links of the guests with its address that nobody has merged. */
+  /**
+   * Ends all links of a customer and its duplicates. It also ends the links of other users with the
+   * same addresses, since those were mailed to the same mailbox.
+   */
   DirectoryResult endAll(long timeMs, String userId) {
     var person = personOf(userId);
     if (person.isEmpty()) {
@@ -110,7 +118,10 @@ public final class LinkCounts {
     return users.find(userId).map(customers::allOf).orElse(List.of());
   }
 
-  /** The new count is part of every token, so the other counts can start again. */
+  /**
+   * Returns the counts after all of the user's links have ended. The raised count is part of every
+   * token, so the other counts can start again at 0.
+   */
   private static EndedLinks.Builder withAllEnded(User user) {
     return EndedLinks.newBuilder().setAllCount(user.account().getEndedLinks().getAllCount() + 1);
   }
@@ -130,8 +141,9 @@ public final class LinkCounts {
   }
 
   /**
-   * A guest cannot log in, so each session that is newer than the guest came from the link of a
-   * waiting list. Such a session would be given the new links, and therefore ends with the old.
+   * Stores the user's new counts. A guest cannot log in, so each session that is newer than the
+   * guest came from the link of a waiting list. Such a session would be given the new links, and
+   * therefore ends with the old.
    */
   private void store(long timeMs, User user, EndedLinks.Builder ended, String keptSessionId) {
     users.put(

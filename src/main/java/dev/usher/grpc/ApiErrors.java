@@ -453,7 +453,8 @@ public final class ApiErrors {
       case COMPARING ->
           of(
               ErrorReason.NOT_READY,
-              "This node has just started, and compares its data with its backup. Try again.");
+              "This node has just started, and is still comparing its data with its backup. Try"
+                  + " again.");
       case RESTORED ->
           of(
               ErrorReason.CLOSED_AFTER_RESTORE,

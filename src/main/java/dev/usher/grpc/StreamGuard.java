@@ -75,7 +75,8 @@ record StreamGuard(ActorSystem<?> system, ActorRef<AuthActorMessages.Request> au
               : Optional.of(
                   ApiErrors.of(
                       ErrorReason.ROLE_REQUIRED,
-                      "The account has lost a role that it had when this stream began."));
+                      "The account has lost a role that it had when this stream began. Open the"
+                          + " stream again."));
     };
   }
 }

@@ -17,10 +17,13 @@ import java.util.function.LongSupplier;
 public final class DeclineLimiter {
   static final int MAX_DECLINES = 10;
 
-  /** Measured from the first decline. */
+  /** How long declines are counted, measured from the first one. */
   static final Duration PERIOD = Duration.ofHours(1);
 
-  /** Above this, the account whose period began first is forgotten. */
+  /**
+   * The most accounts that are tracked. Above this, the account whose period began first is
+   * forgotten.
+   */
   static final int MAX_ACCOUNTS = 100_000;
 
   private record Declines(int count, long sinceMs) {}

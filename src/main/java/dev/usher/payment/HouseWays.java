@@ -16,10 +16,13 @@ import java.util.Optional;
 public record HouseWays(List<WayToPay> offered, Map<WayToPay, Duration> refundPeriods) {
   public static final HouseWays CARD_ONLY = new HouseWays(List.of(WayToPay.CARD), Map.of());
 
-  /** Leaves time to send a refund that becomes due at the last moment. */
+  /**
+   * How long before the provider's limit new refunds stop going there. It leaves time to send a
+   * refund that becomes due at the last moment.
+   */
   private static final Duration REFUND_MARGIN = Duration.ofDays(5);
 
-  /** Empty if the house takes this payment. */
+  /** Returns why the house does not take this payment; empty if it does. */
   public Optional<String> whyNot(WayToPay way, long minor, String currency) {
     return offered.contains(way)
         ? way.whyNot(minor, currency)

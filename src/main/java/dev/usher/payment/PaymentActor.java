@@ -163,8 +163,9 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
   }
 
   /**
-   * Calls that wait in one queue. Each has an endpoint's rate to itself, but polls share that of
-   * reads, and a refund reads its payment twice and lists its refunds.
+   * The kinds of call, each with its own queue. Each kind has the rate limit of one of the
+   * provider's endpoints to itself, with two exceptions: polls share the limit of reads, and a
+   * refund also reads its payment twice and lists its refunds.
    */
   private enum Endpoint {
     AUTHORIZATIONS(Priority.URGENT),
@@ -186,7 +187,7 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
   private static final class Lane {
     final Priority priority;
 
-    /** A call takes one slot of each. */
+    /** The rate limits that apply. A call takes one slot of each. */
     final List<RequestBudget> rates;
 
     /** Ids of calls, oldest first. */
@@ -204,7 +205,7 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
    * The provider call for a request.
    *
    * @param failure makes the outcome from the reason when the provider gave none
-   * @param notSent the same for a call that was not sent
+   * @param notSent makes the outcome from the reason when the call was not sent
    */
   private record Call<R>(
       Endpoint endpoint,
@@ -242,7 +243,10 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
   private static final Duration NOT_SENT_PAUSE = Duration.ofSeconds(1);
   private static final String NO_SPARE_SLOT = "other payment requests go first";
 
-  /** Short, because a saga cannot act on a webhook while its poll waits. */
+  /**
+   * How long a poll may wait for its turn. It is short, because a saga cannot act on a webhook
+   * while its poll waits.
+   */
   private static final Duration MAX_POLL_WAIT = Duration.ofMillis(500);
 
   private static final int MAX_QUEUED_POLLS = 256;
@@ -361,7 +365,10 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
     return hasConnection(lane) && waitNanos(lane) <= 0;
   }
 
-  /** Slow polls must not use up the connections. */
+  /**
+   * Whether a connection is free for this lane. Polls get at most half, so that slow polls cannot
+   * use up the connections.
+   */
   private boolean hasConnection(Lane lane) {
     int max = limits.maxInFlight();
     return inFlight < (lane.priority == Priority.SPARE ? Math.ceilDiv(max, 2) : max);
@@ -425,7 +432,10 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
     return poll != null ? poll : readyLane(Priority.BACKGROUND);
   }
 
-  /** Lanes of one priority take turns, so that a long queue does not delay the others. */
+  /**
+   * Returns the lane of this priority that can send and has waited longest; null if there is none.
+   * The lanes take turns, so that a long queue does not delay the others.
+   */
   private @Nullable Lane readyLane(Priority priority) {
     Lane oldest = null;
     for (var lane : lanes.values()) {

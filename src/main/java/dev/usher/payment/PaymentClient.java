@@ -50,7 +50,7 @@ public final class PaymentClient implements PaymentProvider {
     this.timeout = timeout;
   }
 
-  /** The same client with another timeout. */
+  /** Returns a copy of this client with another timeout. */
   public PaymentClient withTimeout(Duration newTimeout) {
     return new PaymentClient(paymentActor, scheduler, newTimeout, onUnknownAuthorization);
   }

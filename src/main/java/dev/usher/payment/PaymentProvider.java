@@ -103,9 +103,9 @@ public interface PaymentProvider {
   sealed interface CardSource {}
 
   /**
-   * Its owner entered the card at the provider, so its number never reached Usher.
+   * A card that its owner entered at the provider, so its number never reached Usher.
    *
-   * @param id the provider's, not saved for a user yet
+   * @param id the provider's id of the card, which is not saved for a user yet
    */
   record EnteredAtProvider(String id) implements CardSource {}
 
@@ -147,7 +147,7 @@ public interface PaymentProvider {
       String orderDigest,
       CardUse cardUse,
       PaymentLabel label) {
-    /** With a saved card. */
+    /** Creates a request that pays with a saved card, and has no label. */
     public AuthorizationRequest(
         String bookingName,
         String bookingId,
@@ -198,7 +198,7 @@ public interface PaymentProvider {
     SAVED,
     /** The buyer has just entered the card at the provider, for this payment only. */
     ONCE,
-    /** The same, and the buyer wants to keep the card. */
+    /** The buyer has just entered the card at the provider, and wants to keep it. */
     SAVE
   }
 
@@ -213,7 +213,7 @@ public interface PaymentProvider {
 
   sealed interface DeleteOutcome {}
 
-  /** Deleted now or earlier. */
+  /** The card is deleted, by this call or an earlier one. */
   record Deleted() implements DeleteOutcome {}
 
   sealed interface AuthorizeOutcome {}
@@ -244,7 +244,7 @@ public interface PaymentProvider {
 
   sealed interface SettlementOutcome {}
 
-  /** Done now or earlier. */
+  /** The capture, void or refund is made, by this call or an earlier one. */
   record Settled(Payment payment) implements SettlementOutcome {}
 
   /**

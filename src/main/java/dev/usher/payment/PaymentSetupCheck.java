@@ -11,7 +11,7 @@ public interface PaymentSetupCheck {
     /** Payments work, but not as well as they could. */
     WARNING,
     FAILED,
-    /** Not tried, because of another finding. */
+    /** The check was not tried, because of another finding. */
     SKIPPED
   }
 

@@ -10,7 +10,7 @@ import java.util.concurrent.CompletionStage;
  */
 @FunctionalInterface
 public interface PaymentWebhookHandler {
-  /** Longer bodies are refused. */
+  /** The largest body of an event. Longer bodies are refused. */
   int MAX_BODY_BYTES = 256 << 10;
 
   /** Called from any thread; must not block. */
@@ -22,13 +22,18 @@ public interface PaymentWebhookHandler {
      */
     void paymentChanged(String bookingId);
 
-    /** A payment's refunds or disputes may have changed. Called under the same conditions. */
+    /**
+     * A payment's refunds or disputes may have changed. It may be called more than once or never.
+     */
     default void paymentReversed(String paymentId) {}
 
-    /** A way that pays first may have taken the money. Called under the same conditions. */
+    /** A way that pays first may have taken the money. It may be called more than once or never. */
     default void paidFirst(String bookingName, String paymentId) {}
 
-    /** Whether other events are of interest now; otherwise it is not even read. */
+    /**
+     * Whether a saga may be waiting for a payment's event. If not, events other than reversals and
+     * payments that pay first are not even parsed.
+     */
     default CompletionStage<Boolean> isWaiting() {
       return CompletableFuture.completedFuture(true);
     }

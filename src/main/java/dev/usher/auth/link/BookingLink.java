@@ -14,7 +14,7 @@ public record BookingLink(String path, String token) {
     return (Orders.isOrder(eventId) ? "/orders/" : "/tickets/" + eventId + "/") + bookingId;
   }
 
-  /** To be appended to the shop's address. */
+  /** Returns the path with the token as its fragment, to be appended to the shop's address. */
   public String pathAndFragment() {
     return path + "#" + token;
   }

@@ -6,8 +6,9 @@ import java.util.Base64;
 import java.util.Optional;
 
 /**
- * The newsletter's links, as path and fragment. The one that confirms carries the tick, so nothing
- * is stored for an address that nobody reads. The one that withdraws never expires.
+ * Makes and checks the newsletter's links, each as path and fragment. The link that confirms
+ * carries the visitor's tick of the box, so nothing is stored for an address that nobody reads. The
+ * link that withdraws the consent never expires.
  */
 public record ConsentTokens(LinkSigner signer) {
   public String confirmationLink(ConsentTick tick) {
@@ -19,7 +20,9 @@ public record ConsentTokens(LinkSigner signer) {
     return "/newsletter/withdraw#" + sign(LinkKind.LEAVE_NEWSLETTER, emailSha256);
   }
 
-  /** Empty unless the token is genuine and has not expired. */
+  /**
+   * Returns the tick that the token carries; empty unless the token is genuine and has not expired.
+   */
   public Optional<ConsentTick> checkConfirmation(String token, long nowMs) {
     return check(LinkKind.CONFIRM_NEWSLETTER, token)
         .map(ConsentTokens::parse)
@@ -28,7 +31,7 @@ public record ConsentTokens(LinkSigner signer) {
                 nowMs < tick.getTimeMillis() + LinkKind.CONFIRM_NEWSLETTER.lifetime().toMillis());
   }
 
-  /** The hash of the address, if the token is genuine. */
+  /** Returns the hash of the address that the token names; empty unless the token is genuine. */
   public Optional<String> checkWithdrawal(String token) {
     return check(LinkKind.LEAVE_NEWSLETTER, token);
   }

@@ -77,7 +77,9 @@ public enum LinkKind {
     this.lifetime = lifetime;
   }
 
-  /** The time in the constant's description of its end; zero if that names none. */
+  /**
+   * Returns the lifetime that the constant's description names under "End"; zero if it names none.
+   */
   public Duration lifetime() {
     return lifetime;
   }

@@ -32,7 +32,7 @@ public final class LinkSigner {
   /** Half of the hash, the least that RFC 2104 §5 recommends. */
   private static final int MAC_BYTES = 16;
 
-  /** User, expiry in seconds since 1970, MAC. */
+  /** Matches the token of an account's link: user id, expiry in seconds since 1970, and MAC. */
   private static final Pattern ACCOUNT_TOKEN = Pattern.compile("([^.]+)\\.([0-9]{1,12})\\.[^.]+");
 
   private final SecretKeySpec key;
@@ -41,7 +41,7 @@ public final class LinkSigner {
     this.key = new SecretKeySpec(secret.toArray(), ALGORITHM);
   }
 
-  /** Empty until the first link has been made. */
+  /** Returns the cluster's signer; empty until the first link has created the secret. */
   public static Optional<LinkSigner> of(AccountDirectoryView view) {
     return view.linkSecret().map(LinkSigner::new);
   }
@@ -58,7 +58,11 @@ public final class LinkSigner {
         user, Exchanges.refOf(booking), TicketHolders.endedLinks(booking, user.userId()));
   }
 
-  /** The link after this many reissues have ended one. */
+  /**
+   * Returns the link of a booking or order.
+   *
+   * @param ended how many earlier links of this user for this booking were ended by reissues
+   */
   public BookingLink bookingLink(User user, BookingRef booking, int ended) {
     var eventId = booking.getEventId();
     var bookingId = booking.getBookingId();
@@ -76,7 +80,10 @@ public final class LinkSigner {
     return user.userId() + "." + sign(kind, ended, user.userId(), version, eventId, bookingId);
   }
 
-  /** The user of a genuine token for this booking, unless its account is disabled. */
+  /**
+   * Returns the user whom a genuine token for this booking names; empty if the token is wrong or
+   * the account is disabled.
+   */
   public Optional<User> checkBookingToken(
       String token, BookingRecord booking, Function<String, Optional<User>> users) {
     return users
@@ -104,13 +111,13 @@ public final class LinkSigner {
         .filter(user -> isEqual(token, billLink(user, reservation).token()));
   }
 
-  /** The user that a token of any kind names, genuine or not. */
+  /** Returns the id of the user that a token of any kind names. It does not check the token. */
   public static String claimedUserId(String token) {
     return token.substring(0, Math.max(0, token.indexOf('.')));
   }
 
   /**
-   * Path and fragment, to be appended to the shop's address.
+   * Returns an account's link as path and fragment, to be appended to the shop's address.
    *
    * @param kind {@link LinkKind#CONFIRM_EMAIL} or {@link LinkKind#RESET_PASSWORD}
    */
@@ -120,7 +127,10 @@ public final class LinkSigner {
     return path + accountToken(kind, user, expireSeconds);
   }
 
-  /** The user of a genuine token that has not expired, unless its account is disabled. */
+  /**
+   * Returns the user whom the token names; empty if the token is wrong or has expired, or the
+   * account is disabled.
+   */
   public Optional<User> checkAccountToken(
       LinkKind kind, String token, long nowMs, Function<String, Optional<User>> users) {
     var parts = ACCOUNT_TOKEN.matcher(token);
@@ -144,7 +154,7 @@ public final class LinkSigner {
   }
 
   /**
-   * The MAC of every token.
+   * Returns the MAC of a token. Every kind of link is signed here.
    *
    * @param endedCounts from {@link LinkKind#endedCounts}. It is empty until a theft is reported,
    *     and is then left out, so that the tokens of earlier releases stay valid.
@@ -158,7 +168,10 @@ public final class LinkSigner {
     return derive(input.toArray(String[]::new));
   }
 
-  /** Stands for personal data in an id, which outlives their erasure. */
+  /**
+   * Returns a keyed hash that an id can contain in place of personal data, since the id stays after
+   * those data are erased.
+   */
   public String pseudonym(String text) {
     return derive("PSEUDONYM", text);
   }

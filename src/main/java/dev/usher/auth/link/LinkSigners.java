@@ -32,8 +32,8 @@ public final class LinkSigners {
   }
 
   /**
-   * Empty below cluster version 5, and if the secret could not be created in time. May fail as a
-   * linearizable read does.
+   * Returns the signer. The result is empty below cluster version 5, and if the secret could not be
+   * created in time. The stage may fail as a linearizable read does.
    */
   public CompletionStage<Optional<LinkSigner>> get(Duration timeout) {
     if (known.isPresent() || !ClusterFeature.GUESTS.isOn(directory.replica())) {

@@ -7,13 +7,14 @@ import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
 
 /**
- * Says whose address finds a booking. A part without any has that of its order, which the payer of
- * a posted bill may have typed.
+ * Decides which email address finds a booking. A booking that is part of an order, and has no
+ * address of its own, uses the order's address. The payer of a bill that came by post may have
+ * typed that address.
  */
 public final class PurchaseAddress {
   private PurchaseAddress() {}
 
-  /** The booking itself, or its order. */
+  /** Returns the purchase whose address counts: the booking itself, or its order. */
   public static BookingRef of(User buyer, BookingRecord booking) {
     return Orders.isPart(booking)
             && buyer.hasNoEmailFor(booking.getEventId(), booking.getBookingId())
@@ -21,7 +22,7 @@ public final class PurchaseAddress {
         : Exchanges.refOf(booking);
   }
 
-  /** The same as a {@link User#bookingKey}. */
+  /** Returns the result of {@link #of} as a {@link User#bookingKey}. */
   public static String keyOf(User buyer, BookingRecord booking) {
     var purchase = of(buyer, booking);
     return User.bookingKey(purchase.getEventId(), purchase.getBookingId());

@@ -40,17 +40,25 @@ public record VoucherCodes(LinkSigner signer) {
     return digits.toString();
   }
 
-  /** The same for spellings that differ in case, spaces, dashes and the punctuation around them. */
+  /**
+   * Returns the id of the imported voucher with this code. Spellings that differ only in case,
+   * spaces, dashes and surrounding punctuation give the same id.
+   */
   public String idOfImported(String code) {
     return "v" + HexFormat.of().formatHex(mac("imported voucher", keyOf(code)));
   }
 
-  /** Also reads O as 0, and I and L as 1. */
+  /**
+   * Finds the voucher whose current code was typed. It reads the letter O as 0, and I and L as 1.
+   */
   public Optional<VoucherStatus> find(String typed, OrderView vouchers) {
     return find(typed, vouchers, false);
   }
 
-  /** The same; with {@code orReplaced} also by a code that no longer pays. */
+  /**
+   * Finds the voucher whose code was typed. With {@code orReplaced} it also accepts a code that was
+   * replaced and no longer pays.
+   */
   public Optional<VoucherStatus> find(String typed, OrderView vouchers, boolean orReplaced) {
     var digits = keyOf(typed).replace('O', '0').replace('I', '1').replace('L', '1');
     int number =

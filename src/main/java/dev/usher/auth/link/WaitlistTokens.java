@@ -15,11 +15,11 @@ import java.util.regex.Pattern;
  */
 public record WaitlistTokens(LinkSigner signer) {
 
-  /** Time in milliseconds since 1970, request, MAC. */
+  /** Matches an invitation's token: "join", time in milliseconds since 1970, request, and MAC. */
   private static final Pattern INVITATION =
       Pattern.compile("join\\.([0-9]{1,15})\\.([\\w-]+)\\.[\\w-]+");
 
-  /** User, event, wish, MAC. */
+  /** Matches the token of a wish: user id, event id, wish id, and MAC. */
   private static final Pattern WISH = Pattern.compile("([^.]+)\\.([^.]+)\\.([^.]+)\\.[^.]+");
 
   public record Invitation(long timeMs, Bytes request) {
@@ -32,7 +32,7 @@ public record WaitlistTokens(LinkSigner signer) {
 
   public record OwnedWish(User owner, String eventId, String wishId) {}
 
-  /** Path and fragment, to be appended to the shop's address. */
+  /** Returns the link as path and fragment, to be appended to the shop's address. */
   public static String link(String eventId, String token) {
     return "/events/" + eventId + "/waitlist#" + token;
   }
@@ -54,7 +54,7 @@ public record WaitlistTokens(LinkSigner signer) {
         ".", "join", time, request, signer.sign(LinkKind.JOIN_WAITLIST, "", time, request));
   }
 
-  /** Empty unless the token is a genuine invitation that has not expired. */
+  /** Returns the invitation in the token; empty unless the token is genuine and has not expired. */
   public Optional<Invitation> checkInvitation(String token, long nowMs) {
     return Optional.of(INVITATION.matcher(token))
         .filter(Matcher::matches)
@@ -67,7 +67,9 @@ public record WaitlistTokens(LinkSigner signer) {
         .filter(found -> nowMs < found.timeMs() + LinkKind.JOIN_WAITLIST.lifetime().toMillis());
   }
 
-  /** Empty unless the token is a genuine one of a wish, and its owner is not disabled. */
+  /**
+   * Returns the wish that the token names; empty if the token is wrong or the owner is disabled.
+   */
   public Optional<OwnedWish> checkWish(String token, Function<String, Optional<User>> users) {
     var parts = WISH.matcher(token);
     if (!parts.matches()) {
@@ -84,7 +86,7 @@ public record WaitlistTokens(LinkSigner signer) {
    * The id of the guest who waits for an event with this address. It is the same for every link, so
    * an address has one place, and the event's limit for each buyer binds it.
    *
-   * @param number from 0; the next one serves once that guest has left the address
+   * @param number counts from 0; the next number is used once that guest no longer has this address
    */
   public String guestId(String email, String eventId, int number) {
     return "u"

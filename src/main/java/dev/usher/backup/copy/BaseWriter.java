@@ -47,8 +47,10 @@ final class BaseWriter {
   }
 
   /**
-   * Adds a file, or all below a directory. Returns why some are left out, which must not cost the
-   * base.
+   * Adds a file, or all files below a directory. A file that cannot be added must not fail the
+   * base, so it is left out.
+   *
+   * @return the reason for each file that was left out
    */
   List<String> addFiles(Path path) {
     try {
@@ -60,7 +62,8 @@ final class BaseWriter {
       var name = path.toAbsolutePath().normalize().toString();
       if (filesBytes + name.length() + Files.size(path) > MAX_FILES_BYTES
           || !Files.isRegularFile(path)) {
-        return List.of(path + " is no plain file, or takes the files past 4 MiB");
+        return List.of(
+            path + " is not a plain file, or would make the copied files larger than 4 MiB in all");
       }
       var content = TextFiles.readBytes(path, MAX_FILES_BYTES);
       filesBytes += name.length() + content.length;

@@ -61,7 +61,7 @@ final class BucketStore implements ObjectStore {
     }
   }
 
-  /** A request may take this long, and longer by its size. */
+  /** The least timeout of a request. A large request gets more time, by its size. */
   private static final Duration MIN_TIMEOUT = Duration.ofSeconds(15);
 
   private static final int MIN_BYTES_PER_SECOND = 20_000;
@@ -117,14 +117,17 @@ final class BucketStore implements ObjectStore {
             .build();
   }
 
-  /** The same bucket for somebody who waits: no request gets more attempts than a write. */
+  /**
+   * Returns a store on this bucket for a caller who is waiting. It gives reads, lists and deletes
+   * only the few quick attempts that a write gets.
+   */
   BucketStore hurried() {
     return new BucketStore(sheet, environment, Duration.ZERO);
   }
 
   /**
-   * The library's own transport has no timeout for writing, so a target that hangs would block it
-   * for good.
+   * Sends one request through the JDK's client. The S3 library's own transport has no timeout for
+   * writing, so a target that hangs would block it for good.
    */
   private ResponseInputStream send(
       URL url, String method, Map<String, String> headers, byte @Nullable [] body)
@@ -173,7 +176,8 @@ final class BucketStore implements ObjectStore {
     try {
       contentOf(call(request, Duration.ZERO));
     } catch (LockedException locked) {
-      // An earlier attempt has arrived, although it seemed to fail. No name gets a second content.
+      // If the object exists, an earlier attempt has arrived although it seemed to fail. That is
+      // success, since no name is ever written with two contents.
       if (find(object(name), Duration.ZERO).isEmpty()) {
         throw locked;
       }
@@ -241,7 +245,7 @@ final class BucketStore implements ObjectStore {
     return s3.path((bucket + "/" + prefix + name).split("/", -1));
   }
 
-  /** Empty if the bucket or the object does not exist. */
+  /** Returns the content of the answer; empty if the bucket or the object does not exist. */
   private Optional<byte[]> find(Request request, Duration limit) throws IOException {
     var answer = call(request, limit);
     return answer.status() == NOT_FOUND ? Optional.empty() : Optional.of(contentOf(answer));
@@ -277,7 +281,10 @@ final class BucketStore implements ObjectStore {
     return attempt >= QUICK_ATTEMPTS || (attempt > 1 && elapsedMs >= CONNECT_TIMEOUT.toMillis());
   }
 
-  /** Throws the provider's refusal, with advice. */
+  /**
+   * Returns the content of a successful answer. Otherwise throws the provider's error, with advice
+   * for the operator.
+   */
   private byte[] contentOf(Answer answer) throws IOException {
     if (answer.status() / 100 == 2) {
       return answer.content().toByteArray();

@@ -71,7 +71,7 @@ public record CheckProcess(Path sheetFile, Path scratch) implements ContinuousCo
         generation.toString());
   }
 
-  /** The child. It prints nothing but its failure. */
+  /** Runs the check in the child process. It prints only the cause of a failure. */
   public static void main(String[] args) {
     var out = new PrintStream(System.out, true, UTF_8);
     System.setOut(System.err);

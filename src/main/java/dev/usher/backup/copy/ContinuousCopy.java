@@ -31,9 +31,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a copy of this node's replicas at a target. It begins a {@link Generation} at its start,
- * daily, after entries were dropped, and if the target has lost the base. Each is read back from
- * the target, and only then are old ones deleted. Its {@link CopyWitness} closes a node whose data
- * is out of date. A target that fails stops no sale. Safe for any thread.
+ * daily, after entries were dropped, and if the target has lost the base. Each generation is read
+ * back from the target, and only then are old generations deleted. Its {@link CopyWitness} closes a
+ * node whose data is out of date. A target that fails stops no sale. Safe for any thread.
  */
 public final class ContinuousCopy implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(ContinuousCopy.class);
@@ -42,15 +42,23 @@ public final class ContinuousCopy implements AutoCloseable {
   private static final Duration RETENTION = Duration.ofDays(30);
   private static final Duration MAX_ENTRY_WAIT = Duration.ofMinutes(1);
 
-  /** For storing a base and reading it back. */
+  /**
+   * The time allowed for storing a base and reading it back, before the check counts as overdue.
+   */
   private static final Duration MAX_CHECK_TIME = Duration.ofHours(1);
 
-  /** A node that starts again and again with a wrong date must not prune each time. */
+  /**
+   * The delay from the node's start to its first pruning. A node that restarts again and again with
+   * a wrong date must not prune each time.
+   */
   private static final Duration FIRST_PRUNING = Duration.ofHours(1);
 
   private static final Duration BASE_LOOKUP_INTERVAL = Duration.ofMinutes(1);
 
-  /** A lost base is a problem for this long, so that the doctor mails it although it heals. */
+  /**
+   * How long a lost base is reported as a problem. The node stores a new base by itself, but the
+   * doctor must have time to mail the loss.
+   */
   private static final Duration LOSS_REPORT_TIME = Duration.ofHours(1);
 
   private static final Duration MAX_TIME_WITHOUT_COMPARISON = Duration.ofMinutes(15);
@@ -60,7 +68,10 @@ public final class ContinuousCopy implements AutoCloseable {
   private static final Backoff BASE_RETRY =
       new Backoff(Duration.ofSeconds(2), Duration.ofMinutes(5));
 
-  /** Each attempt stores a base and deletes nothing, so they soon become rare. */
+  /**
+   * The pauses after failed checks. Each attempt stores a new base and deletes nothing, so attempts
+   * must soon become rare.
+   */
   private static final Backoff CHECK_RETRY = new Backoff(Duration.ofMinutes(15), GENERATION_TIME);
 
   /** Runs {@link CopyReader#check}, outside the node's heap. */
@@ -69,10 +80,10 @@ public final class ContinuousCopy implements AutoCloseable {
   }
 
   /**
-   * What is copied.
+   * The node whose data is copied.
    *
-   * @param queue follows each group
-   * @param files and directories, which each base holds
+   * @param queue receives the applied entries of each group
+   * @param files the files and directories that each base includes
    * @param dataDir keeps what the node has to remember about the target
    */
   public record Original(
@@ -100,7 +111,7 @@ public final class ContinuousCopy implements AutoCloseable {
   private final CopyWitness witness;
   private final BackgroundLoop loop;
 
-  // On the monotonic clock.
+  // The following times are on the monotonic clock.
   private volatile long hadBaseMs = Long.MAX_VALUE;
   private volatile long checkDeadlineMs = Long.MAX_VALUE;
   private volatile long lossReportEndMs = Long.MIN_VALUE;
@@ -160,16 +171,16 @@ public final class ContinuousCopy implements AutoCloseable {
   }
 
   /**
-   * When this run of the node last read its copy back with the right digests. Until then the copy
-   * is not proved.
+   * Returns when this node last read its copy back with the right digests. It is empty from the
+   * node's start until the first check passes, and the copy is unproved for that time.
    */
   public Optional<Instant> checked() {
     return Optional.ofNullable(checked);
   }
 
   /**
-   * What the operator has to mend. Empty also while the first generation is under way; see {@link
-   * #checked}.
+   * Returns the problem that the operator has to mend, if there is one. It is also empty while the
+   * first generation is under way; see {@link #checked}.
    */
   public Optional<String> problem() {
     long nowMs = environment.monotonicMillis();
@@ -197,7 +208,8 @@ public final class ContinuousCopy implements AutoCloseable {
                   : "A new copy is being stored there"));
     }
     if (witness.hasFailedFor(MAX_TIME_WITHOUT_COMPARISON)) {
-      return Optional.of("the node cannot compare itself with the target: " + witness.failure());
+      return Optional.of(
+          "the node cannot compare its data with the copy at the target: " + witness.failure());
     }
     if (!pruningFailure.isEmpty()) {
       return Optional.of(pruningFailure);
@@ -285,8 +297,9 @@ public final class ContinuousCopy implements AutoCloseable {
   }
 
   /**
-   * A node that has lost its data starts an empty cluster. Its copy would look like the newest, and
-   * would prune the real one.
+   * Fails if this cluster began empty and the target has the copy of another cluster. A node that
+   * has lost its data starts an empty cluster, whose copy would look like the newest and would
+   * prune the real one.
    */
   private void requireOwnTarget(String history) throws IOException {
     var series =
@@ -316,7 +329,10 @@ public final class ContinuousCopy implements AutoCloseable {
         .orElseThrow(() -> new GroupUnavailableException(group.group()));
   }
 
-  /** Returns the number of the object that completes what is queued now. */
+  /**
+   * Waits until all entries that are queued now are stored. Returns the number of the log object
+   * that has the last of them.
+   */
   private int awaitEntries(Generation generation) throws IOException {
     long position = queue.position();
     while (queue.isCurrent(generation) && shipper.failure().isEmpty() && !loop.isClosed()) {
@@ -326,7 +342,7 @@ public final class ContinuousCopy implements AutoCloseable {
         return last.get().number();
       }
     }
-    throw new IOException("the entries of the base were not stored");
+    throw new IOException("the changes made while the state was saved did not reach the target");
   }
 
   /** Returns what went wrong; empty if nothing did. */
@@ -342,7 +358,9 @@ public final class ContinuousCopy implements AutoCloseable {
     return "";
   }
 
-  /** Notices each minute whether the base is still there, and prunes once a day. */
+  /**
+   * Checks each minute that the target still has the base, and prunes old generations once a day.
+   */
   private void lookAfter(Generation generation, long nowMs) {
     if (nowMs < nextLookupMs) {
       return;

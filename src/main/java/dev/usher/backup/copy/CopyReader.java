@@ -30,17 +30,19 @@ import java.util.function.Consumer;
 public record CopyReader(
     CopyStore store, Executor threads, Path scratch, Consumer<String> progress) {
   /**
-   * @param time of the latest change in the backup
-   * @param files by absolute path, from the node that stored the base
-   * @param damage if there is any, the copy may have had later changes
+   * Describes the backup that {@link #fetch} has made.
+   *
+   * @param time the time of the latest change in the backup
+   * @param files the files of the node that stored the base, by absolute path
+   * @param damage the faults found in the copy; if there are any, the backup may lack later changes
    */
   public record Fetched(Instant time, Map<String, ByteString> files, List<String> damage) {}
 
   /**
    * What a restore to an earlier time leaves out.
    *
-   * @param time of the latest change in the copy
-   * @param records of the ledger, by their type
+   * @param time the time of the latest change in the copy
+   * @param records how many ledger records of each type are left out
    */
   public record LaterChanges(Instant time, Map<LedgerRecord.Type, Long> records) {}
 
@@ -56,7 +58,7 @@ public record CopyReader(
 
   /**
    * Replays from the newest base that is intact, and adds what any node has copied since. If the
-   * history has no base that is old enough, it takes the one that it has replaced.
+   * history has no base that is old enough, the history that it has replaced is used instead.
    *
    * @param untilMs log time of the last change to take
    * @throws IOException if the target fails, or has no such base
@@ -71,7 +73,9 @@ public record CopyReader(
         });
   }
 
-  /** Replays the whole copy, as {@link #fetch} does. */
+  /**
+   * Returns what changed after this log time. It replays the whole copy, as {@link #fetch} does.
+   */
   public LaterChanges changesAfter(String history, long timeMs) throws IOException {
     return replay(
         history,
@@ -99,8 +103,8 @@ public record CopyReader(
               .toList();
       if (!each.equals(history) && untilMs == Long.MAX_VALUE && !bases.isEmpty()) {
         damage.add(
-            "the cluster that was opened last has stored no complete copy, so this is the one"
-                + " before it");
+            "the cluster that was opened last has stored no complete copy, so this copy is from the"
+                + " one before it");
       }
       for (int i = 0; i < bases.size(); i++) {
         var found =
@@ -117,8 +121,9 @@ public record CopyReader(
   }
 
   /**
-   * Returns empty if the first base is damaged. A generation may show only after some entries that
-   * it belongs to another past, so the replay then begins again without it.
+   * Replays from the first of the bases, and returns empty if that base is damaged. A generation
+   * from a disk that was set back or cloned may be recognized only after some of its entries were
+   * applied. The replay then begins again without that generation.
    */
   private <T> Optional<T> replayFrom(
       List<Base> bases,
@@ -145,8 +150,8 @@ public record CopyReader(
   }
 
   /**
-   * For each node in turn, the generation of its newest base and those after it, or all if it has
-   * no base.
+   * Returns the generations to apply, node by node: the generation with the node's newest base and
+   * all later ones. For a node without a base, it returns all of the node's generations.
    */
   private static List<Generation> laterGenerations(
       List<Base> bases, List<Generation> all, long untilMs) {
@@ -166,7 +171,12 @@ public record CopyReader(
     return later;
   }
 
-  /** Damage ends the generations of its node. Returns the first generation of another past. */
+  /**
+   * Applies the entries of the generations. After a damaged generation, the later ones of the same
+   * node are skipped.
+   *
+   * @return the first generation that contradicts the replayed log; empty if there is none
+   */
   private Optional<Generation> applyAll(
       List<Generation> generations, Generation loaded, CopyReplay replay, Set<String> damage)
       throws IOException {
@@ -228,7 +238,10 @@ public record CopyReader(
         base.generation(), base.head().getLogObjects() + 1, store.lastLogNumber(base.generation()));
   }
 
-  /** Newest first. */
+  /**
+   * Returns the intact bases of these generations, newest first, and adds the faults of the others
+   * to {@code damage}.
+   */
   private List<Base> bases(List<Generation> generations, Set<String> damage) throws IOException {
     var bases = new ArrayList<Base>();
     for (var generation : generations) {

@@ -50,10 +50,12 @@ import java.util.function.Consumer;
  * it passes. For one thread.
  */
 final class CopyReplay implements Closeable {
-  /** Objects that are fetched at once. Most are small, so their time is latency. */
+  /** How many objects are fetched at once. Most are small, so their time is mostly latency. */
   private static final int READ_AHEAD = 8;
 
-  /** An object belongs to another past than the state so far: a disk was set back, or cloned. */
+  /**
+   * An object contradicts the log that was replayed so far, because a disk was set back or cloned.
+   */
   static final class OtherPastException extends DamagedCopyException {
     private static final long serialVersionUID = 1;
 
@@ -98,7 +100,10 @@ final class CopyReplay implements Closeable {
     this.scratch = Files.createTempDirectory(directory, "replay");
   }
 
-  /** Call it once, and first. */
+  /**
+   * Loads the base, and the log objects that its head counts. Call it once, before any other
+   * method.
+   */
   void load(Generation generation, CopyHead head) throws IOException {
     cluster = head.getCluster();
     var base = scratch.resolve("base");
@@ -131,8 +136,9 @@ final class CopyReplay implements Closeable {
   }
 
   /**
-   * Applies the log objects in a closed range, and skips the entries that it has. After an
-   * exception the state is that before the faulty entry or object.
+   * Applies the log objects from {@code first} to {@code last}, both included, and skips the
+   * entries that are applied already. After an exception the state is as it was before the faulty
+   * entry or object.
    */
   void apply(Generation generation, int first, int last) throws IOException {
     var ahead = new ArrayDeque<CompletableFuture<CopyBatch>>();
@@ -197,11 +203,13 @@ final class CopyReplay implements Closeable {
         && entry.getIndex() == applied
         && !group.host.digest().equals(Bytes.wrap(entry.getDigest().toByteArray()))) {
       throw new OtherPastException(
-          entry.getGroup() + " has another digest than at its node, in " + object);
+          entry.getGroup()
+              + " has a different state after replay than its node had: the digests differ in "
+              + object);
     }
   }
 
-  /** Of the latest change. */
+  /** Returns the log time of the latest change in any group. */
   Instant time() {
     return Instant.ofEpochMilli(
         groups.values().stream().mapToLong(group -> group.host.timeMs()).max().orElseThrow());
@@ -262,7 +270,9 @@ final class CopyReplay implements Closeable {
     try {
       for (var restored : SnapshotRestore.restore(trial.dataDir(), trial, List.of(backup), true)) {
         if (!restored.digest().equals(digests.get(restored.group()))) {
-          throw new DamagedCopyException(restored.group() + " has another digest after a restore");
+          throw new DamagedCopyException(
+              restored.group()
+                  + " has a different state after a trial restore: the digests differ");
         }
       }
     } catch (SnapshotRestore.RestoreException e) {

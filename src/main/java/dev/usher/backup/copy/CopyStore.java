@@ -57,10 +57,16 @@ public final class CopyStore {
   private static final String SUCCESSION = ".replaces";
   private static final String MOVE = ".moved";
 
-  /** The generations of this many days always stay, however old they are. */
+  /**
+   * Pruning always keeps the generations of the newest days that have any, however old they are.
+   * This is the number of those days.
+   */
   private static final int MIN_KEPT_DAYS = 7;
 
-  /** A day adds the generations of one day, so pruning two catches up. */
+  /**
+   * One pruning deletes the generations of at most this many days. It runs daily, so with two it
+   * catches up after a gap.
+   */
   private static final int MAX_PRUNED_DAYS = 2;
 
   private final ObjectStore objects;
@@ -95,7 +101,8 @@ public final class CopyStore {
     var name = "probe-" + HexFormat.of().toHexDigits(random.nextLong());
     var content = name.getBytes(UTF_8);
     try {
-      // With a bucket's name in the host, only the list fails, and a write would leave its object.
+      // The list comes first. If the bucket's name is wrongly in the host, only the list fails, and
+      // a write would leave its object behind.
       target.list("");
       target.put(name, content);
       if (!Arrays.equals(target.get(name).orElse(null), content)) {
@@ -124,7 +131,7 @@ public final class CopyStore {
     }
   }
 
-  /** For the operator. */
+  /** Describes a failure in a few words for the operator. */
   public static String describe(Exception failure) {
     return switch (failure) {
       case AccessDeniedException denied -> "no permission for " + denied.getFile();
@@ -171,7 +178,8 @@ public final class CopyStore {
           cipher(Cipher.DECRYPT_MODE, name, sealed)
               .doFinal(sealed, HEADER_BYTES, sealed.length - HEADER_BYTES));
     } catch (AEADBadTagException e) {
-      throw new DamagedCopyException(name + " is damaged, or has the key of another sheet");
+      throw new DamagedCopyException(
+          name + " is damaged, or was encrypted with the key of another sheet");
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("every JDK has AES-GCM", e);
     }
@@ -184,7 +192,7 @@ public final class CopyStore {
     return cipher;
   }
 
-  /** Of all histories and nodes, oldest first. Needs no key. */
+  /** Returns the generations of all histories and nodes, oldest first. It works without the key. */
   public List<Generation> generations() throws IOException {
     var found = new ArrayList<Generation>();
     for (var history : objects.list("")) {
@@ -207,7 +215,9 @@ public final class CopyStore {
     return found;
   }
 
-  /** Returns the histories that each opened history has replaced. */
+  /**
+   * Returns, for each history that was opened after a restore, the histories that it has replaced.
+   */
   Map<String, List<String>> successions() throws IOException {
     var found = new TreeMap<String, List<String>>();
     for (var name : objects.list("")) {
@@ -228,8 +238,9 @@ public final class CopyStore {
   }
 
   /**
-   * Notes at this target that the cluster copies to another one, so that an older disk still
-   * closes. The write fails within seconds if this target is down.
+   * Notes at this target that the cluster copies to another one, so that a node which starts on an
+   * older disk, and still uses this target, closes its sales. The write fails within seconds if
+   * this target is down.
    *
    * @param successor the store at the new target
    * @return the name of the note; empty if the new target has no entries yet
@@ -319,12 +330,15 @@ public final class CopyStore {
     return objects.list(generation + "/").containsAll(List.of("head", "base", "log"));
   }
 
-  /** One for each cluster that has written here, and a new one after each restore. Oldest first. */
+  /**
+   * Returns the histories at the target, oldest first. Each cluster that has written here has one,
+   * and each restore begins a new one.
+   */
   public List<String> histories() throws IOException {
     return generations().stream().map(Generation::history).distinct().toList();
   }
 
-  /** 0 if it has none. */
+  /** Returns the number of the generation's last log object; 0 if it has none. */
   int lastLogNumber(Generation generation) throws IOException {
     return objects.list(generation + "/log/").stream()
         .filter(name -> name.matches("\\d{1,9}"))
@@ -380,7 +394,8 @@ public final class CopyStore {
     for (var each : byDay.values().stream().limit(days).flatMap(List::stream).toList()) {
       if (each.began().isBefore(time) && !each.equals(current)) {
         deleteBase(each);
-        // The first object shows whose the rest is, should this be interrupted.
+        // The first log object is deleted last. If pruning is interrupted, it still shows which key
+        // the rest belongs to.
         for (var name :
             objects.list(each + "/log/").stream().sorted(Comparator.reverseOrder()).toList()) {
           objects.delete(each + "/log/" + name);

@@ -44,13 +44,16 @@ final class CopyWitness implements AutoCloseable {
   private static final Duration RETRY = Duration.ofSeconds(3);
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-  /** A clock that was behind can make a node's newest generation look like the one before. */
+  /**
+   * How many of each node's newest generations are compared. One is not enough: a clock that was
+   * behind can make the newest generation look like the one before.
+   */
   private static final int WATCHED_PER_NODE = 2;
 
   /**
    * The last log object of a generation that has been read.
    *
-   * @param entries the last one that has been read of each group, without its command
+   * @param entries the last entry that has been read of each group, without its command
    */
   private record Tail(int number, Map<String, CopyEntry> entries) {}
 
@@ -66,7 +69,7 @@ final class CopyWitness implements AutoCloseable {
   private volatile boolean agrees;
   private volatile String failure = "";
 
-  // On the monotonic clock.
+  // The following times are on the monotonic clock.
   private volatile long failingSinceMs = Long.MAX_VALUE;
   private long nextRoundMs = Long.MIN_VALUE;
 
@@ -108,7 +111,10 @@ final class CopyWitness implements AutoCloseable {
     }
   }
 
-  /** Whether the node may store a base: its last comparison has passed, and nothing is due. */
+  /**
+   * Whether the node may store a base: its last comparison has passed, and the list of the
+   * histories that it replaces is not waiting to be written.
+   */
   boolean agrees() {
     return agrees;
   }
@@ -227,7 +233,10 @@ final class CopyWitness implements AutoCloseable {
     return Optional.empty();
   }
 
-  /** A generation that a wrong clock has dated ahead is watched too, and displaces no other. */
+  /**
+   * Returns the newest generations of each node. A generation that a wrong clock has dated in the
+   * future is returned too, and does not count towards its node's limit.
+   */
   private List<Generation> newestOfEachNode(String history) throws IOException {
     var counts = new HashMap<String, Integer>();
     var newest = new ArrayList<Generation>();
@@ -263,7 +272,10 @@ final class CopyWitness implements AutoCloseable {
     return tail;
   }
 
-  /** Names the earlier histories after an opening, and again if the target has lost that list. */
+  /**
+   * Writes to the target which earlier histories this one replaces. It does so after an opening,
+   * and again if the target has lost that list.
+   */
   private void recordSuccession() throws IOException {
     var history = original.history().get();
     if (!history.isKnown() || (!note().getSuccessionDue() && note().getReplacedCount() == 0)) {
@@ -306,7 +318,10 @@ final class CopyWitness implements AutoCloseable {
     return note;
   }
 
-  /** If the disk is full, the change holds until the node stops. */
+  /**
+   * Changes the note and saves it. If it cannot be saved, as on a full disk, the change holds only
+   * until the node stops.
+   */
   private synchronized void change(Consumer<WitnessNote.Builder> edit) {
     var changed = note.toBuilder();
     edit.accept(changed);

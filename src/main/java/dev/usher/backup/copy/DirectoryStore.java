@@ -11,8 +11,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Objects as files. The root is never created: if its disk is not mounted, the copy must fail, and
- * not land on the node's own disk.
+ * Stores each object as a file below a root directory. The root is never created: if its disk is
+ * not mounted, the copy must fail, and not land on the node's own disk.
  */
 record DirectoryStore(Path root) implements ObjectStore {
   @Override
@@ -49,7 +49,7 @@ record DirectoryStore(Path root) implements ObjectStore {
         Files.deleteIfExists(file);
       }
     } catch (DirectoryNotEmptyException hasOthers) {
-      // As in a bucket, a folder ends with its last object.
+      // Empty parent folders are deleted too, as in a bucket. This one still has other objects.
     }
   }
 

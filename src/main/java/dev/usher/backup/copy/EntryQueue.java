@@ -36,7 +36,7 @@ public final class EntryQueue {
   /** A batch ends with the entry that takes it past this size. */
   private static final int BATCH_BYTES = 1 << 20;
 
-  /** The objects around an entry. */
+  /** The estimated memory of the Java objects that hold one queued entry. */
   private static final int ENTRY_OVERHEAD_BYTES = 160;
 
   /** Entries of one generation, up to a {@link #position}. */
@@ -61,7 +61,10 @@ public final class EntryQueue {
     this.monotonicMs = monotonicMs;
   }
 
-  /** Call it on the thread of the group's state machine, before that applies an entry. */
+  /**
+   * Queues the entries that a group applies. Call it on the thread of the group's state machine,
+   * before the state machine applies an entry.
+   */
   public void follow(GroupId group, StateMachineHost<?> host) {
     var source = new Source(group, host);
     sources.put(group, source);
@@ -77,12 +80,15 @@ public final class EntryQueue {
     return Objects.requireNonNull(sources.get(group)).lastEntry().build();
   }
 
-  /** Later entries belong to this generation. */
+  /** Begins a generation. Entries that are applied from now on belong to it. */
   synchronized void begin(Generation next) {
     generation = next;
   }
 
-  /** Has no effect if entries were dropped since it began. */
+  /**
+   * Notes that the generation's base is at the target. This has no effect if entries were dropped
+   * since the generation began.
+   */
   synchronized void baseIsStored(Generation of) {
     hasBase |= of.equals(generation);
   }
@@ -96,7 +102,10 @@ public final class EntryQueue {
     return which.equals(generation);
   }
 
-  /** Numbers the queued entries. A gap in the numbers says that entries were left out. */
+  /**
+   * Returns the number of the entry that was queued last. Entries are numbered in sequence, and a
+   * gap in the numbers means that entries were dropped.
+   */
   synchronized long position() {
     return position;
   }
@@ -106,7 +115,10 @@ public final class EntryQueue {
         queue.isEmpty() ? 0 : monotonicMs.getAsLong() - queue.getFirst().sinceMs());
   }
 
-  /** The oldest entries. They stay until they are {@linkplain #remove removed}. */
+  /**
+   * Returns the oldest entries as one batch. They stay in the queue until they are {@linkplain
+   * #remove removed}.
+   */
   synchronized Optional<Batch> peek() {
     var first = queue.peek();
     if (first == null) {
@@ -169,7 +181,7 @@ public final class EntryQueue {
     return Optional.of(new StateExport(group, point, host.timeMs(), host.snapshot()));
   }
 
-  /** For the thread of its state machine. */
+  /** Queues the entries of one group. Only the thread of that group's state machine may use it. */
   private final class Source implements StateMachineHost.Observer {
     private final GroupId group;
     private final StateMachineHost<?> host;

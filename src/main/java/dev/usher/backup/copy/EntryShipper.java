@@ -25,7 +25,7 @@ final class EntryShipper implements AutoCloseable {
   /** Bounds the number of objects, which cost money and make a restore slower. */
   private static final Duration MIN_INTERVAL = Duration.ofMillis(200);
 
-  /** Of a payment. */
+  /** The longest time that a payment waits for an upload. */
   static final Duration MAX_WAIT = Duration.ofSeconds(2);
 
   private static final Duration READ_TIMEOUT = Duration.ofMillis(700);
@@ -38,7 +38,10 @@ final class EntryShipper implements AutoCloseable {
    */
   record Shipped(Generation generation, int number, long end) {}
 
-  /** Those who wait for the same upload. */
+  /**
+   * One upload. A caller who waits for it completes {@code wanted}, and the shipper completes
+   * {@code ended} when the attempt is over.
+   */
   private record Round(CompletableFuture<Boolean> wanted, CompletableFuture<Boolean> ended) {
     Round() {
       this(new CompletableFuture<>(), new CompletableFuture<>());
@@ -55,7 +58,10 @@ final class EntryShipper implements AutoCloseable {
   private volatile String failure = "";
   private int failures;
 
-  /** A request that has timed out may still arrive, so its name never gets other entries. */
+  /**
+   * The batch whose upload has failed, and must be sent again unchanged. A request that has timed
+   * out may still arrive, so the object's name must never get other entries.
+   */
   private Optional<EntryQueue.Batch> unconfirmed = Optional.empty();
 
   EntryShipper(
@@ -86,7 +92,7 @@ final class EntryShipper implements AutoCloseable {
     return failure.isEmpty() && queue.longestWait().compareTo(INTERVAL.plus(MAX_WAIT)) < 0;
   }
 
-  /** Of the last attempt; empty if it succeeded. */
+  /** Returns why the last upload failed; empty if it succeeded. */
   String failure() {
     return failure;
   }
@@ -117,12 +123,16 @@ final class EntryShipper implements AutoCloseable {
       }
       return RETRY.after(failures);
     } finally {
-      // Those who wait go on with their payments, which must not hold up the next upload.
+      // The waiting callers go on with their payments on another thread, so that they do not hold
+      // up the next upload.
       environment.virtualThreads().execute(() -> round.ended().complete(true));
     }
   }
 
-  /** A follower may not have applied a booking yet, or its buyer's account in another group. */
+  /**
+   * Waits briefly until this node has applied what each group has committed. A follower may not
+   * have applied a booking yet, or its buyer's account in another group.
+   */
   private void catchUp() {
     var reads = groups.stream().map(group -> group.read(view -> true, READ_TIMEOUT)).toList();
     reads.forEach(read -> Waiting.awaitOrElse(read, false));
@@ -153,7 +163,7 @@ final class EntryShipper implements AutoCloseable {
     queue.remove(batch);
   }
 
-  /** Sends what is left. */
+  /** Sends the remaining entries if the target keeps up, and then stops. */
   @Override
   public void close() {
     if (queue.hasBase() && keepsUp()) {

@@ -29,14 +29,14 @@ public record Generation(String history, String node, String id) {
             + HexFormat.of().toHexDigits(environment.random().nextInt()));
   }
 
-  /** From its name, or that of one of its objects. */
+  /** Reads a generation from its name, or from the name of one of its objects. */
   public static Optional<Generation> parse(String name) {
     return Optional.of(NAME.matcher(name))
         .filter(Matcher::matches)
         .map(parts -> new Generation(parts.group(1), parts.group(2), parts.group(3)));
   }
 
-  /** By the clock of its node. */
+  /** Returns when the generation began, by the clock of its node. */
   public Instant began() {
     return TIME.parse(id.substring(0, id.indexOf('-')), Instant::from);
   }

@@ -5,17 +5,17 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** Bytes by name, in a bucket or a directory. Its calls block. Safe for any thread. */
+/** Stores bytes by name, in a bucket or a directory. Its calls block. Safe for any thread. */
 public interface ObjectStore {
-  /** No object is larger, and no more of one is read. */
+  /** The largest size of an object. A read stops after this many bytes. */
   int MAX_OBJECT_BYTES = 8 << 20;
 
-  /** The files of a directory that exists. */
+  /** Returns a store whose objects are the files of an existing directory. */
   static ObjectStore in(Path directory) {
     return new DirectoryStore(directory);
   }
 
-  /** The object is durable afterwards. It is never visible in part. */
+  /** Stores an object, which is durable when this returns. A reader never sees a part of it. */
   void put(String name, byte[] content) throws IOException;
 
   Optional<byte[]> get(String name) throws IOException;
@@ -27,6 +27,6 @@ public interface ObjectStore {
    */
   List<String> list(String folder) throws IOException;
 
-  /** Succeeds if there is no such object. */
+  /** Deletes an object. It also succeeds if there is no such object. */
   void delete(String name) throws IOException;
 }

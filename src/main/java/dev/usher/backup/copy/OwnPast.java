@@ -34,7 +34,10 @@ final class OwnPast {
   }
 
   /**
-   * @param last of the entry's group, after a linearizable read; its term is 0 if that is unknown
+   * Whether this cluster's log lacks an entry that was read from the target.
+   *
+   * @param last the last entry of that entry's group, after a linearizable read; its term is 0 if
+   *     that is unknown
    */
   boolean lacks(CopyEntry entry, CopyEntry last) {
     return entry.getIndex() > last.getIndex()
@@ -42,7 +45,10 @@ final class OwnPast {
         || termStarts().stream().anyMatch(start -> contradict(entry, start));
   }
 
-  /** Returns the log time at which this log has left the past of these entries, if it is known. */
+  /**
+   * Returns the log time at which this log diverged from the log that these entries came from, if
+   * that is known.
+   */
   OptionalLong forkTimeMs(List<CopyEntry> entries) {
     return termStarts().stream()
         .filter(start -> entries.stream().anyMatch(entry -> contradict(entry, start)))

@@ -54,7 +54,7 @@ public record RecoverySheet(
     }
   }
 
-  /** With a new key. */
+  /** Creates a sheet with a new random key. */
   public static RecoverySheet create(
       String target, String region, String accessKeyId, String secretKey) {
     var key = new byte[KEY_DIGITS / 2];
@@ -160,7 +160,7 @@ public record RecoverySheet(
     }
   }
 
-  /** For the printer, and for {@link #read}. */
+  /** Returns the sheet as a page to print, which {@link #read} can read again. */
   public String text() {
     var credentials =
         "Region:         %s\nAccess key id:  %s\nSecret key:     %s\n"

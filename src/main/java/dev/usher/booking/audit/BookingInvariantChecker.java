@@ -218,7 +218,10 @@ public final class BookingInvariantChecker {
     }
   }
 
-  /** Once the log has the money, G9 sees to its refund. */
+  /**
+   * Checks a payment that has taken the money before its order was committed. Once the log has
+   * recorded that money, the checks of G9 cover its refund.
+   */
   private void checkPaidFirst(Payment payment, Optional<BookingRecord> order) {
     boolean isKnown =
         order

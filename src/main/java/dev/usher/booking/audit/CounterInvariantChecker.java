@@ -83,7 +83,9 @@ final class CounterInvariantChecker {
     return recorded.getOrDefault(name, ShiftTotals.getDefaultInstance());
   }
 
-  /** Call it after the last record of the last group. */
+  /**
+   * Compares the closed shifts with the records. Call it after the last record of the last group.
+   */
   List<Difference> end() {
     var differences = new ArrayList<Difference>();
     for (var shift : closed) {

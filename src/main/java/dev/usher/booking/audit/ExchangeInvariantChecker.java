@@ -24,7 +24,7 @@ public final class ExchangeInvariantChecker {
   private record Pair(BookingRef oldBooking, BookingRef newBooking) {}
 
   /**
-   * What a new booking says.
+   * The new booking's side of an exchange.
    *
    * @param handedBack recorded as accepted by the old booking
    * @param underWay due, and perhaps accepted
@@ -36,7 +36,7 @@ public final class ExchangeInvariantChecker {
   private final List<Difference> differences = new ArrayList<>();
 
   public void add(BookingRecord booking) {
-    // Those of an order are its parts, which OrderInvariantChecker compares.
+    // The exchanges of an order are its parts, which OrderInvariantChecker compares.
     for (var exchange :
         booking.hasOrder() ? List.<ExchangeRecord>of() : booking.getExchangesList()) {
       var pair = new Pair(Exchanges.refOf(booking), exchange.getNewBooking());
@@ -94,7 +94,10 @@ public final class ExchangeInvariantChecker {
         : Optional.empty();
   }
 
-  /** Call it once, after the last booking. */
+  /**
+   * Returns the differences, including the exchanges with only one side. Call it once, after the
+   * last booking.
+   */
   public List<Difference> end() {
     given.forEach(
         (pair, exchange) -> {

@@ -31,7 +31,9 @@ final class IssueInvariantChecker {
   }
 
   /**
-   * @param records the booking's, without the redemptions of issue 0
+   * Checks one booking.
+   *
+   * @param records the booking's records, without the redemptions of issue 0
    */
   static List<Difference> check(BookingRecord booking, List<LedgerRecord> records) {
     var problems = new ArrayList<String>();

@@ -44,7 +44,10 @@ final class LedgerInvariantChecker {
     this.booking = booking;
   }
 
-  /** What a booking shows by itself: G9, G12, and its price (G14). */
+  /**
+   * Checks what a booking shows without the ledger: its money (G9), its refunds (G12) and its price
+   * (G14).
+   */
   static List<Difference> checkMoney(BookingRecord booking) {
     var check = new LedgerInvariantChecker(booking);
     if (booking.getLinesCount() > 0) {
@@ -199,7 +202,10 @@ final class LedgerInvariantChecker {
         amounts.stream().mapToLong(TaxedAmount::getVatMinor).sum());
   }
 
-  /** For a booking of an event whose cancellation is complete (G15). */
+  /**
+   * Checks that a booking has no valid tickets and is fully credited. Call it for the bookings of
+   * an event whose cancellation is complete (G15).
+   */
   static List<Difference> checkCredited(BookingRecord booking) {
     var check = new LedgerInvariantChecker(booking);
     if (BookingStatus.hasSeats(booking)) {
@@ -240,7 +246,10 @@ final class LedgerInvariantChecker {
         new Difference(Promise.SEATS_AND_PRICES_STAY, "events/" + event.eventId(), problem));
   }
 
-  /** At least: a booking does not say which tickets it gave up while it was a reservation. */
+  /**
+   * Returns a lower bound of the booking's uses of its promo code. A booking does not say which
+   * tickets it gave up while it was a reservation.
+   */
   static int usesOf(BookingRecord booking) {
     if (booking.getCounter().getPayByMillis() == 0
         && booking.getCounter().getReservationId().isEmpty()) {

@@ -30,7 +30,7 @@ final class MailInvariantChecker {
     }
   }
 
-  /** After all records of the group. */
+  /** Compares the counts. Call it after all records of the group. */
   List<Difference> end(String group, long lastNumber) {
     long known =
         cursor.getAcceptedCount()

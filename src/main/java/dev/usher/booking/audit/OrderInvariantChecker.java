@@ -26,8 +26,10 @@ public final class OrderInvariantChecker {
   private OrderInvariantChecker() {}
 
   /**
-   * @param bookings has the orders among others
-   * @param parts all that name one of these orders
+   * Checks the paid orders among these bookings.
+   *
+   * @param bookings the orders, and any other bookings
+   * @param parts all bookings that name one of these orders
    * @param locked the bookings that locked holds will become
    */
   public static List<Difference> check(

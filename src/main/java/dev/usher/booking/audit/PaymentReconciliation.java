@@ -57,10 +57,16 @@ import java.util.stream.Collectors;
  */
 public final class PaymentReconciliation {
 
-  /** Each read scans all archived bookings of an event, so small reads would repeat much work. */
+  /**
+   * How many bookings one read returns. Each read scans all archived bookings of an event, so small
+   * reads would repeat much work.
+   */
   private static final int BOOKINGS_PER_READ = 2_000;
 
-  /** Orders come before all events, and are too many to be read in that way. */
+  /**
+   * The position from which the bookings of events are read. Orders sort before all events, and are
+   * too many to be read page by page in that way.
+   */
   private static final BookingRecord AFTER_ORDERS =
       BookingRecord.newBuilder().setEventId(BookingName.ORDERS + '\0').build();
 
@@ -69,7 +75,10 @@ public final class PaymentReconciliation {
 
   private static final int MAX_SAGAS = 100_000;
 
-  /** Further differences are only counted. Keeps a report below the size of a response. */
+  /**
+   * The most differences that a report lists, which keeps it below the size limit of a response.
+   * Further differences are only counted.
+   */
   static final int MAX_DIFFERENCES = 5_000;
 
   private final SeatGroups seats;
@@ -133,7 +142,7 @@ public final class PaymentReconciliation {
 
   private Report compare(boolean repair, long sinceMs, BooleanSupplier isExpired) {
     if (repair && reversals.isSupported()) {
-      // One that cannot be recorded stays a difference.
+      // A reversal that cannot be recorded stays a difference.
       lists.readUnrecorded(
           sinceMs,
           isExpired,
@@ -376,7 +385,10 @@ public final class PaymentReconciliation {
       return end.revision();
     }
 
-    /** A file of their own drops the older versions, so that no set of all orders is in memory. */
+    /**
+     * Reads the newest version of each order. The versions go through a temporary file of their
+     * own, so that no set of all orders is in memory.
+     */
     private void readOrders(
         Replica<SeatGroupView> group, long ledgerRevision, BooleanSupplier isExpired) {
       try (var versions = ReconciliationSpillFile.create(directory)) {

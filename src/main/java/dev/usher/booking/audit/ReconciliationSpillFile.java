@@ -40,7 +40,10 @@ final class ReconciliationSpillFile implements AutoCloseable {
   private static final int RECORD = 3;
   private static final int OF_ORDER = 4;
 
-  /** All that was added for some booking ids, in that order, with the bookings of its orders. */
+  /**
+   * One part of the file: all that was added for its booking ids, in the order of adding. It also
+   * has the bookings that belong to its orders.
+   */
   record Part(
       List<Payment> payments,
       List<BookingRecord> bookings,

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  * @param sealedLists pseudonyms by room id
  */
 record RoomInvariantChecker(List<RoomStatus> rooms, Map<String, long[]> sealedLists) {
-  /** A query. */
+  /** Creates the checker from the rooms. Call it inside a query. */
   static RoomInvariantChecker of(RoomView view) {
     return new RoomInvariantChecker(
         view.all(),

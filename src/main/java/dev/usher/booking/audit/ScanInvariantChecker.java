@@ -27,9 +27,10 @@ final class ScanInvariantChecker {
   private final Consumer<Difference> report;
 
   /**
-   * For the conflicts of a group, as they were at the end of its ledger.
+   * Creates the checker for one group.
    *
-   * @param timeMs log time
+   * @param conflicts the group's listed conflicts, as they were at the end of its ledger
+   * @param timeMs the log time of that state
    */
   ScanInvariantChecker(List<KeptScan> conflicts, long timeMs, Consumer<Difference> report) {
     conflicts.forEach(conflict -> listed.put(conflict.getRecordNumber(), conflict));
@@ -55,7 +56,9 @@ final class ScanInvariantChecker {
   }
 
   /**
-   * @param records the booking's, oldest first, with all that are about a scan
+   * Checks the scans of one booking.
+   *
+   * @param records the booking's records, oldest first; they must include all that are about a scan
    */
   static List<Difference> check(BookingRecord booking, List<LedgerRecord> records) {
     var problems = new ArrayList<String>();
@@ -93,7 +96,10 @@ final class ScanInvariantChecker {
         .toList();
   }
 
-  /** The group keeps the id of a scan only until the table drops it, or the event is archived. */
+  /**
+   * Whether the group may have forgotten a scan's id before it was repeated. It keeps the id only
+   * until the table drops it, or the event is archived.
+   */
   private static boolean mayBeForgotten(long earlierMs, LedgerRecord repeat) {
     long archiveMs = repeat.getEvent().getStartTimeMillis() + SeatLimits.ARCHIVE_DELAY.toMillis();
     return repeat.getTimeMillis()

@@ -43,7 +43,7 @@ public final class VoucherInvariantChecker {
     }
   }
 
-  /** Call it for each voucher, after all records and bookings. */
+  /** Checks one voucher. Call it for each voucher, after all records and bookings. */
   public List<Difference> check(VoucherStatus voucher) {
     var id = voucher.record().getVoucherId();
     long balance = voucher.record().getBalanceMinor();
@@ -58,7 +58,7 @@ public final class VoucherInvariantChecker {
                     .formatted(balance, voucher.reservedMinor(), recorded, money)));
   }
 
-  /** Call it after the last voucher. */
+  /** Reports the money that went to vouchers which do not exist. Call it after the last voucher. */
   public List<Difference> end() {
     return funded.entrySet().stream()
         .map(

@@ -48,7 +48,7 @@ final class WebhookInvariantChecker {
     }
   }
 
-  /** After all records of the group. */
+  /** Compares the counts. Call it after all records of the group. */
   List<Difference> end(String group, long lastNumber) {
     if (cursor.getLedgerNumber() <= lastNumber && cursor.getDeliveredCount() >= calledFor) {
       return List.of();

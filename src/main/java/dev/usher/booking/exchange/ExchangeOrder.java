@@ -49,7 +49,10 @@ public record ExchangeOrder(ExchangeCommand lock, SellTickets terms) {
     return sale.build();
   }
 
-  /** Further places have the full price. A hold has its own kinds, and names no places. */
+  /**
+   * Gives the new places the kinds of the old tickets, in order. Further places have the full
+   * price. A hold keeps its own kinds, since its request names no places.
+   */
   private static void keepKinds(CreateHold.Builder seats, List<TicketLine> old) {
     int places =
         seats.getSeatIdsCount()

@@ -27,7 +27,9 @@ public record Basket(
     ExpectedAmount expected,
     Duration ttl,
     boolean keptExtras) {
-  /** Only the holds of these terms, at any price. */
+  /**
+   * Returns a basket with only the holds of these terms: it has no vouchers, and accepts any price.
+   */
   public static Basket ofHolds(String orderId, String userId, OrderTerms wanted, Duration ttl) {
     return new Basket(
         orderId, userId, wanted, "", List.of(), ExpectedAmount.getDefaultInstance(), ttl, false);

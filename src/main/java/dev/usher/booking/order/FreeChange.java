@@ -67,7 +67,10 @@ public final class FreeChange {
         .toList();
   }
 
-  /** The prices of those new tickets for which an old one is left. */
+  /**
+   * Returns the prices of those new tickets that an unused old ticket covers, and marks these old
+   * tickets as used.
+   */
   public List<SeatShare> take(List<Ticket> wanted) {
     var shares = new ArrayList<SeatShare>();
     for (var ticket : wanted) {
@@ -85,7 +88,10 @@ public final class FreeChange {
     return shares;
   }
 
-  /** A ticket with a promo code's discount keeps its price, or the books would count both. */
+  /**
+   * Whether an old ticket pays for a new one in full. A new ticket with a promo code's discount
+   * keeps its price, since the books would otherwise count both the discount and the free change.
+   */
   private static boolean covers(Ticket old, Ticket wanted) {
     return old.run().equals(wanted.run())
         && !old.eventId().equals(wanted.eventId())

@@ -89,7 +89,10 @@ public final class OrderQuote {
         found -> found.or(quote::checkMoney).map(basket::refused).orElseGet(quote.order::build));
   }
 
-  /** One read after the other, since each adds to the same builder. */
+  /**
+   * Runs a step on a linearizable read, unless an earlier step was refused. The steps run one after
+   * the other, since each adds to the same builder.
+   */
   private static CompletionStage<Optional<Refusal>> orRead(
       CompletionStage<Optional<Refusal>> before,
       SeatSteps log,
@@ -182,7 +185,8 @@ public final class OrderQuote {
         .clearSeatIds()
         .addAllSeatIds(exchange.getSeatIdsList())
         .setValueMinor(exchange.getValueMinor());
-    // Or an exchange and a return would do what a return may not.
+    // New tickets inherit a ban on returns. Otherwise an exchange and then a return would get round
+    // it.
     terms
         .getPartsBuilderList()
         .forEach(part -> part.setNoReturn(part.getNoReturn() || old.getNoReturn()));

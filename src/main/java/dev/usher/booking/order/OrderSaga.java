@@ -39,12 +39,18 @@ import java.util.concurrent.CompletionStage;
  */
 public record OrderSaga(SeatSteps log) {
 
-  /** If the order is open afterwards, it has all its locks, and may be paid. */
+  /**
+   * Opens an order and takes its locks. If the order is open afterwards, it has all its locks, and
+   * may be paid.
+   */
   public CompletionStage<StoredOrder> begin(String orderId, OpenOrder order) {
     return change(orderId, OrderCommand.newBuilder().setOpen(order)).thenCompose(this::lockAll);
   }
 
-  /** The first lock that is refused ends the order. */
+  /**
+   * Locks the old tickets and the holds of an open order. The first lock that is refused ends the
+   * order.
+   */
   public CompletionStage<StoredOrder> lockAll(StoredOrder order) {
     if (!order.isOpen()) {
       return CompletableFuture.completedStage(order);
@@ -101,7 +107,8 @@ public record OrderSaga(SeatSteps log) {
   }
 
   /**
-   * Takes the money of an order that {@link #lockAll} has returned. One that has ended stays so.
+   * Takes the money of an order that {@link #lockAll} has returned. An order that was refused is
+   * returned unchanged.
    */
   public CompletionStage<StoredOrder> pay(StoredOrder order, PayOrderAtCounter payment) {
     return order.refusal().isPresent()
@@ -109,7 +116,10 @@ public record OrderSaga(SeatSteps log) {
         : change(order.id(), OrderCommand.newBuilder().setPay(payment));
   }
 
-  /** The same, but money that is refused ends the order, unless somebody else has paid it. */
+  /**
+   * Takes the money as {@link #pay} does. If the money is refused, this ends the order, unless
+   * somebody else has paid it.
+   */
   public CompletionStage<StoredOrder> payOrEnd(StoredOrder order, PayOrderAtCounter payment) {
     return pay(order, payment)
         .exceptionallyCompose(
@@ -130,7 +140,10 @@ public record OrderSaga(SeatSteps log) {
         : CompletableFuture.completedStage(order);
   }
 
-  /** Has no effect unless the order is open. {@link #finish} it afterwards. */
+  /**
+   * Ends an open order with this refusal, and leaves any other order as it is. Call {@link #finish}
+   * afterwards.
+   */
   public CompletionStage<StoredOrder> refuse(String orderId, Refusal refusal) {
     return change(orderId, OrderCommand.newBuilder().setRefuse(refusal));
   }
@@ -165,7 +178,10 @@ public record OrderSaga(SeatSteps log) {
                 : CompletableFuture.completedStage(order));
   }
 
-  /** For an order that is decided. If that is paid, the result is the part's booking. */
+  /**
+   * Ends the lock on one part of an order that is decided. If the order is paid, the result is the
+   * part's booking.
+   */
   public CompletionStage<BookingRecord> endLock(StoredOrder order, OrderPart part) {
     boolean isOwn = order.terms().getPartsList().contains(part);
     var end =
@@ -178,12 +194,12 @@ public record OrderSaga(SeatSteps log) {
         .thenApply(Done::getBooking);
   }
 
-  /** The same for the tickets of an old booking. */
+  /** Ends the lock on the old tickets of an order that is decided. */
   public CompletionStage<?> endLock(StoredOrder order, BookingRef old) {
     return new ClaimRecovery(new TicketTender(log), log).end(order.record(), Exchanges.name(old));
   }
 
-  /** Linearizable. */
+  /** Reads the order, linearizably. */
   public CompletionStage<Optional<StoredOrder>> read(String orderId) {
     return log.seats()
         .groupOf(BookingName.ORDERS)
@@ -231,7 +247,10 @@ public record OrderSaga(SeatSteps log) {
         .build();
   }
 
-  /** Tells the buyer which of the basket's events is meant. */
+  /**
+   * Adds the part's event to a refusal, so that the buyer knows which of the basket's events it is
+   * about.
+   */
   public static Refusal naming(OrderPart part, Refusal refusal) {
     return refusal.toBuilder()
         .addDetails(

@@ -16,10 +16,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 
 /**
- * Finds tickets that stay locked for {@link ClaimRecovery}, on the leader of those tickets' group.
+ * Finds the tickets that an exchange has left locked, and passes them to {@link ClaimRecovery}. It
+ * runs on the leader of those tickets' group.
  */
 public final class ExchangeRecovery implements RecoveryTask<ExchangeLock> {
-  /** For this long a repeated call can still make the sale. */
+  /** How long a lock is left alone, so that a repeated call can still make the sale. */
   public static final Duration MAX_LOCK_AGE = Duration.ofSeconds(60);
 
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -34,7 +35,8 @@ public final class ExchangeRecovery implements RecoveryTask<ExchangeLock> {
   private final LongSupplier nowMs;
 
   /**
-   * @param nowMs since 1970. If it is behind, a lock's age counts from when this node first sees it
+   * @param nowMs milliseconds since 1970. If this clock is behind, a lock's age counts from when
+   *     this node first sees the lock
    */
   public ExchangeRecovery(SeatGroups seats, LongSupplier nowMs) {
     this.seats = seats;
@@ -58,7 +60,7 @@ public final class ExchangeRecovery implements RecoveryTask<ExchangeLock> {
         seats,
         view ->
             view.exchanges().locks().stream()
-                // OrderRecovery ends the others, since an order may stay open for longer.
+                // OrderRecovery ends the locks of orders, since an order may stay open for longer.
                 .filter(lock -> !Orders.isOrder(lock.getNewBooking().getEventId()))
                 .filter(lock -> !waiting.contains(key(lock)))
                 .toList());

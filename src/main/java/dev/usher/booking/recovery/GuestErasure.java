@@ -41,13 +41,16 @@ import java.util.stream.Stream;
  * after a day, and then whenever its time seems to be over. An item is a batch of user ids.
  */
 public final class GuestErasure implements RecoveryTask<List<String>> {
-  /** After the guest's last event, order, or refund to a voucher. */
+  /** How long a guest is kept after their last event, order, or refund to a voucher. */
   static final Duration RETENTION = Duration.ofDays(180);
 
-  /** For subscribers. For a customer and its duplicates, after the last event or edit of any. */
+  /**
+   * How long subscribers, customers and their duplicates are kept. For a customer and its
+   * duplicates, the time counts from the last event or edit of any of them.
+   */
   static final Duration CUSTOMER_RETENTION = Duration.ofDays(3 * 365 + 1);
 
-  /** Between two reviews while money is open, or the guest is on a waiting list. */
+  /** The time between two reviews while money is open, or the guest is on a waiting list. */
   private static final Duration RECHECK = Duration.ofDays(1);
 
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -110,7 +113,10 @@ public final class GuestErasure implements RecoveryTask<List<String>> {
     return due;
   }
 
-  /** The users whose purchases keep this one. A merge keeps no account. */
+  /**
+   * Returns the users whose purchases keep this user from being erased. For a guest these are its
+   * customer and that customer's duplicates. An account is kept only by its own purchases.
+   */
   private static List<User> keptTogether(AccountDirectoryView view, String userId) {
     return view.user(userId)
         .map(
@@ -162,7 +168,10 @@ public final class GuestErasure implements RecoveryTask<List<String>> {
             });
   }
 
-  /** An order that was refused is not listed to its buyer, but its money may come late. */
+  /**
+   * Returns until when this seat group needs each user. It also looks at unsettled payments: a
+   * refused order is not listed among its buyer's bookings, but its money may come late.
+   */
   private List<GuestReview> review(SeatGroupView view, List<User> users) {
     var orders = Orders.name("");
     var unsettled =
@@ -219,7 +228,10 @@ public final class GuestErasure implements RecoveryTask<List<String>> {
     return GuestReview.newBuilder().setUserId(userId).setKeepUntilMillis(untilMs).build();
   }
 
-  /** Also the order, since its parts may be in other groups. */
+  /**
+   * Whether a booking or an order has a subscription. The order counts too, since its parts may be
+   * in other groups.
+   */
   private static boolean isSubscription(BookingRecord booking) {
     return booking.getState() != BookingRecord.State.STATE_RELEASED
         && (!booking.getSeriesId().isEmpty() || booking.getOrder().getSubscriptionsCount() > 0);

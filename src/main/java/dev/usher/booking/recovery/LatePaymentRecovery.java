@@ -38,12 +38,12 @@ public final class LatePaymentRecovery implements RecoveryTask<LatePaymentRecove
   /** A payment that is said to have succeeded. */
   public record Paid(BookingName order, String paymentId) {}
 
-  /** Far longer than a bank keeps its page open. */
+  /** How late a payment can succeed. It is far longer than a bank keeps its page open. */
   private static final Duration MAX_DELAY = Duration.ofDays(1);
 
   private static final int PAGE_SIZE = 100;
 
-  /** Most events are of orders that their saga commits within the grace. */
+  /** The grace period lets the saga commit first, which settles most of the provider's events. */
   private static final Timing TIMING =
       new Timing(
           Duration.ofSeconds(1),
@@ -62,7 +62,10 @@ public final class LatePaymentRecovery implements RecoveryTask<LatePaymentRecove
     this.backend = backend;
   }
 
-  /** With too many waiting, a sweep finds it. */
+  /**
+   * Notes that the provider has reported a payment that pays first. If too many are waiting, it is
+   * dropped, and a later sweep finds it.
+   */
   public void paidFirst(String bookingName, String paymentId) {
     if (reported.size() < RetrySchedule.MAX_ITEMS) {
       BookingName.parse(bookingName).ifPresent(order -> reported.add(new Paid(order, paymentId)));
@@ -113,7 +116,10 @@ public final class LatePaymentRecovery implements RecoveryTask<LatePaymentRecove
                     .orElse(CompletableFuture.completedStage(false)));
   }
 
-  /** Sweeps overlap, so the next one finds what this replica does not know yet. */
+  /**
+   * Notes the late payments of one page, and goes on to the next page. Sweeps overlap, so the next
+   * sweep finds what this replica does not know yet.
+   */
   private CompletionStage<Boolean> sweepFrom(PaymentProvider.Page page, long sinceMs) {
     var payments = page.payments();
     return orders()
@@ -135,7 +141,10 @@ public final class LatePaymentRecovery implements RecoveryTask<LatePaymentRecove
             .isPresent();
   }
 
-  /** Waits for an open order, which may be about to be refused. */
+  /**
+   * Records the payment if its order is refused. While the order is open the item is tried again,
+   * since the order may be about to be refused.
+   */
   @Override
   public CompletionStage<Boolean> complete(Paid paid) {
     return orders()

@@ -93,7 +93,10 @@ public record OrderRecovery(SeatGroups seats) implements RecoveryTask<OrderRecov
         view.orders().undelivered().stream().map(Undelivered::new), Stream.concat(holds, tickets));
   }
 
-  /** This node's copy may lag, which only delays the item. A delivery ends its own locks. */
+  /**
+   * Whether to work on an item now. This node's copy of the orders may lag, which only delays the
+   * item. The locks of a paid order are left to its delivery, which ends them.
+   */
   private static boolean isDue(Item item, SeatGroupView first) {
     return item instanceof Undelivered
         || (item instanceof LockedHold hold && hold.isCancelled())
@@ -117,7 +120,10 @@ public record OrderRecovery(SeatGroups seats) implements RecoveryTask<OrderRecov
                     : end(item, order, saga).thenApply(ended -> true));
   }
 
-  /** An order is unknown only long after its end, or after a restore. */
+  /**
+   * Decides the order where that is needed: it fences an unknown order, and refuses an open one
+   * whose event is cancelled. An order is unknown only long after its end, or after a restore.
+   */
   private static CompletionStage<StoredOrder> decide(
       Item item, Optional<StoredOrder> found, OrderSaga saga) {
     if (found.isEmpty()) {
@@ -138,7 +144,8 @@ public record OrderRecovery(SeatGroups seats) implements RecoveryTask<OrderRecov
 
   private static CompletionStage<?> end(Item item, StoredOrder order, OrderSaga saga) {
     if (Orders.isRebooking(order.terms())) {
-      // Its mail comes with the last date, so the dates end in their order.
+      // The mail about a rebooking is sent with its last date, so the dates must end in their
+      // order.
       return saga.finish(order);
     }
     return switch (item) {

@@ -42,7 +42,7 @@ public final class OrphanAuthorizationCleanup implements RecoveryTask<Payment> {
   private final OrphanSearchSchedule schedule;
   private final AtomicLong searchedLogMs = new AtomicLong();
 
-  /** Searches at every interval. */
+  /** Creates a cleanup that searches at every interval. */
   public OrphanAuthorizationCleanup(
       BookingDependencies backend,
       PendingSagaReader sagas,
@@ -78,7 +78,10 @@ public final class OrphanAuthorizationCleanup implements RecoveryTask<Payment> {
     return timing;
   }
 
-  /** The leader of the first group does this for all. */
+  /**
+   * Searches for orphans if a search is due. The leader of the first seat group searches for all
+   * groups.
+   */
   @Override
   public CompletionStage<List<Payment>> find(Set<String> waiting) {
     CompletionStage<Boolean> isDue =
@@ -113,7 +116,11 @@ public final class OrphanAuthorizationCleanup implements RecoveryTask<Payment> {
     schedule.failed();
   }
 
-  /** A clock that is ahead must not end running payments. Log time stands still in a quiet log. */
+  /**
+   * Returns the latest creation time that makes an authorization an orphan. Log time bounds it, so
+   * that a clock that is ahead does not end running payments. If log time has stood still since the
+   * last search, as in a quiet log, the clock alone decides.
+   */
   private long latestOrphanMs(long logMs) {
     return searchedLogMs.getAndSet(logMs) == logMs
         ? latestOrphanMs()
@@ -156,7 +163,10 @@ public final class OrphanAuthorizationCleanup implements RecoveryTask<Payment> {
         .exceptionally(failure -> false);
   }
 
-  /** Reads first, so that a capture that stays pending does not cost a fence at each search. */
+  /**
+   * Ends the claim on an authorization. It reads the booking first, so that a capture that stays
+   * pending does not cost a fence at each search.
+   */
   private CompletionStage<End> end(BookingName name, String paymentId) {
     return claims
         .log()

@@ -7,9 +7,9 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * When to search for orphan authorizations: at every turn for some minutes after something that can
- * leave one, otherwise hourly. Stripe allows an account without sales 10,000 reads a month
- * (docs.stripe.com/rate-limits). Safe for any thread.
+ * Decides when to search for orphan authorizations: at every interval for some minutes after
+ * something that can leave one, otherwise hourly. Stripe allows an account without sales 10,000
+ * reads a month (docs.stripe.com/rate-limits). Safe for any thread.
  */
 public final class OrphanSearchSchedule {
   private static final Duration QUIET_INTERVAL = Duration.ofHours(1);
@@ -17,7 +17,10 @@ public final class OrphanSearchSchedule {
   /** Allows for the lag of the provider's search, and for requests that it handles late. */
   private static final Duration ALERT_MARGIN = Duration.ofMinutes(5);
 
-  /** After a failed search or void, once the frequent searches have ended. */
+  /**
+   * The time until the next search after a failed search or void, once the frequent searches have
+   * ended.
+   */
   private static final Duration RETRY_INTERVAL = Duration.ofMinutes(10);
 
   private final long alertMs;
@@ -50,17 +53,23 @@ public final class OrphanSearchSchedule {
     this.ownAlertUntilMs = nextQuietMs;
   }
 
-  /** The leader searches at every turn. */
+  /** Returns a schedule by which the leader searches at every interval. */
   static OrphanSearchSchedule always() {
     return new OrphanSearchSchedule(Duration.ZERO, Duration.ZERO, List::of, () -> 0);
   }
 
-  /** No other node knows of this authorization, so this node searches even if it is no leader. */
+  /**
+   * Notes that an authorization has an unknown outcome. No other node knows of it, so this node
+   * searches even if it is not the leader.
+   */
   public synchronized void authorizationUnknown() {
     ownAlertUntilMs = monotonicMs.getAsLong() + alertMs;
   }
 
-  /** A node that becomes the leader later does not know what has happened meanwhile. */
+  /**
+   * Whether a node that is not the leader has to search. It forgets what it has seen, so that it
+   * searches often if it becomes the leader later.
+   */
   synchronized boolean isDueOnFollower() {
     lastSeen = List.of();
     return monotonicMs.getAsLong() < ownAlertUntilMs;
@@ -84,7 +93,10 @@ public final class OrphanSearchSchedule {
     nextQuietMs = monotonicMs.getAsLong() + quietMs;
   }
 
-  /** A search returns only one page, so there may be more. */
+  /**
+   * Notes that an orphan was voided. A search returns only one page, so the frequent searches go
+   * on.
+   */
   synchronized void voided() {
     alertUntilMs = monotonicMs.getAsLong() + alertMs;
   }

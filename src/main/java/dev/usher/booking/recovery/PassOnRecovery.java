@@ -72,7 +72,10 @@ public record PassOnRecovery(SeatGroups seats, Duration timeout)
     return done.thenApply(all -> true);
   }
 
-  /** Does nothing unless the booking is a part whose reissue its order does not know. */
+  /**
+   * Passes the reissue of a part on to its order, which ends the order's link. It does nothing if
+   * the order knows of every reissue, or the booking is not a part.
+   */
   public CompletionStage<BookingRecord> endLinkOfOrder(BookingRecord part) {
     int count = part.getEndedLinksToPassOn();
     if (count == 0) {
@@ -87,7 +90,10 @@ public record PassOnRecovery(SeatGroups seats, Duration timeout)
     return PassOn.newBuilder().setBooking(booking);
   }
 
-  /** The first step is refused only if a restore has lost its booking. */
+  /**
+   * Proposes the step that passes something on, and then the step that records that it was passed.
+   * The first step is refused only if a restore has lost its booking, and that refusal is ignored.
+   */
   private CompletionStage<BookingRecord> pass(PassOn.Builder step, PassOn.Builder record) {
     return propose(step)
         .exceptionallyCompose(

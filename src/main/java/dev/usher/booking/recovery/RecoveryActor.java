@@ -84,7 +84,7 @@ public final class RecoveryActor extends AbstractBehavior<RecoveryActor.Command>
     return this;
   }
 
-  /** Runs on the actor's thread. */
+  /** Searches for the items of one task, and tries them. It runs on the actor's thread. */
   private final class Worker<T> {
     private final RecoveryTask<T> task;
     private final RetrySchedule<T> schedule;

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  * @param <T> the items
  */
 final class RetrySchedule<T> {
-  /** Above this, new items wait until others are done. */
+  /** The most items in a schedule. Further items wait until others are done. */
   static final int MAX_ITEMS = 10_000;
 
   private record Attempt(long dueMs, int failures, boolean inFlight) {}

@@ -31,10 +31,13 @@ public final class ReversalRecovery implements RecoveryTask<String> {
   static final Duration FULL_SWEEP_INTERVAL = Duration.ofDays(1);
   static final Duration SWEEP_RETRY = Duration.ofMinutes(5);
 
-  /** Stripe fails a pending refund after 45 days, and banks return one within 30. */
+  /**
+   * How far back a sweep reads refunds. Stripe fails a pending refund after 45 days, and banks
+   * return one within 30.
+   */
   private static final Duration REFUND_AGE = Duration.ofDays(60);
 
-  /** Banks take about three months to decide. */
+  /** How far back a sweep reads disputes. Banks take about three months to decide one. */
   private static final Duration DISPUTE_AGE = Duration.ofDays(180);
 
   /** How far the provider's clock may be behind this node's. */
@@ -73,7 +76,10 @@ public final class ReversalRecovery implements RecoveryTask<String> {
     this.threads = backend.environment().virtualThreads();
   }
 
-  /** A payment's refunds or disputes may have changed. With too many waiting, a sweep finds it. */
+  /**
+   * Notes that a payment's refunds or disputes may have changed. If too many payments are waiting,
+   * the next sweep is a full one instead.
+   */
   public void paymentReversed(String paymentId) {
     if (changed.size() < RetrySchedule.MAX_ITEMS) {
       changed.put(paymentId, hints.incrementAndGet());
@@ -97,7 +103,10 @@ public final class ReversalRecovery implements RecoveryTask<String> {
         changed.keySet().stream().filter(paymentId -> !waiting.contains(paymentId)).toList());
   }
 
-  /** Completes when no sweep runs. Events are not held up meanwhile. */
+  /**
+   * Starts a sweep if one is due, and completes when no sweep runs. A sweep does not hold up the
+   * provider's events.
+   */
   public synchronized CompletionStage<Void> sweepIfDue() {
     long nowMs = wallClock.getAsLong();
     if (sweep.isDone()
@@ -110,7 +119,7 @@ public final class ReversalRecovery implements RecoveryTask<String> {
     return sweep;
   }
 
-  /** Also after the clock was set back. */
+  /** Whether this much time has passed. It is also true if the clock was set back by as much. */
   static boolean hasPassed(Duration time, long sinceMs, long nowMs) {
     return Math.abs(nowMs - sinceMs) >= time.toMillis();
   }

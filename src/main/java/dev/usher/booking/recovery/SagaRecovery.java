@@ -91,7 +91,10 @@ public final class SagaRecovery implements RecoveryTask<PendingSaga> {
     return saga.bookingId();
   }
 
-  /** Tried again until the saga is no longer pending. */
+  /**
+   * Resumes the saga. It always returns false, so the item is tried again until the saga is no
+   * longer pending.
+   */
   @Override
   public CompletionStage<Boolean> complete(PendingSaga saga) {
     return store

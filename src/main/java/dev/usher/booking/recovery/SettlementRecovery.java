@@ -107,12 +107,18 @@ public final class SettlementRecovery implements RecoveryTask<BookingRecord> {
     return List.copyOf(byKey.values());
   }
 
-  /** Nodes of earlier releases leave all refunds to the leader. */
+  /**
+   * Whether the group's refunds are divided among the nodes. Nodes of earlier releases leave all
+   * refunds to the leader.
+   */
   private static boolean isDivided(Replica<?> group, Set<NodeId> live) {
     return ClusterFeature.DIVIDED_REFUNDS.isOn(group) && !live.isEmpty();
   }
 
-  /** {@code ShardedEntities.nodeByHash} would give one of three nodes half of the refunds. */
+  /**
+   * Whether a booking's refunds fall to this node. It does not use {@code
+   * ShardedEntities.nodeByHash}, which would give one of three nodes half of the refunds.
+   */
   private boolean isOwn(String name, Set<NodeId> live) {
     long rank = live.stream().filter(node -> node.compareTo(self) < 0).count();
     return live.contains(self) && Math.floorMod(name.hashCode(), live.size()) == rank;

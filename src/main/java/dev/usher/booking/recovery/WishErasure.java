@@ -67,7 +67,10 @@ public final class WishErasure implements RecoveryTask<WishRecord> {
                             .toList()));
   }
 
-  /** Linearizable, because a replica that lags may not know a new account. */
+  /**
+   * Returns those of the users that no longer exist. The read is linearizable, because a replica
+   * that lags may not know a new account.
+   */
   private CompletionStage<List<String>> erasedAmong(Set<String> userIds) {
     return userIds.isEmpty()
         ? CompletableFuture.completedStage(List.of())

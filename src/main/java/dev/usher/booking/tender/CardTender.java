@@ -44,7 +44,10 @@ public record CardTender(
     implements Tender<AuthorizationRequest, AuthorizeOutcome> {
   private static final Logger LOG = LoggerFactory.getLogger(CardTender.class);
 
-  /** Refusals of a refund that end once the log has caught up, or the right key is set. */
+  /**
+   * The provider's refusals of a refund that are temporary. They end once the log has caught up, or
+   * the right secret key is set.
+   */
   private static final Set<String> PASSING_REFUSALS =
       Set.of(
           "amount_too_large",
@@ -151,7 +154,10 @@ public record CardTender(
                         () -> pending(refused, "cannot read the late payment " + paymentId)));
   }
 
-  /** The log may not know the payment. Refusing the order again tells it. */
+  /**
+   * Records a late payment of a refused order. The log may not know the payment's id, so this first
+   * refuses the order again with that id.
+   */
   private CompletionStage<Optional<BookingRecord>> takeLate(
       BookingRecord refused, Payment payment) {
     if (!payment.ownCluster() || !payment.bookingName().equals(nameOf(refused))) {
@@ -178,7 +184,7 @@ public record CardTender(
                     .orElseGet(() -> pending(refused, "the late payment is not recorded")));
   }
 
-  /** Records the void only if the log waits for it. */
+  /** Voids an authorization. It records the void only if the log waits for it. */
   @Override
   public CompletionStage<Optional<BookingRecord>> release(BookingRecord booking, String claim) {
     return stateOf(booking, claim) == BookingPayment.State.STATE_RELEASING
@@ -219,7 +225,8 @@ public record CardTender(
    * Sends each refund that is due, and records the refunds that the provider has then. Number and
    * amount of a refund never change, so one from a stale log does no harm.
    *
-   * @param mayRepeat whether to try once more if the provider's answer has brought news
+   * @param mayRepeat whether to try once more if the provider's answer has changed the booking's
+   *     refunds
    */
   private CompletionStage<Optional<BookingRecord>> refund(
       BookingRecord booking, boolean mayRepeat) {
@@ -256,7 +263,11 @@ public record CardTender(
     return BookingPayments.refunds(booking, Method.METHOD_CARD, RefundRecord.State.STATE_DUE);
   }
 
-  /** Records what has gone back meanwhile, which replaces a refund that would pay it again. */
+  /**
+   * Records the refunds and disputes that the provider has meanwhile, and then clears the first
+   * unchecked refund for sending. Money that has gone back already replaces a refund that would pay
+   * it again.
+   */
   private CompletionStage<BookingRecord> check(BookingRecord booking) {
     var command = SeatCommand.newBuilder();
     command
@@ -274,7 +285,10 @@ public record CardTender(
         .thenCompose(recorded -> log.apply(command, booking.getEventId()));
   }
 
-  /** One after the other. One that gets no answer does not hold up the next. */
+  /**
+   * Sends the refunds that are due, one after the other. A refund that gets no answer does not hold
+   * up the next.
+   */
   private CompletionStage<List<SettlementOutcome>> sendDue(BookingRecord booking) {
     CompletionStage<List<SettlementOutcome>> sent = CompletableFuture.completedFuture(List.of());
     for (var refund : due(booking)) {
@@ -295,7 +309,7 @@ public record CardTender(
 
   /**
    * Fails the first refund that the provider refuses. Stripe documents no code for a low balance or
-   * a payment that is too old, so any refusal counts unless it is known to pass.
+   * a payment that is too old, so any refusal counts unless it is known to be temporary.
    */
   private CompletionStage<BookingRecord> failRefused(
       BookingRecord booking, List<RefundRecord> sent, List<SettlementOutcome> outcomes) {
@@ -341,7 +355,10 @@ public record CardTender(
     };
   }
 
-  /** Before cluster version 5 the log has only the sum of the refunds. */
+  /**
+   * Refunds all that is refundable as one amount. Before cluster version 5 the log has only the sum
+   * of the refunds.
+   */
   private CompletionStage<Optional<BookingRecord>> refundAsSum(BookingRecord booking) {
     return afterAttempt(
         booking,
@@ -386,8 +403,9 @@ public record CardTender(
   }
 
   /**
-   * The money may still be reserved, so nothing is recorded: the secret key is probably for another
-   * account, or for the other mode.
+   * Logs a payment that the provider does not know, and leaves its settlement pending. The money
+   * may still be reserved: the secret key is probably for another account, or for the other of test
+   * and live mode.
    */
   private static CompletionStage<Optional<BookingRecord>> unknownPayment(
       BookingRecord booking, String paymentId) {

@@ -31,7 +31,7 @@ public record ClaimRecovery(Tender<?, ?> tender, SeatSteps log) {
         .thenCompose(decided -> end(decided, claim));
   }
 
-  /** For a booking that is in the log. */
+  /** Takes or releases the claim, as a booking that is in the log has decided. */
   public CompletionStage<End> end(BookingRecord booking, String claim) {
     return switch (tender.stateOf(booking, claim)) {
       case STATE_TAKEN ->

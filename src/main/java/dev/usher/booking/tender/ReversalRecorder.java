@@ -84,7 +84,7 @@ public record ReversalRecorder(PaymentProvider payments, SeatSteps steps) {
             (refunds, disputes) -> Stream.concat(refunds.stream(), disputes.stream()).toList());
   }
 
-  /** Oldest first. */
+  /** Reads the refunds or the disputes of a payment, oldest first. */
   private CompletionStage<List<Reversal>> read(Kind kind, String paymentId) {
     return list(new Reversal.Query(kind, paymentId, 0, ""))
         .thenApply(listing -> listing.reversals().reversed());
@@ -165,7 +165,10 @@ public record ReversalRecorder(PaymentProvider payments, SeatSteps steps) {
                 booking.filter(found -> !isRecorded(found, reversal)).map(found -> reversal));
   }
 
-  /** Empty unless the log has the payment as captured, or is about to. */
+  /**
+   * Returns the booking that the reversal's payment has paid; empty unless the log has that payment
+   * as captured, or is about to.
+   */
   private CompletionStage<Optional<BookingRecord>> bookingOf(Reversal reversal) {
     return BookingName.parse(reversal.bookingName())
         .map(name -> steps.read(name.eventId(), name.bookingId()))

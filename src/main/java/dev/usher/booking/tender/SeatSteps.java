@@ -36,7 +36,7 @@ public record SeatSteps(SeatGroups seats, Duration timeout) {
       return outcome;
     }
 
-    /** Of the group that had the step. */
+    /** Returns the event to whose seat group the step was proposed. */
     public String eventId() {
       return eventId;
     }
@@ -47,7 +47,7 @@ public record SeatSteps(SeatGroups seats, Duration timeout) {
     return propose(command, eventId).thenApply(Done::getBooking);
   }
 
-  /** The same with the whole result. */
+  /** Completes with the command's whole result, or fails with a {@link StepException}. */
   public CompletionStage<Done> propose(SeatCommand.Builder command, String eventId) {
     var built = command.build();
     return (built.hasIssueVouchers()
@@ -62,7 +62,7 @@ public record SeatSteps(SeatGroups seats, Duration timeout) {
             });
   }
 
-  /** Linearizable. */
+  /** Reads a booking, linearizably. */
   public CompletionStage<Optional<BookingRecord>> read(String eventId, String bookingId) {
     return seats.groupOf(eventId).read(view -> view.booking(eventId, bookingId), timeout);
   }

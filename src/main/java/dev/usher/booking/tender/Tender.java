@@ -10,11 +10,11 @@ import java.util.concurrent.CompletionStage;
  * decides, and only after that is the claim taken or released. Any node can repeat any step, from
  * any thread. Cash and terminal need no tender: the entry of their sale does all.
  *
- * <p>The steps after the first complete with the booking in which they are recorded. One that has
- * to be tried again is empty, or fails.
+ * <p>The steps after the first complete with the booking in which they are recorded. A step that
+ * has to be tried again completes with an empty result, or fails.
  *
- * @param <R> says what to reserve
- * @param <O> what has come of that
+ * @param <R> the request that says what to reserve
+ * @param <O> the outcome of that request
  */
 public interface Tender<R, O> {
   CompletionStage<O> reserve(R request);

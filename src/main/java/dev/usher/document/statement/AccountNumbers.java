@@ -18,7 +18,8 @@ public record AccountNumbers(Map<String, String> byId) {
   private static final String RATE = "(?:none|(?:0|[1-9]\\d{0,2})(?:\\.\\d?[1-9])?)";
 
   /**
-   * A part that no statement can have is a slip, which would leave its account without a number.
+   * Matches the ids that a statement's accounts can have. Any other id is a typing error, which
+   * would leave the intended account without a number.
    */
   private static final Pattern ID =
       Pattern.compile(
@@ -29,7 +30,10 @@ public record AccountNumbers(Map<String, String> byId) {
 
   private static final Pattern NUMBER = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N}.:_/-]{0,39}");
 
-  /** Entries are separated by spaces or lines. Throws {@link InvalidTextException}. */
+  /**
+   * Reads the setting, whose entries are separated by spaces or lines. Throws {@link
+   * InvalidTextException} if an entry is wrong.
+   */
   public static AccountNumbers read(String text) {
     var byId = new TreeMap<String, String>();
     for (var entry : text.split("\\s+", -1)) {
@@ -54,7 +58,10 @@ public record AccountNumbers(Map<String, String> byId) {
     return new InvalidTextException(problem, ViolationCode.INVALID);
   }
 
-  /** A part without a number has that of its account. Empty if there is none. */
+  /**
+   * Returns the number of an account; empty if it has none. A part without a number of its own has
+   * the number of its whole account.
+   */
   public String of(LedgerAccount account) {
     return byId.getOrDefault(account.id(), byId.getOrDefault(account.kind().id(), ""));
   }
@@ -69,7 +76,7 @@ public record AccountNumbers(Map<String, String> byId) {
         : Kind.SALES;
   }
 
-  /** As it is stored. */
+  /** Returns the setting as it is stored. */
   @Override
   public String toString() {
     return byId.entrySet().stream()

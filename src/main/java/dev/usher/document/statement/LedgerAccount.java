@@ -18,7 +18,7 @@ public record LedgerAccount(Kind kind, String part) implements Comparable<Ledger
           .thenComparingInt(account -> account.kind.hasRates() ? account.part.length() : 0)
           .thenComparing(LedgerAccount::part);
 
-  /** In the order of the statement. */
+  /** The accounts, in the order in which the statement lists them. */
   public enum Kind {
     PROVIDER,
     CASH,
@@ -53,7 +53,7 @@ public record LedgerAccount(Kind kind, String part) implements Comparable<Ledger
     }
   }
 
-  /** Such as {@code owed} or {@code sales:7}. */
+  /** Returns the account's id, such as {@code owed} or {@code sales:7}. */
   public String id() {
     return part.isEmpty() ? kind.id() : kind.id() + ":" + part;
   }

@@ -9,10 +9,13 @@ import java.time.LocalDate;
  * @param vatMinor inside {@code grossMinor}. The side that is Sales passes it on to the VAT account
  */
 public record Posting(Key key, long grossMinor, long vatMinor) {
-  /** An export adds up the postings that agree in this. */
+  /**
+   * The day, currency and accounts of a posting. An export adds up the postings that have equal
+   * keys.
+   */
   public record Key(LocalDate day, String currency, LedgerAccount debit, LedgerAccount credit) {}
 
-  /** A negative amount swaps the sides. */
+  /** Creates a posting. A negative amount becomes positive, and debit and credit swap. */
   static Posting of(Key key, long grossMinor, long vatMinor) {
     return grossMinor >= 0
         ? new Posting(key, grossMinor, vatMinor)

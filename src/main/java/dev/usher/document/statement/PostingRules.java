@@ -16,14 +16,14 @@ import java.util.function.Consumer;
 
 /**
  * Turns the records of one seat group into postings. Each amount of a record is posted against
- * Customers, and so is what that leaves of its booking: a credit is owed, and a debit is lost. So
- * Customers is 0 after every record.
+ * Customers. So is the change in the booking's balance that these amounts leave: a credit balance
+ * is owed to the buyer, and a debit balance is a loss. So Customers is 0 after every record.
  *
  * <p>A day's postings follow from the records up to that day. They are the same in every period
  * that has the day, whatever happens later. For one thread.
  */
 public final class PostingRules {
-  /** Positive in debit. */
+  /** An amount with the VAT in it. A debit is positive, and a credit negative. */
   private record Amount(long grossMinor, long vatMinor) {
     Amount plus(Amount other) {
       return new Amount(grossMinor + other.grossMinor, vatMinor + other.vatMinor);
@@ -43,12 +43,12 @@ public final class PostingRules {
   private final Consumer<Posting> postings;
   private final Map<String, Show> shows = new HashMap<>();
 
-  /** Positive in debit; only those that are not 0. */
+  /** The balances that are not 0, by event and booking id. A debit is positive. */
   private final Map<String, Long> bookingBalances = new HashMap<>();
 
   /**
    * @param deferring see {@link AccountNumbers#deferring}
-   * @param postings gets them in no order of days
+   * @param postings receives the postings, not sorted by day
    */
   public PostingRules(ZoneId zone, Kind deferring, Consumer<Posting> postings) {
     this.zone = zone;
@@ -56,7 +56,7 @@ public final class PostingRules {
     this.postings = postings;
   }
 
-  /** Takes all records from the first, in their order. */
+  /** Posts one record. Pass all records of the group, in their order and from the first. */
   public void add(LedgerRecord record) {
     var day = dayOf(record.getTimeMillis());
     var amounts = amountsOf(record);
@@ -80,7 +80,7 @@ public final class PostingRules {
 
   private static Map<LedgerAccount, Amount> amountsOf(LedgerRecord record) {
     var amounts = new HashMap<LedgerAccount, Amount>();
-    // These were sold and paid before the ledger began.
+    // An opening record is for tickets that were sold and paid before the ledger began.
     boolean isOpening = record.getType() == Type.TYPE_OPENING;
     for (var line : record.getLinesList()) {
       for (var price : List.of(line.getTicket(), line.getFee())) {
@@ -153,7 +153,10 @@ public final class PostingRules {
     debit(amounts, Kind.LOSSES.whole(), Math.max(after, 0) - Math.max(before, 0));
   }
 
-  /** Every record has the event's start, so any of them may bring a move. */
+  /**
+   * Moves an event's sales into or out of Advance sales. Every record has the event's start, so any
+   * record may show that the event was moved.
+   */
   private void followShow(LedgerRecord record, LocalDate day, Map<LedgerAccount, Amount> amounts) {
     var event = record.getEvent();
     var show = shows.computeIfAbsent(event.getEventId(), id -> new Show());

@@ -45,12 +45,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What reaches a booking besides its buyer's session: its link, and its address once an account has
- * confirmed that.
+ * Gives access to a booking without its buyer's session: by the booking's link, or to an account
+ * that has confirmed the booking's email address.
  */
 public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory, InstantSource clock)
     implements BookingCallers {
-  /** The newest guests of an address that are looked at. */
+  /** How many guests with one address are looked at, the newest first. */
   static final int MAX_GUESTS = 10_000;
 
   /** A read blocks its group, so the guests of an address are looked up in parts. */
@@ -82,7 +82,8 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory, 
     }
     if (!ids.matches() || token.length() > MAX_TOKEN_LENGTH) {
       throw ApiErrors.of(
-          ErrorReason.LINK_INVALID, "This is not the link of a booking; copy all of it.");
+          ErrorReason.LINK_INVALID,
+          "This is not the link of a booking; copy the whole link, and open it again.");
     }
     return call.start(() -> byLink(call, token, ids));
   }
@@ -113,7 +114,10 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory, 
     return Objects.requireNonNullElse(ids.group(1), BookingName.ORDERS);
   }
 
-  /** With only its ids if there is none, as while its payment is unfinished. */
+  /**
+   * Reads a booking or an order. If there is none, as while its payment is unfinished, the result
+   * has only the ids.
+   */
   private BookingRecord read(String eventId, String bookingId, CallContext call) {
     var found =
         call.read(
@@ -202,9 +206,10 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory, 
   }
 
   /**
-   * The same for anything that belongs to a booking or an order.
+   * Returns the first results of a query among the guests with the caller's confirmed address. A
+   * result can be anything that belongs to a booking or an order.
    *
-   * @param source that booking or order, whose address counts
+   * @param source gives a result's booking or order, whose address must be the caller's
    */
   public <T> List<T> ofGuests(
       BiFunction<SeatGroupView, User, Stream<T>> query,
@@ -250,8 +255,8 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory, 
   }
 
   /**
-   * The bookings, unfinished payments, orders and coming parts that stay at their address if the
-   * caller is a guest, and gives this one.
+   * Returns the purchases that keep their old address if the caller, a guest, changes to this
+   * address: bookings, unfinished payments, orders, and the parts that those orders will make.
    */
   List<String> keptBookings(CallContext call, String email) {
     var guest = call.user().filter(user -> user.guest() && !user.email().isEmpty()).orElse(null);

@@ -146,7 +146,7 @@ public final class BuyerRpcHandler {
     if (!user.guest()) {
       call.fields().add("remove_email", "the address of an account is its login, so it must stay");
     } else if (!isAllowed) {
-      call.fields().add("remove_email", "is only for staff, and not with email");
+      call.fields().add("remove_email", "is only for staff, and cannot be combined with email");
     } else if (call.readDirectory(view -> view.contactOf(userId))
         .filter(contact -> contact.name().isEmpty())
         .isPresent()) {

@@ -24,12 +24,15 @@ import java.util.stream.Stream;
 
 /**
  * Derives from the log whether the link of a booking, an order or a bill has reached its end. The
- * token has no time, so a show that is moved takes its links along. A recent link costs no read.
+ * token has no expiry in it, so the links of a show that is moved last accordingly. A recent link
+ * costs no read.
  *
  * @param sinceMs a link has ended if nothing in it has been of use since this time
  */
 public record LinkEnds(long sinceMs, CallContext call) {
-  /** Of a user's orders, only the newest are asked which link has made them. */
+  /**
+   * How many of a user's orders, the newest first, are searched for those that a pay link has made.
+   */
   private static final int ORDERS_READ = 100;
 
   /**

@@ -49,7 +49,7 @@ record LinkFinder(BookingAccess bookings, Clock clock) {
   static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final int MAX_BOOKINGS_PER_USER = 500;
 
-  /** Latecomers look for their tickets after the start. */
+  /** How long after its start an event is still listed, since latecomers look for their tickets. */
   private static final Duration AFTER_START = Duration.ofHours(12);
 
   private static final Comparator<Listed> SOONEST_FIRST =
@@ -140,7 +140,7 @@ record LinkFinder(BookingAccess bookings, Clock clock) {
             && atCustomersAddress.contains(user));
   }
 
-  /** Those of these users' bookings that go to this address. */
+  /** Returns the purchases of these users that are mailed to this address, the soonest first. */
   List<Listed> purchasesAt(
       List<User> users, String email, Predicate<BookingRecord> isWanted, Set<BookingRef> ended) {
     long fromMs = clock.millis() - AFTER_START.toMillis();
@@ -225,7 +225,10 @@ record LinkFinder(BookingAccess bookings, Clock clock) {
     return BookingMoney.due(booking) > 0 || Invoices.open(booking) > 0;
   }
 
-  /** The link of a wish can give its guest's session, so it goes only to the user's own address. */
+  /**
+   * Returns the users' open wishes with their links. The link of a wish can give its guest's
+   * session, so only users whose own address this is are included.
+   */
   List<AccountMails.FoundWish> openWishes(List<User> users, String email, LinkSigner signer) {
     return bookings.first(
         users.stream().filter(user -> mailbox(user.email()).equals(mailbox(email))).toList(),
@@ -282,7 +285,10 @@ record LinkFinder(BookingAccess bookings, Clock clock) {
     };
   }
 
-  /** Releases stored addresses with brackets and invisible characters, which no relay takes. */
+  /**
+   * Returns the plain address inside a stored one. Earlier releases stored addresses with brackets
+   * and invisible characters, which no mail relay accepts.
+   */
   static String mailbox(String stored) {
     return EmailAddresses.find(stored).orElse(stored);
   }

@@ -107,13 +107,17 @@ public final class LinkMailer {
     return mails.isOn() && ClusterFeature.PROVED_ADDRESSES.isOn(directory.replica());
   }
 
-  /** Older nodes would erase a guest who only waits. */
+  /**
+   * Fails unless accounts can prove their addresses. Nodes of an earlier release would erase a
+   * guest who is only on a waiting list.
+   */
   public void requireProvedAddresses() {
     requireAvailable();
     if (!provesAddresses()) {
       throw ApiErrors.of(
           ErrorReason.ACCOUNT_REQUIRED,
-          "Some nodes run an older version, so this needs an account.");
+          "Some nodes run an older version, so a guest cannot do this yet. Log in, or create an"
+              + " account.");
     }
   }
 
@@ -189,7 +193,10 @@ public final class LinkMailer {
         : start(call, "confirm", user.email(), signer -> confirm(signer, user));
   }
 
-  /** Sends the link if that is possible now. The user can ask for it later. */
+  /**
+   * Sends the link that confirms the address, if that is possible now. Otherwise the user can ask
+   * for it later.
+   */
   void offerConfirmation(User user, CallContext call) {
     offer(
         "confirm",
@@ -216,7 +223,7 @@ public final class LinkMailer {
         });
   }
 
-  /** The same for an account that is looked up first. */
+  /** Looks up an account, and tells its user of a change. */
   public void notify(
       Function<AccountDirectoryView, Optional<User>> account,
       AccountMails.Change change,
@@ -237,7 +244,10 @@ public final class LinkMailer {
     offer("links", inBackground(call, signer -> mailNewLinks(userId, isWanted, signer, call)));
   }
 
-  /** The correction of a guest may have moved other guests of its customer to the same address. */
+  /**
+   * Mails the new links of all users who share this user's mailbox. The correction of a guest's
+   * address may have moved other guests of its customer to the same address.
+   */
   private void mailNewLinks(
       String userId, Predicate<BookingRecord> isWanted, LinkSigner signer, CallContext call) {
     Function<AccountDirectoryView, List<User>> atItsAddress =
@@ -291,7 +301,8 @@ public final class LinkMailer {
       return left;
     }
     if (Orders.isMailedAsItsPart(order.getOrder())) {
-      left.add(order); // A reissue ends its link also if it goes to another address.
+      // A reissue ends the order's link too, even if that link goes to another address.
+      left.add(order);
     } else {
       left.removeIf(
           each ->
@@ -349,7 +360,10 @@ public final class LinkMailer {
     }
   }
 
-  /** Staff promise the new links when they end the old ones, so no limit holds that mail back. */
+  /**
+   * Whether the caller is staff. Staff promise the new links when they end the old ones, so no
+   * limit holds that mail back.
+   */
   private static boolean isByStaff(CallContext call) {
     return call.has(Role.BOX_OFFICE) || call.has(Role.FINANCE) || call.has(Role.OPERATOR);
   }
@@ -387,7 +401,10 @@ public final class LinkMailer {
                                     kind.lifetime()))));
   }
 
-  /** An operator may have made up the address of a staff account, and a stranger may own it. */
+  /**
+   * Whether the account may get a link that resets its password. A staff account needs a confirmed
+   * address: an operator may have made the address up, and a stranger may own it.
+   */
   private static boolean mayReset(User user) {
     return !user.account().getDisabled()
         && (user.emailConfirmed() || user.roles().equals(Set.of(Role.CUSTOMER.name())));
@@ -444,7 +461,7 @@ public final class LinkMailer {
     return Empty.getDefaultInstance();
   }
 
-  /** For work that waits, which the call's own thread must not do. */
+  /** Wraps work that blocks, so that it runs on another thread than the call's own. */
   private static Function<LinkSigner, CompletionStage<?>> inBackground(
       CallContext call, Consumer<LinkSigner> work) {
     return signer ->
@@ -455,7 +472,9 @@ public final class LinkMailer {
             });
   }
 
-  /** For a call that succeeds without its mail. */
+  /**
+   * Starts the work for a mail if that is possible. The call succeeds even if the mail is not sent.
+   */
   private void offer(String kind, Function<LinkSigner, CompletionStage<?>> work) {
     if (isAvailable() && !tryStart(kind, work)) {
       log.warn("mail={} not prepared: cause=too many at once", kind);

@@ -53,7 +53,9 @@ public record NewsletterGrpcService(LinkMailer links, LinkSigners signers, Insta
     call.checkWithRequestId();
     var user = call.user().orElse(null);
     if (user == null || user.email().isEmpty()) {
-      throw ApiErrors.of(ErrorReason.EMAIL_REQUIRED, "Give an address with UpdateContact first.");
+      throw ApiErrors.of(
+          ErrorReason.EMAIL_REQUIRED,
+          "The newsletter needs an email address. Give one with UpdateContact first.");
     }
     tokens(call); // creates the secret that signs the link to withdraw
     var known =
@@ -134,7 +136,9 @@ public record NewsletterGrpcService(LinkMailer links, LinkSigners signers, Insta
     call.checkWithRequestId();
     var found = get(in.getEmail(), call);
     if (found.getState() == Consent.State.STATE_UNSPECIFIED) {
-      throw ApiErrors.of(ErrorReason.RESOURCE_NOT_FOUND, "No consent of this address was found.");
+      throw ApiErrors.of(
+          ErrorReason.RESOURCE_NOT_FOUND,
+          "No consent to the newsletter was found for this address.");
     }
     call.propose(
         call.requestKey(),

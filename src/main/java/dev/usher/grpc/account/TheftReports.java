@@ -99,7 +99,10 @@ public final class TheftReports {
     return ended;
   }
 
-  /** A merged guest may be a stranger, so only a report by staff reaches the whole person. */
+  /**
+   * Returns the users whose links end. A merged guest may be a stranger, so only a report by staff
+   * also reaches the other users of the same customer.
+   */
   private static List<User> usersOf(Collection<String> readerIds, CallContext call) {
     boolean isStaff = call.has(Role.BOX_OFFICE) || call.has(Role.FINANCE);
     return call.readDirectory(
@@ -112,7 +115,8 @@ public final class TheftReports {
   }
 
   /**
-   * The orders that the counter keeps for a later payment. Their links lead to what is paid then.
+   * Returns the orders that the counter keeps for a later payment. Their links will lead to the
+   * tickets once they are paid.
    */
   static Stream<BookingRecord> unpaidOrders(SeatGroupView view, User user) {
     return view.orders().openOf(user.userId()).stream()
@@ -134,10 +138,11 @@ public final class TheftReports {
   }
 
   /**
-   * The booking with its order, that order's parts, and what they were exchanged for or paid by:
-   * their links lead to each other, or show the same credit. Leaves out those at another address,
-   * whose links reach neither ({@link BookingAccess#reachesPayer}). An order may lead to parts
-   * without any address, so those count.
+   * Returns the booking with its order, that order's parts, and the bookings that they were
+   * exchanged for or paid by. The links of all these lead to each other, or show the same credit.
+   * Bookings at another address are left out, since their links do neither ({@link
+   * BookingAccess#reachesPayer}). Parts without any address are included, since the order's link
+   * may lead to them.
    */
   private static List<BookingRecord> purchaseOf(
       BookingRecord stolen, User buyer, CallContext call) {

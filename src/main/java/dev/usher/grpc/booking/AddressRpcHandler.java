@@ -89,7 +89,8 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
       throw ApiErrors.invalidField(
           ErrorReason.FIELD_INVALID,
           "name",
-          "must be the booking of a guest; that of an account goes to the account's address");
+          "must be the booking of a guest; an account's bookings are mailed to the account's"
+              + " address");
     }
     return buyer.get();
   }

@@ -100,7 +100,9 @@ final class BlockRpcHandler {
           StandingRequests.parse(in.getStanding(), "selector.standing", violations).toProto());
     }
     if (ways > 1) {
-      violations.add("selector", "give seats, or standing, or section, row and category");
+      violations.add(
+          "selector",
+          "must select in one way only: by seats, by standing, or by section, row and category");
     }
     return selection.build();
   }

@@ -185,7 +185,11 @@ public final class BookingRpcHandler {
             in.getSavePaymentMethod(),
             call);
     if (payment.way().paysFirst()) {
-      call.fields().add("way_to_pay", "takes the money at once, so only CreateOrder accepts it");
+      call.fields()
+          .add(
+              "way_to_pay",
+              "names a way that takes the money at once, which only CreateOrder accepts; call"
+                  + " CreateOrder");
     }
     var expected =
         in.hasExpectedTotal()
@@ -201,7 +205,8 @@ public final class BookingRpcHandler {
     var promoKey = PromoCodeRpcHandler.key(in.getPromoCode(), call.fields());
     if (!promoKey.isEmpty() && !in.getHold().isEmpty()) {
       call.fields()
-          .add("promo_code", "must be empty with hold; UpdateHold sets the code of a hold");
+          .add(
+              "promo_code", "must be empty when hold is given; UpdateHold sets the code of a hold");
     }
     call.check();
     boolean hasLines = ClusterFeature.TICKET_LINES.isOn(call.seats().groupOf(eventId));

@@ -111,7 +111,7 @@ public final class BuyerRules {
         // Checked again after the read, so that guesses which are sent together are limited too.
         throw ApiErrors.of(
             ErrorReason.PROMO_CODE_UNKNOWN,
-            "This is the code of a voucher, which pays for an order.",
+            "This is the code of a voucher, not a promo code. Give it when you pay for an order.",
             Map.of("voucher", "true"));
       }
       throw error;

@@ -56,7 +56,7 @@ public final class PdfRpcHandler {
   BookingPdf get(GetBookingPdfRequest in, CallContext call) {
     var paper = parsePaper(in.getPaper(), call);
     if (in.getContent() == Content.UNRECOGNIZED) {
-      call.fields().add("content", "is not a known content");
+      call.fields().add("content", "is not a known value of the enum Content");
     }
     var found = read(in.getName(), in.getLanguage(), call);
     return in.getContent() == Content.CONTENT_RESERVATION
@@ -70,7 +70,7 @@ public final class PdfRpcHandler {
       case PAPER_TICKET -> Paper.TICKET;
       case PAPER_ROLL -> Paper.ROLL;
       case UNRECOGNIZED -> {
-        call.fields().add("paper", "is not a known paper");
+        call.fields().add("paper", "must be PAPER_TICKET or PAPER_ROLL, or be left out for A4");
         yield Paper.A4;
       }
     };

@@ -14,7 +14,10 @@ import dev.usher.seats.proto.BookingRecord;
 import java.util.List;
 import java.util.Optional;
 
-/** The link of a reservation, and the way from there to the booking that replaces it. */
+/**
+ * Adds a reservation's links to its message, and leads from the reservation to the booking that
+ * replaces it.
+ */
 public final class ReservationLinks {
   private ReservationLinks() {}
 
@@ -72,7 +75,8 @@ public final class ReservationLinks {
       counter.setBillLink(signer.billLink(customer, record).pathAndFragment());
     }
     // A reissue or another address ends the new booking's link, and the reservation must not lead
-    // to the next one. So this signs only its ids, and only at the same address.
+    // to the link that replaces it. So this signs only the new booking's ids, and only if both
+    // bookings have the same address.
     ResourceNames.match(counter.getOnlinePayment().getName(), "events", "bookings")
         .map(
             ids ->

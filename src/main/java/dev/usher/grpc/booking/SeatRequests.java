@@ -57,7 +57,7 @@ public final class SeatRequests {
     }
     var hold = ResourceNames.parseEventResource(holdName, "holds", "hold", call.fields());
     if (!hold.eventId().equals(eventId)) {
-      call.fields().add("hold", "must be a hold of the same event");
+      call.fields().add("hold", "must be a hold of the event whose seats are asked for");
     }
     if (!choice.equals(SeatChoice.getDefaultInstance())) {
       call.fields().add("hold", "give either choice or hold");

@@ -23,7 +23,7 @@ public final class TicketKinds {
       violations.add(
           "kind_ids",
           seatCount == 0
-              ? "must be empty without seats; UpdateHold sets the kinds of a hold"
+              ? "must be empty when the request names no seats; UpdateHold sets the kinds of a hold"
               : "must have one kind for each of the " + seatCount + " seats, or be empty");
       return List.of();
     }

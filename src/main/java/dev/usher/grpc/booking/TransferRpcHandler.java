@@ -88,7 +88,8 @@ record TransferRpcHandler(LinkMailer mails, BuyerRules buyers) {
     if (known.isPresent() && !known.get().email().equals(recipient.getEmail())) {
       throw ApiErrors.of(
           ErrorReason.REQUEST_ID_REUSED,
-          "This request id has sent the tickets to another address.");
+          "This request id was already used to send the tickets to another address; use a new"
+              + " one.");
     }
   }
 

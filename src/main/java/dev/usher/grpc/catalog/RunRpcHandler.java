@@ -53,7 +53,8 @@ final class RunRpcHandler {
     var currencies = event.getPricesList().stream().map(each -> each.getPrice().getCurrencyCode());
     if (!event.getVenue().equals(settings.getVenue())
         || !currencies.allMatch(like.event().currency()::equals)) {
-      call.fields().add("like", "must have the venue and the currency of the new dates");
+      call.fields()
+          .add("like", "must be an event with the same venue and currency as the new dates");
     }
     return create(
         in.toBuilder().setEvent(event).build(),

@@ -62,7 +62,7 @@ record CorrectionRpcHandler(CounterLog log, BookingCoordinator bookings, Environ
       call.fields().add("tender", "give one of tender, bank_transfer and not_paid");
     }
     if (in.getNotPaid() && in.getPayout()) {
-      call.fields().add("not_paid", "is only for a payment");
+      call.fields().add("not_paid", "is only for a payment, so it cannot be combined with payout");
     }
     if (in.getNotPaid()) {
       command.setInvoiceDays(Invoices.DEFAULT_DAYS);

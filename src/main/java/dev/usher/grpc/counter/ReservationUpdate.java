@@ -54,7 +54,11 @@ record ReservationUpdate(
             mails,
             call);
     if (moves && update.needsCustomer()) {
-      call.fields().add("new_event", "change the contact in a call of its own");
+      call.fields()
+          .add(
+              "new_event",
+              "cannot be combined with a change of the contact; change the contact in a call of its"
+                  + " own");
     }
     ApiErrors.requireSupported(ReservationLinks.areOn(call));
 
@@ -131,7 +135,7 @@ record ReservationUpdate(
       throw ApiErrors.invalidField(
           ErrorReason.FIELD_INVALID,
           email.isEmpty() ? "display_name" : "email",
-          "is that of an account, and only its owner changes it");
+          "belongs to an account, so only the account's owner can change it");
     }
     return customer;
   }

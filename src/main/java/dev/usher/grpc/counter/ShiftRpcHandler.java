@@ -133,7 +133,8 @@ final class ShiftRpcHandler {
     if (Math.abs(minor) > ShiftTable.MAX_CASH_MINOR) {
       call.fields().add("cash_to_safe", "is too large", ViolationCode.AMOUNT_TOO_HIGH);
     } else if (minor == 0 && in.getNote().isBlank()) {
-      call.fields().add("note", "is required without an amount", ViolationCode.REQUIRED);
+      call.fields()
+          .add("note", "is required when cash_to_safe is missing or 0", ViolationCode.REQUIRED);
     }
     var command = DirectoryCommand.newBuilder();
     command
@@ -179,7 +180,8 @@ final class ShiftRpcHandler {
     if (!currency.isEmpty() && !own.equals(currency)) {
       throw ApiErrors.of(
           ErrorReason.SHIFT_CURRENCY,
-          "%s has %s, but the cash is in %s.".formatted(ShiftTable.name(shift), own, currency));
+          "%s counts in %s, but the cash is in %s. Use a till for each currency."
+              .formatted(ShiftTable.name(shift), own, currency));
     }
     return shift;
   }

@@ -36,7 +36,8 @@ public record TillPayment(MoneyMovement money, MoneyCodec.Amount cashPart, Shift
   /** For money whose shift the log knows. */
   static TillPayment parseWithoutShift(Tender tender, Violations violations) {
     if (!tender.getShift().isEmpty()) {
-      violations.add("tender.shift", "must be empty: the money stays in its shift");
+      violations.add(
+          "tender.shift", "must be empty: the money stays in the shift that recorded it");
     }
     return new TillPayment(
         parseMethod(tender, violations), parseCashPart(tender, violations), new ShiftName("", 0));
@@ -59,7 +60,8 @@ public record TillPayment(MoneyMovement money, MoneyCodec.Amount cashPart, Shift
     if (!call.has(role)) {
       throw ApiErrors.of(
           ErrorReason.ROLE_REQUIRED,
-          "The box office takes money at a till, and finance records bank transfers.",
+          "A sale or money at the counter requires the role BOX_OFFICE, and a bank transfer"
+              + " requires the role FINANCE.",
           Map.of("roles", role.name()));
     }
   }

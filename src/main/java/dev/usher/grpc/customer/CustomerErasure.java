@@ -54,8 +54,7 @@ record CustomerErasure(PaymentMethodRpcHandler cards) {
         call.fields()
             .add(
                 "name",
-                ResourceNames.user(contact.userId())
-                    + " has a role of staff; take that away first");
+                ResourceNames.user(contact.userId()) + " has a staff role; remove the role first");
       }
     }
     var named = named(contacts, call);

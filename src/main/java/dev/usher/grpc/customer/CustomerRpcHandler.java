@@ -89,11 +89,14 @@ public record CustomerRpcHandler(Predicate<User> isUnproved) {
     return readBack(command.getUserId(), call);
   }
 
-  /** Staff have edited the customer as they see it, with what its duplicates supply. */
+  /**
+   * Returns the command that stores an edit by staff. They have edited the customer as it was shown
+   * to them, which includes the details that come from its duplicates.
+   */
   private SaveCustomer.Builder edit(SaveCustomer.Builder wanted, User user, CallContext call) {
     var shown = call.readDirectory(view -> view.recordOf(user));
     if (!wanted.getEmail().isEmpty() && !wanted.getEmail().equals(shown.email())) {
-      call.fields().add("customer.email", "is changed with AuthService.UpdateContact");
+      call.fields().add("customer.email", "cannot be changed here; call AuthService.UpdateContact");
     }
     if (!wanted.getEtag().isEmpty()) {
       // The log refuses an outdated etag, since only the log knows a repeated request.
@@ -129,8 +132,10 @@ public record CustomerRpcHandler(Predicate<User> isUnproved) {
   }
 
   /**
-   * Saves the profile on this user. A guest or an unproved account gets a new customer instead,
-   * since a stranger may hold its session.
+   * Decides which user gets the profile, and sets it in the command. Normally that is this user.
+   * For a guest who is not a customer yet, or an account with an unproved address, a stranger may
+   * hold the session and would read the profile. The command then creates a new customer, with this
+   * user as its duplicate.
    */
   private SaveCustomer.Builder aim(
       SaveCustomer.Builder command, User user, Contact shown, CallContext call) {
@@ -148,7 +153,7 @@ public record CustomerRpcHandler(Predicate<User> isUnproved) {
     var userId = ResourceNames.parse(in.getName(), "users", "name", call.fields());
     var otherId = ResourceNames.parse(in.getOther(), "users", "other", call.fields());
     if (!userId.isEmpty() && userId.equals(otherId)) {
-      call.fields().add("other", "must be another user");
+      call.fields().add("other", "must be another user than the one in name");
     }
     call.checkWithRequestId();
     var other = KnownUser.withDuplicates(otherId, call).getFirst().user();
@@ -170,7 +175,10 @@ public record CustomerRpcHandler(Predicate<User> isUnproved) {
     return readBack(customerId, call);
   }
 
-  /** Gives the user that stays a profile. What staff have saved about the other one comes first. */
+  /**
+   * Gives a profile to the user that stays after a merge, and returns the customer's id. A postal
+   * address that staff have saved about the other user takes precedence over an unsaved one.
+   */
   private String makeCustomer(User user, User other, CallContext call) {
     var own = call.readDirectory(view -> view.recordOf(user));
     var saved = call.readDirectory(view -> view.recordOf(other));

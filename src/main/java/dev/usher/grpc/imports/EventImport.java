@@ -143,7 +143,7 @@ final class EventImport {
     var command = SeatCommand.newBuilder().setImportBookings(all).build();
     if (command.getSerializedSize() > Proposal.MAX_COMMAND_BYTES) {
       throw ImportDates.invalid(
-          "tickets", "are too many for one step; import the event in two files");
+          "tickets", "are too many for one import; split the event's tickets into two files");
     }
     return command;
   }

@@ -68,7 +68,8 @@ record ImportDates(SeriesRecord series, List<OneDate> all, List<OneDate> booked)
     if (!series.getSameSeat() || Subscriptions.dateCount(series) != series.getEventIdsCount()) {
       throw invalid(
           field,
-          "must have the same seat at all its dates; import the tickets of any other by event");
+          "must be a series whose subscribers have the same seat at all its dates; for any other"
+              + " series, import the tickets event by event");
     }
     var all = series.getEventIdsList().stream().map(id -> find(id, call)).toList();
     var open = all.stream().filter(OneDate::isOpen).toList();

@@ -38,7 +38,7 @@ public final class ImportTally {
   private static final String NONE = "none";
   private static final int MAX_LINES_NAMED = 10;
 
-  /** Other fields have numbers too, but no money. */
+  /** The fields whose columns may hold money. Other fields have numbers too, but no amounts. */
   private static final Set<String> MONEY_FIELDS =
       Set.of("", "price", "balance", "status", "other-status");
 
@@ -127,7 +127,10 @@ public final class ImportTally {
     return columns.stream().filter(each -> each.letter.equalsIgnoreCase(letter)).findFirst();
   }
 
-  /** Empty unless the text is an amount of 0 or more in the currency. */
+  /**
+   * Reads an amount in minor units; empty unless the text is an amount of 0 or more in the
+   * currency.
+   */
   public static OptionalLong minor(String text, String currency) {
     try {
       return MoneyCodec.parse(AmountReader.read(text, currency), "amount", new Violations())
@@ -143,13 +146,16 @@ public final class ImportTally {
     return BigDecimal.valueOf(minor, MoneyDecimals.digits(currency)).toPlainString();
   }
 
-  /** An amount with its currency, or the text itself if it is none. */
+  /** Formats an amount with its currency. A text that is not an amount is returned unchanged. */
   public static String shown(String amount, String currency) {
     var minor = minor(amount, currency);
     return minor.isEmpty() ? amount : text(minor.getAsLong(), currency) + " " + currency;
   }
 
-  /** Some systems write a discount with a minus. An empty cell is 0. */
+  /**
+   * Reads an amount without its sign, since some systems write a discount with a minus. An empty
+   * cell is 0.
+   */
   private OptionalLong magnitude(String text) {
     var bare = text.replaceFirst("^(\\D*?)[-−]", "$1").replaceFirst("^\\((.*)\\)$", "$1");
     return bare.isEmpty() ? OptionalLong.of(0) : minor(bare, currency);
@@ -159,14 +165,21 @@ public final class ImportTally {
     return Collections.binarySearch(survey.getLinesList(), line);
   }
 
-  /** The fields of the columns that leave a line out; an unknown column has an empty one. */
+  /**
+   * Returns the fields of the columns whose values exclude this line. A column that is mapped to no
+   * field gives an empty name.
+   */
   public List<String> leftOutBy(int line) {
     int position = position(line);
     var leaving = filters.stream().filter(column -> column.leavesOut(position));
     return leaving.map(column -> column.source.getField()).toList();
   }
 
-  /** A line's amount less the second column. Where that fails, it is no clear amount. */
+  /**
+   * Returns a line's amount minus its value in the column that is to be taken off. If that value is
+   * unreadable or larger than the amount, it returns a text such as {@code 10.00 − 12.00}. That
+   * text is unreadable on purpose, so that the line is refused later and both values are shown.
+   */
   public String reduced(int line, String amount, String ownCurrency) {
     var whole = less.isEmpty() ? OptionalLong.empty() : minor(amount, ownCurrency);
     if (whole.isEmpty()) {
@@ -178,7 +191,10 @@ public final class ImportTally {
     return rest < 0 ? amount + " − " + column.source.getValues(cell) : text(rest, ownCurrency);
   }
 
-  /** Also for a line that is left out, so that its value can be shown with its sum. */
+  /**
+   * Adds a line to the tally. Call it also for a line that is left out, so that the value which
+   * excludes the line can be shown with its sum.
+   */
   public void add(int line, int count, OptionalLong minor, boolean isExpired) {
     entries.add(new Entry(position(line), count, minor.orElse(0), isExpired));
     if (minor.isEmpty() && leftOutBy(line).isEmpty()) {
@@ -199,8 +215,8 @@ public final class ImportTally {
   }
 
   /**
-   * Call it after the last line. Without figures, it leaves a question open where two columns
-   * contradict each other.
+   * Compares the sums with the old system's figures. Call it after the last line. Without an
+   * expected sum, it asks a question where two columns contradict each other.
    */
   public ImportSums compare(ExpectedSums expected, Violations violations) {
     var taken = takenExceptBy(Optional.empty());
@@ -290,7 +306,10 @@ public final class ImportTally {
     }
   }
 
-  /** "Total paid" may be that of the order, and "Value" what a voucher had when it was sold. */
+  /**
+   * Asks which column has the amount if two columns could. For example, "Total paid" may be the
+   * total of the whole order, and "Value" what a voucher had when it was sold.
+   */
   private void askAboutRivals(List<Entry> taken) {
     var own = withLetter(survey.getAmount()).orElse(null);
     if (own == null || !survey.getAmountInDoubt() || questions.given(LESS).isPresent()) {

@@ -102,7 +102,8 @@ public final class PastImports {
     if (!call.has(roleFor(id))) {
       throw ApiErrors.of(
           ErrorReason.ROLE_REQUIRED,
-          "An operator takes back tickets, and finance takes back vouchers.");
+          "Taking back an import of tickets requires the role OPERATOR, and an import of vouchers"
+              + " the role FINANCE.");
     }
     ApiErrors.requireSupported(ClusterFeature.NAMED_IMPORTS.isOn(call.seats().all()));
     var parts = findAll(call).stream().filter(found -> found.part().importId().equals(id)).toList();

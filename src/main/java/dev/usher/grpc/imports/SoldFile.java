@@ -114,7 +114,7 @@ final class SoldFile {
       if (!call.readStale(eventId, view -> view.imports().places(eventId, id)).isEmpty()) {
         throw ImportDates.invalid(
             "file",
-            "was imported before with tickets for %s, and has none for it now; take the import %s back first"
+            "was imported before with tickets for %s, and has none for that event now; take the import %s back first"
                 .formatted(name, id));
       }
     }

@@ -79,7 +79,8 @@ public final class ApiKeyGrpcService {
     for (var role : key.getRolesList().stream().distinct().sorted().toList()) {
       switch (role) {
         case ROLE_OPERATOR -> violations.add("api_key.roles", "cannot include operator");
-        case ROLE_UNSPECIFIED, UNRECOGNIZED -> violations.add("api_key.roles", "has no such role");
+        case ROLE_UNSPECIFIED, UNRECOGNIZED ->
+            violations.add("api_key.roles", "contains an unknown or unspecified role");
         default -> grant.addRoles(role.name().substring(ROLE_PREFIX.length()));
       }
     }

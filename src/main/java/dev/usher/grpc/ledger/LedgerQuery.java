@@ -71,7 +71,9 @@ record LedgerQuery(
     if (filter.getFirstNumber() < 0) {
       violations.add("filter.first_number", "must not be negative", ViolationCode.NEGATIVE);
     } else if (filter.getFirstNumber() > 0 && groups.size() > 1) {
-      violations.add("filter.first_number", "needs a group, since each numbers its own records");
+      violations.add(
+          "filter.first_number",
+          "needs a group in filter.group, since each seat group numbers its own records");
     }
     long startMs = millis("filter.start_time", filter.getStartTime(), violations);
     long endMs =
@@ -123,7 +125,7 @@ record LedgerQuery(
   private static Set<LedgerRecord.Type> types(List<String> names, Violations violations) {
     if (!TYPES.keySet().containsAll(names)) {
       var known = TYPES.keySet().stream().sorted().collect(Collectors.joining(", "));
-      violations.add("filter.types", "must be some of " + known);
+      violations.add("filter.types", "must name only these types: " + known);
       return Set.of();
     }
     return names.stream().map(TYPES::get).collect(Collectors.toUnmodifiableSet());

@@ -57,7 +57,7 @@ record BasketRequest(
       if (!hold.id().isEmpty() && !events.add(hold.eventId())) {
         fields.add(
             field,
-            "is the second of its event; hold those seats together",
+            "is the second hold of its event; put all seats of an event into one hold",
             ViolationCode.DUPLICATE);
       }
       terms
@@ -108,7 +108,10 @@ record BasketRequest(
           .setBooking(Exchanges.ref(name.eventId(), name.id()));
     }
     if (in.getKeptExtras() && in.getReservationsCount() == 0) {
-      fields.add("items.kept_extras", "needs the reservations with which they were kept");
+      fields.add(
+          "items.kept_extras",
+          "needs items.reservations: name the reservations with which the gifts or the donation"
+              + " were kept");
     }
   }
 
@@ -137,7 +140,9 @@ record BasketRequest(
   }
 
   /**
-   * @param starts by the names of events
+   * Notes in each part the start of its event that the buyer has seen.
+   *
+   * @param starts the expected start times, by the names of the events
    */
   void expectStarts(Map<String, Timestamp> starts, CallContext call) {
     var field = "expected_start_times";
@@ -178,7 +183,10 @@ record BasketRequest(
   }
 
   /**
-   * @param request tells a repetition from another order; without the codes, which are secret
+   * Looks up the vouchers, and returns the basket.
+   *
+   * @param request its digest tells a repetition from another order; it must not contain the
+   *     vouchers' codes, which are secret
    */
   Basket resolve(
       String userId,

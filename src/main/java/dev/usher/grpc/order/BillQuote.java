@@ -18,7 +18,10 @@ import java.util.stream.Stream;
 
 /** Prices an order that pays reservations of this bill. */
 record BillQuote(CustomerBill bill, Basket basket) {
-  /** As {@link OrderQuote#of}. */
+  /**
+   * Prices the order as {@link OrderQuote#of} does, with the gifts and donations that were kept
+   * with its reservations if the basket asks for them.
+   */
   OpenOrder price(CallContext call) {
     var priced =
         await(
@@ -55,8 +58,8 @@ record BillQuote(CustomerBill bill, Basket basket) {
   }
 
   /**
-   * The series of a subscription of which the order leaves a date out, and so would get the others
-   * too cheaply.
+   * Returns the series of a subscription that the order pays only in part. Such an order would get
+   * the other dates too cheaply.
    */
   private Optional<String> splitSubscription() {
     return bill.items().stream()
@@ -65,7 +68,10 @@ record BillQuote(CustomerBill bill, Basket basket) {
         .findFirst();
   }
 
-  /** The counter has promised them, so the shop's own limits do not apply. */
+  /**
+   * Returns the terms with the gifts and donations that were kept with the reservations. The
+   * counter has promised them, so the shop's own limits do not apply.
+   */
   private OrderTerms withExtras(CallContext call) {
     var terms = basket.wanted().toBuilder();
     for (var extras : bill.extras()) {
@@ -86,7 +92,8 @@ record BillQuote(CustomerBill bill, Basket basket) {
               "items.gifts",
               "must be at most "
                   + Orders.MAX_GIFTS
-                  + " with the kept ones; pay fewer reservations at once",
+                  + ", including the gifts kept with the reservations; pay fewer reservations at"
+                  + " once",
               ViolationCode.OUT_OF_RANGE,
               0,
               Orders.MAX_GIFTS);

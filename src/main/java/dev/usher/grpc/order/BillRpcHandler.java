@@ -57,7 +57,7 @@ record BillRpcHandler(OrderReads reads, Predicate<User> isUnproved) {
     if (in.getItems().getHoldsCount() == 0) {
       fields.add(
           "items.holds",
-          "is required: gifts and a donation are kept only with seats",
+          "is required: gifts and a donation can be reserved only together with seats",
           ViolationCode.REQUIRED);
     }
     if (!items.codes().isEmpty()
@@ -114,7 +114,7 @@ record BillRpcHandler(OrderReads reads, Predicate<User> isUnproved) {
       }
     }
     if (in.hasPayByTime()) {
-      // The first has the earliest start, so a deadline that it takes suits all.
+      // The first reservation has the earliest start, so a deadline that it accepts suits all.
       chosen.forEach(item -> Bills.setDeadline(item.booking(), payByMs, false, call));
     }
     // A mail lists only what its link can pay, so each user of a merged customer gets one.
@@ -172,7 +172,8 @@ record BillRpcHandler(OrderReads reads, Predicate<User> isUnproved) {
       var anchor = call.isByLink() ? Bills.anchor(name, "name", call) : first.get();
       message.setLink(signer.billLink(user, anchor).pathAndFragment());
     }
-    // A login address of staff is not for colleagues, unless they have reserved seats for it.
+    // Staff do not see a colleague's login address, unless that colleague is a customer or has
+    // reservations.
     if (OrderReads.isStaff(call)
         && (!user.isStaff() || user.isCustomer() || !bill.items().isEmpty())) {
       // A user's whole bill has the user's own address.
@@ -242,7 +243,10 @@ record BillRpcHandler(OrderReads reads, Predicate<User> isUnproved) {
     };
   }
 
-  /** Lets a second tab of the customer's session finish or cancel the payment. */
+  /**
+   * Returns the link of the order that is paying this reservation online, or an empty text. It lets
+   * a second tab of the customer's session finish or cancel the payment.
+   */
   private static String linkOfPayment(Item item, User owner, LinkSigner signer) {
     var lock = item.booking().getLock();
     return item.booking().hasLock() && lock.getStaffUserId().isEmpty()

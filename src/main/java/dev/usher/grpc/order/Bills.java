@@ -39,7 +39,7 @@ final class Bills {
 
   private Bills() {}
 
-  /** The bills of those whose reservations an order pays. */
+  /** Returns the open reservations of the users whose reservations this order pays. */
   static CustomerBill ofOrder(Basket basket, CallContext call) {
     var owners = new HashSet<>(Set.of(basket.userId()));
     basket.wanted().getPartsList().forEach(part -> owners.add(part.getReservedFor()));
@@ -70,7 +70,10 @@ final class Bills {
         read(userId, each -> isWhole || each.getUserId().equals(userId), call), Optional.of(user));
   }
 
-  /** Only staff also get the reservations of the same customer's other users. */
+  /**
+   * Finds the bill that is named after this booking. Only staff also get the reservations of the
+   * same customer's other users.
+   */
   static Found ofAnchor(BookingRecord anchor, CallContext call) {
     var user = call.readDirectory(view -> view.user(anchor.getUserId()));
     Predicate<BookingRecord> isWanted =
@@ -111,8 +114,8 @@ final class Bills {
   }
 
   /**
-   * The one mail of an order has the tickets of all its parts, so it gets the address of its
-   * reservations.
+   * Gives an order the email address of the reservations that it pays, since one mail carries the
+   * tickets of all its parts. Fails if the reservations have different addresses.
    */
   static void passAddressOn(User user, BasketRequest items, CallContext call) {
     var parts =
@@ -136,8 +139,9 @@ final class Bills {
   }
 
   /**
-   * Gives a new order the address that its payer has typed. Only the order gets it: a link that
-   * could give one to the customer or to a reservation would get tickets that it has not paid for.
+   * Gives a new order the address that its payer has typed. Only the order gets the address. If a
+   * pay link could set the address of the customer or of a reservation, its holder would receive
+   * tickets that others have paid for.
    *
    * @param typed empty for none
    */
@@ -148,7 +152,9 @@ final class Bills {
     var link = basket.wanted().getPayLink();
     if (!basket.wanted().hasPayLink() || !emailOf(call.userId(), link, call).isEmpty()) {
       throw ApiErrors.invalidField(
-          ErrorReason.FIELD_INVALID, "email", "is only for the link of a bill without an address");
+          ErrorReason.FIELD_INVALID,
+          "email",
+          "is allowed only when paying through the link of a bill that has no email address yet");
     }
     var command = DirectoryCommand.newBuilder();
     command
@@ -191,7 +197,7 @@ final class Bills {
     }
   }
 
-  /** Can be repeated under the call's request id. */
+  /** Sets a reservation's deadline. It can be repeated with the call's request id. */
   static void setDeadline(
       BookingRecord reservation, long payByMs, boolean withMail, CallContext call) {
     change(

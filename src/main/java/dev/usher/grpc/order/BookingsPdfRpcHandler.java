@@ -54,10 +54,10 @@ record BookingsPdfRpcHandler(
               MAX_BOOKINGS);
     }
     if (in.getContent() == Content.UNRECOGNIZED) {
-      call.fields().add("content", "is not a known content");
+      call.fields().add("content", "is not a known value of the enum Content");
     }
     if (in.getCoverPages() && (paper != Paper.A4 || in.getContentValue() != 0)) {
-      call.fields().add("cover_pages", "needs the default paper and content");
+      call.fields().add("cover_pages", "is allowed only when paper and content are left out");
     }
     if ((in.getCoverPages() || in.getContent() == Content.CONTENT_RESERVATION)
         && !call.has(Role.BOX_OFFICE)) {

@@ -53,7 +53,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The orders that staff sell. */
+/** Quotes, sells and takes payment for the orders that staff make at the counter. */
 public final class CounterOrderRpcHandler {
   /** How long a sale that was interrupted waits for its repeated request. */
   static final Duration TTL = Orders.TILL_SALE_TTL;
@@ -83,7 +83,10 @@ public final class CounterOrderRpcHandler {
   private static BasketRequest parse(OrderItems in, String id, CallContext call) {
     var items = BasketRequest.parse(in, id, call.fields());
     if (items.wanted().hasOldTickets()) {
-      call.fields().add("items.exchange", "is for buyers; the counter calls ExchangeTickets");
+      call.fields()
+          .add(
+              "items.exchange",
+              "is only for a buyer's own order; at the counter, call ExchangeTickets");
     }
     items.wanted().setStaffUserId(call.userId());
     return items;
@@ -136,7 +139,10 @@ public final class CounterOrderRpcHandler {
     }
   }
 
-  /** An order that only pays one user's reservations is that user's. Any other is a new sale. */
+  /**
+   * Returns the user to whom the order belongs. An order that only pays one user's reservations
+   * belongs to that user. Any other order is a new sale, and its customer is resolved as for one.
+   */
   private String customerOf(BasketRequest items, CounterCustomer named, CallContext call) {
     var reservations = reservations(items, call);
     if (reservations.isEmpty()) {
@@ -185,7 +191,10 @@ public final class CounterOrderRpcHandler {
       call.fields().add("tender", "give one of tender, bank_transfer, invoice and pay_by_time");
     }
     if (in.hasPayByTime() && !items.reservations().isEmpty()) {
-      call.fields().add("pay_by_time", "is not for reservations; UpdateBill extends them");
+      call.fields()
+          .add(
+              "pay_by_time",
+              "must be empty when items has reservations; call UpdateBill to extend them");
     }
     var withoutCodes =
         in.toBuilder().setItems(in.getItems().toBuilder().clearVoucherCodes()).build();
@@ -283,7 +292,10 @@ public final class CounterOrderRpcHandler {
     return withGiftCodes(order, call);
   }
 
-  /** Its deadline was before the start of its first event, but that may have moved since. */
+  /**
+   * Ends an open order if one of its events was moved and has begun. The order's deadline was
+   * before the start of its first event, but that start may have moved since.
+   */
   private StoredOrder endIfOvertaken(StoredOrder order, CallContext call) {
     long nowMs =
         Math.max(reads.clock().millis(), call.read(BookingName.ORDERS, SeatGroupView::timeMs));
@@ -308,10 +320,13 @@ public final class CounterOrderRpcHandler {
                         begun.get())));
   }
 
-  /** The amount of an order never changes, so the log need not check it again. */
+  /**
+   * Fails unless the counter made the order, and its amount is the expected one. The amount of an
+   * order never changes, so the log need not check it again.
+   */
   private static void requirePayable(StoredOrder order, ExpectedAmount expected) {
     if (order.terms().getStaffUserId().isEmpty()) {
-      throw notReserved(Orders.name(order.id()), "is no order of the counter");
+      throw notReserved(Orders.name(order.id()), "was not ordered at the counter");
     }
     var due = new BookingOrder.Price(order.record().getTotalMinor(), order.record().getCurrency());
     if (order.isOpen()
@@ -345,7 +360,7 @@ public final class CounterOrderRpcHandler {
     }
   }
 
-  /** The seller hands them to the customer. */
+  /** Adds the codes of the order's gift vouchers, which the seller hands to the customer. */
   private Order withGiftCodes(Order order, CallContext call) {
     if (order.getGiftsCount() == 0) {
       return order;

@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  * @param dates those that are still to come, by their start
  */
 record HeldSubscription(SeriesRecord series, List<HeldSubscription.Date> dates) {
-  /** Of a user's bookings in one seat group, only the newest are read. */
+  /** How many of a user's bookings in one seat group are read, the newest first. */
   private static final int BOOKINGS_READ = 1_000;
 
   /** A ticket, and the booking that has it. */
@@ -109,7 +109,10 @@ record HeldSubscription(SeriesRecord series, List<HeldSubscription.Date> dates) 
     return view.seat(eventId, line.getSeatId()).map(SeatGroupView.Seat::category).orElse("");
   }
 
-  /** The first date that has the most frequent seats. A night of the series wins a tie. */
+  /**
+   * Returns the date whose seats count as the subscription's usual seats: the first date with the
+   * most frequent seats. In a tie, a date that belongs to the series wins.
+   */
   Date usual() {
     var counts =
         dates.stream().collect(Collectors.groupingBy(Date::seatIds, Collectors.counting()));
@@ -175,7 +178,10 @@ record HeldSubscription(SeriesRecord series, List<HeldSubscription.Date> dates) 
         .build();
   }
 
-  /** The usual seats stay available also where a date has others in their place. */
+  /**
+   * Returns the map of the seats that are available at all dates. The usual seats count as
+   * available, even where a date has other seats in their place.
+   */
   private SeatMap map(CallContext call) {
     var halls =
         dates.stream().map(date -> SeriesHolds.Hall.read(date.event().eventId(), call)).toList();

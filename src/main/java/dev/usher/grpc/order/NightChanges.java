@@ -64,7 +64,10 @@ record NightChanges(
     BiFunction<CreateOrderRequest, CallContext, Order> ordering) {
   private static final int MAX_NIGHTS = 100;
 
-  /** The order locks the hold at once, so this only bounds what a broken call leaves behind. */
+  /**
+   * How long the hold for the new night lasts. The order locks the hold at once, so this only
+   * bounds what a broken call leaves behind.
+   */
   private static final long HOLD_TTL_MS = 120_000;
 
   /**
@@ -192,8 +195,8 @@ record NightChanges(
   }
 
   /**
-   * A ticket keeps its own seat if that is among them, and else takes one of its category and
-   * access.
+   * Offers each ticket one of the named seats that are free. A ticket keeps its own seat if that is
+   * named, and otherwise takes a seat of its category and kind of access.
    */
   private static Map<Ticket, Seat> namedSeats(Old old, List<String> seatIds, EventSeatList hall) {
     var free = new ArrayList<Seat>();
@@ -224,7 +227,10 @@ record NightChanges(
     return offer;
   }
 
-  /** Side by side if possible, and with a wheelchair space if the old seats have one. */
+  /**
+   * Offers the best free seats of each ticket's category: side by side if possible, and with a
+   * wheelchair space if the old seats have one.
+   */
   private static Map<Ticket, Seat> bestSeats(Old old, EventSeatList hall) {
     var offer = new HashMap<Ticket, Seat>();
     var byCategory =
@@ -311,12 +317,17 @@ record NightChanges(
     }
   }
 
-  /** The hold has the limits of the account that calls, and the old booking's address goes on. */
+  /**
+   * Holds the new seats within the limits of the calling account, and gives the order and its
+   * booking the email address of the old booking.
+   */
   private void begin(
       Old old, CreateHold.Builder hold, String orderId, CallContext owner, CallContext call) {
     if (old.run().isEmpty()) {
       throw ApiErrors.of(
-          ErrorReason.PRICE_CHANGED, "These tickets have no free change; read the booking again.");
+          ErrorReason.PRICE_CHANGED,
+          "These tickets cannot be changed to another date free of charge; read the booking"
+              + " again.");
     }
     var eventId = hold.getEventId();
     buyers.hold(

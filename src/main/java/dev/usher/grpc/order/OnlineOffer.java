@@ -9,7 +9,10 @@ import dev.usher.text.AmountReader;
 import dev.usher.text.MoneyDecimals;
 import java.util.Optional;
 
-/** What the house's settings let buyers order besides tickets. They do not bind the counter. */
+/**
+ * Checks the gift vouchers and the donation of an online order against the house's settings. These
+ * settings do not bind the counter.
+ */
 final class OnlineOffer {
   private OnlineOffer() {}
 

@@ -50,7 +50,8 @@ record OrderCreditRpcHandler(
       if (in.getExplainsRefund() ? !call.has(Role.FINANCE) : !OrderReads.isStaff(call)) {
         throw ApiErrors.of(
             ErrorReason.ROLE_REQUIRED,
-            "Only staff take back a part of a voucher, and only finance explains a refund.",
+            "Setting amount requires the role BOX_OFFICE or FINANCE, and explains_refund requires"
+                + " FINANCE.",
             Map.of("roles", in.getExplainsRefund() ? "FINANCE" : "BOX_OFFICE,FINANCE"));
       }
       var credit = parse(in.getExplainsRefund(), in.getReason(), in.getRequestId(), call);
@@ -93,7 +94,10 @@ record OrderCreditRpcHandler(
     return reads.finish(StoredOrder.ofSold(refunded), call);
   }
 
-  /** Whether an earlier release has replaced the voucher's code, and left a stolen link alive. */
+  /**
+   * Whether links must not show this voucher. That is so if an earlier release has replaced its
+   * code without ending the stolen link.
+   */
   private static boolean isHidden(String voucherId, CallContext call) {
     return call.read(BookingName.ORDERS, view -> view.orders().voucher(voucherId))
         .filter(voucher -> voucher.record().getHiddenFromLinks())

@@ -98,7 +98,7 @@ public record OrderPdfRpcHandler(
         voucher.fileName(), printer -> printer.printVoucher(voucher, dedication, paper));
   }
 
-  /** A link opens only the vouchers of its own booking or order. */
+  /** Finds a voucher with its code. A link opens only the vouchers of its own booking or order. */
   private static Optional<Found> find(
       OrderProtoMapper mapper, String id, Predicate<VoucherStatus> isOpened) {
     return mapper

@@ -83,7 +83,7 @@ public record OrderProtoMapper(
         .build();
   }
 
-  /** The items and the sums. */
+  /** Returns an order's message with only its items and sums. */
   Order.Builder quote(OrderTerms terms, String currency) {
     LongFunction<Money> money = minor -> MoneyCodec.toProto(minor, currency);
     var message =
@@ -182,7 +182,7 @@ public record OrderProtoMapper(
         .toList();
   }
 
-  /** Its state, its user and its money. */
+  /** Returns the order's state, user and money as the message of a booking. */
   public static Booking asBooking(StoredOrder order) {
     var paid =
         order
@@ -196,7 +196,7 @@ public record OrderProtoMapper(
         .build();
   }
 
-  /** Empty unless the order has ended without buying anything. */
+  /** Returns why the order has ended without buying anything; empty for any other order. */
   static Optional<Refusal> refusalOf(StoredOrder order) {
     return order.record().getState() == BookingRecord.State.STATE_RELEASED
         ? Optional.of(BookingRefusals.captureFailed(BookingPayments.way(order.record())))
@@ -267,7 +267,11 @@ public record OrderProtoMapper(
     }
   }
 
-  /** The order's link leads to a new link of the part only once it has been replaced too. */
+  /**
+   * Returns the link of a part, if the part is mailed to the order's address, or has no address and
+   * was paid through a pay link. After a reissue the part's new link is given only once the order's
+   * own link has been replaced too.
+   */
   private Optional<String> linkOfPart(User buyer, BookingRecord order, BookingRef part) {
     int ended = Exchanges.find(order, part).map(ExchangeRecord::getEndedLinks).orElse(0);
     return buyer.hasSameAddress(

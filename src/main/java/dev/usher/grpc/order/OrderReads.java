@@ -51,8 +51,8 @@ record OrderReads(VoucherLookup vouchers, InstantSource clock) {
   }
 
   /**
-   * The vouchers that came out of a booking or order, also through what has paid for it if the
-   * caller reaches that.
+   * Matches the vouchers that a booking or order has produced. That includes credit which was
+   * issued to the purchase that paid for it, if the caller has access to that purchase.
    */
   static Predicate<VoucherStatus> givenBy(String name, String field, CallContext call) {
     var source = ResourceNames.parseBookingOrOrder(name, field, call.fields());
@@ -78,7 +78,7 @@ record OrderReads(VoucherLookup vouchers, InstantSource clock) {
         .toList();
   }
 
-  /** Linearizable. */
+  /** Runs a query on the orders and vouchers, linearizably. */
   <T> T read(CallContext call, Function<OrderProtoMapper, T> query) {
     var codes = vouchers.codes(call);
     boolean isByLink = call.isByLink();
@@ -98,14 +98,20 @@ record OrderReads(VoucherLookup vouchers, InstantSource clock) {
     return read(call, mapper -> mapper.order(order));
   }
 
-  /** Answers a write. What cannot be finished now is left to recovery. */
+  /**
+   * Finishes an order after a write, and returns its message. What cannot be finished now is left
+   * to recovery.
+   */
   Order finish(StoredOrder order, CallContext call) {
     var saga = new OrderSaga(new SeatSteps(call.seats(), call.timeout().dividedBy(2)));
     var finished = awaitOrElse(saga.finish(order), order);
     return ApiErrors.readBack(() -> show(finished, call));
   }
 
-  /** The same, but an order that has ended fails with its refusal. */
+  /**
+   * Finishes an order as {@link #finish} does, but throws the refusal of an order that has bought
+   * nothing.
+   */
   Order outcome(StoredOrder order, CallContext call) {
     var message = finish(order, call);
     var refusal = OrderProtoMapper.refusalOf(order);
@@ -115,7 +121,10 @@ record OrderReads(VoucherLookup vouchers, InstantSource clock) {
     return message;
   }
 
-  /** A refusal goes through the log, so a repeated request still finds its order. */
+  /**
+   * Prices a basket. A refusal is returned inside the command and goes through the log, so a
+   * repeated request still finds its order.
+   */
   OpenOrder price(Basket basket, CallContext call) {
     if (basket.isOnline() && !basket.currency().isEmpty()) {
       var refusal = call.readDirectory(view -> OnlineOffer.check(basket, view.house().current()));

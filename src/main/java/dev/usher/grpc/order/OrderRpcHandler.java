@@ -55,9 +55,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
-/** The orders of buyers. */
+/** Quotes, creates, lists and cancels the orders that buyers make online. */
 public final class OrderRpcHandler {
-  /** A minute longer than a saga waits for its buyer. */
+  /** How long an online order stays open: a minute longer than a saga waits for its buyer. */
   private static final Duration TTL =
       BookingSaga.SagaSettings.DEFAULT.authenticationTimeout().plusMinutes(1);
 
@@ -121,7 +121,10 @@ public final class OrderRpcHandler {
     return shown.build();
   }
 
-  /** Leaves out those whose group does not answer. */
+  /**
+   * Adds the status and the seats of each part's booking. A part whose group does not answer gets
+   * none.
+   */
   private static void addStatuses(Order.Builder order, OrderTerms terms, CallContext call) {
     record Fate(BookingStatus status, PlanHistory plan) {}
     var statuses =
@@ -156,12 +159,19 @@ public final class OrderRpcHandler {
     }
   }
 
-  /** The link of a bill must reach nothing else that its user has. */
+  /**
+   * Parses an order's items. With a bill they must be reservations of that bill, since a bill's
+   * link must reach nothing else that its user has.
+   */
   private BasketRequest parse(OrderItems in, String bill, String id, CallContext call) {
     var items = BasketRequest.parse(in, id, call.fields());
     if (in.getReservationsCount() > 0
         && (in.getHoldsCount() > 0 || items.wanted().hasOldTickets())) {
-      call.fields().add("items.reservations", "are paid without holds and old tickets");
+      call.fields()
+          .add(
+              "items.reservations",
+              "cannot be combined with items.holds or items.exchange; pay the reservations in an"
+                  + " order of their own");
     }
     if (items.wanted().hasOldTickets()) {
       // An account also pays with the tickets that it reaches by its confirmed address.
@@ -176,7 +186,10 @@ public final class OrderRpcHandler {
     }
     if (in.getReservationsCount() == 0 || in.getGiftsCount() > 0) {
       call.fields()
-          .add("items", "must have reservations of the bill, and no gifts but the kept ones");
+          .add(
+              "items",
+              "must have reservations of the bill, and no new gifts; kept_extras adds the gifts"
+                  + " kept with them");
     }
     var anchor = Bills.anchor(bill, "bill", call);
     if (call.isByLink() && ClusterFeature.EXCHANGE_MARKS.isOn(call.seats().all())) {
@@ -223,7 +236,10 @@ public final class OrderRpcHandler {
             : ResourceIds.billPaymentId(call.userId(), in.getBill(), requestId);
     if (call.isByLink() && (!in.getPaymentMethod().isEmpty() || in.getSavePaymentMethod())) {
       call.fields()
-          .add("payment_method", "needs a login; a link pays with a new card or another way");
+          .add(
+              "payment_method",
+              "needs a login to use or save a card; with a link, pay by a new card or in another"
+                  + " way");
     }
     var items = parse(in.getItems(), in.getBill(), id, call);
     items.expectStarts(in.getExpectedStartTimesMap(), call);
@@ -244,7 +260,8 @@ public final class OrderRpcHandler {
     var withoutCodes =
         in.toBuilder()
             .clearInteractive()
-            .clearExpectedStartTimes() // a map has no fixed order
+            // A map has no fixed order, so it would change the digest.
+            .clearExpectedStartTimes()
             .setItems(in.getItems().toBuilder().clearVoucherCodes())
             .build();
     var basket =
@@ -265,7 +282,10 @@ public final class OrderRpcHandler {
     return call.isByLink() ? ApiErrors.readBack(() -> withNewAddress(id, call)) : order;
   }
 
-  /** The order may have got the address of its reservations since the caller's record was read. */
+  /**
+   * Returns the order's message with the buyer's record read anew. The order may have got the
+   * address of its reservations since the call first read that record.
+   */
   private Order withNewAddress(String id, CallContext call) {
     var stored = await(OrderReads.saga(call).read(id)).orElseThrow();
     var buyer =
@@ -311,7 +331,9 @@ public final class OrderRpcHandler {
   }
 
   /**
-   * The log does not hear of a card that is declined at once, but an order's holds wait for that.
+   * Turns the saga's result into the answer. A refusal is written to the order first: the saga
+   * records no card that is declined at once, and the order's holds stay locked until the order
+   * ends.
    */
   private Order answer(String id, BookingCoordinator.Result result, CallContext call) {
     if (result instanceof BookingCoordinator.Unavailable(var reason, var message)) {

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** What buyers do with vouchers, apart from buying and spending them. */
+/** Lets buyers check a voucher, list their credit, and take a refund as credit. */
 record OwnVoucherRpcHandler(OrderReads reads, BookingAccess access, Environment environment) {
   private static final int MAX_LISTED = 100;
 
@@ -60,7 +60,10 @@ record OwnVoucherRpcHandler(OrderReads reads, BookingAccess access, Environment 
     return ListCreditResponse.newBuilder().addAllVouchers(shown).build();
   }
 
-  /** Staff get the code too, which they hand to the customer. */
+  /**
+   * Turns what a booking is owed into a voucher. Staff get its code too, which they hand to the
+   * customer.
+   */
   Voucher takeCredit(TakeCreditRequest in, CallContext call) {
     var name = ResourceNames.parseBookingOrOrder(in.getName(), "name", call.fields());
     call.checkWithRequestId();

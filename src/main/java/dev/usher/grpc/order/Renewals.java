@@ -29,11 +29,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * How far the subscribers of an earlier series have got with this one. It follows from the
- * bookings, and is not stored.
+ * Works out which subscribers of an earlier series have renewed for this one. The result follows
+ * from the bookings, and is not stored.
  */
 final class Renewals {
   /**
+   * The state of one subscriber's renewal.
+   *
    * @param bookings the open reservations first, then those with tickets, then the newest
    * @param kinds by seat, the tickets that the renewal keeps for the subscriber: those of the
    *     earlier series, or those that were agreed before they lapsed, and none that were given up
@@ -87,8 +89,8 @@ final class Renewals {
   }
 
   /**
-   * Scans the series' bookings. A held seat counts as available, since an interrupted renewal may
-   * hold it.
+   * Reads the renewals by scanning the series' bookings. A held seat counts as available, since an
+   * interrupted renewal may hold it.
    *
    * @param subscribers the bookings of the earlier series, by user
    */
@@ -101,8 +103,8 @@ final class Renewals {
                 isOpenTo(series, seat)
                     || (seat.block().isEmpty() && seat.state() == SeatGroupView.SeatState.HELD));
     var renewals = new Renewals(available);
-    call.readDirectory(
-        AccountDirectoryView::revision); // so that the stale reads below see every merge
+    // This linearizable read makes the stale reads below see every merge.
+    call.readDirectory(AccountDirectoryView::revision);
     var formerBySeat = new HashMap<String, BookingRecord>();
     subscribers
         .values()
@@ -159,7 +161,7 @@ final class Renewals {
         || booking.getState() == BookingRecord.State.STATE_RELEASED;
   }
 
-  /** Those that are not cancelled. */
+  /** Returns the dates of the series that are not cancelled. */
   static List<SeriesHolds.Hall> dates(SeriesRecord series, CallContext call) {
     return series.getEventIdsList().stream()
         .map(id -> SeriesHolds.Hall.read(id, call))
@@ -175,6 +177,8 @@ final class Renewals {
   }
 
   /**
+   * Returns the state of one subscriber's renewal.
+   *
    * @param former the subscriber's bookings of the earlier series
    */
   Progress of(String userId, List<BookingRecord> former) {
@@ -214,7 +218,10 @@ final class Renewals {
         : Renewal.RENEWAL_ENDED;
   }
 
-  /** A seat has the first kind that any date gives it, and else the full price. */
+  /**
+   * Returns the kind of ticket for each seat of the earlier series: the first kind that any date
+   * gives the seat, or else the full price.
+   */
   private static SortedMap<String, String> formerKinds(List<BookingRecord> former) {
     var kinds = new TreeMap<String, String>();
     Subscriptions.seatsOf(former).forEach(id -> kinds.put(id, ""));

@@ -54,7 +54,7 @@ import java.util.stream.Stream;
 
 /** Shows and holds the seats of a subscription. */
 record SeriesHolds(BuyerRules buyers, OrderReads reads) {
-  /** Of one subscriber at one event. */
+  /** The most bookings of one subscriber that are read at one event. */
   private static final int MAX_BOOKINGS = 100;
 
   /** The series, and the seats that it keeps for the caller. */
@@ -102,7 +102,10 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
         .toList();
   }
 
-  /** With those that the counter or an import has made for the caller's confirmed address. */
+  /**
+   * Returns the caller's bookings at an event, including those that the counter or an import has
+   * made for the caller's confirmed address.
+   */
   private Stream<BookingRecord> ownBookings(String eventId, CallContext call) {
     var query = UserBookingsQuery.oldest(call.userId(), MAX_BOOKINGS).atEvent(eventId);
     var own = call.seats().groupOf(eventId).read(view -> view.bookingsOf(query), call.timeout());
@@ -146,7 +149,10 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
     return answer.build();
   }
 
-  /** A subscription is reserved as a whole, so the first date that is not cancelled shows it. */
+  /**
+   * Returns the name of the caller's open reservation in this series. A subscription is reserved as
+   * a whole, so it is enough to read the first date that is not cancelled.
+   */
   private Optional<String> reservationIn(SeriesRecord series, List<Hall> halls, CallContext call) {
     return halls.stream()
         .map(Hall::event)
@@ -193,7 +199,9 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
       return found.orElseThrow(() -> ApiErrors.notFound(ResourceNames.event(eventId)));
     }
 
-    /** Shows all other seats as booked. */
+    /**
+     * Returns a seat map in which only these seats are free, and all others are shown as booked.
+     */
     SeatMap mapOf(Set<String> openIds) {
       var taken = new BitSet();
       seats.stream()
@@ -223,7 +231,8 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
     if (!call.has(role)) {
       throw ApiErrors.of(
           ErrorReason.ROLE_REQUIRED,
-          "Only the box office holds seats at_counter, and only customers without it.",
+          "With at_counter this call requires the role BOX_OFFICE, and without it the role"
+              + " CUSTOMER.",
           Map.of("roles", role.name()));
     }
     var offer = offer(in.getName(), call);
@@ -247,15 +256,19 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
     }
   }
 
-  /** In the order of the series, so that one of two rivals gets all dates. */
+  /**
+   * Returns one hold for each date, in the order of the series. Two buyers who want the same seats
+   * then meet at the first date, and one of them gets all dates.
+   */
   private static List<CreateHold> parse(HoldSeriesRequest in, Offer offer, CallContext call) {
     var series = offer.series();
     var eventIds = chosen(in.getEventsList(), series, call);
     if (eventIds.size() != Subscriptions.dateCount(series)) {
-      call.fields().add("events", "must be " + Subscriptions.dateCount(series) + " of the series");
+      call.fields()
+          .add("events", "must be " + Subscriptions.dateCount(series) + " of the series' events");
     }
     if (in.getChoicesCount() != 1 && in.getChoicesCount() != eventIds.size()) {
-      call.fields().add("choices", "must be one, or one for each event");
+      call.fields().add("choices", "must have one choice for all events, or one for each event");
     }
     if (in.getChoicesList().stream()
         .anyMatch(
@@ -263,7 +276,9 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
                 !choice.getPromoCode().isEmpty()
                     || (series.getSameSeat() && choice.getSeatsCount() == 0))) {
       call.fields()
-          .add("choices", "must have no promo code, and name their seats if those stay the same");
+          .add(
+              "choices",
+              "must have no promo code, and must name their seats if the series has same_seat");
     }
     var holds = new ArrayList<CreateHold>();
     for (var eventId : eventIds) {
@@ -287,7 +302,7 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
     return holds;
   }
 
-  /** Kept seats are renewed outside the sale's times too. */
+  /** Fails outside the series' sale, unless all wanted seats are kept for the caller's renewal. */
   private void requireOnSale(Offer offer, List<CreateHold> holds) {
     if (holds.stream()
         .allMatch(
@@ -313,8 +328,8 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
   }
 
   /**
-   * It needs no request key: a live hold is found by its id, and one that was given back is made
-   * anew.
+   * Proposes one hold. It needs no request key: a live hold is found by its id, and one that was
+   * given back is made anew.
    */
   private void propose(CreateHold hold, boolean atCounter, CallContext call) {
     var spelled = SeatRequests.spell(hold.toBuilder(), call);
@@ -360,7 +375,10 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
     return reads.quote(Basket.ofHolds("quote", call.userId(), wanted.build(), Duration.ZERO), call);
   }
 
-  /** What cannot be given back now expires. */
+  /**
+   * Releases the holds of a call that has failed. A hold that cannot be released now expires by
+   * itself.
+   */
   private void giveBack(List<CreateHold> holds, int heldSeats, CallContext call) {
     if (heldSeats > 0) {
       buyers.seatsRefused(heldSeats, call);

@@ -57,7 +57,9 @@ final class SeriesMapper {
   }
 
   /**
-   * @param events of any series
+   * Converts a series, and adds what each price saves against single tickets.
+   *
+   * @param events must include the series' dates; other events are ignored
    */
   static Series withSavings(
       SeriesRecord series, boolean forStaff, List<SeatGroupView.Event> events) {
@@ -135,7 +137,10 @@ final class SeriesMapper {
     between("series.choice_count", in.getChoiceCount(), 0, series.getEventIdsCount(), fields);
     between("series.prices", in.getPricesCount(), 1, MAX_PRICES, fields);
     if (in.hasSaleEndTime() && series.getSaleEndTimeMillis() <= series.getSaleStartTimeMillis()) {
-      fields.add("series.sale_end_time", "must be after the start", ViolationCode.END_BEFORE_START);
+      fields.add(
+          "series.sale_end_time",
+          "must be after the start of the sale",
+          ViolationCode.END_BEFORE_START);
     }
     in.getPricesList().forEach(price -> addPrice(price, series, fields));
     return series;
@@ -172,7 +177,10 @@ final class SeriesMapper {
             });
   }
 
-  /** Sorts the series' events by their start. */
+  /**
+   * Sorts the series' events by their start, and checks that its venue, currency and prices fit
+   * them.
+   */
   static void fit(
       SeriesRecord.Builder series, List<SeatGroupView.Event> events, Violations fields) {
     series.clearEventIds();
@@ -181,7 +189,8 @@ final class SeriesMapper {
         .forEach(event -> series.addEventIds(event.eventId()));
     if (series.getSameSeat()
         && events.stream().map(SeatGroupView.Event::venueId).distinct().count() > 1) {
-      fields.add("series.same_seat", "needs events at one venue");
+      fields.add(
+          "series.same_seat", "is possible only if all events of the series are at one venue");
     }
     events.stream()
         .filter(event -> !event.currency().equals(series.getCurrency()))
@@ -192,7 +201,7 @@ final class SeriesMapper {
                     "series.prices",
                     "must be in "
                         + event.currency()
-                        + ", as "
+                        + ", the currency of "
                         + ResourceNames.event(event.eventId())));
     for (int i = 0; i < series.getPricesCount(); i++) {
       var price = series.getPrices(i);

@@ -56,17 +56,25 @@ import java.util.stream.Collectors;
  * over until they lapse, so any call can be repeated.
  */
 record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
-  /** The block outlasts the reservations, since a bank reports a transfer some days late. */
+  /**
+   * How long the block outlasts the reservations, since a bank reports a transfer some days late.
+   */
   private static final Duration GRACE = Duration.ofDays(7);
 
-  /** With these two limits, a letter about 32 dates fits one page. */
+  /**
+   * The longest invitation text. With this length and the limit on lines, a letter about 32 dates
+   * fits one page.
+   */
   private static final int MAX_TEXT_LENGTH = 600;
 
   private static final int MAX_TEXT_LINES = 8;
 
   private static final int SUBSCRIBERS_PER_CALL = 50;
 
-  /** Few, so that the logs have room for other sales. */
+  /**
+   * How many subscribers are served at once. The number is small, so that the logs have room for
+   * other sales.
+   */
   private static final int AT_ONCE = 10;
 
   private static final int MAX_ATTEMPTS = 5;
@@ -83,8 +91,8 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
   private record Outcome(boolean isReserved, String problem) {}
 
   /**
-   * Begins again if the series has changed meanwhile, as by a second renewal. The blocks and the
-   * series then end with the same deadline.
+   * Runs the call, and begins again if the series has changed meanwhile, for example by a second
+   * renewal. The blocks and the series then end with the same deadline.
    */
   static RenewSeriesResponse run(RenewSeriesRequest in, ScanPool scans, CallContext call) {
     for (int attempt = 1; ; attempt++) {
@@ -113,7 +121,7 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
     }
     boolean isForOne = !in.getSubscriber().isEmpty();
     if (isForOne && (!in.getReserve() || in.hasInvitationText())) {
-      call.fields().add("subscriber", "needs reserve, and cannot have an invitation_text");
+      call.fields().add("subscriber", "is allowed only with reserve, and without invitation_text");
     }
     call.checkWithRequestId();
     boolean storesTerms = ClusterFeature.RENEWAL_TERMS.isOn(call.seats().all());
@@ -219,12 +227,17 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
   }
 
   /**
-   * @param held those that their subscribers have reserved or bought. They stay as they are, so
+   * The seats that a renewal keeps for its subscribers.
+   *
+   * @param held the seats that their subscribers have reserved or bought. They stay as they are, so
    *     that a night which was changed is not blocked again.
    */
   private record Seats(Set<String> all, Set<String> held) {}
 
-  /** A repeated invitation blocks no seat that its subscriber has given up. */
+  /**
+   * Returns the seats to keep for the subscribers. A repeated invitation leaves out the seats that
+   * a subscriber has given up.
+   */
   private Seats seatsToKeep(Map<String, List<BookingRecord>> subscribers, boolean reserves) {
     var seats = new TreeSet<String>();
     var held = new TreeSet<String>();
@@ -283,7 +296,10 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
     }
   }
 
-  /** Returns the seats that somebody has taken since they were read. */
+  /**
+   * Blocks those of the seats that are still free, and returns the others, which somebody has taken
+   * since they were read.
+   */
   private List<String> blockWhatIsFree(String eventId, List<String> seatIds) {
     var block =
         BlockSeats.newBuilder()
@@ -339,7 +355,8 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
   }
 
   /**
-   * A refusal concerns only this subscriber. Any other error ends the call, which is then repeated.
+   * Reserves or extends the seats of one subscriber. A refusal concerns only this subscriber. Any
+   * other error ends the call, which the client then repeats.
    */
   private Outcome serve(Candidate subscriber) {
     try {
@@ -370,7 +387,10 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
         .contains(error.reason().code());
   }
 
-  /** The mail comes with the last deadline, so that a repeated call loses none. */
+  /**
+   * Extends a subscriber's reservations to the new deadline. The mail is sent with the last of
+   * them, so that a call which is interrupted and repeated still sends it.
+   */
   private Outcome extend(List<BookingRecord> bookings) {
     var early =
         bookings.stream()
@@ -386,7 +406,10 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
     return new Outcome(false, "");
   }
 
-  /** A subscriber who is erased cannot be asked, so those seats stay blocked. */
+  /**
+   * Reserves all dates for one subscriber. An erased subscriber cannot be invited, so those seats
+   * only stay blocked.
+   */
   private Outcome reserve(Candidate subscriber) {
     var to =
         call.readDirectory(view -> Subscribers.recipient(subscriber.bookings(), view)).orElse(null);

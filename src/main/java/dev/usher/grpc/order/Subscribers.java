@@ -34,7 +34,10 @@ final class Subscribers {
 
   private Subscribers() {}
 
-  /** By user. Of each booking only what says who has which seats and kinds, and until when. */
+  /**
+   * Returns the wanted bookings of a series, by user. Each booking is cut down to the fields that
+   * say who has which seats and kinds, and until when.
+   */
   static TreeMap<String, List<BookingRecord>> bookings(
       SeriesRecord series, Predicate<BookingRecord> isWanted, CallContext call) {
     var stored = new HashMap<String, List<BookingRecord>>();
@@ -60,7 +63,8 @@ final class Subscribers {
   }
 
   /**
-   * A reserved date that has moved to another night counts with its old seats once that is paid.
+   * Returns a date as it counts for the subscription. A reserved date that was moved to a night
+   * outside the series counts with its old seats once that night is paid.
    */
   private static BookingRecord withMovedNight(
       BookingRecord date, SeriesRecord series, CallContext call) {
@@ -117,11 +121,11 @@ final class Subscribers {
   record Recipient(User user, Contact contact) {}
 
   /**
-   * A merged subscriber renews as its customer. It stays by itself, at the address of its
-   * subscription, if the customer is an account that a stranger may have, or has no address while
-   * the subscription has one. Empty for a subscriber who is erased.
+   * Returns for whom a subscription is renewed; empty if the subscriber is erased. A merged
+   * subscriber renews as its customer. It renews as itself, at the address of its subscription, if
+   * a stranger may own the customer's account, or if only the subscription has an address.
    *
-   * @param bookings one subscriber's
+   * @param bookings the bookings of one subscriber
    */
   static Optional<Recipient> recipient(List<BookingRecord> bookings, AccountDirectoryView view) {
     var first = bookings.getFirst();

@@ -40,7 +40,7 @@ final class SubscriptionPlan {
   /** The events over which the series' price is split, by their start. */
   private final List<SeatGroupView.Event> evenings = new ArrayList<>();
 
-  /** For the event of each date, the evening whose share it has. */
+  /** Maps the event of each date to the evening whose share of the price it has. */
   private final Map<String, SeatGroupView.Event> eveningOf = new HashMap<>();
 
   private SubscriptionPlan(HeldSubscription held, CreateHold wanted, CallContext call) {
@@ -89,7 +89,10 @@ final class SubscriptionPlan {
         - TicketLines.left(Reservations.lines(change.getKey()));
   }
 
-  /** Begins with the last ticket, since the new ones come last. No price falls below its fee. */
+  /**
+   * Adds an amount, which may be negative, to the prices of the lines. It begins with the last
+   * ticket, since the new ones come last. No price falls below its fee.
+   */
   private static void addToPrices(List<TicketLine> lines, long minor) {
     long left = minor;
     for (int i = lines.size() - 1; i >= 0; i--) {
@@ -105,8 +108,9 @@ final class SubscriptionPlan {
   }
 
   /**
-   * Another night of a production has the share of the series' night. Dates that are over or
-   * cancelled keep their shares, so a change costs only what is left of the season.
+   * Finds the events over which the price is split. Another night of a production has the share of
+   * the series' night. Dates that are over or cancelled keep their shares, so a change costs only
+   * what is left of the season.
    */
   private void findEvenings() {
     var ids = held.series().getEventIdsList();
@@ -165,7 +169,10 @@ final class SubscriptionPlan {
     return lines;
   }
 
-  /** The subscriber keeps seats of the wanted category, unless they are too few to sit together. */
+  /**
+   * Chooses a date's seats for a request of the best available ones. The subscriber keeps the
+   * present seats of the wanted category if there are enough; otherwise all seats are chosen anew.
+   */
   private void chooseBest(Date date, List<Ticket> dropped, CreateHold.Builder added) {
     var best = wanted.getBest();
     var own =
@@ -224,7 +231,10 @@ final class SubscriptionPlan {
     return found;
   }
 
-  /** A dropped ticket passes its price and its booking to a new one of its category and kind. */
+  /**
+   * Prices a date's new tickets. A dropped ticket passes its price and its booking to a new one of
+   * its category and kind.
+   */
   private List<Ticket> price(Date date, List<Ticket> dropped, CreateHold added) {
     if (added.getSeatIdsCount() == 0 && !added.hasBest()) {
       return List.of();
@@ -279,7 +289,8 @@ final class SubscriptionPlan {
                         .map(TicketPrice::priceMinor)
                         .orElse(line.getPriceMinor()))
             .toList();
-    // Who has more dates than the series sells for its price pays for the further ones too.
+    // A subscriber with more dates than the series sells for its price pays for the further ones
+    // too.
     int sold = Subscriptions.dateCount(held.series());
     long minor = price.getPriceMinor() * Math.max(sold, evenings.size()) / sold;
     return Subscriptions.split(minor, listed).get(evenings.indexOf(eveningOf.get(eventId)));

@@ -178,14 +178,17 @@ public record SubscriptionRpcHandler(BookingCoordinator bookings, Environment en
       call.fields()
           .add(
               "choice",
-              "must have no promo code and no standing places, and must name its seats if those"
-                  + " stay the same");
+              "must have no promo code and no standing places, and must name its seats if the"
+                  + " series has same_seat");
     }
     call.check();
     return SubscriptionPlan.of(held, SeatRequests.spell(wanted, call), call);
   }
 
-  /** The bookings that end come first, so that the mail of the last part has all that is left. */
+  /**
+   * Returns one part for each booking that changes. The bookings that end come first, so that the
+   * mail, which goes with the last part, lists all that is left.
+   */
   private static List<OrderPart.Builder> parts(
       String orderId, Map<BookingRecord, List<TicketLine>> changes, CallContext call) {
     if (changes.size() > Orders.MAX_PARTS) {
@@ -263,7 +266,9 @@ public record SubscriptionRpcHandler(BookingCoordinator bookings, Environment en
     }
   }
 
-  /** Each date takes its own surcharge out of the one payment. */
+  /**
+   * Splits the one payment at the till over the parts, so that each date gets its own surcharge.
+   */
   private static void pay(
       ChangeSubscriptionRequest in,
       Map<BookingRecord, List<TicketLine>> changes,
@@ -303,7 +308,7 @@ public record SubscriptionRpcHandler(BookingCoordinator bookings, Environment en
     }
   }
 
-  /** A new booking goes to the address of the one that it replaces. */
+  /** Gives each new booking the email address of the booking that it replaces. */
   private static void passAddressesOn(
       List<BookingRecord> old, List<OrderPart.Builder> parts, CallContext call) {
     var user = call.readDirectory(view -> view.user(old.getFirst().getUserId())).orElse(null);

@@ -18,7 +18,10 @@ import org.jspecify.annotations.Nullable;
  * @param shift empty for a transfer
  */
 record TillOrTransfer(List<MoneyMovement> payments, ShiftRef shift) {
-  /** Checks the call's other fields too, and the caller's role. */
+  /**
+   * Reads the tender or the bank transfer; exactly one must be given. It also checks the call's
+   * other fields, and the caller's role.
+   */
   static TillOrTransfer parse(
       @Nullable Tender tender, @Nullable BankTransfer transfer, CallContext call) {
     if ((tender == null) == (transfer == null)) {

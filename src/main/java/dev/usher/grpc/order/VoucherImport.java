@@ -65,7 +65,10 @@ record VoucherImport(VoucherLookup vouchers, UploadCalls uploads, ScanPool pool,
         : pool.run(() -> prove(in, file, job.getVouchers().getCurrency(), zone, call));
   }
 
-  /** Reports only the first fault of a line. One without a balance needs no valid code. */
+  /**
+   * Checks each line and the sums, and imports the vouchers if all is well. It reports only the
+   * first fault of a line. A line without a balance needs no valid code.
+   */
   private ImportVouchersResponse prove(
       ImportVouchersRequest in, UploadResult file, String currency, ZoneId zone, CallContext call) {
     var questions = new Questions(in.getAnswersMap());
@@ -141,7 +144,9 @@ record VoucherImport(VoucherLookup vouchers, UploadCalls uploads, ScanPool pool,
   }
 
   /**
-   * @param otherLines those that are faulty or left out
+   * Creates the new vouchers, unless the call only validates or a line is faulty.
+   *
+   * @param otherLines how many lines are faulty or left out
    */
   private ImportVouchersResponse add(
       List<Balance> balances,
@@ -196,7 +201,10 @@ record VoucherImport(VoucherLookup vouchers, UploadCalls uploads, ScanPool pool,
         .sum();
   }
 
-  /** After a linearizable read. A code that Usher has made is known too. */
+  /**
+   * Returns the vouchers whose codes are not known yet; a code that Usher has made counts as known
+   * too. It reads this node's copy, so call it after a linearizable read.
+   */
   private List<VoucherRecord> findNew(
       List<Balance> lines,
       String currency,

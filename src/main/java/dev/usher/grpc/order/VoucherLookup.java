@@ -20,7 +20,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Finds vouchers by their codes. Every entrance passes here, so that wrong ones are counted. */
+/**
+ * Finds vouchers by their codes. Every method that takes a code uses it, so that wrong codes are
+ * counted.
+ */
 public record VoucherLookup(LinkSigners signers, CallLimiter limits) {
   static final int MAX_CODE_LENGTH = 100;
 
@@ -34,17 +37,21 @@ public record VoucherLookup(LinkSigners signers, CallLimiter limits) {
         signer.orElseThrow(() -> ApiErrors.noLeader(call.directory().replica().leader())));
   }
 
-  /** Fails with VOUCHER_UNKNOWN at the first wrong code. */
+  /** Returns the vouchers with these codes. Fails with VOUCHER_UNKNOWN if a code is wrong. */
   List<VoucherStatus> find(List<String> typed, CallContext call) {
     return find(typed, "", call);
   }
 
-  /** The same for an order. Its repeated request may have codes that were replaced since. */
+  /**
+   * Returns the vouchers that pay an order. A repeated request for the order may use codes that
+   * were replaced since.
+   */
   List<VoucherStatus> find(List<String> typed, String orderId, CallContext call) {
     if (typed.isEmpty()) {
       return List.of();
     }
-    // These people can list all vouchers. An API key may pass on the guesses of others.
+    // Box office and finance can list all vouchers, so their guesses do not count for their
+    // network. An API key may pass on the guesses of others.
     boolean seesAll =
         (call.has(Role.BOX_OFFICE) || call.has(Role.FINANCE))
             && call.principal().apiKey().isEmpty();
@@ -71,7 +78,7 @@ public record VoucherLookup(LinkSigners signers, CallLimiter limits) {
             .mapToObj(typed::get)
             .toList();
     boolean isGuess = !unknown.stream().allMatch(code -> BuyerRules.isPromoCode(code, call));
-    // After the read, so that guesses which are sent together are limited too.
+    // The limit is checked after the read, so that guesses which are sent together are limited too.
     synchronized (GUESSES) {
       var refusal = limits.checkWrongCodes(client, userId);
       if (refusal.isPresent()) {
@@ -85,7 +92,7 @@ public record VoucherLookup(LinkSigners signers, CallLimiter limits) {
     if (!unknown.isEmpty()) {
       throw ApiErrors.of(
           ErrorReason.VOUCHER_UNKNOWN,
-          "This is a promo code, which lowers the prices of a hold.",
+          "This is a promo code, not a voucher. Give it as the promo code of a hold.",
           Map.of("promoCode", "true"));
     }
     return found.stream().map(Optional::orElseThrow).toList();

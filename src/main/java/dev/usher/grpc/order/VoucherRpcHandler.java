@@ -43,11 +43,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** What staff do with vouchers. */
+/** Lets staff list, issue, extend, void, pay out and import vouchers, and replace their codes. */
 public final class VoucherRpcHandler {
   private static final Paginator PAGES = new Paginator("ListVouchers", 50, 500);
 
-  /** Every code is longer. */
+  /** Matches a query for a voucher's number. The codes that Usher makes are longer. */
   private static final Pattern NUMBER = Pattern.compile("#?([0-9]{1,8})");
 
   private final OrderReads reads;
@@ -151,7 +151,10 @@ public final class VoucherRpcHandler {
     return voucher;
   }
 
-  /** An earlier expiry would let the box office do what only finance may. */
+  /**
+   * Extends a voucher's validity. It refuses an earlier expiry, with which the box office could end
+   * a voucher as only finance may.
+   */
   private Voucher extend(ExtendVoucherRequest in, CallContext call) {
     long expiryMs = in.hasExpireTime() ? parseExpiry(in.getExpireTime(), call) : 0;
     var change = newChange(in.getName(), in.getReason(), call).setExpireTimeMillis(expiryMs);
@@ -160,7 +163,7 @@ public final class VoucherRpcHandler {
       call.fields()
           .add(
               "expire_time",
-              "is too early: the voucher is valid for longer already",
+              "is too early: the voucher is already valid beyond that time; give a later one",
               ViolationCode.EXPIRES_SOONER);
     }
     return change(change, call);
@@ -207,7 +210,7 @@ public final class VoucherRpcHandler {
             .addAllPayments(money.payments())
             .setShift(money.shift())
             .setExpected(expected);
-    // The voucher's group does not know of a dispute in another.
+    // The voucher's seat group does not know of a dispute in another group, so it is checked here.
     var voucher = find(id, call);
     var refusal = voucher.checkPayout().filter(any -> voucher.isBlocked());
     if (refusal.isPresent()

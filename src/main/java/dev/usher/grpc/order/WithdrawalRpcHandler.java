@@ -39,8 +39,8 @@ import java.util.List;
 
 /**
  * Takes a withdrawal from buying gift vouchers, from anybody. The house is mailed before the
- * answer, so no declaration is lost. The address is looked up after it, so the answer reveals no
- * buyer, and only buyers are mailed.
+ * answer, so no declaration is lost. The buyer's address is looked up only after the answer, so the
+ * answer reveals no buyer, and only buyers are mailed.
  *
  * @param clock in the cluster's zone
  */
@@ -77,7 +77,7 @@ public record WithdrawalRpcHandler(
     var name = call.fields().name("display_name", in.getDisplayName(), MAX_NAME_LENGTH);
     var number = BookingNumber.parse(in.getOrderNumber()).orElse("");
     if (number.isEmpty() && !in.getOrderNumber().isBlank()) {
-      call.fields().add("order_number", "must be like 7KQ2-M9XD, or empty");
+      call.fields().add("order_number", "must be an order number such as 7KQ2-M9XD, or empty");
     }
     var language = BuyerRpcHandler.language(in.getLanguage(), call.fields());
     call.check();
@@ -113,7 +113,10 @@ public record WithdrawalRpcHandler(
     }
   }
 
-  /** With a number that none of the orders has, the receipt leads to all of them. */
+  /**
+   * Returns the gifts of the order that the declaration names, and mails the buyer a receipt. If
+   * none of the orders has the declared number, the receipt links to all of them.
+   */
   private void settle(
       Declaration declared, String language, List<GiftOrder> orders, SeatGroups seats) {
     var named =
@@ -155,7 +158,12 @@ public record WithdrawalRpcHandler(
     return BookingNumber.of(BookingName.ORDERS, found.order().getBookingId());
   }
 
-  /** As the buyer would, so the log refuses a used or old voucher. Returns what went back. */
+  /**
+   * Returns an order's gifts in the buyer's name, so the log refuses a voucher that is used or too
+   * old.
+   *
+   * @return the amount that went back, in minor units
+   */
   private long returnGifts(BookingRecord order, SeatGroups seats) {
     var saga = new OrderSaga(new SeatSteps(seats, TIMEOUT));
     var latest = StoredOrder.ofSold(order);
@@ -174,7 +182,10 @@ public record WithdrawalRpcHandler(
     return Orders.giftsMinor(order) - Orders.giftsMinor(latest.record());
   }
 
-  /** The address and the number are in a mail that may be stolen, so they prove nothing then. */
+  /**
+   * Whether the voucher's code was replaced. The buyer's mail may then have been stolen, so its
+   * address and order number prove nothing.
+   */
   private static boolean hasNewCode(String voucherId, SeatGroups seats) {
     return await(
             seats

@@ -249,7 +249,10 @@ public final class NonBookingPaymentRpcHandler {
         Map.of("code", code));
   }
 
-  /** Payments that were not made by Usher have no booking id. */
+  /**
+   * Returns the id from which the provider's idempotency keys are derived: the booking's id, or the
+   * payment's own for a payment that Usher did not make.
+   */
   private static String idempotencyKey(PaymentProvider.Payment payment) {
     return payment.bookingId().isEmpty() ? payment.paymentId() : payment.bookingId();
   }

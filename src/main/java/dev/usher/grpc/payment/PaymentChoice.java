@@ -9,13 +9,14 @@ import dev.usher.ticket.WayToPay;
 import java.util.Arrays;
 
 /**
- * With what a request pays.
+ * The card or other way with which a request pays.
  *
  * @param paymentMethodId as in {@code BookingOrder}
  */
 public record PaymentChoice(String paymentMethodId, CardUse cardUse) {
   /**
-   * Reads the four fields that say so. None is needed if the total is 0, which the saga finds out.
+   * Reads the four fields of a request that choose the payment. All may be empty if the total is 0,
+   * which only the saga finds out.
    */
   public static PaymentChoice parse(
       String wayToPay, String savedCard, String newCard, boolean savesCard, CallContext call) {
@@ -26,7 +27,7 @@ public record PaymentChoice(String paymentMethodId, CardUse cardUse) {
     var way = parseWay(wayToPay, call);
     if (way != WayToPay.CARD) {
       if (!savedCard.isEmpty() || !newCard.isEmpty()) {
-        violations.add("way_to_pay", "must be empty or card with a payment method");
+        violations.add("way_to_pay", "must be empty or 'card' when a payment method is given");
       }
       return new PaymentChoice(way.paymentMethodId(), CardUse.ONCE);
     }
@@ -45,7 +46,10 @@ public record PaymentChoice(String paymentMethodId, CardUse cardUse) {
     return new PaymentChoice(newCard, savesCard ? CardUse.SAVE : CardUse.ONCE);
   }
 
-  /** Any node may resume a saga, so all of them must know the way. */
+  /**
+   * Reads the way to pay. Any node may resume a saga, so a way other than a card needs a cluster
+   * version in which all nodes know it.
+   */
   public static WayToPay parseWay(String field, CallContext call) {
     if (!field.isEmpty() && WayToPay.parse(field).isEmpty()) {
       call.fields()

@@ -35,7 +35,7 @@ import java.util.function.Function;
 public final class PaymentGrpcService {
   private static final int DEFAULT_PAGE_SIZE = 50;
 
-  /** Stripe's limit. */
+  /** The largest page that Stripe returns. */
   private static final int MAX_PAGE_SIZE = 100;
 
   private final PaymentClient payments;

@@ -27,7 +27,7 @@ public final class PaymentHttpRoutes {
     this.webhook = webhook;
   }
 
-  /** Empty for all other paths. */
+  /** Handles a request to the webhook's path; empty for all other paths. */
   public Optional<CompletionStage<HttpResponse>> handle(HttpRequest request) {
     return request.getUri().path().equals(WEBHOOK_PATH)
         ? Optional.of(receive(request))
@@ -56,7 +56,10 @@ public final class PaymentHttpRoutes {
                     : text(StatusCodes.BAD_REQUEST, refusal));
   }
 
-  /** Empty for all other paths. An event's signature can be checked only with its whole body. */
+  /**
+   * Returns how much of a body to read for the webhook's path; empty for all other paths. An
+   * event's signature can be checked only with its whole body.
+   */
   public static Optional<RequestGuard.BodyLimit> bodyLimit(String path) {
     return path.equals(WEBHOOK_PATH)
         ? Optional.of(new RequestGuard.BodyLimit(MAX_BODY_BYTES, BODY_TIMEOUT))

@@ -62,7 +62,8 @@ public final class PaymentMethodRpcHandler {
   PaymentMethod create(CreatePaymentMethodRequest in, CallContext call) {
     var card = parseCard(in, call.fields());
     call.checkWithRequestId();
-    // Stripe asks the issuer as soon as a card is stored.
+    // Stripe asks the issuer as soon as a card is stored, so the limit on declines applies here
+    // too.
     declines
         .waitingTime(call.userId())
         .ifPresent(
@@ -99,7 +100,10 @@ public final class PaymentMethodRpcHandler {
     };
   }
 
-  /** If not, the cause is the shop's account at the provider, and no other card would do. */
+  /**
+   * Whether the provider has rejected the card itself. Otherwise the cause is the shop's account at
+   * the provider, and no other card would do.
+   */
   private static boolean isAboutTheCard(PaymentProvider.RequestRejected no) {
     return CARD_REJECTIONS.matcher(no.code()).matches();
   }
@@ -144,7 +148,7 @@ public final class PaymentMethodRpcHandler {
                     .setExpMonth(saved.expMonth())
                     .setExpYear(saved.expYear()))
             .build();
-    // Not derived from the card number, which could be guessed from its digest.
+    // The fingerprint is not derived from the card number, which could be guessed from its digest.
     var fingerprint =
         Bytes.wrap(RequestIds.sha256(saved.paymentMethodId(), saved.brand(), saved.last4()));
     var outcome = await(call.directory().propose(key, fingerprint, command, call.timeout()));
@@ -187,7 +191,8 @@ public final class PaymentMethodRpcHandler {
   }
 
   /**
-   * Must run before the user is erased; afterwards the user's cards can no longer be identified.
+   * Deletes all of a user's cards at the provider. Call it before the user is erased; afterwards
+   * those cards can no longer be identified.
    */
   public void deleteAllAtProvider(String userId, CallContext call) {
     for (var method : call.readDirectory(view -> view.paymentMethodsOf(userId))) {
@@ -225,7 +230,10 @@ public final class PaymentMethodRpcHandler {
     return payments.withTimeout(call.timeout()).deletePaymentMethod(id);
   }
 
-  /** Proposed even if it is already deleted, so that a repeated request has the same outcome. */
+  /**
+   * Removes a payment method from the directory. The command is proposed even if the method is
+   * already gone, so that a repeated request has the same outcome.
+   */
   private Empty remove(String id, CallContext call) {
     var command =
         DirectoryCommand.newBuilder()

@@ -12,7 +12,10 @@ import dev.usher.seats.proto.BookingRecord;
 import dev.usher.ticket.BookingName;
 import java.util.Optional;
 
-/** What anybody may learn who has the address to which a bank sends the buyer back. */
+/**
+ * Tells whether a purchase is paid, and nothing more. Anybody may ask who has the web address to
+ * which a bank sends the buyer back.
+ */
 final class PaymentOutcomes {
   private PaymentOutcomes() {}
 

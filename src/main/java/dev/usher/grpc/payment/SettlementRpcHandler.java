@@ -122,7 +122,10 @@ public final class SettlementRpcHandler {
         .build();
   }
 
-  /** A failed refund is listed as the refund that is owed. */
+  /**
+   * Returns the kind under which a reversal is listed. A failed refund has none, since it is listed
+   * as the refund that is owed.
+   */
   private static Kind kind(ReversalRecord.State state) {
     return switch (state) {
       case STATE_REFUND_PENDING -> Kind.KIND_REFUND_PENDING_AT_PROVIDER;
@@ -187,9 +190,9 @@ public final class SettlementRpcHandler {
       throw ApiErrors.of(
           ErrorReason.SETTLEMENT_NOT_PENDING,
           in.getBooking()
-              + " has no failed refund that the provider can still make. Pay the buyer another"
-              + " way, and write the refund off. The refund of a part is its order's; see usher"
-              + " settlement list.",
+              + " has no failed refund that the provider can still make. Pay the buyer another way,"
+              + " and write the refund off. If the booking is part of an order, the order has the"
+              + " refund; see usher settlement list.",
           Map.of("name", in.getBooking()));
     }
     return refunds;

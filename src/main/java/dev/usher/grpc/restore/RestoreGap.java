@@ -35,13 +35,16 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What the provider has and a restored log lacks, and the commands that make selling safe despite
- * it. For one call.
+ * Finds the payments and refunds that the provider has and a restored log lacks, and makes the
+ * commands after which selling is safe despite them. Each call uses its own instance.
  */
 final class RestoreGap {
   private static final int MAX_LISTED = 500;
 
-  /** A refund that was made before the backup may not have been recorded yet. */
+  /**
+   * How long before the backup the search for refunds begins. A refund that was made shortly before
+   * the backup may not be recorded in it.
+   */
   private static final Duration REFUND_LEAD = Duration.ofDays(1);
 
   private record Lost(Payment payment, LostPaymentRecord row, List<BlockLostSeats> blocks) {}
@@ -49,7 +52,10 @@ final class RestoreGap {
   private final CallContext call;
   private final RestoreMarker marker;
 
-  /** An earlier opening has seen the payments until then. Finance may have refunded them since. */
+  /**
+   * The time up to which an earlier opening has seen the payments. Finance may have refunded those
+   * since, so their refunds do not suggest a cancelled event.
+   */
   private final long seenUntilMs;
 
   private final ReversalRecorder reversals;
@@ -91,7 +97,8 @@ final class RestoreGap {
   }
 
   private void addPayment(Payment payment) {
-    // Another house may use the same account. Without the old name, any payment may be ours.
+    // Another house may use the same account at the provider. If the old cluster's name is unknown,
+    // any payment may be this house's.
     if (!payment.ownCluster()
         && marker.cluster() != null
         && !payment.cluster().equals(marker.cluster())) {
@@ -166,7 +173,10 @@ final class RestoreGap {
     }
   }
 
-  /** The seats that a block cannot take from their holder, and those that the log lacks. */
+  /**
+   * Returns the seats of a lost payment that cannot be kept for it: those that are booked or locked
+   * by another order, and those that the log does not know.
+   */
   private static List<String> unavailable(BlockLostSeats block, SeatGroupView view) {
     var locked =
         view.orders().locks().stream()
@@ -185,8 +195,8 @@ final class RestoreGap {
   }
 
   /**
-   * A refund that Usher made, and that the log did not ask for, may mean that its event is
-   * cancelled.
+   * Notes a refund or dispute that the log lacks. If Usher made the refund and the log did not ask
+   * for it, its event may have been cancelled after the backup, and is therefore paused.
    */
   private void addReversal(Reversal reversal) {
     counted.setLostReversalCount(counted.getLostReversalCount() + 1);
@@ -237,8 +247,9 @@ final class RestoreGap {
   }
 
   /**
-   * Can be repeated. The refunds come last: once they are recorded, a repetition does not pause for
-   * them.
+   * Pauses the doubtful events, blocks the seats of the lost payments, and records those payments
+   * and the refunds. It can be repeated. The refunds come last, because a repetition would not
+   * pause events for refunds that are recorded already.
    */
   void record() {
     for (var eventId : eventsToPause()) {
@@ -265,7 +276,7 @@ final class RestoreGap {
           RestoreCommand.newBuilder().setRecord(each.row()),
           call);
     }
-    // Recovery finds one that cannot be recorded now.
+    // Recovery later finds a refund or dispute that cannot be recorded now.
     reversedPayments.forEach(id -> Waiting.awaitOrElse(reversals.record(id), Optional.empty()));
   }
 }

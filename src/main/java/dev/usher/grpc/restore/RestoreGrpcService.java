@@ -55,12 +55,18 @@ public final class RestoreGrpcService {
    */
   public record RestoreBackend(SalesClosure closure, Optional<ContinuousCopy> copy) {}
 
-  /** More than in the series of a restore that is not closed, so that they never meet. */
+  /**
+   * The number of random hex digits in a new series of receipts. A restore that does not close the
+   * node uses fewer, so the two kinds of series never collide.
+   */
   private static final int SERIES_DIGITS = 6;
 
   private static final int MIN_SKIPPED_VOUCHER_NUMBERS = 100_000;
 
-  /** A later time than this far ahead is from a wrong clock, and not from a cluster that runs. */
+  /**
+   * How far in the future a write to the copy may be dated. A later date comes from a wrong clock,
+   * and not from a cluster that runs.
+   */
   private static final Duration MAX_CLOCK_LEAD = Duration.ofMinutes(10);
 
   private final RestoreBackend backend;
@@ -119,8 +125,8 @@ public final class RestoreGrpcService {
   }
 
   /**
-   * The gap grows with the backup's age, so that a second restore also skips the voucher numbers
-   * that the first has given out.
+   * Returns how many voucher numbers to skip. The gap grows with the backup's age, so that a second
+   * restore also skips the numbers that the first has given out.
    */
   private int skippedVoucherNumbers(RestoreMarker marker) {
     var age = Duration.ofMillis(environment.millis() - marker.newestMs());
@@ -134,7 +140,9 @@ public final class RestoreGrpcService {
     }
   }
 
-  /** Linearizable. */
+  /**
+   * Returns the marker of the restore, or empty if the cluster is open. The read is linearizable.
+   */
   private Optional<RestoreMarker> markerIfClosed(CallContext call) {
     await(call.seats().readEach((number, view) -> true, call.timeout()));
     backend.closure().refresh();
@@ -177,7 +185,7 @@ public final class RestoreGrpcService {
     }
   }
 
-  /** Leaves out those that a saga has booked since. */
+  /** Lists the lost payments, without those that a saga has booked since. */
   private ListLostPaymentsResponse list(ListLostPaymentsRequest in, CallContext call) {
     var pages = new Paginator("ListLostPayments", 50, 200);
     var window = pages.window(in.getPageSize(), in.getPageToken(), call.fields());
@@ -202,7 +210,10 @@ public final class RestoreGrpcService {
     return withBuyer(row, atProvider(row), call);
   }
 
-  /** A payment that the log has got to know is left to its booking. */
+  /**
+   * Takes a lost payment off the list. It is remembered as kept only if it is not fully refunded,
+   * and no booking in the log has it meanwhile.
+   */
   private Empty resolve(ResolveLostPaymentRequest in, CallContext call) {
     findOpen(in.getName(), call)
         .ifPresent(
@@ -238,7 +249,10 @@ public final class RestoreGrpcService {
     call.propose(group, "", SeatCommand.newBuilder().setRestore(step).build());
   }
 
-  /** A guest who came after the backup is known only to the provider. */
+  /**
+   * Returns a lost payment with its buyer's email address. For a guest who came after the backup,
+   * only the provider knows the address.
+   */
   static LostPayment withBuyer(LostPaymentRecord row, Payment payment, CallContext call) {
     var email =
         call.readDirectory(view -> view.contactOf(payment.userId()))

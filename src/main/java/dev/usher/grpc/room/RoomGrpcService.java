@@ -305,7 +305,8 @@ public final class RoomGrpcService {
     if (!room.isSealed()) {
       throw ApiErrors.of(
           ErrorReason.ROOM_STATE,
-          ResourceNames.room(room.id()) + " has not closed, so it has no list.");
+          ResourceNames.room(room.id())
+              + " has not closed, so it has no list. Ask again after its close_time.");
     }
     int count = room.row().getSealedCount();
     int skip = token.isEmpty() ? 0 : parsePageToken(token, count);

@@ -110,7 +110,8 @@ final class ChatbotGrpcService {
       call.fields().add("booking", "must be events/{event}/bookings/{booking}");
     }
     if (in.getConfirmed() && token.isEmpty()) {
-      call.fields().add("confirmation_token", "is required with confirmed", ViolationCode.REQUIRED);
+      call.fields()
+          .add("confirmation_token", "is required when confirmed is true", ViolationCode.REQUIRED);
     }
     var given =
         call.fields().limited("promo_code", in.getPromoCode(), PromoCodeRules.MAX_SPELLING_LENGTH);

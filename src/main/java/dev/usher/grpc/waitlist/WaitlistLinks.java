@@ -109,7 +109,10 @@ final class WaitlistLinks {
     return mailer.sendInvitation(to, event, asked.invitation(clock.millis()), call);
   }
 
-  /** Nobody should fetch a mail only to be refused. */
+  /**
+   * Checks that the wish would be accepted now, so that nobody opens a mailed link only to be
+   * refused.
+   */
   private void requireJoinable(SeatGroupView.Event event, WishTerms terms, CallContext call) {
     var spelled = WishCommands.spelledAs(event, terms);
     var refusal =
@@ -156,7 +159,10 @@ final class WaitlistLinks {
     return call.read(asked.eventId(), query).orElseThrow(WaitlistLinks::invalid);
   }
 
-  /** The owner's wish, unless it is older than the invitation and over. */
+  /**
+   * Returns the owner's wish for the event, unless that wish is older than the invitation and has
+   * ended.
+   */
   private static Optional<OwnedWish> answerTo(
       Invitation invitation, SeatGroupView view, User owner, String eventId) {
     return view.waitlist().ofUser(owner.userId()).stream()

@@ -69,7 +69,7 @@ record WishLists(InstantSource clock) {
     var pages = pages("ListWaitlist " + eventId);
     var window = pages.window(in.getPageSize(), in.getPageToken(), call.fields());
     if (!window.after().matches("[0-9]{0,18}")) {
-      call.fields().add("page_token", "is not from this list");
+      call.fields().add("page_token", "is not from this list; start again without one");
     }
     var found =
         call.read(

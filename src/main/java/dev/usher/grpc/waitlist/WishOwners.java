@@ -45,10 +45,13 @@ record WishOwners(SeatGroups seats, AccountDirectoryClient directory) {
     }
     throw ApiErrors.of(
         ErrorReason.ACCOUNT_REQUIRED,
-        "This address has joined this list too often. Use an account.");
+        "This email address has joined this waiting list too often as a guest. Use an account.");
   }
 
-  /** Empty if the id is that of an erased guest, whose bookings must not get an address again. */
+  /**
+   * Creates the guest. Returns empty if the id belonged to an erased guest, whose bookings must not
+   * get an address again.
+   */
   private Optional<User> create(String id, Address address, CallContext call) {
     var command = DirectoryCommand.newBuilder();
     command

@@ -42,7 +42,7 @@ final class FaultInjector {
       return Arrays.stream(values()).filter(each -> each.label().equals(label)).findFirst();
     }
 
-    /** Empty for requests that are not part of Stripe's API. */
+    /** Returns the operation of a request; empty for requests that are not part of Stripe's API. */
     static Optional<SandboxOperation> of(String method, String path) {
       if (!path.startsWith("/v1/")) {
         return Optional.empty();
@@ -289,7 +289,10 @@ final class FaultInjector {
      * endpoint.
      */
     RATE_LIMIT("rate-limit", SandboxFault.UNTIL_CLEARED, Duration.ofMillis(40)),
-    /** The same with the limit of a test key: all endpoints together get what one may have. */
+    /**
+     * Responds with 429 above the limit of a test key, where all endpoints together get the rate of
+     * one.
+     */
     RATE_LIMIT_TEST_MODE("rate-limit-test-mode", SandboxFault.UNTIL_CLEARED, Duration.ofMillis(40)),
     /**
      * Searches payments as they were earlier, and responds with 429 above 20 searches per second.

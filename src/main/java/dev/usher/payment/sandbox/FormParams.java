@@ -54,7 +54,7 @@ final class FormParams {
                     .toException());
   }
 
-  /** False if the parameter is missing. */
+  /** Reads a boolean parameter; false if it is missing. */
   boolean isTrue(String name) {
     return switch (find(name).orElse("false")) {
       case "true" -> true;
@@ -77,7 +77,7 @@ final class FormParams {
         .toException();
   }
 
-  /** Empty if the parameter is missing. */
+  /** Reads a whole number from {@code min} to {@code max}; empty if the parameter is missing. */
   Optional<Long> findNumber(String name, long min, long max) {
     return find(name).map(text -> requireNumber(name, min, max));
   }
@@ -122,15 +122,15 @@ final class FormParams {
     return value;
   }
 
-  /** Empty if the parameter is missing. */
+  /** Reads a parameter that must have one of these values; empty if it is missing. */
   Optional<String> findOneOf(String name, String... allowed) {
     return find(name).map(text -> requireOneOf(name, allowed));
   }
 
   /**
-   * Those of the named parameters that are present.
+   * Returns the named parameters that are present.
    *
-   * @param maxLengths by name
+   * @param maxLengths the longest allowed text, by the parameter's name
    */
   Map<String, String> texts(Map<String, Integer> maxLengths) {
     var found = new TreeMap<String, String>();

@@ -43,7 +43,7 @@ final class GetRequestHandler {
     this.searches = new FaultInjector.RequestRate(nowMs);
   }
 
-  /** Empty if the path is unknown. */
+  /** Answers a request; empty if the path is unknown. */
   Optional<Response> handle(String path, FormParams params) {
     return switch (path) {
       case INTENTS -> Optional.of(listIntents(params));

@@ -187,13 +187,19 @@ final class LedgerFile implements SandboxLedger.LedgerStorage {
     return String.format("%08x", crc.getValue());
   }
 
-  /** Waits until the file has doubled, so that a large state is not written again and again. */
+  /**
+   * Whether the file has grown enough to be compacted. It must have doubled, so that a large state
+   * is not written again and again.
+   */
   @Override
   public boolean isDueForCompaction() throws IOException {
     return channel.size() >= Math.max(compactFromBytes, 2 * compactedBytes);
   }
 
-  /** After a crash either the old or the new file is there, complete. */
+  /**
+   * Replaces the file with these entries. After a crash either the old or the new file is there,
+   * complete.
+   */
   @Override
   public void replace(Stream<LedgerEntry> entries) throws IOException {
     long before = channel.size();

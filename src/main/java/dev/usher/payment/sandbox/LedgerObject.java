@@ -48,7 +48,10 @@ sealed interface LedgerObject {
       return with(null, true);
     }
 
-    /** After a payment with {@code setup_future_usage}; without a customer it can get one later. */
+    /**
+     * Returns the card as a payment with {@code setup_future_usage} leaves it. Without a customer
+     * it can be attached to one later.
+     */
     StoredPaymentMethod keptFor(@Nullable String customer) {
       return with(customer, false);
     }
@@ -253,7 +256,7 @@ sealed interface LedgerObject {
       return new Dispute(id, createdMs, intentId, amountMinor, currency, newStatus, reinstated);
     }
 
-    /** What the bank has now. */
+    /** Returns the amount that the buyer's bank has taken and not given back. */
     long takenMinor() {
       return status == DisputeStatus.WON ? 0 : amountMinor - reinstatedMinor;
     }

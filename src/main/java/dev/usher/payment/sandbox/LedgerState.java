@@ -35,13 +35,16 @@ import org.jspecify.annotations.Nullable;
  * captured payment. Not thread-safe.
  */
 final class LedgerState {
-  /** As at Stripe. */
+  /** How long an idempotency key is kept, as at Stripe. */
   static final Duration KEY_LIFETIME = Duration.ofHours(24);
 
   /** How far a search can go back, as the fault {@code search-stale} requires. */
   static final Duration MAX_SEARCH_LAG = Duration.ofSeconds(60);
 
-  /** Above this number, the fault cannot go back as far. */
+  /**
+   * The most changes that are remembered for the fault {@code search-stale}. With more changes, the
+   * fault cannot go back as far.
+   */
   private static final int MAX_RECENT_CHANGES = 20_000;
 
   /**
@@ -164,7 +167,7 @@ final class LedgerState {
     return Optional.ofNullable(refunds.get(id));
   }
 
-  /** Newest first. */
+  /** Returns all refunds, newest first. */
   Stream<Refund> refunds() {
     return refunds.reversed().values().stream();
   }
@@ -183,7 +186,7 @@ final class LedgerState {
     return Optional.ofNullable(disputeIdByIntent.get(intentId)).map(disputes::get);
   }
 
-  /** Newest first. */
+  /** Returns all disputes, newest first. */
   Stream<Dispute> disputes() {
     return disputes.reversed().values().stream();
   }
@@ -264,7 +267,7 @@ final class LedgerState {
     return found.reversed().stream().map(intents::get);
   }
 
-  /** Of all payments, or of those for the bookings of one event. */
+  /** Sums up all payments, or those for the bookings of one event. */
   Summary summary(Optional<String> event) {
     var prefix = event.map(name -> name + "/").orElse("");
     var chosen =

@@ -156,7 +156,7 @@ public final class PaymentSandbox implements AutoCloseable {
     return server.port();
   }
 
-  /** For example {@code http://127.0.0.1:7500}. */
+  /** Returns the sandbox's address, for example {@code http://127.0.0.1:7500}. */
   public String baseUrl() {
     return "http://" + settings.host() + ":" + port();
   }
@@ -169,7 +169,7 @@ public final class PaymentSandbox implements AutoCloseable {
     return ledger.ended();
   }
 
-  /** Idempotent. */
+  /** Stops the sandbox. A second call does nothing. */
   @Override
   public void close() {
     if (closed.compareAndSet(false, true)) {

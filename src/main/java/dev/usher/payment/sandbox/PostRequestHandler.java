@@ -24,7 +24,10 @@ import org.jspecify.annotations.Nullable;
  * </pre>
  */
 final class PostRequestHandler {
-  /** Payments, cards, customers and refunds in one ledger; they take about 800 MB of memory. */
+  /**
+   * The most payments, cards, customers and refunds in one ledger. That many take about 800 MB of
+   * memory.
+   */
   static final int MAX_OBJECTS = 400_000;
 
   /** Texts that are kept and returned, with their maximum lengths. */

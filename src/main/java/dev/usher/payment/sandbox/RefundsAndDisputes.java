@@ -125,7 +125,10 @@ final class RefundsAndDisputes {
         refund.finished(fails), fails ? intent.refunded(-refund.amountMinor()) : intent);
   }
 
-  /** {@code POST /usher/refunds}: sets the {@code status} of a payment's newest refund that can. */
+  /**
+   * Handles {@code POST /usher/refunds}: gives the {@code status} to the payment's newest refund
+   * that can still take it.
+   */
   Decision setRefundStatus(LedgerState ledger, FormParams params) {
     boolean fails = params.requireOneOf("status", "succeeded", "failed").equals("failed");
     return ledger

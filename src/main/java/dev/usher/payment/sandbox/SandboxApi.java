@@ -209,7 +209,7 @@ final class SandboxApi {
     return (state, now) -> reversals.addDispute(change.decide(state, now), state, now);
   }
 
-  /** Also schedules what a fault or the test card does to the refund later. */
+  /** Decides a refund, and schedules what a fault or the test card does to it later. */
   private Decision refund(
       LedgerState state, FormParams params, long nowMs, CompletableFuture<Void> written) {
     if (faults.consume(SandboxFault.REFUND_TOO_OLD).isPresent()) {
@@ -319,7 +319,7 @@ final class SandboxApi {
               "HmacSHA256");
     }
 
-    /** 32 hex digits. */
+    /** Returns the fingerprint of a request, as 32 hex digits. */
     String of(String path, FormParams params) {
       try {
         var mac = Mac.getInstance("HmacSHA256");

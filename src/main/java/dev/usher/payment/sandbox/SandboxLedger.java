@@ -83,7 +83,7 @@ final class SandboxLedger implements AutoCloseable {
     Decision decide(LedgerState state, long nowMs);
   }
 
-  /** Entries for one fsync. */
+  /** The most entries that share one fsync. */
   private static final int MAX_BATCH = 256;
 
   private static final Logger LOG = LoggerFactory.getLogger(SandboxLedger.class);
@@ -95,7 +95,10 @@ final class SandboxLedger implements AutoCloseable {
   private final CompletableFuture<Optional<Throwable>> ended = new CompletableFuture<>();
   private final ExecutorService writer;
 
-  /** Applied, but not yet taken by the writer: at most one entry for each blocked caller. */
+  /**
+   * The entries that are applied, but not yet taken by the writer: at most one for each blocked
+   * caller.
+   */
   private final List<LedgerEntry> unwritten = new ArrayList<>();
 
   /** Completes when all applied entries are on disk. */

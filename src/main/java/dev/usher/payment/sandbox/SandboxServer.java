@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * logs a body.
  */
 final class SandboxServer implements AutoCloseable {
-  /** Further clients wait in the kernel's backlog. */
+  /** The most open connections. Further clients wait in the kernel's backlog. */
   static final int MAX_CONNECTIONS = 4_096;
 
   private static final Logger LOG = LoggerFactory.getLogger(SandboxServer.class);
@@ -140,7 +140,7 @@ final class SandboxServer implements AutoCloseable {
   }
 
   private static Request toRequest(ClassicHttpRequest http) throws IOException {
-    // Not parsed as a URI: Stripe's own client sends expand[] as it is.
+    // The target is not parsed as a URI, since Stripe's own client sends expand[] unescaped.
     var target = http.getPath().split("\\?", 2);
     var query = target.length == 2 ? target[1] : "";
     return new Request(

@@ -52,7 +52,7 @@ public record SandboxSettings(
     }
   }
 
-  /** Trusts the public authorities. */
+  /** Creates settings whose webhooks trust the public certificate authorities. */
   public SandboxSettings(
       String host,
       int port,

@@ -37,7 +37,10 @@ final class StripeRules {
       use_stripe_sdk
       """;
 
-  /** By endpoint, besides {@code expand}. {@code name[*} stands for a list or a hash. */
+  /**
+   * The parameters that each endpoint knows, besides {@code expand}. {@code name[*} stands for a
+   * list or a hash.
+   */
   private static final Map<String, Set<String>> PARAMETERS =
       Map.ofEntries(
           endpoint(
@@ -91,7 +94,7 @@ final class StripeRules {
           endpoint("GET " + REFUNDS, "charge payment_intent" + LIST),
           endpoint("GET " + DISPUTES, "charge payment_intent" + LIST));
 
-  /** docs.stripe.com/currencies */
+  /** The currencies in which Stripe takes payments (docs.stripe.com/currencies). */
   private static final Set<String> CURRENCIES =
       words(
           """
@@ -125,8 +128,8 @@ final class StripeRules {
   private static final Pattern DIGITS = Pattern.compile("[0-9][0-9 -]{5,}");
 
   /**
-   * A type of payment method with a page of its own. Apart from {@code WayToPay}, so that a mistake
-   * there is refused here.
+   * A type of payment method with a page of its own. These rules are kept apart from {@code
+   * WayToPay}, so that the sandbox refuses a mistake that is made there.
    *
    * @param reserves whether it allows a manual capture
    */
@@ -153,7 +156,7 @@ final class StripeRules {
 
   private StripeRules() {}
 
-  /** Empty for a card. */
+  /** Returns the rules of a type of payment method; empty for a card. */
   static Optional<Redirect> redirect(@Nullable String type) {
     return Optional.ofNullable(type).map(REDIRECTS::get);
   }

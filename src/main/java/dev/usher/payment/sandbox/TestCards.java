@@ -79,7 +79,7 @@ final class TestCards {
         : Optional.empty();
   }
 
-  /** Empty if the number is not a test card. */
+  /** Returns what a payment with this card does; empty if the number is not a test card. */
   static Optional<CardOutcome> outcome(String number) {
     return Optional.ofNullable(OUTCOMES.get(number));
   }

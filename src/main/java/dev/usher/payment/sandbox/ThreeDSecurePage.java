@@ -104,7 +104,7 @@ final class ThreeDSecurePage {
     return BigDecimal.valueOf(intent.amountMinor(), decimals).toPlainString() + " " + code;
   }
 
-  /** Needs no escaping: no argument contains text from a request. */
+  /** Returns the page. It needs no escaping, since no argument contains text from a request. */
   private static String html(@Nullable String type, String text, String more) {
     var title = StripeRules.redirect(type).map(StripeRules.Redirect::name).orElse("3-D Secure");
     return """

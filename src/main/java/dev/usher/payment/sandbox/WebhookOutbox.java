@@ -34,7 +34,10 @@ final class WebhookOutbox {
 
   private final List<WebhookEndpoint> endpoints;
 
-  /** By endpoint address and event id; the events of an endpoint are in order, oldest first. */
+  /**
+   * The pending events, by endpoint address and event id. The events of an endpoint are in order,
+   * oldest first.
+   */
   private final SortedMap<String, Map<String, WebhookEvent>> pending = new TreeMap<>();
 
   WebhookOutbox(List<WebhookEndpoint> endpoints) {

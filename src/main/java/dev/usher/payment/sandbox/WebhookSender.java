@@ -119,7 +119,7 @@ final class WebhookSender implements AutoCloseable {
     }
   }
 
-  /** Catches exceptions, because one would end the timer. */
+  /** Sends the events that are due. It catches exceptions, because one would end the timer. */
   private void poll() {
     try {
       sendDue();

@@ -36,7 +36,9 @@ public final class StripeAccount implements AutoCloseable {
 
   private static final String ENDPOINTS = "/v1/webhook_endpoints";
 
-  /** Stripe tells the secret only when it creates the endpoint. */
+  /**
+   * A new webhook endpoint with its secret, which Stripe tells only when it creates the endpoint.
+   */
   public record Endpoint(String id, String secret) {
     @Override
     public String toString() {
@@ -66,7 +68,10 @@ public final class StripeAccount implements AutoCloseable {
             transport);
   }
 
-  /** False for the sandbox, which needs no publishable key. */
+  /**
+   * Whether the provider is Stripe itself. It is false for the sandbox, which needs no publishable
+   * key.
+   */
   public boolean isStripe() {
     return String.valueOf(settings.baseUrl().getHost()).endsWith("stripe.com");
   }
@@ -79,7 +84,10 @@ public final class StripeAccount implements AutoCloseable {
     require(await(http.get(StripeQueries.INTENTS, Map.of("limit", "1"))));
   }
 
-  /** Whether it is of the same account shows only with a payment; see {@link StripeSetupCheck}. */
+  /**
+   * Checks that Stripe accepts the publishable key. Only a payment shows whether it belongs to the
+   * secret key's account; see {@link StripeSetupCheck}.
+   */
   public void tryPublishableKey(String key) throws IOException {
     var prefix =
         StripeMode.ofSecretKey(settings.secretKey()).orElse(StripeMode.TEST).publishablePrefix();

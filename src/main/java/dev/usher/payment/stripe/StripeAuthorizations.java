@@ -57,7 +57,10 @@ final class StripeAuthorizations {
 
   private static final int MAX_ORPHANS = 100;
 
-  /** An address that Stripe refuses would fail the payment, so an unusual one is not sent. */
+  /**
+   * Matches the email addresses that are sent to Stripe. An address that Stripe refuses would fail
+   * the payment, so an unusual one is left out.
+   */
   private static final Pattern PLAIN_ADDRESS =
       Pattern.compile("[\\w+-]+(\\.[\\w+-]+)*@([a-z0-9-]+\\.)+[a-z]{2,}");
 
@@ -126,14 +129,17 @@ final class StripeAuthorizations {
     return request.bookingId() + "/authorize/" + request.attempt();
   }
 
-  /** Empty for a new card. */
+  /** Returns Stripe's customer of a saved card; empty for a new card. */
   private static String savedCustomer(AuthorizationRequest request) {
     return request.cardUse() == CardUse.SAVED
         ? StripePaymentMethodId.parse(request.paymentMethodId()).customer()
         : "";
   }
 
-  /** The key gives every repetition the same customer, and so the same parameters. */
+  /**
+   * Creates a customer for a card that is to be saved, and then the payment. The idempotency key
+   * gives every repetition the same customer, and so the same parameters.
+   */
   private CompletionStage<AuthorizeOutcome> postWithNewCustomer(
       AuthorizationRequest request, long amount) {
     var owner = Map.of("metadata[user]", request.userId());
@@ -149,9 +155,9 @@ final class StripeAuthorizations {
   }
 
   /**
-   * Stripe answers a key with the same server error for 24 hours, and refuses it if the parameters
-   * differ, as those of another node or release may. The list then shows whether the payment
-   * exists.
+   * Creates the PaymentIntent. Stripe answers a key with the same server error for 24 hours, and
+   * refuses it if the parameters differ, as those of another node or release may. The list then
+   * shows whether the payment exists.
    *
    * @param customer empty for none
    */
@@ -171,7 +177,10 @@ final class StripeAuthorizations {
                 });
   }
 
-  /** Another order may have used the key with the card of another customer. */
+  /**
+   * Finds the payment that has used the idempotency key. Another order may have used it with the
+   * card of another customer, so the whole account is searched if this customer has none.
+   */
   private CompletionStage<Lookup<List<JsonNode>>> findUseOfKey(
       AuthorizationRequest request, String customer) {
     return readList(request, customer)
@@ -240,7 +249,10 @@ final class StripeAuthorizations {
     }
   }
 
-  /** Names the purchase, since the buyer may come back in a browser that knows nothing of it. */
+  /**
+   * Returns the URL to which the buyer comes back. It names the purchase, since the buyer may come
+   * back in a browser that knows nothing of it.
+   */
   private String returnUrlOf(AuthorizationRequest request) {
     return returnUrl
         + (returnUrl.getRawQuery() == null ? "?" : "&")
@@ -248,7 +260,10 @@ final class StripeAuthorizations {
         + URLEncoder.encode(request.bookingName(), StandardCharsets.UTF_8);
   }
 
-  /** Shown in Stripe's Dashboard. The ids are separate words, so that a search finds each. */
+  /**
+   * Returns the description that Stripe's Dashboard shows. The ids are separate words, so that a
+   * search finds each.
+   */
   private static String description(AuthorizationRequest request) {
     var name = request.bookingName().split("/", -1);
     if (name[0].equals("orders")) {
@@ -306,7 +321,10 @@ final class StripeAuthorizations {
     };
   }
 
-  /** A booking's id depends only on its request id, so the payment may belong to another order. */
+  /**
+   * Whether a PaymentIntent was made for this request. A booking's id depends only on its user and
+   * request id, so the payment may belong to another order.
+   */
   private boolean isOf(AuthorizationRequest request, JsonNode intent) {
     var payment = queries.reader().toPayment(intent);
     var digest = metadata(intent, "order_digest");

@@ -49,7 +49,10 @@ public record StripeCurrency(int isoDecimals, int decimals, long step) {
   /** The largest amount of a card payment, as Stripe writes it. */
   public static final long MAX_AMOUNT = 999_999_999_999L;
 
-  /** For currencies that Stripe converts, and for which it therefore names no minimum. */
+  /**
+   * The minimum that is assumed for the currencies that Stripe converts, and for which it therefore
+   * names none.
+   */
   private static final long USUAL_MINIMUM = 50;
 
   /** Stripe's smallest payments, as it writes amounts. */
@@ -86,8 +89,9 @@ public record StripeCurrency(int isoDecimals, int decimals, long step) {
   }
 
   /**
-   * Empty if the code is not in ISO 4217, or Stripe has no way to write the currency. Present for
-   * some that it does not take ({@link #minimumAmount}), so that old payments can be refunded.
+   * Returns how Stripe writes a currency; empty if the code is not in ISO 4217, or Stripe has no
+   * way to write it. The result is present for some currencies that Stripe does not take ({@link
+   * #minimumAmount}), so that old payments can be refunded.
    *
    * @param code in upper or lower case
    */
@@ -189,7 +193,7 @@ public record StripeCurrency(int isoDecimals, int decimals, long step) {
         .orElse(amount);
   }
 
-  /** 1 for negative exponents. */
+  /** Returns 10 to this power, or 1 for a negative exponent. */
   private static long pow10(int exponent) {
     long result = 1;
     for (int i = 0; i < exponent; i++) {

@@ -53,7 +53,10 @@ final class StripeHttpClient implements AutoCloseable {
 
   private static final Pattern PATH_SEPARATOR = Pattern.compile("[/?]");
 
-  /** Errors can name the customer of another user's card. */
+  /**
+   * Matches a customer's id, which is removed from errors: they can name the customer of another
+   * user's card.
+   */
   private static final Pattern CUSTOMER_ID = Pattern.compile("cus_\\w+");
 
   /** Reads are repeated often, so their failures are logged at most once in this time. */
@@ -95,7 +98,7 @@ final class StripeHttpClient implements AutoCloseable {
         return status >= 200 && status < 300;
       }
 
-      /** Refused by the card's issuer. */
+      /** Whether the card's issuer has refused the payment. */
       boolean isDecline() {
         return error().path("type").asText().equals("card_error");
       }
@@ -236,7 +239,10 @@ final class StripeHttpClient implements AutoCloseable {
     }
   }
 
-  /** Stripe's Dashboard shows the request and the whole error under the logged id. */
+  /**
+   * Logs an unexpected failure. Stripe's Dashboard shows the request and the whole error under the
+   * logged id.
+   */
   private void logFailure(Request request, Response response, HttpResult result) {
     boolean isRead = request.isGet();
     boolean expected =
@@ -267,7 +273,10 @@ final class StripeHttpClient implements AutoCloseable {
     return true;
   }
 
-  /** The third part of "/v1/payment_intents/pi_1/capture?…", which has no identifiers. */
+  /**
+   * Returns the kind of resource, which has no identifiers: "payment_intents" for
+   * "/v1/payment_intents/pi_1/capture".
+   */
   private static String resource(Request request) {
     return PATH_SEPARATOR.split(request.target(), 4)[2];
   }

@@ -20,7 +20,10 @@ public enum StripeMode {
     this.totalLimit = totalLimit;
   }
 
-  /** Empty if the text is neither a secret nor a restricted key of Stripe. */
+  /**
+   * Returns the mode of a key; empty if the text is neither a secret nor a restricted key of
+   * Stripe.
+   */
   public static Optional<StripeMode> ofSecretKey(String key) {
     return Arrays.stream(values()).filter(mode -> key.matches("[sr]k_" + mode + "_\\S+")).findAny();
   }

@@ -56,7 +56,10 @@ final class StripePaymentMethods {
   private static final RequestRejected OTHER_OWNER =
       new RequestRejected(RequestRejected.CARD_UNUSABLE, "this card is saved for another user");
 
-  /** Stripe answers a key with the same server error for 24 hours, so repeating cannot help. */
+  /**
+   * The rejection after a repeated server error. Stripe answers an idempotency key with the same
+   * error for 24 hours, so repeating the request cannot help.
+   */
   private static final RequestRejected ATTEMPT_FAILED =
       new RequestRejected(
           "attempt_failed", "The payment service failed to save the card; use a new request_id.");
@@ -80,7 +83,10 @@ final class StripePaymentMethods {
     };
   }
 
-  /** The card has a customer already if a payment saved it, or if this call is a repetition. */
+  /**
+   * Saves a card that was entered at the provider. The card has a customer already if a payment
+   * saved it, or if this call is a repetition.
+   */
   private CompletionStage<MethodOutcome> saveEntered(JsonNode method, String userId, String key) {
     if (!method.path("type").asText().equals("card")) {
       return CompletableFuture.completedStage(NOT_A_CARD);
@@ -170,7 +176,10 @@ final class StripePaymentMethods {
     return params;
   }
 
-  /** Stripe rejects the request if the PaymentMethod is unknown or detached: then it is deleted. */
+  /**
+   * Detaches a card at Stripe. Stripe rejects the request if the PaymentMethod is unknown or
+   * already detached, which also counts as deleted.
+   */
   CompletionStage<DeleteOutcome> delete(String paymentMethodId) {
     var method = StripePaymentMethodId.parse(paymentMethodId).method();
     var path = METHODS + "/" + StripeHttpClient.encode(method) + "/detach";

@@ -92,7 +92,7 @@ public final class StripeProvider implements PaymentProvider, AutoCloseable {
       return new StripeSettings(baseUrl, secretKey, clusterName, returnUrl, timeout, retryDelays);
     }
 
-    /** Without the secret key. */
+    /** Returns a text without the secret key. */
     @Override
     public String toString() {
       return "StripeSettings[" + baseUrl + "]";
@@ -234,8 +234,8 @@ public final class StripeProvider implements PaymentProvider, AutoCloseable {
   }
 
   /**
-   * Stripe also refuses a settlement that was already made; the payment's state shows which case it
-   * is.
+   * Decides a capture or void that Stripe has refused. Stripe also refuses one that was already
+   * made, so the payment's state shows which case it is.
    */
   private CompletionStage<SettlementOutcome> settledOrRejected(
       String paymentId, PaymentState target, JsonResponse refusal) {

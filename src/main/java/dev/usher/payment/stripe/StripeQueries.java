@@ -30,7 +30,10 @@ import java.util.stream.Stream;
 final class StripeQueries {
   static final Map<String, String> EXPAND_CHARGE = Map.of("expand[]", "latest_charge");
 
-  /** With a number from 1, since a value of the metadata is short. */
+  /**
+   * The prefix of the metadata keys that hold a payment's seats. A number from 1 follows it, since
+   * one value is too short for many seats.
+   */
   static final String SEATS_KEY = "seats_";
 
   static final String INTENTS = "/v1/payment_intents";
@@ -161,7 +164,10 @@ final class StripeQueries {
     return params;
   }
 
-  /** A search has no {@code starting_after}, so it continues at the last payment's second. */
+  /**
+   * Returns the next page of a user's payments. A search has no {@code starting_after}, so it
+   * continues at the second in which the last payment was created.
+   */
   private CompletionStage<Lookup<Page>> listAfter(
       String ofUser, Lookup<Optional<Payment>> last, int size) {
     return switch (last) {

@@ -51,7 +51,7 @@ final class StripeRequestTrial {
     this.attempts = model.attempt();
   }
 
-  /** Changes nothing. */
+  /** Tries each form of search. It changes nothing at the provider. */
   List<String> searches(String paymentId) {
     var user = Optional.of(model.userId());
     expect("by booking", Found.class, provider.findByBooking(model.bookingId()));
@@ -64,7 +64,7 @@ final class StripeRequestTrial {
     return takeFailures();
   }
 
-  /** Changes nothing. */
+  /** Tries each form of read and list. It changes nothing at the provider. */
   List<String> reads(String paymentId) {
     expect("reading a payment", Found.class, provider.find(paymentId));
     expect("listing payments", Found.class, provider.list(Optional.empty(), 1, paymentId));
@@ -80,7 +80,10 @@ final class StripeRequestTrial {
     return takeFailures();
   }
 
-  /** Only for a test key. Voids or refunds its payments, and deletes its cards. */
+  /**
+   * Tries each form of payment, so call it only with a test key. It voids or refunds its payments,
+   * and deletes its cards.
+   */
   List<String> payments(boolean withCardNumbers) {
     for (boolean interactive : List.of(true, false)) {
       pay(CardUse.ONCE, model.paymentMethodId(), interactive)
@@ -118,7 +121,7 @@ final class StripeRequestTrial {
         });
   }
 
-  /** Reading the id of a test card makes a new card, as the card form does. */
+  /** Creates a new card, as the card form does, by reading the id of a test card. */
   private Optional<String> enterCard() {
     var result =
         provider

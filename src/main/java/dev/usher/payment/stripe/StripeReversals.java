@@ -54,7 +54,10 @@ final class StripeReversals {
     return new Reversal.Listing(found, list.path("has_more").asBoolean() ? last : "");
   }
 
-  /** Empty for an inquiry ({@code warning_…}) and a prevented dispute: they move no money. */
+  /**
+   * Returns the state of a refund or dispute. It is empty for an inquiry ({@code warning_…}) and a
+   * prevented dispute, since they move no money.
+   */
   private static Optional<State> state(Kind kind, String status) {
     if (kind == Kind.REFUND) {
       return Optional.of(
@@ -102,7 +105,7 @@ final class StripeReversals {
     double reinstated = 0;
     boolean isConverted = false;
     for (var transaction : transactions) {
-      // Each is in the account's currency, at the rate of its own day.
+      // Each transaction is in the account's currency, at the rate of its own day.
       double amount =
           transaction.path("amount").asLong() / transaction.path("exchange_rate").asDouble(1);
       withdrawn += Math.max(0, -amount);
@@ -112,7 +115,8 @@ final class StripeReversals {
     if (reinstated >= withdrawn) {
       return 0;
     }
-    // A share does not depend on the decimals of the two currencies.
+    // With two currencies the loss is taken as a fraction of the dispute, which does not depend on
+    // their decimals.
     return Math.round(
         isConverted ? disputed * (1 - reinstated / withdrawn) : withdrawn - reinstated);
   }

@@ -74,7 +74,10 @@ public final class StripeSetupCheck implements PaymentSetupCheck {
   private final Environment environment;
   private final Semaphore runs = new Semaphore(MAX_RUNS);
 
-  /** By the id of a running check: whether its event had a valid signature. */
+  /**
+   * The webhook event that each running check waits for, by the check's id. It completes with
+   * whether the event had a valid signature.
+   */
   private final Map<String, CompletableFuture<Boolean>> events = new ConcurrentHashMap<>();
 
   private volatile long lastEventMs;
@@ -159,7 +162,7 @@ public final class StripeSetupCheck implements PaymentSetupCheck {
             });
   }
 
-  /** Blocks its virtual thread. */
+  /** Runs all checks, and blocks its virtual thread meanwhile. */
   private List<Finding> check(AuthorizationRequest request, CompletableFuture<Boolean> event) {
     var findings = new ArrayList<Finding>();
     findings.add(checkKey());
@@ -190,7 +193,10 @@ public final class StripeSetupCheck implements PaymentSetupCheck {
     return findings;
   }
 
-  /** Moves no money, since nobody opens the payment's page. */
+  /**
+   * Starts and cancels a payment by this way. It moves no money, since nobody opens the payment's
+   * page.
+   */
   private Finding checkWay(WayToPay way, AuthorizationRequest model) {
     var unfit = way.whyNot(model.amountMinor(), model.currency());
     if (unfit.isPresent()) {
@@ -242,7 +248,7 @@ public final class StripeSetupCheck implements PaymentSetupCheck {
     return setup.mode().equals(Optional.of(StripeMode.LIVE));
   }
 
-  /** Blocks for one read. */
+  /** Checks the secret key with one read, and blocks for it. */
   public Finding checkKey() {
     return switch (http.get(StripeQueries.INTENTS, Map.of("limit", "1")).join()) {
       case JsonResponse response when response.isSuccess() ->
@@ -296,7 +302,10 @@ public final class StripeSetupCheck implements PaymentSetupCheck {
             : paymentId + " was authorized with a test card and voided.");
   }
 
-  /** Only a publishable key of the payment's account may read it with its client secret. */
+  /**
+   * Checks the publishable key by reading a payment with its client secret. Only a publishable key
+   * of the payment's account may do that.
+   */
   private Finding checkPublishableKey(String paymentId) {
     if (setup.publishableKey().isEmpty()) {
       return setup.mode().isEmpty()

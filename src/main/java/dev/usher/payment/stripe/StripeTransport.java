@@ -14,7 +14,7 @@ public interface StripeTransport extends AutoCloseable {
       return method.equals("GET");
     }
 
-    /** Without the key and the card. */
+    /** Returns a text without the secret key and the card. */
     @Override
     public String toString() {
       return method + " " + target;

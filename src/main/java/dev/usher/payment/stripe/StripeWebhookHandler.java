@@ -95,7 +95,10 @@ public final class StripeWebhookHandler implements PaymentWebhookHandler {
     return true;
   }
 
-  /** Its order may have ended, so that no saga waits for it. */
+  /**
+   * Reports a succeeded payment that pays first. Its order may have ended, and then no saga waits
+   * for the event.
+   */
   private void readSuccess(JsonNode intent) {
     var metadata = intent.path("metadata");
     if (WayToPay.ofField(metadata.path("way_to_pay").asText()).paysFirst()) {
@@ -111,7 +114,10 @@ public final class StripeWebhookHandler implements PaymentWebhookHandler {
     }
   }
 
-  /** Of a charge, a refund or a dispute; empty if it has none, or if there is nothing to learn. */
+  /**
+   * Returns the payment of the event's charge, refund or dispute; empty if it has none, or if there
+   * is nothing to learn from the event.
+   */
   private static String paymentId(JsonNode event) {
     var object = event.path("data").path("object");
     // The node that sends a refund records it, or else it is tried again.
@@ -150,7 +156,10 @@ public final class StripeWebhookHandler implements PaymentWebhookHandler {
     }
   }
 
-  /** Empty if the event has no booking. Charges have the metadata of their payment. */
+  /**
+   * Returns the id of the event's booking; empty if it has none. Charges have the metadata of their
+   * payment.
+   */
   private static String bookingId(JsonNode event) {
     return event.path("data").path("object").path("metadata").path("booking_id").asText();
   }
@@ -191,7 +200,7 @@ public final class StripeWebhookHandler implements PaymentWebhookHandler {
       byte[] expected = mac(secret, seconds, body);
       boolean matches = false;
       for (byte[] signature : parsed.signatures()) {
-        // Not ||, so that the time does not reveal which signature matched.
+        // Every signature is compared, so that the time does not reveal which one matched.
         matches |= MessageDigest.isEqual(expected, signature);
       }
       if (!matches) {

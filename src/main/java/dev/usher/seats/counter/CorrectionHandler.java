@@ -171,7 +171,11 @@ record CorrectionHandler(
         .build();
   }
 
-  /** No money moves now, so no other shift may count them: its drawer would be wrong. */
+  /**
+   * Returns the ledger's record that reverses the wrong entry and posts the right ones. No money
+   * moves now, so only the shift that had the money may count them; the drawer of any other would
+   * be wrong.
+   */
   private LedgerRecord.Builder counterEntries(MoneyMovement wrong, List<MoneyMovement> right) {
     var record =
         Bookkeeper.record(LedgerRecord.Type.TYPE_METHOD_CORRECTION)
@@ -207,7 +211,9 @@ record CorrectionHandler(
         });
   }
 
-  /** Changes nothing. */
+  /**
+   * Returns the booking with the corrected kind and its prices, or a refusal. It changes nothing.
+   */
   private SeatResult repriced(BookingRecord booking, CorrectKind command) {
     var seatIds = command.getSeatIdsList();
     var refusal =
@@ -253,7 +259,11 @@ record CorrectionHandler(
     };
   }
 
-  /** Only a sale or reservation of the counter has a copy of its promo code. */
+  /**
+   * Prices tickets in another kind, with the booking's price list and promo code. Only a sale or
+   * reservation of the counter has a copy of its code; for other bookings the event's present code
+   * is used.
+   */
   private OrderPrice price(BookingRecord booking, List<String> seatIds, String kindId) {
     var event = events.get(booking.getEventId());
     var promo =
@@ -303,7 +313,10 @@ record CorrectionHandler(
             .build());
   }
 
-  /** Takes the difference, makes it due, sets it off, or leaves it to an open invoice. */
+  /**
+   * Settles the difference in price: it takes a higher price at the till, sets it off against a
+   * payout that is due, or adds it to an open invoice. A lower price makes a refund due.
+   */
   private SeatResult settle(
       long index,
       long timeMs,

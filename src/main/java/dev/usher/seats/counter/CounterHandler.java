@@ -283,7 +283,10 @@ final class CounterHandler implements CounterView {
                     : invoices.check(days, !payments.isEmpty()));
   }
 
-  /** A payout out of a payment that never came is to be paid, also for a cancelled show. */
+  /**
+   * Whether a cancelled booking may still take a payment. If money was paid out of a payment that
+   * never came, the buyer owes it, even for a cancelled show.
+   */
   private boolean isDebtAfterItsEnd(BookingRecord booking) {
     return booking.getState() == State.STATE_CANCELLED && version.has(ClusterFeature.OPEN_AMOUNTS);
   }

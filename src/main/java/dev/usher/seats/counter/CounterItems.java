@@ -18,19 +18,19 @@ import java.util.stream.Stream;
 
 /** Lists the bookings that wait for the counter: reservations, invoices and payouts. */
 public final class CounterItems {
-  /** In a group. Locked holds that become reservations may exceed it. */
+  /** The most reservations in a seat group. Locked holds that become reservations may exceed it. */
   public static final int MAX_RESERVATIONS = 100_000;
 
-  /** The same before cluster version 7. */
+  /** The most reservations in a seat group before cluster version 7. */
   public static final int EARLIER_MAX_RESERVATIONS = 20_000;
 
   /**
-   * In a group. A return is never refused for it, so there may be more; then no more is sold for
-   * cash or by terminal.
+   * The limit on the payouts that are due in a seat group. A return is never refused for it, so
+   * there may be more; then nothing more is sold for cash or by terminal.
    */
   public static final int MAX_PAYOUTS_DUE = 100_000;
 
-  /** In a group. A correction is never refused for it. */
+  /** The most open invoices in a seat group. A correction is never refused for this limit. */
   public static final int MAX_OPEN_INVOICES = 20_000;
 
   /** Limits the work for one log entry. */
@@ -88,7 +88,7 @@ public final class CounterItems {
         startMs - DEADLINE_BEFORE_START.toMillis(), timeMs + MIN_DEFAULT_LIFE.toMillis());
   }
 
-  /** Takes each new state of a booking. */
+  /** Updates the lists after a change of a booking. It must be called for every change. */
   public void update(BookingRecord booking) {
     if (!booking.hasCounter()) {
       return;
@@ -148,7 +148,7 @@ public final class CounterItems {
     return deadlines.firstDue(timeMs);
   }
 
-  /** Returns a reservation whose reminder is due, and notes that it has had it. */
+  /** Returns a reservation whose reminder is due, and marks it as reminded. */
   Optional<CounterItem> takeReminder(long timeMs) {
     var due = reminders.firstDue(timeMs);
     due.ifPresent(item -> reservations.put(item.toBuilder().setReminded(true).build()));

@@ -28,7 +28,10 @@ import java.util.Optional;
  * limits of buyers and the rule for companion seats do not apply.
  */
 final class CounterSeats {
-  /** A smaller party prefers few parts to near ones. */
+  /**
+   * The size from which a party is seated compactly. A smaller party prefers being split into few
+   * parts to parts that are near each other.
+   */
   private static final int MIN_GROUP = 10;
 
   private final EventTable events;
@@ -64,14 +67,19 @@ final class CounterSeats {
                 SeatResults.refused(SeatResults.holdExpired(seats.getHoldId(), List.of(), index)));
   }
 
-  /** A hold without id and deadline, or a refusal. Changes nothing. */
+  /**
+   * Chooses and prices seats, and returns them as a hold without id and deadline, or a refusal. It
+   * changes nothing.
+   */
   SeatResult quote(long index, long timeMs, CreateHold seats) {
     return quote(index, timeMs, seats, BookingRecord.getDefaultInstance());
   }
 
   /**
-   * @param reservation whose seats count as free. It keeps its code and those uses, unless {@code
-   *     seats} names another.
+   * Chooses and prices new seats for a reservation.
+   *
+   * @param reservation its seats count as free. It keeps its promo code and its uses of that code,
+   *     unless {@code seats} names another code.
    */
   SeatResult quote(long index, long timeMs, CreateHold seats, BookingRecord reservation) {
     var closed = checkOnSale(timeMs, seats.getEventId());

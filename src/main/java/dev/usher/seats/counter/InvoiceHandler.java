@@ -37,14 +37,20 @@ record InvoiceHandler(Bookkeeper books, CounterItems items, GroupVersion version
         : Optional.of(SeatResults.groupFull("open invoices", CounterItems.MAX_OPEN_INVOICES));
   }
 
-  /** Does nothing for 0 days, or for free tickets. */
+  /**
+   * Gives a booking an invoice that is due after these days. It does nothing for 0 days, or for
+   * free tickets.
+   */
   static void issue(long timeMs, BookingRecord.Builder booking, int days) {
     if (BookingMoney.value(booking) > 0) {
       setDue(timeMs, booking, days);
     }
   }
 
-  /** Does nothing for 0 days, and keeps the day of an earlier invoice. */
+  /**
+   * Sets the day on which the invoice is due. It does nothing for 0 days, and keeps the day of an
+   * earlier invoice.
+   */
   static void setDue(long timeMs, BookingRecord.Builder booking, int days) {
     if (days > 0 && !Invoices.has(booking)) {
       booking

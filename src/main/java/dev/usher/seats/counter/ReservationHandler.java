@@ -92,7 +92,10 @@ public final class ReservationHandler {
     return confirm(timeMs, books.put(index, timeMs, booking));
   }
 
-  /** The same for a hold that an order has locked. Its event may have moved since. */
+  /**
+   * Makes a reservation from a hold that an order has locked. If its event has moved since, so that
+   * the deadline no longer fits, the deadline is brought forward.
+   */
   public BookingRecord keep(
       long index, long timeMs, BookingRecord.Builder booking, Keeping keeping) {
     booking
@@ -108,7 +111,8 @@ public final class ReservationHandler {
   }
 
   /**
-   * Moves the default deadlines of an event's reservations, and the others that it has overtaken.
+   * Adjusts the deadlines of an event's reservations after its start has moved. Default deadlines
+   * follow the start, and other deadlines are brought forward if the event now starts before them.
    */
   void followStart(long index, long timeMs, String eventId, long previousStartMs) {
     long startMs = startMs(eventId);
@@ -133,7 +137,10 @@ public final class ReservationHandler {
         .setPayByMillis(Math.min(defaultMs, booking.getCounter().getPayByMillis()));
   }
 
-  /** A deadline may have passed while an order had the seats locked. */
+  /**
+   * Lets a reservation lapse if its deadline has passed, as it may have while an order had the
+   * seats locked.
+   */
   public BookingRecord lapseIfOverdue(long index, long timeMs, BookingRecord booking) {
     return Reservations.isOpen(booking) && booking.getCounter().getPayByMillis() <= timeMs
         ? lapse(index, timeMs, booking)
@@ -215,8 +222,8 @@ public final class ReservationHandler {
   }
 
   /**
-   * Each old ticket passes its price to a new one of its category and kind. A subscription's ticket
-   * does not become a single ticket.
+   * Keeps the prices that a reservation was promised. Each old ticket passes its price to a new one
+   * of its category and kind. A subscription's ticket does not become a single ticket.
    */
   private SeatResult withPromisedPrices(HoldRecord today, BookingRecord booking) {
     var event = events.get(booking.getEventId());
@@ -287,7 +294,7 @@ public final class ReservationHandler {
 
   private void reseat(long index, BookingRecord.Builder booking, HoldRecord next) {
     swapSeats(index, booking, next.getSeatIdsList());
-    // Only the newest list is sure to have all these kinds and categories.
+    // Only the newest price list is sure to have all these kinds and categories.
     booking.setPriceList(next.getPriceList()).setTotalMinor(next.getTotalMinor());
     booking.clearSeatIds().addAllSeatIds(next.getSeatIdsList());
     booking.clearKindIds().addAllKindIds(next.getKindIdsList());

@@ -15,10 +15,16 @@ import java.util.List;
  * counts as fenced, also one that is forgotten.
  */
 public final class ShiftTotalsTable {
-  /** After a restore, the system group may be a shift behind this one. */
+  /**
+   * How many shifts of each till are kept. More than the newest is needed, because after a restore
+   * the system group may be a shift behind this group.
+   */
   private static final int KEPT_SHIFTS = 3;
 
-  /** The system group allows 50 tills; a restore can leave rows of others. */
+  /**
+   * The most rows in the table. The system group allows 50 tills, but a restore can leave rows of
+   * others.
+   */
   private static final int MAX_ROWS = 1000;
 
   private final RowTable<String, ShiftTotals> rows;

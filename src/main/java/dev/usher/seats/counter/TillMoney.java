@@ -10,7 +10,7 @@ import dev.usher.seats.proto.ShiftRef;
 import java.util.List;
 import java.util.Optional;
 
-/** The shifts and invoices of this group, for a sale of another module. */
+/** Lets the sales of other modules use this group's shifts and invoices. */
 public final class TillMoney {
   private final ShiftTotalsTable shifts;
   private final InvoiceHandler invoices;
@@ -24,7 +24,10 @@ public final class TillMoney {
     return invoices.check(days, !offered.isEmpty());
   }
 
-  /** Does nothing for 0 days, or if vouchers pay the whole order. */
+  /**
+   * Gives an order an invoice that is due after these days. It does nothing for 0 days, or if
+   * vouchers pay the whole order.
+   */
   public static void invoice(long timeMs, BookingRecord.Builder order, int days) {
     InvoiceHandler.setDue(timeMs, order, order.getTotalMinor() > 0 ? days : 0);
   }
@@ -42,8 +45,8 @@ public final class TillMoney {
   }
 
   /**
-   * The same for payments that an earlier entry has checked. A shift that was closed since keeps
-   * its sums, and lists the record after its count.
+   * Counts payments that an earlier entry has checked. If their shift was closed since, its sums
+   * stay as they are, and the record is marked as made after the close.
    */
   public List<MoneyMovement> takeLate(
       List<MoneyMovement> payments, ShiftRef shift, LedgerRecord.Builder record) {

@@ -71,7 +71,7 @@ public final class Ledger implements LedgerView {
     this.stored = new Storage(files);
   }
 
-  /** Called from cluster version 5 on. */
+  /** Allows records to be appended. It is called from cluster version 5 on. */
   public void enable() {
     isEnabled = true;
   }
@@ -115,7 +115,7 @@ public final class Ledger implements LedgerView {
     return append(index, timeMs, draft.setReceipt(lastReceipt));
   }
 
-  /** The next receipt is the first of this series. */
+  /** Starts a new series of receipts. The next receipt has the number 1 in it. */
   public void startSeries(String series) {
     lastReceipt = ReceiptNumber.newBuilder().setSeries(series).build();
   }
@@ -173,7 +173,10 @@ public final class Ledger implements LedgerView {
         Arrays.stream(addresses).mapToObj(stored::read).flatMap(List::stream), open.stream());
   }
 
-  /** The bookings of an event differ only in the lower bits, so a sale changes few index pages. */
+  /**
+   * Hashes a booking for the index. The bookings of one event differ only in the lower bits, so a
+   * sale changes few index pages.
+   */
   private static int bookingHash(String eventId, String bookingId) {
     return eventId.hashCode() * HASH_SPREAD + ((bookingId.hashCode() * HASH_SPREAD) >>> 12);
   }
@@ -190,7 +193,10 @@ public final class Ledger implements LedgerView {
     return LedgerEnd.newBuilder().setOpenBlock(pack(open)).setLastReceipt(lastReceipt).build();
   }
 
-  /** Encoded pieces. The full blocks are read lazily, possibly on another thread. */
+  /**
+   * Returns the ledger as encoded pieces of a snapshot. The full blocks are read lazily, possibly
+   * on another thread.
+   */
   public Stream<Bytes> snapshot() {
     if (isUnused()) {
       return Stream.empty();
@@ -237,7 +243,10 @@ public final class Ledger implements LedgerView {
     lastReceipt = firstSeries;
   }
 
-  /** Uses a running hash of the full blocks before compression, so nothing is read from disk. */
+  /**
+   * Adds the ledger to the state's digest. It uses a running hash of the full blocks before
+   * compression, so nothing is read from disk.
+   */
   public void digest(StateDigest digest) {
     if (!isUnused()) {
       digest.add(stored.hash).add(end());
@@ -270,7 +279,10 @@ public final class Ledger implements LedgerView {
     final HashIndex byBooking;
     final HashIndex byReceipt;
 
-    /** An element never changes once it is set, so readers on other threads need no copy. */
+    /**
+     * The full blocks, oldest first. An element never changes once it is set, so readers on other
+     * threads need no copy.
+     */
     Block[] blocks = new Block[1];
 
     int count;

@@ -10,9 +10,9 @@ import java.util.OptionalLong;
  */
 public record LedgerBacklog(long count, OptionalLong sinceMs) {
   /**
-   * A query.
+   * Returns the backlog after a cursor. Call it inside a query.
    *
-   * @param cursor the last record that has been dealt with
+   * @param cursor the number of the last record that has been dealt with
    */
   public static LedgerBacklog after(long cursor, LedgerView ledger) {
     long count = ledger.lastNumber() - cursor;

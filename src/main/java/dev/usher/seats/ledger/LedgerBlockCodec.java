@@ -11,9 +11,15 @@ import java.util.zip.Deflater;
 import java.util.zip.Inflater;
 import java.util.zip.InflaterInputStream;
 
-/** See {@code LedgerBlock} in seat_ledger.proto. */
+/**
+ * Packs and compresses the blocks of the ledger. {@code LedgerBlock} in seat_ledger.proto describes
+ * the format.
+ */
 final class LedgerBlockCodec {
-  /** Far above a full block with the largest record. Bounds the memory for a damaged one. */
+  /**
+   * The largest size of an uncompressed block. It is far above a full block with the largest
+   * record, and bounds the memory that a damaged block can take.
+   */
   private static final int MAX_INFLATED_BYTES = 16 << 20;
 
   private LedgerBlockCodec() {}
@@ -60,7 +66,10 @@ final class LedgerBlockCodec {
     }
   }
 
-  /** The bytes may differ between versions of zlib, so no digest may depend on them. */
+  /**
+   * Compresses a block. The bytes may differ between versions of zlib, so no digest may depend on
+   * them.
+   */
   static ByteString deflate(Bytes block) {
     var deflater = new Deflater(Deflater.BEST_SPEED);
     try {
@@ -79,7 +88,7 @@ final class LedgerBlockCodec {
 
   static Bytes inflate(ByteString deflated) {
     var inflater = new Inflater();
-    // With all input at once, not in the stream's usual pieces of 512 bytes.
+    // The inflater gets all input at once, not in the stream's usual pieces of 512 bytes.
     try (var in = new InflaterInputStream(deflated.newInput(), inflater, deflated.size() + 1)) {
       var bytes = in.readNBytes(MAX_INFLATED_BYTES);
       if (in.read() >= 0) {

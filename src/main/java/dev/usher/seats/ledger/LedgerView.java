@@ -8,10 +8,13 @@ import java.util.stream.Stream;
 
 /** Read access to a {@link Ledger}. Use it only inside a query of a {@code Replica}. */
 public interface LedgerView {
-  /** 0 while there is no record. */
+  /** Returns the number of the last record; 0 while there is none. */
   long lastNumber();
 
-  /** Has the current series, and the number 0 while that has no receipt. */
+  /**
+   * Returns the last receipt's series and number. The number is 0 while the current series has no
+   * receipt.
+   */
   ReceiptNumber lastReceipt();
 
   /**
@@ -24,7 +27,7 @@ public interface LedgerView {
   /** Number of the first record at or after a log time; one above the last if there is none. */
   long firstNumberAt(long timeMs);
 
-  /** Oldest first. */
+  /** Returns the records of one booking, oldest first. */
   List<LedgerRecord> ofBooking(String eventId, String bookingId);
 
   /** The record of a receipt or credit note. */

@@ -22,7 +22,10 @@ public final class ReceiptNumbers {
     return String.format(Locale.ROOT, "%s-%06d", receipt.getSeries(), receipt.getNumber());
   }
 
-  /** Accepts small letters, and numbers without their leading zeros. */
+  /**
+   * Reads a printed receipt number. It accepts small letters, and numbers without their leading
+   * zeros.
+   */
   public static Optional<ReceiptNumber> parse(String text) {
     var parts = PRINTED.matcher(text.strip().toUpperCase(Locale.ROOT));
     return parts.matches()

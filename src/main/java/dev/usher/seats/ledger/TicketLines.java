@@ -50,7 +50,7 @@ public final class TicketLines {
         .build();
   }
 
-  /** What has not been credited, with the fee. */
+  /** Returns the part of the ticket's price, fee included, that has not been credited. */
   public static long left(TicketLine line) {
     return line.getPriceMinor() - line.getCreditedMinor();
   }

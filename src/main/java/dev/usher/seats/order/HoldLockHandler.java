@@ -89,7 +89,7 @@ record HoldLockHandler(
                     isOnline
                         || (found.getAtCounter()
                             && found.getUserId().equals(lock.getStaffUserId())))
-            // One from before cluster version 5 has no lines.
+            // A hold from before cluster version 5 has no lines.
             .filter(found -> found.getLinesCount() > 0 && !HoldHandler.isOverdue(found, timeMs))
             .orElse(null);
     if (hold == null) {
@@ -180,8 +180,8 @@ record HoldLockHandler(
   }
 
   /**
-   * Ends the hold. The draft replaces the rejected booking that a cancellation of the part's id may
-   * have left since the lock.
+   * Ends the hold, and returns the draft of the booking that gets its seats. If the part's id was
+   * cancelled since the lock, the draft replaces the rejected booking that this has left.
    */
   private BookingRecord.Builder takeSeats(long index, long timeMs, HoldRecord hold) {
     var lock = hold.getLock();

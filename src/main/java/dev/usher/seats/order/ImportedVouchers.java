@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Lists the imports of vouchers, and takes one back. Each reads all vouchers. */
+/** Lists the imports of vouchers, and takes one back. Both read all vouchers. */
 record ImportedVouchers(VoucherTable vouchers) {
   private Stream<VoucherRecord> all() {
     return vouchers.all().filter(each -> !each.getImportId().isEmpty() && !each.getTakenBack());

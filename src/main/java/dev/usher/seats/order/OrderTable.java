@@ -17,7 +17,10 @@ import java.util.Optional;
 
 /** Finds orders among the payment attempts and the bookings, and lists the undelivered ones. */
 final class OrderTable {
-  /** Above this no order is opened. Those that are open can still be paid. */
+  /**
+   * The most paid orders that wait for their delivery. At this limit no order is opened, but those
+   * that are open can still be paid.
+   */
   static final int MAX_UNDELIVERED = 50_000;
 
   private final BookingTable bookings;

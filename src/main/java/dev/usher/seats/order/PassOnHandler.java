@@ -49,7 +49,10 @@ record PassOnHandler(Bookkeeper books, MailTables mail, GroupVersion version) {
     };
   }
 
-  /** The record brings the change into the lists of the gates. */
+  /**
+   * Gives a booking the standing of its payer. If that blocks or unblocks its tickets, a ledger
+   * record brings the change into the lists of the gates.
+   */
   private BookingRecord takeOver(
       long index, long timeMs, BookingRecord booking, PaymentStanding standing) {
     if (standing.getVersion() <= booking.getPayerStanding().getVersion()) {
@@ -79,7 +82,10 @@ record PassOnHandler(Bookkeeper books, MailTables mail, GroupVersion version) {
     return books.put(index, timeMs, changed);
   }
 
-  /** Mails the order's new link, unless that mail would only repeat the one about the reissue. */
+  /**
+   * Ends an order's link after the reissue of a part. It mails the new link, unless that mail would
+   * only repeat the one about the reissue.
+   */
   private BookingRecord endLink(
       long index, long timeMs, BookingRecord order, PassOn.EndedLinks ended) {
     var part = Exchanges.find(order, ended.getPart()).orElse(null);

@@ -173,7 +173,10 @@ record RebookingHandler(
     return core.books().put(index, timeMs, locked);
   }
 
-  /** Without the lock it changes nothing. */
+  /**
+   * Ends the order's lock on a date, and changes the date if the order is kept. A booking that this
+   * order has not locked stays as it is.
+   */
   SeatResult end(long index, long timeMs, String orderId, EndHoldLock command) {
     var part = command.getPart();
     var locked =
@@ -258,7 +261,10 @@ record RebookingHandler(
         .returnExchanged(index, timeMs, booking, booking.getSeatIdsList(), cause, false);
   }
 
-  /** Both sides are in one entry, so the new booking can take seats of the old one. */
+  /**
+   * Exchanges a paid date for a new booking. Both sides are in one entry, so the new booking can
+   * take seats of the old one.
+   */
   private BookingRecord exchange(long index, long timeMs, BookingRecord old, Rebooking change) {
     var next = Exchanges.ref(old.getEventId(), change.getNewBookingId());
     long valueMinor = TicketLines.left(Reservations.lines(old));
@@ -301,7 +307,10 @@ record RebookingHandler(
     return core.books().sell(index, timeMs, draft, payments.getMoneyList(), sale);
   }
 
-  /** The seats of a night that is exchanged for another go on sale, also while a renewal runs. */
+  /**
+   * Takes the seats of a night that is exchanged for another out of the renewal's block, so that
+   * they go on sale even while the renewal runs.
+   */
   void afterRecord(LedgerRecord record, BookingRecord before) {
     if (!before.getSeriesId().isEmpty()
         && record.getType() == LedgerRecord.Type.TYPE_RETURN
@@ -313,7 +322,7 @@ record RebookingHandler(
     }
   }
 
-  /** The same for a reserved night that has moved. */
+  /** Takes the seats of a reserved night that has moved to another out of the renewal's block. */
   void afterChange(BookingRecord booking) {
     if (!booking.getSeriesId().isEmpty()
         && booking.getCounter().hasSuccessor()
@@ -323,7 +332,10 @@ record RebookingHandler(
     }
   }
 
-  /** A renewal keeps no seat that is given up, and keeps those that are reserved in its place. */
+  /**
+   * Updates the renewal's block after a change: seats that are given up leave it, and seats that
+   * are reserved in their place join it.
+   */
   private void moveBlock(long index, BookingRecord old, Rebooking change) {
     var event = core.events().get(old.getEventId());
     var label = Subscriptions.renewalBlock(old.getSeriesId());

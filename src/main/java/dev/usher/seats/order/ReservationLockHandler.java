@@ -48,7 +48,10 @@ record ReservationLockHandler(
     return SeatResults.done(core.books().put(index, timeMs, reservation.toBuilder().setLock(lock)));
   }
 
-  /** The counter has promised these seats and prices, so no rule of the online sale applies. */
+  /**
+   * Checks that an order can lock the reservation, and changes nothing. The counter has promised
+   * these seats and prices, so no rule of the online sale applies.
+   */
   SeatResult preview(long timeMs, HoldLock lock) {
     var key = keyOf(lock.getPart());
     return core.books()
@@ -74,7 +77,10 @@ record ReservationLockHandler(
             });
   }
 
-  /** Without the lock it changes nothing, and answers with the booking if there is one. */
+  /**
+   * Ends the order's lock, and sells the reservation if the order is paid. Without the lock it
+   * changes nothing, and answers with the booking if there is one.
+   */
   SeatResult end(long index, long timeMs, String orderId, EndHoldLock command) {
     var locked = findLocked(orderId, command.getPart()).orElse(null);
     if (locked == null) {

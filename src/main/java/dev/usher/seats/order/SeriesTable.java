@@ -13,7 +13,10 @@ import dev.usher.seats.table.Tables;
 import java.util.List;
 import java.util.Optional;
 
-/** The series. Their events may be in any group, so the edge checks those. */
+/**
+ * Stores the series. Their events may be in any seat group, so the API checks those before it
+ * proposes a series.
+ */
 final class SeriesTable {
   private final RowTable<String, SeriesRecord> rows;
 

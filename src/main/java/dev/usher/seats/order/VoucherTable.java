@@ -47,7 +47,10 @@ import java.util.stream.Stream;
 final class VoucherTable {
   private static final int MAX_OPEN_ORDERS = 20;
 
-  /** It is paid out again only after it was spent and refunded, so no request is that late. */
+  /**
+   * How many request ids of its payouts a voucher remembers. A voucher is paid out again only after
+   * it was spent and refunded, so no repeated request is older than these.
+   */
   private static final int KEPT_PAYOUT_IDS = 10;
 
   /** A voucher that gets a refund is valid for at least this long. */
@@ -173,7 +176,10 @@ final class VoucherTable {
         : Optional.of(SeatResults.groupFull("vouchers", SeatLimits.MAX_VOUCHERS));
   }
 
-  /** For a gift that staff have lowered: it counts as unused again with that balance. */
+  /**
+   * Sets the initial value of a gift that staff have lowered, so that it counts as unused again at
+   * that balance.
+   */
   void setInitial(String id, long minor) {
     rows.put(rows.get(id).toBuilder().setInitialMinor(minor).build());
   }
@@ -233,7 +239,10 @@ final class VoucherTable {
     }
   }
 
-  /** Under its present code. Only the ledger knows of a void before cluster version 7. */
+  /**
+   * Whether the voucher was voided under its present code. Only the ledger knows of a void before
+   * cluster version 7.
+   */
   private boolean isVoided(VoucherRecord.Builder voucher) {
     return voucher.getVoided()
         || (version.has(ClusterFeature.CODE_VERSIONS)
@@ -249,7 +258,10 @@ final class VoucherTable {
     put(index, timeMs, voucher, record.setType(LedgerRecord.Type.TYPE_CODE_REPLACED));
   }
 
-  /** Credit is due already, so it is made beyond the limit too. */
+  /**
+   * Creates vouchers. Credit is owed to a buyer already, so it is created even beyond the limit on
+   * vouchers.
+   */
   SeatResult issue(long index, long timeMs, IssueVouchers command) {
     var all = command.getVouchersList();
     var refusal =
@@ -376,7 +388,10 @@ final class VoucherTable {
     return SeatResults.done();
   }
 
-  /** The row stays, since the next number follows from the count of rows. */
+  /**
+   * Takes back an imported voucher. Its row stays, since the next voucher's number follows from the
+   * count of rows.
+   */
   void takeBack(long index, long timeMs, VoucherRecord voucher, String staffUserId) {
     long minor = -voucher.getBalanceMinor();
     var record = OrderHandler.by(staffUserId).setType(LedgerRecord.Type.TYPE_VOUCHER_TAKEN_BACK);
@@ -390,7 +405,10 @@ final class VoucherTable {
     Bookkeeper.addMoney(record, Method.METHOD_VOUCHER, -minor, voucher.getVoucherId());
   }
 
-  /** Every change of a balance but a payout passes here. A voucher without a number is new. */
+  /**
+   * Changes a voucher's balance, and records that in the ledger. Every change but a payout or a
+   * take-back passes here. A voucher without a number is new, and gets one.
+   */
   private void add(
       long index,
       long timeMs,

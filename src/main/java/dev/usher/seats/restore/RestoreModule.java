@@ -72,7 +72,10 @@ public final class RestoreModule implements RestoreView {
     };
   }
 
-  /** The block comes first, so that no waiting list is offered the seats of the holds. */
+  /**
+   * Blocks the seats of a lost payment, and deletes other buyers' holds on them. The block comes
+   * first, so that no waiting list is offered the seats of those holds.
+   */
   private SeatResult block(long index, long timeMs, BlockLostSeats command) {
     var event = core.events().find(command.getEventId()).orElse(null);
     if (event == null || event.row().hasCancellation() || event.isPastArchiveTime(timeMs)) {
@@ -102,7 +105,10 @@ public final class RestoreModule implements RestoreView {
     return SeatResults.done();
   }
 
-  /** A full table must not keep the cluster closed. Reconciliation still names the payment. */
+  /**
+   * Lists a lost payment. If the table is full the payment is left out, since that must not keep
+   * the cluster closed; reconciliation still names it.
+   */
   private SeatResult record(LostPaymentRecord payment) {
     if (lost.find(payment.getPaymentId()).isEmpty() && lost.hasRoomFor(payment)) {
       lost.put(payment);
