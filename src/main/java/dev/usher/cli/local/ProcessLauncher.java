@@ -18,11 +18,22 @@ import java.util.Optional;
  * @param jvmOptions argument file for java
  * @param setsid the {@code setsid} program; detaches a process from the terminal and its Ctrl-C
  * @param nodeProgram the jar's first argument for a node, usually {@code node}
+ * @param optimizes whether the processes use the JVM's optimizing compiler
  */
 public record ProcessLauncher(
-    Path java, Path jar, Optional<Path> jvmOptions, Optional<Path> setsid, String nodeProgram) {
+    Path java,
+    Path jar,
+    Optional<Path> jvmOptions,
+    Optional<Path> setsid,
+    String nodeProgram,
+    boolean optimizes) {
   /** First JDK with one-step AOT caches (JEP 514). */
   private static final int AOT_CACHE_SINCE = 25;
+
+  public ProcessLauncher(
+      Path java, Path jar, Optional<Path> jvmOptions, Optional<Path> setsid, String nodeProgram) {
+    this(java, jar, jvmOptions, setsid, nodeProgram, true);
+  }
 
   /**
    * Uses the running JVM, the jar of this class (or the system property {@code usher.jar}), and
@@ -42,7 +53,15 @@ public record ProcessLauncher(
 
   /** The same with another program for the nodes. */
   public ProcessLauncher withNodeProgram(String otherProgram) {
-    return new ProcessLauncher(java, jar, jvmOptions, setsid, otherProgram);
+    return new ProcessLauncher(java, jar, jvmOptions, setsid, otherProgram, optimizes);
+  }
+
+  /**
+   * Returns a launcher for processes that have little to do. The optimizing compiler would take
+   * more processor time than it saves them.
+   */
+  public ProcessLauncher forLightWork() {
+    return new ProcessLauncher(java, jar, jvmOptions, setsid, nodeProgram, false);
   }
 
   /**
@@ -133,6 +152,9 @@ public record ProcessLauncher(
       command.add("--sun-misc-unsafe-memory-access=allow");
     }
     jvmOptions.ifPresent(options -> command.add("@" + options));
+    if (!optimizes) {
+      command.add("-XX:TieredStopAtLevel=1");
+    }
     aotCache().ifPresent(cache -> command.add("-XX:AOTCache=" + cache));
     command.add("-DUSHER_LOG=file");
     command.add("-DUSHER_LOG_FILE=" + spec.log().toAbsolutePath());

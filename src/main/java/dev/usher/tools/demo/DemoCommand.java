@@ -8,6 +8,7 @@ import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommonOptions;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.local.ClusterLayoutWriter;
+import dev.usher.cli.local.ProcessLauncher;
 import dev.usher.cli.term.Amounts;
 import dev.usher.cli.term.ProgressDisplay;
 import dev.usher.cli.term.Terminal.Style;
@@ -88,7 +89,8 @@ public final class DemoCommand implements Callable<Integer> {
     } catch (IllegalArgumentException e) {
       throw CliException.usage(String.valueOf(e.getMessage()));
     }
-    try (var temporary = clusterOptions.open("demo", progress)) {
+    var launcher = ProcessLauncher.ofRunningJar().forLightWork();
+    try (var temporary = clusterOptions.open("demo", launcher, progress)) {
       if (web) {
         return show(temporary, seatingPlan, seatPrice, progress);
       }
