@@ -76,7 +76,7 @@ final class Prompter {
 
   /** Fails unless the flag is given, or the answer is yes. */
   void requireConsent(String flag, String question) {
-    if (!flags.containsKey(flag) && !terminal.confirm(question)) {
+    if (flags.getOrDefault(flag, "false").equals("false") && !terminal.confirm(question)) {
       throw CliException.usage(
           question + "\nNothing was changed. To agree, answer yes or give " + flag + ".");
     }

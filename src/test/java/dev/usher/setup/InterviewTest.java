@@ -375,7 +375,9 @@ class InterviewTest {
     var site = Files.createDirectories(machine.path("/etc/nginx/sites-enabled")).resolve("default");
     Files.writeString(site, "server {\n  server_name _;\n  # server_name example.com;\n}");
     assertThatThrownBy(() -> services.askForConsent(prompter)).hasMessageContaining("--agree-tos");
-    flags.put("--agree-tos", "");
+    flags.put("--agree-tos", "false");
+    assertThatThrownBy(() -> services.askForConsent(prompter)).hasMessageContaining("--agree-tos");
+    flags.put("--agree-tos", "true");
     services.askForConsent(prompter);
 
     Files.writeString(site, "server {\n  server_name theatre.example.org;\n}");
