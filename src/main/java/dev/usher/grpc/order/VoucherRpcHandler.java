@@ -50,6 +50,9 @@ public final class VoucherRpcHandler {
   /** Matches a query for a voucher's number. The codes that Usher makes are longer. */
   private static final Pattern NUMBER = Pattern.compile("#?([0-9]{1,8})");
 
+  /** Matches the shortest codes that can be imported, which look like numbers. */
+  private static final Pattern DIGIT_CODE = Pattern.compile("[0-9]{8}");
+
   private final OrderReads reads;
   private final VoucherImport imports;
   private final LinkMailer mails;
@@ -116,11 +119,27 @@ public final class VoucherRpcHandler {
 
   private List<VoucherStatus> search(String query, CallContext call) {
     var number = NUMBER.matcher(query);
-    return number.matches()
-        ? call.read(
+    if (!number.matches()) {
+      return reads.vouchers().find(List.of(query), call);
+    }
+    var found =
+        call.read(
             BookingName.ORDERS,
-            view -> view.orders().voucher(Integer.parseInt(number.group(1))).stream().toList())
-        : reads.vouchers().find(List.of(query), call);
+            view -> view.orders().voucher(Integer.parseInt(number.group(1))).stream().toList());
+    return found.isEmpty() && DIGIT_CODE.matcher(query).matches()
+        ? withCodeIfAny(query, call)
+        : found;
+  }
+
+  private List<VoucherStatus> withCodeIfAny(String code, CallContext call) {
+    try {
+      return reads.vouchers().find(List.of(code), call);
+    } catch (ApiErrors.CallException refusal) {
+      if (refusal.reason() != ErrorReason.VOUCHER_UNKNOWN) {
+        throw refusal;
+      }
+      return List.of();
+    }
   }
 
   private Voucher issue(IssueVoucherRequest in, CallContext call) {

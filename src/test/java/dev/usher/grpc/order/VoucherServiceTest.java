@@ -153,6 +153,14 @@ class VoucherServiceTest {
   }
 
   @Test
+  void aCodeOfEightDigitsIsFoundAlthoughItLooksLikeANumber() {
+    importFile("Code,Balance\n20260002,60.00", "");
+
+    assertThat(list("query: '20260002'").getVouchersList()).hasSize(1);
+    assertThat(list("query: '20260003'").getVouchersList()).isEmpty();
+  }
+
+  @Test
   void aValueThatIsNoBalanceAsksAboutTheVouchersThatWereRedeemed() {
     var file = "Gutscheincode;Wert;Eingelöst am\nGS-4711-AB;50;\nGS-4712-AB;30;01.02.2020";
 
