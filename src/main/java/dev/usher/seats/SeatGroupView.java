@@ -8,6 +8,7 @@ import dev.usher.seats.event.EventRows;
 import dev.usher.seats.ledger.LedgerView;
 import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.CancelEvent;
 import dev.usher.seats.proto.CancellationSums;
 import dev.usher.seats.proto.CommitBooking;
@@ -181,6 +182,12 @@ public interface SeatGroupView {
    * stream reads the archive lazily, under the terms of {@link LedgerView#range}.
    */
   Stream<SoldBooking> soldBookings(String eventId);
+
+  /**
+   * Returns the bookings and orders that were ever sold and have this {@code BookingNumber}. Use
+   * the stream after the query, since it hashes the ids of all bookings that are not archived.
+   */
+  Stream<BookingRef> withNumber(String number);
 
   /** Bookings with a pending capture, void or refund, oldest first. */
   default List<BookingRecord> pendingSettlements(int limit) {

@@ -19,6 +19,23 @@ public final class BookingNumber {
 
   private BookingNumber() {}
 
+  /** Returns the first 32 bits of a booking's number, for an index. */
+  public static int hashOf(String eventId, String bookingId) {
+    return ByteBuffer.wrap(sha256(eventId + "/" + bookingId)).getInt();
+  }
+
+  /** Returns the first 32 bits of a number that {@link #parse} has returned. */
+  public static int hashOf(String number) {
+    long bits =
+        number
+            .replace("-", "")
+            .chars()
+            .asLongStream()
+            .reduce(
+                0, (earlier, digit) -> (earlier << BITS_PER_DIGIT) | DIGITS.indexOf((int) digit));
+    return (int) (bits >>> (LENGTH * BITS_PER_DIGIT - Integer.SIZE));
+  }
+
   public static String of(String eventId, String bookingId) {
     long bits = ByteBuffer.wrap(sha256(eventId + "/" + bookingId)).getLong();
     var digits = new StringBuilder(LENGTH + 1);

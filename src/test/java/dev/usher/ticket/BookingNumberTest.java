@@ -11,6 +11,7 @@ class BookingNumberTest {
   @Test
   void aNumberIsTheStartOfTheHashOfEventAndBooking() {
     assertThat(BookingNumber.of("hamlet", "b1")).isEqualTo("CMV2-MMSA");
+    assertThat(BookingNumber.hashOf("CMV2-MMSA")).isEqualTo(BookingNumber.hashOf("hamlet", "b1"));
   }
 
   @ParameterizedTest

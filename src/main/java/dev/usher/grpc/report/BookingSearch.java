@@ -22,6 +22,7 @@ import dev.usher.grpc.report.NameQuery.Fit;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.ledger.ReceiptNumbers;
 import dev.usher.seats.proto.BookingRecord;
@@ -125,15 +126,11 @@ public final class BookingSearch {
       hits.addAll(of(person, names, call));
       orders.addOf(person.user(), person.names(), names);
     }
-    // Names such as Hoffmann can be read as a number, and one that does not exist is the slowest.
+    // Names such as Hoffmann can be read as a number.
     var number = BookingNumber.parse(query);
     if (number.isPresent()
         && ((hits.isEmpty() && orders.isEmpty()) || query.chars().anyMatch(Character::isDigit))) {
-      var numbered = byNumber(number.get(), call);
-      hits.addAll(numbered);
-      if (numbered.isEmpty()) {
-        orders.addByNumber(number.get());
-      }
+      hits.addAll(byNumber(number.get(), orders, call));
     }
     var seen = new HashSet<String>();
     var best =
@@ -249,34 +246,20 @@ public final class BookingSearch {
         .toList();
   }
 
-  /**
-   * A number is a hash without an index. The search begins with the events nearest to today, and
-   * ends with the first that has it.
-   */
-  private List<Hit> byNumber(String number, CallContext call) {
-    record Distance(String eventId, long ms) {}
-    var events = new ArrayList<Distance>();
+  /** Adds the orders with this number to {@code orders}, and returns the bookings. */
+  private List<Hit> byNumber(String number, OrderSearch orders, CallContext call) {
+    var hits = new ArrayList<Hit>();
     for (var group : sources.seats().all()) {
-      long nowMs = read(group, SeatGroupView::timeMs, call);
-      for (var event : readAgain(group, SeatGroupView::events, call)) {
-        events.add(new Distance(event.eventId(), Math.abs(event.startTimeMs() - nowMs)));
+      for (var found : read(group, view -> view.withNumber(number), call).toList()) {
+        if (Orders.isOrder(found.getEventId())) {
+          orders.addById(found.getBookingId());
+        } else {
+          hits.addAll(byId(found.getEventId(), found.getBookingId(), Match.MATCH_BOOKING, call));
+        }
       }
     }
-    events.sort(Comparator.comparingLong(Distance::ms));
-    for (var event : events) {
-      var eventId = event.eventId();
-      var ids =
-          readAgain(sources.seats().groupOf(eventId), view -> view.soldBookings(eventId), call)
-              .map(SeatGroupView.SoldBooking::bookingId)
-              .filter(id -> BookingNumber.of(eventId, id).equals(number))
-              .toList();
-      if (!ids.isEmpty()) {
-        return ids.stream()
-            .flatMap(id -> byId(eventId, id, Match.MATCH_BOOKING, call).stream())
-            .toList();
-      }
-    }
-    return List.of();
+    orders.addUnsoldByNumber(number);
+    return hits;
   }
 
   /** The best first, and one more than {@link #MAX_PEOPLE} if there are that many. */

@@ -50,14 +50,13 @@ public final class OrderSearch {
         .ifPresent(order -> hits.put(order, Match.MATCH_BOOKING));
   }
 
-  /** A number is a hash without an index. */
-  void addByNumber(String number) {
+  /**
+   * Adds the order with this number among those that are open, or have ended unpaid at the counter.
+   */
+  void addUnsoldByNumber(String number) {
     var open = ReportSources.read(group(), view -> view.orders().open(), call);
-    var sold =
-        ReportSources.readAgain(group(), view -> view.soldBookings(BookingName.ORDERS), call);
-    Stream.concat(
-            Stream.concat(open.stream(), ended.get().stream()).map(StoredOrder::id),
-            sold.map(SeatGroupView.SoldBooking::bookingId))
+    Stream.concat(open.stream(), ended.get().stream())
+        .map(StoredOrder::id)
         .filter(id -> BookingNumber.of(BookingName.ORDERS, id).equals(number))
         .findFirst()
         .ifPresent(this::addById);

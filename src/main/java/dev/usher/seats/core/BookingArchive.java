@@ -22,6 +22,7 @@ import dev.usher.seats.proto.TicketRedemption;
 import dev.usher.seats.storage.HashIndex;
 import dev.usher.seats.storage.ScratchFile;
 import dev.usher.ticket.BookingName;
+import dev.usher.ticket.BookingNumber;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -93,6 +94,7 @@ public final class BookingArchive {
 
   private final HashIndex byEvent;
   private final HashIndex bySeat;
+  private final HashIndex byNumber;
   private final TreeSet<String> eventIds = new TreeSet<>();
   private Bytes digest = Bytes.EMPTY;
   private int count;
@@ -109,6 +111,7 @@ public final class BookingArchive {
     this.byUser = new HashIndex(indexPages);
     this.byEvent = new HashIndex(indexPages);
     this.bySeat = new HashIndex(indexPages);
+    this.byNumber = new HashIndex(indexPages);
   }
 
   /** Adds a block of settled bookings of one event. */
@@ -136,6 +139,7 @@ public final class BookingArchive {
     byEvent.add(eventId.hashCode(), address);
     for (var booking : block.getBookingsList()) {
       byId.add(booking.getBookingId().hashCode(), address);
+      byNumber.add(BookingNumber.hashOf(eventId, Codec.decodeId(booking.getBookingId())), address);
       int day = dayOf(booking.getCreateTimeMillis());
       byUser.add(userHash(booking.getUserId()) + day, address);
       recipients(booking).forEach(id -> byUser.add(userHash(Codec.encodeId(id)) + day, address));
@@ -196,7 +200,7 @@ public final class BookingArchive {
   }
 
   private Stream<HashIndex> indexes() {
-    return Stream.of(byId, byUser, byEvent, bySeat);
+    return Stream.of(byId, byUser, byEvent, bySeat, byNumber);
   }
 
   public Optional<Sold> find(ResourceKey key) {
@@ -311,6 +315,19 @@ public final class BookingArchive {
         .filter(block -> block.getEventId().equals(eventId))
         .flatMap(block -> block.getBookingsList().stream())
         .map(each -> new SoldBooking(each.getSoldRevision(), Codec.decodeId(each.getBookingId())));
+  }
+
+  /** Returns the keys in the blocks that may have a booking with this number. */
+  Stream<ResourceKey> candidatesForNumber(String number) {
+    return Arrays.stream(byNumber.find(BookingNumber.hashOf(number)))
+        .mapToObj(this::readBlock)
+        .flatMap(
+            block ->
+                block.getBookingsList().stream()
+                    .map(
+                        each ->
+                            new ResourceKey(
+                                block.getEventId(), Codec.decodeId(each.getBookingId()))));
   }
 
   /** Each archived state of each order, the last first. As lazy as {@link #soldBookings}. */

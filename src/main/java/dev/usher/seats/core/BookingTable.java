@@ -15,12 +15,14 @@ import dev.usher.seats.core.BookingArchive.Sold;
 import dev.usher.seats.core.SeatResourceName.ResourceKey;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
+import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.BookingState;
 import dev.usher.seats.proto.CommitBooking;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatSnapshotPiece;
 import dev.usher.seats.storage.ScratchFile;
 import dev.usher.ticket.BookingName;
+import dev.usher.ticket.BookingNumber;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -324,6 +326,20 @@ public final class BookingTable {
             .filter(row -> row.soldRevision() > 0)
             .map(row -> new SoldBooking(row.soldRevision(), row.key().id())),
         archive.soldBookings(eventId));
+  }
+
+  /** See {@link SeatGroupView#withNumber}. It copies only the references to the rows. */
+  public Stream<BookingRef> withNumber(String number) {
+    int hash = BookingNumber.hashOf(number);
+    var inHeap =
+        new ArrayList<>(rows.values()).stream().filter(row -> row.soldRevision() > 0).map(Row::key);
+    return Stream.concat(inHeap, archive.candidatesForNumber(number))
+        .filter(key -> BookingNumber.hashOf(key.eventId(), key.id()) == hash)
+        .filter(key -> BookingNumber.of(key.eventId(), key.id()).equals(number))
+        .distinct()
+        .map(
+            key ->
+                BookingRef.newBuilder().setEventId(key.eventId()).setBookingId(key.id()).build());
   }
 
   /** An order that has changed in the archive comes repeatedly, its newest version first. */

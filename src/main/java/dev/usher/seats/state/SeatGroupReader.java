@@ -20,6 +20,7 @@ import dev.usher.seats.core.SeatResourceName.ResourceKey;
 import dev.usher.seats.ledger.LedgerView;
 import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.CancelEvent;
 import dev.usher.seats.proto.CommitBooking;
 import dev.usher.seats.proto.CorrectPlan;
@@ -232,6 +233,11 @@ final class SeatGroupReader implements SeatGroupView {
   @Override
   public Stream<SoldBooking> soldBookings(String eventId) {
     return core.bookings().soldBookings(eventId);
+  }
+
+  @Override
+  public Stream<BookingRef> withNumber(String number) {
+    return core.bookings().withNumber(number);
   }
 
   @Override

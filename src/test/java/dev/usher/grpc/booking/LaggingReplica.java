@@ -18,6 +18,7 @@ import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.ledger.LedgerView;
 import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.CancelEvent;
 import dev.usher.seats.proto.CommitBooking;
 import dev.usher.seats.proto.CorrectPlan;
@@ -68,6 +69,11 @@ record LaggingReplica(Replica<SeatGroupView> origin, long knownFrom)
   }
 
   private record View(SeatGroupView now, long knownFrom, boolean empty) implements SeatGroupView {
+    @Override
+    public Stream<BookingRef> withNumber(String number) {
+      return now.withNumber(number);
+    }
+
     @Override
     public Optional<SeatPlan> planOfVenue(String venueId) {
       return now.planOfVenue(venueId);
