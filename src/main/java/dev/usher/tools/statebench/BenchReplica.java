@@ -28,7 +28,7 @@ import java.util.List;
 final class BenchReplica {
   static final long START_MS = Instant.parse("2017-01-01T19:00:00Z").toEpochMilli();
 
-  private static final int BUYERS = 500_000;
+  private static final int BUYERS = 200_000;
   private static final long PRICE_MINOR = 4_500;
 
   private final StateMachineHost<SeatGroupView> host = new StateMachineHost<>(new SeatGroupState());

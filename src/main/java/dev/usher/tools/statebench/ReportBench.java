@@ -1,45 +1,37 @@
 package dev.usher.tools.statebench;
 
-import dev.usher.api.report.v1.DayRange;
-import dev.usher.api.report.v1.GetDoorListRequest;
-import dev.usher.api.report.v1.GetSalesReportRequest;
-import dev.usher.api.report.v1.GetSalesReportRequest.Grouping;
-import dev.usher.api.report.v1.SearchBookingsRequest;
-import dev.usher.directory.AccountDirectoryClient;
+import com.google.common.base.Splitter;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import dev.usher.auth.AuthActorMessages.Secret;
+import dev.usher.auth.CredentialFormat;
+import dev.usher.auth.Role;
 import dev.usher.directory.AccountDirectoryState;
 import dev.usher.directory.AccountDirectoryView;
-import dev.usher.directory.proto.CreateUser;
 import dev.usher.directory.proto.DirectoryCommand;
-import dev.usher.environment.Environment;
-import dev.usher.grpc.BoundedPool;
-import dev.usher.grpc.CallContext;
-import dev.usher.grpc.booking.TicketCodeService;
-import dev.usher.grpc.report.BookingSearch;
-import dev.usher.grpc.report.DoorLists;
-import dev.usher.grpc.report.ReportSources;
-import dev.usher.grpc.report.SalesReports;
 import dev.usher.raft.Bytes;
-import dev.usher.raft.GroupId;
-import dev.usher.raft.NodeId;
 import dev.usher.replica.ClusterVersion;
-import dev.usher.replica.Proposal;
-import dev.usher.replica.ProposalOutcome;
-import dev.usher.replica.Replica;
-import dev.usher.seats.SeatGroups;
+import dev.usher.seats.SeatGroupView;
 import dev.usher.ticket.BookingNumber;
-import java.security.SecureRandom;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
-import java.util.function.ToIntFunction;
+import java.util.Map;
+import java.util.function.Consumer;
 
-/** Runs a node's searches and reports on the state that a {@link BenchReplica} has built. */
+/**
+ * Times what the pages of office, counter, gate and shop call, on the state that a {@link
+ * BenchReplica} has built.
+ */
 final class ReportBench {
   private static final List<String> GIVEN_NAMES =
       List.of("Anna", "Ben", "Chloé", "David", "Emma", "Jürgen", "Maria", "Noah", "Priya", "Tom");
@@ -47,46 +39,106 @@ final class ReportBench {
       List.of("Smith", "Müller", "de Vries", "Nowak", "Rossi", "Khan", "Jansen", "Weber", "Chen");
 
   /**
-   * @param cpu of the second run
-   * @param longestQuery the longest time for which a state machine could apply no entry
+   * Each line has a name, a method and its request. {@link #measure} replaces the words in
+   * capitals.
    */
-  record Timing(String what, int rows, Duration cpu, Duration longestQuery) {}
+  private static final String CALLS =
+      """
+      search: a common name | SearchBookings | query: 'anna muller'
+      search: an address | SearchBookings | query: 'buyer1@'
+      search: a receipt | SearchBookings | query: 'A-1'
+      search: a booking number | SearchBookings | query: '$NUMBER'
+      search: a number that no booking has | SearchBookings | query: '0000-0000'
+      report: a day by hour | GetSalesReport | grouping: GROUPING_HOUR sale_days { first_day: '$TODAY' }
+      report: a year by day | GetSalesReport | grouping: GROUPING_DAY sale_days { first_day: '$YEAR_AGO' }
+      report: an event by category | GetSalesReport | grouping: GROUPING_CATEGORY event: '$EVENT'
+      report: all years by event | GetSalesReport | grouping: GROUPING_EVENT
+      door list | GetDoorList | name: '$EVENT'
+      statement: a month | GetStatement | days { first_day: '$MONTH' }
+      customers: a common name | SearchCustomers | query: 'anna muller'
+      customers: a telephone number | SearchCustomers | query: '030 1000001'
+      customers: duplicates of one | SearchCustomers | similar_to: '$USER'
+      a customer | GetCustomer | name: '$USER'
+      a buyer's own bookings | ListBookings | parent: 'events/-'
+      a booking | GetBooking | name: '$BOOKING'
+      a booking's history | GetBookingHistory | name: '$BOOKING'
+      an event's bookings | ListEventBookings | parent: '$EVENT'
+      an event's seat report | GetSeatReport | name: '$EVENT'
+      an event's seat map | ListSeats | parent: '$EVENT' map_only: true
+      the programme | ListEvents | order_by: 'start_time' starts_from { seconds: $NOW }
+      events: the latest | ListEvents | order_by: 'start_time desc' page_size: 1
+      gate: a visitor | SearchVisitors | parent: '$EVENT' query: 'anna'
+      staff accounts | ListUsers | role: ROLE_FINANCE
+      open: money that is owed | GetOwedReport |
+      open: reservations | ListReservations | parent: 'events/-'
+      open: invoices | ListOpenInvoices | parent: 'events/-'
+      open: payouts | ListPayoutsDue | parent: 'events/-'
+      """;
+
+  private static final int REPETITIONS = 3;
+
+  /** The member of staff who calls is also the first buyer. */
+  private static final String CALLER = BenchReplica.id('u', 0);
+
+  /**
+   * @param first the CPU time of the first call, which also pays for what later calls find prepared
+   * @param cpu the least CPU time of the later calls
+   * @param longestQuery the longest time in that call for which a state machine could apply no
+   *     entry
+   */
+  record Timing(String what, int rows, Duration first, Duration cpu, Duration longestQuery) {}
 
   private final BenchReplica replica;
-  private final BoundedPool thread = new BoundedPool(Environment.system(), "bench", 1, 1);
-  private final BookingSearch search;
-  private final ReportSources sources;
-  private long longestQueryNanos;
+  private final DirectReplica<SeatGroupView> seats;
+  private final DirectReplica<AccountDirectoryView> directory;
 
-  /** Creates an account for each buyer. */
+  /** Saves a customer for each buyer. */
   ReportBench(BenchReplica replica) {
     this.replica = replica;
-    var seats = new SeatGroups(List.of(new DirectReads<>("seats-0", replica.host().view())));
-    var directory =
-        new AccountDirectoryClient(new DirectReads<>("system", buyers(replica.buyerCount())));
-    this.sources = new ReportSources(seats, directory, ZoneOffset.UTC);
-    this.search =
-        new BookingSearch(sources, new TicketCodeService(directory, seats, new SecureRandom()));
+    this.seats = new DirectReplica<>("seats-0", replica.host().view());
+    this.directory =
+        new DirectReplica<>("system", users(replica.buyerCount(), replica.host().view().timeMs()));
   }
 
-  private static AccountDirectoryView buyers(int count) {
+  private static AccountDirectoryView users(int count, long nowMs) {
     var state = new AccountDirectoryState();
     state.clusterVersion(ClusterVersion.NEWEST);
-    for (int i = 0; i < count; i++) {
-      var user =
-          CreateUser.newBuilder()
-              .setUserId(BenchReplica.id('u', i))
-              .setEmail("buyer" + i + "@example.org")
-              .setDisplayName(
-                  GIVEN_NAMES.get(i % GIVEN_NAMES.size())
-                      + " "
-                      + FAMILY_NAMES.get(i % FAMILY_NAMES.size()))
-              .setPasswordHash("none");
-      var command = DirectoryCommand.newBuilder().setCreateUser(user).build();
-      if (state.isRefusal(
-          state.apply(i + 1, BenchReplica.START_MS, Bytes.wrap(command.toByteArray())))) {
-        throw new IllegalStateException("refused: " + command);
-      }
+    Consumer<DirectoryCommand.Builder> apply =
+        command -> {
+          var bytes = Bytes.wrap(command.build().toByteArray());
+          if (state.isRefusal(state.apply(state.view().revision() + 1, nowMs, bytes))) {
+            throw new IllegalStateException("refused: " + command);
+          }
+        };
+    var command = DirectoryCommand.newBuilder();
+    command
+        .getCreateUserBuilder()
+        .setUserId(CALLER)
+        .setEmail("staff@example.org")
+        .setPasswordHash("none")
+        .addAllRoles(Arrays.stream(Role.values()).map(Role::name).toList());
+    apply.accept(command);
+    command
+        .getCreateSessionBuilder()
+        .setSessionId(BenchReplica.id('s', 0))
+        .setUserId(CALLER)
+        .setTokenSha256(
+            ByteString.copyFrom(CredentialFormat.digest(new Secret(BenchNode.TOKEN)).unsafeArray()))
+        .setAbsoluteLifetimeMillis(Duration.ofHours(1).toMillis());
+    apply.accept(command);
+    for (int i = 1; i < count; i++) {
+      command
+          .getSaveCustomerBuilder()
+          .setCreate(true)
+          .setUserId(BenchReplica.id('u', i))
+          .setEmail("buyer" + i + "@example.org")
+          .setDisplayName(
+              GIVEN_NAMES.get(i % GIVEN_NAMES.size())
+                  + " "
+                  + FAMILY_NAMES.get(i % FAMILY_NAMES.size()))
+          .setPostalAddress("Hauptstraße " + i + "\n10115 Berlin")
+          .setTelephone("030/" + (1_000_000 + i));
+      apply.accept(command);
     }
     return state.view();
   }
@@ -94,112 +146,70 @@ final class ReportBench {
   /**
    * @param lastEvent the last one that was played
    */
-  List<Timing> measure(int lastEvent) {
+  List<Timing> measure(int lastEvent) throws IOException {
     var now = Instant.ofEpochMilli(replica.host().view().timeMs());
     var today = LocalDate.ofInstant(now, ZoneOffset.UTC);
     var eventId = BenchReplica.eventId(lastEvent);
-    var event = "events/" + eventId;
-    var booking = replica.host().view().soldBookings(eventId).findFirst().orElseThrow();
-    var door = GetDoorListRequest.newBuilder().setName(event).build();
-    return List.of(
-        search("search: a common name", "anna muller"),
-        search("search: an address", "buyer1@"),
-        search("search: a receipt", "A-1"),
-        search("search: a booking number", BookingNumber.of(eventId, booking.bookingId())),
-        search("search: a number that no booking has", "0000-0000"),
-        report("a day by hour", by(Grouping.GROUPING_HOUR).setSaleDays(since(today))),
-        report("a year by day", by(Grouping.GROUPING_DAY).setSaleDays(since(today.minusYears(1)))),
-        report("an event by category", by(Grouping.GROUPING_CATEGORY).setEvent(event)),
-        report("all years by event", by(Grouping.GROUPING_EVENT)),
-        time("door list", call -> new DoorLists(sources).list(door, call).getPartiesCount()));
+    var bookingId =
+        replica.host().view().soldBookings(eventId).findFirst().orElseThrow().bookingId();
+    var calls =
+        CALLS
+            .replace("$NUMBER", BookingNumber.of(eventId, bookingId))
+            .replace("$BOOKING", "$EVENT/bookings/" + bookingId)
+            .replace("$EVENT", "events/" + eventId)
+            .replace("$USER", "users/" + BenchReplica.id('u', 1))
+            .replace("$TODAY", today.toString())
+            .replace("$MONTH", today.minusMonths(1).toString())
+            .replace("$YEAR_AGO", today.minusYears(1).toString())
+            .replace("$NOW", Long.toString(now.getEpochSecond()));
+    var timings = new ArrayList<Timing>();
+    try (var node = new BenchNode(seats, directory, now)) {
+      for (var line : calls.lines().toList()) {
+        var parts = Splitter.on('|').trimResults().splitToList(line);
+        timings.add(time(node, parts.get(0), parts.get(1), parts.get(2)));
+      }
+    }
+    return timings;
   }
 
-  private static GetSalesReportRequest.Builder by(Grouping grouping) {
-    return GetSalesReportRequest.newBuilder().setGrouping(grouping);
+  private Timing time(BenchNode node, String what, String method, String request)
+      throws IOException {
+    var runs = new ArrayList<Timing>();
+    for (int run = 0; run <= REPETITIONS; run++) {
+      var before = cpuNanosByThread();
+      int rows = rowsOf(node.call(method, request));
+      var used = cpuNanosByThread();
+      used.replaceAll((thread, nanos) -> nanos - before.getOrDefault(thread, 0L));
+      var cpu = Duration.ofNanos(used.values().stream().mapToLong(Long::longValue).sum());
+      var pause =
+          Collections.max(List.of(seats.resetLongestQuery(), directory.resetLongestQuery()));
+      runs.add(new Timing(what, rows, run == 0 ? cpu : runs.getFirst().cpu(), cpu, pause));
+    }
+    return runs.stream().skip(1).min(Comparator.comparing(Timing::cpu)).orElseThrow();
   }
 
-  private static DayRange since(LocalDate day) {
-    return DayRange.newBuilder().setFirstDay(day.toString()).build();
+  /**
+   * A call passes several threads. Those of the compilers and the collector are not among these.
+   */
+  private static Map<Long, Long> cpuNanosByThread() {
+    var threads = ManagementFactory.getThreadMXBean();
+    var nanos = new HashMap<Long, Long>();
+    for (long id : threads.getAllThreadIds()) {
+      nanos.put(id, threads.getThreadCpuTime(id));
+    }
+    nanos.values().removeIf(ended -> ended < 0);
+    return nanos;
   }
 
-  private Timing search(String what, String query) {
-    var request = SearchBookingsRequest.newBuilder().setQuery(query).build();
-    return time(what, call -> search.search(request, call).getBookingsCount());
-  }
-
-  private Timing report(String what, GetSalesReportRequest.Builder request) {
-    return time(
-        "report: " + what,
-        call ->
-            new SalesReports(sources)
-                .report(request.build(), call).getCurrenciesList().stream()
-                    .mapToInt(currency -> currency.getRowsCount())
-                    .sum());
-  }
-
-  /** A report waits for its reads, so it needs the thread of a pool. */
-  private Timing time(String what, ToIntFunction<CallContext> work) {
-    return thread.run(() -> measure(what, work)).toCompletableFuture().join();
-  }
-
-  private Timing measure(String what, ToIntFunction<CallContext> work) {
-    var unused = work.applyAsInt(CallContext.ofStep(() -> false));
-    longestQueryNanos = 0;
-    long startNanos = StateBenchCommand.cpuNanos();
-    int rows = work.applyAsInt(CallContext.ofStep(() -> false));
-    return new Timing(
-        what,
-        rows,
-        Duration.ofNanos(StateBenchCommand.cpuNanos() - startNanos),
-        Duration.ofNanos(longestQueryNanos));
-  }
-
-  /** Runs queries on the caller's thread, and measures them. */
-  private final class DirectReads<V> implements Replica<V> {
-    private final GroupId group;
-    private final V view;
-
-    DirectReads(String group, V view) {
-      this.group = new GroupId(group);
-      this.view = view;
+  /** Returns the length of a response's longest list. A report has its rows in its currency. */
+  private static int rowsOf(Message response) {
+    int rows = 0;
+    for (var field : response.getAllFields().entrySet()) {
+      if (field.getValue() instanceof List<?> list) {
+        boolean isByCurrency = field.getKey().getName().equals("currencies");
+        rows = Math.max(rows, isByCurrency ? rowsOf((Message) list.getFirst()) : list.size());
+      }
     }
-
-    @Override
-    public GroupId group() {
-      return group;
-    }
-
-    @Override
-    public CompletionStage<ProposalOutcome> propose(Proposal proposal, Duration timeout) {
-      throw new UnsupportedOperationException("reports only read");
-    }
-
-    @Override
-    public <R> CompletionStage<R> read(Function<V, R> query, Duration timeout) {
-      return readStale(query);
-    }
-
-    @Override
-    public <R> CompletionStage<R> readStale(Function<V, R> query) {
-      long startNanos = StateBenchCommand.cpuNanos();
-      var result = query.apply(view);
-      longestQueryNanos = Math.max(longestQueryNanos, StateBenchCommand.cpuNanos() - startNanos);
-      return CompletableFuture.completedStage(result);
-    }
-
-    @Override
-    public int clusterVersion() {
-      return ClusterVersion.NEWEST;
-    }
-
-    @Override
-    public boolean isLeader() {
-      return true;
-    }
-
-    @Override
-    public Optional<NodeId> leader() {
-      return Optional.empty();
-    }
+    return rows;
   }
 }

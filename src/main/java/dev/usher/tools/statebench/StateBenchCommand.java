@@ -99,23 +99,31 @@ public final class StateBenchCommand implements Callable<Integer> {
     var progress = new ProgressDisplay(cli.terminal(), cli.terminal().err());
     var replica = new BenchReplica();
     var measured = new ArrayList<Measurement>();
+    List<ReportBench.Timing> young = List.of();
     for (int period = 1; period <= periods; period++) {
       progress.begin("Selling " + unit + " " + period);
       measured.add(sell(period, workload, replica, progress));
+      if (period == 1) {
+        progress.begin("Timing the calls of the pages");
+        young = new ReportBench(replica).measure(workload.eventsPerPeriod() - 1);
+      }
     }
     progress.done("Made " + replica.bookings() + " bookings");
     progress.begin("Writing and restoring a snapshot");
     var restart = restart(replica.host());
     progress.done("Restored a snapshot");
     progress.begin("Searching and making reports");
-    var reports = new ReportBench(replica).measure(periods * workload.eventsPerPeriod() - 1);
+    var reports =
+        periods == 1
+            ? young
+            : new ReportBench(replica).measure(periods * workload.eventsPerPeriod() - 1);
     progress.done("Timed searches and reports");
     cli.terminal()
         .out()
         .print(
             common.json()
-                ? json(unit, measured, restart, reports)
-                : text(unit, measured, restart) + "\n" + text(reports));
+                ? json(unit, measured, restart, young, reports)
+                : text(unit, measured, restart) + "\n" + text(unit, young, reports));
     return ExitCode.OK;
   }
 
@@ -138,7 +146,7 @@ public final class StateBenchCommand implements Callable<Integer> {
         replica.host().view().archiveDiskBytes());
   }
 
-  static long cpuNanos() {
+  private static long cpuNanos() {
     return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
   }
 
@@ -195,20 +203,35 @@ public final class StateBenchCommand implements Callable<Integer> {
             restart.restore().toMillis() / 1e3);
   }
 
-  private static String text(List<ReportBench.Timing> reports) {
-    var table = Table.of("QUESTION", "ROWS", "CPU (ms)", "LONGEST PAUSE OF THE SALE (ms)");
-    for (var timing : reports) {
+  private static String text(
+      String unit, List<ReportBench.Timing> young, List<ReportBench.Timing> reports) {
+    var table =
+        Table.of(
+            "QUESTION",
+            "ROWS",
+            "CPU (ms)",
+            "LONGEST PAUSE OF THE SALE (ms)",
+            "CPU OF THE FIRST CALL (ms)",
+            "CPU IN " + unit.toUpperCase(Locale.ROOT) + " 1 (ms)");
+    for (int i = 0; i < reports.size(); i++) {
+      var timing = reports.get(i);
       table.row(
           timing.what(),
           timing.rows(),
           timing.cpu().toMillis(),
-          String.format(Locale.ROOT, "%.1f", timing.longestQuery().toNanos() / 1e6));
+          String.format(Locale.ROOT, "%.1f", timing.longestQuery().toNanos() / 1e6),
+          timing.first().toMillis(),
+          young.get(i).cpu().toMillis());
     }
     return table.render();
   }
 
   private static String json(
-      String unit, List<Measurement> measured, Restart restart, List<ReportBench.Timing> reports) {
+      String unit,
+      List<Measurement> measured,
+      Restart restart,
+      List<ReportBench.Timing> young,
+      List<ReportBench.Timing> reports) {
     var root = new ObjectMapper().createObjectNode();
     var all = root.putArray(unit + "s");
     for (var row : measured) {
@@ -225,12 +248,15 @@ public final class StateBenchCommand implements Callable<Integer> {
         .put("writeMillis", restart.write().toMillis())
         .put("restoreMillis", restart.restore().toMillis());
     var timings = root.putArray("reports");
-    for (var timing : reports) {
+    for (int i = 0; i < reports.size(); i++) {
+      var timing = reports.get(i);
       timings
           .addObject()
           .put("question", timing.what())
           .put("rows", timing.rows())
           .put("cpuMillis", timing.cpu().toMillis())
+          .put("firstCallCpuMillis", timing.first().toMillis())
+          .put("firstPeriodCpuMillis", young.get(i).cpu().toMillis())
           .put("longestQueryMicros", timing.longestQuery().toNanos() / 1_000);
     }
     return root.toPrettyString() + "\n";

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.proto.BookingRecord;
+import java.io.IOException;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,12 +38,18 @@ class WorkloadTest {
 
   @Test
   @Tag("slow")
-  void everyTimedQuestionButTheUnknownNumberHasAnAnswer() {
+  void everyTimedCallIsAnsweredWithWhatTheSaleHasLeft() throws IOException {
     new Workload.VenueHistory().sell(0, replica);
 
     assertThat(new ReportBench(replica).measure(0))
         .filteredOn(timing -> timing.rows() == 0)
         .extracting(ReportBench.Timing::what)
-        .containsExactly("search: a number that no booking has");
+        .containsExactly(
+            "search: a number that no booking has",
+            "an event's seat report",
+            "an event's seat map",
+            "open: reservations",
+            "open: invoices",
+            "open: payouts");
   }
 }
