@@ -124,7 +124,7 @@ function Bill({ production, dates, isFeature, isEager }) {
   return html`
     <li class=${isFeature ? 'bill feature' : 'bill'}>
       <a href=${addressOf(production)}>
-        <${Poster} uri=${pictureUri} name=${translated(name)} isEager=${isEager} />
+        <${Poster} uri=${pictureUri} name=${translated(name)} isEager=${isEager} isLarge=${isFeature} />
         <div class="bill-text">
           <p class="bill-when">${when}</p>
           <h2><bdi>${translated(name)}</bdi></h2>

@@ -48,7 +48,7 @@ function ProductionView({ production: { name, pictureUri, description, dates } }
   return html`
     <div class="wide production">
       <div class="production-top">
-        <${Poster} uri=${pictureUri} name=${translated(name)} isEager />
+        <${Poster} uri=${pictureUri} name=${translated(name)} isEager isLarge />
         <div class="production-text">
           <a class="back" href="/">${w.onSale}</a>
           <${Title}>${translated(name)}<//>

@@ -11,15 +11,16 @@ import { t } from './programme-words.js';
 const PATTERNS = 6;
 const MAX_LEAD_LENGTH = 160;
 const PAGE_SIZE = 120;
+const MAX_PHONE_WIDTH = 600;
 /** Pictures of another shape are shown whole, because cropping would cut off a poster's title. */
 const [MIN_SHAPE, MAX_SHAPE] = [1.25, 1.85];
 
 /**
  * The picture in a frame of 3:2. Without one, a pattern in the house's colour that is the same for a name.
  *
- * @param {{ uri?: string, name?: string, isEager?: boolean }} props
+ * @param {{ uri?: string, name?: string, isEager?: boolean, isLarge?: boolean }} props `isLarge`: half a desktop wide
  */
-export function Poster({ uri, name = '', isEager }) {
+export function Poster({ uri, name = '', isEager, isLarge }) {
   const [state, setState] = useState('');
   if (!uri || state === 'failed') {
     const hash = [...name].reduce((sum, letter) => (sum * 31 + (letter.codePointAt(0) ?? 0)) % 9973, 0);
@@ -30,10 +31,11 @@ export function Poster({ uri, name = '', isEager }) {
     const shape = target.naturalWidth / target.naturalHeight;
     if (shape < MIN_SHAPE || shape > MAX_SHAPE) setState('whole');
   };
+  const src = isLarge && innerWidth > MAX_PHONE_WIDTH ? uri : `${uri}?size=small`;
   return html`
     <div class="poster ${state}">
-      ${state === 'whole' && html`<img src=${uri} alt="" />`}
-      <img loading=${isEager ? 'eager' : 'lazy'} src=${uri} alt="" onLoad=${onLoad} onError=${() => setState('failed')} />
+      ${state === 'whole' && html`<img src=${src} alt="" />`}
+      <img loading=${isEager ? 'eager' : 'lazy'} src=${src} alt="" onLoad=${onLoad} onError=${() => setState('failed')} />
     </div>`;
 }
 

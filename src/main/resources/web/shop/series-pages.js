@@ -56,7 +56,7 @@ function Pictures({ series, dates }) {
   const uris = [...new Set(dates.flatMap(({ pictureUri }) => pictureUri || []))].slice(0, MAX_PICTURES);
   return html`
     <div class="series-pictures">
-      ${uris.length === 0 ? html`<${Poster} name=${translated(series.displayName)} />` : uris.map((uri) => html`<${Poster} uri=${uri} />`)}
+      ${uris.length === 0 ? html`<${Poster} name=${translated(series.displayName)} />` : uris.map((uri) => html`<${Poster} uri=${uri} isLarge=${uris.length === 1} />`)}
     </div>`;
 }
 

@@ -23,16 +23,19 @@ public final class EdgeServer {
   private final DrainControl drainControl;
   private final Admission admission;
   private final LongSupplier requests;
+  private final Runnable quietWork;
 
   public EdgeServer(
       ClientPort port,
       DrainControl drainControl,
       Admission admission,
       LongSupplier requests,
+      Runnable quietWork,
       ActorSystem<?> system) {
     this.port = port;
     this.admission = admission;
     this.requests = requests;
+    this.quietWork = quietWork;
     this.drainControl = drainControl;
     CoordinatedShutdown.get(system)
         .addTask(CoordinatedShutdown.PhaseServiceUnbind(), "grpc-edge-drain", this::stopAccepting);
@@ -53,6 +56,11 @@ public final class EdgeServer {
    */
   public void setDraining(boolean on) {
     drainControl.setDraining(on);
+  }
+
+  /** Prepares what later calls will need. It blocks a pool's thread, and ends early in a rush. */
+  public void useQuietTime() {
+    quietWork.run();
   }
 
   public Admission lines() {

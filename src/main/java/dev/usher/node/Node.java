@@ -13,6 +13,7 @@ import dev.usher.environment.trace.CallTracer;
 import dev.usher.grpc.CallAudit;
 import dev.usher.grpc.EdgeServer;
 import dev.usher.grpc.HeapPressureGuard;
+import dev.usher.grpc.booking.SeatWatch;
 import dev.usher.grpc.doctor.Checkup;
 import dev.usher.grpc.doctor.FaultMail;
 import dev.usher.grpc.doctor.FaultWatch;
@@ -39,6 +40,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -64,6 +66,11 @@ public final class Node {
   private static final Logger log = LoggerFactory.getLogger(Node.class);
   private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
   private static final Duration STOP_STEP_TIMEOUT = Duration.ofSeconds(10);
+
+  /**
+   * With the other steps of a stop, this stays within the minute that systemd and Kubernetes allow.
+   */
+  private static final Duration LAST_SNAPSHOT_TIMEOUT = Duration.ofSeconds(15);
 
   /** Password hashes in progress or queued; above this limit, logins fail with OVERLOADED. */
   private static final int MAX_PENDING_PASSWORDS = 64;
@@ -169,6 +176,7 @@ public final class Node {
     var replication =
         ReplicatedGroups.start(system, settings, tls.nodes(), this::uptimeSeconds, onFatal);
     stops.push(() -> await(replication.stop(), STOP_STEP_TIMEOUT, "the replicas to stop"));
+    stops.push(() -> saveState(replication));
     var metrics = new Metrics();
     stops.push(metrics::close);
     metrics.observeDisk(replication.node());
@@ -232,7 +240,8 @@ public final class Node {
                     logins.besides(probes),
                     vitals::recordBackup),
                 new CallAudit(audit, environment),
-                tracer));
+                tracer),
+            () -> settings.web().publicUrl().isPresent() && readiness.isBehindOthers());
     stops.push(() -> closeEdge(edge));
     services.giveWayTo(edge.lines());
     replication.setActiveCalls(edge::activeCalls);
@@ -262,6 +271,21 @@ public final class Node {
     var watch = new FaultWatch(checkup, probes, faultMail, doctor::sendHeartbeat);
     watch.start(metrics.registry());
     stops.push(watch::close);
+    var quiet =
+        new QuietWork(
+            replication.node()::appliedEntries,
+            () -> {
+              var unused = replication.node().shortenRestart();
+              edge.useQuietTime();
+            });
+    stops.push(quiet.start(environment));
+  }
+
+  /** Takes the snapshots that make the next start shorter. The client port is closed by now. */
+  private void saveState(ReplicatedGroups replication) {
+    if (running != null && host.isEmpty()) {
+      await(replication.node().shortenRestart(), LAST_SNAPSHOT_TIMEOUT, "the last snapshots");
+    }
   }
 
   private Checkup checkup(ReplicatedGroups replication, NodeTls tls) {
@@ -347,9 +371,16 @@ public final class Node {
   private EdgeServer edge(
       ClientPort.PortOptions port,
       ActorSystem<?> system,
-      EdgeServices.EdgeDependencies dependencies) {
+      EdgeServices.EdgeDependencies dependencies,
+      BooleanSupplier refusesProxies) {
     return await(
-        EdgeServices.bind(system, dependencies, port, settings.raft().electionTimeoutMax()),
+        EdgeServices.bind(
+            system,
+            dependencies,
+            port,
+            settings.raft().electionTimeoutMax(),
+            SeatWatch.WatchSettings.DEFAULT,
+            refusesProxies),
         START_TIMEOUT,
         "the client port " + settings.ports().listen().client());
   }

@@ -44,6 +44,15 @@ final class Readiness {
     };
   }
 
+  /**
+   * Whether this node still catches up after its start, in a cluster whose other nodes can serve.
+   */
+  boolean isBehindOthers() {
+    return !replication.node().catchingUp().isEmpty()
+        && replication.peers().stream().anyMatch(replication::isConnected)
+        && replication.replicas().stream().allMatch(replica -> replica.leader().isPresent());
+  }
+
   private Optional<String> notReadyReasonAsMember() {
     for (var replica : replication.replicas()) {
       if (replica.leader().isEmpty()) {

@@ -64,6 +64,12 @@ public sealed interface Input {
    */
   record TakeSnapshot() implements Input {}
 
+  /**
+   * Takes a snapshot if a restart would otherwise replay enough log to be noticeably slower. The
+   * node sends it when it has time to spare.
+   */
+  record ShortenRestart() implements Input {}
+
   // ---- nodes ----
 
   /**

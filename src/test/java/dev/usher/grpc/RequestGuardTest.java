@@ -28,7 +28,10 @@ import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.PoolOptions;
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -303,6 +306,17 @@ class RequestGuardTest {
                 ConfigFactory.parseString(rates + setting)
                     .withFallback(
                         ConfigFactory.parseResources("usher.conf").getConfig("usher.limits"))));
+  }
+
+  @Test
+  void aNodeThatRefusesProxiesClosesTheirConnectionsBeforeTheySendAnything() throws IOException {
+    edge.refusesProxies = true;
+    try (var proxy = new Socket(InetAddress.getLoopbackAddress(), server.address().getPort())) {
+      proxy.setSoTimeout(30_000);
+      assertThat(proxy.getInputStream().read()).isEqualTo(-1);
+    } finally {
+      edge.refusesProxies = false;
+    }
   }
 
   private HttpClient client(HttpVersion version) {

@@ -36,6 +36,15 @@ public final class PostingRules {
     String currency = "";
     LocalDate startDay = LocalDate.EPOCH;
     boolean isAhead;
+
+    Show copy() {
+      var copy = new Show();
+      copy.netMinor.putAll(netMinor);
+      copy.currency = currency;
+      copy.startDay = startDay;
+      copy.isAhead = isAhead;
+      return copy;
+    }
   }
 
   private final ZoneId zone;
@@ -54,6 +63,19 @@ public final class PostingRules {
     this.zone = zone;
     this.deferring = deferring;
     this.postings = postings;
+  }
+
+  /** Returns rules that go on from the records that these have taken, without changing these. */
+  public PostingRules copy(Consumer<Posting> laterPostings) {
+    var copy = new PostingRules(zone, deferring, laterPostings);
+    shows.forEach((eventId, show) -> copy.shows.put(eventId, show.copy()));
+    copy.bookingBalances.putAll(bookingBalances);
+    return copy;
+  }
+
+  /** Returns the number of events and bookings that are kept in memory. */
+  public int size() {
+    return shows.size() + bookingBalances.size();
   }
 
   /** Posts one record. Pass all records of the group, in their order and from the first. */

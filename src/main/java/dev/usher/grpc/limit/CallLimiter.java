@@ -128,6 +128,11 @@ public final class CallLimiter {
     return connections.admits(connection);
   }
 
+  /** Whether a connection comes from a trusted network: a proxy, or a program on this machine. */
+  public boolean isTrusted(Channel connection) {
+    return connections.isTrusted(connection);
+  }
+
   private boolean countConnection(String network) {
     floods.count(network, FloodGuard.CONNECTION_POINTS);
     return floods.remainingBlock(network).isZero();

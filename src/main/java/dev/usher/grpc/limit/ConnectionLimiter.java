@@ -42,6 +42,11 @@ final class ConnectionLimiter {
     return true;
   }
 
+  boolean isTrusted(Channel connection) {
+    return connection.remoteAddress() instanceof InetSocketAddress caller
+        && trusted.contains(caller.getAddress());
+  }
+
   void closeAll(String network) {
     connectionsOf(network)
         .forEach(connection -> connection.eventLoop().execute(() -> ClientPort.abort(connection)));

@@ -17,6 +17,7 @@ public final class ReportGrpcService {
   public static void register(
       RpcRegistry all,
       ReportSources sources,
+      Statements statements,
       ScanPool scans,
       TicketCodeService codes,
       DrainControl drainControl,
@@ -25,7 +26,7 @@ public final class ReportGrpcService {
     // Somebody waits on the telephone, so a search does not queue behind a year's report.
     var lookUps = new ScanPool(environment, "search", MAX_WAITING_LOOK_UPS);
     var search = new BookingSearch(sources, codes);
-    var statements = new Statements(sources, environment);
+
     var rpcs = all.requiring(LedgerGrpcService::requireLedger);
     rpcs.unary(
         ReportServiceGrpc.getSearchBookingsMethod(),

@@ -1,5 +1,6 @@
 package dev.usher.grpc.report;
 
+import com.google.common.collect.Maps;
 import dev.usher.api.report.v1.AccountBalance;
 import dev.usher.api.report.v1.CurrencyStatement;
 import dev.usher.document.statement.AccountNumbers;
@@ -10,6 +11,7 @@ import dev.usher.grpc.MoneyCodec;
 import dev.usher.seats.proto.LedgerRecord;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** The balances of one currency while a statement is added up. For one thread. */
@@ -33,10 +35,25 @@ final class StatementTable {
   private final Map<LedgerAccount, Sums> byAccount = new HashMap<>();
   private final Map<String, Long> openDisputes = new HashMap<>();
   private final Map<String, Long> pendingRefunds = new HashMap<>();
-  private long expiredMinor;
+
+  /** The balances of the vouchers by their ids, without those that are 0. */
+  private final Map<String, Long> vouchers = new HashMap<>();
 
   StatementTable(String currency) {
     this.currency = currency;
+  }
+
+  /** Adds the figures of a table that has followed other bookings. */
+  void addAll(StatementTable other) {
+    other.byAccount.forEach((account, sums) -> byAccount.merge(account, sums, Sums::plus));
+    openDisputes.putAll(other.openDisputes);
+    pendingRefunds.putAll(other.pendingRefunds);
+    other.vouchers.forEach(this::changeVoucher);
+  }
+
+  /** Returns the number of entries that the table keeps in memory. */
+  int size() {
+    return byAccount.size() + openDisputes.size() + pendingRefunds.size() + vouchers.size();
   }
 
   /**
@@ -78,15 +95,17 @@ final class StatementTable {
     }
   }
 
-  /** Adds a change of the balance of a voucher that has expired by the end of the period. */
-  void addExpired(long minor) {
-    expiredMinor += minor;
+  void changeVoucher(String voucherId, long minor) {
+    vouchers.merge(voucherId, minor, Long::sum);
+    vouchers.remove(voucherId, 0L);
   }
 
   /**
-   * @param names of tills
+   * @param names the display names of the tills
+   * @param expired the ids of the vouchers that have expired by the end of the period
    */
-  CurrencyStatement toProto(AccountNumbers numbers, Map<LedgerAccount, String> names) {
+  CurrencyStatement toProto(
+      AccountNumbers numbers, Map<LedgerAccount, String> names, Set<String> expired) {
     var parts = new TreeMap<>(byAccount);
     parts.values().removeIf(Sums.NONE::equals);
     var wholes = new TreeMap<Kind, Sums>();
@@ -110,7 +129,8 @@ final class StatementTable {
         .setBalances(MoneyCodec.toProto(balances, currency))
         .setOpenDisputes(MoneyCodec.toProto(sum(openDisputes), currency))
         .setPendingRefunds(MoneyCodec.toProto(sum(pendingRefunds), currency))
-        .setExpiredVouchers(MoneyCodec.toProto(expiredMinor, currency))
+        .setExpiredVouchers(
+            MoneyCodec.toProto(sum(Maps.filterKeys(vouchers, expired::contains)), currency))
         .build();
   }
 

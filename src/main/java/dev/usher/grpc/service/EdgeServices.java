@@ -47,6 +47,7 @@ import dev.usher.seats.SeatGroups;
 import dev.usher.upload.Uploads;
 import dev.usher.webhook.WebhookTransport;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.netty.channel.Channel;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -56,6 +57,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
@@ -177,22 +179,18 @@ public final class EdgeServices {
    *
    * @param port its address, and whether it uses TLS
    * @param electionTimeout the longest that a follower waits before it starts an election
+   * @param refusesProxies while it is true, new connections from trusted networks are closed at
+   *     once. A proxy then sends the call to another node, which it does not dare after an error
+   *     response.
    * @return fails if the address cannot be bound
    */
   public static CompletionStage<EdgeServer> bind(
       ActorSystem<?> system,
       EdgeDependencies deps,
       ClientPort.PortOptions port,
-      Duration electionTimeout) {
-    return bind(system, deps, port, electionTimeout, SeatWatch.WatchSettings.DEFAULT);
-  }
-
-  public static CompletionStage<EdgeServer> bind(
-      ActorSystem<?> system,
-      EdgeDependencies deps,
-      ClientPort.PortOptions port,
       Duration electionTimeout,
-      SeatWatch.WatchSettings watchSettings) {
+      SeatWatch.WatchSettings watchSettings,
+      BooleanSupplier refusesProxies) {
     var edge = new ServiceHandlers(system, deps);
     var rpcs = edge.register(watchSettings);
     var leaders = watchLeaders(system, deps, electionTimeout);
@@ -201,7 +199,8 @@ public final class EdgeServices {
             new PaymentHttpRoutes(deps.payments().webhook()),
             new PictureRoute(
                 pictureId ->
-                    PublicCatalog.picture(deps.payments().directory(), deps.seats(), pictureId)),
+                    PublicCatalog.picture(deps.payments().directory(), deps.seats(), pictureId),
+                deps.uploads()),
             new PublicCatalog(deps.seats(), deps.payments().directory(), deps.runtime().clock())
                 .forCrowds(deps.runtime().nanoTime()),
             new RequestRouter(
@@ -248,10 +247,20 @@ public final class EdgeServices {
     var guard =
         new RequestGuard(
             edge.limits, edge.authorizer(), leaders, router, counted, system.executionContext());
-    return ClientPort.bind(port, edge.limits::admits, guard, Materializer.matFromSystem(system))
+    Predicate<Channel> admits =
+        connection ->
+            !(refusesProxies.getAsBoolean() && edge.limits.isTrusted(connection))
+                && edge.limits.admits(connection);
+    return ClientPort.bind(port, admits, guard, Materializer.matFromSystem(system))
         .thenApply(
             binding ->
-                new EdgeServer(binding, edge.drainControl, edge.admission, requests::sum, system));
+                new EdgeServer(
+                    binding,
+                    edge.drainControl,
+                    edge.admission,
+                    requests::sum,
+                    edge::useQuietTime,
+                    system));
   }
 
   private static LeaderWatch watchLeaders(

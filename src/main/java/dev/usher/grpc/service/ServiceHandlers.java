@@ -65,6 +65,7 @@ import dev.usher.grpc.policy.MethodPolicy;
 import dev.usher.grpc.report.ReportCheck;
 import dev.usher.grpc.report.ReportGrpcService;
 import dev.usher.grpc.report.ReportSources;
+import dev.usher.grpc.report.Statements;
 import dev.usher.grpc.restore.RestoreGrpcService;
 import dev.usher.grpc.room.RoomGrpcService;
 import dev.usher.grpc.service.EdgeServices.EdgeDependencies;
@@ -91,6 +92,7 @@ final class ServiceHandlers {
   private final BookingAccess access;
   final LinkMailer links;
   private final BuyerLimits buyerLimits;
+  private final Statements statements;
 
   ServiceHandlers(ActorSystem<?> system, EdgeDependencies deps) {
     this.system = system;
@@ -119,6 +121,7 @@ final class ServiceHandlers {
         new LinkMailer(
             deps.mail().accounts(), access, signers, limits.guests(), deps.runtime().clock());
     this.buyerLimits = new BuyerLimits(limits.guests(), links, environment);
+    this.statements = new Statements(reportSources(), environment);
     deps.payments().declines().onDecline(limits.guests()::cardDeclined);
     deps.payments().declines().onPaid(limits.guests()::paid);
   }
@@ -168,6 +171,7 @@ final class ServiceHandlers {
     ReportGrpcService.register(
         rpcs,
         reportSources(),
+        statements,
         scans,
         ticketCodes,
         drainControl,
@@ -191,6 +195,10 @@ final class ServiceHandlers {
     health().register(rpcs);
     rpcs.requireComplete();
     return rpcs;
+  }
+
+  void useQuietTime() {
+    statements.prepare(admission::isRush);
   }
 
   private BuyerRules buyerRules() {

@@ -140,7 +140,7 @@ public final class WebRouter implements RequestGuard.Routes {
     if (isRead(request) && path.startsWith(PictureRoute.PATH)) {
       return overLimit(request)
           .<CompletionStage<HttpResponse>>map(CompletableFuture::completedFuture)
-          .orElseGet(() -> pictures.get(path));
+          .orElseGet(() -> pictures.get(request.getUri()));
     }
     if (isRead(request) && ShopPages.serves(path) && !METHOD_PATH.matcher(path).matches()) {
       return overLimit(request)

@@ -132,6 +132,10 @@ public final class RaftCore {
     return Optional.ofNullable(state.snapshotter.current());
   }
 
+  public boolean isTakingSnapshot() {
+    return state.snapshotter.isTaking();
+  }
+
   private void dispatch(Input input) {
     switch (input) {
       case Input.Tick ignored -> state.role().tick();
@@ -160,6 +164,7 @@ public final class RaftCore {
         state.role().tick();
       }
       case Input.TakeSnapshot ignored -> state.snapshotter.request();
+      case Input.ShortenRestart ignored -> state.snapshotter.shortenRestart();
       case Input.SnapshotTaken taken -> state.snapshotter.taken(taken.snapshot());
       case Input.SnapshotFailed ignored -> state.snapshotter.takeFailed();
       case Input.ChunkRead chunk -> state.role().chunkRead(chunk);

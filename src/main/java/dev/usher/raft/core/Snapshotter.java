@@ -29,6 +29,12 @@ final class Snapshotter {
   /** Pause after a snapshot that failed or had to replace a damaged one. */
   private static final long RETRY_DELAY_MS = 10_000;
 
+  /** A starting node replays this much log in less than a second. */
+  static final long MIN_SAVED_BYTES = 1 << 20;
+
+  /** Replaying a byte of log takes about as long as writing this many bytes of a snapshot. */
+  static final int REPLAY_COST = 32;
+
   private final RaftState state;
   private @Nullable SnapshotMeta current;
   private @Nullable SnapshotMeta installing;
@@ -40,6 +46,12 @@ final class Snapshotter {
 
   private long notBeforeMs;
   private long bytesSinceLast;
+
+  /**
+   * The applied log after the latest snapshot. Unlike {@link #bytesSinceLast}, it has no head
+   * start.
+   */
+  private long bytesToReplay;
 
   Snapshotter(RaftState state, @Nullable SnapshotMeta recovered) {
     this.state = state;
@@ -75,9 +87,14 @@ final class Snapshotter {
     return installing != null;
   }
 
+  boolean isTaking() {
+    return taking;
+  }
+
   void applied(List<LogEntry> entries) {
     for (LogEntry entry : entries) {
       bytesSinceLast += entry.payload().size() + ENTRY_OVERHEAD_BYTES;
+      bytesToReplay += entry.payload().size() + ENTRY_OVERHEAD_BYTES;
     }
   }
 
@@ -86,6 +103,20 @@ final class Snapshotter {
   void request() {
     requested = true;
     notBeforeMs = 0;
+  }
+
+  /** Starts a snapshot if writing it costs less than the replay that it saves. */
+  void shortenRestart() {
+    long worthBytes =
+        Math.max(MIN_SAVED_BYTES, current == null ? 0 : current.bytes() / REPLAY_COST);
+    if (bytesToReplay >= worthBytes
+        && !taking
+        && !isInstalling()
+        && !state.role().isSendingSnapshot()) {
+      start();
+      // All nodes of a quiet cluster do this at the same entry, so they need their distance again.
+      bytesSinceLast = headStartBytes(null);
+    }
   }
 
   /**
@@ -113,9 +144,15 @@ final class Snapshotter {
     if (index < covered || (index == covered && !damaged)) {
       return;
     }
+    start();
+  }
+
+  private void start() {
+    long index = state.appliedIndex();
     taking = true;
     notBeforeMs = damaged ? state.timeoutClockMs() + RETRY_DELAY_MS : 0;
     bytesSinceLast = 0;
+    bytesToReplay = 0;
     state.emit(
         new Output.StartSnapshot(
             index, state.log.term(index), state.log.timeMs(index), state.configurations.at(index)));
@@ -196,6 +233,7 @@ final class Snapshotter {
     compactTo(snapshot);
     state.resetTo(snapshot);
     bytesSinceLast = headStartBytes(state.role().leader());
+    bytesToReplay = 0;
     return true;
   }
 

@@ -215,6 +215,22 @@ final class ReplicaManager {
     return applied;
   }
 
+  /** Returns the sum of the groups' applied indexes. */
+  long appliedEntries() {
+    return groups.values().stream().mapToLong(group -> group.replica().appliedIndex()).sum();
+  }
+
+  /** See {@link ReplicaNode#shortenRestart}. */
+  CompletableFuture<Void> shortenRestart() {
+    var all = new ArrayList<CompletableFuture<Void>>();
+    for (var group : groups.values()) {
+      var done = new CompletableFuture<Void>();
+      group.raft().tell(new RaftActor.ShortenRestart(() -> done.complete(null)));
+      all.add(done);
+    }
+    return CompletableFuture.allOf(all.toArray(CompletableFuture[]::new));
+  }
+
   /** The groups that this node leads. */
   Set<GroupId> ledGroups() {
     return groups.values().stream()

@@ -289,6 +289,19 @@ public final class ReplicaNode implements ClusterControl {
     return replicas.catchingUp();
   }
 
+  /** Returns the number of entries that all groups together have applied. */
+  public long appliedEntries() {
+    return replicas.appliedEntries();
+  }
+
+  /**
+   * Has each group take a snapshot if that makes the next start shorter. The stage of the latest
+   * call completes when these snapshots are durable or have failed.
+   */
+  public CompletionStage<Void> shortenRestart() {
+    return replicas.shortenRestart();
+  }
+
   /** Memory that each group needs for the results of earlier requests. */
   public SortedMap<GroupId, Long> requestTableBytes() {
     return replicas.requestTableBytes();

@@ -60,6 +60,7 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
           ChangeMembership,
           GetStatus,
           Export,
+          ShortenRestart,
           EngineInput,
           LogWriterActor.Reply,
           StateMachineActor.Installed {}
@@ -110,6 +111,14 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
   /** Exports this node's state; empty before the first entry and while a snapshot is installed. */
   record Export(Consumer<Optional<StateExport>> reply) implements Command {}
 
+  /**
+   * Takes a snapshot if it is {@linkplain Input.ShortenRestart worth it}.
+   *
+   * @param done runs once a restart would begin with that snapshot, or none is being taken. A later
+   *     message replaces it.
+   */
+  public record ShortenRestart(Runnable done) implements Command {}
+
   /** An input that is passed to the core unchanged. */
   public record EngineInput(Input input) implements Command {}
 
@@ -144,6 +153,8 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
   /** With more committed entries still to apply, a node lags: it would keep callers waiting. */
   static final long MAX_APPLY_LAG = 1000;
 
+  private static final Runnable NOTHING = () -> {};
+
   private final GroupId group;
   private final NodeContext node;
   private final KnownNodes knownNodes;
@@ -159,6 +170,7 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
   private Runnable stopTicks = () -> {};
   private long tickMs;
   private Output.@Nullable Persist lastCompaction;
+  private Runnable afterSnapshot = NOTHING;
   private long nextId;
   private long timeAdvancedMs;
   private long versionCheckedMs;
@@ -277,6 +289,10 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
       case GetStatus getStatus -> getStatus.reply().accept(status());
       case Export export ->
           stateMachine.tell(new StateMachineActor.Export(core.appliedPosition(), export.reply()));
+      case ShortenRestart shorten -> {
+        step(new Input.ShortenRestart());
+        afterSnapshot = shorten.done();
+      }
       case EngineInput input -> step(input.input());
       case LogWriterActor.Persisted persisted -> {
         reportCondition();
@@ -313,6 +329,10 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
     long nowMs = step(new Input.Tick()).monotonicMs();
     publishClusterVersion();
     historyGuard.identify().ifPresent(this::step);
+    if (!core.isTakingSnapshot() && lastCompaction == null) {
+      afterSnapshot.run();
+      afterSnapshot = NOTHING;
+    }
     boolean isLeader = core.status().role() == RaftStatus.Role.LEADER;
     if (isLeader) {
       leaderTick(nowMs);

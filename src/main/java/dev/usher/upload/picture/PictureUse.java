@@ -3,6 +3,10 @@ package dev.usher.upload.picture;
 /** What a picture is for, which decides its largest size. */
 public enum PictureUse {
   EVENT(2400, 2400, 2 << 20),
+
+  /** An event's picture in a list of the shop, or as wide as a phone. */
+  CARD(800, 800, 128 << 10),
+
   LOGO(800, 800, 512 << 10),
   /** An event's picture, at most as wide as the text of a mail. */
   MAIL(512, 320, 64 << 10),

@@ -41,6 +41,7 @@ import dev.usher.seats.proto.EventRecord;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.UpdateEvent;
 import java.awt.image.BufferedImage;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -178,6 +179,29 @@ class CatalogChangesTest {
     assertThat(response.headers().firstValue("cache-control").orElseThrow()).contains("immutable");
     call("SetEventPicture", request.clearContent().clearRequestId().build(), EVENT);
     assertThat(fetch(uri).statusCode()).isEqualTo(404);
+  }
+
+  @Test
+  void aListOfTheShopGetsAPictureInASmallSizeForAsLongAsItsEventHasIt() throws Exception {
+    create("posted", play());
+    var file = new ByteArrayOutputStream();
+    ImageIO.write(new BufferedImage(1200, 600, BufferedImage.TYPE_INT_RGB), "jpg", file);
+    var request = SetEventPictureRequest.newBuilder().setName("events/posted");
+    var uri =
+        call(
+                "SetEventPicture",
+                request.setContent(ByteString.copyFrom(file.toByteArray())).build(),
+                EVENT)
+            .getPictureUri();
+
+    var small = fetch(uri + "?size=small");
+
+    assertThat(ImageIO.read(new ByteArrayInputStream(small.body())).getWidth()).isEqualTo(800);
+    assertThat(small.headers().firstValue("cache-control").orElseThrow()).contains("immutable");
+    assertThat(ImageIO.read(new ByteArrayInputStream(fetch(uri).body())).getWidth())
+        .isEqualTo(1200);
+    call("SetEventPicture", request.clearContent().build(), EVENT);
+    assertThat(fetch(uri + "?size=small").statusCode()).isEqualTo(404);
   }
 
   @Test

@@ -378,6 +378,45 @@ class StatementTest {
     assertThat(closing("days { last_day: '2091-02-01' }")).contains("sales -30.00");
   }
 
+  /** February's statement makes the node keep its books of December and January. */
+  @Test
+  void booksThatAreKeptFromEarlierMonthsChangeNoFigure() {
+    var until = " expire_time { seconds: " + Instant.parse("2091-01-24T00:00:00Z").getEpochSecond();
+    keep("$raffle", "IssueVoucher name", "amount " + eur("7") + " reason: 'Raffle'" + until + " }");
+    var early =
+        statement(DECEMBER).getEndsList().stream()
+            .map(end -> " ends { " + TextFormat.printer().printToString(end) + " }")
+            .collect(Collectors.joining());
+    playDecemberAndJanuary();
+    setTime("2091-02-02T10:00:00Z");
+    open("faust", "2091-03-01T18:30:00Z", "10.70");
+    move("faust", "2091-03-02T18:30:00Z");
+    keep("$late", "IssueVoucher name", "amount " + eur("3") + " reason: 'Thanks'");
+    var february = "days { first_day: '2091-02-01' last_day: '2091-02-28' }";
+    var periods =
+        List.of(
+            february.replace("first_day: '2091-02-01'", ""),
+            DECEMBER,
+            february.replace("2091-02-01", "2090-12-31"),
+            JANUARY + early,
+            JANUARY,
+            february.replace("2091-02-01", "2091-01-16"),
+            february);
+    // No books are kept for a zone until it has been asked for. These have the clock of Berlin.
+    var zones = List.of("Rome", "Paris", "Madrid", "Oslo", "Vienna", "Prague", "Warsaw").iterator();
+    statement(february);
+
+    for (var period : periods) {
+      var afresh = statement(period + " time_zone: 'Europe/" + zones.next() + "'");
+      assertThat(statement(period).getCurrenciesList())
+          .as(period)
+          .isNotEmpty()
+          .isEqualTo(afresh.getCurrenciesList());
+    }
+    assertThat(export("postings { " + JANUARY + " }"))
+        .isEqualTo(export("postings { " + JANUARY + " time_zone: 'Europe/Zurich' }"));
+  }
+
   private static String withoutEnds(String row) {
     return row.replaceFirst("\"seats-0/.*", "");
   }

@@ -152,6 +152,7 @@ public final class EdgeFixture implements AutoCloseable {
   public final LocalReplica<SeatGroupView> second;
   public final LocalReplica<AccountDirectoryView> system;
   public final SeatGroups seats;
+  public volatile boolean refusesProxies;
   public final TestClusterControl cluster = new TestClusterControl();
   public final TestAccounts accounts;
 
@@ -402,7 +403,8 @@ public final class EdgeFixture implements AutoCloseable {
                 new CallAudit(audit, InstantSource.system()),
                 CallTracer.OFF));
     return await(
-        EdgeServices.bind(kit.system(), deps, port, electionTimeout, watchSettings)
+        EdgeServices.bind(
+                kit.system(), deps, port, electionTimeout, watchSettings, () -> refusesProxies)
             .toCompletableFuture());
   }
 

@@ -181,6 +181,54 @@ class CompactionTest {
     assertThat(only(leader.step(new Input.TakeSnapshot()), Output.StartSnapshot.class)).hasSize(1);
   }
 
+  @Test
+  void timeToSpareIsUsedOnlyForALogThatIsWorthASnapshot() {
+    TestNode leader = TestNode.ofThree().lead();
+    commit(leader, Snapshotter.MIN_SAVED_BYTES / 2);
+    assertThat(leader.step(new Input.ShortenRestart())).isEmpty();
+
+    commit(leader, Snapshotter.MIN_SAVED_BYTES / 2);
+    assertThat(only(leader.step(new Input.ShortenRestart()), Output.StartSnapshot.class))
+        .extracting(Output.StartSnapshot::lastIndex)
+        .containsExactly(leader.status().lastIndex());
+
+    commit(leader, 1);
+    assertThat(leader.step(new Input.ShortenRestart())).isEmpty();
+  }
+
+  @Test
+  void aLargeSnapshotIsWorthReplacingOnlyForALongLog() {
+    long worthBytes = 2 * Snapshotter.MIN_SAVED_BYTES;
+    var large =
+        new SnapshotMeta(
+            TestSnapshotFiles.meta(5, 1, THREE).group(),
+            5,
+            1,
+            0,
+            THREE,
+            worthBytes * Snapshotter.REPLAY_COST,
+            0);
+    var recovered =
+        new RecoveredState(
+            new RecoveredState.HardState(1, Optional.empty()),
+            Optional.of(large),
+            List.of(),
+            OptionalLong.empty());
+    TestNode leader = new TestNode(TestNode.config(1, 3), recovered).lead();
+
+    commit(leader, worthBytes * 3 / 4);
+    assertThat(leader.step(new Input.ShortenRestart())).isEmpty();
+
+    commit(leader, worthBytes / 4);
+    assertThat(only(leader.step(new Input.ShortenRestart()), Output.StartSnapshot.class))
+        .hasSize(1);
+  }
+
+  private static void commit(TestNode leader, long bytes) {
+    leader.propose(1, "x".repeat((int) bytes));
+    leader.ack(n(3), leader.status().lastIndex(), 0);
+  }
+
   /** Snapshots are taken every 400 bytes of log. */
   private static TestNode sendingASnapshotTo(int follower) {
     TestNode leader =

@@ -14,11 +14,13 @@ import ch.qos.logback.core.AppenderBase;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.usher.cli.local.ClusterLayoutWriter;
+import dev.usher.raft.Bytes;
 import dev.usher.raft.NodeId;
 import dev.usher.raft.RaftSettings;
 import dev.usher.replica.MemberAddress;
 import dev.usher.replica.NodeStatus;
 import dev.usher.replica.PeerAddress;
+import dev.usher.replica.Proposal;
 import dev.usher.replica.ProposalOutcome;
 import dev.usher.replica.Replica;
 import dev.usher.replica.ReplicaSettings;
@@ -28,6 +30,7 @@ import dev.usher.replica.statemachine.ListStateMachine;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -98,6 +101,26 @@ class ReplicaNodeTest {
     await(() -> lines(leader).equals(List.of("before", "during")));
     propose(leader, "k3", "after");
     ALL.forEach(node -> await(() -> lines(node).equals(List.of("before", "during", "after"))));
+  }
+
+  @Test
+  void aNodeThatHasShortenedItsRestartHasItsStateWithoutALeader() {
+    var node = ReplicaTestCluster.ONE;
+    var lines = List.of("a".repeat(600_000), "b".repeat(600_000));
+    lines.forEach(
+        line ->
+            get(
+                replica(node)
+                    .propose(
+                        Proposal.idempotent(Bytes.wrap(line.getBytes(StandardCharsets.UTF_8))),
+                        TIMEOUT)));
+    await(() -> lines(node).size() == 2);
+
+    get(node(node).shortenRestart());
+    ALL.forEach(this::kill);
+    start(node);
+
+    assertThat(lines(node).equals(lines)).as("restored from the snapshot").isTrue();
   }
 
   @Test
