@@ -1,5 +1,6 @@
 package dev.usher.grpc;
 
+import com.google.common.base.CharMatcher;
 import dev.usher.error.ViolationCode;
 import dev.usher.ticket.BookingName;
 import java.util.LinkedHashSet;
@@ -13,7 +14,14 @@ public final class ResourceNames {
   private static final Pattern CHOSEN_ID = Pattern.compile("[a-z]([a-z0-9-]{0,61}[a-z0-9])?");
 
   /** Any id: unreserved characters of RFC 3986. */
-  private static final Pattern SEGMENT = Pattern.compile("[A-Za-z0-9._~-]{1,200}");
+  private static final CharMatcher SEGMENT =
+      CharMatcher.inRange('a', 'z')
+          .or(CharMatcher.inRange('A', 'Z'))
+          .or(CharMatcher.inRange('0', '9'))
+          .or(CharMatcher.anyOf("._~-"))
+          .precomputed();
+
+  private static final int MAX_SEGMENT_LENGTH = 200;
 
   /** A card number sent by mistake in place of a name. It must not be echoed. */
   private static final Pattern CARD_NUMBER = Pattern.compile("[0-9]([ ._~+-]?[0-9]){11,18}");
@@ -194,7 +202,10 @@ public final class ResourceNames {
     var ids = new String[collections.length];
     for (int i = 0; i < collections.length; i++) {
       ids[i] = segments[2 * i + 1];
-      if (!segments[2 * i].equals(collections[i]) || !SEGMENT.matcher(ids[i]).matches()) {
+      if (!segments[2 * i].equals(collections[i])
+          || ids[i].isEmpty()
+          || ids[i].length() > MAX_SEGMENT_LENGTH
+          || !SEGMENT.matchesAllOf(ids[i])) {
         return Optional.empty();
       }
     }

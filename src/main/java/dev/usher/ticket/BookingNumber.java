@@ -6,6 +6,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * The short number of a booking, such as {@code 7KQ2-M9XD}, to read out on the telephone. It is the
@@ -16,6 +17,7 @@ public final class BookingNumber {
   private static final String DIGITS = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
   private static final int LENGTH = 8;
   private static final int BITS_PER_DIGIT = 5;
+  private static final Pattern IGNORED = Pattern.compile("[\\h\\v\\p{Pd}\\p{Cf}\u2212#]");
 
   private BookingNumber() {}
 
@@ -51,8 +53,9 @@ public final class BookingNumber {
    */
   public static Optional<String> parse(String typed) {
     var digits =
-        typed
-            .replaceAll("[\\h\\v\\p{Pd}\\p{Cf}\u2212#]", "")
+        IGNORED
+            .matcher(typed)
+            .replaceAll("")
             .toUpperCase(Locale.ROOT)
             .replace('O', '0')
             .replace('I', '1')

@@ -3,6 +3,7 @@ package dev.usher.payment.stripe;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.common.base.CharMatcher;
 import dev.usher.environment.Environment;
 import dev.usher.payment.PaymentProvider.Declined;
 import dev.usher.payment.PaymentProvider.OutcomeUnknown;
@@ -44,6 +45,12 @@ final class StripeHttpClient implements AutoCloseable {
   static final String API_VERSION = "2026-07-29.dahlia";
 
   private static final int MAX_KEY_LENGTH = 255;
+  private static final CharMatcher UNRESERVED =
+      CharMatcher.inRange('a', 'z')
+          .or(CharMatcher.inRange('A', 'Z'))
+          .or(CharMatcher.inRange('0', '9'))
+          .or(CharMatcher.anyOf("-_."))
+          .precomputed();
   private static final int TOO_MANY_REQUESTS = 429;
 
   private static final Duration[] LATENCY_BUCKETS =
@@ -338,7 +345,8 @@ final class StripeHttpClient implements AutoCloseable {
   }
 
   static String encode(String text) {
-    return URLEncoder.encode(text, StandardCharsets.UTF_8);
+    // Most texts are ids, which need no encoding, and the encoder is slow to find that out.
+    return UNRESERVED.matchesAllOf(text) ? text : URLEncoder.encode(text, StandardCharsets.UTF_8);
   }
 
   /** Replaces a key that is too long or not printable with its digest. */

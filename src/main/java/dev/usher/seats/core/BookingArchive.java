@@ -1,5 +1,6 @@
 package dev.usher.seats.core;
 
+import com.google.common.base.CharMatcher;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -40,7 +41,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -417,7 +417,10 @@ public final class BookingArchive {
 
   /** See {@code ArchivedBooking} in seat_snapshot.proto. */
   private static final class Codec {
-    private static final Pattern HEX_ID = Pattern.compile("[a-z][0-9a-f]{32}");
+    private static final int HEX_ID_LENGTH = 33;
+    private static final CharMatcher LETTER = CharMatcher.inRange('a', 'z');
+    private static final CharMatcher HEX_DIGIT =
+        CharMatcher.anyOf("0123456789abcdef").precomputed();
     private static final int HEX_ID_BYTES = 17;
     private static final HexFormat HEX = HexFormat.of();
 
@@ -590,7 +593,9 @@ public final class BookingArchive {
     }
 
     static ByteString encodeId(String id) {
-      if (HEX_ID.matcher(id).matches()) {
+      if (id.length() == HEX_ID_LENGTH
+          && LETTER.matches(id.charAt(0))
+          && HEX_DIGIT.matchesAllOf(id.substring(1))) {
         return ByteString.copyFromUtf8(id.substring(0, 1))
             .concat(ByteString.copyFrom(HEX.parseHex(id, 1, id.length())));
       }
