@@ -27,6 +27,14 @@ public final class ProgressDisplay {
     redraw("");
   }
 
+  /** Begins a step that takes so long that it is also announced without a terminal. */
+  public synchronized void beginLong(String name) {
+    if (!live) {
+      println("… " + name);
+    }
+    begin(name);
+  }
+
   /** Shows details of the current step; terminal only. */
   public synchronized void update(String details) {
     redraw("  " + details);

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Runs the demo's scenes against a new cluster and checks the result of each. */
 final class Demo {
@@ -52,7 +53,8 @@ final class Demo {
                   sale.event().getSeatCount(),
                   Amounts.text(price)));
       progress.begin("Creating " + RACERS + " buyers");
-      List<Buyer> buyers = sale.buyers(RACERS, card);
+      var emails = IntStream.rangeClosed(1, RACERS).mapToObj("buyer-%d@load.invalid"::formatted);
+      List<Buyer> buyers = Buyer.importAll(sale.operator(), emails.toList(), card);
       progress.done("Created " + RACERS + " buyers, each with an account and a card");
       Set<String> sold = new HashSet<>();
       Queue<String> free =

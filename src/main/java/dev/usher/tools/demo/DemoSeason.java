@@ -22,8 +22,6 @@ import dev.usher.api.counter.v1.ReserveTicketsRequest;
 import dev.usher.api.counter.v1.SeatChoice;
 import dev.usher.api.counter.v1.SellTicketsRequest;
 import dev.usher.api.counter.v1.Tender;
-import dev.usher.api.customer.v1.CustomerServiceGrpc;
-import dev.usher.api.customer.v1.ImportCustomersRequest;
 import dev.usher.api.gate.v1.GateServiceGrpc;
 import dev.usher.api.gate.v1.RecordScansRequest;
 import dev.usher.api.gate.v1.Scan;
@@ -149,18 +147,10 @@ final class DemoSeason {
 
   /** Imported accounts need no password hash, and have the confirmed address that a wish needs. */
   private List<Buyer> importBuyers() {
-    var request = ImportCustomersRequest.newBuilder().setCreateSessions(true);
-    CUSTOMERS.forEach(
-        name ->
-            request.addEmails(
-                name.substring(0, name.indexOf(' ')).toLowerCase(Locale.ROOT) + DOMAIN));
-    var accounts = operator.call(CustomerServiceGrpc.getImportCustomersMethod(), request.build());
-    return accounts.getCustomersList().stream()
-        .map(
-            account ->
-                new Buyer(account.getEmail(), operator.withToken(account.getToken()), "")
-                    .withCard(TestCard.OK.card()))
-        .toList();
+    var emails =
+        CUSTOMERS.stream()
+            .map(name -> name.substring(0, name.indexOf(' ')).toLowerCase(Locale.ROOT) + DOMAIN);
+    return Buyer.importAll(operator, emails.toList(), TestCard.OK.card());
   }
 
   private static Booking buyOnline(Buyer buyer, Event event, int seats) {

@@ -11,6 +11,8 @@ import dev.usher.api.booking.v1.BookingServiceGrpc;
 import dev.usher.api.booking.v1.CreateBookingRequest;
 import dev.usher.api.booking.v1.CreateHoldRequest;
 import dev.usher.api.booking.v1.Hold;
+import dev.usher.api.customer.v1.CustomerServiceGrpc;
+import dev.usher.api.customer.v1.ImportCustomersRequest;
 import dev.usher.api.payment.v1.Card;
 import dev.usher.api.payment.v1.CreatePaymentMethodRequest;
 import dev.usher.api.payment.v1.PaymentServiceGrpc;
@@ -27,6 +29,7 @@ import java.util.UUID;
  */
 public record Buyer(String email, UsherClient client, String paymentMethod) {
   private static final long HOLD_SECONDS = 300;
+  private static final int CONCURRENT_CARDS = 8;
   private static final java.time.Duration PAYMENT_TIMEOUT = java.time.Duration.ofMinutes(1);
 
   /**
@@ -47,6 +50,29 @@ public record Buyer(String email, UsherClient client, String paymentMethod) {
           String email = "%s-%d-%s@load.invalid".formatted(prefix, i + 1, run);
           return create(anonymous.startingAt(i), email, prefix + " " + (i + 1), card).startingAt(i);
         });
+  }
+
+  /**
+   * Creates buyers with confirmed accounts that have no password, which saves the time for its
+   * hash. Each starts its calls at another node.
+   *
+   * @param emails at most 200
+   */
+  public static List<Buyer> importAll(UsherClient operator, List<String> emails, Card card) {
+    var request = ImportCustomersRequest.newBuilder().setCreateSessions(true).addAllEmails(emails);
+    var accounts =
+        operator
+            .call(CustomerServiceGrpc.getImportCustomersMethod(), request.build())
+            .getCustomersList();
+    return Parallel.map(
+        accounts.size(),
+        CONCURRENT_CARDS,
+        i ->
+            new Buyer(
+                    accounts.get(i).getEmail(),
+                    operator.withToken(accounts.get(i).getToken()).startingAt(i),
+                    "")
+                .withCard(card));
   }
 
   /** Creates a buyer with a new account. */

@@ -1,5 +1,6 @@
 package dev.usher.tools.scenario;
 
+import com.google.common.base.Stopwatch;
 import dev.usher.cli.client.NodeAddress;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.ExitCode;
@@ -124,8 +125,9 @@ public final class LocalClusterOptions {
     /** Starts the nodes and the payment sandbox, and waits until they are ready. */
     public void start() {
       var nodes = cluster.layout().nodes().size() == 1 ? "one node" : "three nodes";
-      progress.begin("Starting " + nodes + " and the payment sandbox");
-      cluster.start(progress::update);
+      progress.beginLong("Starting " + nodes + " and the payment sandbox");
+      var waited = Stopwatch.createStarted();
+      cluster.start(reason -> progress.update(waited.elapsed().toSeconds() + " s; " + reason));
       progress.done("Started " + nodes + " and the payment sandbox");
     }
 
@@ -212,6 +214,10 @@ public final class LocalClusterOptions {
                     layout.workDir()));
       } else {
         progress.begin("Stopping the cluster");
+        if (succeeded && deleteDirectory) {
+          // The nodes need not hand over their work, since their data is deleted.
+          cluster.killAll();
+        }
         cluster.close();
         if (succeeded) {
           delete();
