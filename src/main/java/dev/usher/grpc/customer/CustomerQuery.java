@@ -26,7 +26,7 @@ final class CustomerQuery {
   private static final List<String> LATIN =
       IntStream.range(0, 0x250).mapToObj(CustomerQuery::foldSlowly).toList();
 
-  private static final CharMatcher DIGIT = CharMatcher.inRange('0', '9');
+  static final CharMatcher DIGIT = CharMatcher.inRange('0', '9');
 
   private final List<String> words;
 

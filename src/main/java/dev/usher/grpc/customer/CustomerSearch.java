@@ -96,7 +96,11 @@ record CustomerSearch(ReportSources sources, CustomerRpcHandler records) {
     var ids = own.stream().map(KnownUser::userId).collect(Collectors.toSet());
     var traits = own.stream().flatMap(KnownUser::traits).distinct().limit(MAX_COMPARED).toList();
     return other -> {
-      var theirs = ids.contains(other.userId()) ? List.<Traits>of() : other.traits().toList();
+      if (ids.contains(other.userId())
+          || traits.stream().noneMatch(each -> each.mayResemble(other))) {
+        return Fit.NONE;
+      }
+      var theirs = other.traits().toList();
       return traits.stream().anyMatch(each -> theirs.stream().anyMatch(each::resembles))
           ? Fit.EXACT
           : traits.stream().anyMatch(each -> theirs.stream().anyMatch(each::sharesName))
@@ -117,7 +121,10 @@ record CustomerSearch(ReportSources sources, CustomerRpcHandler records) {
                 .setPostalAddress(draft.getPostalAddress())
                 .setTelephone(draft.getTelephone())
                 .build());
-    return other -> other.traits().anyMatch(traits::resembles) ? Fit.EXACT : Fit.NONE;
+    return other ->
+        traits.mayResemble(other) && other.traits().anyMatch(traits::resembles)
+            ? Fit.EXACT
+            : Fit.NONE;
   }
 
   /** The best first. */

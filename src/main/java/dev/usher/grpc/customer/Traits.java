@@ -44,7 +44,7 @@ record Traits(
         contact.getUser(),
         contact.getEmail(),
         name,
-        name.stream().filter(word -> !TITLES.contains(word)).toList(),
+        withoutTitles(name),
         wordsOfAddress(contact.getPostalAddress()),
         Stream.concat(
                 NEXT_NUMBER.splitAsStream(contact.getTelephone()),
@@ -82,6 +82,23 @@ record Traits(
         || differ(email, other.email)
         || !fit(fullName, other.fullName)
         || (bothHaveNumbers && !sharesTelephone(other) && !sharesEmail(other));
+  }
+
+  /**
+   * Whether any traits of this user can resemble these, or share their name. It is much quicker
+   * than making those traits, which a search would otherwise do for everybody.
+   */
+  boolean mayResemble(KnownUser other) {
+    var note = other.user().account().getProfile().getNote();
+    var digits = CustomerQuery.DIGIT.retainFrom(String.join("", other.telephones()) + note);
+    var theirName = withoutTitles(CustomerQuery.wordsOf(other.user().displayName()));
+    return other.emails().contains(email)
+        || telephones.stream().anyMatch(digits::contains)
+        || (!name.isEmpty() && !theirName.isEmpty() && fit(name, theirName));
+  }
+
+  private static List<String> withoutTitles(List<String> words) {
+    return words.stream().filter(word -> !TITLES.contains(word)).toList();
   }
 
   boolean sharesName(Traits other) {
