@@ -18,6 +18,7 @@ import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -54,7 +55,7 @@ final class ReportBench {
       report: an event by category | GetSalesReport | grouping: GROUPING_CATEGORY event: '$EVENT'
       report: all years by event | GetSalesReport | grouping: GROUPING_EVENT
       door list | GetDoorList | name: '$EVENT'
-      statement: a month | GetStatement | days { first_day: '$MONTH' }
+      statement: a month | GetStatement | days { first_day: '$MONTH_START' last_day: '$MONTH_END' }
       customers: a common name | SearchCustomers | query: 'anna muller'
       customers: a telephone number | SearchCustomers | query: '030 1000001'
       customers: duplicates of one | SearchCustomers | similar_to: '$USER'
@@ -75,7 +76,7 @@ final class ReportBench {
       open: payouts | ListPayoutsDue | parent: 'events/-'
       """;
 
-  private static final int REPETITIONS = 3;
+  private static final int REPETITIONS = 2;
 
   /** The member of staff who calls is also the first buyer. */
   private static final String CALLER = BenchReplica.id('u', 0);
@@ -149,6 +150,7 @@ final class ReportBench {
   List<Timing> measure(int lastEvent) throws IOException {
     var now = Instant.ofEpochMilli(replica.host().view().timeMs());
     var today = LocalDate.ofInstant(now, ZoneOffset.UTC);
+    var lastMonth = YearMonth.from(today).minusMonths(1);
     var eventId = BenchReplica.eventId(lastEvent);
     var bookingId =
         replica.host().view().soldBookings(eventId).findFirst().orElseThrow().bookingId();
@@ -159,7 +161,8 @@ final class ReportBench {
             .replace("$EVENT", "events/" + eventId)
             .replace("$USER", "users/" + BenchReplica.id('u', 1))
             .replace("$TODAY", today.toString())
-            .replace("$MONTH", today.minusMonths(1).toString())
+            .replace("$MONTH_START", lastMonth.atDay(1).toString())
+            .replace("$MONTH_END", lastMonth.atEndOfMonth().toString())
             .replace("$YEAR_AGO", today.minusYears(1).toString())
             .replace("$NOW", Long.toString(now.getEpochSecond()));
     var timings = new ArrayList<Timing>();
