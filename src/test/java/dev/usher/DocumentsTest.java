@@ -118,7 +118,7 @@ class DocumentsTest {
     for (int version = ClusterVersion.V5; version <= ClusterVersion.NEWEST; version++) {
       assertThat(upgrade).contains("### Below version " + version + " ");
     }
-    for (var release : read(Path.of("src/build/releases.txt")).strip().split("\\s+")) {
+    for (var release : read(Path.of("src/build/releases.txt")).strip().split("\\s+", -1)) {
       assertThat(changelog).contains("## From " + release);
       assertThat(upgrade).contains("`" + release + "`");
     }
@@ -129,7 +129,7 @@ class DocumentsTest {
     var sources = sourcesByClassName("src/main/java");
     var faults = new ArrayList<String>();
     for (var row : FIGURES.lines().toList()) {
-      var cells = row.split(" +\\| ");
+      var cells = row.split(" +\\| ", -1);
       var phrase =
           CONSTANT
               .matcher(cells[1])
@@ -147,7 +147,7 @@ class DocumentsTest {
     for (var way : WayToPay.values()) {
       var rows = page.lines().filter(line -> line.startsWith("| `" + way.id() + "`")).toList();
       assertThat(rows).as("rows of %s", way).hasSize(1);
-      var cells = rows.getFirst().split(" \\| ");
+      var cells = rows.getFirst().split(" \\| ", -1);
       var currencies = Pattern.compile("[A-Z]{3}").matcher(cells[2]).results();
 
       assertThat(cells[1]).isEqualTo(way.paysFirst() ? "paid first" : "reserved");

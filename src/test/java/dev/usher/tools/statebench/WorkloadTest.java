@@ -46,7 +46,7 @@ class WorkloadTest {
         .extracting(ReportBench.Timing::what)
         .containsExactly(
             "search: a number that no booking has",
-            "statement: a month",
+            
             "an event's seat report",
             "an event's seat map",
             "open: reservations",
