@@ -12,6 +12,8 @@ import { EmailTypo } from './email-typo.js';
 
 /** What was typed and not sent yet. Kept for the tab, so that it survives a reload. */
 const KEY = 'usher.email';
+/** A buyer who presses Pay waits this long for a single machine that is being upgraded. */
+const RESTART_MS = 120_000;
 
 export function useContact() {
   const person = useStore(user);
@@ -37,7 +39,8 @@ export function useContact() {
         if (!request.email) throw new Error(w.refusals.EMAIL_REQUIRED.text);
         // The buyer may have to log in meanwhile, and an account keeps its address.
         await withSession(async () => {
-          if (user.value?.guest) setUser(await call('auth.AuthService', 'UpdateContact', request));
+          if (user.value?.guest)
+            setUser(await call('auth.AuthService', 'UpdateContact', request, { timeoutMs: RESTART_MS }));
         });
       }
       // An account that staff have made has no language, and would get its tickets in the house's.

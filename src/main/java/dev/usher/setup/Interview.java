@@ -296,7 +296,7 @@ final class Interview {
               guess.isPresent()
                   ? "The bucket's region"
                   : "The bucket's region, as the provider names it; us-east-1 only if it names"
-                        + " none",
+                      + " none",
               old.filter(sheet -> sheet.target().equals(target))
                   .map(RecoverySheet::region)
                   .or(() -> guess)

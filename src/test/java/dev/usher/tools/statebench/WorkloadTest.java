@@ -46,7 +46,6 @@ class WorkloadTest {
         .extracting(ReportBench.Timing::what)
         .containsExactly(
             "search: a number that no booking has",
-            
             "an event's seat report",
             "an event's seat map",
             "open: reservations",
