@@ -185,7 +185,7 @@ cues:
     account_optional: [ein konto, kein konto, ohne konto, kundenkonto, registrieren, als gast, ohne anmeldung, muss + mich + anmelden]
     admission: [eigene karte, eigenes ticket, ausweis, personalausweis, studentenausweis, schoß, nachweis, personalisiert, personengebunden, muss + mitbringen, karte + geschenkt bekommen, karten + geschenkt bekommen]
     refund_time: [wie lange + erstattung, wie lange + rückerstattung, wie lange + geld, wie schnell + geld, wie schnell + erstattung, wann + geld + wieder da, wann + geld + konto]
-    pay_later: [abendkasse zahlen, abendkasse bezahlen, kann + später zahlen, kann + später bezahlen, vor ort zahlen, vor ort bezahlen]
+    pay_later: [abendkasse + zahlen, abendkasse + zahle, abendkasse + bezahlen, kann + später zahlen, kann + später bezahlen, vor ort zahlen, vor ort bezahlen]
     if_cancelled: [wenn + ausfällt, falls + ausfällt, wenn + abgesagt wird, bei ausfall, bei absage]
     seat_map: [saalplan, sitzplan, selbst aussuchen, selber aussuchen, selbst wählen, selbst auswählen, selber wählen]
     subscriptions: [abo, abos, abonnement, abonnements, abonnent, abonnentin, wahlabo, theaterabo, abokarte, abokarten, dauerkarte, saisonkarte, abonnenten, abopreis, abotermin, aboplatz]

@@ -235,7 +235,7 @@ replies:
   state_event_moved: "{state}; the event was moved from {date}"
   state_authorizing: "not booked yet, your bank waits for your confirmation"
   state_payment_unknown: "not booked yet, the payment has no outcome so far"
-  nothing_to_cancel: "You have no booking that could be cancelled."
+  nothing_to_cancel: "You have no booking that could be cancelled. The box office helps with anything else."
   which_booking: "Which of these shall I cancel?\n{lines}"
   confirm_cancellation: "Cancel {event}, {date}, {seats}? The seats would be freed at once and {total} goes back to you."
   confirm_free_cancellation: "Cancel {event}, {date}, {seats}? The seats would be freed at once; there is no money to give back."

@@ -72,3 +72,68 @@ a subscriber is not promised a return:
   - { say: "two tickets for the Tempest" }
   - { checkout: opens_subscription }
   - { checkout: pays_order, say: "what is your cancellation policy?", hear: ["cannot be returned"], never: ["you can return"] }
+
+a weekday beside its date is not left out:
+  language: en
+  season: true
+  steps:
+    - { say: "two tickets for Hamlet on Saturday 10th January", hear: ["Saturday 10 January"], never: ["leaves out"] }
+    - { say: "two for Hamlet on 17 January (Saturday)", hear: ["Saturday 17 January"], never: ["leaves out"] }
+    - { say: "two for Swan Lake on Friday the 6th", hear: ["2 tickets", "Friday 6 March"], never: ["leaves out"] }
+    - { say: "two for Hamlet on Friday 17 January", hear: ["leaves out \"Friday\"", "Saturday 17 January"] }
+
+a German weekday beside its date is not left out:
+  language: de
+  season: true
+  steps:
+    - { say: "Zwei Karten für Hamlet am Samstag, den 17. Januar", hear: ["2 Karten", "17. Januar"], never: ["nicht dabei"] }
+    - { say: "Drei Karten für Hamlet am Samstag, dem 10.", hear: ["3 Karten", "10. Januar"], never: ["nicht dabei"] }
+
+a second day is no number of tickets:
+  language: de
+  season: true
+  steps:
+    - { say: "Was läuft am ersten Februarwochenende?", hear: ["8. Februar"], never: ["Januar"] }
+    - { say: "nein, im Februar, 7. oder 8.", hear: ["8. Februar"], never: ["8 Karten"] }
+    - { say: "drei", hear: ["3 Karten", "8. Februar"] }
+
+a search that finds nothing names the day that it has not searched:
+  language: en
+  season: true
+  steps:
+    - { say: "what's on on 8 January or 12 January?", hear: ["leaves out \"8 January\""] }
+
+a number for the last person alone is asked again:
+  language: en
+  season: true
+  steps:
+    - { say: "My mum uses a wheelchair, need a space for her and a seat for me at the Magic Flute on 15 February", missing: [quantity] }
+    - { say: "two", hear: ["row K, seats 1 and 2"] }
+    - { say: "Hamlet on 17 January, one ticket for me and one for my wife", never: ["1 ticket for"] }
+    - { say: "two tickets for Hamlet on 10 January, one for me and one for my wife", hear: ["2 tickets for Hamlet"] }
+
+another date instead ends the first hold:
+  language: en
+  season: true
+  in_page: true
+  steps:
+    - { say: "3 for Swan Lake, March 7 in the evening", as: berta, hear: ["£216.00"] }
+    - { say: "make it 4, and the matinee would be better", as: berta, hear: ["no longer hold", "14:30", "£288.00"] }
+    - { say: "I don't want the evening ones any more, only the matinee", as: berta, never: ["All right"] }
+    - { say: "anything cheaper? 288 is a bit steep", as: berta, hear: ["4 tickets", "£144.00"], never: ["at most"] }
+
+a voucher's occasion is no date, and a voucher replaces no answer:
+  language: en
+  season: true
+  steps:
+    - { say: "I got a gift voucher for Christmas and want to use it for 2 seats at the Four Seasons", hear: ["To pay with a gift voucher", "2 tickets"], never: ["You can buy"] }
+    - { say: "3 seats for Hamlet on 9 March", hear: ["isn't on sale"] }
+    - { say: "I already have the voucher. 17 January is fine", hear: ["3 tickets", "17 January"] }
+
+a hold does not pass for a reservation until the evening:
+  language: de
+  season: true
+  in_page: true
+  steps:
+    - { say: "4 Karten für Schwanensee am 13. März, ich zahle dann an der Abendkasse", as: berta, hear: ["nur einige Minuten", "bis dahin online"] }
+    - { say: "Also bleiben die Karten bis zum 13. März für mich reserviert?", as: berta, hear: ["bis dahin online"], never: ["keine Buchungen"] }

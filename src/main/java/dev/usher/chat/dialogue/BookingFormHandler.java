@@ -168,7 +168,8 @@ record BookingFormHandler(
     if (conversation.isAtCheckout() && held.isPresent()) {
       var before = conversation.form();
       if (!held.get().getEventId().equals(eventId)) {
-        next = conversation.withHold(null); // the buyer may still pay for it
+        // The buyer may still pay for the earlier seats, unless the new ones take their place.
+        next = replaces(conversation, held.get(), eventId, input) ? next : next.withHold(null);
       } else if (before != null
           && before.slots().equals(form.slots())
           && (conversation.task().promoCode().isEmpty()
@@ -181,6 +182,16 @@ record BookingFormHandler(
       }
     }
     return searchSeats(new SeatSearch(next, form, input, prefix, 1), eventId);
+  }
+
+  /** Whether the message moves the held order to another date of its production. */
+  private boolean replaces(
+      Conversation conversation, HoldRecord held, String eventId, TurnInput input) {
+    var dates = input.catalog().performances(List.of(held.getEventId()));
+    return EventCatalog.ids(dates).contains(eventId)
+        && conversation.slots().eventIds().equals(List.of(held.getEventId()))
+        && input.wording().has(kinds.lexicon().cues().instead())
+        && !input.wording().has(kinds.lexicon().cues().also());
   }
 
   private DialogueAction searchSeats(SeatSearch search, String eventId) {

@@ -47,11 +47,13 @@ record OmissionReporter(
     boolean handedOver =
         response.reply().rules().stream().anyMatch(rule -> rule.startsWith(HandOverRule.RULE));
     if (goesOn && !onlyAsks && !(handedOver && Objects.equals(before.form(), after.form()))) {
-      if (notes.isEmpty()) {
-        notes.addAll(otherValues(after));
+      if (notes.isEmpty() && after.concernsBooking()) {
+        notes.addAll(otherValues());
       }
       notes.addAll(otherEvents(after, response.reply()));
       notes.addAll(otherWishes(after, response.reply()));
+    } else if (notes.isEmpty() && response.reply().id() == ReplyId.NOTHING_THAT_DAY) {
+      notes.addAll(otherValues());
     }
     var told = withNotes(response, notes);
     var hold = before.hold();
@@ -128,9 +130,9 @@ record OmissionReporter(
   }
 
   /** A form has one date and one section: the last that the message names. */
-  private List<DialogueReply> otherValues(Conversation after) {
+  private List<DialogueReply> otherValues() {
     var notes = new ArrayList<DialogueReply>();
-    if (!after.concernsBooking() || input.wording().has(shop.lexicon().cues().corrections())) {
+    if (input.wording().has(shop.lexicon().cues().corrections())) {
       return notes;
     }
     for (var slot : List.of(SlotId.DATE, SlotId.SECTION)) {
@@ -183,6 +185,10 @@ record OmissionReporter(
 
   /** With an order, "a voucher" may be one to buy or one to pay with. */
   private List<ReplyId> aboutVoucher(ReplyId mentioned, boolean cancels) {
+    var questions = input.wording().findAll(shop.lexicon().cues().shop().questions());
+    if (!cancels && questions.anyMatch(ReplyId.VOUCHER_HOW::equals)) {
+      return List.of(ReplyId.VOUCHER_HOW);
+    }
     return cancels || mentioned == ReplyId.GIFTS
         ? List.of(cancels ? ReplyId.VOUCHER_INSTEAD : mentioned)
         : List.of(ReplyId.GIFTS, ReplyId.VOUCHER_HOW);

@@ -136,7 +136,8 @@ record IntentRules(RuleContext turn) {
         turn.says(turn.lexicon().dates().untilWords()) ? message.without(SlotId.DATE) : message;
     return turn.conversation().hold() != null
             && !rest.hasValues()
-            && turn.says(turn.lexicon().visitors().length())
+            && (turn.says(turn.lexicon().visitors().length())
+                || (turn.isQuestion() && !rest.equals(message)))
         ? rest.withIntent(IntentId.AFFIRM)
         : rest;
   }

@@ -4,6 +4,7 @@ import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.SlotId;
 import dev.usher.chat.language.Tokenizer;
 import dev.usher.chat.understanding.NluResult;
+import dev.usher.chat.understanding.PhraseMatcher;
 import dev.usher.chat.understanding.SeatPreferences;
 import dev.usher.text.MoneyDecimals;
 import java.math.BigDecimal;
@@ -42,10 +43,7 @@ record QuantityRules(RuleContext turn) {
   /** "That comes to 90": more than can be booked, and the total or a price of the held seats. */
   Optional<NluResult> repeatedAmount(NluResult message) {
     var hold = turn.input().liveHold().orElse(null);
-    if (hold == null
-        || message.entities().size() != 1
-        || !message.has(SlotId.QUANTITY)
-        || message.wishes().exist()) {
+    if (hold == null || message.entities().size() != 1 || !message.has(SlotId.QUANTITY)) {
       return Optional.empty();
     }
     var number = new BigDecimal(message.entities().getFirst().value());
@@ -57,7 +55,11 @@ record QuantityRules(RuleContext turn) {
         .catalog()
         .event(hold.getEventId())
         .filter(event -> named && number.intValue() > event.seatLimitPerBooking())
-        .map(event -> message.asOnly(IntentId.AFFIRM));
+        .map(
+            event ->
+                message.wishes().exist()
+                    ? message.without(SlotId.QUANTITY).withIntent(IntentId.BOOK_TICKETS)
+                    : message.asOnly(IntentId.AFFIRM));
   }
 
   /** "One less" and "two more tickets" change the number of tickets of the current booking. */
@@ -166,14 +168,36 @@ record QuantityRules(RuleContext turn) {
       return message.without(SlotId.QUANTITY);
     }
     if (numbers.size() < 2) {
-      return message;
+      return !numbers.isEmpty() && countsOnlySome(numbers.getFirst())
+          ? message.withQuantity(0)
+          : message;
     }
     if (part
         || message.wishes().has(SeatPreferences.Wish.ACCESSIBLE)
         || new KindWishes(turn.lexicon()).areAskedFor(turn.input())) {
       return message.withQuantity(Collections.max(numbers));
     }
-    return message.withQuantity(turn.says(turn.cues().corrections()) ? numbers.getLast() : 0);
+    // The "no" of "no, six or seven" corrects the last reply, and not the six.
+    int first = message.entitiesOf(SlotId.QUANTITY).getFirst().end();
+    var rest = new PhraseMatcher(turn.input().text().substring(first), List.of());
+    return message.withQuantity(rest.has(turn.cues().corrections()) ? numbers.getLast() : 0);
+  }
+
+  /** In "a space for her and a seat for me" the number is that of the last person alone. */
+  private boolean countsOnlySome(int count) {
+    var people = turn.lexicon().people();
+    var nouns = turn.lexicon().quantities().ticketNouns();
+    var words = words().stream().filter(word -> !nouns.contains(word)).toList();
+    for (int at = 2; at + 3 < words.size(); at++) {
+      if (people.joiners().contains(words.get(at))
+          && number(words.get(at + 1)) == count
+          && people.leads().contains(words.get(at + 2))
+          && !Collections.disjoint(words.subList(at - 2, at), people.leads())
+          && words.stream().skip(at + 3L).limit(2).anyMatch(people.counts()::containsKey)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** An amount above every ticket price is a limit on the total, unless it is stated per ticket. */

@@ -41,7 +41,10 @@ public record ShopRules(RuleContext turn) {
         .toList();
   }
 
-  /** In "on the 16th, with the voucher from Christmas" the second date belongs to the topic. */
+  /**
+   * In "on the 16th, with the voucher from Christmas" the second date belongs to the topic. So does
+   * the season in "a voucher for Christmas".
+   */
   public static NluResult withoutValuesOfAside(String text, NluResult message, Lexicon lexicon) {
     var kept = new ArrayList<>(message.entities());
     for (var slot : List.of(SlotId.DATE, SlotId.QUANTITY)) {
@@ -51,6 +54,13 @@ public record ShopRules(RuleContext turn) {
         if (new PhraseMatcher(between, List.of()).find(lexicon.cues().answers()).isPresent()) {
           kept.remove(values.getLast());
         }
+      }
+    }
+    for (var date : message.entitiesOf(SlotId.DATE)) {
+      var before = new PhraseMatcher(text.substring(0, date.begin()), List.of());
+      if (before.endsWith(lexicon.cues().answers().getOrDefault(ReplyId.VOUCHER_HOW, Set.of()))
+          && lexicon.dates().seasons().containsKey(date.wordsIn(text).getLast())) {
+        kept.remove(date);
       }
     }
     return message.withEntities(kept);
@@ -81,6 +91,13 @@ public record ShopRules(RuleContext turn) {
     boolean ofEvent = message.has(SlotId.EVENT) || !turn.input().names().described().isEmpty();
     boolean ofSeries = named().orElse(null) == ShopTopic.SUBSCRIPTIONS;
     boolean ofTickets = turn.says(cues.shop().tickets()) && !ofSeries;
+    boolean givesDate =
+        message.has(SlotId.DATE)
+            && turn.conversation().concernsBooking()
+            && turn.conversation().requestedSlot() != null;
+    if (givesDate && !ofBooking && !ofSeries && !turn.isQuestion()) {
+      return true;
+    }
     if (ofBooking || !message.has(SlotId.QUANTITY)) {
       return !ofBooking && ofEvent && ofTickets && !asks && !turn.says(cues.shop().bookings());
     }

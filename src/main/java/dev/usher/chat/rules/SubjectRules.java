@@ -342,7 +342,7 @@ public record SubjectRules(RuleContext turn) {
     return turn.filter().start(event).toLocalDate();
   }
 
-  /** "Thursday" and "the 10th" are the next such day among the listed or named events. */
+  /** "Thursday", "the 10th" or both are the next such day among the listed or named events. */
   public NluResult daysOfEvent(NluResult message) {
     var dates = message.entitiesOf(SlotId.DATE);
     if (dates.isEmpty() || !dates.getLast().value().matches("[0-9-]+")) {
@@ -355,8 +355,12 @@ public record SubjectRules(RuleContext turn) {
             .toList();
     boolean weekday =
         turn.lexicon().dates().weekdays().stream().anyMatch(names -> names.containsAll(words));
-    if (words.size() != 1
-        || !(weekday || Character.isDigit(words.getFirst().charAt(0)))
+    boolean withWeekday =
+        words.size() > 1
+            && turn.lexicon().dates().weekdays().stream()
+                .anyMatch(names -> names.contains(words.getFirst()));
+    if (words.size() != (withWeekday ? 2 : 1)
+        || !((weekday && !withWeekday) || Character.isDigit(words.getLast().charAt(0)))
         || (beginsAnew() && !message.has(SlotId.EVENT))) {
       return message;
     }
@@ -369,11 +373,8 @@ public record SubjectRules(RuleContext turn) {
     return Stream.concat(events.stream(), turn.input().catalog().performances(known).stream())
         .filter(event -> !event.row().hasCancellation())
         .map(this::day)
-        .filter(
-            day ->
-                weekday
-                    ? day.getDayOfWeek() == first.getDayOfWeek()
-                    : day.getDayOfMonth() == first.getDayOfMonth())
+        .filter(day -> !(weekday || withWeekday) || day.getDayOfWeek() == first.getDayOfWeek())
+        .filter(day -> weekday || day.getDayOfMonth() == first.getDayOfMonth())
         .findFirst()
         .filter(day -> !day.equals(first))
         .map(day -> message.with(SlotId.DATE, List.of(day.toString())))

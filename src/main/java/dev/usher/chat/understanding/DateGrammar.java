@@ -51,6 +51,11 @@ final class DateGrammar {
       return LocalDate.parse(value.substring(value.indexOf('/') + 1));
     }
 
+    /** Whether it begins on this weekday, counted from 1 for Monday. */
+    boolean isOn(int weekday) {
+      return !value.isEmpty() && first().getDayOfWeek().getValue() == weekday;
+    }
+
     static ParsedDate of(Optional<LocalDate> day, int end) {
       return new ParsedDate(day.map(LocalDate::toString).orElse(""), end);
     }
@@ -75,7 +80,9 @@ final class DateGrammar {
       if (!parsed.get().value().isEmpty()) {
         found.add(words.entity(SlotId.DATE, parsed.get().value(), at, end - at));
       }
-      at = end;
+      var later = laterDay(words, parsed.get());
+      later.ifPresent(day -> found.add(words.entity(SlotId.DATE, day.value(), day.end() - 1, 1)));
+      at = later.map(ParsedDate::end).orElse(end);
     }
     boolean inPeriod =
         found.size() > 1
@@ -134,7 +141,48 @@ final class DateGrammar {
   }
 
   private Optional<ParsedDate> parseDate(TokenizedMessage words, int at, LocalDate today) {
-    return calendar.parse(words, at, today).or(() -> relative.parse(words, at, today));
+    return dayWithWeekday(words, at, today)
+        .or(() -> calendar.parse(words, at, today))
+        .or(() -> relative.parse(words, at, today));
+  }
+
+  /** "Saturday the 9th" and "9 January, Saturday" are one day, if its weekday is that one. */
+  private Optional<ParsedDate> dayWithWeekday(TokenizedMessage words, int at, LocalDate today) {
+    int weekday = TokenizedMessage.index(dates.weekdays(), words.at(at));
+    if (weekday == 0) {
+      return calendar
+          .parse(words, at, today)
+          .filter(day -> day.isOn(TokenizedMessage.index(dates.weekdays(), words.at(day.end()))))
+          .map(day -> new ParsedDate(day.value(), day.end() + 1));
+    }
+    int next = words.in(at + 1, dates.leads()) ? at + 2 : at + 1;
+    // A day without its month is the next one that falls on this weekday.
+    return IntStream.range(0, CalendarDates.MONTHS)
+        .mapToObj(today::plusMonths)
+        .flatMap(
+            from ->
+                calendar
+                    .parse(words, next, from)
+                    .or(() -> qualified.bareDay(words, at + 2, from))
+                    .stream())
+        .filter(day -> day.isOn(weekday) && day.first().isBefore(today.plusYears(1)))
+        .findFirst();
+  }
+
+  /** In "March 6 or 7" the last number is a day of that month, and no number of tickets. */
+  private Optional<ParsedDate> laterDay(TokenizedMessage words, ParsedDate date) {
+    int at = date.end() + 1;
+    int day = calendar.dayOfMonth(words.at(at));
+    boolean follows =
+        date.value().matches("[0-9-]+")
+            && calendar.dayOfMonth(words.at(date.end() - 1)) == date.first().getDayOfMonth()
+            && words.in(date.end(), lexicon.cues().schedule().followUps())
+            && day > date.first().getDayOfMonth()
+            && (at + 1 == words.size() || !words.gapBefore(at + 1).isBlank())
+            && calendar.dayAndMonth(words, at, date.first()).isEmpty();
+    return follows
+        ? Optional.of(ParsedDate.of(CalendarDates.nextWithDay(day, date.first()), at + 1))
+        : Optional.empty();
   }
 
   /** "around Christmas", "between Christmas and New Year", "except Fridays". */
@@ -157,7 +205,13 @@ final class DateGrammar {
     private Optional<ParsedDate> weekOf(TokenizedMessage words, int at, LocalDate today) {
       boolean last = words.in(at, lexicon.quantities().last());
       int ordinal = lexicon.quantities().ordinals().getOrDefault(words.at(at), 0);
-      int week = last || ordinal > 0 ? at + 1 : at;
+      // "The first February weekend" names its month before the weekend.
+      boolean monthFirst =
+          (last || ordinal > 0) && TokenizedMessage.index(dates.months(), words.at(at + 1)) > 0;
+      if (monthFirst && !words.in(at + 2, dates.weekends())) {
+        return Optional.empty();
+      }
+      int week = monthFirst ? at + 2 : last || ordinal > 0 ? at + 1 : at;
       boolean weekend = words.in(week, dates.weekends());
       int weekday =
           weekend
@@ -170,11 +224,19 @@ final class DateGrammar {
           words.in(week + 1, lexicon.prepositions()) || words.in(week + 1, dates.fromWords())
               ? week + 2
               : week + 1;
-      return parseDate(words, of, today)
-          .or(
-              () ->
-                  parseDate(words, of + 1, today).filter(date -> words.in(of, lexicon.articles())))
-          .filter(date -> !date.value().isEmpty() && of > week + 1)
+      var period =
+          monthFirst
+              ? relative
+                  .parse(words, at + 1, today)
+                  .map(one -> new ParsedDate(one.value(), week + 1))
+              : parseDate(words, of, today)
+                  .or(
+                      () ->
+                          parseDate(words, of + 1, today)
+                              .filter(date -> words.in(of, lexicon.articles())))
+                  .filter(date -> of > week + 1);
+      return period
+          .filter(date -> !date.value().isEmpty())
           .filter(date -> (week == at) == date.first().equals(date.last()))
           .map(
               date -> {

@@ -41,8 +41,11 @@ final class EntityExtractor {
       TokenizedMessage words, NameMatcher.NameIndex names, LocalDate today, Set<SlotId> requested) {
     var claims = new ArrayList<>(names(words, names, requested));
     claims.addAll(quantityGrammar.singlesBeforeEvents(words, claims));
-    claims.addAll(dateGrammar.dates(words, today));
-    claims.addAll(timeGrammar.times(words, requested.contains(SlotId.TIME)));
+    var dates = dateGrammar.dates(words, today);
+    claims.addAll(dates);
+    timeGrammar.times(words, requested.contains(SlotId.TIME)).stream()
+        .filter(time -> dates.stream().noneMatch(date -> endsWithFigureOf(words, date, time)))
+        .forEach(claims::add);
     claims.addAll(moneyGrammar.amounts(words));
     claims.addAll(seatGrammar.seats(words));
     claims.addAll(quantityGrammar.choices(words, requested.contains(SlotId.CHOICE)));
@@ -57,6 +60,14 @@ final class EntityExtractor {
             entity.slot() == SlotId.QUANTITY
                 && entity.value().equals(PartySizeGrammar.UNKNOWN_COUNT));
     return found;
+  }
+
+  /** In "March 7 in the evening" the figure is the day, and not the hour. */
+  private static boolean endsWithFigureOf(TokenizedMessage words, Entity date, Entity time) {
+    return date.tokenCount() == 2
+        && date.endToken() - 1 == time.firstToken()
+        && words.number(time.firstToken(), 2).isPresent()
+        && !words.isMark(date.endToken());
   }
 
   /** Drops "two" of "three, not two", and marks the section of "not in the balcony". */

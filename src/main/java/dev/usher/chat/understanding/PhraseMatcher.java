@@ -82,6 +82,10 @@ public final class PhraseMatcher {
     return phrases.stream().anyMatch(phrase -> words.startsWith(" " + phrase + " "));
   }
 
+  public boolean endsWith(Set<String> phrases) {
+    return phrases.stream().anyMatch(phrase -> words.endsWith(" " + phrase + " "));
+  }
+
   /** Single words ask only at the beginning; "is there" asks anywhere. */
   public boolean isQuestion(Lexicon lexicon) {
     var leads = lexicon.cues().questions();
