@@ -71,7 +71,8 @@ final class AuthErrors {
   }
 
   static Refused sessionExpired() {
-    return new Refused("SESSION_EXPIRED", "The session has expired; log in again.", NO_RETRY);
+    return new Refused(
+        "SESSION_EXPIRED", "The session is unknown or has expired; log in again.", NO_RETRY);
   }
 
   static Refused apiKeyInvalid() {

@@ -21,7 +21,7 @@ public final class BookingRefusals {
   static Refusal requestIdReused() {
     return of(
         "REQUEST_ID_REUSED",
-        "This request_id was already used for another order; use a new one.",
+        "This request_id was already used for a different request; use a new one.",
         "field",
         "request_id");
   }

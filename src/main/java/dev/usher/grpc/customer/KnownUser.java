@@ -42,6 +42,14 @@ record KnownUser(User user, List<ReceiptBuyer> receipts, List<ReservationContact
     return user.userId();
   }
 
+  String name() {
+    return user.displayName();
+  }
+
+  String note() {
+    return user.account().getProfile().getNote();
+  }
+
   List<String> emails() {
     var emails = new ArrayList<String>();
     emails.add(user.email());

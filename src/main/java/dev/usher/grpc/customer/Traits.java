@@ -89,9 +89,8 @@ record Traits(
    * than making those traits, which a search would otherwise do for everybody.
    */
   boolean mayResemble(KnownUser other) {
-    var note = other.user().account().getProfile().getNote();
-    var digits = CustomerQuery.DIGIT.retainFrom(String.join("", other.telephones()) + note);
-    var theirName = withoutTitles(CustomerQuery.wordsOf(other.user().displayName()));
+    var digits = CustomerQuery.DIGIT.retainFrom(String.join("", other.telephones()) + other.note());
+    var theirName = withoutTitles(CustomerQuery.wordsOf(other.name()));
     return other.emails().contains(email)
         || telephones.stream().anyMatch(digits::contains)
         || (!name.isEmpty() && !theirName.isEmpty() && fit(name, theirName));

@@ -74,7 +74,7 @@ final class StripeAuthorizations {
 
   private static final RequestRejected OTHER_ORDER =
       new RequestRejected(
-          "request_id_reused", "This request_id was used for another order; use a new one.");
+          "request_id_reused", "This request_id was used for a different request; use a new one.");
 
   private static final RequestRejected TOO_OLD =
       new RequestRejected(
