@@ -137,3 +137,46 @@ a hold does not pass for a reservation until the evening:
   steps:
     - { say: "4 Karten für Schwanensee am 13. März, ich zahle dann an der Abendkasse", as: berta, hear: ["nur einige Minuten", "bis dahin online"] }
     - { say: "Also bleiben die Karten bis zum 13. März für mich reserviert?", as: berta, hear: ["bis dahin online"], never: ["keine Buchungen"] }
+
+a child's age is no number of tickets:
+  language: de
+  season: true
+  in_page: true
+  steps:
+    - { say: "2 Karten für Alice am 28. März", as: berta, hear: ["2 Karten"] }
+    - { say: "Die Kleine ist 5, gibt es einen Kinderpreis?", as: berta, never: ["5 Karten", "nicht mehr frei"] }
+
+a date in a goodbye answers the open question:
+  language: en
+  season: true
+  steps:
+    - { say: "two for the Cherry Orchard", hear: ["21 February"] }
+    - { say: "ok I'll pay now then. 21 Feb", hear: ["2 tickets", "21 February"], never: ["Goodbye"] }
+
+weekends are left out, and a described play replaces the first:
+  language: de
+  season: true
+  steps:
+    - { say: "drei Karten für Hamlet, aber nicht am Wochenende", hear: ["Donnerstag"], never: ["Samstag"] }
+    - { say: "Nein, ich meine das Stück von Oscar Wilde", hear: ["Earnest"], never: ["Hamlet"] }
+
+a weekday apart from its date is not left out:
+  language: en
+  season: true
+  steps:
+    - { say: "3 seats for Swan Lake", hear: ["7 March"] }
+    - { say: "the Saturday matinee on the 7th", hear: ["7 March 2026, 14:30"], never: ["leaves out"] }
+
+a single wheelchair space says how to add the companion:
+  language: de
+  season: true
+  steps:
+    - { say: "Einen Rollstuhlplatz und eine Begleitkarte für Hamlet am 17. Januar", hear: ["Platz für die Begleitung"] }
+    - { say: "2 Karten", hear: ["Reihe K, Plätze 1 und 2"] }
+
+a kind is kept while the date is asked:
+  language: de
+  season: true
+  steps:
+    - { say: "2 karten hamlet bitte, eine davon ermäßigt (studentin)", hear: ["17. Januar"] }
+    - { say: "17.1.", hear: ["1 × Reduced", "94,00 £"] }

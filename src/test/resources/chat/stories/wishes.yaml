@@ -48,7 +48,7 @@ an amount that no ticket reaches is for all:
 
 a wish that changes nothing is answered:
   - { say: "two tickets for the Tempest", hear: ["Stalls, row A, seats 3"] }
-  - { say: "closer to the stage", hear: ["no seats that fit better"] }
+  - { say: "closer to the stage", hear: ["already the best fit"] }
   - { say: "somewhere on the left", hear: ["by price, section, row and aisle only"] }
 
 the party sits beside the wheelchair:

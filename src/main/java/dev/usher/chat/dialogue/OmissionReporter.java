@@ -12,8 +12,10 @@ import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
 import dev.usher.chat.rules.ShopTopic;
+import dev.usher.chat.understanding.Entity;
 import dev.usher.seats.SeatGroupView.Event;
 import dev.usher.seats.SeatGroupView.HoldStatus;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -48,12 +50,12 @@ record OmissionReporter(
         response.reply().rules().stream().anyMatch(rule -> rule.startsWith(HandOverRule.RULE));
     if (goesOn && !onlyAsks && !(handedOver && Objects.equals(before.form(), after.form()))) {
       if (notes.isEmpty() && after.concernsBooking()) {
-        notes.addAll(otherValues());
+        notes.addAll(otherValues(after));
       }
       notes.addAll(otherEvents(after, response.reply()));
       notes.addAll(otherWishes(after, response.reply()));
     } else if (notes.isEmpty() && response.reply().id() == ReplyId.NOTHING_THAT_DAY) {
-      notes.addAll(otherValues());
+      notes.addAll(otherValues(after));
     }
     var told = withNotes(response, notes);
     var hold = before.hold();
@@ -130,7 +132,7 @@ record OmissionReporter(
   }
 
   /** A form has one date and one section: the last that the message names. */
-  private List<DialogueReply> otherValues() {
+  private List<DialogueReply> otherValues(Conversation after) {
     var notes = new ArrayList<DialogueReply>();
     if (input.wording().has(shop.lexicon().cues().corrections())) {
       return notes;
@@ -138,13 +140,24 @@ record OmissionReporter(
     for (var slot : List.of(SlotId.DATE, SlotId.SECTION)) {
       var all = input.nluResult().entitiesOf(slot);
       for (var entity : all) {
-        if (!entity.values().equals(all.getLast().values())) {
+        if (!entity.values().equals(all.getLast().values()) && !isWeekdayOf(entity, after)) {
           String words = input.text().substring(entity.begin(), entity.end());
           notes.add(formatter.reply(ReplyId.WORDS_LEFT_OUT, words));
         }
       }
     }
     return notes;
+  }
+
+  /** In "the Saturday matinee on the 6th" the weekday only describes the day. */
+  private boolean isWeekdayOf(Entity entity, Conversation after) {
+    String day = after.slots().date();
+    if (!day.matches("[0-9-]+")) {
+      return false;
+    }
+    var names =
+        shop.lexicon().dates().weekdays().get(LocalDate.parse(day).getDayOfWeek().ordinal());
+    return names.containsAll(entity.wordsIn(input.text()));
   }
 
   /** The general answers and ways to pay that the message mentions and the reply lacks. */

@@ -194,6 +194,9 @@ record SeatSelector(ReplyFormatter formatter) {
             .add(
                 formatter.text(
                     ReplyId.WHEELCHAIR_PLACES, formatter.seats(event.eventId(), places)));
+    if (count == 1) {
+      remarks.add(formatter.text(ReplyId.WHEELCHAIR_ALONE));
+    }
     if (!best.get().adjacent()) {
       remarks.add(formatter.text(ReplyId.NOT_TOGETHER));
     }

@@ -323,7 +323,11 @@ record IntentRules(RuleContext turn) {
     }
     var before = conversation.slots();
     boolean ofEvent =
-        conversation.concernsBooking() || (conversation.hasSubject() && !message.isClear());
+        conversation.concernsBooking()
+            || (conversation.hasSubject() && !message.isClear())
+            || (message.has(SlotId.EVENT)
+                && message.has(SlotId.QUANTITY)
+                && !turn.says(turn.cues().price()));
     if (!ofEvent || !(asked || (before.reduction() && kinds.areDeclined(turn.input())))) {
       return message;
     }

@@ -126,6 +126,12 @@ public record SubjectRules(RuleContext turn) {
     if (turn.says(turn.lexicon().visitors().about())) {
       return named.withIntent(IntentId.EVENT_INFO);
     }
+    if (turn.conversation().concernsBooking()
+        && turn.says(turn.cues().corrections())
+        && !turn.isQuestion()
+        && !message.is(IntentId.CANCEL_BOOKING)) {
+      return named.withIntent(IntentId.INFORM);
+    }
     boolean stays =
         message.isClear()
             && (asksAboutEvent(message)
@@ -239,7 +245,10 @@ public record SubjectRules(RuleContext turn) {
         !message.isClear()
             || message.is(IntentId.FIND_EVENTS, IntentId.REQUEST_ALTERNATIVES)
             || (message.is(IntentId.EVENT_INFO) && turn.says(turn.cues().schedule().followUps()))
-            || (message.is(IntentId.CHANGE_BOOKING) && conversation.concernsBooking());
+            || (conversation.concernsBooking()
+                && message.is(
+                    IntentId.CHANGE_BOOKING, IntentId.GREET, IntentId.THANK, IntentId.GOODBYE)
+                && (message.is(IntentId.CHANGE_BOOKING) || conversation.requestedSlot() != null));
     boolean when = message.has(SlotId.DATE) || window(message).isPresent();
     boolean narrows =
         message.has(SlotId.EVENT)

@@ -394,13 +394,15 @@ final class DateGrammar {
       int end = at;
       int next = at + lead;
       while (lead > 0 && next > end) {
-        int name = afterArticles(words, next);
+        int name = afterArticles(words, words.in(next, dates.leads()) ? next + 1 : next);
         int weekday = TokenizedMessage.index(dates.weekdays(), words.at(name));
-        var date = weekday > 0 ? Optional.<ParsedDate>empty() : end(words, next, today);
-        if (weekday == 0 && date.isEmpty()) {
+        boolean weekends =
+            words.in(name, dates.weekends()) && !words.in(name - 1, dates.thisWords());
+        var date = weekday > 0 || weekends ? Optional.<ParsedDate>empty() : end(words, next, today);
+        if (weekday == 0 && !weekends && date.isEmpty()) {
           break;
         }
-        days.add(date.map(ParsedDate::value).orElse(Integer.toString(weekday)));
+        days.add(date.map(ParsedDate::value).orElse(weekends ? "6,7" : Integer.toString(weekday)));
         end = date.map(ParsedDate::end).orElse(name + 1);
         next = words.in(end, lexicon.joiners()) ? end + 1 : end;
       }

@@ -291,8 +291,13 @@ final class EntityExtractor {
         return true;
       }
       var people = lexicon.people();
+      // "My son is 5", "the little one is 5"
+      boolean ofPerson =
+          words.in(first - 2, people.counts().keySet())
+              || words.in(first - 2, people.adjectives())
+              || words.in(first - 3, people.adjectives());
       boolean age =
-          (words.in(first - 1, people.copulas()) && words.in(first - 2, people.counts().keySet()))
+          (words.in(first - 1, people.copulas()) && ofPerson)
               || (words.gapBefore(first).endsWith("(")
                   && !words.in(last + 1, people.counts().keySet()));
       return !words.in(at + 1, quantities.ticketWords())

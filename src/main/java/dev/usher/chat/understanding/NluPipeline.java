@@ -248,8 +248,16 @@ public final class NluPipeline {
 
   private static List<Entity> relevantEntities(List<Entity> found, IntentId intent) {
     return intent == IntentId.THANK || intent == IntentId.GOODBYE
-        ? found.stream().filter(entity -> FAREWELL_SLOTS.contains(entity.slot())).toList()
+        ? found.stream().filter(NluPipeline::countsInFarewell).toList()
         : found;
+  }
+
+  /** "21 February" counts in a farewell, and "today" does not. */
+  private static boolean countsInFarewell(Entity entity) {
+    return FAREWELL_SLOTS.contains(entity.slot())
+        || (entity.slot() == SlotId.DATE
+            && entity.tokenCount() > 1
+            && !entity.value().contains("/"));
   }
 
   private Decision decide(

@@ -73,6 +73,12 @@ public final class RequestSplitter {
       return new Part(
           text, message.asExactMatch(IntentId.CANCEL_BOOKING, "undo", "undoes the booking"));
     }
+    // "One of them reduced" belongs to the order before it, and asks for no prices.
+    if (message.is(IntentId.ASK_PRICE)
+        && wording.has(lexicon.cues().part())
+        && !wording.isQuestion(lexicon)) {
+      return new Part(text, message.withIntent(IntentId.INFORM));
+    }
     boolean visit =
         wording.beginsWith(lexicon.cues().questions())
             && wording.asksAboutVisit(lexicon)
