@@ -191,6 +191,7 @@ replies:
   no_post: "Per Post kann ich Karten nicht schicken; sie stehen auf der Seite der Buchung, zum Vorzeigen oder Ausdrucken."
   resume_task: "Zurück zu dem, wo wir waren:"
   nothing_to_confirm: "Im Moment habe ich nichts zu bestätigen. Was möchten Sie tun?"
+  hold_stays: "Die zuletzt angebotenen Plätze halte ich noch frei. Mit „Vergiss es“ geben Sie sie zurück; oder sagen Sie mir, was anders sein soll."
   nothing_to_deny: "Gut. Was möchten Sie tun?"
   offer_declined: "Gut, ich habe nichts gebucht. Sie können die Veranstaltung, die Plätze oder die Anzahl ändern, oder „Stopp“ sagen."
   aborted: "Gut, das habe ich fallen lassen. Kann ich sonst noch etwas für Sie tun?"
@@ -208,7 +209,7 @@ replies:
   payment_stopped: "Ich habe das beendet und die Plätze zurückgegeben. Sie sind nicht gebucht, und abgebucht wird dafür nichts."
   payment_ended: "Diese Zahlung hat ohne Buchung geendet, und abgebucht wird dafür nichts. Sagen Sie „Buche das“, um neu zu beginnen."
   payment_status: "Ihre neueste Buchung ist von {created}:\n{line}\n{charged}Eine offene Zahlung sehe ich nicht. Wenn Ihre Bank etwas anderes zeigt, fragen Sie bitte die Theaterkasse, bevor Sie noch einmal zahlen. Gekaufte Gutscheine stehen im Shop unter „Bestellungen und Guthaben“."
-  payment_status_none: "Ich sehe keine Buchung und keine offene Zahlung von Ihnen. Eine, die gerade erst begonnen hat, sehe ich vielleicht noch nicht; fragen Sie mich also noch einmal, bevor Sie wieder zahlen. Ein Betrag, den Ihre Bank nur vorgemerkt hat, wird wieder freigegeben. Gekaufte Gutscheine stehen im Shop unter „Bestellungen und Guthaben“."
+  payment_status_none: "Ich sehe keine Buchung und keine offene Zahlung von Ihnen. Eine, die gerade erst begonnen hat, sehe ich vielleicht noch nicht; fragen Sie mich also noch einmal, bevor Sie wieder zahlen. Ein Betrag, den Ihre Bank nur vorgemerkt hat, wird wieder freigegeben. Gekaufte Gutscheine stehen im Shop unter „Bestellungen und Guthaben“. Haben Sie auf einem anderen Gerät gekauft, hilft die Theaterkasse."
   charged: "Abgebucht wurden dafür {total}."
   outcome_pending: "Ich weiß noch nicht, wie die letzte Buchung ausgegangen ist; bitte buchen Sie also nicht noch einmal. Sagen Sie Ja, und ich frage noch einmal nach (gebucht wird dabei nie doppelt), oder sagen Sie „Stopp“."
   attempt_abandoned: "Gut, aber was Sie bestätigt haben, kann noch zustande kommen. Bitte sehen Sie in einer Minute unter „Meine Buchungen“ nach, bevor Sie es wiederholen."
@@ -264,7 +265,7 @@ replies:
   refund_time: "Eine Erstattung geht von selbst auf dem Weg zurück, auf dem bezahlt wurde. Bis die Bank sie zeigt, können einige Tage vergehen; den Stand sehen Sie auf der Seite der Buchung."
   subscriptions: "Ein Abo kann ich nicht buchen. Das geht mit einem Konto auf seiner Seite im Shop."
   no_subscriptions: "Im Shop gibt es zurzeit keine Abonnements. Wenn Sie eines haben, hilft die Theaterkasse gern weiter."
-  subscription_terms: "Abo-Karten lassen sich nicht zurückgeben oder erstatten, aber auf der Seite der Buchung gegen einen anderen Termin tauschen. Sagen wir einen Termin ab, erhalten Sie seinen Anteil zurück."
+  subscription_terms: "Abo-Karten lassen sich nicht zurückgeben oder erstatten, aber auf der Seite der Buchung gegen einen anderen Termin tauschen. Sagen wir einen Termin ab, erhalten Sie seinen Anteil zurück. Wenn Sie ein Abo beenden möchten, hilft die Theaterkasse."
   series_all: "{event}, {count} Termine"
   series_choice: "{event}, {count} Termine nach Wahl"
   series_prices: "Ein Platz kostet für alle zusammen: {prices}."
@@ -430,6 +431,7 @@ suggestions:
   confirm_booking: ["Ja", "Nein"]
   confirm_free_booking: ["Ja", "Nein"]
   no_payment_method: ["Buche das", "Vergiss es"]
+  hold_stays: ["Vergiss es"]
   free_at_checkout: ["Vergiss es"]
   none_beside: ["Ja", "Nein"]
   attempt_abandoned: ["Meine Buchungen"]

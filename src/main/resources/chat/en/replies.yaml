@@ -191,6 +191,7 @@ replies:
   no_post: "I can't send tickets by post; they are on the booking's page, to show or to print."
   resume_task: "Back to where we were:"
   nothing_to_confirm: "There is nothing for me to confirm at the moment. What would you like to do?"
+  hold_stays: "I'm still holding the seats that I offered last. Say \"never mind\" to free them, or tell me what to change."
   nothing_to_deny: "All right. What would you like to do?"
   offer_declined: "Fine, I haven't booked anything. You can change the event, the seats or the number, or say \"stop\"."
   aborted: "All right, I've dropped that. Is there anything else?"
@@ -208,7 +209,7 @@ replies:
   payment_stopped: "I have stopped that and given the seats back. They are not booked, and nothing is charged for them."
   payment_ended: "That payment has ended without a booking, and nothing is charged for it. Say \"book it\" to begin again."
   payment_status: "Your newest booking was made on {created}:\n{line}\n{charged}I see no unfinished payment. If your bank shows something else, please ask the people at the box office before you pay again. Vouchers that you have bought are under \"Orders and credit\" in the shop."
-  payment_status_none: "I see no booking and no unfinished payment of yours. One that has just begun may not show yet, so ask me once more before you pay again. An amount that your bank has only reserved is given back. Vouchers that you have bought are under \"Orders and credit\" in the shop."
+  payment_status_none: "I see no booking and no unfinished payment of yours. One that has just begun may not show yet, so ask me once more before you pay again. An amount that your bank has only reserved is given back. Vouchers that you have bought are under \"Orders and credit\" in the shop. If you bought on another device, please ask the box office."
   charged: "{total} was charged for it."
   outcome_pending: "I don't yet know how the last booking ended, so please don't book again. Say yes and I'll ask again (that never books twice), or say \"stop\"."
   attempt_abandoned: "All right, but what you confirmed may still go through. Please look at \"my bookings\" in a minute, before you do it again."
@@ -236,7 +237,7 @@ replies:
   state_event_moved: "{state}; the event was moved from {date}"
   state_authorizing: "not booked yet, your bank waits for your confirmation"
   state_payment_unknown: "not booked yet, the payment has no outcome so far"
-  nothing_to_cancel: "You have no booking that could be cancelled. The box office helps with anything else."
+  nothing_to_cancel: "You have no booking that could be cancelled. For anything else, please ask the box office."
   which_booking: "Which of these shall I cancel?\n{lines}"
   confirm_cancellation: "Cancel {event}, {date}, {seats}? The seats would be freed at once and {total} goes back to you."
   confirm_free_cancellation: "Cancel {event}, {date}, {seats}? The seats would be freed at once; there is no money to give back."
@@ -264,7 +265,7 @@ replies:
   refund_time: "A refund goes back the way you paid, without your asking again. Banks can take several days to show it; the booking's page says how far it is."
   subscriptions: "I can't book a subscription. You do that on its page in the shop, with an account."
   no_subscriptions: "The shop has no subscriptions on sale at the moment. If you have one, the people at the box office will gladly help."
-  subscription_terms: "The tickets of a subscription cannot be returned or refunded, but you can exchange them for another date on the booking's page. If we cancel a date, you get its share back."
+  subscription_terms: "The tickets of a subscription cannot be returned or refunded, but you can exchange them for another date on the booking's page. If we cancel a date, you get its share back. To end a subscription, please ask the box office."
   series_all: "{event}, {count} dates"
   series_choice: "{event}, {count} dates of your choice"
   series_prices: "One seat for all of them costs: {prices}."
@@ -430,6 +431,7 @@ suggestions:
   confirm_booking: ["Yes", "No"]
   confirm_free_booking: ["Yes", "No"]
   no_payment_method: ["Book it", "Never mind"]
+  hold_stays: ["Never mind"]
   free_at_checkout: ["Never mind"]
   none_beside: ["Yes", "No"]
   attempt_abandoned: ["My bookings"]

@@ -107,3 +107,29 @@ the deadline of a renewal is not that of returns:
   steps:
     - { say: "got a letter saying my subscription seats are up for renewal, do I need to do anything?", link: /subscriptions }
     - { say: "what's the deadline", hear: ["can't do that here"], never: ["return"], link: /subscriptions }
+
+a person is no ticket:
+  language: en
+  season: true
+  in_page: true
+  steps:
+    - { say: "I was charged twice for my tickets last week", hear: ["ask the box office"] }
+    - { say: "I booked on my laptop, not here. I want to speak to a person", hear: ["can't do that here"], never: ["Hamlet"] }
+
+held seats can always be given back:
+  language: en
+  season: true
+  in_page: true
+  steps:
+    - { say: "4 seats for the Cherry Orchard on 21 February", as: berta, hear: ["4 tickets"] }
+    - { say: "no, I don't want them, release the seats", as: berta, suggests: ["Never mind"], never: ["All right"] }
+    - { say: "can I hire the foyer?", as: berta, suggests: ["Never mind"], hear: ["can't do that here"] }
+    - { say: "Never mind", as: berta, never: ["holding"] }
+
+a question about the house is no wish for the wheelchair space that is held:
+  language: en
+  season: true
+  in_page: true
+  steps:
+    - { say: "two seats for Hamlet on 17 January, one for a wheelchair", as: berta, hear: ["row K"] }
+    - { say: "Is there a disabled toilet near those seats?", as: berta, never: ["best fit"], hear: ["box office"] }

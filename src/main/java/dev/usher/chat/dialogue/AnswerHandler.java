@@ -48,7 +48,10 @@ record AnswerHandler(
 
   DialogueAction deny(Conversation conversation, TurnInput input) {
     return switch (conversation.confirmation()) {
-      case null -> respond(conversation.withForm(conversation.form()), ReplyId.NOTHING_TO_DENY);
+      case null ->
+          conversation.isAtCheckout() && !input.isHoldOver()
+              ? respond(conversation, ReplyId.HOLD_STAYS)
+              : respond(conversation.withForm(conversation.form()), ReplyId.NOTHING_TO_DENY);
       case ConfirmationRequest confirmation when confirmation.attempted() ->
           abandonAttempt(conversation, input);
       case ConfirmationRequest.OfBooking confirmation ->

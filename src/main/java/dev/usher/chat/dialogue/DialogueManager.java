@@ -471,8 +471,13 @@ public final class DialogueManager {
     }
     var hold = conversation.hold();
     if (hold != null && hold.atCheckout()) {
+      boolean offersRelease = reply.id() == ReplyId.HAND_OVER && !input.purchases().isBeingPaid();
       return formatter.withLink(
-          reply, ReplyId.LINK_CHECKOUT, DialogueReply.holdName(hold.eventId(), hold.holdId()));
+          offersRelease
+              ? reply.withButtons(formatter.reply(ReplyId.HOLD_STAYS).suggestions())
+              : reply,
+          ReplyId.LINK_CHECKOUT,
+          DialogueReply.holdName(hold.eventId(), hold.holdId()));
     }
     var listed =
         conversation.listedEvents().stream()

@@ -103,8 +103,6 @@ record HandOverRule(
         ShopTopic.of(reply).flatMap(topic -> topic.question(input, lexicon)).isPresent();
     return switch (reply) {
       case PAY -> particular || (isLong && !isTemplate) || lastTopic().isPresent();
-      // "All right" would agree to whatever a long message asks for.
-      case NOTHING_TO_DENY -> isLong && !isTemplate && before.hold() != null;
       case PAY_LATER, NO_SUBSCRIPTIONS, VOUCHER_DELIVERY, DONATIONS, BASKET -> particular;
       case SUBSCRIPTIONS -> particular || (isLong && !asked && !ShopTopic.namesSeries(input));
       case VOUCHER_HOW ->

@@ -156,7 +156,7 @@ record OmissionReporter(
       return false;
     }
     var names =
-        shop.lexicon().dates().weekdays().get(LocalDate.parse(day).getDayOfWeek().ordinal());
+        shop.lexicon().dates().weekdays().get(LocalDate.parse(day).getDayOfWeek().getValue() - 1);
     return names.containsAll(entity.wordsIn(input.text()));
   }
 
@@ -183,7 +183,7 @@ record OmissionReporter(
       var topic = ShopTopic.of(id).orElse(null);
       var alike = topic == null ? Set.of(id) : topic.replies();
       if (alike.stream().noneMatch(one -> said.indexOf(formatter.text(one)) >= 0)) {
-        for (var meant : topic == ShopTopic.VOUCHERS ? aboutVoucher(id, cancels) : List.of(id)) {
+        for (var meant : topic == ShopTopic.VOUCHERS ? aboutVoucher(cancels) : List.of(id)) {
           notes.add(shop.asOffered(formatter.reply(meant), after, input));
           said.append(notes.getLast().text());
         }
@@ -197,14 +197,12 @@ record OmissionReporter(
   }
 
   /** With an order, "a voucher" may be one to buy or one to pay with. */
-  private List<ReplyId> aboutVoucher(ReplyId mentioned, boolean cancels) {
+  private List<ReplyId> aboutVoucher(boolean cancels) {
     var questions = input.wording().findAll(shop.lexicon().cues().shop().questions());
     if (!cancels && questions.anyMatch(ReplyId.VOUCHER_HOW::equals)) {
       return List.of(ReplyId.VOUCHER_HOW);
     }
-    return cancels || mentioned == ReplyId.GIFTS
-        ? List.of(cancels ? ReplyId.VOUCHER_INSTEAD : mentioned)
-        : List.of(ReplyId.GIFTS, ReplyId.VOUCHER_HOW);
+    return cancels ? List.of(ReplyId.VOUCHER_INSTEAD) : List.of(ReplyId.GIFTS, ReplyId.VOUCHER_HOW);
   }
 
   /** What the log says of the hold that the conversation has left. */

@@ -221,6 +221,14 @@ record IntentRules(RuleContext turn) {
   NluResult seatWish(NluResult message) {
     var conversation = turn.conversation();
     boolean question = turn.isQuestion();
+    // With a wheelchair space held, "is there a disabled toilet?" asks about the house.
+    if (question
+        && conversation.hold() != null
+        && conversation.slots().wishes().has(Wish.ACCESSIBLE)
+        && message.wishes().has(Wish.ACCESSIBLE)
+        && message.entities().isEmpty()) {
+      return message.withIntent(IntentId.EVENT_INFO);
+    }
     boolean wish =
         message.wishes().exist()
             || (message.has(SlotId.SECTION) && (!question || conversation.isAtCheckout()))

@@ -137,6 +137,15 @@ record QuantityRules(RuleContext turn) {
     if (!message.has(SlotId.QUANTITY) || turn.isQuestion() || turn.says(turn.cues().price())) {
       return message;
     }
+    // "I want to speak to a person" has the number one, but only as an article.
+    if (message.is(IntentId.OUT_OF_SCOPE)
+        && message.entities().size() == 1
+        && !turn.says(turn.lexicon().quantities().ticketNouns())
+        && !Collections.disjoint(
+            message.entities().getFirst().wordsIn(turn.input().text()),
+            turn.lexicon().articles())) {
+      return message;
+    }
     boolean ofEvents =
         IntentRules.EVENT_QUESTIONS.contains(message.intent())
             || message.is(IntentId.FIND_EVENTS, IntentId.AFFIRM)
