@@ -312,6 +312,10 @@ public final class OutboxSender implements AutoCloseable {
       if (mail.isEmpty()) {
         return outcome(job, Result.RESULT_NO_RECIPIENT, "");
       }
+      if (loop.isClosed()) {
+        // The node has stopped meanwhile. It could not record this mail, so it would be sent twice.
+        return outcome(job, Result.RESULT_POSTPONED, NOT_SENT);
+      }
       return way.of(mail.get()).setJob(job).build();
     } catch (RuntimeException | LinkageError | StackOverflowError e) {
       // One mail must not hold up all that follow.

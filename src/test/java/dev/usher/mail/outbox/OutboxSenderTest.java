@@ -34,6 +34,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -91,6 +92,24 @@ class OutboxSenderTest {
     assertThat(server.mails()).extracting(Mail::to).containsExactlyInAnyOrder(TO_ALICE, TO_BOB);
     assertThat(sender.problem()).isEmpty();
     assertThat(box.progress().backlog()).isZero();
+  }
+
+  @Test
+  void aMailThatIsWrittenWhileTheNodeStopsIsLeftToTheNextSender() {
+    var stopping = new AtomicReference<OutboxSender>();
+    stopping.set(
+        box.sender(
+            () -> {
+              stopping.get().close();
+              return server.relay().open();
+            }));
+    box.sell(ALICE, 1);
+
+    drain(stopping.get());
+    assertThat(server.mails()).isEmpty();
+
+    drain(box.sender(server.relay()));
+    assertThat(server.mails()).extracting(Mail::to).containsExactly(TO_ALICE);
   }
 
   @Test
