@@ -71,6 +71,10 @@ public final class SettlementRpcHandler {
       found.addAll(refunds(booking));
     } else if (BookingPayments.awaitsVoid(booking)) {
       found.add(message(booking, Kind.KIND_VOID, BookingPayments.shareOfProvider(booking)));
+    } else if (!BookingMoney.open(booking).isEmpty()
+        && !BookingMoney.outstanding(booking).isEmpty()) {
+      // A write-off covers what the counter has yet to pay out too, so finance must see it.
+      found.addAll(refunds(booking));
     }
     if (BookingMoney.owedByStaff(booking) == 0
         && BookingMoney.open(booking).stream()

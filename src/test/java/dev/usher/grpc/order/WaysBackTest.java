@@ -26,6 +26,7 @@ import dev.usher.grpc.testing.TestReversals;
 import dev.usher.mail.outbox.TestOutbox;
 import dev.usher.mail.transport.Mail;
 import dev.usher.seats.proto.LedgerRecord;
+import dev.usher.seats.proto.ReversalRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -549,6 +550,25 @@ class WaysBackTest {
         .filteredOn(record -> record.getLinesCount() > 0)
         .extracting(LedgerRecord::getChannel)
         .containsOnly(LedgerRecord.Channel.CHANNEL_ONLINE);
+  }
+
+  @Test
+  void whatTheCounterOwesIsListedBesideALostDisputeSinceAWriteOffCoversBoth() {
+    var request = "parent: '$event' booking { seats: '$event/seats/A-1' } payment_method: '$card'";
+    scene.put("$it", scene.field("owner", "CreateBooking name", once(request)));
+    var seat = "name: '$it' seats: '$event/seats/A-1'" + WHY;
+    act("clerk", "CorrectKind", seat + "kind_id: 'reduced'");
+    act("clerk", "CorrectKind", seat + "kind_id: 'full' $cash");
+    act("clerk", "ReturnTickets", "name: '$it'" + WHY);
+    assertThat(listed()).isEmpty();
+
+    TestReversals.reverseAll(edge, scene.get("$it"), ReversalRecord.State.STATE_DISPUTE_LOST);
+
+    assertThat(listed())
+        .extracting(PendingSettlement::getKind)
+        .containsExactly(
+            PendingSettlement.Kind.KIND_REFUND, PendingSettlement.Kind.KIND_DISPUTE_LOST);
+    assertThat(cents(listed().getFirst().getAmount())).isEqualTo(1070);
   }
 
   private void refundInTheDashboard(long minor) {
