@@ -66,7 +66,7 @@ export function ShiftSales({ movements, names }) {
       title: t.booking,
       cell: ({ bookingNumber, createTime, type = '', afterClose }) => html`
         ${bookingNumber ?? methodName('voucher')}<small>${when(createTime, houseZone())}</small>
-        ${type !== 'sale' && html`<small>${Reflect.get(b.types, type)}${afterClose && `, ${t.afterClose}`}</small>`}`,
+        ${(type !== 'sale' || afterClose) && html`<small>${Reflect.get(b.types, type)}${afterClose && `, ${t.afterClose}`}</small>`}`,
     },
     {
       title: t.event,

@@ -24,6 +24,7 @@ import dev.usher.house.model.ModelSubscription.Wish;
 import dev.usher.house.model.ModelTicket;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -256,9 +257,16 @@ record SubscriptionClerks(
                 ? tender
                 : tender.toBuilder().clearCashPart().build());
     counter.clerk().callExpecting(request, isExpected);
+    var changed = new HashSet<String>();
     var sums =
         subscription.changed(
-            wish, kind -> SeriesBuyers.price(first.markedSeries(), kind), this::outcome);
+            wish,
+            kind -> SeriesBuyers.price(first.markedSeries(), kind),
+            date -> {
+              var outcome = outcome(date);
+              changed.add(outcome.name());
+              return outcome;
+            });
     if (subscription.hadOneTariff()) {
       Expect.equal(
           new Sums(cents(preview.getPayment()), cents(preview.getRefund())),
@@ -267,7 +275,7 @@ record SubscriptionClerks(
           first.name());
     }
     if (sums.payment() > 0) {
-      counter.till().take(request.getTender(), sums.payment());
+      counter.till().takeForDates(request.getTender(), sums.payment(), changed);
       house.count(Reached.CHANGE_OF_A_SUBSCRIPTION_COSTS_MORE);
     }
     if (sums.refund() > 0) {

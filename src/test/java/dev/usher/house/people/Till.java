@@ -28,6 +28,7 @@ import dev.usher.house.model.ModelPayer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -110,6 +111,27 @@ final class Till {
     terminal.merge(tender.getShift(), amount - inCash, Long::sum);
 
     return amount;
+  }
+
+  /**
+   * Takes the surcharge for a changed subscription. Each date records its share by itself, and the
+   * sums of a shift that was closed in between lack the later shares (G17).
+   */
+  void takeForDates(Tender tender, long amount, Set<String> dates) {
+    take(tender, amount);
+    if (tender.getShift().equals(shift) && !isChangingShifts) {
+      return;
+    }
+    for (var record : records(tender.getShift())) {
+      if (record.getAfterClose() && dates.contains(record.getBooking())) {
+        for (var money : record.getMoneyList()) {
+          if (!money.getShift().isEmpty()) {
+            var sums = money.getMethod().equals("cash") ? cash : terminal;
+            sums.merge(money.getShift(), -cents(money.getAmount()), Long::sum);
+          }
+        }
+      }
+    }
   }
 
   long takeSale(Tender tender, ModelBooking booking) {
@@ -253,10 +275,14 @@ final class Till {
     }
   }
 
-  private long listed(String name) {
+  private List<LedgerRecord> records(String name) {
     ListLedgerRecordsResponse list =
         clerk.call(ListShiftRecordsRequest.newBuilder().setParent(name).setPageSize(1000));
-    return list.getRecordsList().stream()
+    return list.getRecordsList();
+  }
+
+  private long listed(String name) {
+    return records(name).stream()
         .flatMap(record -> record.getMoneyList().stream())
         .filter(money -> !money.getShift().isEmpty())
         .mapToLong(money -> cents(money.getAmount()))
