@@ -3,7 +3,7 @@ package dev.usher.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
-import dev.usher.cli.local.ClusterLayoutWriter;
+import dev.usher.cli.local.FreePorts;
 import dev.usher.directory.AccountDirectoryState;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.raft.GroupId;
@@ -66,7 +66,7 @@ final class BackupClusterFixture implements AutoCloseable {
       throws IOException {
     this.kit = kit;
     this.name = name;
-    var ports = ClusterLayoutWriter.freePorts(nodes.length).iterator();
+    var ports = FreePorts.take(nodes.length).iterator();
     for (NodeId node : nodes) {
       peers.put(node, new MemberAddress(new PeerAddress("127.0.0.1", ports.next()), ""));
     }

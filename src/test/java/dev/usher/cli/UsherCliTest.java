@@ -18,7 +18,7 @@ import dev.usher.api.payment.v1.PaymentServiceGrpc;
 import dev.usher.cli.client.FakeNode;
 import dev.usher.cli.client.FakeNode.Answering;
 import dev.usher.cli.command.ExitCode;
-import dev.usher.cli.local.ClusterLayoutWriter;
+import dev.usher.cli.local.FreePorts;
 import io.grpc.MethodDescriptor;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -190,7 +190,7 @@ class UsherCliTest {
 
   @Test
   void explainsHowToStartAClusterWhenNoNodeAnswers() throws IOException {
-    int port = ClusterLayoutWriter.freePorts(1).getFirst();
+    int port = FreePorts.take(1).getFirst();
     var ran = run("events", "--timeout", "1", "--nodes", "127.0.0.1:" + port);
     assertThat(ran.code()).isEqualTo(ExitCode.UNAVAILABLE);
     assertThat(ran.err()).contains("usher nodes start");

@@ -4,7 +4,7 @@ import static dev.usher.e2e.EndToEndFixture.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.usher.cli.local.ClusterLayoutWriter;
+import dev.usher.cli.local.FreePorts;
 import dev.usher.tls.CertificateAuthority;
 import dev.usher.tools.scenario.Poll;
 import java.io.IOException;
@@ -23,7 +23,7 @@ import java.util.Set;
  * authority finds every name at 127.0.0.1.
  */
 final class ProxyMachines implements AutoCloseable {
-  private final List<Integer> ports = ClusterLayoutWriter.freePorts(6);
+  private final List<Integer> ports = FreePorts.take(6);
   final int httpPort = ports.get(0);
   final int httpsPort = ports.get(1);
   private final String acme = "127.0.0.1:" + ports.get(2);

@@ -11,7 +11,7 @@ import dev.usher.cli.client.NodeAddress;
 import dev.usher.cli.client.NodeChannels;
 import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.UsherClient;
-import dev.usher.cli.local.ClusterLayoutWriter;
+import dev.usher.cli.local.FreePorts;
 import dev.usher.cli.local.ProcessLauncher;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.tools.scenario.Poll;
@@ -147,7 +147,7 @@ class SnapshotIT {
    */
   private Path configuration(EndToEndFixture fixture) throws IOException {
     var layout = fixture.cluster().layout();
-    var ports = ClusterLayoutWriter.freePorts(4);
+    var ports = FreePorts.take(4);
     Map<String, Object> node =
         Map.of(
             "id", "solo",

@@ -3,6 +3,7 @@ package dev.usher.mail;
 import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.ServerSetup;
 import dev.usher.cli.local.ClusterLayoutWriter;
+import dev.usher.cli.local.FreePorts;
 import dev.usher.mail.transport.Mail;
 import dev.usher.mail.transport.MimeReader;
 import dev.usher.mail.transport.SmtpRelay;
@@ -28,7 +29,7 @@ public final class TestMailServer implements AutoCloseable {
 
   public TestMailServer() {
     try {
-      port = ClusterLayoutWriter.freePorts(1).getFirst();
+      port = FreePorts.take(1).getFirst();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

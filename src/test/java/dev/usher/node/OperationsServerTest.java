@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.usher.cli.local.ClusterLayoutWriter;
+import dev.usher.cli.local.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -28,7 +28,7 @@ class OperationsServerTest {
 
   @BeforeEach
   void start() throws IOException {
-    port = ClusterLayoutWriter.freePorts(1).getFirst();
+    port = FreePorts.take(1).getFirst();
     server = start(notReadyReason::get);
   }
 

@@ -3,7 +3,7 @@ package dev.usher.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
-import dev.usher.cli.local.ClusterLayoutWriter;
+import dev.usher.cli.local.FreePorts;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.environment.Environment;
 import dev.usher.journal.JournalSetup;
@@ -40,7 +40,7 @@ class ReadinessTest {
   void chooseAddresses() throws IOException {
     Files.writeString(directory.resolve("password"), "correct horse");
     Files.writeString(directory.resolve("key"), "sk_test_0123456789");
-    var ports = ClusterLayoutWriter.freePorts(12).iterator();
+    var ports = FreePorts.take(12).iterator();
     while (ports.hasNext()) {
       members.add(
           "{ id = node-%d, host = \"127.0.0.1\", client-port = %d, peer-port = %d, operations-port = %d, cluster-port = %d }"

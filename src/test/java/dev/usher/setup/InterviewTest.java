@@ -9,7 +9,7 @@ import dev.usher.backup.copy.RecoverySheet;
 import dev.usher.cli.client.JumpingClock;
 import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
-import dev.usher.cli.local.ClusterLayoutWriter;
+import dev.usher.cli.local.FreePorts;
 import dev.usher.cli.term.TestTerminal;
 import dev.usher.environment.Directories;
 import dev.usher.environment.Environment;
@@ -210,7 +210,7 @@ class InterviewTest {
   })
   void aWrongFlagIsNamedAndChangesNothing(String flag, String value, String message)
       throws IOException {
-    var closed = ClusterLayoutWriter.freePorts(1).getFirst().toString();
+    var closed = FreePorts.take(1).getFirst().toString();
     flags.compute(
         flag,
         (name, old) ->

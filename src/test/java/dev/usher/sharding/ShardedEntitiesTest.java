@@ -3,7 +3,7 @@ package dev.usher.sharding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
-import dev.usher.cli.local.ClusterLayoutWriter;
+import dev.usher.cli.local.FreePorts;
 import dev.usher.raft.NodeId;
 import java.io.IOException;
 import java.time.Duration;
@@ -103,7 +103,7 @@ class ShardedEntitiesTest {
 
   private static int freePort() {
     try {
-      return ClusterLayoutWriter.freePorts(1).getFirst();
+      return FreePorts.take(1).getFirst();
     } catch (IOException e) {
       throw new IllegalStateException(e);
     }

@@ -3,7 +3,7 @@ package dev.usher.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.cli.local.ClusterLayout;
-import dev.usher.cli.local.ClusterLayoutWriter;
+import dev.usher.cli.local.FreePorts;
 import dev.usher.cli.local.LocalCluster;
 import dev.usher.cli.local.ProcessLauncher;
 import java.io.IOException;
@@ -31,7 +31,7 @@ final class ReleaseCluster {
   ReleaseCluster(Path directory, int nodes) throws IOException {
     this.directory = directory.toAbsolutePath();
     this.nodes = nodes;
-    this.ports = ClusterLayoutWriter.freePorts(PORTS_PER_NODE * nodes + 1);
+    this.ports = FreePorts.take(PORTS_PER_NODE * nodes + 1);
     Files.createDirectories(directory.resolve("conf"));
     Files.createDirectories(directory.resolve("secrets"));
     writeSecret("operator-password", PASSWORD);

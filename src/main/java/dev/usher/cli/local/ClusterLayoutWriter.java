@@ -2,17 +2,12 @@ package dev.usher.cli.local;
 
 import com.typesafe.config.ConfigUtil;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -22,22 +17,6 @@ public final class ClusterLayoutWriter {
   private static final int NODES = 3;
   private static final List<String> PORTS =
       List.of("client-port", "peer-port", "operations-port", "cluster-port");
-
-  /**
-   * Below the kernel's ephemeral ports (32768 and up on Linux). Otherwise an outgoing connection
-   * could take a killed node's port before the node restarts.
-   */
-  private static final int MIN_PORT = 20_000;
-
-  private static final int MAX_PORT = 32_000;
-  private static final int MAX_PORT_ATTEMPTS = 2_000;
-
-  /**
-   * Ports are tried in turn from a random start. A port looks free until its node has started, and
-   * while that node is down, so a random choice could give it out twice.
-   */
-  private static final AtomicInteger NEXT_PORT =
-      new AtomicInteger(RandomGenerator.getDefault().nextInt());
 
   /** Marks directories created by this class, the only ones that it deletes. */
   private static final String MARKER = ".usher-local-cluster";
@@ -107,7 +86,7 @@ public final class ClusterLayoutWriter {
       Files.createDirectories(conf);
       Files.writeString(
           dir.resolve(MARKER), "Temporary Usher cluster; deleted when its command ends.\n");
-      List<Integer> ports = freePorts((founders + joining) * PORTS.size() + 1);
+      List<Integer> ports = FreePorts.take((founders + joining) * PORTS.size() + 1);
       String nodes =
           IntStream.range(0, founders)
               .mapToObj(n -> address(n, ports))
@@ -240,36 +219,5 @@ public final class ClusterLayoutWriter {
   /** The absolute path, quoted for HOCON. */
   private static String file(Path dir, String name) {
     return ConfigUtil.quoteString(dir.toAbsolutePath().resolve(name).toString());
-  }
-
-  /**
-   * Finds distinct free ports outside the kernel's ephemeral range. Keeps each one open until all
-   * are found.
-   */
-  public static List<Integer> freePorts(int count) throws IOException {
-    var held = new ArrayList<ServerSocket>();
-    try {
-      for (int tries = 0; held.size() < count; tries++) {
-        if (tries == MAX_PORT_ATTEMPTS) {
-          throw new IOException(
-              "no " + count + " free ports between " + MIN_PORT + " and " + MAX_PORT);
-        }
-        var socket = new ServerSocket();
-        try {
-          socket.bind(
-              new InetSocketAddress(
-                  InetAddress.getLoopbackAddress(),
-                  MIN_PORT + Math.floorMod(NEXT_PORT.getAndIncrement(), MAX_PORT - MIN_PORT)));
-          held.add(socket);
-        } catch (IOException taken) {
-          socket.close();
-        }
-      }
-      return held.stream().map(ServerSocket::getLocalPort).toList();
-    } finally {
-      for (ServerSocket socket : held) {
-        socket.close();
-      }
-    }
   }
 }

@@ -4,7 +4,7 @@ import dev.usher.cli.client.NodeAddress;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.local.ClusterLayout;
-import dev.usher.cli.local.ClusterLayoutWriter;
+import dev.usher.cli.local.FreePorts;
 import dev.usher.cli.local.Installation;
 import dev.usher.tools.scenario.Poll;
 import java.io.File;
@@ -65,7 +65,7 @@ final class LocalNginx implements AutoCloseable {
    */
   static LocalNginx start(Path program, ClusterLayout layout, boolean givesWay) throws IOException {
     var dir = Files.createDirectories(layout.workDir().resolve("nginx"));
-    var ports = ClusterLayoutWriter.freePorts(2);
+    var ports = FreePorts.take(2);
     Files.writeString(dir.resolve("nginx.conf"), configuration(ports.get(0), ports.get(1)));
     Files.writeString(dir.resolve("name.conf"), "server_name localhost;\n");
     Files.writeString(dir.resolve("machines.conf"), "server 127.0.0.1:" + ports.get(1) + ";\n");

@@ -10,7 +10,7 @@ import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.BookingServiceGrpc;
 import dev.usher.api.booking.v1.CreateBookingRequest;
 import dev.usher.cli.client.FakeNode.Answering;
-import dev.usher.cli.local.ClusterLayoutWriter;
+import dev.usher.cli.local.FreePorts;
 import io.grpc.Status;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -47,7 +47,7 @@ class UsherClientTest {
   }
 
   private static NodeAddress nobody() throws IOException {
-    return new NodeAddress("127.0.0.1", ClusterLayoutWriter.freePorts(1).getFirst());
+    return new NodeAddress("127.0.0.1", FreePorts.take(1).getFirst());
   }
 
   @Test

@@ -34,12 +34,6 @@ class ClusterLayoutTest {
   }
 
   @Test
-  void aPortThatIsNotBoundYetIsNotGivenOutAgain() throws IOException {
-    assertThat(ClusterLayoutWriter.freePorts(300))
-        .doesNotContainAnyElementsOf(ClusterLayoutWriter.freePorts(300));
-  }
-
-  @Test
   void aJoiningNodeIsAMemberOnceItWasStarted() throws IOException {
     var layout = ClusterLayoutWriter.write(dir.resolve("new"), 1.0, 1);
     assertThat(layout.nodes()).hasSize(4);

@@ -3,7 +3,7 @@ package dev.usher.node.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.usher.cli.local.ClusterLayoutWriter;
+import dev.usher.cli.local.FreePorts;
 import dev.usher.raft.NodeId;
 import dev.usher.tls.TestCertificates;
 import dev.usher.tls.TlsCredentials;
@@ -368,7 +368,7 @@ class ClusteredSystemTest {
 
   private static int freePort() {
     try {
-      return ClusterLayoutWriter.freePorts(1).getFirst();
+      return FreePorts.take(1).getFirst();
     } catch (IOException e) {
       throw new IllegalStateException(e);
     }

@@ -2,7 +2,7 @@ package dev.usher.node.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.cli.local.ClusterLayoutWriter;
+import dev.usher.cli.local.FreePorts;
 import dev.usher.raft.NodeId;
 import dev.usher.tools.scenario.Poll;
 import java.io.IOException;
@@ -46,7 +46,7 @@ class SlowTerminationTest {
     ClusteredSystem clustered =
         new ClusteredSystem(
             new ClusteredSystem.ClusterSettings(
-                new NodeId("node-1"), "127.0.0.1", ClusterLayoutWriter.freePorts(1).getFirst()),
+                new NodeId("node-1"), "127.0.0.1", FreePorts.take(1).getFirst()),
             new SingleNode(),
             () -> gaveUp.set(true),
             new Setup() {});

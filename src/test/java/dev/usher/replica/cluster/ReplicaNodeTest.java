@@ -13,7 +13,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import dev.usher.cli.local.ClusterLayoutWriter;
+import dev.usher.cli.local.FreePorts;
 import dev.usher.raft.Bytes;
 import dev.usher.raft.NodeId;
 import dev.usher.raft.RaftSettings;
@@ -72,7 +72,7 @@ class ReplicaNodeTest {
 
   @BeforeEach
   void startNodes() throws IOException {
-    var ports = ClusterLayoutWriter.freePorts(ALL.size()).iterator();
+    var ports = FreePorts.take(ALL.size()).iterator();
     for (NodeId node : ALL) {
       peers.put(node, new MemberAddress(new PeerAddress("127.0.0.1", ports.next()), ""));
     }
@@ -168,7 +168,7 @@ class ReplicaNodeTest {
     kill(ReplicaTestCluster.THREE);
 
     NodeId added = new NodeId("node-4");
-    int port = ClusterLayoutWriter.freePorts(1).getFirst();
+    int port = FreePorts.take(1).getFirst();
     peers.put(added, new MemberAddress(new PeerAddress("127.0.0.1", port), ""));
     start(added);
     MemberControl members = node(ReplicaTestCluster.ONE).memberControl();
