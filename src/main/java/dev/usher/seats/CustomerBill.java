@@ -5,11 +5,15 @@ import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.plan.PlanHistory;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.EventRecord;
 import dev.usher.seats.proto.Keeping;
+import dev.usher.seats.proto.OrderPart;
+import dev.usher.seats.proto.OrderTerms;
 import dev.usher.seats.proto.SeriesRecord;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -23,11 +27,15 @@ import java.util.stream.Stream;
  * stored.
  *
  * @param items by the start of their events
- * @param extras those with gifts or a donation that no order has bought or is buying
+ * @param kept the gifts and donations that were kept with the items, whether bought or not
+ * @param orders the terms of the customer's open and recent orders
  * @param series by id
  */
 public record CustomerBill(
-    List<Item> items, List<Extras> extras, Map<String, SeriesRecord> series) {
+    List<Item> items,
+    List<Extras> kept,
+    List<OrderTerms> orders,
+    Map<String, SeriesRecord> series) {
   public static final int MAX_ITEMS = 200;
 
   /** Of a user's orders, only the newest are asked which extras they have bought. */
@@ -60,8 +68,7 @@ public record CustomerBill(
     }
   }
 
-  private record OfGroup(
-      List<Item> items, List<String> boughtKeepings, List<SeriesRecord> series) {}
+  private record OfGroup(List<Item> items, List<OrderTerms> orders, List<SeriesRecord> series) {}
 
   /**
    * Linearizable in each group.
@@ -95,9 +102,7 @@ public record CustomerBill(
                         view.bookingsOf(UserBookingsQuery.newestOrders(id, ORDERS_READ)).stream()
                             .filter(BookingStatus::hasTickets)));
     return new OfGroup(
-        items,
-        orders.flatMap(order -> order.getOrder().getKeepingIdsList().stream()).toList(),
-        view.orders().allSeries());
+        items, orders.map(BookingRecord::getOrder).toList(), view.orders().allSeries());
   }
 
   private static CustomerBill join(List<OfGroup> groups, Predicate<BookingRecord> isWanted) {
@@ -117,11 +122,11 @@ public record CustomerBill(
                 each ->
                     each.keeping().getGiftsMinorCount() > 0
                         || each.keeping().getDonationMinor() > 0)
-            .filter(each -> !ofOrders.boughtKeepings().contains(each.keeping().getId()))
             .toList();
     return new CustomerBill(
         items,
         extras,
+        ofOrders.orders(),
         ofOrders.series().stream()
             .collect(Collectors.toMap(SeriesRecord::getSeriesId, each -> each)));
   }
@@ -143,6 +148,31 @@ public record CustomerBill(
         Comparator.<BookingStatus>comparingLong(each -> each.event().getStartTimeMillis())
             .thenComparing(BookingStatus::booking, UserBookingsQuery.Order.OLDEST_FIRST),
         timeout);
+  }
+
+  /** The gifts and donations that no order has bought or is buying. */
+  public List<Extras> extras() {
+    return extrasFor(OrderTerms.getDefaultInstance());
+  }
+
+  /**
+   * The extras that a new order may buy. An order that wants one of the same reservations keeps
+   * none from it, since only one of the two can succeed.
+   */
+  public List<Extras> extrasFor(OrderTerms wanted) {
+    var taken =
+        orders.stream()
+            .filter(other -> Collections.disjoint(reservations(other), reservations(wanted)))
+            .flatMap(other -> other.getKeepingIdsList().stream())
+            .collect(Collectors.toSet());
+    return kept.stream().filter(each -> !taken.contains(each.keeping().getId())).toList();
+  }
+
+  private static List<BookingRef> reservations(OrderTerms order) {
+    return order.getPartsList().stream()
+        .filter(OrderPart::getReservation)
+        .map(OrderPart::getBooking)
+        .toList();
   }
 
   /** Its id if the series is deleted. */

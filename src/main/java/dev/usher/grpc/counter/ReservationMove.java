@@ -2,6 +2,7 @@ package dev.usher.grpc.counter;
 
 import dev.usher.booking.ResourceIds;
 import dev.usher.booking.order.FreeChange;
+import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.booking.ReservationLinks;
@@ -52,8 +53,20 @@ record ReservationMove(BookingRecord old, ChangeReservation change, CallContext 
         sale = asDateOfSubscription(sale.toBuilder()).build();
       }
     }
-    var done = call.propose("", SeatCommand.newBuilder().setSellTickets(sale).build());
-    return finish(done.getBooking());
+    return finish(reserve(sale));
+  }
+
+  private BookingRecord reserve(SellTickets sale) {
+    try {
+      return call.propose("", SeatCommand.newBuilder().setSellTickets(sale).build()).getBooking();
+    } catch (ApiErrors.CallException error) {
+      // The caller has named no deadline, so the old one has passed by the new group's time.
+      if (error.reason() == ErrorReason.FIELD_INVALID
+          && sale.getPayByMillis() != change.getPayByMillis()) {
+        throw ApiErrors.refusal(Reservations.overdue(old));
+      }
+      throw error;
+    }
   }
 
   /**

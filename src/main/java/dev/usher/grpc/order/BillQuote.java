@@ -74,7 +74,7 @@ record BillQuote(CustomerBill bill, Basket basket) {
    */
   private OrderTerms withExtras(CallContext call) {
     var terms = basket.wanted().toBuilder();
-    for (var extras : bill.extras()) {
+    for (var extras : bill.extrasFor(basket.wanted())) {
       var keeping = extras.keeping();
       if (paid().anyMatch(item -> item.keeping().getId().equals(keeping.getId()))) {
         terms

@@ -175,6 +175,12 @@ public final class Reservations {
         : checkOpen(booking);
   }
 
+  /** The refusal for a reservation whose deadline has passed, and which is about to lapse. */
+  public static Refusal overdue(BookingRecord booking) {
+    return refusal(
+        ErrorReason.NOT_RESERVED, "The time to pay " + nameOf(booking) + " has passed.", booking);
+  }
+
   private static Refusal refusal(ErrorReason reason, String message, BookingRecord booking) {
     return Refusal.newBuilder()
         .setReason(reason.name())

@@ -7,6 +7,7 @@ import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.customer.v1.CustomerBooking;
 import dev.usher.api.customer.v1.CustomerFile;
 import dev.usher.api.order.v1.Bill;
+import dev.usher.api.order.v1.Order;
 import dev.usher.grpc.testing.ApiScene;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.Interruption;
@@ -17,6 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -187,6 +189,28 @@ class ReservationStepsTest {
                   isMoved
                       ? List.of(scene.get("$other"))
                       : Collections.nCopies(bookingsIfItWins, scene.get("$event")));
+        });
+  }
+
+  @Test
+  void ofTwoOrdersForOneReservationTheWinnerHasItsGift() {
+    Interruption.atEachStep(
+        step -> {
+          var scene = reserve();
+          var sell = scene.fill("items { reservations: '$r' kept_extras: true } $cash");
+          var one = sell + " request_id: 'one$n'";
+          var other = sell + " request_id: 'other$n'";
+
+          var reasons =
+              step.race(
+                  edge.groups(),
+                  () -> scene.reason("clerk", "SellOrder", one),
+                  () -> scene.reason("clerk", "SellOrder", other));
+
+          assertThat(reasons.hasOneWinner()).isTrue();
+          var winner = reasons.procedure().isEmpty() ? one : other;
+          assertThat(scene.call(Order.class, "clerk", "SellOrder", winner).getGiftsList())
+              .hasSize(1);
         });
   }
 }

@@ -3,6 +3,7 @@ package dev.usher.grpc.order;
 import static dev.usher.grpc.testing.BooksFixture.eur;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.util.Timestamps;
 import com.google.type.Money;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.Hold;
@@ -355,6 +356,24 @@ class SubscriptionChangeTest {
                   scene.reason("clerk", "DeclineSubscription", "name: '$date' request_id: 'd$n'"))
               .isEmpty();
         });
+  }
+
+  @Test
+  void aDateWhoseDeadlinePassesDuringAChangeOfNightIsRefusedAsLate() {
+    subscribe("reserved");
+    var payBy = subscription().getBookings(0).getCounter().getPayByTime();
+    var move =
+        scene.fill(
+            "name: '$date' new_event: '$second' choice { %s } request_id: 'm$n'"
+                .formatted(seats("$second", "a-3 a-4")));
+    var groups = List.of(edge.first, edge.second);
+    Runnable pass = () -> groups.forEach(group -> group.setTime(Timestamps.toMillis(payBy)));
+    groups.forEach(group -> group.beforeProposal(pass));
+    try {
+      assertThat(scene.reason("clerk", "UpdateReservation", move)).isEqualTo("NOT_RESERVED");
+    } finally {
+      groups.forEach(group -> group.beforeProposal(() -> {}));
+    }
   }
 
   @Test

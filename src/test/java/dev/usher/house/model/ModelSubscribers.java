@@ -127,7 +127,9 @@ public record ModelSubscribers(HouseModel house, String series, List<ModelShow> 
     if (own.stream().anyMatch(ModelBooking::isOpen)) {
       return Set.of("OPEN");
     } else if (!own.isEmpty()) {
-      return Set.of(own.stream().anyMatch(ModelSubscribers::hasTickets) ? "RENEWED" : "ENDED");
+      boolean isRenewed =
+          own.stream().anyMatch(each -> hasTickets(each) && !hasGivenUp(each.owner()));
+      return Set.of(isRenewed ? "RENEWED" : "ENDED");
     }
     boolean isSold =
         house.bookings().stream()

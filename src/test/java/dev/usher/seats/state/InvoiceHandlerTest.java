@@ -96,6 +96,17 @@ class InvoiceHandlerTest {
   }
 
   @Test
+  void belowVersion8PaymentsAreFinalOnceMoneyHasGoneBack() {
+    var old = new SeatGroupStateFixture(ClusterVersion.V7).with(SeatGroupStateFixture.event(EVENT));
+    old.done(invoice("b1", "a-1", "a-2"));
+    old.done(bankTransfer("b1", "t1", 50_000));
+    old.done(bankTransfer("b1", "t2", -44_000));
+    old.done(payOut("b1", "p1", 1));
+
+    old.refused(ErrorReason.BANK_TRANSFER_REFUSED, bankTransfer("b1", "t3", -1500));
+  }
+
+  @Test
   void onlyPaidTicketsAreExchanged() {
     group.done(bankTransfer("b1", "t1", 4999));
     group.refused(ErrorReason.INVOICE_OPEN, ExchangeHandlerTest.lock("b1", "a-1", "new"));
