@@ -198,8 +198,9 @@ class AccessMatrixTest {
       this.limitedKey = keysForScenes.computeIfAbsent(number / EVENTS_PER_KEY, Trial::keyForScenes);
     }
 
+    /** Differs from the ids that a scene gives to its further events. */
     private static String eventId(int scene) {
-      return "play-" + scene;
+      return "trial-" + scene;
     }
 
     private static Caller keyForScenes(int batch) {
