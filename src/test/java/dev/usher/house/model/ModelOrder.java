@@ -130,6 +130,16 @@ public final class ModelOrder extends ModelPayer {
     return isOpen && choice.purchases.stream().anyMatch(each -> each.show.equals(show));
   }
 
+  /** The most uses of the code that it keeps while it waits, and for some minutes after that. */
+  public int keptUses(ModelShow show, String code) {
+    return isOpen
+            && choice.purchases.stream()
+                .anyMatch(
+                    each -> each.show.equals(show) && each.promoCode().equals(Optional.of(code)))
+        ? ModelShow.SEATS_PER_BOOKING
+        : 0;
+  }
+
   /** What the counter still waits for. */
   public long unpaid() {
     return isOpen ? quotedMoney : 0;

@@ -127,10 +127,11 @@ final class Circumstances {
     notPaidToday.clear();
     for (var show : model.shows()) {
       var uses = model.usesOfCodes(show);
-      show.promos()
-          .forEach(
-              (code, promo) ->
-                  usesLeft.put(show.name() + code, promo.limit() - uses.getOrDefault(code, 0)));
+      for (var promo : show.promos().values()) {
+        var code = promo.code();
+        int kept = model.orders().stream().mapToInt(order -> order.keptUses(show, code)).sum();
+        usesLeft.put(show.name() + code, promo.limit() - uses.getOrDefault(code, 0) - kept);
+      }
     }
   }
 
