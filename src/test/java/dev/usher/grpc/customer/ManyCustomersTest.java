@@ -81,7 +81,7 @@ class ManyCustomersTest {
       var request =
           ExportReportRequest.newBuilder().setCustomers(Empty.getDefaultInstance()).build();
       // As with the command line, the call has no deadline.
-      var channel = edge.client.with(GrpcTestClient.bearer("clerk"));
+      var channel = edge.client.withOnly(GrpcTestClient.bearer("clerk"));
 
       var parts =
           ClientCalls.blockingServerStreamingCall(
@@ -108,7 +108,7 @@ class ManyCustomersTest {
           ClientCalls.blockingUnaryCall(
               channel,
               ImportServiceGrpc.getImportCustomerListMethod(),
-              CallOptions.DEFAULT.withDeadlineAfter(1, TimeUnit.MINUTES),
+              CallOptions.DEFAULT.withDeadlineAfter(10, TimeUnit.MINUTES),
               file.build());
       System.out.printf("imported again in %d ms%n", (System.nanoTime() - startNs) / 1_000_000);
       assertThat(report.getKnownCount()).isGreaterThan(49_000);

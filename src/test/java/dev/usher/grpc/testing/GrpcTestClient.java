@@ -136,7 +136,13 @@ public final class GrpcTestClient implements AutoCloseable {
     if (!all.containsKey(TIMEOUT)) {
       all.put(TIMEOUT, PATIENT);
     }
-    return ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(all));
+    return withOnly(all);
+  }
+
+  /** Its calls have no deadline unless their options set one. */
+  public Channel withOnly(Metadata headers) {
+    return ClientInterceptors.intercept(
+        channel, MetadataUtils.newAttachHeadersInterceptor(headers));
   }
 
   public static <A extends Message> MethodDescriptor<Message, A> descriptor(
