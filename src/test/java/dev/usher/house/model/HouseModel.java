@@ -199,11 +199,13 @@ public final class HouseModel {
    * @param user empty for a guest of the counter, who is the only one with this address
    */
   public List<ModelBooking> bookingsAt(String user, String address) {
-    return bookings().stream()
-        .filter(
-            each ->
-                (user.isEmpty() || each.user().equals(user) || each.owner().equals(user))
-                    && each.mail.buyer().equals(address))
+    var all = bookings().stream().filter(each -> each.mail.buyer().equals(address)).toList();
+    // A list of subscribers names such a guest, but only for the dates of the series.
+    boolean isOfTheCounter =
+        user.isEmpty()
+            || all.stream().anyMatch(each -> each.user().isEmpty() && each.owner().equals(user));
+    return all.stream()
+        .filter(each -> isOfTheCounter || each.user().equals(user) || each.owner().equals(user))
         .toList();
   }
 

@@ -97,11 +97,14 @@ final class MailSums {
       mail.expectOneOf(Figure.PAID, withAnyOf(first, booking.laterPayments, 1));
     }
     if (text.sum(Figure.TO_PAY) != 0 && areCreditsKnown) {
+      var owed = withAnyOf(Set.of(paidTotal), credits, -1);
+      if (mail.kind().equals("cancelled")) {
+        // All is credited, so only what was paid out of a payment that never came is owed.
+        owed = withAnyOf(Set.of(0L), credits, 1);
+      }
       mail.expectOneOf(
           Figure.TO_PAY,
-          booking.isOnInvoice
-              ? withAnyOf(withAnyOf(Set.of(paidTotal), credits, -1), booking.laterPayments, -1)
-              : Set.of());
+          booking.isOnInvoice ? withAnyOf(owed, booking.laterPayments, -1) : Set.of());
     }
     // Otherwise the refund is less than the credit by what was unpaid or gone at that instant.
     if (areCreditsKnown && booking.hasPlainMoney() && !booking.isOnInvoice) {
