@@ -219,13 +219,13 @@ final class Renewals {
   }
 
   /**
-   * Returns the kind of ticket for each seat of the earlier series: the first kind that any date
-   * gives the seat, or else the full price.
+   * Returns the kind of ticket for each seat of the earlier series: the first kind that a current
+   * date gives the seat, or else the full price.
    */
   private static SortedMap<String, String> formerKinds(List<BookingRecord> former) {
     var kinds = new TreeMap<String, String>();
     Subscriptions.seatsOf(former).forEach(id -> kinds.put(id, ""));
-    former.stream()
+    Subscriptions.currentDates(former).stream()
         .flatMap(booking -> Reservations.lines(booking).stream())
         .forEach(line -> kinds.replace(line.getSeatId(), "", line.getKindId()));
     return kinds;

@@ -174,22 +174,12 @@ public final class Subscriptions {
 
   /**
    * The seats of one subscriber: those that it has at more than half of the dates at which it still
-   * has any. So a cancelled date changes nothing, nor does a seat for one evening. After a change
-   * of the whole subscription, the dates that were over by then do not count.
+   * has any. So a cancelled date changes nothing, nor does a seat for one evening.
    *
    * @param bookings the subscriber's, of one series
    */
   public static List<String> seatsOf(List<BookingRecord> bookings) {
-    var all = asSubscribed(bookings).stream().filter(BookingStatus::hasTickets).toList();
-    var changedEvents =
-        all.stream()
-            .filter(each -> each.getCounter().hasOrigin())
-            .map(BookingRecord::getEventId)
-            .collect(Collectors.toSet());
-    var valid =
-        all.stream()
-            .filter(each -> changedEvents.isEmpty() || changedEvents.contains(each.getEventId()))
-            .toList();
+    var valid = currentDates(bookings);
     long dates = valid.stream().map(BookingRecord::getEventId).distinct().count();
     var seats =
         valid.stream()
@@ -197,6 +187,26 @@ public final class Subscriptions {
             .collect(Collectors.groupingBy(id -> id, TreeMap::new, Collectors.counting()));
     seats.values().removeIf(count -> 2 * count <= dates);
     return List.copyOf(seats.keySet());
+  }
+
+  /**
+   * The dates that say what a subscriber has. Those that were over at the last change of the whole
+   * subscription do not count.
+   */
+  public static List<BookingRecord> currentDates(List<BookingRecord> bookings) {
+    var all = asSubscribed(bookings).stream().filter(BookingStatus::hasTickets).toList();
+    int last = all.stream().mapToInt(Subscriptions::rebookings).max().orElse(0);
+    var events =
+        all.stream()
+            .filter(each -> rebookings(each) == last)
+            .map(BookingRecord::getEventId)
+            .collect(Collectors.toSet());
+    return all.stream().filter(each -> events.contains(each.getEventId())).toList();
+  }
+
+  /** How many changes of the whole subscription have led to this date's booking. */
+  public static int rebookings(BookingRecord date) {
+    return date.getCounter().getOrigin().getRebookings();
   }
 
   public static Refusal incomplete(String seriesId, String problem) {

@@ -297,7 +297,8 @@ record RebookingHandler(
         .getCounterBuilder()
         .setNoCustomer(old.getCounter().getNoCustomer())
         .getOriginBuilder()
-        .setOldBooking(Exchanges.refOf(old));
+        .setOldBooking(Exchanges.refOf(old))
+        .setRebookings(Subscriptions.rebookings(old) + 1);
     event.seats().book(draft.getSeatIdsList(), next.getBookingId(), index);
     var sale = cause(change);
     var payments =

@@ -597,6 +597,28 @@ class SubscriptionChangeTest {
   }
 
   @Test
+  void theLastOfSeveralChangesSaysWhichSeatsASubscriberHas() {
+    subscribe("cash");
+    scene.call("clerk", "ChangeSubscription", change("a-3 a-4", ""));
+    scene.put("$date", subscription().getBookings(0).getName());
+    scene.put("$used", scene.field("clerk", "GetBooking tickets.code", "name: '$date'"));
+    scene.call("GATE", "RedeemTicket", "event: '$lear' code: '$used'");
+
+    scene.call(
+        "clerk",
+        "ChangeSubscription",
+        "name: '$date' request_id: 'again$n' choice { %s }".formatted(seats("$tosca", "a-1 a-2")));
+
+    assertThat(
+            scene
+                .call(
+                    ListSubscribersResponse.class, "clerk", "ListSubscribers", "name: 'series/s$n'")
+                .getSubscribers(0)
+                .getSeatIdsList())
+        .containsExactly("hall-a-1", "hall-a-2");
+  }
+
+  @Test
   void aSubscriberWhoChangesANightAndThenDeclinesIsNotRenewed() {
     subscribe("cash");
     scene.call(

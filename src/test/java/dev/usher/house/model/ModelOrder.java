@@ -371,8 +371,12 @@ public final class ModelOrder extends ModelPayer {
   /** Money goes back first, so the spent vouchers get only what no ticket needs. */
   void checkRefundsToVouchers() {
     long back = spent.keySet().stream().mapToLong(each -> toVouchers.getOrDefault(each, 0L)).sum();
-    long unneeded =
-        Math.max(0, paidByVouchers() - parts.stream().mapToLong(ModelBooking::worth).sum());
+    // What a part has paid at the till for a dearer kind is not the order's money.
+    long needed =
+        parts.stream()
+            .mapToLong(part -> Math.max(0, part.worth() - Math.max(0, part.kindChange)))
+            .sum();
+    long unneeded = Math.max(0, paidByVouchers() - needed);
     Expect.that(
         back <= unneeded,
         "G25: %s gives its vouchers %d back, though only %d are left over",

@@ -38,15 +38,15 @@ public record ModelSubscribers(HouseModel house, String series, List<ModelShow> 
   }
 
   /**
-   * The kind of ticket for each seat that the subscriber has at most of its dates. After a change
-   * of the whole subscription, only the dates that it has changed count.
+   * The kind of ticket for each seat that the subscriber has at most of its dates. After changes of
+   * the whole subscription, only the dates that the last one has changed count.
    */
   public SortedMap<String, String> seatsOf(String user) {
     var all = datesOf(user).stream().filter(each -> hasTickets(each) && !hasGivenUp(user)).toList();
+    int last = all.stream().mapToInt(ModelSubscribers::changesOf).max().orElse(0);
     var changed =
-        all.stream().filter(each -> each.rebookedFrom.isPresent()).map(ModelBooking::show).toList();
-    var dates =
-        all.stream().filter(each -> changed.isEmpty() || changed.contains(each.show)).toList();
+        all.stream().filter(each -> changesOf(each) == last).map(ModelBooking::show).toList();
+    var dates = all.stream().filter(each -> changed.contains(each.show)).toList();
     var tickets = dates.stream().flatMap(each -> each.subscribed().stream()).toList();
     var kinds = new TreeMap<String, String>();
     for (var ticket : tickets) {
@@ -56,6 +56,10 @@ public record ModelSubscribers(HouseModel house, String series, List<ModelShow> 
       }
     }
     return kinds;
+  }
+
+  private static int changesOf(ModelBooking date) {
+    return date.rebookedFrom.map(old -> changesOf(old) + 1).orElse(0);
   }
 
   /** The address of the first date that still has tickets, or else of any. */

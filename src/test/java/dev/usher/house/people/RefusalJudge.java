@@ -411,6 +411,11 @@ final class RefusalJudge {
                             || !each.hasPlainMoney()
                             || (each.isReserved()
                                 && known.today(call, "RenewSeries").findAny().isPresent())));
+    // A date is over once a ticket of it is admitted.
+    allow(
+        "NOT_RESERVED",
+        Call.REBOOKINGS,
+        call -> known.booking(call).anyMatch(each -> each.wasVisitedSince(call.begunAt)));
     allow("INVOICE_OPEN", EXCHANGES, call -> known.booking(call).anyMatch(known::mayOweItsInvoice));
     allow(
         "NOT_RESERVED|PRICE_CHANGED|BANK_TRANSFER_REFUSED|NO_PAYOUT_DUE",
