@@ -7,8 +7,10 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** A quick look at the simulator of the house. {@link HouseSimulationTest} plays more. */
+@Isolated("beside other tests, its thread allocates over a quarter more")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class OneSeasonTest {
   /** The cost of a seed changes with the errands. Choose another if this one exceeds the budget. */
