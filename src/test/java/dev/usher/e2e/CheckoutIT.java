@@ -214,7 +214,8 @@ class CheckoutIT {
   @Test
   void aLimitIsNotTheOutcomeOfAnOrder() {
     var tab = buyer.reserve(event);
-    // Other tabs of the account use up its allowance of payments, again and again.
+    // Other tabs of the account use up its allowance of payments, again and again. The order gets
+    // their refusal, because a call of its own could pass on what has been refilled since.
     tab.evaluate(
         """
         async () => {
@@ -222,8 +223,10 @@ class CheckoutIT {
             method: 'POST', headers: { 'content-type': 'application/json', 'usher-page': '1' }, body: '{}' });
           const send = fetch;
           globalThis.fetch = async (address, request) => {
-            const isOrder = address.endsWith('/CreateBooking') && !globalThis.isCalm;
-            for (let i = 0; isOrder && i < 200 && (await use()).status !== 429; i++);
+            while (address.endsWith('/CreateBooking') && !globalThis.isCalm) {
+              const answer = await use();
+              if (answer.status === 429) return answer;
+            }
             return send(address, request);
           };
         }\
