@@ -158,7 +158,10 @@ public record SubscriptionRpcHandler(BookingCoordinator bookings, Environment en
     if (held.dates().isEmpty()) {
       throw ApiErrors.of(
           ErrorReason.NOT_RESERVED,
-          "The subscription of " + in.getName() + " has no date to come; it has ended or was paid.",
+          "The subscription of "
+              + in.getName()
+              + " has no date left. Each date has begun, has a ticket that was admitted, or has"
+              + " ended.",
           Map.of("name", in.getName()));
     }
     if (ContentEtag.isStale(in.getEtag(), held.etag())) {
