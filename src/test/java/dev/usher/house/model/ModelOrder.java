@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -368,17 +369,23 @@ public final class ModelOrder extends ModelPayer {
     }
   }
 
-  /** Money goes back first, so the spent vouchers get only what no ticket needs. */
-  void checkRefundsToVouchers() {
+  /**
+   * Money goes back first, so the spent vouchers get only what no ticket needs.
+   *
+   * @param isSurchargeExcused is asked if only a surcharge at the till has not gone back first
+   */
+  void checkRefundsToVouchers(BooleanSupplier isSurchargeExcused) {
     long back = spent.keySet().stream().mapToLong(each -> toVouchers.getOrDefault(each, 0L)).sum();
-    // What a part has paid at the till for a dearer kind is not the order's money.
-    long needed =
+    long needed = parts.stream().mapToLong(ModelBooking::worth).sum();
+    long neededWithoutSurcharges =
         parts.stream()
             .mapToLong(part -> Math.max(0, part.worth() - Math.max(0, part.kindChange)))
             .sum();
     long unneeded = Math.max(0, paidByVouchers() - needed);
     Expect.that(
-        back <= unneeded,
+        back <= unneeded
+            || (back <= paidByVouchers() - neededWithoutSurcharges
+                && isSurchargeExcused.getAsBoolean()),
         "G25: %s gives its vouchers %d back, though only %d are left over",
         name,
         back,

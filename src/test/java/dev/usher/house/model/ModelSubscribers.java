@@ -25,6 +25,14 @@ public record ModelSubscribers(HouseModel house, String series, List<ModelShow> 
         && dates.stream().anyMatch(each -> each.isPaid && !each.hasExchanged());
   }
 
+  /** Whether the user has changed a night, and the house has cancelled all other dates. */
+  public boolean hasOnlyAChangedNight(String user) {
+    var dates = datesOf(user);
+    return hasGivenUp(user)
+        && dates.stream().anyMatch(ModelSubscribers::hasTickets)
+        && dates.stream().allMatch(each -> each.hasExchanged() || each.show.isCancelled());
+  }
+
   /** One user's bookings of the series, in any state. */
   public List<ModelBooking> datesOf(String user) {
     return house.bookingsOf(user).stream().filter(this::isDate).toList();

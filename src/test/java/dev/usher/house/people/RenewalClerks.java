@@ -26,6 +26,7 @@ import dev.usher.house.model.ModelShow.Deadline;
 import dev.usher.house.model.ModelSubscribers;
 import dev.usher.house.model.ModelTicket;
 import dev.usher.house.world.EventLoop;
+import dev.usher.house.world.Excuse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -416,6 +417,9 @@ final class RenewalClerks {
               states);
           if (told.getRenewal() == Subscriber.Renewal.RENEWAL_ENDED) {
             var own = next.renewalsOf(user, old);
+            if (own.stream().map(ModelBooking::owner).anyMatch(next::hasOnlyAChangedNight)) {
+              house.story.excuses(Excuse.ONLY_A_CHANGED_NIGHT);
+            }
             Expect.that(
                 told.getLapsed()
                     ? own.stream().anyMatch(ModelBooking::hasLapsed)

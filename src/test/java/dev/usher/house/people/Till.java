@@ -25,6 +25,7 @@ import dev.usher.api.report.v1.HistoryEntry;
 import dev.usher.house.model.Expect;
 import dev.usher.house.model.ModelBooking;
 import dev.usher.house.model.ModelPayer;
+import dev.usher.house.world.Excuse;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -125,7 +126,8 @@ final class Till {
     for (var record : records(tender.getShift())) {
       if (record.getAfterClose() && dates.contains(record.getBooking())) {
         for (var money : record.getMoneyList()) {
-          if (!money.getShift().isEmpty()) {
+          if (!money.getShift().isEmpty()
+              && house.story.excuses(Excuse.SURCHARGE_AFTER_THE_COUNT)) {
             var sums = money.getMethod().equals("cash") ? cash : terminal;
             sums.merge(money.getShift(), -cents(money.getAmount()), Long::sum);
           }
