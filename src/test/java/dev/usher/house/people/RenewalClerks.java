@@ -233,16 +233,23 @@ final class RenewalClerks {
         made.computeIfAbsent(subscriberOf(listed), any -> new ArrayList<>()).add(listed);
       }
     }
+    var invitations = new ArrayList<Map.Entry<String, List<Booking>>>();
     made.forEach(
         (user, own) -> {
           if (!house.isBusy() || (own.size() % dates.size() == 0 && !old.datesOf(user).isEmpty())) {
             // An invitation that the model has missed may have lapsed, and have a successor.
             own.sort(Comparator.comparing(Booking::getCreateTime, Timestamps.comparator()));
-            Lists.partition(own, dates.size()).forEach(invitation -> enter(user, invitation));
+            Lists.partition(own, dates.size())
+                .forEach(each -> invitations.add(Map.entry(user, each)));
           } else {
             missedDeadlinesMs.computeIfAbsent(user, any -> new TreeSet<>()).add(endMs);
           }
         });
+    // After a merge, a customer can have several subscribers' invitations. The newest counts.
+    invitations.sort(
+        Comparator.comparing(
+            each -> each.getValue().getLast().getCreateTime(), Timestamps.comparator()));
+    invitations.forEach(each -> enter(each.getKey(), each.getValue()));
   }
 
   /** A merged subscriber's renewal is its customer's, so only the seats tell whose it is. */
