@@ -191,7 +191,7 @@ public final class Subscriptions {
 
   /**
    * The dates that say what a subscriber has. Those that were over at the last change of the whole
-   * subscription do not count.
+   * subscription do not count, nor do tickets that were exchanged before it.
    */
   public static List<BookingRecord> currentDates(List<BookingRecord> bookings) {
     var all = asSubscribed(bookings).stream().filter(BookingStatus::hasTickets).toList();
@@ -201,7 +201,10 @@ public final class Subscriptions {
             .filter(each -> rebookings(each) == last)
             .map(BookingRecord::getEventId)
             .collect(Collectors.toSet());
-    return all.stream().filter(each -> events.contains(each.getEventId())).toList();
+    return all.stream()
+        .filter(each -> events.contains(each.getEventId()))
+        .filter(each -> rebookings(each) == last || each.getExchangesCount() == 0)
+        .toList();
   }
 
   /** How many changes of the whole subscription have led to this date's booking. */

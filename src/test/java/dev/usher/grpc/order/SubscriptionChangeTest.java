@@ -619,6 +619,25 @@ class SubscriptionChangeTest {
   }
 
   @Test
+  void aTicketThatWasExchangedBeforeAChangeIsNotRenewed() {
+    subscribe("cash");
+    scene.put("$last", subscription().getBookings(1).getName());
+    exchangeForTheSecondNight("a-1");
+    scene.put("$used", scene.field("clerk", "GetBooking tickets.code", "name: '$last'"));
+    scene.call("GATE", "RedeemTicket", "event: '$tosca' code: '$used'");
+
+    scene.call("clerk", "ChangeSubscription", change("a-3 a-4", "") + " $cash");
+
+    assertThat(
+            scene
+                .call(
+                    ListSubscribersResponse.class, "clerk", "ListSubscribers", "name: 'series/s$n'")
+                .getSubscribers(0)
+                .getSeatIdsList())
+        .containsExactly("hall-a-3", "hall-a-4");
+  }
+
+  @Test
   void aSubscriberWhoChangesANightAndThenDeclinesIsNotRenewed() {
     subscribe("cash");
     scene.call(

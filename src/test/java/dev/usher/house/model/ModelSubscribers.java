@@ -54,7 +54,11 @@ public record ModelSubscribers(HouseModel house, String series, List<ModelShow> 
     int last = all.stream().mapToInt(ModelSubscribers::changesOf).max().orElse(0);
     var changed =
         all.stream().filter(each -> changesOf(each) == last).map(ModelBooking::show).toList();
-    var dates = all.stream().filter(each -> changed.contains(each.show)).toList();
+    var dates =
+        all.stream()
+            .filter(each -> changed.contains(each.show))
+            .filter(each -> changesOf(each) == last || !each.hasExchanged())
+            .toList();
     var tickets = dates.stream().flatMap(each -> each.subscribed().stream()).toList();
     var kinds = new TreeMap<String, String>();
     for (var ticket : tickets) {
