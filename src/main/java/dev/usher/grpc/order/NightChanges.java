@@ -28,6 +28,7 @@ import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroupView.Event;
 import dev.usher.seats.SeatGroupView.Seat;
 import dev.usher.seats.SeatOffers;
+import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.ScannedTickets;
 import dev.usher.seats.booking.Subscriptions;
@@ -323,6 +324,14 @@ record NightChanges(
    */
   private void begin(
       Old old, CreateHold.Builder hold, String orderId, CallContext owner, CallContext call) {
+    var block = BookingMoney.ticketBlock(old.booking());
+    if (block.isPresent()) {
+      var name = ResourceNames.booking(old.booking().getEventId(), old.booking().getBookingId());
+      throw ApiErrors.of(
+          block.get(),
+          "These tickets cannot be changed, because their payment is disputed or refunded.",
+          Map.of("name", name));
+    }
     if (old.run().isEmpty()) {
       throw ApiErrors.of(
           ErrorReason.PRICE_CHANGED,

@@ -16,6 +16,7 @@ import dev.usher.api.booking.v1.Hold;
 import dev.usher.api.booking.v1.TicketPrice;
 import dev.usher.api.exchange.v1.ExchangeTicketsResponse;
 import dev.usher.api.ledger.v1.LedgerSummary;
+import dev.usher.api.order.v1.ChangeNightRequest;
 import dev.usher.api.order.v1.ListCreditResponse;
 import dev.usher.api.order.v1.ListNightsResponse;
 import dev.usher.api.order.v1.ListSeriesResponse;
@@ -30,7 +31,9 @@ import dev.usher.grpc.testing.ApiScene;
 import dev.usher.grpc.testing.BooksFixture;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.OrderFixture;
+import dev.usher.grpc.testing.TestReversals;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.ReversalRecord;
 import dev.usher.seats.state.SeatGroupStateFixture;
 import dev.usher.ticket.BookingName;
 import java.util.List;
@@ -253,6 +256,25 @@ class FreeChangeTest {
         .matches("a-[^3]");
     assertThat(night("owner", name, "lear-3"))
         .matches(each -> each.getOnSale() && each.getTicketsCount() == 0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"STATE_DISPUTE_OPEN, TICKET_DISPUTED", "STATE_REFUND_SUCCEEDED, TICKET_REFUNDED"})
+  void anOfferThatAReversalHasOvertakenIsRefusedWithThatCause(
+      ReversalRecord.State state, String reason) {
+    var offer =
+        call(ListNightsResponse.class, ALICE, "ListNights", "name: '" + date.getName() + "'")
+            .getNights(0);
+    TestReversals.reverseAll(books.edge, date.getOrder(), state);
+    TestReversals.passOn(books.edge);
+
+    var request =
+        ChangeNightRequest.newBuilder().setName(date.getName()).setNight(offer).setRequestId("n");
+    var error =
+        books.edge.client.callExpectingError(
+            ApiScene.policyOf("ChangeNight").name(), request.build(), ALICE);
+
+    assertThat(error.reason()).isEqualTo(reason);
   }
 
   @Test
