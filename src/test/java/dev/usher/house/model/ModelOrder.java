@@ -450,10 +450,12 @@ public final class ModelOrder extends ModelPayer {
   private void checkAsBooking(ModelMail.Delivered mail, long tickets) {
     var halves = mail.text().text().split("Your payment|Ihre Zahlung", 2);
     boolean hasTickets = halves[0].contains("PDF");
-    mail.with(halves[0])
-        .expectOneOf(
-            Figure.PAID,
-            List.of(hasTickets ? tickets : 0, hasTickets && !isOnInvoice ? tickets : 0));
+    var paid =
+        MailSums.withAnyOf(
+            isOnInvoice && tickets != 0 ? Set.of(tickets, 0L) : Set.of(tickets),
+            List.of(parts.getFirst().kindChange),
+            1);
+    mail.with(halves[0]).expectOneOf(Figure.PAID, hasTickets ? paid : Set.of(0L));
     if (money != tickets || halves.length == 2 || choice.donation > 0 || !choice.gifts.isEmpty()) {
       Expect.that(halves.length == 2, "the mail %s lacks its sums", mail.id());
       checkPayment(mail.with(halves[1]), tickets);
