@@ -150,6 +150,14 @@ final class Circumstances {
     return others(call, methods).filter(other -> other.begunAt > morning);
   }
 
+  /** The model learns of an order at the counter only from its answer. */
+  boolean awaitsAnOrderAtTheCounter(String user) {
+    return calls.stream()
+        .filter(call -> call.is("SellOrder") && call.begunAt > morning)
+        .filter(call -> call.text("user").equals(user))
+        .anyMatch(call -> call.answer.filter(Message.class::isInstance).isEmpty());
+  }
+
   boolean hasRival(Call call, String methods) {
     return today(call, methods)
         .anyMatch(

@@ -199,6 +199,7 @@ final class RenewalClerks {
   /** A subscriber who has left an order may have more seats than the model knows. */
   private boolean isQuiet(String user) {
     return !house.model.hasOpenPurchase(user)
+        && !house.circumstances.awaitsAnOrderAtTheCounter(user)
         && old.datesOf(user).stream()
             .noneMatch(each -> each.isTaken() || each.show().wasAsked(ModelShow.Kind.CANCEL));
   }
