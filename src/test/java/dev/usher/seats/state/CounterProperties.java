@@ -102,9 +102,10 @@ class CounterProperties {
             booking -> booking.hasLock() || booking.getCounter().getPayByMillis() > group.timeMs());
     assertThat(group.view().counter().payoutsDue(ALL))
         .isEqualTo(all.stream().filter(b -> CounterMoney.payoutDue(b) > 0).toList());
+    // A refund on its way to a voucher cannot be set against a payment that is taken back.
     assertThat(group.view().counter().openInvoices(ALL))
         .isEqualTo(all.stream().filter(b -> Invoices.open(b) > 0).toList())
-        .allMatch(booking -> BookingMoney.due(booking) == 0);
+        .allMatch(booking -> BookingMoney.due(booking) <= handBacksDue(booking));
     assertThat(group.view().pendingSettlements(100))
         .noneMatch(booking -> isPaidAtCounter(booking) && handBacksDue(booking) == 0);
     all.stream()
