@@ -310,8 +310,11 @@ class SeatGroupStateProperties {
     return RandomChoices.holds(group.view());
   }
 
+  /** A basket that the clerk keeps without a customer is a reservation of the clerk. */
   private static List<PaymentAttempt> attempts(SeatGroupStateFixture group) {
-    return RandomChoices.attempts(group.view());
+    var view = group.view();
+    return Stream.concat(RandomChoices.attempts(view).stream(), view.attemptsOf("clara").stream())
+        .toList();
   }
 
   private static List<Object> state(SeatGroupStateFixture group) {
