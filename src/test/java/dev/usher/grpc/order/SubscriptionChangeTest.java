@@ -160,6 +160,13 @@ class SubscriptionChangeTest {
         .toList();
   }
 
+  private List<String> subscribedSeats() {
+    return scene
+        .call(ListSubscribersResponse.class, "clerk", "ListSubscribers", "name: 'series/s$n'")
+        .getSubscribers(0)
+        .getSeatIdsList();
+  }
+
   private void recover() {
     var recovery = new OrderRecovery(edge.seats);
     recovery
@@ -609,13 +616,7 @@ class SubscriptionChangeTest {
         "ChangeSubscription",
         "name: '$date' request_id: 'again$n' choice { %s }".formatted(seats("$tosca", "a-1 a-2")));
 
-    assertThat(
-            scene
-                .call(
-                    ListSubscribersResponse.class, "clerk", "ListSubscribers", "name: 'series/s$n'")
-                .getSubscribers(0)
-                .getSeatIdsList())
-        .containsExactly("hall-a-1", "hall-a-2");
+    assertThat(subscribedSeats()).containsExactly("hall-a-1", "hall-a-2");
   }
 
   @Test
@@ -628,13 +629,7 @@ class SubscriptionChangeTest {
 
     scene.call("clerk", "ChangeSubscription", change("a-3 a-4", "") + " $cash");
 
-    assertThat(
-            scene
-                .call(
-                    ListSubscribersResponse.class, "clerk", "ListSubscribers", "name: 'series/s$n'")
-                .getSubscribers(0)
-                .getSeatIdsList())
-        .containsExactly("hall-a-3", "hall-a-4");
+    assertThat(subscribedSeats()).containsExactly("hall-a-3", "hall-a-4");
   }
 
   @Test
