@@ -441,6 +441,8 @@ export const de = {
       text: 'Stornieren Sie sie ganz, oder fragen Sie die Theaterkasse.',
     },
     TICKET_CANCELLED: { title: 'Diese Karte ist schon zurückgegeben', text: 'Bitte laden Sie die Seite neu.' },
+    TICKET_DISPUTED: { title: 'Die Zahlung wurde angefochten', text: 'Die Theaterkasse hilft Ihnen weiter.' },
+    TICKET_REFUNDED: { title: 'Für diese Karten wurde Geld erstattet', text: 'Die Theaterkasse hilft Ihnen weiter.' },
     TICKET_UNPAID: { title: 'Die Zahlung wird noch eingezogen', text: 'Bitte versuchen Sie es gleich noch einmal.' },
     PAYMENT_METHOD_LIMIT: {
       title: 'Sie haben schon viele Karten gespeichert',

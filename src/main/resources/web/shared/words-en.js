@@ -411,6 +411,8 @@ export const en = {
     REQUEST_ID_REUSED: { title: 'Another order is under way', text: 'Please check your tickets before you pay again.' },
     REFUND_LIMIT: { title: 'This booking has had many refunds', text: 'Cancel all of it, or ask the box office.' },
     TICKET_CANCELLED: { title: 'This ticket was returned already', text: 'Please reload the page.' },
+    TICKET_DISPUTED: { title: 'The payment is disputed at your bank', text: 'The box office can help you.' },
+    TICKET_REFUNDED: { title: 'Money for these tickets was refunded', text: 'The box office can help you.' },
     TICKET_UNPAID: { title: 'The payment is still being taken', text: 'Please try again in a moment.' },
     PAYMENT_METHOD_LIMIT: { title: 'You have saved many cards', text: 'Remove one, or pay without saving this one.' },
     PAYMENT_THROTTLED: {
