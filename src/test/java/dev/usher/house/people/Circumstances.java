@@ -154,7 +154,7 @@ final class Circumstances {
   boolean awaitsAnOrderAtTheCounter(String user) {
     return calls.stream()
         .filter(call -> call.is("SellOrder") && call.begunAt > morning)
-        .filter(call -> call.text("user").equals(user))
+        .filter(call -> call.text("user").equals(user) && !call.hasFailed())
         .anyMatch(call -> call.answer.filter(Message.class::isInstance).isEmpty());
   }
 

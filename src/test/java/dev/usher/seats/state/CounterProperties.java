@@ -27,7 +27,6 @@ import dev.usher.seats.storage.ScratchFile;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
@@ -105,7 +104,7 @@ class CounterProperties {
     // A refund on its way to a voucher cannot be set against a payment that is taken back.
     assertThat(group.view().counter().openInvoices(ALL))
         .isEqualTo(all.stream().filter(b -> Invoices.open(b) > 0).toList())
-        .allMatch(booking -> BookingMoney.due(booking) <= handBacksDue(booking));
+        .allMatch(booking -> BookingMoney.due(booking) <= dueToVouchers(booking));
     assertThat(group.view().pendingSettlements(100))
         .noneMatch(booking -> isPaidAtCounter(booking) && handBacksDue(booking) == 0);
     all.stream()
@@ -154,13 +153,17 @@ class CounterProperties {
   }
 
   private static long handBacksDue(BookingRecord booking) {
-    return Stream.concat(
-            Exchanges.handBacks(booking, RefundRecord.State.STATE_DUE).stream(),
-            BookingPayments.refunds(
-                booking, MoneyMovement.Method.METHOD_VOUCHER, RefundRecord.State.STATE_DUE)
-                .stream())
-        .mapToLong(RefundRecord::getAmountMinor)
-        .sum();
+    return sum(Exchanges.handBacks(booking, RefundRecord.State.STATE_DUE)) + dueToVouchers(booking);
+  }
+
+  private static long dueToVouchers(BookingRecord booking) {
+    return sum(
+        BookingPayments.refunds(
+            booking, MoneyMovement.Method.METHOD_VOUCHER, RefundRecord.State.STATE_DUE));
+  }
+
+  private static long sum(List<RefundRecord> refunds) {
+    return refunds.stream().mapToLong(RefundRecord::getAmountMinor).sum();
   }
 
   private static void checkShift(SeatGroupStateFixture group, ShiftTotals totals) {
