@@ -73,9 +73,7 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
           case KIND_REFUND, KIND_CANCELLED -> refundUnderWaySinceMs();
           case KIND_SUBSCRIPTION -> new SubscriptionMailer(this).refundUnderWaySinceMs();
           case KIND_RESERVATION ->
-              Orders.isOrder(job.getEventId())
-                  ? lockUnderWaySinceMs()
-                  : keepingUnderWaySinceMs(nowMs);
+              Orders.isOrder(job.getEventId()) ? lockUnderWaySinceMs() : OptionalLong.empty();
           default -> OptionalLong.empty();
         };
     var patience = job.getKind() == MailJob.Kind.KIND_CANCELLED ? PATIENCE_OF_NOTICES : PATIENCE;
@@ -86,29 +84,6 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
     return readOwn(view -> view.booking(job.getEventId(), job.getBookingId()))
         .map(booking -> mailer.await(seats.refundsOf(booking, TIMEOUT)).underWaySinceMs())
         .orElse(OptionalLong.empty());
-  }
-
-  /** The same until all holds of a kept order have become reservations. */
-  private OptionalLong keepingUnderWaySinceMs(long nowMs) {
-    var kept =
-        readOwn(view -> view.booking(job.getEventId(), job.getBookingId()))
-            .filter(
-                booking ->
-                    booking.getCounter().hasKeeping()
-                        && nowMs < booking.getCreateTimeMillis() + PATIENCE.toMillis())
-            .orElse(null);
-    if (kept == null) {
-      return OptionalLong.empty();
-    }
-    var id = kept.getCounter().getKeeping().getId();
-    var locked =
-        seats.readEach(
-            (number, view) ->
-                view.orders().locks().stream().anyMatch(lock -> lock.getOrderId().equals(id)),
-            TIMEOUT);
-    return mailer.await(locked).contains(true)
-        ? OptionalLong.of(kept.getCreateTimeMillis())
-        : OptionalLong.empty();
   }
 
   private OptionalLong lockUnderWaySinceMs() {

@@ -141,6 +141,19 @@ class BillServiceTest {
     return new OrderSaga(new SeatSteps(scene.edge.seats, EdgeFixture.TIMEOUT));
   }
 
+  private boolean hasLockOfKeptOrder() {
+    return scene
+        .edge
+        .first
+        .readStale(
+            view ->
+                view.orders().locks().stream()
+                    .flatMap(lock -> view.orders().find(lock.getOrderId()).stream())
+                    .anyMatch(order -> order.terms().getKept()))
+        .toCompletableFuture()
+        .join();
+  }
+
   private void recover() {
     var recovery = new OrderRecovery(scene.edge.seats);
     recovery
@@ -148,6 +161,27 @@ class BillServiceTest {
         .toCompletableFuture()
         .join()
         .forEach(item -> recovery.complete(item).toCompletableFuture().join());
+  }
+
+  @Test
+  void theMailOfABasketListsAllOfItThoughRecoveryBeginsWithItsLastPart() {
+    var outbox = new TestOutbox(scene.edge);
+    var group = scene.edge.first;
+    group.beforeProposal(() -> group.setAvailable(!hasLockOfKeptOrder()));
+    assertThat(scene.things.reason("clerk", "ReserveOrder", WITH_ADDRESS)).isEqualTo("NO_LEADER");
+    group.beforeProposal(() -> {});
+    group.setAvailable(true);
+    var recovery = new OrderRecovery(scene.edge.seats);
+    var locks = recovery.find(Set.of()).toCompletableFuture().join();
+    assertThat(locks).hasSize(2);
+
+    recovery.complete(locks.getLast()).toCompletableFuture().join();
+    pass(Duration.ofMinutes(1));
+    outbox.send();
+
+    keep(WITH_ADDRESS);
+    assertThat(scene.edge.inbox.take("erna@example.org").text())
+        .contains(booking("$first").getNumber(), booking("$second").getNumber(), "€45.00");
   }
 
   @Test
