@@ -197,7 +197,7 @@ public record BillPapers(
   /** The gifts and donations, and the total. */
   public List<OrderPapers.Sum> sums() {
     var sums = new ArrayList<OrderPapers.Sum>();
-    for (var extras : bill.extras()) {
+    for (var extras : bill.extrasOfLetter()) {
       for (long minor : extras.keeping().getGiftsMinorList()) {
         sums.add(
             new OrderPapers.Sum(words.say("order.gift"), words.money(minor, extras.currency())));
@@ -219,7 +219,8 @@ public record BillPapers(
         part ->
             byCurrency.merge(
                 part.booking().getCurrency(), CounterMoney.paymentDue(part.booking()), Long::sum));
-    bill.extras().forEach(each -> byCurrency.merge(each.currency(), each.totalMinor(), Long::sum));
+    bill.extrasOfLetter()
+        .forEach(each -> byCurrency.merge(each.currency(), each.totalMinor(), Long::sum));
     return words.money(byCurrency);
   }
 }

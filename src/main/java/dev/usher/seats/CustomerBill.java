@@ -1,6 +1,7 @@
 package dev.usher.seats;
 
 import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.plan.PlanHistory;
@@ -152,7 +153,15 @@ public record CustomerBill(
 
   /** The gifts and donations that no order has bought or is buying. */
   public List<Extras> extras() {
-    return extrasFor(OrderTerms.getDefaultInstance());
+    return extrasFor(List.of());
+  }
+
+  /**
+   * The extras that a letter asks for. While an order is paying a reservation of the bill, the
+   * letter lists that reservation and the order's extras, since the payment may yet fail.
+   */
+  public List<Extras> extrasOfLetter() {
+    return extrasFor(items.stream().map(item -> Exchanges.refOf(item.booking())).toList());
   }
 
   /**
@@ -160,9 +169,13 @@ public record CustomerBill(
    * none from it, since only one of the two can succeed.
    */
   public List<Extras> extrasFor(OrderTerms wanted) {
+    return extrasFor(reservations(wanted));
+  }
+
+  private List<Extras> extrasFor(List<BookingRef> wanted) {
     var taken =
         orders.stream()
-            .filter(other -> Collections.disjoint(reservations(other), reservations(wanted)))
+            .filter(other -> Collections.disjoint(reservations(other), wanted))
             .flatMap(other -> other.getKeepingIdsList().stream())
             .collect(Collectors.toSet());
     return kept.stream().filter(each -> !taken.contains(each.keeping().getId())).toList();

@@ -226,7 +226,7 @@ public record JobMailer(
                             .hasSameAddress(
                                 User.bookingKey(each.getEventId(), each.getBookingId()), key),
                 TIMEOUT));
-    if (bill.items().size() < (isReminder ? 1 : 2) && bill.extras().isEmpty()) {
+    if (bill.items().size() < (isReminder ? 1 : 2) && bill.extrasOfLetter().isEmpty()) {
       return Optional.empty();
     }
     var settings = await(directory.replica().readStale(AccountDirectoryView::house));

@@ -184,6 +184,32 @@ class BillServiceTest {
         .contains(booking("$first").getNumber(), booking("$second").getNumber(), "€45.00");
   }
 
+  @ParameterizedTest
+  @CsvSource({"pm_card_authenticationRequired, €45.00", "pm_card_visa, €12.50"})
+  void aMailAsksForTheExtrasUntilTheyArePaid(String card, String total) {
+    var outbox = new TestOutbox(scene.edge);
+    keep(WITH_ADDRESS);
+    // The mail belongs to the reservation of the basket's last hold, which must stay open.
+    boolean isFirstHere = scene.things.get("$first").startsWith(scene.things.get("$event") + "/");
+    scene.things.put("$paid", scene.things.get(isFirstHere ? "$first" : "$second"));
+    byLink(
+        Order.getDefaultInstance(),
+        "CreateOrder",
+        "bill: '$first/bill' items { reservations: '$paid' kept_extras: true } interactive: true"
+            + " request_id: 'a' provider_payment_method: '"
+            + card
+            + "'");
+
+    outbox.send();
+
+    assertThat(scene.edge.inbox.to("erna@example.org"))
+        .filteredOn(mail -> mail.subject().startsWith("Your reservation"))
+        .singleElement()
+        .extracting(Mail::text)
+        .asString()
+        .contains("Please pay " + total);
+  }
+
   @Test
   void aBasketIsKeptOnceAndPaidByLinkWithAVoucherUnderTheSameNumbers() {
     var kept = keep(KEEP);
