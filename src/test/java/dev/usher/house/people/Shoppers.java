@@ -319,6 +319,14 @@ final class Shoppers {
         || booking.getState() == Booking.State.STATE_PAYMENT_UNKNOWN;
   }
 
+  /** It may be cancelled by now. A free booking is confirmed at once, and has no receipt. */
+  static boolean wasPaid(Booking booking) {
+    boolean isFree = booking.getTotal().getUnits() == 0 && booking.getTotal().getNanos() == 0;
+    return booking.getState() == Booking.State.STATE_CONFIRMED
+        || booking.getReceiptsCount() > 0
+        || (isFree && booking.getState() == Booking.State.STATE_CANCELLED);
+  }
+
   /** Waits for the capture, or cancels in the middle of it. */
   private ModelBooking receive(Patron buyer, ModelPurchase purchase, Booking first) {
     purchase.useCode(first.getPromoCode());
@@ -336,7 +344,7 @@ final class Shoppers {
         house.sleep(Duration.ofSeconds(1));
         told = buyer.caller.call(GetBookingRequest.newBuilder().setName(booking.name()));
       }
-      if (told.getState() == Booking.State.STATE_CONFIRMED || told.getReceiptsCount() > 0) {
+      if (wasPaid(told)) {
         booking.paid();
         house.count(buyer.isGuest ? Reached.GUEST_PAYS : Reached.ACCOUNT_PAYS);
         house.count(

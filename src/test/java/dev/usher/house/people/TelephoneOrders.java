@@ -265,10 +265,7 @@ record TelephoneOrders(
     }
     var booking = house.sold(purchase, told);
     reservation.replacedBy(booking);
-    // It may be cancelled by now. A free booking is confirmed at once, and has no receipt.
-    if (told.getState() == Booking.State.STATE_CONFIRMED
-        || told.getReceiptsCount() > 0
-        || (told.getTotal().getUnits() == 0 && told.getTotal().getNanos() == 0)) {
+    if (Shoppers.wasPaid(told)) {
       booking.paid();
       house.count(Reached.RESERVATION_IS_PAID_BY_LINK);
     } else {
