@@ -319,7 +319,10 @@ final class Shoppers {
         || booking.getState() == Booking.State.STATE_PAYMENT_UNKNOWN;
   }
 
-  /** It may be cancelled by now. A free booking is confirmed at once, and has no receipt. */
+  /**
+   * Whether the booking was paid, even if it is cancelled by now. A free booking is confirmed at
+   * once, and has no receipt.
+   */
   static boolean wasPaid(Booking booking) {
     boolean isFree = booking.getTotal().getUnits() == 0 && booking.getTotal().getNanos() == 0;
     return booking.getState() == Booking.State.STATE_CONFIRMED
