@@ -344,7 +344,7 @@ final class RenewalClerks {
           deadlinesMs.contains(payByMs), "%s has a deadline that nobody chose", listed.getName());
       reservation.kept(payByMs);
       missedDeadlinesMs.getOrDefault(user, Set.of()).stream()
-          .filter(earlierMs -> earlierMs < payByMs)
+          .filter(earlierMs -> earlierMs < payByMs || !listed.getCounter().hasPayByTime())
           .forEach(reservation::mayBeBilled);
       reservations.add(reservation);
     }
