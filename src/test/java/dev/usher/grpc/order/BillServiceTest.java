@@ -26,6 +26,7 @@ import dev.usher.mail.outbox.TestOutbox;
 import dev.usher.mail.transport.Mail;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.proto.DeleteHold;
 import dev.usher.seats.proto.OpenOrder;
@@ -154,6 +155,15 @@ class BillServiceTest {
         .join();
   }
 
+  /** The basket is decided, and its locks are left to recovery. */
+  private void keepUntilTheLeaderIsLost(String request) {
+    var group = scene.edge.first;
+    group.beforeProposal(() -> group.setAvailable(!hasLockOfKeptOrder()));
+    assertThat(scene.things.reason("clerk", "ReserveOrder", request)).isEqualTo("NO_LEADER");
+    group.beforeProposal(() -> {});
+    group.setAvailable(true);
+  }
+
   private void recover() {
     var recovery = new OrderRecovery(scene.edge.seats);
     recovery
@@ -166,11 +176,7 @@ class BillServiceTest {
   @Test
   void theMailOfABasketListsAllOfItThoughRecoveryBeginsWithItsLastPart() {
     var outbox = new TestOutbox(scene.edge);
-    var group = scene.edge.first;
-    group.beforeProposal(() -> group.setAvailable(!hasLockOfKeptOrder()));
-    assertThat(scene.things.reason("clerk", "ReserveOrder", WITH_ADDRESS)).isEqualTo("NO_LEADER");
-    group.beforeProposal(() -> {});
-    group.setAvailable(true);
+    keepUntilTheLeaderIsLost(WITH_ADDRESS);
     var recovery = new OrderRecovery(scene.edge.seats);
     var locks = recovery.find(Set.of()).toCompletableFuture().join();
     assertThat(locks).hasSize(2);
@@ -208,6 +214,30 @@ class BillServiceTest {
         .extracting(Mail::text)
         .asString()
         .contains("Please pay " + total);
+  }
+
+  @Test
+  void theLargestBasketIsRecoveredAndMailedWhole() {
+    var outbox = new TestOutbox(scene.edge);
+    var holds =
+        IntStream.range(2, Orders.MAX_PARTS)
+            .mapToObj(n -> new ApiScene(scene.edge).put("$eventId", "date-" + n))
+            .map(date -> "holds: '" + date.get("$counterHold") + "' ")
+            .collect(Collectors.joining());
+    var request = WITH_ADDRESS.replace("gifts {", holds + "gifts {");
+    keepUntilTheLeaderIsLost(request);
+
+    recover();
+    outbox.send();
+
+    var numbers =
+        keep(request).getReservationsList().stream()
+            .map(each -> each.getBooking().getNumber())
+            .toList();
+    assertThat(numbers).hasSize(32);
+    assertThat(scene.edge.inbox.take("erna@example.org").text())
+        .contains(numbers)
+        .contains("€420.00");
   }
 
   @Test
