@@ -104,6 +104,7 @@ function Reconciliation() {
 function Findings({
   paymentCount = 0,
   bookingCount = 0,
+  madeBookingCount = bookingCount,
   bookedSeatCount = 0,
   differences = [],
   omittedDifferenceCount = 0,
@@ -123,7 +124,7 @@ function Findings({
   ];
   return html`
     <${Note} tone=${count === 0 ? 'question' : undefined} title=${count === 0 ? t.agrees : t.differences(number(count))}>
-      <p>${t.compared(number(paymentCount), number(bookingCount), number(bookedSeatCount))}</p>
+      <p>${t.compared(number(paymentCount), number(madeBookingCount), number(bookedSeatCount))}</p>
     <//>
     ${count > 0 && html`<${Table} label=${t.finding} rows=${differences} columns=${columns} />`}`;
 }

@@ -493,7 +493,9 @@ final class PaymentCommands {
               "%d payments, %d bookings, %d booked seats; pending: %d settlements, %d sagas%n"
                   .formatted(
                       report.getPaymentCount(),
-                      report.getBookingCount(),
+                      report.hasMadeBookingCount()
+                          ? report.getMadeBookingCount()
+                          : report.getBookingCount(),
                       report.getBookedSeatCount(),
                       report.getPendingSettlementCount(),
                       report.getPendingSagaCount()));

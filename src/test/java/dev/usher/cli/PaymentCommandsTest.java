@@ -100,6 +100,7 @@ class PaymentCommandsTest {
   @Test
   void reconciliationIsOneCallWithTheWholeTime() throws IOException {
     var report = ReconcilePaymentsResponse.newBuilder().setOmittedDifferenceCount(7);
+    report.setBookingCount(15).setMadeBookingCount(6);
     report.addDifferencesBuilder().setName("events/e1/bookings/b1");
     var secondsLeft = new AtomicLong();
     try (var node =
@@ -113,7 +114,7 @@ class PaymentCommandsTest {
       var ran = new TestCli(dir, node).run("", "reconcile", "--timeout", "7200");
 
       assertThat(ran.code()).isEqualTo(ExitCode.REFUSED);
-      assertThat(ran.out()).contains("events/e1/bookings/b1").contains("8 differences");
+      assertThat(ran.out()).contains("events/e1/bookings/b1", " 6 bookings", "8 differences");
       assertThat(secondsLeft.get()).isGreaterThan(3600);
     }
   }

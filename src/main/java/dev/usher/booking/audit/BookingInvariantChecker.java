@@ -8,6 +8,7 @@ import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.CounterMoney;
+import dev.usher.seats.booking.Orders;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
 import dev.usher.seats.proto.ReversalRecord;
@@ -99,12 +100,15 @@ public final class BookingInvariantChecker {
   /**
    * The result: how much was checked, and what is wrong.
    *
+   * @param bookings all records, also those of orders and of refused requests
+   * @param madeBookings the records for which {@link #isMade} holds
    * @param pendingSettlements bookings with a pending capture, void or refund
    * @param omittedDifferences number of differences left out of {@code differences}
    */
   public record Report(
       int payments,
       int bookings,
+      int madeBookings,
       int bookedSeats,
       int pendingSettlements,
       int pendingSagas,
@@ -128,11 +132,19 @@ public final class BookingInvariantChecker {
     return new Report(
         input.payments().size(),
         input.bookings().size(),
+        (int) input.bookings().stream().filter(BookingInvariantChecker::isMade).count(),
         input.bookedSeats().size(),
         (int) input.bookings().stream().filter(BookingPayments::hasPendingSettlement).count(),
         input.pendingSagas().size(),
         List.copyOf(differences),
         0);
+  }
+
+  /** Whether people call the record a booking: it is neither an order nor a refused request. */
+  static boolean isMade(BookingRecord record) {
+    return !Orders.isOrder(record.getEventId())
+        && record.getState() != BookingRecord.State.STATE_REJECTED
+        && record.getState() != BookingRecord.State.STATE_FENCED;
   }
 
   /**

@@ -167,6 +167,7 @@ public final class PaymentReconciliation {
     return new Report(
         second.payments(),
         second.bookings(),
+        second.madeBookings(),
         second.bookedSeats(),
         second.pendingSettlements(),
         second.pendingSagas(),
@@ -240,6 +241,7 @@ public final class PaymentReconciliation {
     private final Set<BookingRef> locked = new HashSet<>();
     private int paymentCount;
     private int bookingCount;
+    private int madeBookingCount;
     private int bookedSeatCount;
     private int pendingSettlementCount;
     private int omittedCount;
@@ -426,6 +428,9 @@ public final class PaymentReconciliation {
       exchanges.add(booking);
       vouchers.add(booking);
       bookingCount++;
+      if (BookingInvariantChecker.isMade(booking)) {
+        madeBookingCount++;
+      }
       if (BookingPayments.hasPendingSettlement(booking)) {
         pendingSettlementCount++;
       }
@@ -469,6 +474,7 @@ public final class PaymentReconciliation {
       return new Report(
           paymentCount,
           bookingCount,
+          madeBookingCount,
           bookedSeatCount,
           pendingSettlementCount,
           pendingSagas.size(),

@@ -162,6 +162,7 @@ public final class PaymentGrpcService {
         ReconcilePaymentsResponse.newBuilder()
             .setPaymentCount(report.payments())
             .setBookingCount(report.bookings())
+            .setMadeBookingCount(report.madeBookings())
             .setBookedSeatCount(report.bookedSeats())
             .setPendingSettlementCount(report.pendingSettlements())
             .setPendingSagaCount(report.pendingSagas())

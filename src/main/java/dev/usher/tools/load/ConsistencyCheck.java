@@ -240,7 +240,7 @@ final class ConsistencyCheck {
         "Audited %d payments, %d bookings and %d booked seats: %d differences%s"
             .formatted(
                 report.getPaymentCount(),
-                report.getBookingCount(),
+                report.getMadeBookingCount(),
                 report.getBookedSeatCount(),
                 report.getDifferencesCount(),
                 report.getDifferencesCount() == 0

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.api.payment.v1.PaymentService;
 import dev.usher.api.payment.v1.ReconcilePaymentsRequest;
 import dev.usher.api.payment.v1.ReconcilePaymentsResponse;
+import dev.usher.grpc.testing.ApiScene;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.TestAccounts;
 import dev.usher.payment.PaymentProvider.AuthorizationRequest;
@@ -71,6 +72,24 @@ class ReconcilePaymentsTest {
 
     assertThat(report.getPaymentCount()).isZero();
     assertThat(report.getDifferencesList()).isEmpty();
+  }
+
+  @Test
+  void neitherAnOrderNorARefusedRequestCountsAsAMadeBooking() {
+    try (var house = new EdgeFixture()) {
+      ApiScene.prepare(house);
+      var scene = new ApiScene(house);
+      scene.get("$booking");
+      scene.get("$order");
+      scene.call("owner", "CancelBooking", "name: '$secondBooking'");
+      var taken = "parent: '$event' booking { $seats } payment_method: '$card' request_id: 'late'";
+      assertThat(scene.reason("owner", "CreateBooking", taken)).isEqualTo("SEAT_UNAVAILABLE");
+
+      var report = (ReconcilePaymentsResponse) scene.call("FINANCE", "ReconcilePayments", "");
+
+      assertThat(report.getMadeBookingCount()).isEqualTo(2);
+      assertThat(report.getBookingCount()).isEqualTo(4);
+    }
   }
 
   @Test
