@@ -121,7 +121,13 @@ public final class TestBudget implements TestExecutionListener {
   void allocated(String method, long bytes) {
     largest.updateAndGet(known -> bytes > known.bytes() ? new Allocation(method, bytes) : known);
     if (limits.hasPath(ALLOCATION) && bytes > limits.getBytes(ALLOCATION)) {
-      excesses.add(method + " allocates " + (bytes >> 20) + " MiB");
+      excesses.add(
+          method
+              + " allocates "
+              + (bytes >> 20)
+              + " of "
+              + (limits.getBytes(ALLOCATION) >> 20)
+              + " MiB");
     }
   }
 

@@ -28,6 +28,6 @@ class TestBudgetTest {
     budget.allocated("SomeTest#large", 2 << 20);
 
     assertThatThrownBy(() -> budget.check(cost -> 3))
-        .hasMessageContaining(": SomeTest#large allocates 2 MiB; 3 of 2 node-starts.");
+        .hasMessageContaining(": SomeTest#large allocates 2 of 1 MiB; 3 of 2 node-starts.");
   }
 }

@@ -31,6 +31,8 @@ public record HouseRun(
     long fingerprint,
     Map<String, List<LogEntry>> logs,
     Optional<AssertionError> failure) {
+  private static final int ERRANDS_A_DAY = 70;
+  private static final int QUIET_ERRANDS_A_DAY = 20;
   private static final int LAST_LINES = 15;
   private static final int MAX_LINES = 120;
 
@@ -43,6 +45,18 @@ public record HouseRun(
 
   public static HouseRun of(
       long seed, Set<HouseFaults.Kind> without, Set<HouseFaults.Kind> plenty) {
+    return play(seed, without, plenty, ERRANDS_A_DAY);
+  }
+
+  /**
+   * Plays a season with every kind of fault but few errands, which costs less whatever the seed.
+   */
+  static HouseRun quiet(long seed) {
+    return play(seed, Set.of(), Set.of(), QUIET_ERRANDS_A_DAY);
+  }
+
+  private static HouseRun play(
+      long seed, Set<HouseFaults.Kind> without, Set<HouseFaults.Kind> plenty, int errandsADay) {
     TestCost.SEASONS.add();
     var loop = new EventLoop(seed);
     var people = new SimulatedProcess(loop, "people");
@@ -53,9 +67,8 @@ public record HouseRun(
           people,
           () -> {
             cluster.set(new SimulatedCluster(loop, Optional.of(target)));
-            new Season(
-                    people, cluster.get(), new HouseFaults(people, cluster.get(), without, plenty))
-                .play();
+            var faults = new HouseFaults(people, cluster.get(), without, plenty);
+            new Season(people, cluster.get(), faults, errandsADay).play();
           });
     } catch (AssertionError e) {
       failure = Optional.of(e);

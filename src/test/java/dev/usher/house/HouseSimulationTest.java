@@ -17,10 +17,10 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Order(Integer.MAX_VALUE)
 @Tag("slow")
 class HouseSimulationTest {
-  /** {@link OneSeasonTest} plays seed 47, and CI plays seed 2 through {@code bin/usher}. */
+  /** CI also plays seed 2, through {@code bin/usher}. */
   @Test
   void everySeasonAddsUp() {
-    play(LongStream.rangeClosed(3, 30));
+    play(LongStream.rangeClosed(3, 31));
   }
 
   @Test
