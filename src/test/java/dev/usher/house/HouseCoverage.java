@@ -68,6 +68,15 @@ final class HouseCoverage {
                 .formatted(
                     calls.values().stream().mapToLong(count -> count).sum(),
                     calls.values().stream().filter(count -> count > 0).count()));
+    var idle =
+        missing().stream()
+            .filter(calls::containsKey)
+            .map(call -> call.substring(call.lastIndexOf('/') + 1))
+            .toList();
+    if (!idle.isEmpty()) {
+      text.append(
+          "%,10d  methods never succeeded: %s%n".formatted(idle.size(), String.join(", ", idle)));
+    }
     counts
         .tailMap("call:!")
         .forEach((effect, count) -> text.append("%,10d  %s%n".formatted(count, effect)));
