@@ -431,7 +431,7 @@ public final class CallAuthorizer {
       var roles = required.roles().stream().map(Enum::name).sorted().toList();
       throw ApiErrors.of(
           ErrorReason.ROLE_REQUIRED,
-          "This method requires one of the roles " + String.join(", ", roles) + ".",
+          "This method requires the role " + String.join(" or ", roles) + ".",
           Map.of("method", method, "roles", String.join(",", roles)));
     }
     if (required.declared().getAccountsOnly() && call.isGuest()) {

@@ -241,7 +241,7 @@ final class ReportExports {
       var names = Stream.of(roles).map(Role::name).toList();
       throw ApiErrors.of(
           ErrorReason.ROLE_REQUIRED,
-          "This report requires one of the roles " + String.join(", ", names) + ".",
+          "This report requires the role " + String.join(" or ", names) + ".",
           Map.of("roles", String.join(",", names)));
     }
   }

@@ -165,7 +165,7 @@ final class ChatbotGrpcService {
     if (call.caller().isPresent() && !call.has(Role.CUSTOMER)) {
       throw ApiErrors.of(
           ErrorReason.ROLE_REQUIRED,
-          "This method requires one of the roles CUSTOMER.",
+          "This method requires the role CUSTOMER.",
           Map.of("method", ChatMessages.SEND_MESSAGE, "roles", Role.CUSTOMER.name()));
     }
     return call.caller().orElse(ChatClient.Turn.VISITOR);
