@@ -85,7 +85,7 @@ class ReconcilePaymentsTest {
       var taken = "parent: '$event' booking { $seats } payment_method: '$card' request_id: 'late'";
       assertThat(scene.reason("owner", "CreateBooking", taken)).isEqualTo("SEAT_UNAVAILABLE");
 
-      var report = (ReconcilePaymentsResponse) scene.call("FINANCE", "ReconcilePayments", "");
+      var report = scene.call(ReconcilePaymentsResponse.class, "FINANCE", "ReconcilePayments", "");
 
       assertThat(report.getMadeBookingCount()).isEqualTo(2);
       assertThat(report.getBookingCount()).isEqualTo(4);

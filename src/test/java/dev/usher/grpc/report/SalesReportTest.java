@@ -344,7 +344,7 @@ class SalesReportTest {
     for (var request : exportsThatNamePeople()) {
       assertThatThrownBy(() -> house.export(request, ORGANIZER))
           .isInstanceOf(StatusRuntimeException.class)
-          .hasMessageContaining("BOX_OFFICE, FINANCE");
+          .hasMessageContaining("BOX_OFFICE or FINANCE");
     }
     assertThatThrownBy(() -> house.export(ledger, BOX_OFFICE)).hasMessageContaining("FINANCE");
   }
