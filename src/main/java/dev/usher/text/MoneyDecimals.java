@@ -18,6 +18,11 @@ public final class MoneyDecimals {
         .setScale(digits(money.getCurrencyCode()), RoundingMode.HALF_EVEN);
   }
 
+  /** Returns "37.50 EUR" for 3750 minor units of that currency. */
+  public static String text(long minor, String currency) {
+    return BigDecimal.valueOf(minor, digits(currency)).toPlainString() + " " + currency;
+  }
+
   /** The number of decimals; two for an unknown currency. */
   public static int digits(String currency) {
     try {

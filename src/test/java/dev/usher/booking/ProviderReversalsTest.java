@@ -5,7 +5,6 @@ import static dev.usher.booking.BookingFixture.paying;
 import static dev.usher.booking.BookingTestData.PRICE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.booking.audit.BookingInvariantChecker.Difference;
 import dev.usher.booking.audit.PaymentReconciliation;
 import dev.usher.booking.recovery.ReversalRecovery;
 import dev.usher.cli.local.SandboxClient;
@@ -16,6 +15,7 @@ import dev.usher.payment.sandbox.SandboxFixture;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.SeatCommand;
+import dev.usher.text.MoneyDecimals;
 import java.lang.reflect.Proxy;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -117,7 +117,7 @@ class ProviderReversalsTest {
     var reconciliation =
         new PaymentReconciliation(fixture.backend, fixture.pendingSagas, fixture.orphans, dir);
     return await(reconciliation.run(repair, 0, () -> false)).differences().stream()
-        .map(Difference::description)
+        .map(found -> found.description() + " (" + found.meaning() + ")")
         .toList();
   }
 
@@ -190,7 +190,10 @@ class ProviderReversalsTest {
     recover();
     assertThat(booking().getRefundFailed()).isTrue();
     assertThat(BookingMoney.owed(booking())).isEqualTo(PRICE);
-    assertThat(reconcile(false)).anyMatch(found -> found.contains("the refund has failed"));
+    assertThat(reconcile(false))
+        .anyMatch(
+            found ->
+                found.matches("the refund has failed: \\d+\\.\\d\\d EUR; .*not settled yet\\)"));
 
     announced(dashboard.refund(payment, Optional.empty()));
     assertThat(booking().getRefundPending()).isFalse();
@@ -257,7 +260,7 @@ class ProviderReversalsTest {
     assertThat(reconcile(false))
         .singleElement()
         .asString()
-        .contains("a dispute was lost: " + (PRICE - 300 - kept));
+        .contains("a dispute was lost: " + MoneyDecimals.text(PRICE - 300 - kept, "EUR"));
   }
 
   @Test

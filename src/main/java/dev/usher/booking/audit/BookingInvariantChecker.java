@@ -13,6 +13,7 @@ import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
 import dev.usher.seats.proto.ReversalRecord;
 import dev.usher.seats.proto.TicketLine;
+import dev.usher.text.MoneyDecimals;
 import dev.usher.ticket.BookingName;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -76,11 +77,21 @@ public final class BookingInvariantChecker {
   }
 
   /**
-   * A violated guarantee.
+   * A violated guarantee, or money that staff have yet to settle.
    *
    * @param name of the booking, seat, event or group
+   * @param meaning says in words what kind of difference it is
    */
-  public record Difference(Promise promise, String name, String description) {}
+  public record Difference(Promise promise, String name, String description, String meaning) {
+    public Difference(Promise promise, String name, String description) {
+      this(promise, name, description, promise.toString());
+    }
+
+    /** No guarantee is broken, but programs know the difference by this one. */
+    static Difference unsettled(Promise promise, String name, String description) {
+      return new Difference(promise, name, description, "a refund or a dispute is not settled yet");
+    }
+  }
 
   /**
    * The data to check. Must be read in this order, or changes in between look like differences:
@@ -320,12 +331,12 @@ public final class BookingInvariantChecker {
           differences.addAll(RedeemedTicketCheck.check(name, booking, payment));
           BookingMoney.open(booking).forEach(reversal -> reportOpen(name, booking, reversal));
           if (BookingMoney.hasFailedOwnRefund(booking)) {
-            add(
-                Promise.MONEY_ADDS_UP,
-                name,
-                "the refund has failed: "
-                    + BookingMoney.owed(booking)
-                    + "; see usher settlement list");
+            var owed = MoneyDecimals.text(BookingMoney.owed(booking), booking.getCurrency());
+            differences.add(
+                Difference.unsettled(
+                    Promise.MONEY_ADDS_UP,
+                    name,
+                    "the refund has failed: " + owed + "; see usher settlement list"));
           }
           boolean isOnlyAtCounter =
               booking.hasCounter() && BookingPayments.idAtProvider(booking).isEmpty();
@@ -391,11 +402,12 @@ public final class BookingInvariantChecker {
           case STATE_DISPUTE_WON, STATE_UNSPECIFIED, UNRECOGNIZED ->
               throw new IllegalArgumentException("not open: " + reversal);
         };
-    add(
-        BookingStatus.hasSeats(booking) ? Promise.CONFIRMED_MEANS_PAID : Promise.MONEY_ADDS_UP,
-        name,
-        "%s: %d, %s; see usher settlement list"
-            .formatted(state, reversal.getAmountMinor(), reversal.getId()));
+    var amount = MoneyDecimals.text(reversal.getAmountMinor(), booking.getCurrency());
+    differences.add(
+        Difference.unsettled(
+            BookingStatus.hasSeats(booking) ? Promise.CONFIRMED_MEANS_PAID : Promise.MONEY_ADDS_UP,
+            name,
+            "%s: %s, %s; see usher settlement list".formatted(state, amount, reversal.getId())));
   }
 
   private void checkCancelled(String name, BookingRecord booking, Optional<Payment> payment) {
@@ -432,7 +444,9 @@ public final class BookingInvariantChecker {
           name,
           "paid back twice: captured %s, written off %s, and refunded at the provider %s; close it with usher settlement write-off"
               .formatted(
-                  BookingPayments.taken(booking), BookingMoney.writtenOff(booking), refunded));
+                  MoneyDecimals.text(BookingPayments.taken(booking), booking.getCurrency()),
+                  MoneyDecimals.text(BookingMoney.writtenOff(booking), booking.getCurrency()),
+                  MoneyDecimals.text(refunded, booking.getCurrency())));
     }
   }
 

@@ -263,13 +263,14 @@ public final class PaymentReconciliation {
         unrecorded.add(reversal.bookingName());
       }
       var description =
-          "%s at the provider, but not in the log: %d, %s; record it with --repair"
+          "%s at the provider, but not in the log: %d minor units, %s; record it with --repair"
               .formatted(
                   reversal.state().name().toLowerCase(Locale.ROOT).replace('_', ' '),
                   reversal.amountMinor(),
                   reversal.id());
       addDifferences(
-          List.of(new Difference(Promise.MONEY_ADDS_UP, reversal.bookingName(), description)));
+          List.of(
+              Difference.unsettled(Promise.MONEY_ADDS_UP, reversal.bookingName(), description)));
     }
 
     private boolean isExplained(Difference difference) {

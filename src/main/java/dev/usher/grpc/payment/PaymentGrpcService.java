@@ -177,7 +177,7 @@ public final class PaymentGrpcService {
       response
           .addDifferencesBuilder()
           .setPromise(difference.promise().name())
-          .setMeaning(difference.promise().toString())
+          .setMeaning(difference.meaning())
           .setName(difference.name())
           .setDescription(difference.description());
     }

@@ -221,14 +221,15 @@ class BookingInvariantCheckerTest {
             .setState(BookingRecord.State.STATE_CANCELLED)
             .setTotalMinor(2500)
             .setCapturedMinor(2500)
+            .setCurrency("EUR")
             .setRefundedMinor(2500)
             .setWrittenOffMinor(2500);
 
     assertThat(differences(List.of(refundedInFull()), Set.of(), booking))
         .extracting(Difference::description)
         .containsExactly(
-            "paid back twice: captured 2500, written off 2500, and refunded at the provider 2500;"
-                + " close it with usher settlement write-off");
+            "paid back twice: captured 25.00 EUR, written off 25.00 EUR, and refunded at the"
+                + " provider 25.00 EUR; close it with usher settlement write-off");
   }
 
   @Test
