@@ -10,6 +10,7 @@ import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CsvOptions;
 import dev.usher.cli.event.EventClock;
 import dev.usher.cli.term.Amounts;
+import dev.usher.cli.term.BookingState;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Table;
 import dev.usher.document.sheet.BookingRows;
@@ -74,7 +75,7 @@ final class AllBookingsOptions {
           each.getBuyerEmail().isEmpty() ? "-" : each.getBuyerEmail(),
           BookingCommands.seatIds(booking.getSeatsList(), ","),
           Amounts.text(booking.getTotal()),
-          BookingText.state(booking),
+          BookingState.of(booking),
           booking.getName());
     }
     return table.render()

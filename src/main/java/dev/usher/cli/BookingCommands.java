@@ -33,6 +33,7 @@ import dev.usher.cli.seat.BestSeatsOptions;
 import dev.usher.cli.seat.KindOption;
 import dev.usher.cli.seat.NamedSeatsOptions;
 import dev.usher.cli.term.Amounts;
+import dev.usher.cli.term.BookingState;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Table;
 import dev.usher.text.PromoCodeKeys;
@@ -351,7 +352,8 @@ final class BookingCommands {
     @Option(
         names = "--unfinished",
         description =
-            "Only payments that have no outcome yet. JSON lists them only with this option.")
+            "List only your payments that have no outcome yet. JSON lists them only with this"
+                + " option.")
     boolean unfinishedOnly;
 
     @Mixin final AllBookingsOptions all = new AllBookingsOptions();
@@ -375,7 +377,7 @@ final class BookingCommands {
             unfinished,
             () ->
                 unfinished.isEmpty()
-                    ? "No unfinished payments."
+                    ? "You have no unfinished payments."
                     : text(List.of(), unfinished, client));
       }
       var bookings = list(client, false);
@@ -445,7 +447,7 @@ final class BookingCommands {
             Amounts.text(booking.getCaptured()),
             Amounts.text(booking.getRefunded()),
             clock.text(booking.getCreateTime(), booking.getName()),
-            BookingText.state(booking));
+            BookingState.of(booking));
       }
       return table.render().stripTrailing()
           + unfinished.stream()
@@ -512,7 +514,7 @@ final class BookingCommands {
   }
 
   private static String remarks(Booking booking) {
-    return BookingText.remarks(booking).stream()
+    return BookingState.remarks(booking).stream()
         .map(remark -> ", " + remark)
         .collect(Collectors.joining());
   }

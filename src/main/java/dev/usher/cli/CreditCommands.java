@@ -14,6 +14,7 @@ import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.RequestIdOption;
 import dev.usher.cli.command.SeatLookup;
 import dev.usher.cli.term.Amounts;
+import dev.usher.cli.term.BookingState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -209,7 +210,7 @@ final class CreditCommands {
   private static String text(
       String verb, Credit credit, Booking booking, boolean dryRun, SeatTexts seats) {
     if (credit.getSeatsCount() == 0) {
-      return "No tickets are left. State of the booking: " + BookingText.state(booking) + ".";
+      return "No tickets are left. State of the booking: " + BookingState.of(booking) + ".";
     }
     var lines = new ArrayList<String>();
     lines.add(
@@ -227,7 +228,7 @@ final class CreditCommands {
     lines.add(
         dryRun
             ? "Nothing was changed."
-            : "Booking: " + BookingText.state(booking) + left(booking, seats));
+            : "Booking: " + BookingState.of(booking) + left(booking, seats));
     if (!booking.getOrder().isEmpty()) {
       lines.add("→ Its order pays it back, or owes it: usher order show " + booking.getOrder());
     }

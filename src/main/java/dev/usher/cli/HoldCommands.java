@@ -25,6 +25,7 @@ import dev.usher.cli.event.EventClock;
 import dev.usher.cli.seat.BestSeatsOptions;
 import dev.usher.cli.seat.KindOption;
 import dev.usher.cli.seat.NamedSeatsOptions;
+import dev.usher.cli.term.BookingState;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Table;
 import io.grpc.Status;
@@ -246,7 +247,6 @@ final class HoldCommands {
 
   static String wasBooked(Hold hold) {
     return "%s was booked as %s (%s); see usher bookings"
-        .formatted(
-            hold.getName(), hold.getBooking().getName(), BookingText.state(hold.getBooking()));
+        .formatted(hold.getName(), hold.getBooking().getName(), BookingState.of(hold.getBooking()));
   }
 }

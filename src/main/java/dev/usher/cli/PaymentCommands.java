@@ -247,9 +247,9 @@ final class PaymentCommands {
       return print(payments, () -> text(payments));
     }
 
-    private static String text(List<Payment> payments) {
+    private String text(List<Payment> payments) {
       if (payments.isEmpty()) {
-        return "No payments.";
+        return all ? "No payments." : "You have no payments. Finance lists everybody's with --all.";
       }
       var table =
           Table.of("PAYMENT", "BOOKING", "AMOUNT", "CAPTURED", "REFUNDED", "CREATED", "STATE");
@@ -508,7 +508,9 @@ final class PaymentCommands {
       text.append(
           differenceCount(report) == 0
               ? "No differences."
-              : differenceCount(report) + " differences.");
+              : differenceCount(report) == 1
+                  ? "1 difference."
+                  : differenceCount(report) + " differences.");
       if (report.getOmittedDifferenceCount() > 0) {
         text.append(" The first %d are listed.".formatted(report.getDifferencesCount()));
       }

@@ -33,6 +33,7 @@ import dev.usher.cli.command.SeatLookup;
 import dev.usher.cli.counter.MoveTicketCommand;
 import dev.usher.cli.event.EventClock;
 import dev.usher.cli.imports.ImportTicketsCommand;
+import dev.usher.cli.term.BookingState;
 import dev.usher.cli.term.ProtoJson;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Times;
@@ -160,7 +161,7 @@ final class TicketCommands {
     private static String text(Booking booking, EventClock clock, SeatLookup seats) {
       return booking.getTicketsCount() == 0
               || booking.getTicketBlock() != Booking.TicketBlock.TICKET_BLOCK_UNSPECIFIED
-          ? "No tickets. State of the booking: " + BookingText.state(booking) + "."
+          ? "No tickets. State of the booking: " + BookingState.of(booking) + "."
           : booking.getTicketsList().stream()
               .map(
                   ticket ->

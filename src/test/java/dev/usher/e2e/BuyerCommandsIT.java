@@ -83,7 +83,7 @@ class BuyerCommandsIT {
 
     assertThat(succeed("cancel --unfinished-only " + waiting.path("name").asText()))
         .startsWith("cancelled");
-    assertThat(succeed("bookings --unfinished")).contains("No unfinished payments");
+    assertThat(succeed("bookings --unfinished")).contains("no unfinished payments");
     assertThat(succeed("release " + json(succeed("holds -o json")).path(0).path("name").asText()))
         .contains("Nothing is charged");
     assertThat(succeed("holds")).contains("No holds");

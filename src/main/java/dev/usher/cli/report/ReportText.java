@@ -9,6 +9,7 @@ import dev.usher.api.report.v1.OwedReport;
 import dev.usher.api.report.v1.Person;
 import dev.usher.api.report.v1.SalesReport;
 import dev.usher.cli.term.Amounts;
+import dev.usher.cli.term.BookingState;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Table;
 import dev.usher.cli.term.Times;
@@ -143,7 +144,7 @@ final class ReportText {
             "%s, %s: %s. Buyer: %s."
                 .formatted(
                     booking.getNumber(),
-                    ShortNames.state(booking),
+                    BookingState.of(booking),
                     history.hasEvent() ? event.getDisplayName() + ", " + start(event) : "an order",
                     person(history.getBuyer())))
         + (history.getEntriesCount() == 0

@@ -7,6 +7,7 @@ import dev.usher.api.report.v1.SearchBookingsResponse;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.term.Amounts;
+import dev.usher.cli.term.BookingState;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Table;
 import dev.usher.document.sheet.BookingRows;
@@ -64,7 +65,7 @@ public final class SearchCommand extends ApiCommand {
           ReportText.start(found.getEvent()),
           BookingRows.ticketCount(booking),
           Amounts.text(booking.getTotal()),
-          ShortNames.state(booking),
+          BookingState.of(booking),
           booking.getName());
     }
     return table.render() + (response.getOrdersCount() == 0 ? "" : "\n" + orders(response)) + more;

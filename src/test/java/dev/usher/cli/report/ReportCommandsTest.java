@@ -61,6 +61,13 @@ class ReportCommandsTest {
   }
 
   @Test
+  void theSearchAndTheHistorySayThatMoneyIsOwed() throws IOException {
+    assertThat(ok("search kohler erna")).contains("11.00 EUR owed at the counter");
+    assertThat(ok("report history " + ernas.getName()).lines().findFirst().orElseThrow())
+        .contains("11.00 EUR owed at the counter");
+  }
+
+  @Test
   void aReportNamesItsLastRecordsAndCanBeRepeatedUpToThem() throws IOException {
     assertThat(ok("report sales"))
         .contains(
