@@ -4,6 +4,7 @@ import dev.usher.error.ErrorReason;
 import dev.usher.payment.stripe.StripeCurrency;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.RefusalDetail;
+import dev.usher.text.MoneyDecimals;
 import dev.usher.ticket.WayToPay;
 import java.time.Duration;
 
@@ -160,7 +161,8 @@ public final class BookingRefusals {
   public static Refusal priceChanged(BookingOrder.Price price) {
     return of(
         ErrorReason.PRICE_CHANGED.name(),
-        "The seats cost " + price.totalMinor() + " minor units of " + price.currency() + ".",
+        "The total is %s, which is not the expected one. Confirm it, and send a new request."
+            .formatted(MoneyDecimals.text(price.totalMinor(), price.currency())),
         "total",
         Long.toString(price.totalMinor()),
         "currency",

@@ -7,7 +7,9 @@ import dev.usher.api.ledger.v1.RecordedEvent;
 import dev.usher.api.report.v1.BookingHistory;
 import dev.usher.api.report.v1.GetBookingHistoryRequest;
 import dev.usher.directory.Contact;
+import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.ApiErrors.CallException;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.Contacts;
 import dev.usher.grpc.MoneyCodec;
@@ -31,6 +33,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -60,7 +63,7 @@ final class BookingHistories {
     var group = sources.seats().groupOf(name.eventId());
     var stored =
         ReportSources.read(group, view -> find(view, name), call)
-            .orElseThrow(() -> ApiErrors.notFound(in.getName()));
+            .orElseThrow(() -> noHistory(in.getName()));
     var booking = stored.booking();
     var userIds = new ArrayList<>(TicketHolders.recipients(booking));
     userIds.add(buyerOf(booking));
@@ -146,5 +149,12 @@ final class BookingHistories {
             .sorted(Comparator.comparingLong(LedgerRecord::getNumber))
             .toList(),
         view.mail().cursor().map(MailCursor::getLedgerNumber).orElse(Long.MAX_VALUE));
+  }
+
+  private static CallException noHistory(String name) {
+    return ApiErrors.of(
+        ErrorReason.RESOURCE_NOT_FOUND,
+        name + " has no history: it does not exist, or its payment is unfinished or was refused.",
+        Map.of("name", name));
   }
 }
