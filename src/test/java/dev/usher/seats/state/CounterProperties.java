@@ -152,7 +152,7 @@ class CounterProperties {
                 + handBacksDue(booking));
   }
 
-  private static long handBacksDue(BookingRecord booking) {
+  static long handBacksDue(BookingRecord booking) {
     return sum(Exchanges.handBacks(booking, RefundRecord.State.STATE_DUE)) + dueToVouchers(booking);
   }
 

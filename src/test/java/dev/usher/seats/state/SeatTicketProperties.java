@@ -204,9 +204,15 @@ class SeatTicketProperties {
    */
   private static void assertIsKept(BookingRecord booking) {
     assertThat(booking.getState()).isEqualTo(State.STATE_CONFIRMED);
+    // A buyer who has paid too much may take it as credit, which then is on its way to a voucher.
+    long handedBack = 0;
     if (Invoices.has(booking) || booking.getCounter().getCorrectionIdsCount() > 0) {
+      handedBack = CounterProperties.handBacksDue(booking);
       assertThat(
-              BookingMoney.kept(booking) + Invoices.open(booking) - CounterMoney.payoutDue(booking))
+              BookingMoney.kept(booking)
+                  + Invoices.open(booking)
+                  - CounterMoney.payoutDue(booking)
+                  - handedBack)
           .as("only what was too much goes back")
           .isEqualTo(booking.getTotalMinor());
     } else {
@@ -215,7 +221,7 @@ class SeatTicketProperties {
           .as("refunded only at the provider")
           .isEqualTo(BookingMoney.sum(booking, ReversalRecord.State.STATE_REFUND_SUCCEEDED));
     }
-    assertThat(BookingPayments.hasPendingSettlement(booking)).isFalse();
+    assertThat(BookingPayments.hasPendingSettlement(booking)).isEqualTo(handedBack > 0);
   }
 
   @Property(tries = TRIES, edgeCases = EdgeCasesMode.NONE)
