@@ -48,9 +48,7 @@ public record HouseRun(
     return play(seed, without, plenty, ERRANDS_A_DAY);
   }
 
-  /**
-   * Plays a season with every kind of fault but few errands, which costs less whatever the seed.
-   */
+  /** Plays a season with the usual faults but fewer errands, which costs about half as much. */
   static HouseRun quiet(long seed) {
     return play(seed, Set.of(), Set.of(), QUIET_ERRANDS_A_DAY);
   }

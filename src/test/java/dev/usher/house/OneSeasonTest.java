@@ -14,7 +14,8 @@ import org.junit.jupiter.api.parallel.Isolated;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class OneSeasonTest {
   /**
-   * A new errand changes the whole run. Quiet seasons allocate 500 to 1,200 MiB, so it will fit.
+   * The season is quiet because most full seasons exceed the budget of a fast test, and each new
+   * errand changes what a seed plays.
    */
   @Test
   void aSeasonWithFaultsAddsUp() {

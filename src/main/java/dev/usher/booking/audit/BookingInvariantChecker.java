@@ -87,7 +87,10 @@ public final class BookingInvariantChecker {
       this(promise, name, description, promise.toString());
     }
 
-    /** No guarantee is broken, but programs know the difference by this one. */
+    /**
+     * An unsettled refund or dispute breaks no guarantee. It names one because programs branch on
+     * that name.
+     */
     static Difference unsettled(Promise promise, String name, String description) {
       return new Difference(promise, name, description, "a refund or a dispute is not settled yet");
     }
