@@ -7,6 +7,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.base.Suppliers;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -19,13 +20,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -33,7 +35,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Dependencies between the packages of the production code. */
 @Execution(ExecutionMode.CONCURRENT)
-@Order(Integer.MAX_VALUE)
 @Tag("slow")
 class ArchitectureTest {
   private static final String ROOT = "dev.usher";
@@ -296,6 +297,27 @@ class ArchitectureTest {
             "ClusterWatch", // a stream
             "ReportExports", // a stream
             "SnapshotExportRpcHandler"); // a stream
+  }
+
+  @Test
+  void nothingWaitsInsideAMonitor() throws IOException {
+    var sample = new ClassFileImporter().importClasses(WaitsInMonitors.class);
+    assertThat(MonitorWaits.in(sample, Path.of("src/test/java"))).hasSize(2);
+
+    assertThat(MonitorWaits.in(production, Path.of("src/main/java"))).isEmpty();
+  }
+
+  static final class WaitsInMonitors {
+    final CompletableFuture<String> answer = new CompletableFuture<>();
+    final Supplier<String> once = Suppliers.memoize(() -> outside().strip());
+
+    synchronized String inside() {
+      return outside();
+    }
+
+    String outside() {
+      return answer.join();
+    }
   }
 
   /** Replicas would diverge, and simulations would not be repeatable. */

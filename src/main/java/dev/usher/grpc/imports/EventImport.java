@@ -2,7 +2,6 @@ package dev.usher.grpc.imports;
 
 import static dev.usher.environment.Waiting.await;
 
-import com.google.common.base.Suppliers;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
@@ -10,7 +9,6 @@ import dev.usher.api.imports.v1.ImportTicketsRequest;
 import dev.usher.api.imports.v1.ImportTicketsResponse;
 import dev.usher.api.imports.v1.LineProblem;
 import dev.usher.api.imports.v1.SoldTicket;
-import dev.usher.auth.link.LinkSigner;
 import dev.usher.auth.link.LinkSigners;
 import dev.usher.booking.ResourceIds;
 import dev.usher.grpc.ApiErrors;
@@ -35,7 +33,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -47,7 +44,7 @@ final class EventImport {
   private final ImportDates dates;
   private final ImportTicketsRequest in;
   private final CallContext call;
-  private final Supplier<LinkSigner> signer;
+  private final LinkSigners signers;
   private final List<LineProblem> problems = new ArrayList<>();
   private final Set<SoldTicket> refused = Sets.newIdentityHashSet();
   private final ImportedBuyers buyers;
@@ -58,11 +55,7 @@ final class EventImport {
     this.in = in;
     this.call = call;
     this.buyers = new ImportedBuyers(call);
-    this.signer =
-        Suppliers.memoize(
-            () ->
-                await(signers.get(call.timeout()))
-                    .orElseThrow(() -> ApiErrors.noLeader(call.directory().replica().leader())));
+    this.signers = signers;
   }
 
   ImportTicketsResponse run() {
@@ -157,7 +150,10 @@ final class EventImport {
     var scope = in.getParent() + (buyers.becomesCustomer(first) ? "/customers" : "");
     var buyer = first.buyer();
     var person = String.join("\n", first.order(), buyer.getEmail(), buyer.getDisplayName());
-    return ResourceIds.recipientId(scope, first.ticket().getKey(), signer.get().pseudonym(person));
+    var signer =
+        await(signers.get(call.timeout()))
+            .orElseThrow(() -> ApiErrors.noLeader(call.directory().replica().leader()));
+    return ResourceIds.recipientId(scope, first.ticket().getKey(), signer.pseudonym(person));
   }
 
   private List<Fate> preview(String eventId, SeatCommand command) {

@@ -41,7 +41,7 @@ final class Acceptor extends ChannelInboundHandlerAdapter {
   private synchronized void count(int change) {
     open += change;
     if (!unbound.isDone()) {
-      listener.join().config().setAutoRead(open < options.maxConnections());
+      listener.resultNow().config().setAutoRead(open < options.maxConnections());
     }
   }
 

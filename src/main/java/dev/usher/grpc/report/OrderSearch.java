@@ -2,7 +2,6 @@ package dev.usher.grpc.report;
 
 import static dev.usher.grpc.report.BookingSearch.MAX_RESULTS;
 
-import com.google.common.base.Suppliers;
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.report.v1.FoundBooking.Match;
 import dev.usher.api.report.v1.FoundOrder;
@@ -22,23 +21,26 @@ import dev.usher.ticket.BookingNumber;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The orders of one {@link BookingSearch}, in the order in which they are found. */
 public final class OrderSearch {
   private final ReportSources sources;
   private final CallContext call;
-  private final Supplier<List<StoredOrder>> ended;
   private final Map<StoredOrder, Match> hits = new LinkedHashMap<>();
+  private @Nullable List<StoredOrder> ended;
 
   OrderSearch(ReportSources sources, CallContext call) {
     this.sources = sources;
     this.call = call;
-    this.ended =
-        Suppliers.memoize(
-            () ->
-                ReportSources.read(group(), view -> view.orders().endedAtCounter(), call).toList());
+  }
+
+  private List<StoredOrder> ended() {
+    if (ended == null) {
+      ended = ReportSources.read(group(), view -> view.orders().endedAtCounter(), call).toList();
+    }
+    return ended;
   }
 
   boolean isEmpty() {
@@ -55,7 +57,7 @@ public final class OrderSearch {
    */
   void addUnsoldByNumber(String number) {
     var open = ReportSources.read(group(), view -> view.orders().open(), call);
-    Stream.concat(open.stream(), ended.get().stream())
+    Stream.concat(open.stream(), ended().stream())
         .map(StoredOrder::id)
         .filter(id -> BookingNumber.of(BookingName.ORDERS, id).equals(number))
         .findFirst()
@@ -77,7 +79,7 @@ public final class OrderSearch {
             call);
     Stream.concat(
             own.stream(),
-            ended.get().stream().filter(order -> order.record().getUserId().equals(user.userId())))
+            ended().stream().filter(order -> order.record().getUserId().equals(user.userId())))
         .filter(
             order ->
                 query.fit(names, user.addressOf(BookingName.ORDERS, order.id()).getEmail())

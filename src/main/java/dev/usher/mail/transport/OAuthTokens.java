@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /** Gets access tokens for XOAUTH2 from a token endpoint (RFC 6749), and renews them. Blocks. */
@@ -38,6 +39,7 @@ public final class OAuthTokens implements SmtpRelay.Credentials {
   private final Client client;
   private final Duration timeout;
   private final InstantSource clock;
+  private final ReentrantLock lock = new ReentrantLock();
   private String token = "";
   private Instant renewTime = Instant.MIN;
 
@@ -48,24 +50,34 @@ public final class OAuthTokens implements SmtpRelay.Credentials {
   }
 
   @Override
-  public synchronized String secret() throws RelayException {
-    var now = clock.instant();
-    if (!now.isBefore(renewTime)) {
-      var answer = request();
-      token = answer.path("access_token").asText();
-      if (token.isEmpty()) {
-        // Only the error's code, since its description may quote a secret.
-        var error = answer.path("error").asText();
-        throw failure(error.matches("\\w{1,40}") ? error : "its answer has none");
+  public String secret() throws RelayException {
+    lock.lock();
+    try {
+      var now = clock.instant();
+      if (!now.isBefore(renewTime)) {
+        var answer = request();
+        token = answer.path("access_token").asText();
+        if (token.isEmpty()) {
+          // Only the error's code, since its description may quote a secret.
+          var error = answer.path("error").asText();
+          throw failure(error.matches("\\w{1,40}") ? error : "its answer has none");
+        }
+        int seconds = answer.path("expires_in").asInt(DEFAULT_LIFETIME_SECONDS);
+        renewTime = now.plusSeconds(seconds).minus(EXPIRY_MARGIN);
       }
-      int seconds = answer.path("expires_in").asInt(DEFAULT_LIFETIME_SECONDS);
-      renewTime = now.plusSeconds(seconds).minus(EXPIRY_MARGIN);
+      return token;
+    } finally {
+      lock.unlock();
     }
-    return token;
   }
 
-  synchronized void forget() {
-    renewTime = Instant.MIN;
+  void forget() {
+    lock.lock();
+    try {
+      renewTime = Instant.MIN;
+    } finally {
+      lock.unlock();
+    }
   }
 
   private String form() {

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.apache.hc.client5.http.classic.methods.HttpPost;
@@ -62,6 +63,7 @@ final class WebhookSender implements AutoCloseable {
   private final LongSupplier nowMs;
   private final CloseableHttpClient client;
   private final Map<String, DeliverySchedule> schedules;
+  private final ReentrantLock lock = new ReentrantLock();
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().name("usher-sandbox-webhooks").daemon().factory());
@@ -129,17 +131,22 @@ final class WebhookSender implements AutoCloseable {
   }
 
   /** Sends the events that are due. Waits for the ledger, but not for the endpoints. */
-  private synchronized void sendDue() {
-    var pending = ledger.read(state -> state.outbox().pending(MAX_EVENTS_PER_POLL));
-    long now = nowMs.getAsLong();
-    schedules.forEach(
-        (endpoint, schedule) ->
-            schedule
-                .takeDue(pending.getOrDefault(endpoint, List.of()), this::plan, now)
-                .forEach(
-                    due ->
-                        Thread.startVirtualThread(
-                            () -> send(due.event(), endpoint, due.copies()))));
+  private void sendDue() {
+    lock.lock();
+    try {
+      var pending = ledger.read(state -> state.outbox().pending(MAX_EVENTS_PER_POLL));
+      long now = nowMs.getAsLong();
+      schedules.forEach(
+          (endpoint, schedule) ->
+              schedule
+                  .takeDue(pending.getOrDefault(endpoint, List.of()), this::plan, now)
+                  .forEach(
+                      due ->
+                          Thread.startVirtualThread(
+                              () -> send(due.event(), endpoint, due.copies()))));
+    } finally {
+      lock.unlock();
+    }
   }
 
   private DeliverySchedule.PlannedDelivery plan(WebhookEvent event) {
@@ -209,24 +216,33 @@ final class WebhookSender implements AutoCloseable {
   }
 
   /** Returns whether this was the last attempt; if not, schedules the next one. */
-  private synchronized boolean finishAttempt(
-      WebhookEvent event, String endpoint, boolean delivered) {
-    long now = nowMs.getAsLong();
-    if (delivered) {
-      schedule(endpoint).succeeded(now);
-      LOG.debug("event=delivered id={} endpoint={}", event.id(), endpoint);
-      return true;
+  private boolean finishAttempt(WebhookEvent event, String endpoint, boolean delivered) {
+    lock.lock();
+    try {
+      long now = nowMs.getAsLong();
+      if (delivered) {
+        schedule(endpoint).succeeded(now);
+        LOG.debug("event=delivered id={} endpoint={}", event.id(), endpoint);
+        return true;
+      }
+      if (now - event.createdMs() >= MAX_EVENT_AGE.toMillis()) {
+        LOG.info("event=expired id={} endpoint={}", event.id(), endpoint);
+        return true;
+      }
+      schedule(endpoint).failed(event.id(), now);
+      return false;
+    } finally {
+      lock.unlock();
     }
-    if (now - event.createdMs() >= MAX_EVENT_AGE.toMillis()) {
-      LOG.info("event=expired id={} endpoint={}", event.id(), endpoint);
-      return true;
-    }
-    schedule(endpoint).failed(event.id(), now);
-    return false;
   }
 
-  private synchronized void removeInFlight(String endpoint, String eventId) {
-    schedule(endpoint).remove(eventId);
+  private void removeInFlight(String endpoint, String eventId) {
+    lock.lock();
+    try {
+      schedule(endpoint).remove(eventId);
+    } finally {
+      lock.unlock();
+    }
   }
 
   private DeliverySchedule schedule(String endpoint) {

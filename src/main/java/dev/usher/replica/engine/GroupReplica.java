@@ -281,11 +281,11 @@ public final class GroupReplica<V> implements Replica<V> {
   }
 
   private ActorRef<RaftActor.Command> raftActor() {
-    return actors.join().raft();
+    return actors.resultNow().raft();
   }
 
   private ActorRef<RetryActor.Command> retryActor() {
-    return actors.join().retry();
+    return actors.resultNow().retry();
   }
 
   private long deadlineMs(Duration timeout) {

@@ -13,6 +13,7 @@ import dev.usher.tools.scenario.LeaderLookup;
 import dev.usher.tools.scenario.LeaderLookup.GroupLeader;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.IntStream;
 
 /** The node processes, which visitors kill, restart, freeze and cut off. Thread-safe. */
@@ -23,6 +24,7 @@ final class DemoNodes {
   private final LocalCluster cluster;
   private final UsherClient operator;
   private final Optional<PartitionProxy> network;
+  private final ReentrantLock lock = new ReentrantLock();
   private volatile ClusterStatus status = ClusterStatus.getDefaultInstance();
 
   enum Action {
@@ -146,24 +148,30 @@ final class DemoNodes {
    * @throws LocalCluster.LocalClusterException if there is no such node, or it is not in a state
    *     for the action
    */
-  synchronized void act(String name, Action action) {
-    var node =
-        cluster
-            .layout()
-            .node(name)
-            .orElseThrow(() -> new LocalCluster.LocalClusterException("there is no node " + name));
-    switch (action) {
-      case KILL -> cluster.kill(node);
-      case RESTART -> {
-        if (cluster.running(node).isPresent()) {
-          throw new LocalCluster.LocalClusterException(name + " is already running");
+  void act(String name, Action action) {
+    lock.lock();
+    try {
+      var node =
+          cluster
+              .layout()
+              .node(name)
+              .orElseThrow(
+                  () -> new LocalCluster.LocalClusterException("there is no node " + name));
+      switch (action) {
+        case KILL -> cluster.kill(node);
+        case RESTART -> {
+          if (cluster.running(node).isPresent()) {
+            throw new LocalCluster.LocalClusterException(name + " is already running");
+          }
+          cluster.restartWithoutWaiting(node);
         }
-        cluster.restartWithoutWaiting(node);
+        case FREEZE -> cluster.freeze(node);
+        case RESUME -> cluster.resume(node);
+        case CUT -> network().cutOff(name);
+        case RECONNECT -> network().reconnect(name);
       }
-      case FREEZE -> cluster.freeze(node);
-      case RESUME -> cluster.resume(node);
-      case CUT -> network().cutOff(name);
-      case RECONNECT -> network().reconnect(name);
+    } finally {
+      lock.unlock();
     }
   }
 }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +26,7 @@ final class VisitorBookingSession {
   private final LiveSeats hall;
   private final UsherClient anonymous;
   private final BuyerRequestTracker record;
+  private final ReentrantLock lock = new ReentrantLock();
 
   /** Indexes of the booked seats. */
   private final List<Integer> tickets = new CopyOnWriteArrayList<>();
@@ -64,39 +66,49 @@ final class VisitorBookingSession {
   }
 
   /** Holds a free seat, instead of an earlier one. Without a seat, the best free one. */
-  synchronized Reply hold(Optional<Integer> wanted) {
-    long begin = System.nanoTime();
+  Reply hold(Optional<Integer> wanted) {
+    lock.lock();
     try {
-      if (wanted.filter(seat -> seat < 0 || seat >= hall.size()).isPresent()) {
-        return new Reply(false, "There is no such free seat.", 0);
+      long begin = System.nanoTime();
+      try {
+        if (wanted.filter(seat -> seat < 0 || seat >= hall.size()).isPresent()) {
+          return new Reply(false, "There is no such free seat.", 0);
+        }
+        var earlier = hold;
+        hold =
+            wanted.isPresent()
+                ? buyer().hold(hall.event(), hall.name(wanted.get()))
+                : buyer().holdBest(hall.event());
+        if (earlier != null) {
+          release(earlier);
+        }
+        return reply(true, "", begin);
+      } catch (CallFailedException e) {
+        return reply(false, String.valueOf(e.getMessage()), begin);
       }
-      var earlier = hold;
-      hold =
-          wanted.isPresent()
-              ? buyer().hold(hall.event(), hall.name(wanted.get()))
-              : buyer().holdBest(hall.event());
-      if (earlier != null) {
-        release(earlier);
-      }
-      return reply(true, "", begin);
-    } catch (CallFailedException e) {
-      return reply(false, String.valueOf(e.getMessage()), begin);
+    } finally {
+      lock.unlock();
     }
   }
 
   /** Releases the held seat. */
-  synchronized Reply release() {
-    long begin = System.nanoTime();
-    var held = hold;
-    if (held != null) {
-      try {
-        release(held);
-      } catch (CallFailedException e) {
-        return reply(false, String.valueOf(e.getMessage()), begin);
+  Reply release() {
+    lock.lock();
+    try {
+      long begin = System.nanoTime();
+      var held = hold;
+      if (held != null) {
+        try {
+          release(held);
+        } catch (CallFailedException e) {
+          return reply(false, String.valueOf(e.getMessage()), begin);
+        }
+        hold = null;
       }
-      hold = null;
+      return reply(true, "", begin);
+    } finally {
+      lock.unlock();
     }
-    return reply(true, "", begin);
   }
 
   private void release(Hold held) {
@@ -115,21 +127,26 @@ final class VisitorBookingSession {
   }
 
   /** Books the held seat. */
-  synchronized Reply book() {
-    var held = hold;
-    if (held == null) {
-      return new Reply(false, "Choose a seat first.", 0);
+  Reply book() {
+    lock.lock();
+    try {
+      var held = hold;
+      if (held == null) {
+        return new Reply(false, "Choose a seat first.", 0);
+      }
+      String seat = held.getSeats(0);
+      var answer = record.book(seat, () -> buyer().bookHold(held));
+      if (answer.booking().isPresent() || answer.refused()) {
+        hold = null;
+      }
+      if (answer.booking().isEmpty()) {
+        return new Reply(false, answer.message(), answer.waitMillis());
+      }
+      tickets.add(hall.index(seat));
+      return new Reply(true, hall.label(hall.index(seat)) + " is yours.", answer.waitMillis());
+    } finally {
+      lock.unlock();
     }
-    String seat = held.getSeats(0);
-    var answer = record.book(seat, () -> buyer().bookHold(held));
-    if (answer.booking().isPresent() || answer.refused()) {
-      hold = null;
-    }
-    if (answer.booking().isEmpty()) {
-      return new Reply(false, answer.message(), answer.waitMillis());
-    }
-    tickets.add(hall.index(seat));
-    return new Reply(true, hall.label(hall.index(seat)) + " is yours.", answer.waitMillis());
   }
 
   /** The account is created when it is first needed. */
