@@ -10,11 +10,14 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The package's script on real files. {@code bin/check-package} runs it with a real node. */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs GNU's head and xargs")
 class HourlyBackupTest {
   private static final String USHER =
       """

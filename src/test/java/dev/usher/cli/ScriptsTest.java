@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -58,6 +60,7 @@ class ScriptsTest {
   }
 
   @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "needs glibc's locale C.UTF-8")
   void javaGetsAUtf8LocaleWhateverTheCallerHas(@TempDir Path home) throws Exception {
     var script = Files.createDirectories(home.resolve("bin")).resolve("usher");
     Files.copy(Path.of("bin/usher"), script);

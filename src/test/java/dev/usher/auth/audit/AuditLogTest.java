@@ -16,6 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class AuditLogTest {
@@ -192,6 +194,7 @@ class AuditLogTest {
   }
 
   @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "needs /dev/full")
   void whileTheDiskIsFullActionsAreRefused() throws IOException {
     try (var log = open(AuditLog.MAX_FILES << 8)) {
       // Fails every write as a full disk does.

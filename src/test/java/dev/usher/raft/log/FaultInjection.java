@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.condition.OS;
 
 /**
  * Faults of a process's disk and clock, which can change while it runs. Start the process with
@@ -45,6 +46,7 @@ public final class FaultInjection {
 
   /** Compiles the library that intercepts system calls. Skips the test without a C compiler. */
   public static Path buildLibrary(Path directory) throws IOException, InterruptedException {
+    assumeTrue(OS.LINUX.isCurrentOs(), "needs LD_PRELOAD, which only Linux has");
     Path library = directory.resolve("faults.so").toAbsolutePath();
     try {
       Process gcc =

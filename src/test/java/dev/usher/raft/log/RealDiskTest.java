@@ -15,10 +15,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The same as {@link LogFailureTest}, on a real file system with injected faults. */
 @Tag("slow")
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs LD_PRELOAD and tmpfs")
 class RealDiskTest {
   private static final int SEGMENT_BYTES = 64 << 10;
   private static final WriteAheadLog.LogSettings OPTIONS =
