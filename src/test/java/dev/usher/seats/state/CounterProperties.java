@@ -113,7 +113,8 @@ class CounterProperties {
   }
 
   private static boolean isPaidAtCounter(BookingRecord booking) {
-    return booking.hasCounter() && booking.getCounter().getReservationId().isEmpty();
+    return CounterMoney.isSoldAtCounter(booking)
+        && booking.getCounter().getReservationId().isEmpty();
   }
 
   private static void checkMoney(SeatGroupStateFixture group, BookingRecord booking) {
