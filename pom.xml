@@ -40,8 +40,9 @@
     <maven.test.skip>false</maven.test.skip>
     <usher.fast.skip>${maven.test.skip}</usher.fast.skip>
     <usher.slow.skip>${maven.test.skip}</usher.slow.skip>
-    <!-- These slow tests only compute, so they run beside the end-to-end tests, which often wait. -->
-    <usher.computing>**/CrashMatrixTest.java, **/HouseSimulationTest.java, **/IntentModelTest.java, **/ArchitectureTest.java</usher.computing>
+    <!-- These slow tests only compute. Each line has a JVM of its own, which keeps the optimizing compiler. -->
+    <usher.computing>**/CrashMatrixTest.java, **/IntentModelTest.java, **/ArchitectureTest.java</usher.computing>
+    <usher.seasons>**/HouseSimulationTest.java</usher.seasons>
     <!-- Error Prone and NullAway; "none" leaves them out. -->
     <usher.lint.phase>pre-integration-test</usher.lint.phase>
     <!-- Usher is no library. -->
@@ -762,7 +763,44 @@
               <excludedGroups>${usher.excluded}</excludedGroups>
               <excludes>
                 <exclude>${usher.computing}</exclude>
+                <exclude>${usher.seasons}</exclude>
               </excludes>
+            </configuration>
+          </execution>
+          <execution>
+            <id>computing-tests</id>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <skip>${usher.slow.skip}</skip>
+              <argLine>${usher.test.jvm}</argLine>
+              <includes>
+                <include>${usher.computing}</include>
+              </includes>
+              <excludedGroups>${usher.excluded}</excludedGroups>
+              <systemPropertyVariables>
+                <usher.phase>computing tests</usher.phase>
+              </systemPropertyVariables>
+            </configuration>
+          </execution>
+          <execution>
+            <id>seasons</id>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <skip>${usher.slow.skip}</skip>
+              <argLine>${usher.test.jvm}</argLine>
+              <includes>
+                <include>${usher.seasons}</include>
+              </includes>
+              <excludedGroups>${usher.excluded}</excludedGroups>
+              <systemPropertyVariables>
+                <usher.phase>seasons</usher.phase>
+              </systemPropertyVariables>
             </configuration>
           </execution>
         </executions>
@@ -772,11 +810,10 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <!-- This JVM runs the simulators, so it keeps the optimizing compiler. -->
+          <!-- This JVM also replays logs and runs the checks before a release, so it keeps the optimizing compiler. -->
           <argLine>-XX:TieredStopAtLevel=4 -Xmx2g -Dusher.build=${maven.build.timestamp} @src/build/jvm.options @src/build/simulator.options ${usher.jvm.opens}</argLine>
           <includes>
             <include>**/*IT.java</include>
-            <include>${usher.computing}</include>
           </includes>
           <excludedGroups>${usher.excluded}</excludedGroups>
           <!-- Not the jar, which contains all dependencies a second time. -->
@@ -795,7 +832,6 @@
             <!--
               One test of a cluster at a time: first those with a cluster of their own, then those that share one.
               A second thread runs the classes that are marked with @OnOneNode or @Execution(CONCURRENT).
-              Those that only compute are ordered last, so that the first thread takes them when it is done.
             -->
             <configurationParameters>
               junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation

@@ -3,7 +3,6 @@ package dev.usher;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.abort;
-import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,10 +14,6 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.platform.launcher.EngineFilter;
-import org.junit.platform.launcher.core.LauncherConfig;
-import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
-import org.junit.platform.launcher.core.LauncherFactory;
 
 class SkippedChecksTest {
   @TempDir Path directory;
@@ -51,22 +46,7 @@ class SkippedChecksTest {
 
   private void run(Class<?> sample, boolean isCi, String id, boolean isLastJvm) {
     var build = new SkippedChecks.Build(isCi, id, directory.resolve("skipped"), isLastJvm);
-    var config =
-        LauncherConfig.builder()
-            .enableLauncherSessionListenerAutoRegistration(false)
-            .enableTestExecutionListenerAutoRegistration(false)
-            .addLauncherSessionListeners(new SkippedChecks(build, printed::add))
-            .build();
-    try (var session = LauncherFactory.openSession(config)) {
-      session
-          .getLauncher()
-          .execute(
-              LauncherDiscoveryRequestBuilder.request()
-                  .selectors(selectClass(sample))
-                  .filters(EngineFilter.includeEngines("junit-jupiter"))
-                  .enableImplicitConfigurationParameters(false)
-                  .build());
-    }
+    SampleTests.run(new SkippedChecks(build, printed::add), sample);
   }
 
   static class Assuming {

@@ -1,50 +1,33 @@
 package dev.usher;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.security.SecureRandom;
 import java.util.EnumSet;
 import java.util.function.LongFunction;
 
 /**
- * The seeds of random tests. They come from the commit, so a build can be repeated, and the next
- * commit tries other cases. {@code -Dusher.seed} names another seed, or "random".
+ * The seed of properties and races. It is fixed, so that the same tree gets the same verdict.
+ * {@code -Dusher.seed} names another seed, and {@code bin/search-faults} tries fresh ones.
  */
 public final class TestSeeds {
-  /** The seed outside a Git repository, and that of the full runs before a release. */
+  public static final String PROPERTY = "usher.seed";
+
+  /** The tag of a test that calls {@link #playRaces}. The search finds races by it. */
+  public static final String RACE = "race";
+
   static final long FIXED = 1;
 
   /** Whether the tests play their full numbers of cases, as in {@code bin/check-release}. */
   static final boolean IS_EXHAUSTIVE = Boolean.getBoolean("usher.exhaustive");
-
-  static final long OF_BUILD = choose(System.getProperty("usher.seed", ""));
 
   private static final int RACES = 10;
   private static final int MAX_RACES = 1_000;
 
   private TestSeeds() {}
 
-  private static long choose(String named) {
-    return switch (named) {
-      case "" -> IS_EXHAUSTIVE ? FIXED : ofCommit();
-      case "random" -> new SecureRandom().nextLong();
-      default -> Long.parseLong(named);
-    };
-  }
-
-  private static long ofCommit() {
-    try {
-      var git =
-          new ProcessBuilder("git", "rev-parse", "HEAD")
-              .redirectError(ProcessBuilder.Redirect.DISCARD)
-              .start();
-      var hash = new String(git.getInputStream().readAllBytes(), US_ASCII);
-      return hash.matches("[0-9a-f]{40,}\\s*") ? Long.parseLong(hash.substring(0, 8), 16) : FIXED;
-    } catch (IOException gitIsMissing) {
-      return FIXED;
-    }
+  static long current() {
+    var named = System.getProperty(PROPERTY);
+    return named == null ? FIXED : Long.parseLong(named);
   }
 
   /**
@@ -58,8 +41,8 @@ public final class TestSeeds {
     int least = IS_EXHAUSTIVE ? exhaustiveRaces : RACES;
     var missing = EnumSet.copyOf(outcomes);
     for (int i = 0; i < least || (!missing.isEmpty() && i < MAX_RACES); i++) {
-      missing.remove(race.apply(OF_BUILD + i));
+      missing.remove(race.apply(current() + i));
     }
-    assertThat(missing).as("outcomes that no seed from %d on had", OF_BUILD).isEmpty();
+    assertThat(missing).as("outcomes that no seed from %d on had", current()).isEmpty();
   }
 }

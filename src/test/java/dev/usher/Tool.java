@@ -7,6 +7,7 @@ import java.lang.annotation.Target;
 import java.util.Optional;
 import org.junit.platform.engine.FilterResult;
 import org.junit.platform.engine.TestDescriptor;
+import org.junit.platform.engine.TestSource;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.PostDiscoveryFilter;
 
@@ -25,11 +26,17 @@ public @interface Tool {
     @Override
     public FilterResult apply(TestDescriptor test) {
       return FilterResult.includedIf(
-          !(test.getSource().orElse(null) instanceof MethodSource source)
-              || Optional.ofNullable(source.getJavaMethod().getAnnotation(Tool.class))
-                  .or(() -> Optional.ofNullable(source.getJavaClass().getAnnotation(Tool.class)))
-                  .map(tool -> System.getProperty(tool.value()) != null)
-                  .orElse(true));
+          test.getSource()
+              .flatMap(Filter::toolOf)
+              .map(tool -> System.getProperty(tool.value()) != null)
+              .orElse(true));
+    }
+
+    static Optional<Tool> toolOf(TestSource source) {
+      return source instanceof MethodSource method
+          ? Optional.ofNullable(method.getJavaMethod().getAnnotation(Tool.class))
+              .or(() -> Optional.ofNullable(method.getJavaClass().getAnnotation(Tool.class)))
+          : Optional.empty();
     }
   }
 }

@@ -8,7 +8,6 @@ import dev.usher.booking.SimulatedBookingNode.When;
 import java.time.Duration;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -24,7 +23,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * and the audit must find no difference.
  */
 @Execution(ExecutionMode.CONCURRENT)
-@Order(Integer.MAX_VALUE)
 @Tag("slow")
 @Tag("more-cases")
 class CrashMatrixTest {

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @Tag("slow")
 @Tag("more-cases")
+@Tag(TestSeeds.RACE)
 class EventCancellationRaceTest {
   private static final int EXHAUSTIVE_SEEDS = 80;
   private static final int BEGIN_MS = 400;

@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @Tag("slow")
 @Tag("more-cases")
+@Tag(TestSeeds.RACE)
 class TicketRedemptionRaceTest {
   private static final int EXHAUSTIVE_SEEDS = 60;
   private static final Duration TIMEOUT = Duration.ofSeconds(5);

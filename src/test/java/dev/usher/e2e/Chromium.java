@@ -7,7 +7,7 @@ import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.BrowserType;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
-import dev.usher.TestCost;
+import dev.usher.TestBudget;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -96,7 +96,7 @@ final class Chromium implements AutoCloseable {
 
   /** A window without tabs. Its tabs share cookies and local storage. */
   BrowserContext newWindow(Browser.NewContextOptions options) {
-    TestCost.BROWSER_WINDOWS.add();
+    TestBudget.countBrowserWindow();
     var window = browser.newContext(options.setLocale(Locale.UK.toLanguageTag()));
     window.setDefaultTimeout(TIMEOUT_MS);
     return window;

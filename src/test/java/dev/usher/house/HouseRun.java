@@ -1,6 +1,5 @@
 package dev.usher.house;
 
-import dev.usher.TestCost;
 import dev.usher.house.people.HouseFaults;
 import dev.usher.house.people.Season;
 import dev.usher.house.world.EventLoop;
@@ -31,8 +30,6 @@ public record HouseRun(
     long fingerprint,
     Map<String, List<LogEntry>> logs,
     Optional<AssertionError> failure) {
-  private static final int ERRANDS_A_DAY = 70;
-  private static final int QUIET_ERRANDS_A_DAY = 20;
   private static final int LAST_LINES = 15;
   private static final int MAX_LINES = 120;
 
@@ -45,17 +42,6 @@ public record HouseRun(
 
   public static HouseRun of(
       long seed, Set<HouseFaults.Kind> without, Set<HouseFaults.Kind> plenty) {
-    return play(seed, without, plenty, ERRANDS_A_DAY);
-  }
-
-  /** Plays a season with the usual faults but fewer errands, which costs about half as much. */
-  static HouseRun quiet(long seed) {
-    return play(seed, Set.of(), Set.of(), QUIET_ERRANDS_A_DAY);
-  }
-
-  private static HouseRun play(
-      long seed, Set<HouseFaults.Kind> without, Set<HouseFaults.Kind> plenty, int errandsADay) {
-    TestCost.SEASONS.add();
     var loop = new EventLoop(seed);
     var people = new SimulatedProcess(loop, "people");
     var cluster = new AtomicReference<SimulatedCluster>();
@@ -66,7 +52,7 @@ public record HouseRun(
           () -> {
             cluster.set(new SimulatedCluster(loop, Optional.of(target)));
             var faults = new HouseFaults(people, cluster.get(), without, plenty);
-            new Season(people, cluster.get(), faults, errandsADay).play();
+            new Season(people, cluster.get(), faults).play();
           });
     } catch (AssertionError e) {
       failure = Optional.of(e);

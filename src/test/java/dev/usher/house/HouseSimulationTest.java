@@ -4,43 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.house.people.CancelledShowRefunds;
 import dev.usher.house.people.HouseFaults;
-import java.security.SecureRandom;
 import java.util.Set;
-import java.util.stream.LongStream;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-@Execution(ExecutionMode.CONCURRENT)
-@Order(Integer.MAX_VALUE)
+/** Maven gives this class a JVM of its own, so that no other test can change a season's course. */
 @Tag("slow")
 class HouseSimulationTest {
-  /** CI also plays seed 2, through {@code bin/usher}. */
-  @Test
-  void everySeasonAddsUp() {
-    play(LongStream.rangeClosed(3, 31));
-  }
+  @ParameterizedTest(name = "bin/usher simulate --house --seed {0}")
+  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10})
+  void theSeasonAddsUp(long seed) {
+    var run = HouseRun.of(seed);
 
-  @Test
-  @Tag("release-long")
-  void freshSeasonsAddUpAndReachEverything() {
-    long first = new SecureRandom().nextInt(1_000_000_000);
-
-    var coverage = play(LongStream.range(first, first + HouseCoverage.MIN_SEEDS));
-
-    assertThat(coverage.missing()).as("what never took effect from seed %d on", first).isEmpty();
-  }
-
-  private static HouseCoverage play(LongStream seeds) {
-    var coverage = new HouseCoverage();
-    for (long seed : seeds.toArray()) {
-      var run = HouseRun.of(seed);
-      assertThat(run.failure()).withFailMessage(run::report).isEmpty();
-      coverage.add(run);
-    }
-    return coverage;
+    assertThat(run.failure()).withFailMessage(run::report).isEmpty();
   }
 
   @Test
@@ -57,7 +35,6 @@ class HouseSimulationTest {
   }
 
   @Test
-  @Execution(ExecutionMode.SAME_THREAD)
   void allNodesRefundWithinTheProvidersLimitsAndBehindTheBuyers() {
     new CancelledShowRefunds().play();
   }

@@ -8,14 +8,12 @@ import dev.usher.chat.language.LanguageReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 @Execution(ExecutionMode.CONCURRENT)
-@Order(Integer.MAX_VALUE)
 @Tag("slow")
 class IntentModelTest {
   private static final String MAIN = "chat/en.yaml";

@@ -24,6 +24,7 @@ import java.util.stream.Stream;
  * faults end, and all must come to rest and add up.
  */
 public final class Season {
+  private static final int ERRANDS_A_DAY = 70;
   private static final Duration BETWEEN_DAYS = Duration.ofDays(3);
   private static final Duration UNTIL_SHOWS = BETWEEN_DAYS.multipliedBy(2).plusHours(12);
   private static final Duration BUSY_TIME = Duration.ofSeconds(45);
@@ -47,7 +48,6 @@ public final class Season {
   private final Shoppers shoppers;
   private final TicketOwners owners;
   private final Operators operators;
-  private final int errandsADay;
   private ApiCaller boxOffice;
   private Organizers organizers;
   private Till till;
@@ -70,9 +70,7 @@ public final class Season {
   private CustomerClerks customers;
   private OldSystem oldSystem;
 
-  public Season(
-      SimulatedProcess process, SimulatedCluster cluster, HouseFaults faults, int errandsADay) {
-    this.errandsADay = errandsADay;
+  public Season(SimulatedProcess process, SimulatedCluster cluster, HouseFaults faults) {
     this.house = new SimulatedHouse(process, cluster, faults);
     this.patrons = new Patrons(house);
     this.shoppers = new Shoppers(house, patrons);
@@ -349,7 +347,7 @@ public final class Season {
             .flatMap(errand -> Collections.nCopies(errand.weightOn(day), errand.action()).stream())
             .toList();
     var all = new ArrayList<>(atOnce);
-    for (int i = 0; i < errandsADay; i++) {
+    for (int i = 0; i < ERRANDS_A_DAY; i++) {
       all.add(atAnyTime(house.loop.anyOf(choices)));
     }
     if (house.faults.comesToday(HouseFaults.Kind.CROWD)) {

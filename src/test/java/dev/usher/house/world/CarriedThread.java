@@ -44,8 +44,6 @@ final class CarriedThread implements Executor {
   /** Its next part, if anything but a task of the simulation has woken it. */
   private final BlockingQueue<Runnable> unscheduled = new LinkedBlockingQueue<>();
 
-  private boolean isCarried;
-
   private CarriedThread(SimulatedProcess process, Runnable body) {
     this.process = process;
     this.loop = process.loop();
@@ -78,7 +76,7 @@ final class CarriedThread implements Executor {
 
   @Override
   public void execute(Runnable part) {
-    if (loop.equals(EventLoop.CURRENT.get()) && !isCarried) {
+    if (loop.equals(EventLoop.CURRENT.get()) && !thread.equals(loop.carried)) {
       process.execute(() -> carry(part));
     } else {
       // The JDK also calls this on the loop's thread, if a wake-up has overtaken the parking.
@@ -92,11 +90,11 @@ final class CarriedThread implements Executor {
    * so that the simulation does not notice.
    */
   private void carry(Runnable part) {
-    isCarried = true;
+    loop.carried = thread;
     for (var next = part; next != null; next = waitsForLockOutside() ? awaitPart() : null) {
       next.run();
     }
-    isCarried = false;
+    loop.carried = null;
   }
 
   private Runnable awaitPart() {

@@ -1,7 +1,10 @@
 package dev.usher.house.world;
 
+import com.google.common.util.concurrent.Uninterruptibles;
+import dev.usher.Debugger;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.SplittableRandom;
@@ -21,6 +24,9 @@ public final class EventLoop {
 
   /** Tasks that are ready together run in an order that the seed decides. */
   private static final int MAX_SCHEDULING_DELAY_NANOS = 100_000;
+
+  /** A season takes seconds of real time, so a run that reaches this limit hangs. */
+  private static final Duration MAX_REAL_TIME = Debugger.extend(Duration.ofMinutes(5));
 
   /** A task that has not run yet. */
   public static final class Task implements Comparable<Task> {
@@ -56,6 +62,10 @@ public final class EventLoop {
   private final long startMs;
   private final Story story = new Story(this::millis);
   private final AtomicReference<Throwable> failure = new AtomicReference<>();
+
+  /** The virtual thread that the loop is carrying, or null. */
+  volatile Thread carried;
+
   private SimulatedProcess running;
   private long nowNanos;
   private long skippedToNanos;
@@ -148,25 +158,45 @@ public final class EventLoop {
   /**
    * Runs the script on a virtual thread of the process, and all else until the script ends.
    *
-   * @throws AssertionError if the script, a task or a thread failed
+   * @throws AssertionError if the script, a task or a thread failed, or if the run hangs
    */
   public void run(SimulatedProcess process, Runnable script) {
-    CURRENT.set(this);
+    var thread =
+        Thread.ofPlatform()
+            .daemon()
+            .name("simulator")
+            .uncaughtExceptionHandler((self, cause) -> fail(cause))
+            .start(() -> runTasks(process, script));
     try {
-      var ended = process.start(script);
-      while (!ended.isDone() && failure.get() == null) {
-        runNext();
+      if (!thread.join(MAX_REAL_TIME)) {
+        failAsHanging(thread);
       }
-    } catch (RuntimeException | AssertionError e) {
-      fail(e);
-    } finally {
-      CURRENT.remove();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      failAsHanging(thread);
     }
     if (failure.get() != null) {
       throw failure.get() instanceof AssertionError found
           ? found
           : new AssertionError(failure.get());
     }
+  }
+
+  private void runTasks(SimulatedProcess process, Runnable script) {
+    CURRENT.set(this);
+    var ended = process.start(script);
+    while (!ended.isDone() && failure.get() == null) {
+      runNext();
+    }
+  }
+
+  private void failAsHanging(Thread own) {
+    var thread = Objects.requireNonNullElse(carried, own);
+    var place = new Exception(thread.getName() + " stood here");
+    place.setStackTrace(thread.getStackTrace());
+    fail(new AssertionError("the simulation did not end in time", place));
+    // A loop that still runs tasks must stop before its story is read.
+    Uninterruptibles.joinUninterruptibly(own, Duration.ofSeconds(1));
   }
 
   private void runNext() {

@@ -2,6 +2,7 @@ package dev.usher.house.world;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.time.Duration;
@@ -39,6 +40,25 @@ class EventLoopTest {
   private void after(Duration time, String what) {
     node.sleep(time);
     done.add(what);
+  }
+
+  @Test
+  void aRunThatHangsSaysWhereItStood() {
+    var test = Thread.currentThread();
+    var isOver = new AtomicBoolean();
+
+    var failure = catchThrowable(() -> loop.run(script, () -> hang(test, isOver)));
+    isOver.set(true);
+
+    assertThat(Thread.interrupted()).isTrue();
+    assertThat(failure).hasMessageContaining("did not end").hasStackTraceContaining(".hang(");
+  }
+
+  private static void hang(Thread test, AtomicBoolean isOver) {
+    test.interrupt();
+    while (!isOver.get()) {
+      Thread.onSpinWait();
+    }
   }
 
   @Test
