@@ -52,17 +52,13 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.extension.AfterEachCallback;
-import org.junit.jupiter.api.extension.ExtensionContext;
-import org.junit.jupiter.api.extension.ParameterContext;
-import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
  * Node processes and the payment sandbox, started from target/usher.jar, with an SMTP server and a
  * browser. Tests share one through {@link OnOneNode} or {@link OnThreeNodes}. When such a test
  * starts, all nodes run, the sandbox has no fault, and the browser has no window.
  */
-public final class EndToEndFixture implements AutoCloseable {
+public final class EndToEndFixture implements SharedFixture.Reusable {
   static final String GROUP = "groups/seats-0";
   static final double TIME_SCALE = 3;
   static final Duration START_LIMIT = Duration.ofMinutes(2);
@@ -99,44 +95,19 @@ public final class EndToEndFixture implements AutoCloseable {
     this.sale = sale;
   }
 
-  /** Starts a fixture for the first test that asks for it, and stops it after the last test. */
-  abstract static class SharedFixture implements ParameterResolver, AfterEachCallback {
-    abstract EndToEndFixture start();
-
-    @Override
-    public boolean supportsParameter(ParameterContext parameter, ExtensionContext test) {
-      return parameter.getParameter().getType() == EndToEndFixture.class;
-    }
-
-    @Override
-    public EndToEndFixture resolveParameter(ParameterContext parameter, ExtensionContext test) {
-      var fixture = store(test).computeIfAbsent(getClass(), key -> start(), EndToEndFixture.class);
-      fixture.startAll();
-      return fixture;
-    }
-
-    @Override
-    public void afterEach(ExtensionContext test) throws IOException, InterruptedException {
-      var fixture = store(test).get(getClass(), EndToEndFixture.class);
-      if (fixture != null) {
-        fixture.endTest();
-      }
-    }
-
-    private static ExtensionContext.Store store(ExtensionContext test) {
-      return test.getRoot().getStore(ExtensionContext.Namespace.create(EndToEndFixture.class));
-    }
-  }
-
   /** Starts the nodes and the mail server if a test has stopped them. */
-  void startAll() {
+  @Override
+  public void startAll() {
     mail.start();
     cluster.start(progress -> {});
   }
 
-  private synchronized void endTest() throws IOException, InterruptedException {
-    ownEvent = null;
-    nextSeat = 0;
+  @Override
+  public void endTest() throws IOException, InterruptedException {
+    synchronized (this) {
+      ownEvent = null;
+      nextSeat = 0;
+    }
     Optional.ofNullable(browser).ifPresent(Chromium::closeWindows);
     sale.sandbox().enableFault("none", Map.of());
   }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @Execution(ExecutionMode.CONCURRENT)
 @ResourceLock("the shared node")
 @interface OnOneNode {
-  final class SharedNode extends EndToEndFixture.SharedFixture {
+  final class SharedNode extends SharedFixture {
     @Override
     EndToEndFixture start() {
       return EndToEndFixture.open(

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Target(ElementType.TYPE)
 @ExtendWith(OnThreeNodes.SharedCluster.class)
 @interface OnThreeNodes {
-  final class SharedCluster extends EndToEndFixture.SharedFixture {
+  final class SharedCluster extends SharedFixture {
     @Override
     EndToEndFixture start() {
       return EndToEndFixture.open(
