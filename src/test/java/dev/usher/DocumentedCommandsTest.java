@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -28,6 +29,20 @@ class DocumentedCommandsTest {
       faults.addAll(faults(document));
     }
     assertThat(faults).isEmpty();
+  }
+
+  /** The years up to 2028 stand for the past, as in a report or a restore. */
+  @Test
+  void noExampleNeedsADayBefore2040ToBeInTheFuture() throws IOException {
+    var texts = new ArrayList<String>();
+    for (var document : DocumentsTest.documents()) {
+      texts.addAll(Files.readAllLines(document));
+    }
+    CommandReference.withSubcommands(usher.getCommandSpec())
+        .forEach(command -> texts.addAll(List.of(command.usageMessage().footer())));
+
+    var expiring = Pattern.compile("\\b20(29|3\\d)-\\d\\d|(--start|--close|exp_year)\\W+20[23]\\d");
+    assertThat(texts.stream().filter(expiring.asPredicate())).isEmpty();
   }
 
   @Test

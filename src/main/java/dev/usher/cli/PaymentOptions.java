@@ -160,7 +160,7 @@ final class PaymentOptions {
           .setCvc(cvc)
           .build();
     } catch (NumberFormatException | ArrayIndexOutOfBoundsException e) {
-      throw CliException.usage("invalid expiry date; expected month/year, such as 12/2030");
+      throw CliException.usage("invalid expiry date; expected month/year, such as 12/2041");
     }
   }
 

@@ -99,7 +99,7 @@ public final class TimeReader {
         .orElseThrow(
             () ->
                 new InvalidTextException(
-                    "invalid date " + reader.quoted + "; expected a date such as 2030-04-30"))
+                    "invalid date " + reader.quoted + "; expected a date such as 2041-04-30"))
         .date();
   }
 
@@ -228,7 +228,7 @@ public final class TimeReader {
 
   private InvalidTextException invalid() {
     return new InvalidTextException(
-        "invalid time %s; expected a date with its year and a time of day, such as 2030-03-01 20:00"
+        "invalid time %s; expected a date with its year and a time of day, such as 2041-03-01 20:00"
             .formatted(quoted));
   }
 }

@@ -98,7 +98,7 @@ class PageIT {
     tabTo(page, () -> isFocused(form.locator("#number")), "the card number");
     page.keyboard().type(GOOD_CARD);
     page.keyboard().press("Tab");
-    page.keyboard().type("1230");
+    page.keyboard().type("1239");
     page.keyboard().press("Tab");
     page.keyboard().type("123");
     page.keyboard().press("Enter");

@@ -151,7 +151,7 @@ public final class InvoiceCommands {
       footer = {
         "",
         "Example:",
-        "  usher invoice record BOOKING --amount 513,00 --reference 2030/41"
+        "  usher invoice record BOOKING --amount 513,00 --reference 2041/41"
       })
   static final class RecordTransfer extends ApiCommand {
     @Mixin final BookingNameParameter booking = new BookingNameParameter();

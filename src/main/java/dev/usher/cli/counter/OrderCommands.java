@@ -145,7 +145,7 @@ public final class OrderCommands {
         "",
         "Examples:",
         "  usher order sell hamlet --best 2 --voucher 7KQ2-M9XD-4TB0-000C --cash",
-        "  usher order sell hamlet tosca --best 20 --name 'Hill School' --until 2030-02-01",
+        "  usher order sell hamlet tosca --best 20 --name 'Hill School' --until DATE",
         "  usher order sell --gift 50 --terminal 4711"
       })
   static final class SellBasket extends ApiCommand {
@@ -305,7 +305,7 @@ public final class OrderCommands {
       footer = {
         "",
         "Example:",
-        "  usher order pay 7KQ2-M9XD --transfer 178,00 --reference 2030/41"
+        "  usher order pay 7KQ2-M9XD --transfer 178,00 --reference 2041/41"
       })
   static final class PayOpenOrder extends OnOneOrder {
     @Mixin final CounterCommands.TenderOptions payment = new CounterCommands.TenderOptions();

@@ -92,7 +92,7 @@ public final class SeriesCommands {
 
   @Command(name = "save", header = "Create a series, or change the given settings of one.")
   static final class SaveSeries extends ApiCommand {
-    @Parameters(paramLabel = "SERIES", description = "Id of the series, such as classics-2030.")
+    @Parameters(paramLabel = "SERIES", description = "Id of the series, such as classics-2041.")
     String id = "";
 
     @Option(names = "--name", paramLabel = "TEXT", description = "Name that buyers see.")

@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
       "Each new performance is a draft with the texts, prices, picture, blocks and promo codes of"
           + " an existing one. Repeating the command adds what is missing."
     },
-    footer = {"", "Example:", "  usher event add-dates lear --start 2030-05-03T20:00"})
+    footer = {"", "Example:", "  usher event add-dates lear --start 2041-05-03T20:00"})
 final class AddDatesCommand extends ApiCommand {
   @Parameters(paramLabel = "RUN", description = "Run, for example lear.")
   String run = "";

@@ -25,17 +25,17 @@ import picocli.CommandLine.Parameters;
     description = {
       "",
       "The event is a draft until it is published. Every price category of the venue needs a"
-          + " price. With several dates, each becomes an event such as hamlet-20300301-2000;"
+          + " price. With several dates, each becomes an event such as hamlet-20410301-2000;"
           + " --doors, --sale-end and --refund-end are those of the first --start. Repeating the"
           + " command creates what is missing."
     },
     footer = {
       "",
       "Examples:",
-      "  usher event create hamlet --venue playhouse --name Hamlet --start 2030-03-01T20:00 \\",
+      "  usher event create hamlet --venue playhouse --name Hamlet --start 2041-03-01T20:00 \\",
       "      --price 45 --price Economy=30.50 --publish",
       "  usher event create lear --venue playhouse --name 'King Lear' --price 25 \\",
-      "      --start 2030-03-01T20:00 --until 2030-04-30 --on fri,sat"
+      "      --start 2041-03-01T20:00 --until 2041-04-30 --on fri,sat"
     })
 final class CreateEventCommand extends ApiCommand {
 

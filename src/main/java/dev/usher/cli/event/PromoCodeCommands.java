@@ -223,7 +223,7 @@ final class PromoCodeCommands {
         "",
         "Examples:",
         "  usher code create hamlet SPRING --percent 12.5 --limit 16",
-        "  usher code create hamlet --run FRIENDS --presale --from '2030-01-10 10:00'",
+        "  usher code create hamlet --run FRIENDS --presale --from '2041-01-10 10:00'",
         "  usher code create hamlet PRESS-NIGHT --block press --amount 10",
         "  usher code create hamlet SPRING --percent 12.5 --limit 40 --replace"
       })

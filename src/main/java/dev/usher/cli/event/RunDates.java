@@ -24,7 +24,7 @@ final class RunDates {
       paramLabel = "TIME",
       required = true,
       description =
-          "Start in the venue's time, such as 2030-03-01T20:00, or with an offset. Repeat the"
+          "Start in the venue's time, such as 2041-03-01T20:00, or with an offset. Repeat the"
               + " option for a run.",
       order = 3)
   List<String> starts = List.of();
@@ -32,7 +32,7 @@ final class RunDates {
   @Option(
       names = "--until",
       paramLabel = "DATE",
-      description = "Repeat each --start weekly up to this day, such as 2030-04-30.",
+      description = "Repeat each --start weekly up to this day, such as 2041-04-30.",
       order = 4)
   Optional<String> until = Optional.empty();
 

@@ -28,7 +28,7 @@ import picocli.CommandLine.Option;
       "",
       "Examples:",
       "  usher event update hamlet --name 'Hamlet, Prince of Denmark' --price Economy=30",
-      "  usher event update hamlet --start 2030-03-08T20:00",
+      "  usher event update hamlet --start 2041-03-08T20:00",
       "  usher event update lear --run --picture lear.jpg"
     })
 final class UpdateEventCommand extends EventChangeCommand {
@@ -38,7 +38,7 @@ final class UpdateEventCommand extends EventChangeCommand {
   @Option(
       names = "--start",
       paramLabel = "TIME",
-      description = "New start in the venue's time, such as 2030-03-01T20:00, or with an offset.",
+      description = "New start in the venue's time, such as 2041-03-01T20:00, or with an offset.",
       order = 2)
   Optional<String> start = Optional.empty();
 

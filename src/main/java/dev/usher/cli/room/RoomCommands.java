@@ -76,7 +76,7 @@ public final class RoomCommands {
       footer = {
         "",
         "Example:",
-        "  usher room announce gala gala-1 gala-2 --close '2030-03-01 10:00'"
+        "  usher room announce gala gala-1 gala-2 --close '2041-03-01 10:00'"
       })
   static final class Announce extends OneRoom {
     @Parameters(

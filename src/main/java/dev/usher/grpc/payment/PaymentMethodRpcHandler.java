@@ -260,7 +260,7 @@ public final class PaymentMethodRpcHandler {
         violations.add("card.exp_month", "must be 1 to 12", ViolationCode.OUT_OF_RANGE, 1, 12);
       }
       if (card.getExpYear() < 2000 || card.getExpYear() > 2100) {
-        violations.add("card.exp_year", "must be four digits, for example 2030");
+        violations.add("card.exp_year", "must be four digits, for example 2041");
       }
       if (!CVC.matcher(card.getCvc()).matches()) {
         violations.add("card.cvc", "must be 3 or 4 digits");

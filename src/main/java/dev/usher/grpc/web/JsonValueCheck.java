@@ -102,7 +102,7 @@ final class JsonValueCheck {
   private void timestamp(String text, String path) {
     var parts = TIMESTAMP.matcher(text);
     if (!parts.matches()) {
-      violations.add(path, "must be a time with an offset, such as \"2030-03-01T20:00:00+01:00\"");
+      violations.add(path, "must be a time with an offset, such as \"2041-03-01T20:00:00+01:00\"");
       return;
     }
     var numbers = new int[parts.groupCount()];

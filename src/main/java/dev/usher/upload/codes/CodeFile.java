@@ -224,7 +224,7 @@ public final class CodeFile {
         throw fault(line, text, LineFault.EXPIRY_INVALID);
       }
     }
-    var words = "An end such as %s was not read. Write it like 2030-12-31.";
+    var words = "An end such as %s was not read. Write it like 2041-12-31.";
     var question = Questions.about(text, "UNCLEAR_END", "column.expiry", words);
     questions.passOver(table.at(line, EXPIRY, question), TableHeader.NONE);
     return code;

@@ -47,7 +47,7 @@ public enum LineFault {
   CODE_MASKED("the export hides a part of the code; ask the old system for the whole codes"),
   CODE_TWICE("a line above has the same code"),
   BALANCE_INVALID("the balance is no clear amount in this currency; write it like 45.50"),
-  EXPIRY_INVALID("the end is no clear date; write it like 2030-12-31, or nothing for never"),
+  EXPIRY_INVALID("the end is no clear date; write it like 2041-12-31, or nothing for never"),
 
   // From here on they are warnings, and the line is imported.
   SEAT_RENAMED("the seat's id belongs to a seat with another name; the ticket gets that one"),
