@@ -193,7 +193,7 @@ function Tickets({ booking, event }) {
 }
 
 /** @param {Part} props */
-function Buyer({ buyer = {}, booking, buyerTelephone: telephone, note }) {
+function Buyer({ buyer = {}, booking, telephone, buyerTelephone, note }) {
   const isKnown = buyer.user && !buyer.erased;
   return html`
     <${Card} title=${b.buyer}>
@@ -201,6 +201,7 @@ function Buyer({ buyer = {}, booking, buyerTelephone: telephone, note }) {
         <strong><bdi>${nameOf(buyer)}</bdi></strong> ${isKnown && html`<${Badge}>${buyer.guest ? (buyer.customer ? b.savedCustomer : b.guest) : b.account}<//>`}
         ${buyer.displayName && html`<p>${buyer.email}</p>`}
         ${telephone && html`<p>${reservationWords.telephone}: <bdi>${telephone}</bdi></p>`}
+        ${buyerTelephone && buyerTelephone !== telephone && html`<p>${reservationWords.savedTelephone}: <bdi>${buyerTelephone}</bdi></p>`}
         ${note?.split('\n').map((line) => html`<p><i><bdi>${line}</bdi></i></p>`)}
         <p class="hint">${b.booked}: ${when(booking.createTime, houseZone())}</p>
       </div>

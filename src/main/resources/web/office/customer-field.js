@@ -92,7 +92,7 @@ export function draftOf(typed) {
 /**
  * Takes three digits or more, as the server's `TelephoneNumbers` does, or the text that is stored.
  *
- * @param {{ stored?: string, value?: string }} props
+ * @param {{ stored?: string, value?: string, hint?: string }} props
  */
 export const TelephoneField = ({ stored, ...field }) => html`
   <${TextField} label=${c.telephone} type="tel" maxlength="40" title=${c.needsDigits}

@@ -49,15 +49,15 @@ export function RestOfBill({ booking: { name, revision } }) {
 
 /** @param {{ field: (name: 'telephone' | 'note') => object, telephone: string }} props with the stored number */
 const ContactFields = ({ field, telephone }) => html`
-  <${TelephoneField} stored=${telephone} ...${field('telephone')} />
+  <${TelephoneField} stored=${telephone} hint=${t.telephoneHint} ...${field('telephone')} />
   <${TextField} label=${t.note} hint=${t.noteHint} maxlength="500" rows=${2} ...${field('note')} />`;
 
-/** @param {DialogProps & { buyerTelephone?: string, note?: string, reload: () => void }} props */
+/** @param {DialogProps & { telephone?: string, note?: string, reload: () => void }} props */
 export function ReservationDialog({
   booking: { name, counter = {} },
   buyer = {},
   event,
-  buyerTelephone: telephone = '',
+  telephone = '',
   note = '',
   reload,
   onDone,

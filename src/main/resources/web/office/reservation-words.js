@@ -3,6 +3,8 @@ import { ownWords } from '../shared/own-words.js';
 export const t = ownWords({
   en: {
     telephone: 'Telephone',
+    telephoneHint: 'A change applies only to this reservation.',
+    savedTelephone: 'Customer’s telephone',
     note: 'Note',
     noteHint: 'Only staff see it.',
     edit: 'Deadline and contact',
@@ -29,6 +31,8 @@ export const t = ownWords({
   },
   de: {
     telephone: 'Telefon',
+    telephoneHint: 'Eine Änderung gilt nur für diese Reservierung.',
+    savedTelephone: 'Telefon laut Kundendaten',
     note: 'Notiz',
     noteHint: 'Nur für das Personal sichtbar.',
     edit: 'Frist und Kontakt',

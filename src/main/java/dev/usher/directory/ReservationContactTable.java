@@ -59,6 +59,7 @@ final class ReservationContactTable {
     }
 
     var taken = change.toBuilder().clearDisplayName().clearCorrectsCustomer();
+    // Only entries that release 85fe96c7 has written have this flag.
     if (change.getCorrectsCustomer() && named.isCustomer()) {
       customers.setTelephone(timeMs, named.userId(), change.getTelephone());
       customers.allOf(named).forEach(each -> outdate(each.userId()));

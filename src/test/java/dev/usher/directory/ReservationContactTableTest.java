@@ -21,6 +21,24 @@ class ReservationContactTableTest {
   }
 
   @Test
+  void anOldEntryThatReplacedTheCustomersNumberReplaysUnchanged() {
+    var save = DirectoryCommand.newBuilder();
+    save.getSaveCustomerBuilder()
+        .setCreate(true)
+        .setUserId("gus")
+        .setDisplayName("Gus")
+        .setTelephone("030 999");
+    state.done(save);
+    var old = note("b");
+    old.getSetReservationContactBuilder().setTelephone("040 111").setCorrectsCustomer(true);
+
+    state.done(old);
+
+    assertThat(state.view().contactOf("gus")).map(Contact::telephone).contains("040 111");
+    assertThat(state.view().reservationContact("show", "b").getTelephone()).isEmpty();
+  }
+
+  @Test
   void aFullTableForgetsTheOldestAndAllEndWithTheirGuest() {
     var guest = DirectoryCommand.newBuilder();
     guest.getCreateRecipientBuilder().setUserId("gus").setDisplayName("Gus");

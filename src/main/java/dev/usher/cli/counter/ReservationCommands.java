@@ -118,7 +118,7 @@ final class ReservationCommands {
       table.row("State", ShortNames.state(found) + " " + found.getCounter().getSuccessor());
       table.row(
           "Customer", history.getBuyer().getDisplayName() + " " + history.getBuyer().getEmail());
-      table.row("Telephone", history.getBuyerTelephone());
+      table.row("Telephone", history.getTelephone());
       table.row("Note", history.getNote().replace('\n', ' '));
       return print(
           history.toBuilder().setBooking(found).build(),

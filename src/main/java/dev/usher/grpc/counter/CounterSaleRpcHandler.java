@@ -144,7 +144,6 @@ record CounterSaleRpcHandler(CounterLog log, Predicate<User> isUnproved) {
     var contact =
         ReservationContact.newBuilder()
             .setTelephone(telephone)
-            .setCorrectsCustomer(!telephone.isEmpty() && ReservationFields.correctsCustomer(call))
             .setNote(ReservationFields.note(in.getNote(), call.fields()))
             .build();
     if (!ReservationFields.isEmpty(contact)) {

@@ -12,7 +12,6 @@ import dev.usher.error.ViolationCode;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.Violations;
 import dev.usher.raft.Bytes;
-import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.proto.SellTickets;
 import dev.usher.text.TelephoneNumbers;
 
@@ -47,12 +46,6 @@ public final class ReservationFields {
               MIN_DIGITS);
     }
     return text;
-  }
-
-  /** A key that is limited to events must not change what other events show. */
-  static boolean correctsCustomer(CallContext call) {
-    return call.eventScope().isEmpty()
-        && ClusterFeature.ONE_CONTACT.isOn(call.directory().replica());
   }
 
   static String note(String typed, Violations violations) {

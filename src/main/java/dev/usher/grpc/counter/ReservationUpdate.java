@@ -146,12 +146,9 @@ record ReservationUpdate(
             .setEventId(reservation.getEventId())
             .setBookingId(reservation.getBookingId())
             .setUserId(reservation.getUserId());
-    var command = DirectoryCommand.newBuilder().setSetReservationContact(row);
-    var digest = RequestIds.sha256(HexFormat.of().formatHex(command.build().toByteArray()), email);
-    // The digest leaves this out, since a request may be repeated after an upgrade.
-    row.setCorrectsCustomer(contact.hasTelephone() && ReservationFields.correctsCustomer(call));
-    call.propose(
-        call.requestKey(), Bytes.wrap(digest), command.setSetReservationContact(row).build());
+    var command = DirectoryCommand.newBuilder().setSetReservationContact(row).build();
+    var digest = RequestIds.sha256(HexFormat.of().formatHex(command.toByteArray()), email);
+    call.propose(call.requestKey(), Bytes.wrap(digest), command);
   }
 
   private BookingRecord readdress(User guest, BookingRecord reservation) {

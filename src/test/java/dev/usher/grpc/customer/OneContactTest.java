@@ -239,7 +239,7 @@ class OneContactTest {
             .formatted(customer, telephone, requestId));
   }
 
-  /** The number that a script reads back, and the number that pages show. */
+  /** Returns the reservation's number and the customer's number. */
   private String numbers(String caller, String booking) {
     var history =
         scene.call(BookingHistory.class, caller, "GetBookingHistory", "name: '" + booking + "'");
@@ -254,17 +254,42 @@ class OneContactTest {
   }
 
   @Test
-  void aNumberThatIsTypedAtAReservationOrOnTheCustomersPageCountsEverywhere() {
+  void eachReservationHasItsOwnNumberAndLeavesTheCustomersAlone() {
+    var school = save("display_name: 'Hill School' telephone: '030 999'");
+    var first = reserveWith("clerk", "user: '" + school + "'", "040 111", "a");
+    var second = reserveWith("clerk", "user: '" + school + "'", "040 222", "b");
+    assertThat(numbers("clerk", second)).isEqualTo("040 222|030 999");
+
+    correct(second, "telephone: '040 333' display_name: 'Dale School'", "u");
+    assertThat(file(school).getBookingsList())
+        .map(CustomerBooking::getTelephone)
+        .containsExactlyInAnyOrder("040 111", "040 333");
+
+    correct(second, "telephone: ''", "v");
+    assertThat(numbers("clerk", first)).isEqualTo("040 111|030 999");
+    assertThat(numbers("clerk", second)).isEqualTo("030 999|030 999");
+    assertThat(texts(school)).isEqualTo("Dale School|||030 999|");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"040 222, 040 222|030 999", "'', 030 999|030 999"})
+  void theReservationOfADuplicateLeavesTheCustomersNumberAlone(String typed, String shown) {
+    var booking = reserveWith("clerk", "display_name: 'A.'", "040 111", "a");
+    var guest = scene.field("clerk", "GetBooking user", "name: '" + booking + "'");
+    var ann = merge(save("display_name: 'Ann' telephone: '030 999'"), guest);
+
+    correct(booking, "telephone: '" + typed + "'", "u");
+
+    assertThat(numbers("clerk", booking)).isEqualTo(shown);
+    assertThat(record(ann).getTelephone()).isEqualTo("030 999");
+  }
+
+  @Test
+  void aNumberThatIsTypedOnTheCustomersPageCountsEverywhere() {
     var ann = save(ANN);
     var first = reserveWith("clerk", "user: '" + ann + "'", "040 111", "a");
-    assertThat(record(ann).getTelephone()).isEqualTo("040 111");
     var second = reserveWith("clerk", "user: '" + ann + "'", "", "b");
-    assertThat(numbers("clerk", second)).isEqualTo("040 111|040 111");
 
-    correct(second, "telephone: '040 222' display_name: 'Anne'", "u");
-
-    assertThat(texts(ann)).isEqualTo("Anne||1 Mill Street|040 222|Aisle");
-    assertThat(numbers("clerk", first)).isEqualTo("040 222|040 222");
     edit(record(ann).toBuilder().setTelephone(scene.fill("089 7654 $n 9")));
     assertThat(file(ann).getBookingsList())
         .map(CustomerBooking::getTelephone)
@@ -274,20 +299,15 @@ class OneContactTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"true, 040 222", "false, 040 222", "true, ''", "false, ''"})
-  void aReservationKeepsItsOwnNumberForScriptsUntilTheCustomersIsCorrected(
-      boolean onThePage, String right) {
+  @ValueSource(strings = {"040 222", ""})
+  void aReservationKeepsItsOwnNumberUntilTheCustomersIsCorrected(String right) {
     var booking = reserveWith("clerk", "display_name: 'A.'", "040 111", "a");
     var guest = scene.field("clerk", "GetBooking user", "name: '" + booking + "'");
     var ann = merge(save("display_name: 'Ann' telephone: '030 999'"), guest);
     edit(record(ann).toBuilder().setNote("Aisle"));
     assertThat(numbers("clerk", booking)).isEqualTo("040 111|030 999");
 
-    if (onThePage) {
-      edit(record(ann).toBuilder().setTelephone(right));
-    } else {
-      correct(booking, "telephone: '" + right + "'", "u");
-    }
+    edit(record(ann).toBuilder().setTelephone(right));
 
     assertThat(record(ann).getTelephone()).isEqualTo(right);
     assertThat(numbers("clerk", booking)).isEqualTo(right + "|" + right);
@@ -448,6 +468,8 @@ class OneContactTest {
     assertThat(numbers("key", reservation)).isEqualTo("040 111|040 111");
     assertThat(numbers("clerk", reservation)).isEqualTo("040 111|030 999");
     correct(reservation, "telephone: '040 222'", "u");
+    assertThat(numbers("key", reservation)).isEqualTo("040 222|040 222");
+    edit(record(ann).toBuilder().setTelephone("030 888"));
     assertThat(numbers("key", reservation)).isEqualTo("|");
   }
 

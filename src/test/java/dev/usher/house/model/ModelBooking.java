@@ -391,6 +391,11 @@ public final class ModelBooking extends ModelPayer {
     billed();
   }
 
+  /** Whether staff have noted this number with the reservation. */
+  public boolean hasTelephone(String number) {
+    return !number.isEmpty() && number.equals(telephone);
+  }
+
   /** This reservation has become one for another show. */
   public void movedTo(ModelBooking next) {
     successor = Optional.of(next);

@@ -17,8 +17,10 @@ import dev.usher.api.customer.v1.SaveCustomerRequest;
 import dev.usher.api.imports.v1.ImportCustomerListRequest;
 import dev.usher.api.imports.v1.ImportCustomerListResponse;
 import dev.usher.api.order.v1.GetBillRequest;
+import dev.usher.api.report.v1.BookingHistory;
 import dev.usher.api.report.v1.ExportReportRequest;
 import dev.usher.api.report.v1.ExportReportResponse;
+import dev.usher.api.report.v1.GetBookingHistoryRequest;
 import dev.usher.house.model.Expect;
 import dev.usher.house.model.ModelBooking;
 import dev.usher.house.model.ModelCustomer;
@@ -182,7 +184,7 @@ record CustomerClerks(SimulatedHouse house, Patrons patrons, ApiCaller clerk, Ap
             note);
   }
 
-  /** A number that is corrected on a reservation is the customer's. */
+  /** A reservation gets a number of its own, and its customer keeps the saved number. */
   void correctTelephone() {
     house.withBooking(
         each -> each.isOpen() && house.model.customer(each.user()).isPresent(),
@@ -196,11 +198,11 @@ record CustomerClerks(SimulatedHouse house, Patrons patrons, ApiCaller clerk, Ap
                     UpdateReservationRequest.newBuilder()
                         .setName(booking.name())
                         .setTelephone(number));
-                var old = root.profile;
-                root.profile =
-                    new Profile(
-                        old.displayName(), old.language(), old.postalAddress(), number, old.note());
-                house.count(Reached.NUMBER_OF_A_CUSTOMER_IS_CORRECTED);
+                booking.telephone = number;
+                BookingHistory history =
+                    clerk.call(GetBookingHistoryRequest.newBuilder().setName(booking.name()));
+                Expect.equal(history.getTelephone(), number, "the number of %s", booking.name());
+                house.count(Reached.RESERVATION_OF_A_CUSTOMER_GETS_A_NUMBER);
               });
         });
   }

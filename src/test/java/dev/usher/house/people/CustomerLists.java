@@ -104,6 +104,8 @@ record CustomerLists(SimulatedHouse house, ApiCaller clerk) {
           .model
           .booking(row.getBooking().getName())
           .filter(ModelBooking::isOpen)
+          // A reservation shows its own number until staff edit the customer's.
+          .filter(open -> !open.hasTelephone(row.getTelephone()))
           .ifPresent(
               open ->
                   Expect.equal(

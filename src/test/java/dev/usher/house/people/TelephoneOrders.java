@@ -158,7 +158,10 @@ record TelephoneOrders(
     try (var errand = next.take()) {
       BookingHistory history =
           clerk.call(GetBookingHistoryRequest.newBuilder().setName(moved.getName()));
-      var number = old.user().isEmpty() ? old.telephone : history.getBuyerTelephone();
+      var number =
+          old.user().isEmpty() || old.hasTelephone(history.getTelephone())
+              ? old.telephone
+              : history.getBuyerTelephone();
       Expect.equal(
           history.getTelephone(),
           house.model.isErased(old.user()) ? "" : number,
