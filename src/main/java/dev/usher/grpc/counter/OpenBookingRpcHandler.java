@@ -130,9 +130,31 @@ record OpenBookingRpcHandler(CounterLog log, Clock clock) {
         new Listing("ListOpenInvoices", in.getParent(), in.getPageSize(), in.getPageToken());
     var page = list(listing, CounterView::openInvoices, call);
     return ListOpenInvoicesResponse.newBuilder()
-        .addAllBookings(page.items())
+        .addAllBookings(page.items().stream().map(OpenBookingRpcHandler::asInvoice).toList())
         .setNextPageToken(page.nextToken())
         .build();
+  }
+
+  /**
+   * Programs read an invoice's number from its first receipt, and its payer from the name on the
+   * receipts. An entry without receipts, such as an order, is invoiced under its own number. A sale
+   * whose payment was taken back may name nobody, and is then owed by its customer.
+   */
+  private static CounterBooking asInvoice(CounterBooking entry) {
+    var invoice = entry.toBuilder();
+    var booking = entry.getBooking();
+    if (booking.getReceiptsCount() == 0) {
+      invoice
+          .getBookingBuilder()
+          .addReceiptsBuilder()
+          .setNumber(booking.getNumber())
+          .setAmount(booking.getTotal())
+          .setCreateTime(booking.getCreateTime());
+    }
+    if (entry.getBuyerDisplayName().isEmpty()) {
+      invoice.setBuyerDisplayName(entry.getCustomerDisplayName());
+    }
+    return invoice.build();
   }
 
   private record Listing(String method, String parent, int pageSize, String pageToken) {}

@@ -420,13 +420,24 @@ class WaysBackTest {
   }
 
   private List<Long> openInvoices() {
+    var entries = invoiceEntries();
+    for (var entry : entries) {
+      assertThat(entry.getBooking().getReceiptsList()).isNotEmpty();
+      if (!entry.getCustomerDisplayName().isEmpty()) {
+        assertThat(entry.getBuyerDisplayName()).isNotEmpty();
+      }
+    }
+    return entries.stream()
+        .map(each -> cents(each.getBooking().getCounter().getPaymentDue()))
+        .toList();
+  }
+
+  private List<CounterBooking> invoiceEntries() {
     return scene
         .call(ListOpenInvoicesResponse.class, "FINANCE", "ListOpenInvoices", "parent: 'events/-'")
         .getBookingsList()
         .stream()
-        .map(CounterBooking::getBooking)
-        .filter(each -> each.getName().equals(scene.get("$it")))
-        .map(each -> cents(each.getCounter().getPaymentDue()))
+        .filter(each -> each.getBooking().getName().equals(scene.get("$it")))
         .toList();
   }
 
@@ -725,6 +736,18 @@ class WaysBackTest {
     act("clerk", "RecordPayout", "name: '$it' $cash");
     assertThat(refusal("clerk", "CorrectKind", once(second + "kind_id: 'full'")).toString())
         .contains("take the difference");
+  }
+
+  @Test
+  void anOrdersInvoiceIsListedWithTheNumberAndTheTotalThatItPrints() {
+    buy("invoice", items("donations", false));
+
+    var listed = invoiceEntries().getFirst().getBooking().getReceipts(0);
+
+    assertThat(listed.getNumber()).isEqualTo(order().getNumber());
+    assertThat(cents(listed.getAmount())).isEqualTo(8210);
+    var pdf = scene.call(BookingPdf.class, "clerk", "GetOrderPdf", "name: '$it'").getContent();
+    assertThat(TestPdfs.text(pdf)).contains(listed.getNumber(), "To pay: €82.10");
   }
 
   @Test
