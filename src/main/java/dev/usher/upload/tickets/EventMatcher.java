@@ -17,6 +17,7 @@ import dev.usher.upload.table.TableLine;
 import dev.usher.upload.table.WordList;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -119,11 +120,13 @@ public final class EventMatcher {
     var starts = startsOf(isClear ? fitting : dates);
     var given = questions.given(key).orElse("");
     var named = startsOf(dates.stream().filter(each -> each.getEventId().equals(given)).toList());
-    shared.check(
-        question,
-        line,
-        cell -> starts.stream().filter(start -> UnusedDates.fits(cell, start)).toList(),
-        cells -> unusedDates.contradict(cells, named.isEmpty() ? starts : named));
+    if (!hasDayAndTime(table.withDayFirst(line, DATE, when))) {
+      shared.check(
+          question,
+          line,
+          cell -> starts.stream().filter(start -> UnusedDates.fits(cell, start)).toList(),
+          cells -> unusedDates.contradict(cells, named.isEmpty() ? starts : named));
+    }
     if (isClear) {
       return Optional.of(fitting.getFirst());
     }
@@ -192,6 +195,16 @@ public final class EventMatcher {
       return TimeReader.read(when, start.getZone()).isEqual(start);
     } catch (InvalidTextException noTime) {
       return isOnDay(start, when);
+    }
+  }
+
+  /** A line with a full start names its performance, whatever its unused columns have. */
+  private static boolean hasDayAndTime(String when) {
+    try {
+      var unused = TimeReader.read(when, ZoneOffset.UTC);
+      return true;
+    } catch (InvalidTextException noTime) {
+      return false;
     }
   }
 

@@ -85,11 +85,12 @@ final class TicketStates {
     return table.isAnswered(OTHER_STATUS) && table.indexes(OTHER_STATUS).contains(index);
   }
 
-  /** A membership or a delivery can be pending or expired too, but is neither paid nor refunded. */
+  /** A membership can be pending or expired too, so these two words alone decide nothing. */
   private boolean speaksOfTickets(int index) {
     var words = table.values(index).map(WordList::plain).toList();
-    boolean mayEnd = hasCount || !table.has(STATUS) || words.stream().anyMatch(VALID::is);
+    boolean mayEnd = hasCount || !table.has(STATUS);
     return table.header().meaning(index).isPresent()
+        || words.stream().anyMatch(VALID::is)
         || words.stream().anyMatch(word -> MONEY.isIn(word) || (mayEnd && YesNo.ENDED.isIn(word)));
   }
 
